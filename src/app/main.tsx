@@ -10,11 +10,12 @@ import { startSession } from './session.ts'
 import { preloadDiagram } from './diagram/LazyDiagram.tsx'
 import { preloadStepStatus } from './shell/Steps.tsx'
 import { App } from './shell/App.tsx'
-import { waitForFirstPaint, waitForRuleChunks, yieldToMain } from './base/loading/first-paint.tsx'
+import { waitForFirstPaint, waitForRuleChunks } from './base/loading/first-paint.tsx'
 import { loadFonts } from './base/loading/first-start.ts'
 import { startEngine } from './base/state/store.ts'
 import { startTeam } from './base/loading/start-team.ts'
 import { loadActions } from './base/state/dispatch.ts'
+import { yieldToMain } from './base/loading/scheduling.ts'
 
 // The entry point of the web page. It shows the first view as early as possible, and loads the form, the
 // rules and the chart templates afterwards.

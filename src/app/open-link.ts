@@ -10,10 +10,10 @@ import { setReceivedLink, findUneditedLink } from './base/routing/received-link.
 import { readHistoryEntry, type RoutePlace, replaceAddress, resolveLinkView } from './base/routing/route.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { getWizardState } from './base/state/store.ts'
-import { newConfig } from './base/state/version-advice.ts'
 import './base/loading/zod-config.ts'
 import { beginDraft } from './drafts/keep-drafts.ts'
 import type { Config } from '../core/config.ts'
+import { newConfig } from './base/state/initial-config.ts'
 
 // Opens a share link, which is a URL whose fragment contains an encoded configuration.
 

@@ -5,10 +5,11 @@ import { computeFirstValues, firstStartId, applyFirstStart } from './base/loadin
 import { type FirstVerdict, setFirstVerdict } from './base/loading/first-verdict.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { getWizardState, startEngine } from './base/state/store.ts'
-import { newConfig, getToday } from './base/state/version-advice.ts'
+import { getToday } from './base/state/version-advice.ts'
 import Diagram from './diagram/Diagram.tsx'
 import { App } from './shell/App.tsx'
 import { computeStepStatuses } from './shell/step-status.ts'
+import { newConfig } from './base/state/initial-config.ts'
 
 // Runs at build time. It renders the first step to HTML, together with the "verdict": the results of checking
 // the values that a new visitor starts with.

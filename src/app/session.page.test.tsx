@@ -7,7 +7,6 @@ import { readHistoryEntry } from './base/routing/route.ts'
 import { startOver } from './base/state/starting-point.ts'
 import { getWizardState } from './base/state/store.ts'
 import { readTabState } from './base/state/tab-state.ts'
-import { newConfig } from './base/state/version-advice.ts'
 import {
   draftPrefix,
   readLocalStorage,
@@ -17,6 +16,7 @@ import {
   writeSessionStorage,
 } from './base/state/storage.ts'
 import { visitPage, type TestPage } from './page.fixture.tsx'
+import { newConfig } from './base/state/initial-config.ts'
 
 const dataSource = 'controlPlane.backingStore.database.external.dataSource'.split('.')
 const secret = 'postgres://vc:hunter2@db.example:5432/vc'

@@ -1,7 +1,6 @@
 import { isPackageId, type Json, type JsonObject, minors } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
-import { yieldToMain } from './base/loading/first-paint.tsx'
 import { applyFirstStart } from './base/loading/first-start.ts'
 import { isLinkFragment, parseReviewFragment } from './base/routing/link-fragment.ts'
 import { readHistoryEntry, navigate, replaceAddress } from './base/routing/route.ts'
@@ -18,11 +17,12 @@ import {
   listLocalStorageKeys,
 } from './base/state/storage.ts'
 import { startEngine, waitForState } from './base/state/store.ts'
-import { newConfig } from './base/state/version-advice.ts'
 import { readTabState } from './base/state/tab-state.ts'
 import { identifyTab, startSavingDrafts } from './drafts/keep-drafts.ts'
 import { startSavingTabState } from './drafts/keep-saving.ts'
 import type { Config } from '../core/config.ts'
+import { yieldToMain } from './base/loading/scheduling.ts'
+import { newConfig } from './base/state/initial-config.ts'
 
 // Decides which configuration the page starts with: the state of this browser tab, a draft in local storage,
 // a share link in the address bar, or the defaults.

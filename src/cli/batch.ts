@@ -1,6 +1,8 @@
 import { availableParallelism } from 'node:os'
-import { type BatchJob, type Io, readLines, notePatchRelease } from './command.ts'
+import { type BatchJob, type Io } from './command.ts'
 import { WorkerPool } from './worker-pool.ts'
+import { readLines } from './read-input.ts'
+import { notePatchRelease } from './built-in-charts.ts'
 
 // Runs `--batch`: reads one request as JSON from each line of standard input, and prints one answer for each.
 // Large batches use worker threads.

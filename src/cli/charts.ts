@@ -1,7 +1,8 @@
 import { minorsWithCandidatesLast, type LoadedChart, parseMinorNumber, minors } from '../core/index.ts'
 import type { PackageVersion } from '../core/chart/package/open-package.ts'
-import { type InputIo, requireVersion } from './command.ts'
+import { type InputIo } from './command.ts'
 import { getErrorMessage, UsageError } from './usage-error.ts'
+import { requireVersion } from './built-in-charts.ts'
 
 // Resolves the option `--chart`, which is either a built-in version or the path of the user's own chart.
 

@@ -2,7 +2,9 @@ import fc, { array, assert, asyncProperty, constantFrom, nat, string } from 'fas
 import { describe, expect, it, test } from 'vitest'
 import { builtInEncodings } from '../core/text/go/encodings.ts'
 import { type RejectedValues, createYamlLocator } from '../core/index.ts'
-import { describeRejection, nativeCodec, readLines } from './command.ts'
+import { nativeCodec } from './command.ts'
+import { describeRejection } from './describe-rejection.ts'
+import { readLines } from './read-input.ts'
 
 async function collect<T>(items: AsyncIterable<T>): Promise<T[]> {
   const all: T[] = []

@@ -13,12 +13,13 @@ import {
   dumpValuesYaml,
   setHeaderVersion,
 } from '../core/index.ts'
-import { printExact, readSource } from './command.ts'
+import { printExact } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { toSafeLine } from './print.ts'
 import { loadChart, findNearestMinor } from './charts.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
+import { readSource } from './read-input.ts'
 
 const distros: readonly LegacyDistro[] = ['k3s', 'k8s', 'k0s', 'eks']
 

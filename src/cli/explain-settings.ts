@@ -23,11 +23,11 @@ import {
   describeSettingVersions,
 } from '../wizard/help/setting-words.ts'
 import { lensFieldsByAnchor } from '../wizard/steps/pages.ts'
-import { requireVersion } from './command.ts'
 import { documentedRules } from './documented-rules.ts'
 import { formatColumns, sanitiseLogText } from './print.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
 import { UsageError } from './usage-error.ts'
+import { requireVersion } from './built-in-charts.ts'
 
 // The part of `explain` that deals with settings: it describes the setting at a path, or searches the
 // settings for words.

@@ -1,7 +1,9 @@
 import { type HostFacts, readHost, mergeHostFacts } from '../core/cluster/host/index.ts'
-import { type Input, type InputIo, getInputName, readSource } from './command.ts'
+import { type InputIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { summarizeFacts } from './cluster/describe-facts.ts'
+import type { Input } from './read-input.ts'
+import { readSource, getInputName } from './read-input.ts'
 
 // Reads the files of `--cluster`. They contain output of kubectl about the host cluster, such as its nodes
 // and storage classes.

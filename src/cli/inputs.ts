@@ -1,14 +1,10 @@
 import {
   defaultConfig,
-  explainTemplateError,
   type JsonObject,
   type LoadedChart,
   mergeValuesFiles,
   renameToMatchSelectors,
-  type RenderedValues,
-  renderValues,
   type ToolId,
-  removePlaceholders,
 } from '../core/index.ts'
 import {
   describeHeaderVersion,
@@ -16,6 +12,7 @@ import {
   extendLocatorToFiles,
   getHeaderVersion,
   type ImportedRelease,
+  type ImportOptions,
   type ImportResult,
   importFilesAsRelease,
   type ReplacedValues,
@@ -24,20 +21,14 @@ import {
 import { listSecrets } from '../core/cluster/secrets/index.ts'
 import { exposesSecret, type ValuesSource, type NamedFile, listSourceFiles } from '../repositories/index.ts'
 import { loadChart, importPackageSupport, findNearestMinor } from './charts.ts'
-import {
-  type CommandInput,
-  describeRejection,
-  type Input,
-  type InputIo,
-  notePatchRelease,
-  readSource,
-  renderDefaults,
-  requireVersion,
-} from './command.ts'
+import { type InputIo, renderDefaults } from './command.ts'
 import { addDependencyVersions } from './read-files.ts'
-import { type FileRemark, listFileRemarks } from './remarks.ts'
+import { printRemarks } from './print-remarks.ts'
 import { type SetOptions, applySetFlags } from './set-values.ts'
 import type { Release } from '../core/config.ts'
+import type { Input, CommandInput } from './read-input.ts'
+import { requireVersion, notePatchRelease } from './built-in-charts.ts'
+import { readSource } from './read-input.ts'
 
 // Turns the files and options of a command into one release: its values, its name and namespace, and its
 // chart.
@@ -94,16 +85,92 @@ export interface LoadedRelease {
   readonly assumed: readonly ('name' | 'namespace')[]
 }
 
-/** Returns the release name and namespace, each only if the options or the files give it. */
-export const getStatedRelease = ({ release, assumed }: LoadedRelease): Partial<LoadedRelease['release']> => ({
-  ...(!assumed.includes('name') && { name: release.name }),
-  ...(!assumed.includes('namespace') && { namespace: release.namespace }),
-})
+type ReleaseNames = LoadedRelease['release']
+
+/** The chart that `--chart` names; null without that option. */
+type ChartOption = Awaited<ReturnType<typeof loadChart>> | null
+
+/** The input files, split into the values of vCluster and those of a wrapper chart. */
+interface SplitFiles {
+  readonly vclusterFiles: readonly CommandInput[]
+  /** For each file, the values outside the vCluster part. The list is empty without a wrapper chart. */
+  readonly wrapperValuesByFile: readonly JsonObject[]
+  readonly restoreFirstFile: (vclusterText: string) => string
+}
+
+interface ImportedFiles {
+  readonly importResult: ImportResult
+  readonly referencedFiles: readonly NamedFile[]
+}
 
 /** Without a file, the chart defaults are used. */
 export const noFile: CommandInput = { name: 'values', text: '' }
 
-/** Reads the files of a command. Without any, it returns one empty file. */
+/** Matches a version with exactly three numbers, such as `0.30.3`. */
+const patchVersionPattern = /^\d+\.\d+\.\d+$/
+
+/**
+ * Loads the release that a command is about. Chart and names come from the options, else from the files, else
+ * from the defaults. Notes about the files go to standard error. @throws UsageError
+ */
+export async function loadRelease(
+  io: InputIo,
+  input: ReleaseInput,
+  defaultNames: ReleaseNames,
+): Promise<LoadedRelease> {
+  // Report an unknown chart first, whatever the files contain.
+  const chartOption = input.chart === undefined ? null : await loadChart(io, input.chart)
+  await notePatchRelease(io, input.chart)
+  const userChart = chartOption?.own ?? null
+  const { vclusterFiles, wrapperValuesByFile, restoreFirstFile } = await splitFiles(
+    await readInputFiles(io, input),
+    chartOption,
+  )
+
+  const { importResult: resultWithoutFlags, referencedFiles } = await importFiles(
+    io,
+    input,
+    vclusterFiles,
+    chartOption,
+  )
+  const wrapperValues = mergeValuesFiles(wrapperValuesByFile)
+  const vclusterPath = userChart?.below ?? []
+  const { imported: importResult, around: wrapperValuesWithFlags } = resultWithoutFlags.ok
+    ? await applySetFlags(io, input, {
+        imported: resultWithoutFlags,
+        below: vclusterPath,
+        around: wrapperValues,
+      })
+    : { imported: resultWithoutFlags, around: wrapperValues }
+  if (importResult.ok) io.secrets?.add(importResult.values)
+
+  const chart = chartOption?.version ?? (await chooseChart(io, input, vclusterFiles, importResult))
+  const versionFromComment = reportVersionFromComment(io, vclusterFiles, importResult)
+  return {
+    sources: vclusterFiles,
+    whole: restoreFirstFile,
+    parts: referencedFiles,
+    imported: importResult,
+    rewrite: createFileRewriter(vclusterFiles[0] ?? noFile, buildImportOptions(input, chartOption)),
+    version: userChart ? userChart.with(wrapperValuesWithFlags) : chart,
+    headerVersion: versionFromComment,
+    ...resolveNames(input, importResult, defaultNames),
+  }
+}
+
+/** Returns the release name and namespace, each only if the options or the files give it. */
+export function getStatedRelease({ release, assumed }: LoadedRelease): Partial<ReleaseNames> {
+  const names: { name?: string; namespace?: string } = {}
+  if (!assumed.includes('name')) names.name = release.name
+  if (!assumed.includes('namespace')) names.namespace = release.namespace
+  return names
+}
+
+/** Whether the file was found in a folder. Notes that would repeat for many files are then left out. */
+export const isInFolder = ({ evaluated, inFolder }: ReleaseInput): boolean =>
+  (evaluated ?? inFolder) !== undefined
+
+/** Without any file, it returns one empty file. */
 async function readInputFiles(io: InputIo, input: ReleaseInput): Promise<readonly CommandInput[]> {
   if (input.source) {
     io.secrets?.add(input.source.text, input.source.name)
@@ -114,191 +181,136 @@ async function readInputFiles(io: InputIo, input: ReleaseInput): Promise<readonl
   return files.length > 0 ? files : [noFile]
 }
 
-/**
- * Reads the files of a command. Chart and release come from the options, else from the files, else from the
- * defaults. Notes about the files go to standard error. @throws UsageError
- */
-export async function loadRelease(
+/** Separates the vCluster part of each file, if `--chart` names the user's own chart. */
+async function splitFiles(files: readonly CommandInput[], chartOption: ChartOption): Promise<SplitFiles> {
+  const userChart = chartOption?.own
+  if (!userChart) return { vclusterFiles: files, wrapperValuesByFile: [], restoreFirstFile: (text) => text }
+  const packageSupport = await importPackageSupport()
+  const parts = files.map((file) => ({
+    file,
+    section: packageSupport.extractVclusterSection(file.text, userChart.below),
+  }))
+  return {
+    vclusterFiles: parts.map(({ file, section }) => ({ ...file, text: section.text })),
+    wrapperValuesByFile: parts.map(({ section }) => section.outer),
+    restoreFirstFile: parts[0]?.section.restore ?? ((text) => text),
+  }
+}
+
+/** Imports the values, and follows their references to other files. */
+async function importFiles(
   io: InputIo,
   input: ReleaseInput,
-  defaults: LoadedRelease['release'],
-): Promise<LoadedRelease> {
-  // Report an unknown chart first, whatever the files contain.
-  const chart = input.chart === undefined ? null : await loadChart(io, input.chart)
-  await notePatchRelease(io, input.chart)
-  const files = await readInputFiles(io, input)
-
-  // In the user's wrapper chart, the values of vCluster are below a key. Only that part of each file is
-  // imported.
-  const userChart = chart?.own ?? null
-  const packages = userChart && (await importPackageSupport())
-  const sections = packages
-    ? files.map(({ text }) => packages.extractVclusterSection(text, userChart.below))
-    : []
-  const vclusterPath = userChart?.below ?? []
-  const sources = files.map((file, index) => ({ ...file, text: sections[index]?.text ?? file.text }))
-
-  // Import the values, follow their references to other files, and apply the --set options.
-  const { holders = [] } = input
-  const options = {
-    release: input.release ?? input.name,
-    chart: chart ? findNearestMinor(chart.version) : undefined,
-    asWritten: true,
-    // The objects in other files to which the values may refer.
-    around: holders.map(({ object }) => object),
-  }
-  const filesWithCharts = chart || isInFolder(input) ? sources : await addDependencyVersions(io, sources)
-  const parsed =
+  files: readonly CommandInput[],
+  chartOption: ChartOption,
+): Promise<ImportedFiles> {
+  const hasChartOption = chartOption !== null
+  const filesToImport = hasChartOption || isInFolder(input) ? files : await addDependencyVersions(io, files)
+  const importResult =
     input.evaluated ??
-    applyFolderIdentity(await importFilesAsRelease(filesWithCharts, options), input.inFolder)
-  const withoutHeader = parsed.ok && (chart || input.ignoresHeader) ? dropHeaderVersion(parsed) : parsed
-  // `taken` says from which of those objects the import took values.
-  const referencedFiles = withoutHeader.ok ? [...listSourceFiles(withoutHeader.taken, holders)] : []
-  const located = withoutHeader.ok
-    ? await extendLocatorToFiles(withoutHeader, referencedFiles)
-    : withoutHeader
-  const wrapperValues = mergeValuesFiles(sections.map((section) => section.outer))
-  const { imported, around: wrapperValuesWithFlags } = located.ok
-    ? await applySetFlags(io, input, { imported: located, below: vclusterPath, around: wrapperValues })
-    : { imported: located, around: wrapperValues }
-  if (imported.ok) io.secrets?.add(imported.values)
+    applyFolderIdentity(
+      await importFilesAsRelease(filesToImport, buildImportOptions(input, chartOption)),
+      input.inFolder,
+    )
+  if (!importResult.ok) return { importResult, referencedFiles: [] }
 
-  // Choose the chart version and the names.
-  const importedNames = imported.ok ? imported.release : {}
-  const version = chart?.version ?? (await chooseChartVersion(io, sources, imported, isInFolder(input)))
-  const headerVersion = imported.ok ? getHeaderVersion(imported) : undefined
-  if (headerVersion)
-    printRemarks(io, sources, [{ kind: 'note', message: describeHeaderVersion(headerVersion) }])
+  const shouldIgnoreVersionComment = hasChartOption || input.ignoresHeader
+  const release = shouldIgnoreVersionComment ? dropHeaderVersion(importResult) : importResult
+  const usedValuesSources = release.taken
+  const referencedFiles = [...listSourceFiles(usedValuesSources, input.holders ?? [])]
+  // Positions of settings must also be found in the referenced files.
+  return { importResult: await extendLocatorToFiles(release, referencedFiles), referencedFiles }
+}
+
+function buildImportOptions(input: ReleaseInput, chartOption: ChartOption): ImportOptions {
+  const referableObjects = (input.holders ?? []).map(({ object }) => object)
+  return {
+    release: input.release ?? input.name,
+    chart: chartOption ? findNearestMinor(chartOption.version) : undefined,
+    asWritten: true,
+    around: referableObjects,
+  }
+}
+
+/** Takes the name, version and installer from the rest of the folder, which a file alone may not state. */
+function applyFolderIdentity(
+  importResult: ImportResult,
+  releaseFromFolder: ImportedRelease | undefined,
+): ImportResult {
+  if (!importResult.ok || !releaseFromFolder) return importResult
+  const { release, version, chart, installer } = releaseFromFolder
+  return { ...importResult, release, version, chart, installer }
+}
+
+/** Loads the chart that the files name, or else the newest one that has all of their settings. */
+async function chooseChart(
+  io: InputIo,
+  input: ReleaseInput,
+  files: readonly CommandInput[],
+  importResult: ImportResult,
+): Promise<LoadedChart> {
+  if (!importResult.ok) return requireVersion(defaultConfig.chart)
+  const { chart: statedChart, target: newestFittingMinor } = importResult
+  if (statedChart) {
+    const patchVersion = importResult.version?.match(patchVersionPattern)?.[0]
+    return requireVersion(patchVersion ?? statedChart.minor)
+  }
+  if (!isInFolder(input) && newestFittingMinor !== defaultConfig.chart) {
+    const message = `Chart ${newestFittingMinor} is used, the newest one with all of these settings.`
+    printRemarks(io, files, [{ kind: 'note', message }])
+  }
+  return requireVersion(newestFittingMinor)
+}
+
+/**
+ * If a comment at the top of a file has decided the chart version, this prints a note and returns that
+ * version.
+ */
+function reportVersionFromComment(
+  io: InputIo,
+  files: readonly CommandInput[],
+  importResult: ImportResult,
+): string | undefined {
+  const version = importResult.ok ? getHeaderVersion(importResult) : undefined
+  if (version) printRemarks(io, files, [{ kind: 'note', message: describeHeaderVersion(version) }])
+  return version
+}
+
+function resolveNames(
+  input: ReleaseInput,
+  importResult: ImportResult,
+  defaultNames: ReleaseNames,
+): Pick<LoadedRelease, 'release' | 'assumed'> {
+  const namesInFiles = importResult.ok ? importResult.release : {}
   // `helm template` has a fixed default name, whatever the values. Other commands default to the name that
   // selectors in the values use.
-  const defaultNames =
-    imported.ok && defaults !== renderDefaults ? renameToMatchSelectors(imported.values, defaults) : defaults
+  const imitatesHelmTemplate = defaultNames === renderDefaults
+  const fallbackNames =
+    importResult.ok && !imitatesHelmTemplate
+      ? renameToMatchSelectors(importResult.values, defaultNames)
+      : defaultNames
   return {
-    sources,
-    whole: sections[0]?.restore ?? ((text) => text),
-    parts: referencedFiles,
-    imported,
-    rewrite: async (release, values) => {
-      const { name, text } = sources[0] ?? noFile
-      const replaced = await replaceValues(text, release, values, options)
-      const file = { name, before: text, after: replaced.text }
-      return replaced.isExact && exposesSecret(file, listSecrets(values)) ? null : replaced
-    },
-    version: userChart ? userChart.with(wrapperValuesWithFlags) : version,
-    headerVersion,
     release: {
-      name: input.name ?? importedNames.name ?? defaultNames.name,
-      namespace: input.namespace ?? importedNames.namespace ?? defaultNames.namespace,
+      name: input.name ?? namesInFiles.name ?? fallbackNames.name,
+      namespace: input.namespace ?? namesInFiles.namespace ?? fallbackNames.namespace,
     },
     assumed: (['name', 'namespace'] as const).filter(
-      (part) => (input[part] ?? importedNames[part]) === undefined,
+      (field) => (input[field] ?? namesInFiles[field]) === undefined,
     ),
   }
 }
 
-/** Whether the file was found in a folder. Notes that would repeat for many files are then left out. */
-export const isInFolder = ({ evaluated, inFolder }: ReleaseInput): boolean =>
-  (evaluated ?? inFolder) !== undefined
-
-/** Takes the name, version and installer from the rest of the folder, which a file alone may not state. */
-function applyFolderIdentity(imported: ImportResult, inFolder: ImportedRelease | undefined): ImportResult {
-  if (!imported.ok || !inFolder) return imported
-  const { release, version, chart, installer } = inFolder
-  return { ...imported, release, version, chart, installer }
-}
-
-/** Returns the chart version that the files name, or else the newest one that has all of their settings. */
-async function chooseChartVersion(
-  io: InputIo,
-  sources: readonly CommandInput[],
-  imported: ImportResult,
-  isQuiet: boolean,
-): Promise<LoadedChart> {
-  if (!imported.ok) return requireVersion(defaultConfig.chart)
-  const { chart: statedChart, target: newestFittingMinor } = imported
-  if (statedChart) {
-    const patchRelease = imported.version?.match(/^\d+\.\d+\.\d+$/)?.[0]
-    return requireVersion(patchRelease ?? statedChart.minor)
+function createFileRewriter(
+  { name, text }: CommandInput,
+  importOptions: ImportOptions,
+): LoadedRelease['rewrite'] {
+  return async (release, values) => {
+    const replacement = await replaceValues(text, release, values, importOptions)
+    // If the place of the values was not found, the result is a new values file and not an edit of this one.
+    const isEditOfFile = replacement.isExact
+    const changedFile = { name, before: text, after: replacement.text }
+    return isEditOfFile && exposesSecret(changedFile, listSecrets(values)) ? null : replacement
   }
-  if (!isQuiet && newestFittingMinor !== defaultConfig.chart)
-    printRemarks(io, sources, [
-      {
-        kind: 'note',
-        message: `Chart ${newestFittingMinor} is used, the newest one with all of these settings.`,
-      },
-    ])
-  return requireVersion(newestFittingMinor)
-}
-
-/** Prints remarks on standard error. */
-export function printRemarks(
-  io: InputIo,
-  sources: readonly CommandInput[],
-  remarks: readonly FileRemark[],
-): void {
-  for (const { kind, message, line, file } of remarks) {
-    const name = file ?? sources.map((source) => source.name).join(', ')
-    const place = line === undefined ? name : `${name}:${line}`
-    io.err(`${place}: ${kind === 'unreadable' ? 'Helm cannot read this file. ' : ''}${message}\n`)
-  }
-}
-
-/**
- * Returns the imported release and prints the remarks on its files. If the import failed, prints the reason
- * and returns null.
- */
-export function acceptImport(
-  io: InputIo,
-  sources: readonly CommandInput[],
-  imported: ImportResult,
-): ImportedRelease | null {
-  if (imported.ok) {
-    io.secrets?.add(imported.values)
-    printRemarks(io, sources, listFileRemarks(imported))
-    return imported
-  }
-  io.err(`${describeRejection(imported.file ?? sources[0]?.name ?? '', imported).join('\n')}\n`)
-  return null
-}
-
-interface RenderingOptions {
-  readonly isUpgrade: boolean
-  readonly kubeVersion: string
-  /**
-   * False if the values may still contain placeholders such as `${NAME}`, which are then removed before
-   * rendering. Default: true.
-   */
-  readonly isFilled?: boolean
-}
-
-/**
- * Renders the release as Helm would. If Helm would reject it, prints the reasons on standard error and
- * returns null.
- */
-export function renderRelease(
-  io: InputIo,
-  loaded: LoadedRelease,
-  { isUpgrade, kubeVersion, isFilled = true }: RenderingOptions,
-): (RenderedValues & Pick<ImportedRelease, 'values'>) | null {
-  const { sources, version, release } = loaded
-  const imported = acceptImport(io, sources, loaded.imported)
-  if (!imported) return null
-  const { values } = imported
-  const renderedValues = isFilled ? values : removePlaceholders(values)
-  const result = renderValues(version, {
-    text: renderedValues,
-    release: { ...release, isUpgrade },
-    kubeVersion,
-  })
-  if (result.ok) return { ...result, values }
-  // For an error inside a template, name the setting that caused it, if we can tell.
-  const {
-    message,
-    paths: [path],
-  } = explainTemplateError(renderedValues, result)
-  const rejected = result.kind === 'render' && path ? { message, path } : result
-  io.err(`${describeRejection(sources[0]?.name ?? '', rejected, imported.find).join('\n')}\n`)
-  return null
 }
 
 /** Returns the installer that a file describes, unless `--installer` names a different tool. */

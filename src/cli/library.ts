@@ -1,6 +1,5 @@
 import type { Json } from '../core/index.ts'
 import type * as Api from './api.d.ts'
-import type { CommandInput } from './command.ts'
 import type { WithNotes } from './operations/notes.ts'
 import { createTextInput } from './operations/text-input.ts'
 import { checkOptions } from './options/parse.ts'
@@ -8,6 +7,7 @@ import type { OptionTable } from './options/table.ts'
 import { sanitiseLogText } from './print.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
 import { UsageError } from './usage-error.ts'
+import type { CommandInput } from './read-input.ts'
 
 /**
  * The public functions of the npm package. Each loads the operation behind its CLI command on first use, and

@@ -15,22 +15,18 @@ import {
   valuesField,
 } from '../core/text/requests/fields.ts'
 import { type AnswerError, toAnswerError, renderRequestFields } from './render-batch.ts'
-import {
-  findVersion,
-  describeUnknownChart,
-  renderDefaults,
-  type ExitCode,
-  type Io,
-  readLines,
-} from './command.ts'
+import { renderDefaults, type ExitCode, type Io } from './command.ts'
 import { answerEach } from './lines.ts'
 import { isInstalled, readReleaseContext } from './lint/check-values.ts'
 import { stringifyEscaped, toSafeLine } from './print.ts'
-import { loadRelease, acceptImport } from './inputs.ts'
+import { loadRelease } from './inputs.ts'
 import { defineConfigurationOptions, type ConfigurationOptions, batchOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import type { Config } from '../core/config.ts'
+import { describeUnknownChart, findVersion } from './built-in-charts.ts'
+import { readLines } from './read-input.ts'
+import { acceptImport } from './print-remarks.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
 

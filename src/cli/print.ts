@@ -8,26 +8,36 @@ const controlCharacters =
   /[\u0000-\u0009\u000b-\u001f\u007f-\u009f\u2028\u2029\u200e\u200f\u202a-\u202e\u2066-\u2069]+/g // oxlint-disable-line no-control-regex
 
 /**
- * Removes escape codes from a text of one or more lines, and disarms commands to the CI system. GitHub runs
- * `::name::` at the start of a line. Azure Pipelines and GitHub run `##vso[name]` and `##[name]` anywhere in
- * it.
+ * Matches the `##` of `##[error]` and `##vso[task.complete]`. Azure Pipelines and GitHub run such commands
+ * anywhere in a line.
+ */
+const hashCommandPattern = /##(?=\[|vso\[)/gi
+
+/**
+ * Matches the indentation and the first colon of `::error::`. GitHub runs such a command at the start of a
+ * line.
+ */
+const colonCommandPattern = /^(?<indent>[^\S\n]*):(?=:)/gm
+
+/**
+ * Removes escape codes from a text of one or more lines, and disarms commands to the CI system: `::name`
+ * becomes `: :name`, and `##[name]` becomes `# #[name]`.
  */
 export const sanitiseLogText = (text: string): string =>
   text
     .replaceAll(controlCharacters, ' ')
-    // `::name` at the start of a line becomes `: :name`, and `##[name]` becomes `# #[name]`.
-    .replaceAll(/^([^\S\n]*):(?=:)/gm, '$1: ')
-    .replaceAll(/##(?=\[|vso\[)/gi, '# #')
+    .replaceAll(colonCommandPattern, '$<indent>: ')
+    .replaceAll(hashCommandPattern, '# #')
 
 /** Puts a name or value on one line, without control characters. */
 export const toSafeLine = (text: string): string =>
   text.replaceAll(controlCharacters, ' ').replaceAll(/ *\n+ */g, ' ')
 
-/** Prints JSON in which control characters and CI commands are escaped. It parses to the same value. */
+/** Returns JSON in which control characters and CI commands are escaped. It parses to the same value. */
 export const stringifyEscaped = (value: unknown, indent?: number): string =>
   JSON.stringify(value, null, indent)
     .replaceAll(controlCharacters, (characters) => Array.from(characters, toUnicodeEscape).join(''))
-    .replaceAll(/##(?=\[|vso\[)/gi, `${toUnicodeEscape('#')}#`)
+    .replaceAll(hashCommandPattern, `${toUnicodeEscape('#')}#`)
 
 const toUnicodeEscape = (character: string): string =>
   `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`

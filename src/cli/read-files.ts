@@ -1,9 +1,11 @@
 import { inputLimits, readInput } from '../core/exchange/import/index.ts'
 import { decodeFile } from '../core/index.ts'
 import { isZip, type NamedFile, readEntries, unzip } from '../repositories/index.ts'
-import { type CommandInput, type Input, type InputIo, readSource, readBytes } from './command.ts'
+import { type InputIo } from './command.ts'
 import { addFileSecrets } from './secrets/add-file-secrets.ts'
 import { UsageError } from './usage-error.ts'
+import type { Input, CommandInput } from './read-input.ts'
+import { readBytes, readSource } from './read-input.ts'
 
 // Reads folders and zip files, and the `Chart.yaml` beside a values file.
 

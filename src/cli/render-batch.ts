@@ -9,8 +9,9 @@ import {
   stringField,
 } from '../core/text/requests/fields.ts'
 import type { Rendered } from './api.d.ts'
-import { findVersion, nativeCodec, renderDefaults, describeUnknownChart } from './command.ts'
+import { nativeCodec, renderDefaults } from './command.ts'
 import { answerEach, type LineProblem } from './lines.ts'
+import { describeUnknownChart, findVersion } from './built-in-charts.ts'
 
 // The JSON that `render` prints, and `render --batch`, which answers each line of JSON with the objects that
 // Helm would create.

@@ -10,11 +10,12 @@ import { runBatch } from './batch.ts'
 import { type ExitCode, type Io, printExact, renderDefaults } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { stringifyEscaped } from './print.ts'
-import { loadRelease, renderRelease } from './inputs.ts'
+import { loadRelease } from './inputs.ts'
 import { valuesOptions, defineOutputOption, describeUnknownFormat, batchOption } from './options/common.ts'
 import { explainedRenderOptions, renderObjects } from './operations/render.ts'
 import type { OptionTable, OptionValues } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
+import { renderRelease } from './render-release.ts'
 
 // The commands `render` and `values`.
 

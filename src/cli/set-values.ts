@@ -16,10 +16,11 @@ import {
   type Path,
   set,
 } from '../core/index.ts'
-import { type InputIo, readSource } from './command.ts'
+import { type InputIo } from './command.ts'
 import { setOptions } from './options/common.ts'
 import { toFlag, type OptionValues } from './options/table.ts'
 import { UsageError } from './usage-error.ts'
+import { readSource } from './read-input.ts'
 
 // Applies Helm's `--set`, `--set-string`, `--set-json`, `--set-file` and `--set-literal` on top of the values
 // files.

@@ -1,18 +1,13 @@
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { type Finding, createYamlLocator, type Path } from '../core/index.ts'
 import { readTeamFile, type Team, buildTeamCheck } from '../core/checks/team/index.ts'
-import {
-  type Input,
-  type InputIo,
-  getInputName,
-  type Io,
-  createNodeEnvironment,
-  readSource,
-} from './command.ts'
+import { type InputIo, type Io, createNodeEnvironment } from './command.ts'
 import { type HostOptions, teamFileName } from './options/common.ts'
 import { toFlag, toOptionName } from './options/table.ts'
 import { UsageError } from './usage-error.ts'
 import { formatColumns, sanitiseLogText } from './print.ts'
+import type { Input } from './read-input.ts'
+import { readSource, getInputName } from './read-input.ts'
 
 // A team can keep its own rules and its default options in one YAML file, which applies to all folders below
 // it. This module finds that file, and completes the options of a command with it.

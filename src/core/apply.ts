@@ -3,70 +3,8 @@ import type { JsonObject } from './text/json.ts'
 import { isNameAssumed, renameToMatchSelectors } from './cluster/assumptions/assume.ts'
 import { equals, type PathChange, set, unset } from './text/values/tree.ts'
 
-// `apply` is the only way to change a `Config`. Every edit of the user, every fix and every preset is a
-// `Patch` that goes through it.
-
-const isSameStart = (start: ValuesStart, other: ValuesStart): boolean =>
-  start.presetId === other.presetId &&
-  start.text === other.text &&
-  start.isGiven === other.isGiven &&
-  equals([...start.presetOptions], [...other.presetOptions])
-
-/**
- * Applies a patch to a config and returns the result; the input is never mutated. `patch.overrides` first
- * replaces all overrides, then `patch.edits` run in order. Unchanged fields keep their identity, and `config`
- * itself is returned if nothing changes, so callers can compare with `===`.
- */
-export function apply(config: Config, patch: Patch): Config {
-  const chart = patch.chart ?? config.chart
-  const cluster = mergeFields(config.cluster, patch.cluster)
-  const overrides = patchOverrides(config.overrides, patch)
-  // As long as the user has not named the release, its name follows the label selectors in the values.
-  const baseRelease =
-    overrides !== config.overrides && isNameAssumed(config)
-      ? renameToMatchSelectors(overrides, config.release)
-      : config.release
-  const release = mergeFields(baseRelease, patch.release)
-  // The other fields are replaced as a whole.
-  const {
-    host = config.host,
-    text = config.text,
-    invalidText = config.invalidText,
-    notSecret = config.notSecret,
-  } = patch
-  const mutes = patch.mutes && !equals(patch.mutes, config.mutes) ? patch.mutes : config.mutes
-  const confirmedChecks =
-    patch.confirmedChecks && !equals([...patch.confirmedChecks], [...config.confirmedChecks])
-      ? patch.confirmedChecks
-      : config.confirmedChecks
-  const start = patch.start && !isSameStart(patch.start, config.start) ? patch.start : config.start
-  // `aside` holds the answers that the user has switched away from. Two empty lists count as unchanged.
-  const isAsideStillEmpty = patch.aside?.length === 0 && config.aside.length === 0
-  const aside = patch.aside && !isAsideStillEmpty ? patch.aside : config.aside
-  const nextConfig: Config = {
-    chart,
-    release,
-    cluster,
-    host,
-    overrides,
-    text,
-    invalidText,
-    mutes,
-    confirmedChecks,
-    start,
-    aside,
-    // The field exists only while the user has marked a value as "Not a secret".
-    ...(notSecret && notSecret.length > 0 && { notSecret }),
-  }
-  return configFields.every((field) => nextConfig[field] === config[field]) ? config : nextConfig
-}
-
-/** Returns the overrides after the patch, or `overrides` itself if their content stays the same. */
-function patchOverrides(overrides: JsonObject, patch: Patch): JsonObject {
-  let patched = patch.overrides && !equals(patch.overrides, overrides) ? patch.overrides : overrides
-  for (const edit of patch.edits ?? []) patched = applyEdit(patched, edit)
-  return equals(patched, overrides) ? overrides : patched
-}
+// `applyPatch` is the only way to change a `Config`. Every edit of the user, every fix and every starting
+// point is a `Patch` that goes through it.
 
 const configFields = [
   'chart',
@@ -81,18 +19,66 @@ const configFields = [
   'start',
   'aside',
   'notSecret',
-] as const
+] as const satisfies readonly (keyof Config)[]
 
 /**
- * Converts one entry of a `diff` to an edit: `set` the new value, or `unset` the path if the value was
- * removed.
+ * Applies a patch to a config and returns the result; the input is never mutated. `patch.overrides` first
+ * replaces all overrides, then `patch.edits` run in order. `release` and `cluster` are merged, and the other
+ * fields are replaced. Unchanged fields keep their identity, and `config` itself is returned if nothing
+ * changes, so callers can compare with `===`.
+ */
+export function apply(config: Config, patch: Patch): Config {
+  const overrides = patchOverrides(config.overrides, patch)
+  const {
+    host: hostFacts = config.host,
+    text = config.text,
+    invalidText = config.invalidText,
+    notSecret: nonSecrets = config.notSecret,
+  } = patch
+  const nextConfig: Config = {
+    chart: patch.chart ?? config.chart,
+    release: mergeFields(updateAssumedName(config, overrides), patch.release),
+    cluster: mergeFields(config.cluster, patch.cluster),
+    host: hostFacts,
+    overrides,
+    text,
+    invalidText,
+    mutes: replaceUnlessSame(config.mutes, patch.mutes, equals),
+    confirmedChecks: replaceUnlessSame(config.confirmedChecks, patch.confirmedChecks, (a, b) =>
+      equals([...a], [...b]),
+    ),
+    start: replaceUnlessSame(config.start, patch.start, isSameStartingPoint),
+    // These are the answers that the user has switched away from.
+    aside: replaceUnlessSame(config.aside, patch.aside, areBothEmpty),
+    // The field exists only while the user has marked a value as "Not a secret".
+    ...(nonSecrets && nonSecrets.length > 0 && { notSecret: nonSecrets }),
+  }
+  const isUnchanged = configFields.every((field) => nextConfig[field] === config[field])
+  return isUnchanged ? config : nextConfig
+}
+
+/**
+ * Returns the edit that gives `path` the value `after`, or removes it if that is undefined. It takes an entry
+ * of a `diff`.
  */
 export const toEdit = ({ path, after }: Pick<PathChange, 'path' | 'after'>): Edit =>
   after === undefined ? { op: 'unset', path } : { op: 'set', path, value: after }
 
-/** Applies one edit to the overrides. */
-export function applyEdit(overrides: JsonObject, change: Edit): JsonObject {
-  return change.op === 'set' ? set(overrides, change.path, change.value) : unset(overrides, change.path)
+export function applyEdit(overrides: JsonObject, edit: Edit): JsonObject {
+  return edit.op === 'set' ? set(overrides, edit.path, edit.value) : unset(overrides, edit.path)
+}
+
+/** Returns the overrides after the patch, or `overrides` itself if their content stays the same. */
+function patchOverrides(overrides: JsonObject, patch: Patch): JsonObject {
+  let patchedOverrides = replaceUnlessSame(overrides, patch.overrides, equals)
+  for (const edit of patch.edits ?? []) patchedOverrides = applyEdit(patchedOverrides, edit)
+  return equals(patchedOverrides, overrides) ? overrides : patchedOverrides
+}
+
+/** As long as the user has not named the release, its name follows the label selectors in the values. */
+function updateAssumedName(config: Config, newOverrides: JsonObject): Config['release'] {
+  if (newOverrides === config.overrides || !isNameAssumed(config)) return config.release
+  return renameToMatchSelectors(newOverrides, config.release)
 }
 
 /**
@@ -100,8 +86,30 @@ export function applyEdit(overrides: JsonObject, change: Edit): JsonObject {
  * differs.
  */
 function mergeFields<Part extends object>(part: Part, changes: Partial<Part> | undefined): Part {
-  const differs = Object.entries(changes ?? {}).some(
+  const hasChange = Object.entries(changes ?? {}).some(
     ([key, value]) => !Object.is(part[key as keyof Part], value),
   )
-  return differs ? { ...part, ...changes } : part
+  return hasChange ? { ...part, ...changes } : part
+}
+
+/** Keeps the identity of `oldValue` if there is no new value, or if it has the same content. */
+function replaceUnlessSame<Value>(
+  oldValue: Value,
+  newValue: Value | undefined,
+  isSame: (a: Value, b: Value) => boolean,
+): Value {
+  return newValue && !isSame(newValue, oldValue) ? newValue : oldValue
+}
+
+function isSameStartingPoint(a: ValuesStart, b: ValuesStart): boolean {
+  return (
+    a.presetId === b.presetId &&
+    a.text === b.text &&
+    a.isGiven === b.isGiven &&
+    equals([...a.presetOptions], [...b.presetOptions])
+  )
+}
+
+function areBothEmpty(a: readonly unknown[], b: readonly unknown[]): boolean {
+  return a.length === 0 && b.length === 0
 }

@@ -6,10 +6,10 @@ import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
 import { buildPageEnvironment, useWizard } from '../base/state/store.ts'
-import { loadCachedChart } from '../compare/sides.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
 import type { PreviousRelease, Config } from '../../core/config.ts'
+import { loadCachedChart } from '../compare/render-sides.ts'
 
 // Shows the errors and warnings that a change would add to a running virtual cluster (`previous`), and the
 // known defects of the chart versions that an upgrade passes through.

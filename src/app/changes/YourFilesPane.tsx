@@ -2,12 +2,12 @@ import { useMemo } from 'react'
 import { isPrivateFile } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { FileChange } from '../../repositories/edit/file-change.ts'
-import { busyPlaceholder } from '../base/loading/first-paint.tsx'
 import { useCopyableText } from '../output/FileActions.tsx'
 import { FileDiffs, Instructions } from '../base/components/FileDiffs.tsx'
 import { downloadFileChange } from './upgrade-files.ts'
 import { useFileChange } from './use-file-change.ts'
 import styles from './UpgradePane.module.css'
+import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 const savePatches = (): void => void downloadFileChange('patches')
 

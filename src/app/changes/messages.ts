@@ -2,6 +2,7 @@ import { t } from '../../i18n/index.ts'
 
 /** The texts of the Changes and Apply steps, which edit a running virtual cluster. */
 export const messages = {
+  // The overview of what changes, and of the effects.
   release: () => t`Name, purpose and tool`,
   unnamed: () => t`not confirmed`,
   whyNames: () => t`Until you confirm name and namespace, the commands have placeholders.`,
@@ -34,6 +35,7 @@ export const messages = {
   appliesImmediately: () => t`Applies immediately.`,
   appliesWithRestart: () => t`Applies with a restart.`,
 
+  // The upgrade plan and its questions.
   whichHost: () => t`Which Kubernetes version does the host cluster run?`,
   whyHost: () => t`On this upgrade path, the virtual cluster follows the host version and may be downgraded.`,
   stops: () => t`Intermediate versions`,

@@ -3,7 +3,6 @@ import type { Changes } from '../../core/cluster/changes/index.ts'
 import { resolveInstaller } from '../../core/index.ts'
 import { type PlanInput, commandTakesValuesFile } from '../../core/operate/plan/plan.ts'
 import { trackLoad } from '../../ui/pending-loads.ts'
-import { yieldToMain } from '../base/loading/first-paint.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { mayEditFiles, type UserFiles, useUserFiles } from '../base/state/own-files.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -12,6 +11,7 @@ import { messages } from './messages.ts'
 import { shallow } from 'zustand/shallow'
 import type { FileChange } from '../../repositories/edit/file-change.ts'
 import type { Config } from '../../core/config.ts'
+import { yieldToMain } from '../base/loading/scheduling.ts'
 
 // Turns the edits that the user made to a running virtual cluster into a "file change": patches for the
 // user's own files, with the upgrade plan.

@@ -19,10 +19,9 @@ import {
   type LinkBaselines,
   type ComparedPart,
   type ComparisonSides,
-  useDerivedSides,
   buildComparisonSides,
-  type ChartLoadResult,
 } from './sides.ts'
+import { type ChartLoadResult, useDerivedSides } from './render-sides.ts'
 
 // The output tab "Compare". It compares the current values or manifests with a baseline (`against`): the
 // running release (`previous`), the chart defaults, another chart version (`other`), a shared link or the

@@ -17,8 +17,8 @@ import {
 } from './describe-differences.ts'
 import styles from './Differences.module.css'
 import { messages } from './messages.ts'
-import type { DerivedSide, DerivedSides } from './sides.ts'
 import { comparePair, SummaryChanges } from './SummaryChanges.tsx'
+import type { DerivedSides, DerivedSide } from './render-sides.ts'
 
 // The two bodies of the tab "Compare": `ManifestsDiff` for the Kubernetes objects, and `ValuesDiff` for the
 // settings.

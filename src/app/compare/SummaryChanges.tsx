@@ -19,7 +19,7 @@ import {
   SummaryRows,
 } from '../summary/Summary.tsx'
 import { formatTotalFootprint } from '../summary/totals.ts'
-import type { DerivedSide, DerivedSides } from './sides.ts'
+import type { DerivedSides, DerivedSide } from './render-sides.ts'
 
 // Compares two configurations by their summaries, which describe each group of settings in one row of plain
 // words.

@@ -3,8 +3,10 @@ import { compareManifests } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject } from '../../core/index.ts'
 import { describeChangedObjects, listObjectEntries, buildManifestDiffTexts } from './describe-differences.ts'
-import { type DerivedSide, type DerivedSides, decodeSecretManifest, loadCachedChart } from './sides.ts'
 import type { Config } from '../../core/config.ts'
+import type { DerivedSides, DerivedSide } from './render-sides.ts'
+import { decodeSecretManifest } from './decode-secret.ts'
+import { loadCachedChart } from './render-sides.ts'
 
 async function end(changes: Partial<Config>): Promise<DerivedSide> {
   const config = { ...defaultConfig, chart: '0.36', ...changes }

@@ -6,7 +6,8 @@ import {
 } from '../../core/cluster/changes/index.ts'
 import { get, type Json, type Manifest, dumpManifests } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { type DerivedSides, decodeSecretManifest } from './sides.ts'
+import type { DerivedSides } from './render-sides.ts'
+import { decodeSecretManifest } from './decode-secret.ts'
 
 // Describes how the Kubernetes objects of two configurations differ, for the tab "Compare": as one sentence,
 // as a list, and as two texts for a diff.

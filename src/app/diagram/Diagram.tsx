@@ -10,7 +10,6 @@ import {
 import { type Footprint, planMachines, type Readiness, assessReadiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { describeUnmetFailures, findUnmetFailures } from '../../wizard/steps/high-availability/failures.ts'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { memoSelector, useDeferredSelector } from '../base/state/store.ts'
 import { whatIfAddress, openWhatIf } from '../base/state/what-if.ts'
 import styles from './Diagram.module.css'
@@ -23,13 +22,14 @@ import { messages } from './messages.ts'
 import { DiagramFrame } from './Picture.tsx'
 import { PodGrid } from './PodGrid.tsx'
 import { formatDiskSizes, selectFootprint } from './volume-sizes.ts'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 // The diagram above the values file. It draws the pods on the host's nodes in the worst placement that their
 // scheduling rules allow, says which failures the API and DNS survive, and shows the resource footprint.
 // Clicking a node simulates its failure. An "installation" is the planned pods together with the host's
 // nodes.
 
-const FootprintDialog = lazyWithPreload(() => import('./FootprintDialog.tsx'), null)
+const FootprintDialog = lazyWithPreload(() => import('./FootprintDialog.tsx'), { fallback: null })
 
 const selectMachines = memoSelector(({ config }) => planMachines(config))
 /** Deferred like the pods, so that the headline always describes the pods that are shown. */

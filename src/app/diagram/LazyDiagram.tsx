@@ -1,15 +1,19 @@
 import { useId, useState } from 'react'
-import { waitForRuleChunks, lazyAfterPaint } from '../base/loading/first-paint.tsx'
+import { waitForRuleChunks } from '../base/loading/first-paint.tsx'
 import { useFirstVerdict } from '../base/loading/first-verdict.ts'
 import { useNarrowScreen } from '../base/state/output-view.ts'
 import styles from './LazyDiagram.module.css'
+import { lazyAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // Loads the diagram of the pods after the first paint. Until then, a new visitor sees a copy that the build
 // has drawn, with its buttons disabled.
 
 /** Has the height of the diagram, to avoid a layout shift. */
 const placeholder = <div className={styles['frame']} aria-busy="true" />
-const Diagram = lazyAfterPaint(() => import('./Diagram.tsx'), placeholder, waitForRuleChunks)
+const Diagram = lazyAfterPaint(() => import('./Diagram.tsx'), {
+  fallback: placeholder,
+  waitBeforeImport: waitForRuleChunks,
+})
 export const preloadDiagram = Diagram.preload
 
 /** React hydrates an element with these props without looking at its children. It never writes this text. */
@@ -19,7 +23,7 @@ const keepPrerenderedChildren = { dangerouslySetInnerHTML: { __html: '' }, suppr
 export function LazyDiagram({ isForPhones = false }: { readonly isForPhones?: boolean }): React.ReactNode {
   const id = useId()
   const [isPrerendered] = useState(() => import.meta.env.SSR || document.getElementById(id) !== null)
-  const isPhone = useNarrowScreen(isForPhones)
+  const isPhone = useNarrowScreen({ isEnabled: isForPhones })
   // While the check results from the build are valid, keep the drawing that the build put into the page.
   if (useFirstVerdict() && isPrerendered)
     return (

@@ -118,7 +118,7 @@ interface SimulationProps extends ScenarioProps, TableProps {}
 
 function Simulation({ installation, failure, onFailure, ...table }: SimulationProps): React.JSX.Element {
   const volumeSizes = formatDiskSizes(useWizard(selectFootprint))
-  const isNarrow = useNarrowScreen(true)
+  const isNarrow = useNarrowScreen()
   const topRef = useRef<HTMLDivElement>(null)
   /** On phones, the answer is far above the table. */
   const selectFailure = (next: Failure | null): void => {

@@ -1,5 +1,4 @@
 import { t } from '../../i18n/index.ts'
-import { yieldToMain } from '../base/loading/first-paint.tsx'
 import { isLinkFragment } from '../base/routing/link-fragment.ts'
 import type { DraftResult } from '../base/state/drafts.ts'
 import { notify } from '../base/state/notices.ts'
@@ -19,6 +18,7 @@ import { saveTabState } from '../base/state/tab-state.ts'
 import { createUniqueId } from '../base/components/unique-id.ts'
 import { saveAfterEdits } from './keep-saving.ts'
 import type { Config } from '../../core/config.ts'
+import { yieldToMain } from '../base/loading/scheduling.ts'
 
 // Saves the user's work automatically as a draft in local storage. Each browser tab has its own draft, and
 // uses a Web Lock to notice that it was duplicated.

@@ -7,8 +7,8 @@ import {
   targetIds,
 } from '../../core/exchange/installers/index.ts'
 import { readLocalStorage, writeLocalStorage as writeToStorage } from '../base/state/storage.ts'
-import { exportOptionsKey } from '../base/state/version-advice.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
+import { exportOptionsKey } from '../base/state/initial-config.ts'
 
 // Holds the export options, such as the target tool and the shell, and saves them in the browser.
 

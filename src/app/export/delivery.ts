@@ -48,7 +48,7 @@ export function getCurrentDelivery(parcel: DeliveryKind): PageDelivery {
   // The files for a tool cover a whole fleet. The values text and the manifests are those that the page
   // shows.
   const coversFleet = parcel === 'tool' || parcel === 'everything'
-  const defaultFleetView = parcel === 'text' ? 'all' : 'first'
+  const defaultFleetView = parcel === 'text' ? 'shared-values' : 'first-member'
   const { config, catalog, view } = coversFleet ? getWizardState() : getShownClusterState(defaultFleetView)
   const { isLinked, ...options } = getExportChoices()
   const link = isLinked ? buildEmbeddedLink(getWizardState().config) : null

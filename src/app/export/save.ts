@@ -7,10 +7,10 @@ import { notify } from '../base/state/notices.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { listFleetNames } from '../base/state/shown-cluster.ts'
 import { getWizardState, waitUntilReady } from '../base/state/store.ts'
-import { toStoredTargetId } from '../base/state/version-advice.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
 import { chooseSecrets, getCurrentDelivery } from './delivery.ts'
 import { saveZip } from './save-zip.ts'
+import { toStoredTargetId } from '../base/state/initial-config.ts'
 
 // Handles the download buttons. A "parcel" names what to download: the values text, the manifests, the files
 // for the tool, or everything.

@@ -7,7 +7,6 @@ import { VerdictLine } from '../../ui/Panel.tsx'
 import { steps } from '../../wizard/steps/index.ts'
 import { findFirstFieldPlace } from '../../wizard/steps/pages.ts'
 import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { FixDialog } from '../base/components/FixDialog.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
@@ -25,10 +24,11 @@ import { AcceptedFindings } from './AcceptedFindings.tsx'
 import styles from './Findings.module.css'
 import { combineSafeFixes } from './fix-several.ts'
 import { acceptMessages, panelMessages as messages } from './messages.ts'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 // The Findings page. It lists all violated rules with their fixes, most severe first.
 
-const AcceptDialog = lazyWithPreload(() => import('./AcceptDialog.tsx'), null)
+const AcceptDialog = lazyWithPreload(() => import('./AcceptDialog.tsx'), { fallback: null })
 
 export default function Findings(): React.JSX.Element {
   const view = useWizard((state) => state.view)

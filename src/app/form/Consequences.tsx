@@ -2,11 +2,11 @@ import { useEffect, useState } from 'react'
 import { diffValues, isPackageId, listHostPermissions, type View } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { loadAnyChart } from '../base/loading/chart-version.ts'
-import { runAfterNextFrame } from '../base/loading/first-paint.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
 import styles from './FieldFrame.module.css'
 import type { Edit } from '../../core/config.ts'
+import { runAfterNextFrame } from '../base/loading/scheduling.ts'
 
 // The note below a setting that is in use. It says what the setting needs from the host cluster, and which
 // RBAC permissions it adds. The permissions are found by rendering the chart again with the setting off.

@@ -15,7 +15,8 @@ import { summariseEntry } from './codecs.ts'
 import { StepContext, translateEntry } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { FieldRow } from './FieldRow.tsx'
-import { findDefaultAnswer, FormFrame, listShownEntryIndexes } from './shown.ts'
+import { findDefaultAnswer, listShownEntryIndexes } from './shown.ts'
+import { FormFrame } from './field-layout.ts'
 
 // Renders the entries of a step. An entry is either a field for one setting, or a question with a few answers
 // that each set several values.

@@ -15,7 +15,7 @@ import { FindingCards, StepContext, useFieldFindings } from './FieldFindings.tsx
 import styles from './FieldFrame.module.css'
 import { holdPlaceHandlers } from '../base/components/hold-place.ts'
 import { HasLicenceTag, LicenceTag, describeTier } from './LicenceTag.tsx'
-import { FormFrame } from './shown.ts'
+import { FormFrame } from './field-layout.ts'
 
 // The frame around every form control: its label, help, licence tag, error and findings. An "anchor" is the
 // ID of a field's row, usually the dotted path of its setting.

@@ -5,7 +5,8 @@ import type { ComponentRow, ComponentTable } from '../../wizard/form/step.ts'
 import { useDeepSelector, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import styles from './PartTable.module.css'
-import { FormFrame, isCellShown } from './shown.ts'
+import { isCellShown } from './shown.ts'
+import { FormFrame } from './field-layout.ts'
 
 // A table of form controls, with a row for each component (such as the control plane or etcd) and a column
 // for each setting.

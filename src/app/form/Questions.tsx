@@ -15,7 +15,8 @@ import { HasLicenceTag, LicenceTag } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
 import { PartTable } from './PartTable.tsx'
 import styles from './Questions.module.css'
-import { FormFrame, isFieldSetShown, isEntrySet, isEntryShown } from './shown.ts'
+import { isFieldSetShown, isEntrySet, isEntryShown } from './shown.ts'
+import { FormFrame } from './field-layout.ts'
 
 // Renders the field sets of a step: as plain rows, or as a collapsible section (a "fold").
 

@@ -8,7 +8,6 @@ import { getEntryAnchor, formSteps } from '../../wizard/steps/pages.ts'
 import type { BlockName, FieldGroup, Step } from '../../wizard/form/step.ts'
 import { identitySwitch } from '../../wizard/steps/workloads/features.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
 import { FieldFindings, StepContext } from './FieldFindings.tsx'
@@ -30,11 +29,12 @@ import styles from './StepPage.module.css'
 import { StoreTable } from './StoreTable.tsx'
 import { SyncTable } from './SyncTable.tsx'
 import { Hardening } from './Hardening.tsx'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 // Renders a step of the wizard from its definition in `src/wizard`. A step consists of groups of fields. A
 // group may also have a "block": a custom component.
 
-const CloudIdentity = lazyWithPreload(() => import('./CloudIdentity.tsx'), null)
+const CloudIdentity = lazyWithPreload(() => import('./CloudIdentity.tsx'), { fallback: null })
 
 function CloudIdentityIfEnabled(): React.JSX.Element {
   const isOn = useWizard(({ config, view }) => identitySwitch.isActive(config, view))

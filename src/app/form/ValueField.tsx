@@ -5,7 +5,6 @@ import { Tag } from '../../ui/Text.tsx'
 import { writeField } from '../../wizard/form/field-value.ts'
 import { getEntryAnchor } from '../../wizard/steps/pages.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { tryAction } from '../base/state/dispatch.ts'
 import { describeRunningValue } from '../base/state/running-values.ts'
@@ -17,14 +16,16 @@ import { type SuggestedValue, FieldFrame } from './FieldFrame.tsx'
 import { buildStableFindingKey } from './findings-at.ts'
 import { describeTier } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
-import { FormFrame, isEntrySet } from './shown.ts'
+import { isEntrySet } from './shown.ts'
 import styles from './ValueField.module.css'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { FormFrame } from './field-layout.ts'
 
 // Wraps the control of one setting with its label, help, reset button, error and findings. `entry` is the
 // field's definition, and `facts` is what the chart's schema says about the setting. A field with a "lens"
 // edits only a part of the value.
 
-const LongHelp = lazyWithPreload(() => import('./LongHelp.tsx'), null)
+const LongHelp = lazyWithPreload(() => import('./LongHelp.tsx'), { fallback: null })
 
 /** The licence that a setting needs, and whether it is deprecated. */
 function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element {

@@ -22,9 +22,9 @@ import {
   formatOptionLabel,
 } from './codecs.ts'
 import { formMessages, messages } from './messages.ts'
-import { FormFrame } from './shown.ts'
 import { useValueField, formatDefaultValue } from './use-setting.ts'
 import { ValueField } from './ValueField.tsx'
+import { FormFrame } from './field-layout.ts'
 
 // The form controls for chart settings: checkboxes, options, steppers, switches and text. Each gets `facts`
 // (what the chart's schema says about the setting) and `entry` (the definition of its field).

@@ -1,4 +1,4 @@
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 /**
  * The lazily loaded component for all steps with form fields. The first step does not need it. Call `preload`

@@ -1,4 +1,3 @@
-import { createContext } from 'react'
 import { equals } from '../../core/index.ts'
 import { getDottedValue } from '../../wizard/form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../wizard/form/field.ts'
@@ -6,21 +5,28 @@ import type { CellEntry, QuestionEntry, StepEntry, FieldGroup, FieldSet } from '
 import type { WizardState } from '../base/state/store.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
 
-// Decides which parts of a step are visible, and which fields differ from the chart defaults. A step has
-// groups, a group has field sets, and a field set has entries. Each may have a condition, `when`.
+// Decides which parts of a form step are shown, and which fields differ from the chart defaults. A step has
+// groups. The rows, collapsible folds and table cells of a group are all field sets, which have entries:
+// fields and questions. Each of these may have a condition, `when`.
 
 export { isEntryShown, isPlaceShown } from '../base/state/visible-entries.ts'
 
 type ConditionalEntries = Pick<FieldSet, 'entries' | 'when'>
 
-/** The indices of the visible entries of a field set; empty if the set does not apply. */
-export const listShownEntryIndexes = (
-  { entries, when }: ConditionalEntries,
-  state: WizardState,
-): readonly number[] =>
-  when?.(state.config, state.view) === false
-    ? []
-    : entries.flatMap((entry, index) => (isEntryShown(entry, state) ? [index] : []))
+/** The indexes of the entries of a field set that are shown; empty if its own condition fails. */
+export function listShownEntryIndexes(fieldSet: ConditionalEntries, state: WizardState): readonly number[] {
+  if (failsCondition(fieldSet, state)) return []
+  const shownIndexes: number[] = []
+  for (const [index, entry] of fieldSet.entries.entries()) {
+    if (isEntryShown(entry, state)) shownIndexes.push(index)
+  }
+  return shownIndexes
+}
+
+/** A part without a condition never fails. */
+function failsCondition(part: ConditionalEntries | FieldGroup, { config, view }: WizardState): boolean {
+  return part.when?.(config, view) === false
+}
 
 export const isFieldSetShown = (fieldSet: ConditionalEntries, state: WizardState): boolean =>
   listShownEntryIndexes(fieldSet, state).length > 0
@@ -28,49 +34,36 @@ export const isFieldSetShown = (fieldSet: ConditionalEntries, state: WizardState
 export const isCellShown = (cell: CellEntry | undefined, state: WizardState): boolean =>
   cell !== undefined && isFieldSetShown(cell, state)
 
-/** Whether any row or fold of a group applies. */
+/** Whether any row or fold of a group is shown. */
 export const hasShownRows = ({ rows = [], folds = [] }: FieldGroup, state: WizardState): boolean =>
   [...rows, ...folds].some((fieldSet) => isFieldSetShown(fieldSet, state))
 
 export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
-  if (group.when?.(state.config, state.view) === false) return false
-  // A `block` is a custom component. The table of synced kinds applies only if workloads are synced to the
-  // host.
-  if (group.block === 'synced')
-    return syncsWorkloadsToHost(state.config, state.view) || hasShownRows(group, state)
+  if (failsCondition(group, state)) return false
+  const isSyncedKindsTable = group.block === 'synced'
+  if (isSyncedKindsTable) return syncsWorkloadsToHost(state.config, state.view) || hasShownRows(group, state)
+  // A `block` is a custom component.
   const hasOtherContent = (group.block ?? group.table ?? group.tabs) !== undefined
   return hasOtherContent || hasShownRows(group, state)
 }
 
 /** Returns the answer to a question that matches the chart defaults. */
-export const findDefaultAnswer = (entry: QuestionEntry, state: WizardState): string | null =>
-  entry.read({ ...state, view: { ...state.view, effective: state.catalog.defaults, minimal: {} } })
+export function findDefaultAnswer(question: QuestionEntry, state: WizardState): string | null {
+  const viewWithoutOverrides: WizardState['view'] = {
+    ...state.view,
+    effective: state.catalog.defaults,
+    minimal: {},
+  }
+  return question.read({ ...state, view: viewWithoutOverrides })
+}
 
 /** Whether an entry differs from the chart default. */
 export function isEntrySet(entry: StepEntry, state: WizardState): boolean {
-  const { view, catalog } = state
-  if ('choice' in entry) return entry.read(state) !== findDefaultAnswer(entry, state)
-  // `minimal` has the values that differ from the defaults. A lens reads only a part of the value.
-  const value = getDottedValue(view.minimal, entry.path)
-  if (!entry.lens) return value !== undefined
-  return !equals(entry.lens.read(value), entry.lens.read(getDottedValue(catalog.defaults, entry.path)))
+  const isQuestion = 'choice' in entry
+  if (isQuestion) return entry.read(state) !== findDefaultAnswer(entry, state)
+  const overriddenValue = getDottedValue(state.view.minimal, entry.path)
+  if (!entry.lens) return overriddenValue !== undefined
+  // A field with a lens edits only a part of the setting, so only that part is compared.
+  const defaultValue = getDottedValue(state.catalog.defaults, entry.path)
+  return !equals(entry.lens.read(overriddenValue), entry.lens.read(defaultValue))
 }
-
-/** Tells a field how its parent lays it out. */
-interface FieldLayout {
-  /**
-   * Set if the field is in a table, or side by side with others. `row` is the title of the row, and `below`
-   * is the element for errors and findings. Inline fields show their own titles.
-   */
-  readonly cell: {
-    readonly row: string
-    readonly below: HTMLElement | null
-    /** The line below a table, for the help of the field in use. */
-    readonly helpLine?: HTMLElement | null
-    readonly isInline?: true
-  } | null
-  /** Shown after the field's help. */
-  readonly note: string | null
-}
-
-export const FormFrame = createContext<FieldLayout>({ cell: null, note: null })

@@ -41,7 +41,7 @@ interface FactRowProps {
  */
 function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Element {
   const question = useWizard(({ view }) => view.questions.find((candidate) => candidate.fact === fact))
-  const [title, help] = messages.facts[fact]()
+  const { title, help } = messages.facts[fact]()
   return (
     <LabelledInput
       id={buildInputId(fact)}
@@ -93,7 +93,7 @@ const useFactField = (
 ) =>
   useTextField<string | number | null>({
     name: buildInputId(fact),
-    title: () => messages.facts[fact]()[0],
+    title: () => messages.facts[fact]().title,
     schema: createParserSchema<string | number | null>((text) =>
       text === '' ? { ok: true, value: null } : parse(text),
     ),

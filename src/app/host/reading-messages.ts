@@ -1,9 +1,10 @@
 import { t } from '../../i18n/index.ts'
 import type { Fact } from '../../core/config.ts'
 
-// The texts of the dialog "Host cluster".
+// The texts of the dialog "Host cluster": for the check with kubectl, for facts that the user enters by hand,
+// and for the list of requirements.
 
-/** For reading facts from pasted kubectl output. */
+/** For checking the host cluster with pasted kubectl output. */
 export const readingMessages = {
   title: () => t`Host cluster`,
   titleOfRunning: () => t`Check the host cluster`,
@@ -62,12 +63,12 @@ export const answerMessages = {
   notSure: () => t`Not sure`,
   notKnown: () => t`Not known`,
   facts: {
-    platform: () => [t`Platform`, t`Platforms have different storage classes.`],
-    nodes: () => [t`Nodes`, t`How many can run these pods?`],
-    zones: () => [t`Zones`, t`Only zones in the label topology.kubernetes.io/zone count.`],
-    kubeVersion: () => [t`Kubernetes version`, t`"kubectl version" shows it.`],
-    licence: () => [t`Licence`, t`Your vCluster Platform plan.`],
-  } satisfies Record<Fact, () => readonly [title: string, help: string]>,
+    platform: () => ({ title: t`Platform`, help: t`Platforms have different storage classes.` }),
+    nodes: () => ({ title: t`Nodes`, help: t`How many can run these pods?` }),
+    zones: () => ({ title: t`Zones`, help: t`Only zones in the label topology.kubernetes.io/zone count.` }),
+    kubeVersion: () => ({ title: t`Kubernetes version`, help: t`"kubectl version" shows it.` }),
+    licence: () => ({ title: t`Licence`, help: t`Your vCluster Platform plan.` }),
+  } satisfies Record<Fact, () => { readonly title: string; readonly help: string }>,
   assumed: (version: string) => t`${version}, assumed`,
   sameInside: () => t`The virtual cluster can run the same version.`,
 }

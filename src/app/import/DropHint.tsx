@@ -1,6 +1,6 @@
 import { Icon } from '../../ui/Icon.tsx'
 import styles from './DropHint.module.css'
-import { messages } from './import-session.ts'
+import { messages } from './file-messages.ts'
 
 /** The overlay "Drop it here", which covers the page while a file or text is dragged over it. */
 export default function DropHint(): React.JSX.Element {

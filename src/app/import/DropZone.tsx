@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'react'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { waitForLocale } from '../../i18n/languages.ts'
 import { shouldHandleTransfer } from '../base/state/dropped.ts'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 // Imports a file or text that is dropped or pasted anywhere on the page.
 
-const DropHint = lazyWithPreload(() => import('./DropHint.tsx'), null)
+const DropHint = lazyWithPreload(() => import('./DropHint.tsx'), { fallback: null })
 
 /**
  * Copies the content first, because the browser empties `data` after the event, which may be before the

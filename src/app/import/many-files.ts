@@ -3,7 +3,8 @@ import { showClusters } from '../base/state/clusters.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { notify } from '../base/state/notices.ts'
 import { listFolderEntries } from '../base/loading/take-package.ts'
-import { messages, openImportText } from './import-session.ts'
+import { messages } from './file-messages.ts'
+import { openImportText } from './import-session.ts'
 
 // Reads folders, zip files and several files that the user has dropped or chosen, and opens the virtual
 // clusters in them.

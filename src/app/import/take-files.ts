@@ -3,7 +3,8 @@ import { languageId } from '../../i18n/index.ts'
 import { type DroppedContent, getDropReader } from '../base/state/dropped.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { isChartDirectoryEntry, isPackageFile, openUserChart } from '../base/loading/take-package.ts'
-import { readImportSource, type ImportSource, messages } from './import-session.ts'
+import { messages } from './file-messages.ts'
+import { readImportSource, type ImportSource } from './import-session.ts'
 import { isMultiFileImport, importFiles, openFolders } from './many-files.ts'
 
 // Decides what a dropped, pasted or chosen file or text is (a chart, a team's rules, several virtual

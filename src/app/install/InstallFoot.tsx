@@ -2,7 +2,6 @@ import { joinScriptParts } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useDelivery } from '../export/delivery.ts'
@@ -10,8 +9,9 @@ import { messages as exportMessages } from '../export/messages.ts'
 import { downloadParcel } from '../export/save.ts'
 import { findMainInstallStep } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
-const ApplyFoot = lazyWithPreload(() => import('../changes/ApplyFoot.tsx'), null)
+const ApplyFoot = lazyWithPreload(() => import('../changes/ApplyFoot.tsx'), { fallback: null })
 
 /**
  * The footer button of the last step, which is "Install" for a new virtual cluster and "Apply" for a running

@@ -9,7 +9,6 @@ import { flushEditorText, startUndoStep } from '../base/state/edit-values.ts'
 import { needsPreview } from '../base/state/needs-preview.ts'
 import { findMarkers, revealInManifests } from '../base/routing/place-finding.ts'
 import { getWizardState, useStableValue, useWizard } from '../base/state/store.ts'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { dispatch } from '../base/state/dispatch.ts'
 import {
   findTextProblems,
@@ -22,6 +21,7 @@ import {
   omitExplainedProblems,
 } from './known-problems.ts'
 import { askLanguage } from './ask-language.ts'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 // The code editor for the values file, with completion, help, underlines and quick fixes. It underlines
 // "problems", which a worker finds in the text, and "findings", which the rules find in the values.
@@ -89,7 +89,7 @@ function toQuickFix(offered: OfferedFix, isFirst: boolean, onPreview: (fix: Fix)
 
 const FixDialog = lazyWithPreload(
   async () => ({ default: (await import('../base/components/FixDialog.tsx')).FixDialog }),
-  null,
+  { fallback: null },
 )
 
 export default function ValuesEditor(

@@ -6,5 +6,5 @@ import languageWorkerUrl from './language.worker.ts?worker&url'
 
 /** Asks the page's only language worker for the completions, hover help or problems of a values text. */
 export const askLanguage: AskLanguageWorker = createLanguageClient(
-  createPortStarter('wizard-language', languageWorkerUrl, 'language'),
+  createPortStarter({ policyName: 'wizard-language', scriptUrl: languageWorkerUrl, workerName: 'language' }),
 )

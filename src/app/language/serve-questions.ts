@@ -11,7 +11,7 @@ import {
 import type { LanguageId } from '../../i18n/index.ts'
 import { loadLocale } from '../../i18n/languages.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
-import { yieldToMain } from '../base/loading/first-paint.tsx'
+import { yieldToMain } from '../base/loading/scheduling.ts'
 
 // The logic of the language worker, and the messages that it exchanges with the page. A "question" asks for
 // the completions, hover help or problems of a values text. `LanguageData` is what the answers need to know

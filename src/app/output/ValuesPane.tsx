@@ -37,7 +37,7 @@ const writing = { onEdit: typeValues, onUndo: withFlushedText(undo), onRedo: wit
 
 /** The findings to underline on phones. The editor finds its own, together with the problems of the text. */
 function usePhoneMarkers(text: string): readonly FindingMarker[] {
-  const isPhone = useNarrowScreen(true)
+  const isPhone = useNarrowScreen()
   const findings = useWizard(({ config, view }) =>
     isPhone && config.invalidText === null ? view.findings : null,
   )
@@ -124,7 +124,7 @@ function EditedValues(): React.JSX.Element {
 
 /** Shows the merged values of one of several virtual clusters, read-only. */
 function MemberValues(): React.JSX.Element {
-  const text = useShownCluster('all', selectValuesText)
+  const text = useShownCluster('shared-values', selectValuesText)
   useCopyableText(useMemo(() => () => text, [text]))
   return <TextPane label="values.yaml" text={text} />
 }
@@ -132,13 +132,13 @@ function MemberValues(): React.JSX.Element {
 /** The values that the user edits, or those of one of several virtual clusters. */
 export default function ValuesPane(): React.JSX.Element {
   const hasSeveral = useWizard(({ config }) => listFleetNames(config).length > 0)
-  const isMember = useShownName('all') !== ''
+  const isMember = useShownName('shared-values') !== ''
   return (
     <div className={styles['body']}>
       {isMember ? <MemberValues /> : <EditedValues />}
       {hasSeveral && (
         <p className={styles['clusters']}>
-          <ClusterChoice until="all" />
+          <ClusterChoice until="shared-values" />
           {isMember ? messages.merged() : messages.placeholder(namePlaceholder)}
         </p>
       )}

@@ -13,7 +13,6 @@ import { copyNames } from '../../ui/messages.ts'
 import { DataTable } from '../../ui/DataTable.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { PathCode, VisuallyHidden, RichText } from '../../ui/Text.tsx'
-import { busyPlaceholder } from '../base/loading/first-paint.tsx'
 import { clearRequestedChapter, useRequestedChapter } from '../base/state/output-view.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -21,6 +20,7 @@ import { messages, explainMissingRunbook, buildRunbookFileName, buildPageRunbook
 import styles from './RunbookPage.module.css'
 import { useShownCluster } from '../base/state/shown-cluster.ts'
 import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
+import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The Runbook page: the commands to install, back up, upgrade, repair and remove this virtual cluster, with
 // its real names.
@@ -137,7 +137,9 @@ function NoRunbook({ reason }: { readonly reason: string }): React.JSX.Element {
 export default function RunbookPage(): React.JSX.Element {
   // Deferred so that typing stays responsive: a runbook is long.
   // If the config describes several virtual clusters, the `first` is shown until the user selects one.
-  const { ready, config, catalog, view } = useDeferredOutput(useShownCluster('first', (state) => state))
+  const { ready, config, catalog, view } = useDeferredOutput(
+    useShownCluster('first-member', (state) => state),
+  )
   // Names are known only after the templates are loaded.
   const runbook = useMemo(
     () => (ready ? buildPageRunbook({ config, catalog, view }) : null),
@@ -191,7 +193,7 @@ function Actions({ book: runbook }: { readonly book: Runbook }): React.JSX.Eleme
   const markdown = (): string => formatRunbookMarkdown(runbook)
   return (
     <div className={styles['actions']}>
-      <ClusterChoice until="first" />
+      <ClusterChoice until="first-member" />
       <CopyButton text={markdown} label={copyNames.idle(messages.copiedMarkdown())} variant="plain" />
       <DownloadButton fileName={buildRunbookFileName()} text={markdown} size="small">
         {messages.download()}

@@ -3,10 +3,10 @@ import { type Runbook, buildRunbook, formatRunbookMarkdown } from '../../core/op
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { QuestionInput } from '../../wizard/form/step.ts'
-import { yieldToMain } from '../base/loading/first-paint.tsx'
 import { getWizardState } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
 import { buildMemberState, getShownClusterState } from '../base/state/shown-cluster.ts'
+import { yieldToMain } from '../base/loading/scheduling.ts'
 
 // Builds the runbook (the maintenance commands for one virtual cluster) and its Markdown files for download.
 
@@ -62,4 +62,4 @@ export async function buildFleetRunbooks(names: readonly string[]): Promise<read
 
 /** File name of the saved runbook. */
 export const buildRunbookFileName = (): string =>
-  `${buildDownloadBaseName(getShownClusterState('first'))}-runbook.md`
+  `${buildDownloadBaseName(getShownClusterState('first-member'))}-runbook.md`

@@ -11,8 +11,8 @@ import {
   replaceAddress,
 } from '../base/routing/route.ts'
 import { getWizardState, subscribe } from '../base/state/store.ts'
-import { newConfig } from '../base/state/version-advice.ts'
 import type { Config } from '../../core/config.ts'
+import { newConfig } from '../base/state/initial-config.ts'
 
 // Keeps the current configuration encoded in the URL of the address bar, so that a bookmark restores it.
 

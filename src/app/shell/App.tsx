@@ -21,13 +21,14 @@ import { useDeepSelector, useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import styles from './App.module.css'
 import { Dialogs } from './Dialogs.tsx'
-import { busyPlaceholder, lazyWithPreload, reportFirstPaint } from '../base/loading/first-paint.tsx'
+import { reportFirstPaint } from '../base/loading/first-paint.tsx'
 import { messages } from './messages.ts'
 import { Page } from '../base/components/Page.tsx'
 import { redo, undo } from '../base/state/dispatch.ts'
 import { PhoneBar, StepFoot } from './StepFoot.tsx'
 import { StepList } from './Steps.tsx'
 import { type Task, TopBar } from './TopBar.tsx'
+import { lazyWithPreload, busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The root component. It shows the top bar and one of three tasks: Configure (steps, form and output), Open
 // existing, or Troubleshoot. The URL selects the view, and most views are loaded on demand.
@@ -211,7 +212,7 @@ function Configure({ asked: requestedView, step }: ConfigureProps): React.JSX.El
   const isWide = size.state === 'maximised' && view !== 'what-if'
   // If only the output is visible, it is the main region. The width of the screen matters only in these two
   // cases.
-  const isNarrow = useNarrowScreen(isOutputRequested || isWide)
+  const isNarrow = useNarrowScreen({ isEnabled: isOutputRequested || isWide })
   const isOutputAlone = isNarrow ? isOutputRequested : isWide
   return (
     <ExportListener value={reportInvalidInputs}>

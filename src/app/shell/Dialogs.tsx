@@ -1,21 +1,21 @@
 import { openDialog, useDialog } from '../base/state/open-dialog.ts'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 // `null` means that nothing is shown while a dialog loads.
 const AboutDialog = lazyWithPreload(
   async () => ({ default: (await import('./HelpDialogs.tsx')).AboutDialog }),
-  null,
+  { fallback: null },
 )
-const ChartDialog = lazyWithPreload(() => import('../packages/ChartDialog.tsx'), null)
-const HostDialog = lazyWithPreload(() => import('../host/HostDialog.tsx'), null)
-const SaveDialog = lazyWithPreload(() => import('../export/SaveDialog.tsx'), null)
-const ShareNote = lazyWithPreload(() => import('../share/ShareNote.tsx'), null)
+const ChartDialog = lazyWithPreload(() => import('../packages/ChartDialog.tsx'), { fallback: null })
+const HostDialog = lazyWithPreload(() => import('../host/HostDialog.tsx'), { fallback: null })
+const SaveDialog = lazyWithPreload(() => import('../export/SaveDialog.tsx'), { fallback: null })
+const ShareNote = lazyWithPreload(() => import('../share/ShareNote.tsx'), { fallback: null })
 const ShortcutsDialog = lazyWithPreload(
   async () => ({ default: (await import('./HelpDialogs.tsx')).ShortcutsDialog }),
-  null,
+  { fallback: null },
 )
-const TeamDialog = lazyWithPreload(() => import('../team/TeamDialog.tsx'), null)
+const TeamDialog = lazyWithPreload(() => import('../team/TeamDialog.tsx'), { fallback: null })
 
 const close = (): void => openDialog(null)
 

@@ -2,7 +2,6 @@ import { Suspense } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
-import { lazyAfterPaint, busyPlaceholder, lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { useFirstVerdict } from '../base/loading/first-verdict.ts'
 import { mayEditFiles, useUserFiles } from '../base/state/own-files.ts'
 import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
@@ -15,11 +14,12 @@ import styles from './OutputPane.module.css'
 import { FileActions } from '../output/FileActions.tsx'
 import { actionMessages } from '../output/messages.ts'
 import { FirstValues } from '../output/FirstValues.tsx'
+import { lazyWithPreload, busyPlaceholder, lazyAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // The pane beside the form, with a tab for each output (the values file, the file for the tool, the manifests
 // and the comparison), and Copy and Download buttons.
 
-const ValuesPane = lazyAfterPaint(() => import('../output/ValuesPane.tsx'), <FirstValues />)
+const ValuesPane = lazyAfterPaint(() => import('../output/ValuesPane.tsx'), { fallback: <FirstValues /> })
 const ManifestsPane = lazyWithPreload(() => import('../output/manifests/ManifestsPane.tsx'))
 const ToolPane = lazyWithPreload(() => import('../output/ToolPane.tsx'))
 const YourFilesPane = lazyWithPreload(() => import('../changes/YourFilesPane.tsx'))

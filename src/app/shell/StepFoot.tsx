@@ -1,19 +1,19 @@
 import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
-import { lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { useFirstVerdict } from '../base/loading/first-verdict.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { messages } from './messages.ts'
 import styles from './StepFoot.module.css'
 import { useTitledSteps } from './Steps.tsx'
+import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
 
 // The bar at the bottom of each step, with the overall status and the Back and Next buttons, and its variant
 // for phones.
 
-const InstallFoot = lazyWithPreload(() => import('../install/InstallFoot.tsx'), null)
-const SharedFoot = lazyWithPreload(() => import('../share/summary/SharedFoot.tsx'), null)
+const InstallFoot = lazyWithPreload(() => import('../install/InstallFoot.tsx'), { fallback: null })
+const SharedFoot = lazyWithPreload(() => import('../share/summary/SharedFoot.tsx'), { fallback: null })
 
 /**
  * Returns the overall status. Until the rules have loaded, it is the one computed at build time, and `mark`

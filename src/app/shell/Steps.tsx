@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { waitForRuleChunks, lazyAfterPaint, lazyWithPreload } from '../base/loading/first-paint.tsx'
+import { waitForRuleChunks } from '../base/loading/first-paint.tsx'
 import { useFirstVerdict } from '../base/loading/first-verdict.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
@@ -10,12 +10,13 @@ import { useWizard } from '../base/state/store.ts'
 import { useSteps, useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { messages } from './messages.ts'
 import styles from './Steps.module.css'
+import { lazyWithPreload, lazyAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // The navigation on the left: the list of steps with their status, and links to the other views. On narrow
 // screens, a button opens it.
 
-const HostCorner = lazyWithPreload(() => import('../host/HostCorner.tsx'), null)
-const StepStatus = lazyAfterPaint(() => import('./StepStatus.tsx'), null, waitForRuleChunks)
+const HostCorner = lazyWithPreload(() => import('../host/HostCorner.tsx'), { fallback: null })
+const StepStatus = lazyAfterPaint(() => import('./StepStatus.tsx'), { waitBeforeImport: waitForRuleChunks })
 export const preloadStepStatus = StepStatus.preload
 
 /** Until the rules have loaded, a new visitor sees the summaries that were computed at build time. */

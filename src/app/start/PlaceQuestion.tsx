@@ -25,7 +25,7 @@ export function PlaceQuestion({ config }: { readonly config: Config }): React.JS
       <fieldset className={styles['places']}>
         <legend>{messages.where()}</legend>
         {places.map((id) => {
-          const [title, examples] = messages.places[id]()
+          const { title, examples } = messages.places[id]()
           return (
             <label key={id} className={styles['card']}>
               <input
@@ -64,7 +64,7 @@ function DeploymentModes({
       <legend>{messages.how()}</legend>
       {/* Null is the usual mode, as pods in a host cluster. Its answer is the empty string. */}
       {([null, hostlessMode] as const).map((deploymentMode) => {
-        const [title, note] = messages.deploymentModes[deploymentMode ?? place]()
+        const { title, note } = messages.deploymentModes[deploymentMode ?? place]()
         return (
           <label key={deploymentMode} className={styles['card']}>
             <input

@@ -4,7 +4,6 @@ import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { presetOptions, specialPresets } from '../../wizard/steps/start/presets.ts'
-import { lazyAfterPaint, lazyWithPreload } from '../base/loading/first-paint.tsx'
 import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
 import { holdPlaceHandlers } from '../base/components/hold-place.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
@@ -25,15 +24,16 @@ import { Presets, useStartingPoint } from './Presets.tsx'
 import { messages } from './messages.ts'
 import { PlaceQuestion } from './PlaceQuestion.tsx'
 import styles from './StartStep.module.css'
+import { lazyWithPreload, lazyAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // The first step for a new virtual cluster: where it will run, which starting point (ready-made
 // configuration) it uses, and its name. Choices apply immediately.
 
 /** Findings appear only after the first paint. */
 const Problems = lazyAfterPaint(() => import('./Problems.tsx'))
-const TeamStarts = lazyWithPreload(() => import('./TeamStarts.tsx'), null)
-const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), null)
-const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), null)
+const TeamStarts = lazyWithPreload(() => import('./TeamStarts.tsx'), { fallback: null })
+const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), { fallback: null })
+const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), { fallback: null })
 const MoreStarts = lazyWithPreload(() => import('./MoreStarts.tsx'))
 const Restrictions = lazyWithPreload(() => import('./Restrictions.tsx'))
 

@@ -11,21 +11,25 @@ export const messages = {
   startOver: () => t`Start over`,
   where: () => t`Where will it run?`,
   places: {
-    kind: () => [t`This computer`, 'kind, minikube'],
-    eks: () => ['EKS', 'Amazon'],
-    gke: () => ['GKE', 'Google'],
-    aks: () => ['AKS', 'Microsoft'],
-    openshift: () => ['OpenShift', 'Red Hat'],
-    'bare-metal': () => [t`Bare metal`, 'k3s, RKE2, Talos'],
-    other: () => [t`Other`, t`Any Kubernetes`],
-    '': () => [t`Not sure yet`, t`Decide later`],
-  } satisfies Partial<Record<Platform | '', () => readonly [string, string]>>,
+    kind: () => ({ title: t`This computer`, examples: 'kind, minikube' }),
+    eks: () => ({ title: 'EKS', examples: 'Amazon' }),
+    gke: () => ({ title: 'GKE', examples: 'Google' }),
+    aks: () => ({ title: 'AKS', examples: 'Microsoft' }),
+    openshift: () => ({ title: 'OpenShift', examples: 'Red Hat' }),
+    'bare-metal': () => ({ title: t`Bare metal`, examples: 'k3s, RKE2, Talos' }),
+    other: () => ({ title: t`Other`, examples: t`Any Kubernetes` }),
+    // The platform is empty while the user has not decided.
+    '': () => ({ title: t`Not sure yet`, examples: t`Decide later` }),
+  } satisfies Partial<Record<Platform | '', () => { readonly title: string; readonly examples: string }>>,
   how: () => t`How should it run?`,
+  /**
+   * The key is the platform if the virtual cluster runs on a host cluster, and otherwise the deployment mode.
+   */
   deploymentModes: {
-    kind: () => [t`In a kind cluster`, t`As pods, like in production`],
-    docker: () => [t`Directly in Docker`, t`No cluster needed`],
-    'bare-metal': () => [t`In a Kubernetes cluster`, t`As pods, next to other workloads`],
-    standalone: () => [t`Directly on the machines`, t`Standalone, no cluster needed`],
+    kind: () => ({ title: t`In a kind cluster`, note: t`As pods, like in production` }),
+    docker: () => ({ title: t`Directly in Docker`, note: t`No cluster needed` }),
+    'bare-metal': () => ({ title: t`In a Kubernetes cluster`, note: t`As pods, next to other workloads` }),
+    standalone: () => ({ title: t`Directly on the machines`, note: t`Standalone, no cluster needed` }),
   },
   howMany: () => t`How many machines?`,
   roles: (controlPlanes: number, workers: number) => t`Control plane: ${controlPlanes}, workers: ${workers}`,
@@ -33,15 +37,18 @@ export const messages = {
   edited: () => t`edited`,
   need: () => t`What do you need?`,
   /** `storageClass` is empty for the default class, and null if no volume is needed. */
-  needs: (nodes: number, storageClass: string | null) => {
-    const disk = storageClass === '' ? t`a default storage class` : t`the storage class ${storageClass ?? ''}`
-    if (storageClass === null)
-      return nodes === 1
+  needs: (nodeCount: number, storageClass: string | null) => {
+    const needsVolume = storageClass !== null
+    if (!needsVolume) {
+      return nodeCount === 1
         ? t`The host cluster needs only 1 node.`
-        : t`The host cluster needs ${nodes} nodes or more.`
-    return nodes === 1
-      ? t`The host cluster needs ${disk}.`
-      : t`The host cluster needs ${nodes} nodes or more, and ${disk}.`
+        : t`The host cluster needs ${nodeCount} nodes or more.`
+    }
+    const storageClassText =
+      storageClass === '' ? t`a default storage class` : t`the storage class ${storageClass}`
+    return nodeCount === 1
+      ? t`The host cluster needs ${storageClassText}.`
+      : t`The host cluster needs ${nodeCount} nodes or more, and ${storageClassText}.`
   },
   check: () => t`Check the host cluster`,
   called: () => t`What is it called?`,
@@ -57,7 +64,7 @@ export const messages = {
   others: () => t`More starting points`,
   ofTeam: () => t`Starting points of your team`,
   from: (minor: string) => t`needs vCluster ${minor} or later`,
-  disk: (gibi: number) => (gibi === 0 ? t`no disk` : t`${gibi} Gi disk`),
+  disk: (sizeGi: number) => (sizeGi === 0 ? t`no disk` : t`${sizeGi} Gi disk`),
   nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
   registryHelp: () => t`All images come from here, and the chart as well.`,
 }

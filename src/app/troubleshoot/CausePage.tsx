@@ -13,13 +13,7 @@ import { dispatch, undo } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { openFailedNode } from '../base/state/what-if.ts'
 import styles from './Troubleshoot.module.css'
-import {
-  type ExplainedMessage,
-  hasOpenValuesFile,
-  addDiagnosisOutput,
-  showCause,
-  useDiagnosisState,
-} from './diagnosis-state.ts'
+import { type ExplainedMessage, addDiagnosisOutput, showCause, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import {
   AnswerTitle,
@@ -32,6 +26,7 @@ import {
 } from './parts.tsx'
 import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
+import { hasOpenValuesFile } from './diagnosis-input.ts'
 
 // The Troubleshoot page for one possible cause of an error: the setting behind it, a command that confirms
 // it, and the steps that fix it.

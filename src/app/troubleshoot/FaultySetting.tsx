@@ -9,8 +9,8 @@ import { navigate } from '../base/routing/route.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
 import { useDeepSelector } from '../base/state/store.ts'
 import styles from './Troubleshoot.module.css'
-import { hasOpenValuesFile } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
+import { hasOpenValuesFile } from './diagnosis-input.ts'
 
 interface FaultySettingProps {
   readonly setting: Setting

@@ -4,7 +4,7 @@ import { CommandBlock } from '../../ui/Commands.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import styles from './Troubleshoot.module.css'
-import { buildDiagnosisInput, addDiagnosisOutput, useDiagnosisState } from './diagnosis-state.ts'
+import { addDiagnosisOutput, useDiagnosisState } from './diagnosis-state.ts'
 import { messages } from './messages.ts'
 import {
   AnswerTitle,
@@ -18,6 +18,7 @@ import {
 import { PasteField } from './PasteField.tsx'
 import { FaultySetting } from './FaultySetting.tsx'
 import { Symptoms } from './Symptoms.tsx'
+import { buildDiagnosisInput } from './diagnosis-input.ts'
 
 // The Troubleshoot page that asks for the output of one more command, because the pasted text does not show
 // the cause. In the state, `found` is a recognised message, and `unknown` is the result for a text without

@@ -8,7 +8,6 @@ import { HealthyPage } from './HealthyPage.tsx'
 import {
   returnToQuestion,
   findCause,
-  hasOpenValuesFile,
   refreshDiagnosis,
   diagnoseDropped,
   useDiagnosisState,
@@ -17,6 +16,7 @@ import { messages } from './messages.ts'
 import { MorePage } from './MorePage.tsx'
 import { PasteField } from './PasteField.tsx'
 import { Symptoms } from './Symptoms.tsx'
+import { hasOpenValuesFile } from './diagnosis-input.ts'
 
 /**
  * Finds out what is wrong with a running virtual cluster, from pasted output or a symptom, and how to fix it.

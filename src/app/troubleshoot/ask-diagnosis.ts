@@ -6,5 +6,9 @@ import diagnosisWorkerUrl from './diagnosis.worker.ts?worker&url'
 
 /** Asks the page's only diagnosis worker to find the cause of an error in a pasted text. */
 export const askDiagnosis = createDiagnosisClient(
-  createPortStarter('wizard-diagnosis', diagnosisWorkerUrl, 'diagnosis'),
+  createPortStarter({
+    policyName: 'wizard-diagnosis',
+    scriptUrl: diagnosisWorkerUrl,
+    workerName: 'diagnosis',
+  }),
 )

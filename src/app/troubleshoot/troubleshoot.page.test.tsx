@@ -2,13 +2,13 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { beforeAll, expect, onTestFinished, test, vi } from 'vitest'
 import { apply, defaultConfig, type JsonObject } from '../../core/index.ts'
 import { applyFirstStart } from '../base/loading/first-start.ts'
-import { setNewConfig, newConfig } from '../base/state/version-advice.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
 import { createDiagnosisClient } from './diagnosis-client.ts'
 import { returnToQuestion, useDiagnosisState } from './diagnosis-state.ts'
 import { serveDiagnoses } from './serve-diagnoses.ts'
 import type { Config } from '../../core/config.ts'
+import { newConfig, setNewConfig } from '../base/state/initial-config.ts'
 
 // There are no workers here. The browser tests read a log in one.
 vi.mock('./ask-diagnosis.ts', () => ({

@@ -4,8 +4,9 @@ import type { Io } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { checkValues, readReleaseContext } from '../lint/check-values.ts'
 import { formatColumns } from '../print.ts'
-import { loadRelease, acceptImport } from '../inputs.ts'
+import { loadRelease } from '../inputs.ts'
 import type { ConfigurationOptions } from '../options/common.ts'
+import { acceptImport } from '../print-remarks.ts'
 
 /**
  * Checks what a configuration needs from the host cluster against the facts about it. Returns null if the

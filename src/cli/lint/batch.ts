@@ -21,12 +21,12 @@ import {
   wordField,
 } from '../../core/text/requests/fields.ts'
 import { findNearestMinor } from '../charts.ts'
-import { findVersion, stripVersionPrefix, describeUnknownChart } from '../command.ts'
 import { answerEach, type LineProblem } from '../lines.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues, type FindingJson, toFindingsJson, toPurposeFields } from './check-values.ts'
 import { optionValues } from '../options/common.ts'
 import type { PreviousRelease } from '../../core/config.ts'
+import { describeUnknownChart, stripVersionPrefix, findVersion } from '../built-in-charts.ts'
 
 // `lint --batch`: each line of JSON describes one configuration, and is answered with its findings.
 

@@ -8,15 +8,9 @@ import type { Fixable } from './repair.ts'
 import type { CheckedConfiguration } from './report.ts'
 import type { LintTarget } from './folder-targets.ts'
 import type { UnknownRelease } from './unknown-namespace.ts'
-import {
-  isInFolder,
-  loadRelease,
-  type LoadedRelease,
-  type ReleaseInput,
-  noFile,
-  printRemarks,
-} from '../inputs.ts'
+import { isInFolder, loadRelease, type LoadedRelease, type ReleaseInput, noFile } from '../inputs.ts'
 import type { LintInput } from './options.ts'
+import { printRemarks } from '../print-remarks.ts'
 
 // Loads and checks one configuration for `lint`, whether the user named its file or we found it in a folder.
 

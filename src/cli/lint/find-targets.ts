@@ -1,9 +1,11 @@
 import { type ImportResult, readInput } from '../../core/exchange/import/index.ts'
 import { type ValuesSource, importIfAboutVcluster, type NamedFile } from '../../repositories/index.ts'
-import { type CommandInput, type Input, type InputIo, readSource } from '../command.ts'
+import { type InputIo } from '../command.ts'
 import { readFolder, readSiblingFile } from '../read-files.ts'
 import type { Coverage } from './coverage.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
+import type { Input, CommandInput } from '../read-input.ts'
+import { readSource } from '../read-input.ts'
 
 /**
  * Finds the virtual clusters in the given files and folders. In a folder, files that are not about vCluster

@@ -1,5 +1,5 @@
 import type { NamedFile } from '../../repositories/index.ts'
-import { type ExitCode, getInputName, type Io } from '../command.ts'
+import { type ExitCode, type Io } from '../command.ts'
 import { noFile } from '../inputs.ts'
 import { findLintTargets, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
@@ -9,6 +9,7 @@ import { applySafeFixes, repairFile } from './repair.ts'
 import type { ClusterFixes } from './repair-repository.ts'
 import { formatLintReport, type ListOptions } from './report.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
+import { getInputName } from '../read-input.ts'
 
 // `lint --fix`. A virtual cluster in a repository may take its values from several files, so its fixes are
 // written back by `repair-repository.ts`. A single file is fixed by `repair.ts`.

@@ -10,9 +10,9 @@ import {
   type ValuesSource,
   listValuesSources,
 } from '../../repositories/index.ts'
-import type { CommandInput } from '../command.ts'
 import type { Coverage } from './coverage.ts'
 import { type EvaluatedCluster, restoreSourceDetails } from './value-sources.ts'
+import type { CommandInput } from '../read-input.ts'
 
 // Turns the files of a folder into the list of virtual clusters that `lint` checks. A gap is a part of the
 // folder that cannot be read or evaluated.

@@ -6,7 +6,7 @@ import {
   type TextSpan,
 } from '../../core/index.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
-import { stripPosition } from '../command.ts'
+import { stripPosition } from '../describe-rejection.ts'
 
 // Finds the line and column at which `lint` reports each finding.
 

@@ -1,5 +1,5 @@
 import { defaultConfig, type Finding, type Severity } from '../../core/index.ts'
-import type { Input, Io, OperationOptions } from '../command.ts'
+import type { Io, OperationOptions } from '../command.ts'
 import type { createHostFactsLoader } from '../host-files.ts'
 import {
   batchOption,
@@ -10,6 +10,7 @@ import {
   teamOptions,
 } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
+import type { Input } from '../read-input.ts'
 
 // The options of `lint`, and the exit code that follows from `--fail-on`.
 

@@ -9,7 +9,7 @@ import {
   noPresetStart,
   type PathChange,
 } from '../../core/index.ts'
-import { type ExitCode, type Io, printExact, createNodeEnvironment, type CommandInput } from '../command.ts'
+import { type ExitCode, type Io, printExact, createNodeEnvironment } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import { type ImportedRelease, readInput } from '../../core/exchange/import/index.ts'
 import { perform } from '../../wizard/actions/perform.ts'
@@ -22,6 +22,7 @@ import type { LoadedRelease } from '../inputs.ts'
 import { findNearestMinor } from '../charts.ts'
 import { getLintExitCode, type FailOn, type ReportOptions } from './options.ts'
 import type { Release, Config } from '../../core/config.ts'
+import type { CommandInput } from '../read-input.ts'
 
 // `lint --fix` for a single file: applies the safe fixes, and prints or saves the result.
 

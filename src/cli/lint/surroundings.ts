@@ -6,7 +6,7 @@ import {
   listUnreadableSettings,
 } from '../../core/index.ts'
 import { memoize } from '../../repositories/index.ts'
-import type { CommandInput } from '../command.ts'
+import type { CommandInput } from '../read-input.ts'
 
 // A fix is safe only if it overrides no value that we cannot read, and duplicates no object that the user
 // already has. This module collects both for the rules.

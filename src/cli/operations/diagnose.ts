@@ -9,22 +9,9 @@ import {
 } from '../../core/index.ts'
 import { type DiagnosisInput, diagnoseInput, loadErrorFacts, type Setting } from '../../diagnosis/index.ts'
 import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
-import {
-  type Input,
-  type InputIo,
-  getInputName,
-  createNodeEnvironment,
-  type OperationOptions,
-  readSource,
-} from '../command.ts'
+import { type InputIo, createNodeEnvironment, type OperationOptions } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import {
-  acceptImport,
-  type LoadedRelease,
-  loadRelease,
-  chooseInstaller,
-  getStatedRelease,
-} from '../inputs.ts'
+import { type LoadedRelease, loadRelease, chooseInstaller, getStatedRelease } from '../inputs.ts'
 import { checkValues, readReleaseContext } from '../lint/check-values.ts'
 import { clusterOption, defineInstallerOption, valuesOptions } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
@@ -32,6 +19,9 @@ import { type TeamFile, loadTeamFile, addTeamDefaults } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import type { DiagnosisReport, SettingFacts } from '../diagnosis-report.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import type { Input } from '../read-input.ts'
+import { readSource, getInputName } from '../read-input.ts'
+import { acceptImport } from '../print-remarks.ts'
 
 // The work behind `diagnose`, shared by the command, the library and the MCP server. It reads the pasted
 // output, and optionally a values file and host facts, which narrow down the cause.

@@ -1,6 +1,6 @@
 import type { Json } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
-import { type InputIo, getInputName } from '../command.ts'
+import { type InputIo } from '../command.ts'
 import { createHostFactsLoader } from '../host-files.ts'
 import { type CheckedFile, checkConfiguration, checkTarget, type LintRequest } from '../lint/check.ts'
 import { type Coverage, reportGaps } from '../lint/coverage.ts'
@@ -13,6 +13,7 @@ import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { isTeamFile, type TeamFile, loadTeamFile } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { getInputName } from '../read-input.ts'
 
 // The work behind `lint`, shared by the command, the library, the language server and the MCP server. A
 // "target" is one configuration to check. A "gap" is a part of a folder that could not be checked, such as a

@@ -5,10 +5,12 @@ import {
   assessClusters,
   type AssessedCluster,
 } from '../../repositories/index.ts'
-import { type Input, getInputName, type InputIo, nativeCodec, createNodeEnvironment } from '../command.ts'
+import { type InputIo, nativeCodec, createNodeEnvironment } from '../command.ts'
 import type { ComparedFleet } from '../plan/clusters-report.ts'
 import { readNamedFiles } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
+import type { Input } from '../read-input.ts'
+import { getInputName } from '../read-input.ts'
 
 // The work behind `plan FOLDER`: the next safe upgrade of every virtual cluster in a repository or on a host
 // cluster.

@@ -25,7 +25,7 @@ import {
   type RepositoryVersion,
   type UnknownReason,
 } from '../../repositories/index.ts'
-import { findVersion, type InputIo, nativeCodec, createNodeEnvironment } from '../command.ts'
+import { type InputIo, nativeCodec, createNodeEnvironment } from '../command.ts'
 import {
   findNewFindings,
   type NewWarning,
@@ -35,6 +35,7 @@ import { describeRemoval } from '../plan/removal-title.ts'
 import { formatWarning } from '../plan/report.ts'
 import { formatIdentityChange, adviseKeepingIdentity } from '../plan/replacement.ts'
 import type { AffectedCluster } from '../plan/repositories-report.ts'
+import { findVersion } from '../built-in-charts.ts'
 
 // The work behind `plan --from FOLDER --to FOLDER`, which reviewers run for a pull request: what the change
 // of a repository does to each of its virtual clusters.

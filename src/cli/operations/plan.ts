@@ -1,6 +1,5 @@
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
 import { exposesSecret, createStepFile } from '../../repositories/index.ts'
-import { stripVersionPrefix } from '../command.ts'
 import { type ChangeDetails, evaluateChange, planUpgrade } from '../plan/change.ts'
 import { toPlanJson, type PlanJson } from '../plan/json.ts'
 import { loadChange } from '../plan/load-change.ts'
@@ -9,6 +8,7 @@ import { type ReleaseReplacement, toReplacementJson, findReplacement } from '../
 import { describeHeaderVersions } from '../plan/sides.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { stripVersionPrefix } from '../built-in-charts.ts'
 
 // The work behind `plan --from FILE --to FILE`, shared by the command, the library and the MCP server.
 

@@ -1,12 +1,14 @@
 import type { ExplainedManifest } from '../../core/chart/origins/index.ts'
 import { parseKubeVersion } from '../../core/index.ts'
 import type { Rendered } from '../api.d.ts'
-import { noteUnseenChart, renderDefaults } from '../command.ts'
-import { loadRelease, type ReleaseInput, renderRelease } from '../inputs.ts'
+import { renderDefaults } from '../command.ts'
+import { loadRelease, type ReleaseInput } from '../inputs.ts'
 import { hostOptions, defineReleaseOptions } from '../options/common.ts'
 import type { OptionTable } from '../options/table.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { noteUnseenChart } from '../built-in-charts.ts'
+import { renderRelease } from '../render-release.ts'
 
 // The work behind `render`, shared by the command, the library and the MCP server.
 

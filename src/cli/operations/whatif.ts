@@ -9,7 +9,7 @@ import {
 } from '../../core/index.ts'
 import type { InputIo } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import { loadRelease, renderRelease, getStatedRelease } from '../inputs.ts'
+import { loadRelease, getStatedRelease } from '../inputs.ts'
 import { readReleaseContext } from '../lint/check-values.ts'
 import { loadTeamFile, addTeamDefaults } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
@@ -19,6 +19,7 @@ import type { WhatifInput } from '../whatif/options.ts'
 import { type PodsReport, buildPodsReport } from '../whatif/pods.ts'
 import { type RunningReport, buildRunningReport } from '../whatif/running.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
+import { renderRelease } from '../render-release.ts'
 
 // The work behind `whatif`, shared by the command, the library and the MCP server. It simulates pods on the
 // nodes of a host cluster, machines for Standalone and Docker, or the virtual clusters that host facts list.

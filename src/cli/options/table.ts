@@ -28,9 +28,12 @@ interface ChoiceOption extends CommonFields {
   readonly argument: string
   readonly choices: readonly string[]
   readonly default?: string
-  /** A released name that still works, with its own choices if they differ. The current name wins. */
+  /**
+   * An earlier name of the option that still works, with its own choices if they differ. If both names are
+   * passed, the current one wins.
+   */
   readonly former?: { readonly key: string; readonly choices?: readonly string[] }
-  /** Words the error for a value that is not among the choices, in place of the usual message. */
+  /** Returns the error message for a value that is not among the choices, in place of the usual one. */
   readonly invalid?: (text: string) => string
 }
 
@@ -42,12 +45,18 @@ export type OptionDeclaration = FlagOption | ValueOption | ChoiceOption
  */
 export type OptionTable = Readonly<Record<string, OptionDeclaration>>
 
-/**
- * The type of an option's value: one of its choices, or else the type that this table gives for its `type`.
- */
+interface ValueTypesByOptionType {
+  flag: boolean
+  string: string
+  list: readonly string[]
+  count: number
+  choice: never
+}
+
+/** The type of an option's value: one of its choices, or else the type that belongs to its `type`. */
 type OptionValue<Declared extends OptionDeclaration> = Declared extends ChoiceOption
   ? Declared['choices'][number]
-  : { flag: boolean; string: string; list: readonly string[]; count: number; choice: never }[Declared['type']]
+  : ValueTypesByOptionType[Declared['type']]
 
 /** The keys of the options that have a `default`. */
 type KeysWithDefault<Table> = {

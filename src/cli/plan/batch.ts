@@ -15,15 +15,10 @@ import {
   stringField,
   valuesField,
 } from '../../core/text/requests/fields.ts'
-import {
-  findVersion,
-  nativeCodec,
-  createNodeEnvironment,
-  stripVersionPrefix,
-  describeUnknownChart,
-} from '../command.ts'
+import { nativeCodec, createNodeEnvironment } from '../command.ts'
 import { answerEach } from '../lines.ts'
 import { toEffectJson } from './json.ts'
+import { describeUnknownChart, stripVersionPrefix, findVersion } from '../built-in-charts.ts'
 
 // `plan --batch`: each line of JSON describes one change, and is answered with its effects.
 

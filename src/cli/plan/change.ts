@@ -27,11 +27,13 @@ import {
   type ReleaseVersion,
   listPrunableNamespaces,
 } from '../../repositories/index.ts'
-import { type Input, getInputName, nativeCodec, createNodeEnvironment } from '../command.ts'
+import { nativeCodec, createNodeEnvironment } from '../command.ts'
 import { createTeamCheck } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
 import { describeSavingFiles } from './save-files.ts'
 import type { Installer } from '../../core/config.ts'
+import type { Input } from '../read-input.ts'
+import { getInputName } from '../read-input.ts'
 
 // Plans one change for `plan --from FILE --to FILE`: asks the core for its effects and steps.
 //

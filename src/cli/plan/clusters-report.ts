@@ -15,12 +15,13 @@ import {
   groupBySharedVersion,
 } from '../../repositories/index.ts'
 import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
-import { describeRejection, createNodeEnvironment } from '../command.ts'
+import { createNodeEnvironment } from '../command.ts'
 import { formatColumns, stringifyEscaped, sanitiseLogText, toSafeLine } from '../print.ts'
 import { formatInstallerJson } from './json.ts'
 import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'
 import { toSettingsJson } from './settings-json.ts'
+import { describeRejection } from '../describe-rejection.ts'
 
 // The report of `plan FOLDER`: a table of all virtual clusters with their next safe upgrade, as text,
 // Markdown or JSON. A cluster's `next` is that upgrade, or null. `faults` are the files that cannot be read

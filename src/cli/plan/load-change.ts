@@ -14,7 +14,7 @@ import {
   getSupportStatus,
 } from '../../core/index.ts'
 import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
-import { type InputIo, getInputName, nativeCodec, createNodeEnvironment } from '../command.ts'
+import { type InputIo, nativeCodec, createNodeEnvironment } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
 import { chooseInstaller } from '../inputs.ts'
 import { readReleaseContext } from '../lint/check-values.ts'
@@ -36,9 +36,15 @@ import {
   resolveHeaders,
 } from './sides.ts'
 import type { Installer, Config } from '../../core/config.ts'
+import { getInputName } from '../read-input.ts'
 
-// Reads the two sides of `plan --from FILE --to FILE`, and decides their chart versions, release names and
-// installer.
+// Loads the two sides of `plan --from FILE --to FILE`: the running release and the new one. It decides their
+// chart versions, release names and installer.
+
+interface ChangeCharts {
+  readonly now: LoadedChart
+  readonly next: LoadedChart
+}
 
 /** Both sides of a change, with their charts and host cluster. */
 export interface LoadedChange {
@@ -52,7 +58,7 @@ export interface LoadedChange {
   readonly written: PlanSide
   /** The new side with `--set` applied. */
   readonly wanted: ImportedRelease
-  readonly charts: { readonly now: LoadedChart; readonly next: LoadedChart }
+  readonly charts: ChangeCharts
   /** The release name and the host cluster, in the form that the core takes. */
   readonly config: Config
   readonly installer: Installer
@@ -66,8 +72,15 @@ export interface LoadedChange {
   readonly support: Support | null
   /** The facts about the running release that neither the files nor the options give. */
   readonly assumed: readonly Assumed[]
+  /** The chart versions that comments at the top of the files state. */
   readonly headerVersions: HeaderVersions
 }
+
+/** What the files of both sides contain. */
+type ChangeSides = Pick<LoadedChange, 'running' | 'isOld' | 'written' | 'wanted' | 'headerVersions'>
+
+/** What the files and options say about where and how the release runs. */
+type Deployment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
 
 /**
  * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null. @throws
@@ -79,79 +92,122 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
   const team = teamFile?.team ?? null
   const options = addTeamDefaults(explicitOptions, 'plan', teamFile)
 
-  // Read both sides.
-  const runningSide = await readRunningSide(io, options)
-  const newSide = runningSide && (await readSide(io, '--to', options.to))
-  if (!runningSide || !newSide) return null
-  const { running, written, headerVersions } = resolveHeaders(options, runningSide.running, newSide)
-  const { imported: wanted } = await applySetFlags(io, options, { imported: written, below: [], around: {} })
-  const { isOld } = runningSide
+  const sides = await readSides(io, options)
+  if (!sides) return null
+  const optionsWithVersions = addChartVersions(options, explicitOptions.chart, sides)
+  const [runningChart, newChart] = await loadSideCharts(optionsWithVersions, sides.running, sides.wanted)
+  const charts: ChangeCharts = { now: runningChart, next: newChart }
+  const deployment = await loadDeployment(io, options, { sides, charts, team })
 
-  // Decide the chart versions, the release name and the host cluster.
-  const versions = {
-    ...options,
-    ...(isOld && { fromChart: firstCurrentMinor }),
-    // A version in the file is more specific than that of the team.
-    chart: explicitOptions.chart ?? getSupportedVersion(wanted) ?? options.chart,
+  const renderedRunningSide = {
+    ...deployment.render(runningChart, sides.running.values),
+    created: options.created ?? null,
   }
-  const [now, next] = await loadSideCharts(versions, running, wanted)
-  const release = resolveRelease(options, running, wanted)
-  const facts = await openHostFacts(io, options.cluster, [...(options.from ?? []), ...(options.to ?? [])])
-  const { cluster, host = null } = readReleaseContext(
-    { ...options, upgrade: true },
-    { version: next, release },
-    facts,
-  )
-  const runningWithInstaller = {
-    ...running,
-    wrapper: running.wrapper ?? wanted.wrapper,
-    installer: chooseInstaller(options.installer, running.installer),
-  }
-  const previous = buildPreviousRelease(
-    runningWithInstaller,
-    now.catalog.minor,
-    release,
-    team?.cluster?.installer,
-  )
-  const change = { cluster: { ...cluster, previous }, release, overrides: wanted.values }
-  const config = { ...defaultConfig, cluster, host, release }
-
-  // Render the running side, which its own chart must accept.
-  // Both sides run in the same way, also if only one of their files shows it.
-  const deploymentMode = resolveDeploymentMode(change) ?? undefined
-  const render = (version: LoadedChart, overrides: JsonObject): RenderedRelease => ({
-    ...renderReleaseWithExactChart(config, version, overrides, nativeCodec),
-    deploymentMode,
-  })
-  const from = { ...render(now, running.values), created: options.created ?? null }
-  if (from.rejections.length > 0) {
-    io.err(explainRejectedRunningFile((options.from ?? []).map(getInputName).join(', '), from))
-    for (const note of describeHeaderVersions(headerVersions)) io.err(`${note}\n`)
+  if (renderedRunningSide.rejections.length > 0) {
+    const fileNames = (options.from ?? []).map(getInputName).join(', ')
+    io.err(explainRejectedRunningFile(fileNames, renderedRunningSide))
+    for (const note of describeHeaderVersions(sides.headerVersions)) io.err(`${note}\n`)
     return null
   }
   return {
     options,
     team,
-    running,
-    isOld,
-    written,
-    wanted,
-    charts: { now, next },
-    config,
-    installer: resolveInstaller(change),
-    from,
-    render,
-    missing: [
-      ...listMissingValues('--from', running),
-      ...listMissingValues('--to', { ...written, ...wanted }),
-    ],
-    support: getSupportStatus(next.catalog.minor, {
-      today: createNodeEnvironment().today ?? supportFactsDate,
-      hasPlatform: wanted.kind === 'platform',
-    }),
-    assumed: listAssumedFacts(versions, running, wanted),
-    headerVersions,
+    ...sides,
+    charts,
+    ...deployment,
+    from: renderedRunningSide,
+    missing: listMissingValuesNotes(sides),
+    support: getChartSupport(newChart, sides.wanted),
+    assumed: listAssumedFacts(optionsWithVersions, sides.running, sides.wanted),
   }
+}
+
+/** Returns null if a side cannot be imported; the reason has then been printed. */
+async function readSides(io: InputIo, options: ChangeInput): Promise<ChangeSides | null> {
+  const fromFiles = await readRunningSide(io, options)
+  if (!fromFiles) return null
+  const toFiles = await readSide(io, '--to', options.to)
+  if (!toFiles) return null
+  const { running, written, headerVersions } = resolveHeaders(options, fromFiles.running, toFiles)
+  // There is no wrapper chart here, so the flags apply to the top level of the values.
+  const { imported: newSideWithSetFlags } = await applySetFlags(io, options, {
+    imported: written,
+    below: [],
+    around: {},
+  })
+  return { running, isOld: fromFiles.isOld, written, wanted: newSideWithSetFlags, headerVersions }
+}
+
+/**
+ * Sets `chart` and `fromChart` to the versions that the sides need. `explicitChart` is the user's own
+ * `--chart`.
+ */
+function addChartVersions(
+  options: ChangeInput,
+  explicitChart: string | undefined,
+  sides: ChangeSides,
+): ChangeInput {
+  // A version in the file is more specific than that of the team.
+  const chart = explicitChart ?? getSupportedVersion(sides.wanted) ?? options.chart
+  // Legacy values are compared by way of the first chart that has the current format.
+  if (sides.isOld) return { ...options, fromChart: firstCurrentMinor, chart }
+  return { ...options, chart }
+}
+
+/** Decides the release name, the host cluster and the installer, which both sides share. */
+async function loadDeployment(
+  io: InputIo,
+  options: ChangeInput,
+  {
+    sides,
+    charts,
+    team,
+  }: { readonly sides: ChangeSides; readonly charts: ChangeCharts; readonly team: Team | null },
+): Promise<Deployment> {
+  const { running: runningSide, wanted: newSide } = sides
+  const release = resolveRelease(options, runningSide, newSide)
+  const valuesFiles = [...(options.from ?? []), ...(options.to ?? [])]
+  const hostFacts = await openHostFacts(io, options.cluster, valuesFiles)
+  const { cluster, host = null } = readReleaseContext(
+    { ...options, upgrade: true },
+    { version: charts.next, release },
+    hostFacts,
+  )
+  const runningWithInstaller = {
+    ...runningSide,
+    wrapper: runningSide.wrapper ?? newSide.wrapper,
+    installer: chooseInstaller(options.installer, runningSide.installer),
+  }
+  const previous = buildPreviousRelease(
+    runningWithInstaller,
+    charts.now.catalog.minor,
+    release,
+    team?.cluster?.installer,
+  )
+
+  // Installer and deployment mode (Standalone or Docker) hold for both sides, even if only one file shows
+  // them. So they are decided from both.
+  const bothSides = { cluster: { ...cluster, previous }, release, overrides: newSide.values }
+  const deploymentMode = resolveDeploymentMode(bothSides) ?? undefined
+  const config = { ...defaultConfig, cluster, host, release }
+  const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
+    ...renderReleaseWithExactChart(config, chart, overrides, nativeCodec),
+    deploymentMode,
+  })
+  return { config, installer: resolveInstaller(bothSides), render }
+}
+
+function getChartSupport(chart: LoadedChart, release: ImportedRelease): Support | null {
+  return getSupportStatus(chart.catalog.minor, {
+    today: createNodeEnvironment().today ?? supportFactsDate,
+    hasPlatform: release.kind === 'platform',
+  })
+}
+
+function listMissingValuesNotes(sides: ChangeSides): readonly string[] {
+  // This has the files of the new side, and its values after `--set`.
+  const newSide = { ...sides.written, ...sides.wanted }
+  return [...listMissingValues('--from', sides.running), ...listMissingValues('--to', newSide)]
 }
 
 /**
@@ -159,8 +215,9 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
  * than the plan finds.
  */
 function listMissingValues(option: string, { notes, sources, values }: PlanSide): readonly string[] {
-  // An import note `isOpen` if whole sets of values are missing, such as a referenced ConfigMap.
-  const messages = notes.filter(({ isOpen }) => isOpen).map(({ message }) => message)
+  // These notes say that whole sets of values are missing, such as a referenced ConfigMap.
+  const missingValuesNotes = notes.filter(({ isOpen }) => isOpen)
+  const messages = missingValuesNotes.map(({ message }) => message)
   for (const { name, text } of sources) {
     const settings = readPrivateSettingPaths(text, values).map(formatPath).join(', ')
     if (settings !== '')

@@ -1,11 +1,5 @@
 import { minors } from '../../core/index.ts'
-import {
-  type InputIo,
-  notePatchRelease,
-  type OperationOptions,
-  stripVersionPrefix,
-  describeUnknownChart,
-} from '../command.ts'
+import { type InputIo, type OperationOptions } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import {
   setOptions,
@@ -18,6 +12,7 @@ import {
   batchOption,
 } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
+import { describeUnknownChart, stripVersionPrefix, notePatchRelease } from '../built-in-charts.ts'
 
 // The options of `plan`.
 

@@ -9,11 +9,11 @@ import {
   getNotCheckedTitle,
   type RepositoryDifference,
 } from '../../repositories/index.ts'
-import { describeRejection } from '../command.ts'
 import { formatColumns, stringifyEscaped, sanitiseLogText, toSafeLine } from '../print.ts'
 import { toEffectJson, formatInstallerJson } from './json.ts'
 import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'
+import { describeRejection } from '../describe-rejection.ts'
 
 // The report of `plan --from FOLDER --to FOLDER`, as text, Markdown or JSON. A "fault" is a part of the
 // repository that cannot be evaluated. A "gap" is a fault that the change touches, so that its effect is

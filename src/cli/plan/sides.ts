@@ -12,12 +12,15 @@ import {
   isHeaderBehind,
   importFilesAsRelease,
 } from '../../core/exchange/import/index.ts'
-import { type CommandInput, type Input, type InputIo, readSource, requireVersion } from '../command.ts'
+import { type InputIo } from '../command.ts'
 import { addDependencyVersions } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { ChangeInput } from './options.ts'
-import { acceptImport } from '../inputs.ts'
 import type { Release } from '../../core/config.ts'
+import type { Input, CommandInput } from '../read-input.ts'
+import { readSource } from '../read-input.ts'
+import { requireVersion } from '../built-in-charts.ts'
+import { acceptImport } from '../print-remarks.ts'
 
 // A change has two sides: what runs now (`--from`), and what should run (`--to`). This module reads each
 // side, and decides its chart version.

@@ -1,8 +1,7 @@
-import { lazyWithPreload } from '../loading/first-paint.tsx'
 import { useRecentAnswer } from '../state/recent-answers.ts'
+import { lazyWithPreload } from '../loading/lazy-component.tsx'
 
-// `null` means that nothing is shown while the component loads.
-const SideEffects = lazyWithPreload(() => import('./SideEffects.tsx'), null)
+const ChangedSettingsList = lazyWithPreload(() => import('./SideEffects.tsx'), { fallback: null })
 
 interface ChoiceNoteProps {
   /** The ID of a control, or those of several controls that share one note. */
@@ -15,6 +14,6 @@ interface ChoiceNoteProps {
  * control's options.
  */
 export function ChoiceNote({ control, step }: ChoiceNoteProps): React.JSX.Element | null {
-  const answer = useRecentAnswer([control].flat())
-  return answer && <SideEffects answer={answer} step={step} />
+  const recentAnswer = useRecentAnswer([control].flat())
+  return recentAnswer && <ChangedSettingsList answer={recentAnswer} step={step} />
 }

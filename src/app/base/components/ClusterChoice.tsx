@@ -17,7 +17,7 @@ export function ClusterChoice({ until }: { readonly until: DefaultFleetView }): 
   const names = useDeepSelector(({ config }) => listFleetNames(config))
   const shownName = useShownName(until)
   if (names.length === 0) return null
-  const allOption = until === 'all' ? [{ value: '', label: messages.all() }] : []
+  const allOption = until === 'shared-values' ? [{ value: '', label: messages.all() }] : []
   return (
     <SelectInput
       aria-label={messages.title()}

@@ -11,9 +11,9 @@ import { runKeepingFocus } from './keep-focus.ts'
 import { navigate } from '../routing/route.ts'
 import { needsPreview } from '../state/needs-preview.ts'
 import { getWizardState } from '../state/store.ts'
-import { lazyWithPreload } from '../loading/first-paint.tsx'
 import { dispatch } from '../state/dispatch.ts'
 import styles from './FindingCard.module.css'
+import { lazyWithPreload } from '../loading/lazy-component.tsx'
 
 // Displays a finding (a violated rule) with buttons for its fixes. `FindingNote` only displays; `FindingCard`
 // also applies the fixes.
@@ -92,10 +92,9 @@ export function FindingNote(props: FindingNoteProps): React.JSX.Element {
   )
 }
 
-const FixDialog = lazyWithPreload(
-  async () => ({ default: (await import('./FixDialog.tsx')).FixDialog }),
-  null,
-)
+const FixDialog = lazyWithPreload(async () => ({ default: (await import('./FixDialog.tsx')).FixDialog }), {
+  fallback: null,
+})
 
 /** Returns the label of the button that leads to the upgrade steps, or to the move to a new cluster. */
 export const formatWayForwardTitle = (forward: WayForward): string =>

@@ -5,14 +5,16 @@ import { loadFailure, reloadPage, reportLoadFailure } from '../loading/load-fail
 import styles from './LazyPart.module.css'
 
 interface LazyPartProps {
-  /** Reports a failure as a notice, because the part has no space for an error message. */
+  /**
+   * Set this if the part has no space for an error message. A notice of the page then reports the failure.
+   */
   readonly quiet?: boolean
   /**
-   * Shown while a child suspends. React hydrates such a part later than the rest of the page, so it must not
-   * have prerendered inputs.
+   * Shown while a child suspends. React hydrates a part with this fallback later than the rest of the page,
+   * so the children of such a part must not contain prerendered inputs.
    */
   readonly fallback?: React.ReactNode
-  /** Shown instead of the children after a quiet failure. */
+  /** Replaces the children after a failure. It is used only with `shouldHideInlineError`. */
   readonly instead?: React.ReactNode
   readonly children: React.ReactNode
 }
@@ -34,7 +36,9 @@ export class LazyPart extends Component<LazyPartProps, { readonly failed: boolea
 
   override render(): React.ReactNode {
     const { quiet = false, fallback, instead = null, children } = this.props
-    if (!this.state.failed) return fallback ? <Suspense fallback={fallback}>{children}</Suspense> : children
+    if (!this.state.failed) {
+      return fallback ? <Suspense fallback={fallback}>{children}</Suspense> : children
+    }
     if (quiet) return instead
     return (
       <div role="alert" className={styles['notice']}>

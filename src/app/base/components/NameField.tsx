@@ -1,10 +1,10 @@
 import { useState } from 'react'
 import { t } from '../../../i18n/index.ts'
-import { lazyAfterPaint } from '../loading/first-paint.tsx'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { useWizard } from '../state/store.ts'
 import { LabelledText, type TextControl } from './LabelledInput.tsx'
 import { LazyPart } from './LazyPart.tsx'
+import { lazyAfterPaint } from '../loading/lazy-component.tsx'
 
 // The input for the name or namespace of the Helm release. It is painted before the form library loads;
 // `Connect` then attaches it to the form.

@@ -1,6 +1,6 @@
-import { setNewConfig, newConfig } from '../state/version-advice.ts'
-import { endFirstVerdict, type FirstVerdict, setFirstVerdict } from './first-verdict.ts'
 import type { Config } from '../../../core/config.ts'
+import { endFirstVerdict, type FirstVerdict, setFirstVerdict } from './first-verdict.ts'
+import { newConfig, setNewConfig } from '../state/initial-config.ts'
 
 // Provides the configuration that a new visitor starts with. The build computes it and embeds it in the page,
 // so that it can be shown before most code has loaded.

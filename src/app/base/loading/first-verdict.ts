@@ -2,10 +2,9 @@ import { useDeferredValue } from 'react'
 import { create } from 'zustand'
 import type { Readiness } from '../../../core/index.ts'
 
-/**
- * The check results for the values of a new visitor, computed at build time. The page shows them until its
- * own rules and templates have loaded.
- */
+// The build runs the checks on the values with which a new visitor starts. The page shows these precomputed
+// results until its own rules and templates have loaded, or until the results no longer apply.
+
 export interface FirstVerdict {
   readonly status: Readiness
   /** The summary of each step, by step ID. */
@@ -15,25 +14,29 @@ export interface FirstVerdict {
 }
 
 /**
- * Matches a line that is not a comment. A `standard.yaml` with such a line has team rules, which the build
- * did not know.
+ * Matches a line that is not a comment. It tells whether `standard.yaml`, the file with a team's rules that
+ * is served next to the page, has any rules. The build did not know them, so its results then do not apply.
  */
 export const nonCommentLinePattern = /^[ \t]*[^#\s]/m
 
-let verdict: FirstVerdict | undefined
-const useHasEnded = create<boolean>()(() => false)
+/** Setting the results does not render components again. Only discarding them does. */
+let precomputedResults: FirstVerdict | undefined
+const useIsDiscarded = create<boolean>()(() => false)
 
-export function setFirstVerdict(newVerdict?: FirstVerdict): void {
-  verdict = newVerdict
+export function setFirstVerdict(results?: FirstVerdict): void {
+  precomputedResults = results
 }
 
-/** Hides the verdict for good. Call it when anything happens that the build could not know. */
-export const endFirstVerdict = (): void => useHasEnded.setState(true)
+/** Hides the results for good. Call it when anything happens that the build could not know. */
+export const endFirstVerdict = (): void => useIsDiscarded.setState(true)
 
 /**
- * Returns the verdict, or undefined once it has ended, which never happens during hydration. The value is
- * deferred, so that the real results render in slices. Elements that show the verdict need
- * `data-first-verdict`, by which `scripts/build/verdict-guard.ts` hides them.
+ * Returns the precomputed results, or undefined once they are discarded. During hydration they never count as
+ * discarded. Elements that show them need the attribute `data-first-verdict`, by which
+ * `scripts/build/verdict-guard.ts` hides them.
  */
-export const useFirstVerdict = (): FirstVerdict | undefined =>
-  useDeferredValue(useHasEnded((isEnded) => (isEnded ? undefined : verdict)))
+export function useFirstVerdict(): FirstVerdict | undefined {
+  const results = useIsDiscarded((isDiscarded) => (isDiscarded ? undefined : precomputedResults))
+  // Deferring lets React handle input while it renders the real results in their place.
+  return useDeferredValue(results)
+}

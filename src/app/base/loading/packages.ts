@@ -58,7 +58,11 @@ async function storeSource(id: string, source: PackageSource): Promise<void> {
   await runStoreRequest('readwrite', (store) => store.put(source, id))
 }
 
-const startPort = createPortStarter('wizard-package', packageWorkerUrl, 'package')
+const startPort = createPortStarter({
+  policyName: 'wizard-package',
+  scriptUrl: packageWorkerUrl,
+  workerName: 'package',
+})
 
 /** Charts opened on this page, by the id that configs use. */
 const openedCharts = new Map<string, LoadedChart>()

@@ -3,34 +3,44 @@ import { createWorkerStarter } from '../../../editor/worker-starter.ts'
 // Sends requests to a web worker and matches its replies, with timeouts and cancellation.
 
 /** The part of a worker that the client uses. */
-interface Port<Request> {
-  readonly post: (request: Request) => void
+interface WorkerConnection<Message> {
+  readonly post: (request: Message) => void
   readonly end: () => void
 }
 
 /** Starts a worker and passes on its replies and failures. Tests replace it with a fake. */
-export type StartWorker<Request, Reply> = (
+export type StartWorker<Message, Reply> = (
   onReply: (reply: Reply) => void,
   onFailure: () => void,
-) => Port<Request>
+) => WorkerConnection<Message>
+
+interface WorkerScript {
+  /** The name of the Trusted Types policy that allows this script. */
+  readonly policyName: string
+  readonly scriptUrl: string
+  readonly workerName: string
+}
 
 /**
- * Returns a `StartWorker` for a script. It creates a Trusted Types policy, so call it only once per policy
- * name.
+ * Returns the function that starts a script as a worker. It creates a Trusted Types policy, so call it only
+ * once per policy name. Messages between threads are not type-checked: with `unknown` and `never`, the result
+ * fits a client with any message and reply types.
  */
-export function createPortStarter(
-  ...script: Parameters<typeof createWorkerStarter>
-): StartWorker<unknown, never> {
-  const start = createWorkerStarter(...script)
+export function createPortStarter({
+  policyName,
+  scriptUrl,
+  workerName,
+}: WorkerScript): StartWorker<unknown, never> {
+  const startWorker = createWorkerStarter(policyName, scriptUrl, workerName)
   return (onReply, onFailure) => {
-    const worker = start()
+    const worker = startWorker()
     worker.addEventListener('message', ({ data }) => onReply(data as never))
     worker.addEventListener('error', onFailure)
     worker.addEventListener('messageerror', onFailure)
     return {
       // Workers have no target origin.
       // oxlint-disable-next-line unicorn/require-post-message-target-origin
-      post: (request) => worker.postMessage(request),
+      post: (message) => worker.postMessage(message),
       end: () => worker.terminate(),
     }
   }
@@ -43,25 +53,25 @@ interface Protocol<Reply, Result> {
   readonly failure?: Result
 }
 
-interface Cancellation<Request> {
+interface Cancellation<Message> {
   readonly signal: AbortSignal
   /** The message that tells the worker to skip the request. */
-  readonly message: (id: number) => Request
+  readonly message: (id: number) => Message
 }
 
 /**
  * Runs one worker at a time and tracks its pending requests. A worker that fails or times out is terminated,
  * and can be started again.
  */
-export class WorkerClient<Request, Reply, Result> {
-  readonly #startWorker: StartWorker<Request, Reply>
+export class WorkerClient<Message, Reply, Result> {
+  readonly #startWorker: StartWorker<Message, Reply>
   readonly #protocol: Protocol<Reply, Result>
   readonly #pending = new Map<number, (result: Result | null) => void>()
-  #port: Port<Request> | null = null
+  #port: WorkerConnection<Message> | null = null
   #timer: ReturnType<typeof setTimeout> | undefined
   #lastId = 0
 
-  constructor(startWorker: StartWorker<Request, Reply>, protocol: Protocol<Reply, Result>) {
+  constructor(startWorker: StartWorker<Message, Reply>, protocol: Protocol<Reply, Result>) {
     this.#startWorker = startWorker
     this.#protocol = protocol
   }
@@ -72,15 +82,15 @@ export class WorkerClient<Request, Reply, Result> {
 
   start(): void {
     // Events of a terminated worker may still be on their way.
-    const port: Port<Request> = this.#startWorker(
+    const connection: WorkerConnection<Message> = this.#startWorker(
       (reply) => {
-        if (this.#port === port) this.#protocol.onReply(reply)
+        if (this.#port === connection) this.#protocol.onReply(reply)
       },
       () => {
-        if (this.#port === port) this.fail()
+        if (this.#port === connection) this.fail()
       },
     )
-    this.#port = port
+    this.#port = connection
   }
 
   /** Terminates the worker. Its requests stay pending. */
@@ -96,12 +106,12 @@ export class WorkerClient<Request, Reply, Result> {
     this.resolveAll(this.#protocol.failure ?? null)
   }
 
-  post(message: Request): void {
+  post(message: Message): void {
     this.#port?.post(message)
   }
 
   /** Adds a pending request and calls `send` with its id. The result is null if the request is cancelled. */
-  request(send: (id: number) => void, cancellation?: Cancellation<Request>): Promise<Result | null> {
+  request(send: (id: number) => void, cancellation?: Cancellation<Message>): Promise<Result | null> {
     const id = ++this.#lastId
     const result = new Promise<Result | null>((resolve) => this.#pending.set(id, resolve))
     send(id)
@@ -126,9 +136,9 @@ export class WorkerClient<Request, Reply, Result> {
   }
 
   /** The worker fails unless the timeout is cleared or set again within this time. */
-  setTimeout(ms: number): void {
+  setTimeout(timeoutMs: number): void {
     this.clearTimeout()
-    this.#timer = setTimeout(() => this.fail(), ms)
+    this.#timer = setTimeout(() => this.fail(), timeoutMs)
   }
 
   clearTimeout(): void {

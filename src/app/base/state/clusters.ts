@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import type { ClustersAssessment, NamedFile } from '../../../repositories/index.ts'
-import { yieldToMain } from '../loading/first-paint.tsx'
 import { navigate } from '../routing/route.ts'
 import { getToday } from './version-advice.ts'
+import { yieldToMain } from '../loading/scheduling.ts'
 
 // The state of the table of virtual clusters, which opens when the user drops a folder, a zip file or several
 // files.

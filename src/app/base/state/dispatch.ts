@@ -23,210 +23,245 @@ import {
 } from './writer.ts'
 import type { Patch, Config } from '../../../core/config.ts'
 
-// Applies the user's actions to the config, and implements undo and redo. Each request is a "turn". Turns are
-// queued, because one may have to wait for code or a chart to load. An "answer" is the option that the user
-// chose in a control.
+// Applies the user's actions to the config, and implements undo and redo. The requests are queued, because
+// one may have to wait for code or a chart to load.
 
-const historyLimit = 200
+const maxUndoSteps = 200
 
-/** The code of all actions. It loads after the first paint. */
-export let actionsModule: typeof import('../../../wizard/actions/perform.ts') | null = null
-export async function loadActions(): Promise<void> {
-  actionsModule = await import('../../../wizard/actions/perform.ts')
-}
-
-/** Charts other than the current one, which earlier or pending actions need. */
-const otherCharts = new Map<string, LoadedChart | null>()
-
-const loadOtherChart = async (chart: string) => otherCharts.set(chart, await loadAnyChart(chart))
-
-const manifestCache = new WeakMap<Config, ReturnType<LoadedCharts['manifestsOf']>>()
-
-/** Gives actions access to the catalogs and manifests of the loaded charts. */
-export const pageCharts: LoadedCharts = {
-  catalogOf: (chart) => {
-    const { catalog } = getWizardState()
-    return (chart === catalog.minor ? null : otherCharts.get(chart)?.catalog) ?? catalog
-  },
-  manifestsOf: (config) => {
-    const state = getWizardState()
-    // A chart from a package renders asynchronously in a worker, so its current manifests are used instead.
-    // The current config also uses those of the view, unless they lag behind an edit (`complete` is then
-    // set).
-    if (isPackageId(config.chart) || (config === state.config && !state.complete)) return state.view.manifests
-    const manifests =
-      manifestCache.get(config) ?? renderConfigManifests(config, otherCharts.get(config.chart) ?? undefined)
-    if (manifests.length > 0) manifestCache.set(config, manifests)
-    return manifests
-  },
-}
-
-/** Returns the config that an action would produce, without applying it. */
-export const tryAction = (action: Action, config = getWizardState().config, charts = pageCharts): Config =>
-  actionsModule?.perform(config, action, charts) ?? config
-
-/**
- * Returns the config that an answer would produce, apart from the size of a quota. It is faster than
- * `tryAction`, because it neither renders nor keeps the history.
- */
-export const previewAnswer = (control: AnswerAction['control'], answer: string, config: Config): Config =>
-  tryAction({ type: 'answer', control, answer }, config, {
-    ...pageCharts,
-    manifestsOf: () => [],
-    isTrial: true,
-  })
-
-interface TurnOptions {
+interface DispatchOptions {
   /** Consecutive actions with the same key, such as typing in one field, form one undo step. */
   readonly undoGroup?: string
-  /** The ID of the control that triggered the action. A note below it describes the side effects. */
+  /** The form control that triggered the action. A note below it lists the other settings that changed. */
   readonly control?: string
   readonly onDone?: () => void
 }
 
-/** One step of the history, or a move through it. */
-interface Turn extends TurnOptions {
+/** Actions that form one undo step, or a move through the undo history. */
+interface ChangeRequest extends DispatchOptions {
   readonly actions: readonly Action[] | 'undo' | 'redo'
 }
 
-/** The queue of unfinished turns. It has more than one entry only while something loads. */
-let turns: readonly Turn[] = []
-const useWaitingTurns = create<readonly Turn[]>()(() => [])
-/** The undo group of the last turn that changed the config. */
-let undoGroup: string | undefined
-let isWorking = false
-
-/** Returns the config after a turn (undefined if nothing changes), and the new undo history. */
-function computeOutcome(turn: Turn): readonly [Config | undefined, UndoSteps] {
-  const { config, past, future } = getWizardState()
-  if (turn.actions === 'undo') return [past.at(-1), { past: past.slice(0, -1), future: [config, ...future] }]
-  if (turn.actions === 'redo') return [future[0], { past: [...past, config], future: future.slice(1) }]
-  const next = turn.actions.reduce((result, action) => tryAction(action, result), config)
-  const isSameStep = turn.undoGroup !== undefined && turn.undoGroup === undoGroup
-  const steps = { past: isSameStep ? past : [...past, config].slice(-historyLimit), future: [] }
-  return [next === config ? undefined : next, steps]
+interface Outcome {
+  /** Undefined if the request changes nothing. */
+  readonly nextConfig: Config | undefined
+  readonly history: UndoSteps
 }
 
-/** Undo and redo have no actions. */
-const listActions = ({ actions }: Turn): readonly Action[] => (typeof actions === 'string' ? [] : actions)
+/** The code that performs actions. It is null until it has loaded, after the first paint. */
+export let actionsModule: typeof import('../../../wizard/actions/perform.ts') | null = null
 
-/** Starts loading the code or charts that a turn needs. Returns null if all of them are loaded. */
-function startMissingLoads(turn: Turn): Promise<unknown> | null {
-  if (!actionsModule) return loadActions()
-  const { listRequiredCharts } = actionsModule
-  const missingCharts = listActions(turn)
-    .flatMap((action) => listRequiredCharts(getWizardState().config, action))
-    .filter((chart) => !otherCharts.has(chart))
-  return missingCharts.length > 0 ? Promise.all(missingCharts.map(loadOtherChart)) : null
-}
+/** Charts other than the current one, which earlier or queued actions need. */
+const otherChartsById = new Map<string, LoadedChart | null>()
+const manifestsByConfig = new WeakMap<Config, ReturnType<LoadedCharts['manifestsOf']>>()
 
-/** Removes a turn from the queue, and shows its config if it changed anything. */
-function finishTurn(turn: Turn, [config, steps]: ReturnType<typeof computeOutcome>, catalog: Catalog): void {
-  const before = getWizardState()
-  turns = turns.slice(1)
-  if (config) {
-    undoGroup = turn.undoGroup
-    // Mark changed lines only after an edit: undo and replaced texts show what the user has already seen.
-    const viewBeforeEdit =
-      steps.future.length === 0 && config.text === before.config.text ? before.view : null
-    // A field and the values file are painted first; rules and templates run after that frame.
-    const isTyped = listActions(turn)[0]?.type === 'field'
-    const isShownEarly = isTyped && showOptimistic(config, steps)
-    if (!isShownEarly) showConfig(config, catalog, { ...steps, before: viewBeforeEdit })
-    if (turn.control) rememberAnswer({ control: turn.control, before, after: getWizardState() })
-  }
-  turn.onDone?.()
-}
+/** The unfinished requests. There is more than one only while something loads. */
+let queue: readonly ChangeRequest[] = []
+/**
+ * A copy of `queue` for components. It is filled only while something loads, so most requests cause no extra
+ * rendering.
+ */
+const useWaitingRequests = create<readonly ChangeRequest[]>()(() => [])
+/** The undo group of the last request that changed the config. */
+let lastUndoGroup: string | undefined
+let isProcessingQueue = false
 
-/** Waits for a load. If it fails, the turn is dropped. */
-async function awaitLoad<Result>(turn: Turn, load: Promise<Result>): Promise<Result | null> {
-  useWaitingTurns.setState(turns, true)
-  return trackLoad(load).catch((error: unknown) => {
-    reportLoadFailure(error)
-    turns = turns.filter((queuedTurn) => queuedTurn !== turn)
-    return null
-  })
-}
-
-/** Performs the queued turns in order. It is synchronous unless something must be loaded. */
-async function processTurns(): Promise<void> {
-  isWorking = true
-  try {
-    while (turns[0]) {
-      const turn = turns[0]
-      const pendingLoad = startMissingLoads(turn)
-      if (pendingLoad) {
-        await awaitLoad(turn, pendingLoad)
-        continue
-      }
-      const outcome = computeOutcome(turn)
-      const [nextConfig] = outcome
-      const chartLoad = nextConfig && loadConfigCharts(nextConfig)
-      const activateCharts = chartLoad ? await awaitLoad(turn, chartLoad) : null
-      // A later answer may have replaced this turn while it waited.
-      if (turns[0] === turn) finishTurn(turn, outcome, activateCharts?.() ?? getWizardState().catalog)
-    }
-  } finally {
-    turns = []
-    isWorking = false
-    if (useWaitingTurns.getState().length > 0) useWaitingTurns.setState([], true)
-  }
-}
-
-function enqueueTurn(turn: Turn): void {
-  endFirstVerdict()
-  // Only the last of several answers in a row counts.
-  const isReplaced = turn.control !== undefined && turns.at(-1)?.control === turn.control
-  turns = [...(isReplaced ? turns.slice(0, -1) : turns), turn]
-  if (isWorking) return useWaitingTurns.setState(turns, true)
-  void processTurns()
-}
+/** Gives actions access to the catalogs and manifests of the loaded charts. */
+export const pageCharts: LoadedCharts = { catalogOf: getChartCatalog, manifestsOf: getConfigManifests }
 
 /**
- * The only way to change the config. Several actions are one undo step. While a chart loads, they wait their
- * turn.
+ * The only way to change the config. Several actions are one undo step. While a chart loads, they are queued.
  */
-export const dispatch = (actions: Action | readonly Action[], options: TurnOptions = {}): void =>
-  enqueueTurn({ ...options, actions: [actions].flat() })
+export const dispatch = (actions: Action | readonly Action[], options: DispatchOptions = {}): void =>
+  enqueueRequest({ ...options, actions: [actions].flat() })
 
-export const dispatchEdit = (patch: Patch | ((config: Config) => Patch), options?: TurnOptions): void =>
+export const dispatchEdit = (patch: Patch | ((config: Config) => Patch), options?: DispatchOptions): void =>
   dispatch({ type: 'edit', patch }, options)
 
 export const dispatchAnswer = (
-  control: AnswerAction['control'],
+  question: AnswerAction['control'],
   answer: string,
-  options?: TurnOptions,
-): void => dispatch({ type: 'answer', control, answer }, { control: getQuestionId(control), ...options })
+  options?: DispatchOptions,
+): void =>
+  dispatch({ type: 'answer', control: question, answer }, { control: getQuestionId(question), ...options })
 
-export const undo = (): void => enqueueTurn({ actions: 'undo' })
-export const redo = (): void => enqueueTurn({ actions: 'redo' })
+export const undo = (): void => enqueueRequest({ actions: 'undo' })
+export const redo = (): void => enqueueRequest({ actions: 'redo' })
 
 /** Whether the config lacks actions that the user has already taken. */
-export const hasPendingActions = (): boolean => turns.length > 0
+export const hasPendingActions = (): boolean => queue.length > 0
 
 /**
- * Returns the answer of a control that is still queued; null if there is none. The control shows it as
+ * Returns the answer to a question that is still queued; null if there is none. The form shows it as
  * selected, so that the next click is a change.
  */
-export const usePendingAnswer = (control: AnswerAction['control']): string | null =>
-  useWaitingTurns(
-    (waitingTurns) =>
-      waitingTurns
-        .flatMap(listActions)
-        .filter((action) => action.type === 'answer')
-        .findLast((action) => getQuestionId(action.control) === getQuestionId(control))?.answer ?? null,
-  )
+export const usePendingAnswer = (question: AnswerAction['control']): string | null =>
+  useWaitingRequests((requests) => {
+    const answerActions = requests.flatMap(listActions).filter((action) => action.type === 'answer')
+    const lastAction = answerActions.findLast(
+      (action) => getQuestionId(action.control) === getQuestionId(question),
+    )
+    return lastAction?.answer ?? null
+  })
+
+/**
+ * Returns the config that an action produces, without storing it. Until the code of the actions has loaded,
+ * it returns `config`.
+ */
+export const tryAction = (action: Action, config = getWizardState().config, charts = pageCharts): Config =>
+  actionsModule?.perform(config, action, charts) ?? config
+
+/**
+ * Like `computeConfigAfterAction` for an answer, but faster: it renders no manifests and keeps no history.
+ * The size of a resource quota is computed from the manifests, so it may differ from the real result.
+ */
+export function previewAnswer(question: AnswerAction['control'], answer: string, config: Config): Config {
+  const chartsWithoutManifests: LoadedCharts = { ...pageCharts, manifestsOf: () => [], isTrial: true }
+  return tryAction({ type: 'answer', control: question, answer }, config, chartsWithoutManifests)
+}
 
 /** Replaces the state and its history. Resolves once a form can be shown; findings and outputs follow. */
 export async function initialiseState(
   config: Config = defaultConfig,
-  { past, future }: UndoSteps = { past: [], future: [] },
+  history: UndoSteps = { past: [], future: [] },
 ): Promise<void> {
-  const isFromPackage = isPackageId(config.chart)
-  const catalog = isFromPackage
+  const isUserChartPackage = isPackageId(config.chart)
+  const catalog = isUserChartPackage
     ? (await loadAnyChart(config.chart))?.catalog
     : await loadCatalog(config.chart)
   if (!catalog) throw new Error(`Chart ${config.chart} is not offered`)
-  turns = []
-  showConfig(config, catalog, { past, future, before: null })
+  queue = []
+  showConfig(config, catalog, { past: history.past, future: history.future, before: null })
+}
+
+export async function loadActions(): Promise<void> {
+  actionsModule = await import('../../../wizard/actions/perform.ts')
+}
+
+function enqueueRequest(request: ChangeRequest): void {
+  endFirstVerdict()
+  // If the user changes one control several times in a row, only the last request counts.
+  const repeatsLastControl = request.control !== undefined && queue.at(-1)?.control === request.control
+  const earlierRequests = repeatsLastControl ? queue.slice(0, -1) : queue
+  queue = [...earlierRequests, request]
+  if (isProcessingQueue) useWaitingRequests.setState(queue, true)
+  else void processQueue()
+}
+
+/** Performs the queued requests in order. It is synchronous unless something must be loaded. */
+async function processQueue(): Promise<void> {
+  isProcessingQueue = true
+  try {
+    while (queue[0]) {
+      const request = queue[0]
+      const pendingLoad = startMissingLoads(request)
+      if (pendingLoad) {
+        await awaitLoad(request, pendingLoad)
+        continue
+      }
+      const outcome = computeOutcome(request)
+      const chartLoad = outcome.nextConfig && loadConfigCharts(outcome.nextConfig)
+      const switchToLoadedChart = chartLoad ? await awaitLoad(request, chartLoad) : null
+      // While the request waited, a later one may have replaced it, or its load may have failed.
+      if (queue[0] !== request) continue
+      const catalog = switchToLoadedChart?.() ?? getWizardState().catalog
+      finishRequest(request, outcome, catalog)
+    }
+  } finally {
+    queue = []
+    isProcessingQueue = false
+    if (useWaitingRequests.getState().length > 0) useWaitingRequests.setState([], true)
+  }
+}
+
+/** Starts loading the code or charts that a request needs. Returns null if all of them are loaded. */
+function startMissingLoads(request: ChangeRequest): Promise<unknown> | null {
+  if (!actionsModule) return loadActions()
+  const { listRequiredCharts } = actionsModule
+  const missingChartIds = listActions(request)
+    .flatMap((action) => listRequiredCharts(getWizardState().config, action))
+    .filter((chartId) => !otherChartsById.has(chartId))
+  return missingChartIds.length > 0 ? Promise.all(missingChartIds.map(loadOtherChart)) : null
+}
+
+async function loadOtherChart(chartId: string): Promise<void> {
+  otherChartsById.set(chartId, await loadAnyChart(chartId))
+}
+
+/** Waits for a load. If it fails, the request is dropped and the result is null. */
+async function awaitLoad<Result>(request: ChangeRequest, load: Promise<Result>): Promise<Result | null> {
+  useWaitingRequests.setState(queue, true)
+  return trackLoad(load).catch((error: unknown) => {
+    reportLoadFailure(error)
+    queue = queue.filter((queuedRequest) => queuedRequest !== request)
+    return null
+  })
+}
+
+function computeOutcome({ actions, undoGroup }: ChangeRequest): Outcome {
+  const { config, past: undoStack, future: redoStack } = getWizardState()
+  if (actions === 'undo') {
+    return {
+      nextConfig: undoStack.at(-1),
+      history: { past: undoStack.slice(0, -1), future: [config, ...redoStack] },
+    }
+  }
+  if (actions === 'redo') {
+    return { nextConfig: redoStack[0], history: { past: [...undoStack, config], future: redoStack.slice(1) } }
+  }
+  let nextConfig = config
+  for (const action of actions) nextConfig = tryAction(action, nextConfig)
+  const continuesUndoStep = undoGroup !== undefined && undoGroup === lastUndoGroup
+  const nextUndoStack = continuesUndoStep ? undoStack : [...undoStack, config].slice(-maxUndoSteps)
+  return {
+    nextConfig: nextConfig === config ? undefined : nextConfig,
+    history: { past: nextUndoStack, future: [] },
+  }
+}
+
+/** Removes a request from the queue, and shows its config if it changed anything. */
+function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome, catalog: Catalog): void {
+  const stateBefore = getWizardState()
+  queue = queue.slice(1)
+  if (nextConfig) {
+    lastUndoGroup = request.undoGroup
+    // Changed lines are marked only after an edit: undo and replaced texts show what the user has already
+    // seen.
+    const isEdit = history.future.length === 0 && nextConfig.text === stateBefore.config.text
+    const viewBeforeEdit = isEdit ? stateBefore.view : null
+    // After a keystroke, the field and the values file are painted first. Rules and templates run after that
+    // frame.
+    const isFieldInput = listActions(request)[0]?.type === 'field'
+    let isShown = false
+    if (isFieldInput) isShown = showOptimistic(nextConfig, history)
+    if (!isShown) showConfig(nextConfig, catalog, { ...history, before: viewBeforeEdit })
+    if (request.control)
+      rememberAnswer({ control: request.control, before: stateBefore, after: getWizardState() })
+  }
+  request.onDone?.()
+}
+
+/** Undo and redo have no actions. */
+function listActions({ actions }: ChangeRequest): readonly Action[] {
+  return typeof actions === 'string' ? [] : actions
+}
+
+/** Falls back to the catalog of the current chart if the requested one is not loaded. */
+function getChartCatalog(chartId: string): Catalog {
+  const { catalog: currentCatalog } = getWizardState()
+  if (chartId === currentCatalog.minor) return currentCatalog
+  return otherChartsById.get(chartId)?.catalog ?? currentCatalog
+}
+
+function getConfigManifests(config: Config): ReturnType<LoadedCharts['manifestsOf']> {
+  const state = getWizardState()
+  // A chart package of the user renders asynchronously in a worker, so its current manifests must do.
+  if (isPackageId(config.chart)) return state.view.manifests
+  const isViewLagging = Boolean(state.complete)
+  if (config === state.config && !isViewLagging) return state.view.manifests
+
+  const otherChart = otherChartsById.get(config.chart) ?? undefined
+  const manifests = manifestsByConfig.get(config) ?? renderConfigManifests(config, otherChart)
+  // An empty list may only mean that the templates are not loaded yet.
+  if (manifests.length > 0) manifestsByConfig.set(config, manifests)
+  return manifests
 }

@@ -20,8 +20,8 @@ import {
   writeLocalStorage,
   type WriteResult,
 } from './storage.ts'
-import { newConfig } from './version-advice.ts'
 import type { Config } from '../../../core/config.ts'
+import { newConfig } from './initial-config.ts'
 
 // Reads and writes drafts: copies of the user's work in local storage, one for each browser tab.
 

@@ -1,7 +1,7 @@
-import { runAfterNextFrame, yieldToMain } from '../loading/first-paint.tsx'
+import type { Patch, Config } from '../../../core/config.ts'
 import { actionsModule, dispatch } from './dispatch.ts'
 import { getWizardState } from './store.ts'
-import type { Patch, Config } from '../../../core/config.ts'
+import { yieldToMain, runAfterNextFrame } from '../loading/scheduling.ts'
 
 // Applies the text that the user types into the values editor to the config.
 

@@ -1,8 +1,8 @@
 import { useSyncExternalStore, useState } from 'react'
 import { create } from 'zustand'
 
-// The state of the output pane beside the form: its selected tab and its width. It also holds the requested
-// chapter of the runbook.
+// The state of the output pane beside the form: its selected tab, its width, and whether the screen is too
+// narrow for both. It also holds the requested chapter of the runbook.
 
 interface OutputSelection {
   readonly tab: string
@@ -10,7 +10,7 @@ interface OutputSelection {
   readonly chapter: string | null
 }
 
-const store = create<OutputSelection>()(() => ({ tab: 'values', chapter: null }))
+const useOutputSelection = create<OutputSelection>()(() => ({ tab: 'values', chapter: null }))
 
 /** Tabs of earlier versions whose content is now on the Install step. */
 const retiredTabs = ['install', 'export', 'upgrade']
@@ -19,53 +19,54 @@ const retiredTabs = ['install', 'export', 'upgrade']
 export function openOutputTab(tab: string): void {
   if (tab === 'runbook') location.hash = 'runbook'
   else if (retiredTabs.includes(tab)) location.hash = 'install'
-  else store.setState({ tab })
+  else useOutputSelection.setState({ tab })
 }
 
 /** Opens the runbook at a chapter, or at the top if it has no such chapter. */
 export function openChapter(chapter: string): void {
-  store.setState({ chapter })
+  useOutputSelection.setState({ chapter })
   location.hash = 'runbook'
 }
 
 /** The requested chapter; null once it was shown. */
-export const useRequestedChapter = (): string | null => store((state) => state.chapter)
-export const clearRequestedChapter = (): void => store.setState({ chapter: null })
+export const useRequestedChapter = (): string | null => useOutputSelection((state) => state.chapter)
+export const clearRequestedChapter = (): void => useOutputSelection.setState({ chapter: null })
 
-export const getOutputTab = (): string => store.getState().tab
+export const getOutputTab = (): string => useOutputSelection.getState().tab
 
-/** Calls back when another tab is selected. */
-export const subscribeToOutputTab = (listener: () => void): (() => void) => store.subscribe(listener)
+/** Calls back when another tab is selected or the requested chapter changes. */
+export const subscribeToOutputTab = (listener: () => void): (() => void) =>
+  useOutputSelection.subscribe(listener)
 
 /** Id of the selected tab. */
-export const useOutputTab = (): string => store((state) => state.tab)
+export const useOutputTab = (): string => useOutputSelection((state) => state.tab)
 
 /**
- * Width below which only form or output is shown, without the editor. The style sheets use the same value.
+ * A narrow screen shows either the form or the output, and has no code editor. The style sheets use the same
+ * width.
  */
-const queryNarrowScreen = (): MediaQueryList => window.matchMedia('(max-width: 900px)')
+const createNarrowScreenQuery = (): MediaQueryList => window.matchMedia('(max-width: 900px)')
 
-export const isNarrowScreen = (): boolean => queryNarrowScreen().matches
+export const isNarrowScreen = (): boolean => createNarrowScreenQuery().matches
 
 function subscribeToWidth(listener: () => void): () => void {
-  const query = queryNarrowScreen()
+  const query = createNarrowScreenQuery()
   query.addEventListener('change', listener)
   return () => query.removeEventListener('change', listener)
 }
 
 /**
- * Whether the screen is narrow, updated when it changes.
- * @param isNeeded pass false if the result is not needed: it is then always false, which avoids a second
- *   render on phones
+ * Whether the screen is narrow, updated when it changes. With `isEnabled: false` the result is always false,
+ * which spares phones a second render while the caller does not need it.
  */
-export const useNarrowScreen = (isNeeded: boolean): boolean =>
+export const useNarrowScreen = ({ isEnabled = true } = {}): boolean =>
   useSyncExternalStore(
     subscribeToWidth,
-    () => isNeeded && isNarrowScreen(),
+    () => isEnabled && isNarrowScreen(),
     () => false,
   )
 
-/** Width of the output pane. `style` passes it to the grid. */
+/** Whether the output pane is beside the form or maximised, and how wide it is. */
 export interface OutputSize {
   readonly state: 'side' | 'maximised'
   /** In percent of the window width. */
@@ -80,15 +81,15 @@ export const outputLimits = { least: 25, most: 65 }
 
 const defaultWidthPercent = 39.7
 
-/** Width of the output pane. It is not part of the configuration and is reset when the page closes. */
+/** The layout is not part of the configuration, and is reset when the page closes. */
 export function useOutputSize(): OutputSize {
-  const [percent, setPercent] = useState(defaultWidthPercent)
-  const [state, setState] = useState<OutputSize['state']>('side')
+  const [widthPercent, setWidthPercent] = useState(defaultWidthPercent)
+  const [mode, setMode] = useState<OutputSize['state']>('side')
   return {
-    state,
-    percent,
-    style: { '--output-size': `${percent}%` } as React.CSSProperties,
-    setPercent: (next) => setPercent(Math.round(next)),
-    toggle: () => setState(state === 'side' ? 'maximised' : 'side'),
+    state: mode,
+    percent: widthPercent,
+    style: { '--output-size': `${widthPercent}%` } as React.CSSProperties,
+    setPercent: (newPercent) => setWidthPercent(Math.round(newPercent)),
+    toggle: () => setMode(mode === 'side' ? 'maximised' : 'side'),
   }
 }

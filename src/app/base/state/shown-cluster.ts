@@ -8,84 +8,95 @@ import type { Config } from '../../../core/config.ts'
 // A configuration can be the template for several virtual clusters (a "fleet"). This file tracks which member
 // of the fleet the page shows, and derives its state.
 
-/** The selection is not part of the config. */
+/**
+ * What a pane shows until the user selects a member: the values that all members share, or the first member.
+ * Manifests and runbook need a name, so they start with the first member.
+ */
+export type DefaultFleetView = 'shared-values' | 'first-member'
+
+/** The name of the member that the user selected; empty for none. It is not part of the config. */
 const useSelectedName = create<string>()(() => '')
+
+/** The member state that was built last, and the config that it was built from. */
+let cache: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
 
 export const showCluster = (name: string): void => useSelectedName.setState(name, true)
 
-/**
- * The names of the virtual clusters in a fleet; empty for a single one. Pull requests are represented by the
- * example `pr-1`.
- */
-export function listFleetNames({ cluster }: Config): readonly string[] {
-  const fleet = getActiveFleet(cluster)
-  return fleet?.kind === 'pull-requests' ? ['pr-1'] : (fleet?.names ?? [])
+/** Like `useWizard`, but selects from the state of the member that is shown. */
+export function useShownCluster<Selected>(
+  defaultView: DefaultFleetView,
+  select: (state: WizardState) => Selected,
+): Selected {
+  const name = useShownName(defaultView)
+  return useWizard((state) => select(buildMemberState(state, name)))
+}
+
+/** The name of the member that is shown; empty if the page shows the config itself. */
+export function useShownName(defaultView: DefaultFleetView): string {
+  const selectedName = useSelectedName()
+  return useWizard((state) => resolveShownName(state, selectedName, defaultView))
+}
+
+export function getShownClusterState(defaultView: DefaultFleetView): WizardState {
+  const state = getWizardState()
+  const name = resolveShownName(state, useSelectedName.getState(), defaultView)
+  return buildMemberState(state, name)
 }
 
 /**
- * Decides what a view shows until the user selects a virtual cluster (hence the parameter name `until`): the
- * values shared by `all`, or the `first` one. Manifests and runbook need a name, so they use `first`.
+ * The names of the members of a fleet; empty for a single virtual cluster. Pull requests are represented by
+ * the example `pr-1`.
  */
-export type DefaultFleetView = 'all' | 'first'
+export function listFleetNames(config: Config): readonly string[] {
+  const fleet = getActiveFleet(config.cluster)
+  if (fleet?.kind === 'pull-requests') return ['pr-1']
+  return fleet?.names ?? []
+}
+
+/**
+ * The state of the member `name`, with the values that the generated files give it. An empty name returns
+ * `state` itself.
+ */
+export function buildMemberState(state: WizardState, name: string): WizardState {
+  if (name === '') return state
+  const cachedState = cache?.memberState.config.release.name === name ? cache.memberState : null
+  if (cachedState && cache?.fleetConfig === state.config) return cachedState
+
+  // The config keeps its `fleet`, because commands need the object names that the fleet's files use. The view
+  // is derived without it, because rules check a single virtual cluster.
+  const config = buildMemberConfig(state.config, name)
+  const view = deriveConfigView(removeFleet(config))
+  // Changed lines are marked against the previous view of the same member.
+  const viewBeforeEdit = cachedState?.view ?? null
+  const memberState: WizardState = { ...state, config, view, before: viewBeforeEdit }
+  cache = { fleetConfig: state.config, memberState }
+  return memberState
+}
+
+function buildMemberConfig(fleetConfig: Config, name: string): Config {
+  // The release first gets a placeholder name. The values that then contain it are rewritten for the member.
+  const placeholderConfig = tryAction({ type: 'edit', patch: { release: probe } }, fleetConfig)
+  return {
+    ...fleetConfig,
+    cluster: placeholderConfig.cluster,
+    release: { ...placeholderConfig.release, name, namespace: toFleetNamespace(name) },
+    invalidText: null,
+    overrides: buildFleetMemberValues(placeholderConfig.overrides, name),
+  }
+}
+
+function removeFleet(config: Config): Config {
+  const { fleet: _, ...clusterWithoutFleet } = config.cluster
+  return { ...config, cluster: clusterWithoutFleet }
+}
 
 function resolveShownName(
   { config, ready }: WizardState,
   selectedName: string,
-  until: DefaultFleetView,
+  defaultView: DefaultFleetView,
 ): string {
-  const names = ready ? listFleetNames(config) : []
-  if (names.includes(selectedName)) return selectedName
-  return until === 'first' ? (names[0] ?? '') : ''
-}
-
-/** The member state that was built last, and the config that it was built from. */
-let cache: { readonly from: Config; readonly member: WizardState } | undefined
-
-/**
- * The state of the fleet member `name`, with the values that the generated files give it. An empty name
- * returns `state` itself.
- */
-export function buildMemberState(state: WizardState, name: string): WizardState {
-  if (name === '') return state
-  if (cache?.from === state.config && cache.member.config.release.name === name) return cache.member
-  // `probe` is a placeholder release. Values that contain its names are then rewritten for the member.
-  const configWithProbeName = tryAction({ type: 'edit', patch: { release: probe } }, state.config)
-  const { fleet: _, ...cluster } = configWithProbeName.cluster
-  const release = { ...configWithProbeName.release, name, namespace: toFleetNamespace(name) }
-  const config = {
-    ...state.config,
-    cluster,
-    release,
-    invalidText: null,
-    overrides: buildFleetMemberValues(configWithProbeName.overrides, name),
-  }
-  // The member's previous view, against which changed lines are marked.
-  const before = cache?.member.config.release.name === name ? cache.member.view : null
-  // The view is derived without `fleet`, because rules check a single virtual cluster. The config keeps it,
-  // because commands need the object names that the fleet's files use.
-  cache = {
-    from: state.config,
-    member: {
-      ...state,
-      config: { ...config, cluster: configWithProbeName.cluster },
-      view: deriveConfigView(config),
-      before,
-    },
-  }
-  return cache.member
-}
-
-export const getShownClusterState = (until: DefaultFleetView): WizardState =>
-  buildMemberState(getWizardState(), resolveShownName(getWizardState(), useSelectedName.getState(), until))
-
-/** The name of the fleet member that is shown; empty if the page shows the config itself. */
-export function useShownName(until: DefaultFleetView): string {
-  const selectedName = useSelectedName()
-  return useWizard((state) => resolveShownName(state, selectedName, until))
-}
-
-/** Like `useWizard`, for the virtual cluster that is shown. */
-export function useShownCluster<Part>(until: DefaultFleetView, select: (state: WizardState) => Part): Part {
-  const name = useShownName(until)
-  return useWizard((state) => select(buildMemberState(state, name)))
+  const memberNames = ready ? listFleetNames(config) : []
+  if (memberNames.includes(selectedName)) return selectedName
+  if (defaultView === 'first-member') return memberNames[0] ?? ''
+  return ''
 }

@@ -4,8 +4,8 @@ import { reportLoadFailure } from '../loading/load-failure.ts'
 import { dispatch } from './dispatch.ts'
 import { notify } from './notices.ts'
 import { setResumedWork } from './resumed.ts'
-import { newConfig } from './version-advice.ts'
 import { forgetHistory } from './tab-state.ts'
+import { newConfig } from './initial-config.ts'
 
 // Actions that replace the whole configuration: with a team's starting values, or with those of a first
 // visit.

@@ -10,9 +10,9 @@ import {
   wizardStore,
 } from './writer.ts'
 
-// Components read the state with this module, and change it with `dispatch.ts`. There are two stores:
-// `wizardStore` changes at every keystroke, and `completeStore` follows once the findings and manifests
-// match.
+// The hooks and subscriptions with which components read the state; they change it with `dispatch.ts`. There
+// are two stores. `wizardStore` changes at every keystroke. `settledStore` follows a frame later, once the
+// findings and manifests have been derived for the new config.
 export {
   getWizardState,
   getLoadedChart,
@@ -25,22 +25,29 @@ export {
 
 /**
  * Subscribes a component to a primitive value, or to an object that the state already contains. For a
- * selector that builds its result, use `useDeepSelector` or `memoSelector`. Components render only after
- * `initialiseState`, or hydrate the prerendered page.
+ * selector that builds its result, use `useDeepEqualSelector` or `createDeepEqualSelector`.
  */
 export const useWizard = <T>(select: (state: WizardState) => T): T =>
-  completeStore((state) => select(state ?? firstState ?? getWizardState()))
+  completeStore((state) => select(resolveState(state)))
+
+/**
+ * Components render only after `initialiseState`, so there always is a state. But while React hydrates the
+ * prerendered page, a store reports its initial value, null. The state that this page shows is then used.
+ */
+function resolveState(storedState: WizardState | null): WizardState {
+  return storedState ?? firstState ?? getWizardState()
+}
 
 /** The text of the values file. While the editor's text is invalid, it is returned as typed. */
-export const selectValuesText = ({ config, view, ready }: WizardState): string =>
-  config.invalidText ?? (ready ? view.valuesYaml : getEarlyValuesFile(config))
+export function selectValuesText({ config, view, ready }: WizardState): string {
+  return config.invalidText ?? (ready ? view.valuesYaml : getEarlyValuesFile(config))
+}
 
 /**
  * Only the values file updates in the frame of a keystroke. Everything else waits for the rules, which keeps
  * typing fast in a large form.
  */
-export const useValuesText = (): string =>
-  wizardStore((state) => selectValuesText(state ?? firstState ?? getWizardState()))
+export const useValuesText = (): string => wizardStore((state) => selectValuesText(resolveState(state)))
 
 /**
  * Parses a JSON text again only if it has changed. Accepts undefined, which is what
@@ -56,29 +63,34 @@ export const useStableValue = <Value>(value: Value): Value => useParsedJson(JSON
  * Selects a part of the state and compares it by its JSON text, so that the component renders again only if
  * the content changes. For small values only.
  */
-export const useDeepSelector = <Part>(select: (state: WizardState) => Part): Part =>
-  useParsedJson(useWizard((state) => JSON.stringify(select(state)))) as Part
+export const useDeepSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
+  useParsedJson(useWizard((state) => JSON.stringify(select(state)))) as Selected
 
-/** Like `useDeepSelector`, for values used by several components or with a delay: computed once per state. */
-export function memoSelector<Part>(select: (state: WizardState) => Part): (state: WizardState) => Part {
-  const resultsByState = new WeakMap<WizardState, { readonly part: Part }>()
-  let lastResult: { readonly text: string; readonly part: Part } | null = null
+/**
+ * Wraps a selector so that it runs only once per state, and returns the same object as long as its JSON text
+ * does not change. Use it if several components select the same value, or for `useDeferredSelector`.
+ */
+export function memoSelector<Selected>(
+  select: (state: WizardState) => Selected,
+): (state: WizardState) => Selected {
+  const resultsByState = new WeakMap<WizardState, { readonly value: Selected }>()
+  let lastResult: { readonly json: string; readonly value: Selected } | null = null
   return (state) => {
-    const cached = resultsByState.get(state)
-    if (cached) return cached.part
-    const selected = select(state)
-    const text = JSON.stringify(selected)
-    lastResult = lastResult?.text === text ? lastResult : { text, part: selected }
+    const cachedResult = resultsByState.get(state)
+    if (cachedResult) return cachedResult.value
+    const value = select(state)
+    const json = JSON.stringify(value)
+    lastResult = lastResult?.json === json ? lastResult : { json, value }
     resultsByState.set(state, lastResult)
-    return lastResult.part
+    return lastResult.value
   }
 }
 
 /**
- * Selects a `memoSelector` value with a delay, so that typed text, its errors and the values file are updated
- * first.
+ * Applies a selector from `createDeepEqualSelector` with a delay, so that typed text, its errors and the
+ * values file are updated first.
  */
-export const useDeferredSelector = <Part>(select: (state: WizardState) => Part): Part =>
+export const useDeferredSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
   select(useDeferredValue(useWizard((state) => state)))
 
 /**
@@ -112,10 +124,15 @@ export function waitForState(isMet: (state: WizardState) => boolean): Promise<vo
  * fails; the page has then already reported the failure.
  */
 export async function waitUntilReady(): Promise<void> {
+  // Another load may start while this waits, so it repeats until none is left.
   do {
     await waitForPendingLoads()
     if (!getWizardState().ready) await engineStart
-    // `complete` is null unless the findings lag behind an edit.
-    await waitForState(({ ready, complete }) => ready && complete === null)
+    await waitForState(isFullyDerived)
   } while (isLoading())
+}
+
+function isFullyDerived(state: WizardState): boolean {
+  const isViewLagging = state.complete !== null
+  return state.ready && !isViewLagging
 }

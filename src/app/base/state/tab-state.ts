@@ -4,9 +4,9 @@ import { isSameConfig } from '../text/describe-config.ts'
 import { findUneditedLink } from '../routing/received-link.ts'
 import { parseStoredObject, readSessionStorage, writeSessionStorage } from './storage.ts'
 import { getWizardState } from './store.ts'
-import { newConfig } from './version-advice.ts'
 import { useInvalidInputs } from './invalid-inputs.ts'
 import type { Config } from '../../../core/config.ts'
+import { newConfig } from './initial-config.ts'
 
 // Saves the work of this browser tab in session storage, so that a reload restores it.
 

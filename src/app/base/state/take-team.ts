@@ -6,9 +6,9 @@ import { dispatchEdit, loadActions, initialiseState, tryAction } from './dispatc
 import { notify } from './notices.ts'
 import { openDialog } from './open-dialog.ts'
 import { getWizardState, setTeam } from './store.ts'
-import { setNewConfig, newConfig } from './version-advice.ts'
 import { type SiteTeamFile, formatTeamTitle, useTeamFile } from './team.ts'
 import type { Patch, FactId, Config } from '../../../core/config.ts'
+import { newConfig, setNewConfig } from './initial-config.ts'
 
 // Reads and activates a team file, which contains a team's own rules and defaults for facts about its
 // clusters, such as the purpose or the installer.

@@ -1,57 +1,12 @@
-import {
-  adviseVersion,
-  defaultConfig,
-  get,
-  isForNewOnly,
-  type Support,
-  getSupportStatus,
-  toolIds,
-  toolNames,
-  isToolId,
-  defaultToolId,
-} from '../../../core/index.ts'
+import { adviseVersion, get, isForNewOnly, type Support, getSupportStatus } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { formatDisplayDate } from '../text/dates.ts'
-import { parseStoredObject, readLocalStorage } from './storage.ts'
-import type { Config, Cluster } from '../../../core/config.ts'
+import type { Config } from '../../../core/config.ts'
 
-// Recommends a chart version from the vendor's support dates, and builds the initial config of a new visitor
-// with it.
+// Recommends a chart version from the vendor's support dates, and describes how long a version is supported.
 
 /** The current UTC date: `2026-12-17`. */
 export const getToday = (): string => new Date().toISOString().slice(0, 10)
-
-/** The browser storage key of the export options. */
-export const exportOptionsKey = 'vcluster-wizard.export'
-
-/**
- * The spelling of a target ID in saved export options and in the names of downloads: `argocd` instead of
- * `argo-cd`.
- */
-export const toStoredTargetId = (target: string): string =>
-  isToolId(target) ? (toolNames[target].storedId ?? target) : target
-
-/** The tool that was chosen on the last visit; empty for first-time visitors and for Helm, the default. */
-function readLastUsedTool(): Pick<Cluster, 'tool'> {
-  const target = get(parseStoredObject(readLocalStorage(exportOptionsKey)), ['state', 'target'])
-  const tool = toolIds.find((id) => toStoredTargetId(id) === target)
-  return tool === undefined || tool === defaultToolId ? {} : { tool }
-}
-
-/**
- * The initial config of a new visitor, with the chart version recommended today, the tool last used, and the
- * team's cluster facts.
- */
-export let newConfig: Config = {
-  ...defaultConfig,
-  chart: adviseVersion({ today: getToday() }).minor,
-  cluster: { ...defaultConfig.cluster, ...readLastUsedTool() },
-}
-
-/** Replaces `newConfig`, to add the initial values or a team's cluster facts. */
-export const setNewConfig = (config: Config): void => {
-  newConfig = config
-}
 
 const platformApiKeyPaths = ['platform', 'external.platform'].map((parent) =>
   `${parent}.apiKey.secretName`.split('.'),
@@ -83,16 +38,17 @@ export function describeChartSupport(minor: string, config: Config): string | nu
 }
 
 /**
- * The one version that the page recommends today. A running virtual cluster gets the same one as in the list
- * of clusters: never a version that is only for new ones, unless it already runs that.
+ * The minor version that the page recommends today. A running virtual cluster is never advised to upgrade to
+ * a version that is only for new ones, but it may stay on such a version.
  */
 export function recommendChart(config: Config): string {
-  const { previous } = config.cluster
-  if (previous && isForNewOnly(previous.chart)) return previous.chart
-  return adviseVersion(buildSupportQuery(config), { isNewCluster: !previous }).minor
+  const { previous: runningRelease } = config.cluster
+  if (runningRelease && isForNewOnly(runningRelease.chart)) return runningRelease.chart
+  const isNewCluster = !runningRelease
+  return adviseVersion(buildSupportQuery(config), { isNewCluster }).minor
 }
 
-/** The recommendation for running virtual clusters, as Changes and the list of clusters word it. */
+/** The sentence that names the recommended version for running virtual clusters. */
 export const formatUpgradeAdvice = (minor: string): string =>
   t`vCluster recommends ${minor} for running clusters.`
 
@@ -101,10 +57,11 @@ export const formatUpgradeAdvice = (minor: string): string =>
  * ones. Empty if it already runs such a version, because a downgrade is never advised.
  */
 export function describeUpgradeAdvice(config: Config): string {
-  const minor = recommendChart(config)
-  if (isForNewOnly(minor)) return ''
-  const advice = formatUpgradeAdvice(minor)
-  return isForNewOnly(config.chart)
-    ? `${advice} ${t`Test the upgrade to ${config.chart} on a copy first.`}`
-    : advice
+  const recommendedMinor = recommendChart(config)
+  // Such a version is recommended only to a virtual cluster that already runs it.
+  const runsVersionForNewClusters = isForNewOnly(recommendedMinor)
+  if (runsVersionForNewClusters) return ''
+  const advice = formatUpgradeAdvice(recommendedMinor)
+  if (!isForNewOnly(config.chart)) return advice
+  return `${advice} ${t`Test the upgrade to ${config.chart} on a copy first.`}`
 }

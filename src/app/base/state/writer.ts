@@ -13,18 +13,24 @@ import type { TeamCheck } from '../../../core/checks/team/index.ts'
 import { trackLoad } from '../../../ui/pending-loads.ts'
 import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
-import { runAfterNextFrame, runTimeSliced, yieldToMain } from '../loading/first-paint.tsx'
 import { endFirstVerdict } from '../loading/first-verdict.ts'
 import { setPackageRenderedHandler } from '../loading/offered-charts.ts'
-import { newConfig, getToday } from './version-advice.ts'
 import type { Config } from '../../../core/config.ts'
+import { getToday } from './version-advice.ts'
+import { yieldToMain, runTimeSliced, runAfterNextFrame } from '../loading/scheduling.ts'
+import { newConfig } from './initial-config.ts'
 
 // Owns the state of the page, and is the only module that writes it. It derives the "view" (values file,
 // findings and manifests) from the config with the "engine" (rules and chart templates). Components use
 // `store.ts` and `dispatch.ts` instead.
 
+export interface UndoSteps {
+  readonly past: readonly Config[]
+  readonly future: readonly Config[]
+}
+
 /** The state of the page: the config, everything derived from it, and the undo history. */
-export interface WizardState {
+export interface WizardState extends UndoSteps {
   readonly config: Config
   /** The settings and defaults of the config's chart. */
   readonly catalog: Catalog
@@ -44,8 +50,6 @@ export interface WizardState {
    * new values file with the findings and manifests of that state.
    */
   readonly complete: WizardState | null
-  readonly past: readonly Config[]
-  readonly future: readonly Config[]
 }
 
 export const wizardStore = create<WizardState | null>()(() => null)
@@ -53,13 +57,15 @@ export const wizardStore = create<WizardState | null>()(() => null)
 /** The store that components read. It has the last state whose findings and manifests match its config. */
 export const completeStore = create<WizardState | null>()(() => null)
 
-wizardStore.subscribe((state, before) => {
-  // The check results from the build apply only to the very first state of a new visitor.
-  if (before || state?.config !== newConfig) endFirstVerdict()
+wizardStore.subscribe((state, previousState) => {
+  // The build has run the checks on the initial config, and the page shows those results at first. They do
+  // not apply to any other state.
+  const isUnchangedStart = !previousState && state?.config === newConfig
+  if (!isUnchangedStart) endFirstVerdict()
   completeStore.setState(state?.complete ?? state, true)
 })
 
-/** The current state. Call it only after `initialiseState`. */
+/** The current state. It throws until the start of the page has called `initialiseState`. */
 export function getWizardState(): WizardState {
   const state = wizardStore.getState()
   if (!state) throw new Error('start() has not finished')
@@ -71,28 +77,26 @@ interface Engine extends Pick<
   typeof Deriving,
   'deriveIncrementally' | 'deriveOptimistic' | 'deriveManifests' | 'warmUp'
 > {
-  readonly version: LoadedChart
+  readonly chart: LoadedChart
   /** The features that take several settings, such as a proxy. */
   readonly setUps: readonly SetUp[]
 }
 let engine: Engine | null = null
 
-async function loadEngine({ chart, cluster }: Config): Promise<Engine> {
-  const [{ deriveIncrementally, deriveOptimistic, deriveManifests, warmUp }, { setUps }, version] =
+async function loadEngine(config: Config): Promise<Engine> {
+  const [{ deriveIncrementally, deriveOptimistic, deriveManifests, warmUp }, { setUps }, chart] =
     await Promise.all([
       import('../../../core/derive.ts'),
       import('../../../wizard/actions/perform.ts'),
-      loadAnyChart(chart, cluster.previous?.chart),
+      loadAnyChart(config.chart, config.cluster.previous?.chart),
     ])
-  if (!version) throw new Error(`Chart ${chart} is not offered`)
-  return {
-    version,
-    setUps,
-    deriveIncrementally,
-    deriveOptimistic,
-    deriveManifests,
-    warmUp,
-  }
+  if (!chart) throw new Error(`Chart ${config.chart} is not offered`)
+  return { chart, setUps, deriveIncrementally, deriveOptimistic, deriveManifests, warmUp }
+}
+
+/** Returns the engine if it is loaded and has the chart of this config; otherwise null. */
+function findMatchingEngine(config: Config): Engine | null {
+  return engine?.chart.catalog.minor === config.chart ? engine : null
 }
 
 let team: TeamCheck | undefined
@@ -107,9 +111,9 @@ export const buildPageEnvironment = (): DeriveEnvironment => ({
 })
 
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */
-export function setTeam(next: TeamCheck | undefined): void {
-  team = next
-  rederive()
+export function setTeam(teamCheck: TeamCheck | undefined): void {
+  team = teamCheck
+  deriveViewAgain()
 }
 
 /**
@@ -117,21 +121,26 @@ export function setTeam(next: TeamCheck | undefined): void {
  * findings or manifests.
  */
 export function deriveConfigView(config: Config, catalog = getWizardState().catalog): View {
-  if (engine?.version.catalog.minor !== config.chart) return derivePartialView(config, catalog)
+  const matchingEngine = findMatchingEngine(config)
+  if (!matchingEngine) return derivePartialView(config, catalog)
   const state = wizardStore.getState()
-  const previousState = state?.ready ? (state.complete ?? state) : null
-  return engine.deriveIncrementally(previousState, config, engine.version, buildPageEnvironment())
+  const lastDerivedState = state?.ready ? (state.complete ?? state) : null
+  return matchingEngine.deriveIncrementally(
+    lastDerivedState,
+    config,
+    matchingEngine.chart,
+    buildPageEnvironment(),
+  )
 }
 
 /** Empty until the templates of that chart are loaded. */
-export function renderConfigManifests(config: Config, chart = engine?.version): View['manifests'] {
-  return engine && chart?.catalog.minor === config.chart ? engine.deriveManifests(config, chart) : []
+export function renderConfigManifests(config: Config, chart = engine?.chart): View['manifests'] {
+  if (!engine || chart?.catalog.minor !== config.chart) return []
+  return engine.deriveManifests(config, chart)
 }
 
 /** The chart that rendered the present manifests; null until it is loaded. */
-export const getLoadedChart = (): LoadedChart | null => engine?.version ?? null
-
-export type UndoSteps = Pick<WizardState, 'past' | 'future'>
+export const getLoadedChart = (): LoadedChart | null => engine?.chart ?? null
 
 /** The initial state. Parts of the prerendered page may hydrate later and must start from what they show. */
 export let firstState: WizardState | null = null
@@ -140,82 +149,119 @@ export let firstState: WizardState | null = null
 export function showConfig(
   config: Config,
   catalog: Catalog,
-  history: UndoSteps & Pick<WizardState, 'before'>,
+  { past, future, before }: UndoSteps & Pick<WizardState, 'before'>,
 ): void {
-  const { past, future, before } = history
-  const ready = engine?.version.catalog.minor === config.chart
+  const areRulesLoaded = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
   // A running release may have an earlier patch version of the chart, with a catalog of its own.
-  const catalogAtInstalledPatch = getInstalledCatalog(config, getLatestPatchCatalog(catalog))
+  const latestPatchCatalog = getLatestPatchCatalog(catalog)
+  const installedCatalog = getInstalledCatalog(config, latestPatchCatalog)
   wizardStore.setState(
-    { config, catalog: catalogAtInstalledPatch, view, ready, past, future, before, complete: null },
+    { config, catalog: installedCatalog, view, ready: areRulesLoaded, past, future, before, complete: null },
     true,
   )
   if (!import.meta.env.SSR) firstState ??= getWizardState()
 }
 
 /**
- * Shows the values and the file of a config, and derives the rest after the next frame. False if rules and
- * templates are not loaded.
+ * Shows the values and the file of a config at once, and derives findings and manifests after the next frame.
+ * If rules and templates are not loaded, it does nothing and returns false.
  */
-export function showOptimistic(config: Config, steps: UndoSteps): boolean {
+export function showOptimistic(config: Config, history: UndoSteps): boolean {
   const state = getWizardState()
   if (!engine || !state.ready) return false
-  const view = engine.deriveOptimistic(state.view, config, engine.version)
-  const complete = state.complete ?? state
-  wizardStore.setState({ ...state, ...steps, config, view, before: complete.view, complete }, true)
+  const view = engine.deriveOptimistic(state.view, config, engine.chart)
+  const settledState = state.complete ?? state
+  wizardStore.setState(
+    { ...state, ...history, config, view, before: settledState.view, complete: settledState },
+    true,
+  )
   runAfterNextFrame(() => {
     const latestState = getWizardState()
-    if (latestState.complete && latestState.config === config)
-      showConfig(config, latestState.catalog, latestState)
+    const isEditStillPending = latestState.complete !== null && latestState.config === config
+    if (isEditStillPending) showStateAgain(latestState, latestState.catalog)
   })
   return true
 }
 
+/** Derives the view of a state again, and keeps its undo history and its marks of changed lines. */
+function showStateAgain({ config, past, future, before }: WizardState, catalog: Catalog): void {
+  showConfig(config, catalog, { past, future, before })
+}
+
+/** Makes a loaded chart the current one, and returns its catalog. */
+type SwitchToChart = () => Catalog
+
 /**
- * Loads the chart of a config and that of its running release; null if both are already loaded. The promise
- * resolves with a function that activates them and returns the new catalog.
+ * Loads the chart of a config and that of its running release; null if there is nothing to load. The caller
+ * decides afterwards whether to switch to them.
  */
-export function loadConfigCharts(config: Config): Promise<() => Catalog> | null {
-  const { chart, cluster } = config
-  const running = cluster.previous?.chart ?? chart
-  const hasRunning = running === chart || !engine || engine.version.running?.catalog.minor === running
-  if (chart === getWizardState().catalog.minor && hasRunning) return null
-  return loadEngine(config).then((loadedEngine) => () => {
-    engine = loadedEngine
-    return loadedEngine.version.catalog
+export function loadConfigCharts(config: Config): Promise<SwitchToChart> | null {
+  const isCurrentChart = config.chart === getWizardState().catalog.minor
+  if (isCurrentChart && !lacksRunningChart(config)) return null
+  return loadEngine(config).then((loadedEngine) => {
+    const switchToChart: SwitchToChart = () => {
+      engine = loadedEngine
+      return loadedEngine.chart.catalog
+    }
+    return switchToChart
   })
 }
 
-/** The promise of the last call of `startEngine`. It stays rejected if loading failed. */
+function lacksRunningChart(config: Config): boolean {
+  const runningMinor = config.cluster.previous?.chart ?? config.chart
+  if (runningMinor === config.chart) return false
+  // The first engine is yet to come, and is loaded with the running chart.
+  if (!engine) return false
+  return engine.chart.running?.catalog.minor !== runningMinor
+}
+
+/** The promise of the last call of `loadRulesAndTemplates`. It stays rejected if loading failed. */
 export let engineStart = Promise.resolve()
 
-/** Loads findings and outputs in small tasks that let input through. Call it once the form is visible. */
-export const startEngine = (): Promise<void> => (engineStart = trackLoad(loadAndDerive()))
+/**
+ * Loads the engine and derives findings and outputs, in small tasks that let input through. Call it once the
+ * form is visible.
+ */
+export function startEngine(): Promise<void> {
+  engineStart = trackLoad(loadAndDerive())
+  return engineStart
+}
 
 async function loadAndDerive(): Promise<void> {
   const loadedEngine = await loadEngine(getWizardState().config)
-  if (!engine) await runTimeSliced(loadedEngine.warmUp(getWizardState().config, loadedEngine.version))
-  // Another version was selected in the meantime and has loaded its own engine.
-  if (getWizardState().config.chart !== loadedEngine.version.catalog.minor) return
-  engine = loadedEngine
+  if (!engine) await runTimeSliced(loadedEngine.warmUp(getWizardState().config, loadedEngine.chart))
   const { config, catalog } = getWizardState()
+  // If another version was selected in the meantime, it has loaded its own engine.
+  if (config.chart !== loadedEngine.chart.catalog.minor) return
+  engine = loadedEngine
   const view = deriveConfigView(config, catalog)
   await yieldToMain()
-  // The user may have edited the config during the pause. The view is then derived again.
+
   const latestState = getWizardState()
-  if (latestState.config === config) wizardStore.setState({ ...latestState, view, ready: true }, true)
-  else if (!latestState.ready && latestState.config.chart === config.chart)
-    showConfig(latestState.config, catalog, latestState)
+  if (latestState.config === config) {
+    wizardStore.setState({ ...latestState, view, ready: true }, true)
+  } else if (!latestState.ready && latestState.config.chart === config.chart) {
+    // The user has edited the config during the pause, so `view` is outdated.
+    showStateAgain(latestState, catalog)
+  }
 }
 
-/** Derives the state again: the user's chart has rendered, or the rules of the team have changed. */
-function rederive(): void {
+/**
+ * Derives the view from scratch, after the user's chart package has rendered or the rules of the team have
+ * changed.
+ */
+function deriveViewAgain(): void {
   const state = getWizardState()
-  const { config } = state
-  if (!engine || !state.ready || engine.version.catalog.minor !== config.chart) return
+  const matchingEngine = findMatchingEngine(state.config)
+  if (!matchingEngine || !state.ready) return
   // Without a previous state (null), nothing is reused.
-  const view = engine.deriveIncrementally(null, config, engine.version, buildPageEnvironment())
+  const view = matchingEngine.deriveIncrementally(
+    null,
+    state.config,
+    matchingEngine.chart,
+    buildPageEnvironment(),
+  )
   wizardStore.setState({ ...state, view, complete: null }, true)
 }
-setPackageRenderedHandler(rederive)
+setPackageRenderedHandler(deriveViewAgain)

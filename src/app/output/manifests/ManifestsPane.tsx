@@ -36,8 +36,8 @@ const marks = {
 
 export default function ManifestsPane(): React.JSX.Element {
   // If the config describes several virtual clusters, the `first` is shown until the user selects one.
-  const { manifests, rejections, findings } = useShownCluster('first', (state) => state.view)
-  const previousManifests = useShownCluster('first', (state) => state.before?.manifests)
+  const { manifests, rejections, findings } = useShownCluster('first-member', (state) => state.view)
+  const previousManifests = useShownCluster('first-member', (state) => state.before?.manifests)
   const objects = useMemo(() => listObjects(manifests), [manifests])
   const previousObjects = useMemo(() => listObjects(previousManifests ?? []), [previousManifests])
   const changes = useMemo(
@@ -70,7 +70,7 @@ export default function ManifestsPane(): React.JSX.Element {
   return (
     <>
       <div className={styles['bar']}>
-        <ClusterChoice until="first" />
+        <ClusterChoice until="first-member" />
         <ObjectList
           objects={objects}
           shown={mode === 'objects' ? undefined : objects.findLast((object) => object.line <= (line ?? 0))}

@@ -125,7 +125,7 @@ function listOriginsToShow({
 
 export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const { explanation, line, finding, onPlace } = props
-  const { effective, minimal } = useShownCluster('first', ({ view }) => view)
+  const { effective, minimal } = useShownCluster('first-member', ({ view }) => view)
   const defaults = useWizard(({ config, catalog }) => getInstalledCatalog(config, catalog).defaults)
   // A line may have several origins, which the user steps through. Another line starts at the first again.
   const [selection, setSelection] = useState({ line, index: 0 })

@@ -9,15 +9,18 @@ import {
 } from '../../../core/index.ts'
 import { findKindLine, type ListedObject, rankObject } from './manifest-objects.ts'
 
-// Maps each line of the rendered manifests to the settings that decide it (its "origins"), and back. The
-// input is a list of traces, each of which says how one setting affects one path in the manifests.
+// Maps each line of the rendered manifests to the settings that decide it, and back. The input is a list of
+// traces, each of which says how one setting affects one path in the manifests. The traces that concern a
+// line are its "origins".
+//
+// A manifest path starts with the index of the object: `['3', 'spec', 'replicas']`.
 
 /** A line of the shown manifests, and where it comes from. */
 export interface ExplainedLine {
   /** The line number in the text of all objects, starting at 1. */
   readonly number: number
   readonly object: ListedObject
-  /** Begins with the index of the object, as in a `SettingTrace`. */
+  /** The manifest path of the line. */
   readonly path: Path
   /** The settings that decide the line, most relevant first; empty if the line comes from the chart alone. */
   readonly origins: readonly SettingTrace[]
@@ -33,125 +36,193 @@ export interface ManifestExplanation {
   readonly isComplete: boolean
 }
 
-/**
- * The path of the setting on a line of the decoded `config.yaml`; null for any other line. Such a line has
- * the path `[index, 'data', 'config.yaml', ...setting]`.
- */
-export const findConfiguredSetting = ({
-  object,
-  path,
-}: Pick<ExplainedLine, 'object' | 'path'>): Path | null =>
-  object.isConfiguration && path[2] === 'config.yaml' && path.length > 3 ? path.slice(3) : null
-
-/**
- * The longest prefix of `path` that exists in `values`. The rest is a line index within a multi-line string,
- * or keys that the chart adds.
- */
-const findExistingPrefix = (values: JsonObject, path: Path): Path =>
-  get(values, path) === undefined ? findExistingPrefix(values, path.slice(0, -1)) : path
-
-/**
- * Gives each line its origins.
- * @param paths for each object, the path at each of its lines
- */
-export function explainLines(
-  objects: readonly ListedObject[],
-  paths: readonly (readonly Path[])[],
-  traces: readonly SettingTrace[],
-  { effective, minimal }: Pick<View, 'effective' | 'minimal'>,
-): readonly ExplainedLine[] {
-  const findTraces = createOriginFinder(traces)
-  const findOrigins = (object: ListedObject, path: Path): readonly SettingTrace[] => {
-    const configuredPath = findConfiguredSetting({ object, path })
-    if (configuredPath) {
-      const setting = findExistingPrefix(effective, configuredPath)
-      return [
-        { setting, path, role: 'value', source: get(minimal, setting) === undefined ? 'default' : 'yours' },
-      ]
-    }
-    // If a setting supplies a whole map or list, name the key within it that this line shows.
-    const origins = findTraces(path).map((trace) =>
-      trace.role === 'value' && trace.path.length < path.length
-        ? {
-            ...trace,
-            setting: findExistingPrefix(effective, [...trace.setting, ...path.slice(trace.path.length)]),
-          }
-        : trace,
-    )
-    // A setting that turns on a whole object (its trace has a path of length 1) is shown only at the object's
-    // `kind` line.
-    if (path[1] !== 'kind') return origins.filter((trace) => trace.path.length > 1 || trace.role === 'value')
-    return origins[0]?.path.length === 1 ? origins : [...findTraces(path.slice(0, 1)), ...origins]
-  }
-  return objects.flatMap((object, index) =>
-    (paths[index] ?? []).map((innerPath, offset) => {
-      const path = [String(index), ...innerPath]
-      const origins = findOrigins(object, path)
-      return {
-        number: object.line + offset,
-        object,
-        path,
-        origins,
-        isYours: origins.some(({ source }) => source === 'yours'),
-      }
-    }),
-  )
-}
-
-/** Whether a trace is about a setting, a part of it, or the list or map that it is in. */
-const createSettingMatcher =
-  (setting: Path) =>
-  (trace: SettingTrace): boolean =>
-    isPathPrefix(setting, trace.setting) || isPathPrefix(trace.setting, setting)
-
-/**
- * The runs of consecutive lines that a setting decides, workloads first. If it appears only in `config.yaml`
- * so far, the `kind` line of each object that it would affect is included.
- */
-export function findSettingLines(
-  { lines, objects, traces }: ManifestExplanation,
-  setting: Path,
-): readonly (readonly number[])[] {
-  const settingLines = lines.filter(({ origins }) =>
-    origins.some((trace) => isPathPrefix(setting, trace.setting)),
-  )
-  const hasLineOutsideConfig = settingLines.some(({ object }) => !object.isConfiguration)
-  const potentialTraces = hasLineOutsideConfig ? [] : traces.filter(createSettingMatcher(setting))
-  const affectedObjects = new Set(
-    potentialTraces.flatMap(({ path: [objectIndex] }) => objects[Number(objectIndex)] ?? []),
-  )
-  const kindLines = [...affectedObjects].flatMap((object) => lines[findKindLine(object) - 1] ?? [])
-  // Group consecutive line numbers.
-  const places: number[][] = []
-  const sortedLines = [...kindLines, ...settingLines].toSorted(
-    (a, b) => rankObject(a.object) - rankObject(b.object),
-  )
-  for (const { number } of sortedLines) {
-    const lastPlace = places.at(-1)
-    if (lastPlace?.at(-1) === number - 1) lastPlace.push(number)
-    else places.push([number])
-  }
-  return places
-}
-
 export interface FindingAtLine {
   readonly finding: Finding
   readonly line: number
 }
 
+type TracedValues = Pick<View, 'effective' | 'minimal'>
+type FindTraces = ReturnType<typeof createOriginFinder>
+
+/** The numbers of consecutive lines. */
+type LineRun = readonly number[]
+
+/** The length of a manifest path that consists only of the index of an object. */
+const objectPathLength = 1
+
 /**
- * Places each error and warning at the first line of its setting or, if the setting has no line, at the
- * object that it would affect.
+ * Gives each line its origins.
+ * @param linePathsByObject for each object, the path within it at each of its lines
  */
-export const placeFindingsAtLines = (
+export function explainLines(
+  objects: readonly ListedObject[],
+  linePathsByObject: readonly (readonly Path[])[],
+  traces: readonly SettingTrace[],
+  values: TracedValues,
+): readonly ExplainedLine[] {
+  const findTraces = createOriginFinder(traces)
+  return objects.flatMap((object, objectIndex) => {
+    const linePaths = linePathsByObject[objectIndex] ?? []
+    return linePaths.map((pathInObject, lineOffset): ExplainedLine => {
+      const manifestPath = [String(objectIndex), ...pathInObject]
+      const configYamlPath = findConfiguredSetting({ object, path: manifestPath })
+      const origins = configYamlPath
+        ? [buildConfigYamlOrigin(manifestPath, configYamlPath, values)]
+        : listOrigins(manifestPath, findTraces, values.effective)
+      const isFromUserValues = origins.some(({ source }) => source === 'yours')
+      return {
+        number: object.line + lineOffset,
+        object,
+        path: manifestPath,
+        origins,
+        isYours: isFromUserValues,
+      }
+    })
+  })
+}
+
+/**
+ * The chart copies all values into the key `config.yaml` of a Secret. For a line of that copy, this returns
+ * the path of its setting; for any other line, null.
+ */
+export function findConfiguredSetting({
+  object,
+  path: manifestPath,
+}: Pick<ExplainedLine, 'object' | 'path'>): Path | null {
+  if (!object.isConfiguration) return null
+  const [_objectIndex, _dataField, secretKey, ...settingPath] = manifestPath
+  return secretKey === 'config.yaml' && settingPath.length > 0 ? settingPath : null
+}
+
+/** A line of `config.yaml` needs no trace, because it simply shows the value of its setting. */
+function buildConfigYamlOrigin(
+  manifestPath: Path,
+  configYamlPath: Path,
+  { effective, minimal: overrides }: TracedValues,
+): SettingTrace {
+  const settingPath = findExistingPrefix(effective, configYamlPath)
+  const source = get(overrides, settingPath) === undefined ? 'default' : 'yours'
+  return { setting: settingPath, path: manifestPath, role: 'value', source }
+}
+
+/**
+ * Returns the origins of a line outside `config.yaml`. A setting that turns on a whole object is shown only
+ * at the object's `kind` line.
+ */
+function listOrigins(
+  manifestPath: Path,
+  findTraces: FindTraces,
+  effectiveValues: JsonObject,
+): readonly SettingTrace[] {
+  const origins = findTraces(manifestPath).map((trace) =>
+    narrowTraceToLine(trace, manifestPath, effectiveValues),
+  )
+  const [_objectIndex, topLevelField] = manifestPath
+  if (topLevelField !== 'kind') {
+    return origins.filter((trace) => trace.path.length > objectPathLength || trace.role === 'value')
+  }
+  const startsWithWholeObjectTrace = origins[0]?.path.length === objectPathLength
+  if (startsWithWholeObjectTrace) return origins
+  const wholeObjectTraces = findTraces(manifestPath.slice(0, objectPathLength))
+  return [...wholeObjectTraces, ...origins]
+}
+
+/**
+ * If a setting supplies a whole map or list, this names the key within it that the line shows: for the line
+ * of the label `team`, the setting `labels` becomes `labels.team`.
+ */
+function narrowTraceToLine(
+  trace: SettingTrace,
+  manifestPath: Path,
+  effectiveValues: JsonObject,
+): SettingTrace {
+  const suppliesParentOfLine = trace.role === 'value' && trace.path.length < manifestPath.length
+  if (!suppliesParentOfLine) return trace
+  const pathInValue = manifestPath.slice(trace.path.length)
+  return { ...trace, setting: findExistingPrefix(effectiveValues, [...trace.setting, ...pathInValue]) }
+}
+
+/**
+ * The longest prefix of `path` that exists in `values`. The rest is a line index within a multi-line string,
+ * or keys that the chart adds.
+ */
+function findExistingPrefix(values: JsonObject, path: Path): Path {
+  return get(values, path) === undefined ? findExistingPrefix(values, path.slice(0, -1)) : path
+}
+
+/**
+ * The runs of consecutive lines that a setting decides, workloads first. If its present value shows up only
+ * in `config.yaml`, the `kind` line of each object that its traces name is included.
+ */
+export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
+  const settingLines = explanation.lines.filter(({ origins }) =>
+    origins.some((trace) => isPathPrefix(settingPath, trace.setting)),
+  )
+  const hasLineOutsideConfig = settingLines.some(({ object }) => !object.isConfiguration)
+  const kindLines = hasLineOutsideConfig ? [] : listTracedKindLines(explanation, settingPath)
+  const workloadLinesFirst = [...kindLines, ...settingLines].toSorted(
+    (a, b) => rankObject(a.object) - rankObject(b.object),
+  )
+  return groupConsecutiveLines(workloadLinesFirst)
+}
+
+/**
+ * The `kind` lines of the objects that are traced to a setting, to a part of it, or to the list or map that
+ * it is in.
+ */
+function listTracedKindLines(
+  { lines, objects, traces }: ManifestExplanation,
+  settingPath: Path,
+): readonly ExplainedLine[] {
+  const tracedObjects = new Set<ListedObject>()
+  for (const trace of traces) {
+    const concernsSetting =
+      isPathPrefix(settingPath, trace.setting) || isPathPrefix(trace.setting, settingPath)
+    if (!concernsSetting) continue
+    const [objectIndex] = trace.path
+    const object = objects[Number(objectIndex)]
+    if (object) tracedObjects.add(object)
+  }
+  // Line numbers start at 1.
+  return [...tracedObjects]
+    .map((object) => lines[findKindLine(object) - 1])
+    .filter((line) => line !== undefined)
+}
+
+/** The lines 4, 5 and 9 become `[[4, 5], [9]]`. */
+function groupConsecutiveLines(lines: readonly ExplainedLine[]): readonly LineRun[] {
+  const runs: number[][] = []
+  for (const { number } of lines) {
+    const lastRun = runs.at(-1)
+    if (lastRun?.at(-1) === number - 1) lastRun.push(number)
+    else runs.push([number])
+  }
+  return runs
+}
+
+/**
+ * Places each error and warning at the first line of its setting or, if the setting has no line, at an object
+ * that is traced to it.
+ */
+export function placeFindingsAtLines(
   explanation: ManifestExplanation,
   findings: readonly Finding[],
-): readonly FindingAtLine[] =>
-  findings
-    .filter(({ severity }) => severity !== 'info')
-    .flatMap((finding) => {
-      const [line] = finding.paths.flatMap((path) =>
-        path.length > 0 ? (findSettingLines(explanation, path)[0] ?? []) : [],
-      )
-      return line === undefined ? [] : [{ finding, line }]
-    })
+): readonly FindingAtLine[] {
+  const placedFindings: FindingAtLine[] = []
+  for (const finding of findings) {
+    if (finding.severity === 'info') continue
+    const line = findFirstLine(explanation, finding.paths)
+    if (line !== undefined) placedFindings.push({ finding, line })
+  }
+  return placedFindings
+}
+
+/** The first line of the first setting that has any. */
+function findFirstLine(explanation: ManifestExplanation, settingPaths: readonly Path[]): number | undefined {
+  for (const settingPath of settingPaths) {
+    if (settingPath.length === 0) continue
+    const [firstRun] = findSettingLines(explanation, settingPath)
+    if (firstRun) return firstRun[0]
+  }
+  return undefined
+}

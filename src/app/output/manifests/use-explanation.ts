@@ -11,12 +11,12 @@ import {
   type Path,
   removePlaceholders,
 } from '../../../core/index.ts'
-import { yieldToMain } from '../../base/loading/first-paint.tsx'
 import { remoteTracers } from '../../base/loading/package-client.ts'
 import { getShownClusterState } from '../../base/state/shown-cluster.ts'
 import { getLoadedChart, waitUntilReady, type WizardState } from '../../base/state/store.ts'
 import { type ManifestExplanation, explainLines } from './explain-lines.ts'
 import type { ListedObject } from './manifest-objects.ts'
+import { yieldToMain } from '../../base/loading/scheduling.ts'
 
 // Computes in the background which settings each line of the manifests comes from. The result is called an
 // "explanation".
@@ -63,7 +63,7 @@ async function explain(
 ): Promise<void> {
   // Wait until the manifests match the values. A load failure is ignored here, because the page reports it.
   await waitUntilReady().catch(() => {})
-  const state = getShownClusterState('first')
+  const state = getShownClusterState('first-member')
   const paths: (readonly Path[])[] = []
   for (const { text } of objects) {
     if (signal.aborted) return

@@ -33,7 +33,7 @@ export const KeepMyDraftButton = ({ yours }: { readonly yours: Config }): React.
  * The bar of a phone has room for only one button. "Use this version" keeps the secrets of the user's draft.
  */
 export default function SharedFoot({ yours }: { readonly yours: Config }): React.JSX.Element {
-  const isPhone = useNarrowScreen(true)
+  const isPhone = useNarrowScreen()
   return (
     <>
       {!isPhone && <KeepMyDraftButton yours={yours} />}

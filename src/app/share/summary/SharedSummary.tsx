@@ -6,20 +6,21 @@ import { VerdictLine } from '../../../ui/Panel.tsx'
 import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
 import { listReleaseNames } from '../../../wizard/summary/facts.ts'
 import { FindingCard, buildFindingKey } from '../../base/components/FindingCard.tsx'
-import { busyPlaceholder } from '../../base/loading/first-paint.tsx'
 import { type ReceivedLink, findUneditedLink, useReceivedLink } from '../../base/routing/received-link.ts'
 import { useNarrowScreen } from '../../base/state/output-view.ts'
 import { filterListedFindings } from '../../base/state/readiness.ts'
 import { useDeferredSelector, useWizard, type WizardState } from '../../base/state/store.ts'
 import { findSettingTitle } from '../../base/text/setting-name.ts'
 import { useStepTitle } from '../../base/text/step-title.ts'
-import { type ComparisonSides, buildRunningConfig, useDerivedSides } from '../../compare/sides.ts'
+import { type ComparisonSides, buildRunningConfig } from '../../compare/sides.ts'
 import { comparePair, SummaryChanges } from '../../compare/SummaryChanges.tsx'
 import { CurrentSummary } from '../../summary/Summary.tsx'
 import { messages } from './messages.ts'
 import { KeepMyDraftButton } from './SharedFoot.tsx'
 import styles from './SharedSummary.module.css'
 import type { Config } from '../../../core/config.ts'
+import { busyPlaceholder } from '../../base/loading/lazy-component.tsx'
+import { useDerivedSides } from '../../compare/render-sides.ts'
 
 // The first view that a share link opens. It shows the sender's note, what the configuration is or would
 // change, and its errors and warnings. `yours` is the user's own draft of the same virtual cluster.
@@ -159,7 +160,7 @@ export default function SharedSummary(): React.JSX.Element | null {
   const formatTitle = link?.isIncomplete ? messages.fromAddress : messages.shared
   const title = formatTitle(listReleaseNames(config).join(', '))
   const heading = useStepTitle('shared', title)
-  const isPhone = useNarrowScreen(true)
+  const isPhone = useNarrowScreen()
   if (!link) return null
   const { note, notice, yours, isIncomplete } = link
   const secretsNote = yours && describeSecretsOutcome(config, yours)

@@ -12,9 +12,9 @@ import {
 import { dispatchEdit } from '../../base/state/dispatch.ts'
 import { listRecentDrafts, saveDraft } from '../../base/state/drafts.ts'
 import { getWizardState } from '../../base/state/store.ts'
-import { newConfig } from '../../base/state/version-advice.ts'
 import { type TestPage, visitPage } from '../../page.fixture.tsx'
 import type { Edit, Config } from '../../../core/config.ts'
+import { newConfig } from '../../base/state/initial-config.ts'
 
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })

@@ -1,0 +1,97 @@
+import { createElement, startTransition, useEffect, useState } from 'react'
+import { waitForLocale } from '../../../i18n/languages.ts'
+import { waitForFirstPaint } from './first-paint.tsx'
+
+// Creates React components whose code is loaded on demand. They do not use `Suspense`, which would show its
+// fallback for at least 300 ms, even if the script loads faster.
+
+type ImportComponent<Props> = () => Promise<{ default: React.ComponentType<Props> }>
+
+/** A component that is loaded when it is first rendered, or when `preload` is called. */
+interface LazyComponent<Props> {
+  (props: Props): React.ReactNode
+  /** Loads the script once. */
+  readonly preload: () => Promise<React.ComponentType<Props>>
+}
+
+interface LazyOptions {
+  /** What is shown while the component loads; null shows nothing. */
+  readonly fallback?: React.ReactNode
+}
+
+interface AfterPaintOptions extends LazyOptions {
+  /** The import starts when this resolves. By default, it waits for the code of the form. */
+  readonly waitBeforeImport?: () => Promise<void>
+}
+
+/** Placeholder for content that is loading. */
+export const busyPlaceholder = <div aria-busy="true" />
+
+/**
+ * Creates a lazily loaded component. All translations are loaded with it; if they are unavailable, it uses
+ * English.
+ */
+export function lazyWithPreload<Props extends object>(
+  importComponent: ImportComponent<Props>,
+  { fallback = busyPlaceholder }: LazyOptions = {},
+): LazyComponent<Props> {
+  let loadedComponent: React.ComponentType<Props> | null = null
+  let loadPromise: Promise<React.ComponentType<Props>> | null = null
+
+  function preload(): Promise<React.ComponentType<Props>> {
+    loadPromise ??= waitForLocale()
+      .catch(() => {})
+      .then(importComponent)
+      .then((module) => {
+        loadedComponent = module.default
+        return loadedComponent
+      })
+    return loadPromise
+  }
+
+  function LoadingWrapper(props: Props): React.ReactNode {
+    const component = useLoadedComponent(loadedComponent, preload)
+    return component ? createElement(component, props) : fallback
+  }
+
+  return Object.assign(LoadingWrapper, { preload })
+}
+
+/** Creates a component that is loaded right after the first paint. */
+export function lazyAfterPaint<Props extends object>(
+  importComponent: ImportComponent<Props>,
+  { fallback = null, waitBeforeImport = waitForFirstPaint }: AfterPaintOptions = {},
+): LazyComponent<Props> {
+  return lazyWithPreload(() => waitBeforeImport().then(importComponent), { fallback })
+}
+
+/**
+ * Returns the component, or null while it loads. The state is set in a transition, so that React can
+ * interrupt the first rendering to handle input.
+ */
+function useLoadedComponent<Props>(
+  initialComponent: React.ComponentType<Props> | null,
+  load: () => Promise<React.ComponentType<Props>>,
+): React.ComponentType<Props> | null {
+  // A component is a function, so it must be wrapped, or React would call it to compute the state.
+  const [component, setComponent] = useState(() => initialComponent)
+  useEffect(() => {
+    if (component) return undefined
+    let isMounted = true
+    const showComponent = (loadedComponent: React.ComponentType<Props>): void => {
+      if (isMounted) startTransition(() => setComponent(() => loadedComponent))
+    }
+    const showError = (error: unknown): void => {
+      // React calls a state updater while rendering, so the error reaches the nearest error boundary.
+      const throwError = (): never => {
+        throw error
+      }
+      if (isMounted) startTransition(() => setComponent(throwError))
+    }
+    load().then(showComponent, showError)
+    return () => {
+      isMounted = false
+    }
+  }, [component, load])
+  return component
+}

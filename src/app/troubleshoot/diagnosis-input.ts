@@ -1,0 +1,69 @@
+import type { DiagnosisInput } from '../../diagnosis/index.ts'
+import {
+  equals,
+  isInstallerAssumed,
+  pickStatedReleaseFields,
+  resolveInstaller,
+  type View,
+} from '../../core/index.ts'
+import { newConfig } from '../base/state/initial-config.ts'
+import { getWizardState } from '../base/state/store.ts'
+
+// Builds the input of a diagnosis on the Troubleshoot page: the pasted text, and what the page knows about
+// the virtual cluster.
+
+/** Names that the user entered, because neither the open file nor the text contains them. */
+export type EnteredNames = Readonly<Partial<Record<'name' | 'namespace', string>>>
+
+interface UserHints {
+  /** The ID of the symptom that the user chose. */
+  readonly choice: string | null
+  readonly enteredNames: EnteredNames
+}
+
+/** Facts that the page only assumes are left out, because the text may be about another cluster. */
+export function buildDiagnosisInput(
+  text: string,
+  { choice: symptomId, enteredNames }: UserHints,
+): DiagnosisInput {
+  const { config, view, ready } = getWizardState()
+  const { previous: runningRelease } = config.cluster
+  const hasValuesFile = hasOpenValuesFile()
+  // During an upgrade, the findings and manifests of the page are those of another chart than the running
+  // one.
+  const runningMinor = runningRelease?.chart ?? config.chart
+  const canUseView = hasValuesFile && ready && runningMinor === config.chart
+  const nonEmptyNames = Object.fromEntries(Object.entries(enteredNames).filter(([, name]) => name !== ''))
+  return {
+    text,
+    values: hasValuesFile ? config.overrides : null,
+    files: ['values.yaml'],
+    release: { ...pickStatedReleaseFields(config), ...nonEmptyNames },
+    chartVersion: runningRelease?.version ?? runningRelease?.chart,
+    ...(canUseView && { derived: pickDerivedData(view) }),
+    installer: isInstallerAssumed(config) ? null : resolveInstaller(config),
+    ...(symptomId !== null && { choice: symptomId }),
+  }
+}
+
+/**
+ * Whether the values are those of a cluster, and not only the chart defaults or the starting point of a first
+ * visit.
+ */
+export function hasOpenValuesFile(): boolean {
+  const { overrides, cluster, start } = getWizardState().config
+  const isStartChosenByPage = start.isGiven === true
+  const isUntouched = isStartChosenByPage && equals(overrides, newConfig.overrides)
+  const hasOwnValues = Object.keys(overrides).length > 0 && !isUntouched
+  return cluster.previous !== null || hasOwnValues
+}
+
+/** Accepted (muted) findings are included, because they can still be the cause. */
+function pickDerivedData(view: View): NonNullable<DiagnosisInput['derived']> {
+  const allFindings = [...view.findings, ...view.muted]
+  return {
+    effective: view.effective,
+    manifests: view.manifests,
+    findings: allFindings.map(({ rule, paths, title, message }) => ({ rule, paths, title, message })),
+  }
+}

@@ -1,0 +1,73 @@
+import { loadVersion } from '../core/chart/load-version.ts'
+import { getPatchCatalog, hasSeenChart, type LoadedChart, minors } from '../core/index.ts'
+import type { InputIo } from './command.ts'
+import { UsageError } from './usage-error.ts'
+
+// Loads one of the charts that are built into the command line, by a version as users write it. It warns
+// about patch releases whose real chart has not been compared with the built-in one.
+
+/** Splits `0.36.0-rc.1` into the minor version `0.36` and the optional suffix `.0-rc.1`. */
+const versionPattern = /^(?<minor>\d+\.\d+)(?<patchSuffix>\.\d+(?:-[\w.]+)?)?$/
+
+/** Matches the `vcluster-` or `v` before a version number. */
+const versionPrefixPattern = /^(?:vcluster-)?v?(?=\d+\.\d)/
+
+/** A cache, because most lines of a batch name the same few versions. */
+const chartsByMinor = new Map<string, LoadedChart>()
+
+/** The chart versions about which each run has already warned. */
+const warnedVersionsByRun = new WeakMap<InputIo, Set<string>>()
+
+/**
+ * Loads a chart by minor version (`0.36`) or by any of its patch releases (`0.36.0`), as `helm list` shows
+ * it; null if there is none.
+ */
+export async function findVersion(versionText: string): Promise<LoadedChart | null> {
+  const { minor = '', patchSuffix } = versionPattern.exec(stripVersionPrefix(versionText))?.groups ?? {}
+  const chart = chartsByMinor.get(minor) ?? (await loadVersion(minor))
+  if (!chart) return null
+  chartsByMinor.set(minor, chart)
+  const patchVersion = patchSuffix === undefined ? undefined : minor + patchSuffix
+  return { ...chart, catalog: getPatchCatalog(chart.catalog, patchVersion) }
+}
+
+/**
+ * Like `loadBuiltInChart`, for a version that the user typed as an option. @throws UsageError if there is no
+ * such chart
+ */
+export async function requireVersion(versionText: string): Promise<LoadedChart> {
+  const chart = await findVersion(versionText)
+  if (!chart) throw new UsageError(describeUnknownChart(versionText))
+  return chart
+}
+
+/** Removes the prefix that `helm list` and Git tags add: `vcluster-0.30.3` and `v0.30.3` become `0.30.3`. */
+export const stripVersionPrefix = (versionText: string): string =>
+  versionText.replace(versionPrefixPattern, '')
+
+/**
+ * Warns on standard error, once for each run and version, if this patch release has not been compared with
+ * the built-in chart.
+ */
+export function noteUnseenChart(io: InputIo, { catalog }: LoadedChart): void {
+  const warnedVersions = warnedVersionsByRun.get(io) ?? new Set()
+  if (hasSeenChart(catalog) || warnedVersions.has(catalog.chartVersion)) return
+  warnedVersions.add(catalog.chartVersion)
+  warnedVersionsByRun.set(io, warnedVersions)
+  io.err(`We have not seen chart ${catalog.chartVersion}, so its manifests may differ from ours.\n`)
+}
+
+/**
+ * Like `warnIfChartUnverified`, for a version as the user wrote it. Ignores any other text, such as a path.
+ */
+export async function notePatchRelease(io: InputIo, versionText: string | undefined): Promise<void> {
+  const chart = await findVersion(versionText ?? '')
+  if (chart) noteUnseenChart(io, chart)
+}
+
+/** The error message for an unknown chart version. */
+export function describeUnknownChart(versionText: string): string {
+  const oldestMinor = minors.at(-1)
+  const newestMinor = minors[0]
+  return `unknown chart version ${JSON.stringify(versionText)}; available: ${oldestMinor} to ${newestMinor}, and their patch releases`
+}

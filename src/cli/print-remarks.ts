@@ -1,0 +1,43 @@
+import type { ImportedRelease, ImportResult } from '../core/exchange/import/index.ts'
+import type { InputIo } from './command.ts'
+import { describeRejection } from './describe-rejection.ts'
+import type { CommandInput } from './read-input.ts'
+import { type FileRemark, listFileRemarks } from './remarks.ts'
+
+// Prints on standard error what the import of a command's files has found: remarks on the files, or the
+// reason why it failed.
+
+/**
+ * Returns the imported release and prints the remarks on its files. If the import failed, prints the reason
+ * and returns null.
+ */
+export function acceptImport(
+  io: InputIo,
+  files: readonly CommandInput[],
+  importResult: ImportResult,
+): ImportedRelease | null {
+  if (!importResult.ok) {
+    const fileName = importResult.file ?? files[0]?.name ?? ''
+    io.err(`${describeRejection(fileName, importResult).join('\n')}\n`)
+    return null
+  }
+  io.secrets?.add(importResult.values)
+  printRemarks(io, files, listFileRemarks(importResult))
+  return importResult
+}
+
+/**
+ * Prints each remark as `file:line: message`. A remark that names no file is attributed to all of `files`.
+ */
+export function printRemarks(
+  io: InputIo,
+  files: readonly CommandInput[],
+  remarks: readonly FileRemark[],
+): void {
+  for (const { kind, message, line, file } of remarks) {
+    const fileName = file ?? files.map(({ name }) => name).join(', ')
+    const place = line === undefined ? fileName : `${fileName}:${line}`
+    const prefix = kind === 'unreadable' ? 'Helm cannot read this file. ' : ''
+    io.err(`${place}: ${prefix}${message}\n`)
+  }
+}

@@ -1,0 +1,48 @@
+import type { ImportedRelease } from '../core/exchange/import/index.ts'
+import { explainTemplateError, removePlaceholders, type RenderedValues, renderValues } from '../core/index.ts'
+import type { InputIo } from './command.ts'
+import { describeRejection } from './describe-rejection.ts'
+import type { LoadedRelease } from './inputs.ts'
+import { acceptImport } from './print-remarks.ts'
+
+// Renders the manifests of the release that a command has loaded from its files and options.
+
+interface RenderingOptions {
+  readonly isUpgrade: boolean
+  readonly kubeVersion: string
+  /**
+   * False if the values may still contain placeholders such as `${NAME}`, which are then removed before
+   * rendering. Default: true.
+   */
+  readonly isFilled?: boolean
+}
+
+/**
+ * Renders the release as Helm would. If Helm would reject it, prints the reasons on standard error and
+ * returns null.
+ */
+export function renderRelease(
+  io: InputIo,
+  loadedRelease: LoadedRelease,
+  { isUpgrade, kubeVersion, isFilled = true }: RenderingOptions,
+): (RenderedValues & Pick<ImportedRelease, 'values'>) | null {
+  const { sources: files, version: chart, release } = loadedRelease
+  const importedRelease = acceptImport(io, files, loadedRelease.imported)
+  if (!importedRelease) return null
+  const { values, find: findSettingSpan } = importedRelease
+  const valuesToRender = isFilled ? values : removePlaceholders(values)
+  const result = renderValues(chart, {
+    text: valuesToRender,
+    release: { ...release, isUpgrade },
+    kubeVersion,
+  })
+  if (result.ok) return { ...result, values }
+
+  // For an error inside a template, name the setting that caused it, if we can tell.
+  const explanation = explainTemplateError(valuesToRender, result)
+  const [causePath] = explanation.paths
+  const rejection =
+    result.kind === 'render' && causePath ? { message: explanation.message, path: causePath } : result
+  io.err(`${describeRejection(files[0]?.name ?? '', rejection, findSettingSpan).join('\n')}\n`)
+  return null
+}
