@@ -1,10 +1,10 @@
 import { applyEdit, toEdit } from './apply.ts'
 import type { Config, Patch } from './config.ts'
-import { type JsonObject, isObject, type Json } from './text/json.ts'
+import { put, type JsonObject, isObject, type Json } from './text/json.ts'
 import { minimiseOverrides } from './text/values/coalesce.ts'
 import { patchValuesText } from './text/values/patch-text.ts'
 import { parseValuesDocumentCached } from './text/values/read-document.ts'
-import { get, equals, put, diffValues } from './text/values/tree.ts'
+import { get, equals, diffValues } from './text/values/tree.ts'
 import { readValues } from './text/values/yaml.ts'
 
 // Keeps the text in the values editor and the overrides of a config in step. It writes changed overrides into

@@ -9,26 +9,20 @@ import { adaptCommand, classifyCommandTemplate, type CommandContext } from './co
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
 import type { LikelyCause } from './causes/likely-causes.ts'
 import { type FileFacts, adaptConditionsToObject } from './causes/refute.ts'
-import {
-  type CommandNames,
-  fillNamePlaceholders,
-  fillNamesInPattern,
-  resolveCommandNames,
-  validateCommandWord,
-} from './names.ts'
+import { type CommandNames, fillNamePlaceholders, fillNamesInPattern, resolveCommandNames } from './names.ts'
 import { type FailedNode, findFailedNode, isMemberMissing, buildWhatIfStep } from './node-failure.ts'
 import { listAnswerNotes } from './notes.ts'
-import {
-  describeSetting,
-  hasForeignPath,
-  isSwitchedOff,
-  preferControlPlane,
-  type Setting,
-  adaptSettingPathsInText,
-} from './setting.ts'
+import { describeSetting, type Setting } from './setting.ts'
 import { isOutputOfVirtualCluster, type DiagnosedCluster } from './target-cluster.ts'
 import { buildRepairSteps, type PrintedRepairStep } from './steps.ts'
 import { isEarlierStage } from './symptoms/stages.ts'
+import { validateCommandWord } from './command-words.ts'
+import {
+  adaptSettingPathsInText,
+  preferControlPlane,
+  isSwitchedOff,
+  hasForeignPath,
+} from './adapt-setting.ts'
 
 // Turns a cause from the symptom tables into the answer that the user sees: it fills in the names from the
 // pasted text, finds the setting behind the fault, and withholds commands that change something unless the

@@ -4,12 +4,9 @@ import type { DiagnosisContext } from './causes/problems.ts'
 import type { DiagnosisInput } from './question.ts'
 import type { DiagnosedCluster } from './target-cluster.ts'
 
-// The state that is passed around while a diagnosis looks for the cause of a fault in pasted output.
+// The state that is passed around while a diagnosis looks for the cause of a problem in pasted output.
 
-/**
- * Everything that is known before one problem in the text is chosen: the user's input, the parsed text, and
- * our facts about vCluster.
- */
+/** Everything that is known before one of the problems in the output is chosen. */
 export interface DiagnosisRun {
   readonly question: DiagnosisInput
   readonly context: DiagnosisContext
@@ -17,7 +14,7 @@ export interface DiagnosisRun {
 }
 
 /**
- * The same with the chosen problem and its virtual cluster. All possible causes of the problem share this.
+ * One chosen problem and its virtual cluster, with the input. Each possible cause is checked against this.
  */
 export interface DiagnosisCase extends DiagnosisRun {
   readonly details: ProblemDetails

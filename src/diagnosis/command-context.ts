@@ -3,12 +3,13 @@ import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { findHelmRecordNamespace } from '../core/exchange/installers/tools.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
 import { command, type Command, innerCommand, type Option } from '../core/text/shell/command.ts'
-import { fillNamePlaceholders, type CommandNames, validateCommandWord } from './names.ts'
+import { fillNamePlaceholders, type CommandNames } from './names.ts'
 import { generalizeCommandTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import type { Change } from '../core/text/shell/changes.ts'
 import { wrapRawShellText } from '../core/text/shell/compose.ts'
 import { type EtcdAccess, etcdctl, getDefaultEtcdAccess } from '../core/operate/runbook/stores/etcd-access.ts'
+import { validateCommandWord } from './command-words.ts'
 
 // The symptom tables contain command templates, such as `kubectl logs $POD --namespace=$NS`. This file turns
 // them into real commands for the user's installation.
@@ -146,7 +147,9 @@ export function adaptCommand(
 ): Command {
   const { installer, names, context, deploymentMode } = commandContext
   if (text === 'log')
-    return wrapRawShellText(formatHostlessLogCommand(deploymentMode ?? 'standalone', names.VC), 'nothing')
+    return wrapRawShellText(formatHostlessLogCommand(deploymentMode ?? 'standalone', names.VC), {
+      changes: 'nothing',
+    })
   if (text.startsWith('etcdctl ')) return adaptEtcdctlCommand(text, commandContext)
   if (!text.startsWith('helm ')) return fillCommandTemplate(text, names, context)
   // Helm has no record of a chart that is only rendered, so the namespace is then null.

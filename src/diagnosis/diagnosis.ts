@@ -4,13 +4,21 @@ import type { Excerpt } from './excerpt.ts'
 import type { Setting } from './setting.ts'
 import type { Role } from './symptoms/symptom.ts'
 
-// The result of diagnosing the output that a user has pasted: a known cause, a healthy cluster, or neither
-// (see `Diagnosis` at the end).
+// The result of diagnosing the output that a user has pasted. Most fields are printed unchanged by `diagnose`
+// as JSON, so their short names are part of the public interface.
+
+/** The result is a known cause, a healthy cluster, or neither, unless the text is too long to be read. */
+export type Diagnosis =
+  | KnownCause
+  | HealthyDiagnosis
+  | InconclusiveDiagnosis
+  | { readonly kind: 'too-long'; readonly message: string }
 
 /** A symptom (a known error message or state) that was found in the text. */
 export interface SeenSymptom {
+  /** The ID of the symptom, such as `crash-loop`. */
   readonly symptom: string
-  /** The meaning of the message, without any guess about its cause. */
+  /** What the message means, without any guess about its cause. */
   readonly means: string
   readonly excerpt: Excerpt
 }
@@ -27,7 +35,7 @@ export interface MessageSubject {
 /** A known message with its possible causes. */
 export interface DiagnosedMessage extends SeenSymptom {
   readonly about: MessageSubject
-  /** The most likely cause first. */
+  /** The possible causes, the most likely one first. */
   readonly answers: readonly [CauseAnswer, ...CauseAnswer[]]
 }
 
@@ -37,7 +45,9 @@ interface DiagnosisExtras {
   readonly state: readonly string[]
   /** Other symptoms, which follow from the first one or have another cause. */
   readonly also: readonly SeenSymptom[]
-  /** Says that the file or the options are about another cluster than the text; null if they are not. */
+  /**
+   * A warning that the user's values file or options name another cluster than the text; null if they agree.
+   */
   readonly conflict: string | null
 }
 
@@ -51,7 +61,7 @@ export interface UnknownMessage {
   readonly from: string | null
 }
 
-/** A known cause. */
+/** The text contains a known message that shows the cause. */
 export interface KnownCause extends DiagnosisExtras {
   readonly kind: 'cause'
   readonly finding: DiagnosedMessage
@@ -66,11 +76,15 @@ export interface HealthyDiagnosis {
   readonly harmless: readonly SeenSymptom[]
 }
 
-/** Neither a cause nor health is proven. */
+/** Neither a cause nor health is proven. The text has a known message, an unknown one, or none at all. */
 export interface InconclusiveDiagnosis extends DiagnosisExtras {
   readonly kind: 'unknown'
-  /** A known consequence, whose cause another output shows. */
+  /**
+   * A known message that only follows from the real fault, such as a crash loop. Its cause is in another
+   * output.
+   */
   readonly finding: DiagnosedMessage | null
+  /** An error message that we do not know. */
   readonly message: UnknownMessage | null
   /** The setting that the message names. */
   readonly setting: Setting | null
@@ -80,13 +94,6 @@ export interface InconclusiveDiagnosis extends DiagnosisExtras {
   readonly isResolved?: true
   /** The command whose output the user should add to the text next. */
   readonly next: string
-  /** Symptoms that the text describes in a person's own words. */
+  /** Symptoms to suggest, if the text is a person's own description instead of the output of a program. */
   readonly choices: readonly SymptomChoice[]
 }
-
-/** One of three answers, unless the text is too long to be read. */
-export type Diagnosis =
-  | KnownCause
-  | HealthyDiagnosis
-  | InconclusiveDiagnosis
-  | { readonly kind: 'too-long'; readonly message: string }

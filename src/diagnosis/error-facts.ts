@@ -2,25 +2,25 @@ import { type Lifetimes, loadLifetimeTree, loadLifetimes } from '../core/chart/c
 import { type KnownMessage, loadMessages } from './causes/known-messages.ts'
 import type { LifetimeLookup } from './setting.ts'
 
-/**
- * The data that a diagnosis needs besides its input: vCluster's own error messages, and in which chart
- * versions each setting exists (its "lifetime").
- */
+/** What a diagnosis knows about vCluster, whatever its input is. */
 export interface ErrorFacts {
+  /** The error messages of vCluster itself. */
   readonly messages: readonly KnownMessage[]
+  /** Returns the first and the last chart version that have a setting; null if none has it. */
   readonly lifetimeOf: LifetimeLookup
+  /** The same versions as a tree of all settings, for code that walks through them. */
   readonly lifetimes: Lifetimes
 }
 
-let cachedFacts: Promise<ErrorFacts> | undefined
+let cachedData: Promise<ErrorFacts> | undefined
 
-/** Loads the facts for a diagnosis, once. */
+/** Loads the data on the first call, and returns the same promise afterwards. */
 export function loadErrorFacts(): Promise<ErrorFacts> {
-  cachedFacts ??= readFacts()
-  return cachedFacts
+  cachedData ??= loadAllData()
+  return cachedData
 }
 
-async function readFacts(): Promise<ErrorFacts> {
+async function loadAllData(): Promise<ErrorFacts> {
   const [messages, lifetimeOf, lifetimes] = await Promise.all([
     loadMessages(),
     loadLifetimes(),

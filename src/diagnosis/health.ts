@@ -9,8 +9,8 @@ import { type LineSubject, findLineSubject } from './evidence/subject.ts'
 import { describeSymptom } from './findings.ts'
 import type { DiagnosisContext } from './causes/problems.ts'
 import type { SymptomMatch } from './causes/symptom-matches.ts'
-import { replicaSettings } from './setting.ts'
 import { buildInconclusiveDiagnosis } from './unknown-failure.ts'
+import { replicaSettings } from './adapt-setting.ts'
 
 /**
  * Diagnoses pasted output that shows no failure. The result is "healthy" only if a control plane is ready and

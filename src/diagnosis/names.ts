@@ -1,56 +1,64 @@
 import type { JsonObject } from '../core/text/json.ts'
 import { get } from '../core/text/values/tree.ts'
-import { syncedNamePattern, type VirtualCluster } from './evidence/clusters.ts'
+import { validateCommandWord } from './command-words.ts'
+import type { VirtualCluster } from './evidence/clusters.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { LineSubject } from './evidence/subject.ts'
-import { replicaSettings } from './setting.ts'
+import { replicaSettings } from './adapt-setting.ts'
+import { findControlPlaneOrEtcdPod, findSubjectPodName } from './subject-pods.ts'
 
-// The texts and commands of the symptom tables have placeholders such as `$NS` and `$POD`. This file works
-// out their values from the pasted output and the user's file, and fills them in. The "subject" is the object
-// that the error is about.
-
-/**
- * The value of each placeholder. `$VC` is the release, `$ETCD` the StatefulSet of etcd, `$POD` any pod with a
- * fault, and `$MEMBER` one of the control plane or etcd, with `$STS` and `$PVC`. `$MEMBERS` has the addresses
- * of all members of etcd.
- */
-export interface CommandNames extends Readonly<Record<PlaceholderName, string>> {
-  /** The component that `$POD` belongs to; null if that is unknown. */
-  readonly podOwner: PodOwner | null
-  /** The volume claims of all pods of `$STS`. */
-  readonly claims: readonly string[]
-  /** Pods of etcd; null if the text does not show which one it is. */
-  readonly members: { readonly broken: string | null; readonly healthy: string | null }
-}
-
-export type PodOwner = 'control-plane' | 'etcd' | 'coredns' | 'workload'
+// The texts and commands that explain a symptom have placeholders such as `$NS` and `$POD`. This file works
+// out their values from the pasted output and the user's values file, and fills them in.
 
 const placeholderNames = [
+  // The namespace on the host cluster.
   'NS',
+  // The name of the release.
   'VC',
+  // The pod with the fault, whichever component it belongs to.
   'POD',
+  // One pod of the control plane or of etcd.
   'MEMBER',
+  // The URLs of all etcd members, separated by commas.
   'MEMBERS',
+  // The StatefulSet that runs etcd.
   'ETCD',
+  // The StatefulSet of `$MEMBER`.
   'STS',
+  // The volume claim of `$MEMBER`.
   'PVC',
   'NODE',
+  // A DNS name that could not be resolved.
   'HOST',
+  // An object such as `Service/web`.
   'OBJECT',
   'SIZE',
+  // The chart version.
   'VERSION',
   'SETTING',
 ] as const
 type PlaceholderName = (typeof placeholderNames)[number]
 
-/** The information from which the names are worked out. */
+/** The value of each placeholder, and further facts about the pods that they name. */
+export interface CommandNames extends Readonly<Record<PlaceholderName, string>> {
+  /** The component that `$POD` belongs to; null if that is unknown. */
+  readonly podOwner: PodOwner | null
+  /** The volume claims of all pods of `$STS`. */
+  readonly claims: readonly string[]
+  /** A broken and a healthy pod of etcd. Each is null if the text does not show one. */
+  readonly members: { readonly broken: string | null; readonly healthy: string | null }
+}
+
+export type PodOwner = 'control-plane' | 'etcd' | 'coredns' | 'workload'
+
+/** The information from which the values of the placeholders are worked out. */
 export interface NameSources {
+  /** The object that the error is about. */
   readonly subject: LineSubject
   readonly cluster: VirtualCluster | null
   readonly namespace: string | undefined
-  /** The line with the error. */
   readonly line?: string
-  /** The whole text, unless it is about several virtual clusters. */
+  /** The whole parsed output, unless it is about several virtual clusters. */
   readonly evidence?: Evidence | undefined
   readonly values?: JsonObject | null
   readonly chartVersion?: string | undefined
@@ -58,7 +66,6 @@ export interface NameSources {
   readonly setting?: string | undefined
   /** The value of the setting behind the fault. */
   readonly value?: string | null
-  /** An address that could not be resolved. */
   readonly host?: string | undefined
   /** Nothing in the text belongs to a virtual cluster. */
   readonly isUnproven?: boolean
@@ -66,179 +73,181 @@ export interface NameSources {
   readonly isEmbedded?: boolean
 }
 
-const validForms = {
-  namespace: /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/,
-  name: /^[a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?$/,
-  object: /^[A-Z]\w{0,62}\/[a-z\d][a-z\d.:-]{0,252}$/,
-  host: /^\w[\w.-]{0,252}$/,
-  context: /^\w[\w.:@/-]{0,252}$/,
-  size: /^\d+(?:\.\d+)?[KMGTP]i?$/,
-  // Helm reads `0.28` as a range, and would install its newest patch release.
-  version: /^v?\d+\.\d+\.\d+(?:-[a-z\d.]{1,40})?$/,
-} as const
-
+/** No real cluster has more replicas of the control plane or of etcd. */
+const maxReplicas = 15
 /**
- * Returns the word if it is a valid namespace, name, host and so on, so that it is safe in a command. Returns
- * undefined otherwise.
+ * `$MEMBERS` is used for faults between etcd members, so it assumes at least the smallest highly available
+ * cluster.
  */
-export const validateCommandWord = (
-  form: keyof typeof validForms,
-  word: string | null | undefined,
-): string | undefined => (typeof word === 'string' && validForms[form].test(word) ? word : undefined)
+const minEtcdMembers = 3
 
-/** Matches the end of `web-0` and `web-5d9c6b7f4d-x2k4q`. Kubernetes leaves vowels out of random names. */
-const podSuffix = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
-
-/**
- * Returns the pod that a line is about, if any. The name alone does not tell: a virtual cluster ("pr-412") or
- * a volume claim can look like a pod.
- */
-function findPodName({ name = '', kind, role }: LineSubject, release: string): string | undefined {
-  const isOwned = role === 'control-plane' || role === 'etcd'
-  // After the release name, a pod has `-0`, `-etcd-0` or `-5d9c6b7f4d-x2k4q`. A message about a pod that
-  // could not be created has the name of its ReplicaSet instead. A name of 63 characters may have been cut.
-  const isPodOfRelease = /^(?:-etcd)?-\d{1,5}$|^-?\w+-\w{5}$/.test(name.slice(release.length))
-  if (isOwned && name.startsWith(release) && !isPodOfRelease && name.length < 63) return undefined
-  // `data-NAME-0` is a volume claim.
-  if (name === release || (kind !== 'pod' && /^data-.*-\d+$/.test(name))) return undefined
-  // Events outlive the pods of a Deployment.
-  if (isOwned && kind === 'event' && !/-\d{1,4}$/.test(name)) return undefined
-  const mayBePod = kind === '' || kind === 'event'
-  const isPod =
-    kind === 'pod' || (mayBePod && (role === 'other' || syncedNamePattern.test(name) || podSuffix.test(name)))
-  return isPod ? validateCommandWord('name', name) : undefined
-}
+const placeholderPattern = new RegExp(`\\$(${placeholderNames.join('|')})\\b`, 'g')
+/** Matches the `-0` of `team-a-0`. */
+const podOrdinalPattern = /-\d+$/
+/** Matches `Service "a" in namespace "b"`. */
+const objectMentionPattern = /\b(?<kind>[A-Z]\w+) "(?<name>[^"]+)" in namespace "/
+/** Matches `vcluster-0.36.1` and `vcluster@0.36.1-rc.1`. */
+const chartVersionPattern =
+  /\bvcluster[@-]v?(?<version>\d+\.\d+\.\d+(?:-(?:alpha|beta|rc|next)\.\d+)?)(?![\w-]|\.\d)/g
+/** Matches `https://a-etcd-0.a-etcd-headless:2379 is healthy`, from `etcdctl endpoint health`. */
+const endpointHealthPattern =
+  /\/\/(?<statefulSet>[\w-]+)-(?<ordinal>\d{1,2})\.\S+ is (?<health>healthy|unhealthy)\b/
 
 /**
- * Returns the pod of the control plane or of etcd that a line is about, also through its volume claim. Falls
- * back to the first pod.
- */
-function findMemberPod({ name = '', role }: LineSubject, release: string): string {
-  if (role !== 'control-plane' && role !== 'etcd') return `${release}-0`
-  const podOrWorkload = name.startsWith(`data-${release}-`) ? name.slice('data-'.length) : name
-  const isWorkload = podOrWorkload === release || podOrWorkload === `${release}-etcd`
-  const member =
-    podSuffix.test(podOrWorkload) && !isWorkload ? validateCommandWord('name', podOrWorkload) : undefined
-  return member ?? (role === 'etcd' ? `${release}-etcd-0` : `${release}-0`)
-}
-
-/** Matches `vcluster-0.36.1` and `vcluster@0.36.1-rc.1`. The group is the version. */
-const chartWithVersion = /\bvcluster[@-]v?(\d+\.\d+\.\d+(?:-(?:alpha|beta|rc|next)\.\d+)?)(?![\w-]|\.\d)/g
-
-/** Returns the chart version in labels, lists and messages, if they agree. */
-function findChartVersion(lines: readonly string[]): string | undefined {
-  const versions = new Set(
-    lines.flatMap((line) => Array.from(line.matchAll(chartWithVersion), ([, version]) => version)),
-  )
-  return versions.size === 1 ? [...versions][0] : undefined
-}
-
-/** No real cluster has more members. */
-const maxMembers = 15
-
-/**
- * Lists the volume claims of a StatefulSet, from the replicas in the text or the values, and the claims and
- * pods that the text shows.
- */
-function listClaims(
-  statefulSet: string,
-  { evidence, values, subject, isEmbedded }: NameSources,
-): readonly string[] {
-  const owner = subject.role === 'etcd' && !isEmbedded ? 'etcd' : 'control-plane'
-  const replicasInText = evidence?.findByName(statefulSet).findLast(({ replicas }) => replicas)
-    ?.replicas?.desired
-  const count = replicasInText ?? Number(get(values ?? {}, replicaSettings[owner]) ?? 1)
-  const isShown = (name: string): boolean => (evidence?.findByName(name).length ?? 0) > 0
-  return Array.from({ length: maxMembers }, (_, index) => `${statefulSet}-${index}`)
-    .filter((pod, index) => index === 0 || index < count || isShown(pod) || isShown(`data-${pod}`))
-    .map((pod) => `data-${pod}`)
-}
-
-/** Finds a broken and a healthy etcd member, from the subject and the output of `etcdctl endpoint health`. */
-function findMemberHealth(
-  etcd: string,
-  member: string,
-  { evidence, subject }: NameSources,
-): CommandNames['members'] {
-  const states = (evidence?.rawLines ?? []).flatMap((line) => {
-    // For example, `https://a-etcd-0.a-etcd-headless:2379 is healthy`.
-    const [, pod = '', index = '', state] =
-      /\/\/([\w-]+)-(\d{1,2})\.\S+ is (healthy|unhealthy)\b/.exec(line) ?? []
-    return pod === etcd ? [[`${pod}-${index}`, state] as const] : []
-  })
-  // The map keeps the last state of each pod.
-  const listPodsInState = (expectedState: string): readonly string[] =>
-    [...new Map(states)].flatMap(([pod, state]) => (state === expectedState ? [pod] : []))
-  const [healthy, unhealthy] = [listPodsInState('healthy'), listPodsInState('unhealthy')]
-  const isSubject =
-    member.replace(/-\d+$/, '') === etcd && [member, `data-${member}`].includes(subject.name ?? '')
-  const onlyUnhealthy = unhealthy.length === 1 ? unhealthy[0] : undefined
-  const broken = isSubject && !healthy.includes(member) ? member : onlyUnhealthy
-  return { broken: broken ?? null, healthy: healthy[0] ?? null }
-}
-
-function findPodOwner({ subject: { role }, isUnproven = false }: NameSources): PodOwner | null {
-  if (isUnproven || role === 'other') return null
-  return role === 'unknown' ? 'control-plane' : role
-}
-
-/**
- * Returns the value of each placeholder. An unknown or malformed name stays a word in capitals. No object can
- * have such a name, so the command changes nothing.
+ * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals. No object
+ * can have such a name, so the command changes nothing.
  */
 export function resolveCommandNames(sources: NameSources): CommandNames {
-  const { subject, cluster, line = '', evidence, isEmbedded = false } = sources
-  const release =
-    validateCommandWord('name', cluster?.name ?? (subject.kind === 'release' ? subject.name : undefined)) ??
-    'NAME'
-  const member = findMemberPod(subject, release)
-  const statefulSet = member.replace(/-\d+$/, '')
-  // For example, `Service "a" in namespace "b"`.
-  const [, kind, object] = /\b([A-Z]\w+) "([^"]+)" in namespace "/.exec(line) ?? []
+  const { subject, cluster } = sources
+  const releaseInSubject = subject.kind === 'release' ? subject.name : undefined
+  const releaseName = validateCommandWord('name', cluster?.name ?? releaseInSubject) ?? 'NAME'
   const namespace = validateCommandWord('namespace', sources.namespace) ?? 'NAMESPACE'
-  const etcd = isEmbedded ? release : `${release}-etcd`
-  const claims = listClaims(statefulSet, sources)
-  // A fault between members needs several of them.
-  const addresses = Array.from(
-    { length: Math.max(3, claims.length) },
-    (_, index) => `https://${etcd}-${index}.${etcd}-headless.${namespace}:2379`,
-  )
+  const nodeName = subject.kind === 'node' ? subject.name : subject.node
+  const memberPod = findControlPlaneOrEtcdPod(subject, releaseName)
+  const statefulSet = getStatefulSetName(memberPod)
+  const etcdStatefulSet = sources.isEmbedded ? releaseName : `${releaseName}-etcd`
+  const volumeClaims = listVolumeClaims(statefulSet, sources)
   return {
     NS: namespace,
-    VC: release,
-    POD: findPodName(subject, release) ?? 'POD',
-    MEMBER: member,
-    MEMBERS: addresses.join(','),
-    ETCD: etcd,
+    VC: releaseName,
+    POD: findSubjectPodName(subject, releaseName) ?? 'POD',
+    MEMBER: memberPod,
+    MEMBERS: formatEtcdUrls(etcdStatefulSet, namespace, Math.max(minEtcdMembers, volumeClaims.length)),
+    ETCD: etcdStatefulSet,
     STS: statefulSet,
-    PVC: `data-${member}`,
-    NODE: validateCommandWord('name', subject.kind === 'node' ? subject.name : subject.node) ?? 'NODE',
+    PVC: getClaimName(memberPod),
+    NODE: validateCommandWord('name', nodeName) ?? 'NODE',
     HOST: validateCommandWord('host', sources.host) ?? 'ADDRESS',
-    OBJECT: validateCommandWord('object', `${kind}/${object}`) ?? 'KIND/OBJECT',
+    OBJECT: findMentionedObject(sources.line ?? '') ?? 'KIND/OBJECT',
     SIZE: validateCommandWord('size', sources.value) ?? 'SIZE',
-    VERSION:
-      validateCommandWord('version', sources.chartVersion) ??
-      findChartVersion(evidence?.rawLines ?? []) ??
-      'VERSION',
+    VERSION: findChartVersion(sources) ?? 'VERSION',
     SETTING: sources.setting ?? 'a setting',
-    podOwner: findPodOwner(sources),
-    claims,
-    members: findMemberHealth(etcd, member, sources),
+    podOwner: findPodComponent(sources),
+    claims: volumeClaims,
+    members: findEtcdPodsByHealth(etcdStatefulSet, memberPod, sources),
   }
 }
 
-const placeholderPattern = new RegExp(`\\$(${placeholderNames.join('|')})\\b`, 'g')
-
 /** Replaces placeholders such as `$NS` in a text. */
-export const fillNamePlaceholders = (text: string, names: CommandNames): string =>
-  text.replaceAll(placeholderPattern, (_, word: PlaceholderName) => names[word])
+export const fillNamePlaceholders = (text: string, values: CommandNames): string =>
+  text.replaceAll(placeholderPattern, (_, name: PlaceholderName) => values[name])
 
-/** A name may contain dots. */
-const escapeForRegExp = (name: string): string => name.replaceAll(/[^\w-]/g, String.raw`\$&`)
-
-/** Replaces the placeholders in a regular expression. The names are matched literally. */
-export const fillNamesInPattern = (pattern: string, names: CommandNames): RegExp =>
-  new RegExp(
-    pattern.replaceAll(placeholderPattern, (_, word: PlaceholderName) => escapeForRegExp(names[word])),
-    'm',
+/**
+ * Replaces the placeholders in a regular expression. Their values, which may contain dots, are matched
+ * literally.
+ */
+export function fillNamesInPattern(pattern: string, values: CommandNames): RegExp {
+  const source = pattern.replaceAll(placeholderPattern, (_, name: PlaceholderName) =>
+    escapeForRegExp(values[name]),
   )
+  return new RegExp(source, 'm')
+}
+
+function escapeForRegExp(text: string): string {
+  return text.replaceAll(/[^\w-]/g, String.raw`\$&`)
+}
+
+function getStatefulSetName(podName: string): string {
+  return podName.replace(podOrdinalPattern, '')
+}
+
+function getClaimName(podName: string): string {
+  return `data-${podName}`
+}
+
+function formatEtcdUrls(statefulSet: string, namespace: string, memberCount: number): string {
+  const urls = Array.from(
+    { length: memberCount },
+    (_, ordinal) => `https://${statefulSet}-${ordinal}.${statefulSet}-headless.${namespace}:2379`,
+  )
+  return urls.join(',')
+}
+
+/** Returns the object that a line mentions, such as `Service/web`. */
+function findMentionedObject(line: string): string | undefined {
+  const mention = objectMentionPattern.exec(line)?.groups
+  if (!mention) return undefined
+  return validateCommandWord('object', `${mention['kind']}/${mention['name']}`)
+}
+
+/**
+ * Returns the chart version that the user gave, or else the one in the output, if all mentions there agree.
+ */
+function findChartVersion({ chartVersion, evidence }: NameSources): string | undefined {
+  const givenVersion = validateCommandWord('version', chartVersion)
+  if (givenVersion !== undefined) return givenVersion
+  const versions = new Set<string | undefined>()
+  for (const line of evidence?.rawLines ?? []) {
+    for (const match of line.matchAll(chartVersionPattern)) versions.add(match.groups?.['version'])
+  }
+  return versions.size === 1 ? [...versions][0] : undefined
+}
+
+/**
+ * Lists the volume claims of a StatefulSet: one for each replica, and any others whose claim or pod the
+ * output shows.
+ */
+function listVolumeClaims(statefulSet: string, sources: NameSources): readonly string[] {
+  const replicaCount = findReplicaCount(statefulSet, sources)
+  const isInOutput = (name: string): boolean => (sources.evidence?.findByName(name).length ?? 0) > 0
+  const claimNames: string[] = []
+  for (let ordinal = 0; ordinal < maxReplicas; ordinal++) {
+    const podName = `${statefulSet}-${ordinal}`
+    const claimName = getClaimName(podName)
+    const isExpected = ordinal === 0 || ordinal < replicaCount
+    if (isExpected || isInOutput(podName) || isInOutput(claimName)) claimNames.push(claimName)
+  }
+  return claimNames
+}
+
+/** Returns the replicas of a StatefulSet according to the output, or else according to the values. */
+function findReplicaCount(
+  statefulSet: string,
+  { evidence, values, subject, isEmbedded }: NameSources,
+): number {
+  const latestObject = evidence?.findByName(statefulSet).findLast(({ replicas }) => replicas)
+  const countInOutput = latestObject?.replicas?.desired
+  const component = subject.role === 'etcd' && !isEmbedded ? 'etcd' : 'control-plane'
+  return countInOutput ?? Number(get(values ?? {}, replicaSettings[component]) ?? 1)
+}
+
+/**
+ * Finds a broken and a healthy pod of etcd. The broken one is the pod that the error is about, unless etcdctl
+ * calls it healthy; otherwise, it is the only one that etcdctl calls unhealthy.
+ */
+function findEtcdPodsByHealth(
+  etcdStatefulSet: string,
+  memberPod: string,
+  { evidence, subject }: NameSources,
+): CommandNames['members'] {
+  const healthByPod = readEndpointHealth(evidence?.rawLines ?? [], etcdStatefulSet)
+  const pods = [...healthByPod.keys()]
+  const healthyPod = pods.find((pod) => healthByPod.get(pod) === 'healthy')
+  const unhealthyPods = pods.filter((pod) => healthByPod.get(pod) === 'unhealthy')
+  const onlyUnhealthyPod = unhealthyPods.length === 1 ? unhealthyPods[0] : undefined
+  const runsEtcd = getStatefulSetName(memberPod) === etcdStatefulSet
+  const isNamedInError = subject.name === memberPod || subject.name === getClaimName(memberPod)
+  const isMemberPodBroken = runsEtcd && isNamedInError && healthByPod.get(memberPod) !== 'healthy'
+  const brokenPod = isMemberPodBroken ? memberPod : onlyUnhealthyPod
+  return { broken: brokenPod ?? null, healthy: healthyPod ?? null }
+}
+
+/**
+ * Returns `healthy` or `unhealthy` for each pod of etcd in the output of etcdctl. The last line about a pod
+ * counts.
+ */
+function readEndpointHealth(lines: readonly string[], etcdStatefulSet: string): ReadonlyMap<string, string> {
+  const healthByPod = new Map<string, string>()
+  for (const line of lines) {
+    const { statefulSet, ordinal, health = '' } = endpointHealthPattern.exec(line)?.groups ?? {}
+    if (statefulSet === etcdStatefulSet) healthByPod.set(`${statefulSet}-${ordinal}`, health)
+  }
+  return healthByPod
+}
+
+function findPodComponent({ subject: { role }, isUnproven = false }: NameSources): PodOwner | null {
+  const isOutsideVcluster = role === 'other'
+  if (isUnproven || isOutsideVcluster) return null
+  // If nothing proves the role of the pod, it is taken for the control plane.
+  return role === 'unknown' ? 'control-plane' : role
+}

@@ -7,10 +7,11 @@ import { identifyLogSource } from './evidence/log-sources.ts'
 import type { LineSubject } from './evidence/subject.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
 import { containsCommandOutput } from './known-output.ts'
-import { type CommandNames, resolveCommandNames, validateCommandWord } from './names.ts'
+import { type CommandNames, resolveCommandNames } from './names.ts'
 import { describeReleaseTemplate } from './selectors.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 import { isHostlessWorkload } from './without-host.ts'
+import { validateCommandWord } from './command-words.ts'
 
 // If the pasted text does not prove a cause, the diagnosis asks for the output of one more command. This file
 // chooses that command. `$VC`, `$NS` and `$POD` are placeholders for the release, its namespace and a pod. A

@@ -4,8 +4,8 @@ import { formatCommand } from '../core/text/shell/command.ts'
 import { get } from '../core/text/values/tree.ts'
 import { isInNamespace, type VirtualCluster } from './evidence/clusters.ts'
 import type { Evidence, SeenObject } from './evidence/evidence.ts'
-import { replicaSettings } from './setting.ts'
 import type { PrintedRepairStep } from './steps.ts'
+import { replicaSettings } from './adapt-setting.ts'
 
 // Recognises in pasted output that a highly available virtual cluster has lost a node or a member (a pod of
 // its control plane or etcd).

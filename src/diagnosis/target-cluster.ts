@@ -6,8 +6,8 @@ import type { ProblemDetails } from './causes/problem-details.ts'
 import { connectedContextPattern, type VirtualCluster } from './evidence/clusters.ts'
 import type { Evidence } from './evidence/evidence.ts'
 import type { DiagnosisContext } from './causes/problems.ts'
-import { validateCommandWord } from './names.ts'
 import type { DiagnosisInput } from './question.ts'
+import { validateCommandWord } from './command-words.ts'
 
 /**
  * Which virtual cluster a problem belongs to, and whether the user's file and options refer to the same one.

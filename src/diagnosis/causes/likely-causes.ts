@@ -56,7 +56,7 @@ function isPossible(
   } = cause
   const { role } = problem.subject
   // For a failed DNS lookup, `asker` says where it came from, and a cause fits only one such place.
-  if (lookup && (asker ?? 'public') !== lookup.asker) return false
+  if (lookup && (asker ?? null) !== lookup.asker) return false
   if (
     matchesAny(excludingPatterns, text) ||
     (defect && confirmingPatterns && !matchesAny(confirmingPatterns, text))

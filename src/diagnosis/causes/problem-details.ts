@@ -19,113 +19,148 @@ export interface ProblemDetails {
   readonly setting: Path | null
   /** The chart versions that have this setting, if only some do: "from 0.24 on". */
   readonly otherVersions: string | null
-  readonly lookup: FailedLookup | null
+  readonly lookup: FailedDnsLookup | null
   /** Something in the text belongs to a virtual cluster, although the object itself may not. */
   readonly isOurs: boolean
 }
 
-/**
- * A host name that DNS could not resolve. `asker` is `public` unless it is the name of a Service; otherwise,
- * it says whether the lookup came from `inside` or `outside` a cluster.
- */
-interface FailedLookup {
+/** A name that DNS could not resolve. */
+interface FailedDnsLookup {
   readonly host: string
-  readonly asker: 'public' | 'inside' | 'outside'
+  /**
+   * Whether the name of a Service was looked up from inside or outside a cluster. It is null for a public
+   * name.
+   */
+  readonly asker: 'inside' | 'outside' | null
+}
+
+interface PodName {
+  readonly name: string
+  readonly namespace: string | undefined
 }
 
 /** Longer texts are logs, of which only the lines around the problem count. */
-const maxShortTextLines = 3000
-const contextLines = 60
+const maxFullySearchedLines = 3000
+const nearbyLineCount = 60
+/** Only a text with fewer lines can be a person's own description. */
+const descriptionLineLimit = 200
 
-function extractNearbyText({ rawLines: lines }: Evidence, line: number): string {
-  const nearbyLines =
-    lines.length > maxShortTextLines
-      ? lines.slice(Math.max(0, line - contextLines), line + contextLines)
-      : lines
-  return nearbyLines.join('\n')
-}
+const schemaErrorPattern = /[Aa]dditional propert/
+/**
+ * Matches the names of vCluster and its vendor, or one of its roles and service accounts, such as
+ * `role "vc-a"`.
+ */
+const vclusterMentionPattern = /vcluster|loft\.sh|(?:roles?|accounts?)\S* "vc-/i
+/** Matches "pod web-0 in namespace shop", also without the namespace. */
+const podMentionPattern =
+  /\b[Pp]od (?:is |called )?"?(?<name>[a-z0-9][a-z0-9-]*-\d+)\b(?:.*\bnamespace "?(?<namespace>[a-z0-9-]+))?/
+/** Matches `lookup a.b.svc on 10.96.0.10:53: no such host`. */
+const failedLookupPattern = /lookup (?<hostname>[^\s:]+?)\.?(?: on (?<server>\S+?):53)?: no such host/
+/** Matches the DNS name of a Service, such as `a.b.svc` or `a.vcluster-a`. */
+const serviceHostnamePattern = /\.svc(?:\.|$)|\.cluster\.local$|^[a-z0-9-]+\.vcluster-[a-z0-9-]+$/
+/** Matches the usual addresses of a cluster's DNS server, such as `10.96.0.10`. */
+const clusterDnsServerPattern = /\.0\.10$|^169\.254\.20\.10$/
+/** Matches an address of the computer itself or of a home network. */
+const localAddressPattern = /^(?:127|192\.168)\./
+/** Argo CD and Flux run in a cluster, and an unknown program may do so. */
+const inClusterLogSources = ['argo-cd', 'flux', 'unknown'] as const
 
 export function collectProblemDetails(
   foundProblem: ObjectSymptom,
-  context: DiagnosisContext,
+  parsedOutput: DiagnosisContext,
   values: JsonObject | null,
   { lifetimeOf, lifetimes }: ErrorFacts,
 ): ProblemDetails {
-  const { evidence, clusters } = context
-  const problem = { ...foundProblem, subject: completeSubject(foundProblem, context) }
-  const { symptom, logSources, subject, line } = problem
+  const { evidence } = parsedOutput
+  const problem = { ...foundProblem, subject: completeSubject(foundProblem, parsedOutput) }
+  const { symptom, logSources, line } = problem
   const message = evidence.lines[line] ?? ''
-  const text = extractNearbyText(evidence, line)
-  // Helm's schema errors ("additional properties") span several lines, so the whole text is searched for
-  // them.
-  const setting =
+  const nearbyText = extractNearbyText(evidence, line)
+  // Helm's schema errors span several lines, so the message alone would not do.
+  const textWithSetting = schemaErrorPattern.test(nearbyText) ? nearbyText : message
+  const settingPath =
     symptom.id === 'config-unknown-field'
       ? findUnknownField(message, values, lifetimes)
-      : findSettingInMessage(/[Aa]dditional propert/.test(text) ? text : message, lifetimeOf)
-  const isOurs =
-    subject.cluster !== undefined ||
-    logSources.has('syncer') ||
-    (subject.name === undefined &&
-      (clusters.size > 0 ||
-        context.deploymentMode !== null ||
-        /vcluster|loft\.sh|(?:roles?|accounts?)\S* "vc-/i.test(text)))
+      : findSettingInMessage(textWithSetting, lifetimeOf)
+  const mayBeVersionMismatch = symptom.causes?.some((cause) => cause.isVersionMismatch)
   return {
     problem,
-    text,
-    setting,
+    text: nearbyText,
+    setting: settingPath,
     otherVersions:
-      setting && symptom.causes?.some((cause) => cause.isVersionMismatch)
-        ? describeVersionsWithSetting(setting, lifetimeOf)
-        : null,
+      settingPath && mayBeVersionMismatch ? describeVersionsWithSetting(settingPath, lifetimeOf) : null,
     lookup: symptom.id === 'address-unknown' ? parseFailedLookup(message, logSources) : null,
-    isOurs,
+    isOurs: hasLinkToVirtualCluster(problem, parsedOutput, nearbyText),
   }
 }
 
+function extractNearbyText({ rawLines }: Evidence, lineIndex: number): string {
+  if (rawLines.length <= maxFullySearchedLines) return rawLines.join('\n')
+  return rawLines.slice(Math.max(0, lineIndex - nearbyLineCount), lineIndex + nearbyLineCount).join('\n')
+}
+
+function hasLinkToVirtualCluster(
+  { subject, logSources }: ObjectSymptom,
+  { clusters, deploymentMode }: DiagnosisContext,
+  nearbyText: string,
+): boolean {
+  if (subject.cluster !== undefined || logSources.has('syncer')) return true
+  // Hints elsewhere in the text count only if the problem names no object.
+  if (subject.name !== undefined) return false
+  return clusters.size > 0 || deploymentMode !== null || vclusterMentionPattern.test(nearbyText)
+}
+
 /**
- * Names the object of events and logs that were copied without a name: it is the only pod that is not ready,
- * or the one that the user mentions.
+ * Finds the object of events and logs that were copied without its name: it is the only pod that is not
+ * ready, or the one that the user mentions.
  */
 function completeSubject(
   { symptom, subject }: ObjectSymptom,
   { evidence, clusters }: DiagnosisContext,
 ): LineSubject {
   if (subject.name !== undefined) return subject
-  const nameSubject = (name: string, namespace: string | undefined): LineSubject => {
+  const buildPodSubject = (name: string, namespace: string | undefined): LineSubject => {
     const owner = findProvenOwner(name, namespace, evidence, clusters)
     return { ...subject, name, namespace: namespace ?? owner.cluster?.namespace, ...owner }
   }
-  const [downPod, ...otherDownPods] = evidence.objects.filter(
-    (object) => object.kind === 'pod' && object.isReady === false,
-  )
-  // Only a symptom after the stage `admission` can be about a pod that exists.
-  if (downPod && otherDownPods.length === 0 && isEarlierStage('admission', symptom.stage))
-    return nameSubject(downPod.name, downPod.namespace)
-  // Only a short text can be a person's description, such as "pod web-0 in namespace shop".
-  if (!symptom.isGeneral || evidence.lines.length >= 200) return subject
-  const mentions = evidence.lines.flatMap((line) => {
-    const [, name, namespace] =
-      /\b[Pp]od (?:is |called )?"?([a-z0-9][a-z0-9-]*-\d+)\b(?:.*\bnamespace "?([a-z0-9-]+))?/.exec(line) ??
-      []
-    return name === undefined ? [] : [{ name, namespace }]
-  })
-  const [firstMention] = mentions
-  return firstMention && mentions.every(({ name }) => name === firstMention.name)
-    ? nameSubject(firstMention.name, firstMention.namespace ?? subject.namespace)
-    : subject
+  // Only a symptom that appears after admission can be about a pod that exists.
+  const isAfterAdmission = isEarlierStage('admission', symptom.stage)
+  const unreadyPod = isAfterAdmission ? findOnlyUnreadyPod(evidence) : undefined
+  if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
+  const canOccurInAnyCluster = symptom.isGeneral
+  const mentionedPod = canOccurInAnyCluster ? findOnlyMentionedPod(evidence.lines) : undefined
+  if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
+  return subject
 }
 
-function parseFailedLookup(line: string, logSources: ObjectSymptom['logSources']): FailedLookup | null {
-  // For example, `lookup a.b.svc on 10.96.0.10:53: no such host`.
-  const [, host, server = ''] = /lookup ([^\s:]+?)\.?(?: on (\S+?):53)?: no such host/.exec(line) ?? []
-  if (host === undefined) return null
-  const isService = /\.svc(?:\.|$)|\.cluster\.local$|^[a-z0-9-]+\.vcluster-[a-z0-9-]+$/.test(host)
-  if (!isService) return { host, asker: 'public' }
-  // DNS servers of clusters end like this. Those of home networks and of the computer itself do not count.
-  const isInside =
-    /\.0\.10$|^169\.254\.20\.10$/.test(server) ||
-    (server !== '' &&
-      !/^(?:127|192\.168)\./.test(server) &&
-      (['argo-cd', 'flux', 'unknown'] as const).some((logSource) => logSources.has(logSource)))
-  return { host, asker: isInside ? 'inside' : 'outside' }
+function findOnlyUnreadyPod({ objects }: Evidence): Evidence['objects'][number] | undefined {
+  const unreadyPods = objects.filter((object) => object.kind === 'pod' && object.isReady === false)
+  return unreadyPods.length === 1 ? unreadyPods[0] : undefined
+}
+
+/** Finds the pod in a person's own description, if all mentions name the same one. */
+function findOnlyMentionedPod(lines: readonly string[]): PodName | undefined {
+  if (lines.length >= descriptionLineLimit) return undefined
+  let firstMention: PodName | undefined
+  for (const line of lines) {
+    const { name, namespace } = podMentionPattern.exec(line)?.groups ?? {}
+    if (name === undefined) continue
+    firstMention ??= { name, namespace }
+    if (name !== firstMention.name) return undefined
+  }
+  return firstMention
+}
+
+function parseFailedLookup(line: string, logSources: ObjectSymptom['logSources']): FailedDnsLookup | null {
+  const { hostname, server } = failedLookupPattern.exec(line)?.groups ?? {}
+  if (hostname === undefined) return null
+  if (!serviceHostnamePattern.test(hostname)) return { host: hostname, asker: null }
+  const isFromInside = server !== undefined && isLookupFromCluster(server, logSources)
+  return { host: hostname, asker: isFromInside ? 'inside' : 'outside' }
+}
+
+function isLookupFromCluster(dnsServer: string, logSources: ObjectSymptom['logSources']): boolean {
+  if (clusterDnsServerPattern.test(dnsServer)) return true
+  if (localAddressPattern.test(dnsServer)) return false
+  return inClusterLogSources.some((logSource) => logSources.has(logSource))
 }

@@ -9,11 +9,12 @@ import type { SymptomMatch } from './symptom-matches.ts'
 import { type LineSubject, findLineSubject } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-patterns.ts'
 import { compareStages, isEarlierStage } from '../symptoms/stages.ts'
+import type { SeenObject } from '../evidence/seen-object.ts'
 
 // Turns the symptoms that were matched in the pasted text into problems (a symptom of one object), and sorts
 // them so that the most likely root cause comes first.
 
-/** A known symptom of one object. */
+/** A known symptom of one object. `logSources` are the programs that may have written its lines. */
 export interface ObjectSymptom extends Pick<SymptomMatch, 'symptom' | 'logSources'> {
   /** The line that shows it for this object. */
   readonly line: number
@@ -29,7 +30,7 @@ export interface DiagnosisContext {
   readonly evidence: Evidence
   /** Virtual clusters that the text itself names. */
   readonly clustersInText: VirtualClusters
-  /** The same, with `requestedCluster` if the text shows its objects or names no other. */
+  /** Those clusters, and also the requested one if the text shows its objects or names no other cluster. */
   readonly clusters: VirtualClusters
   /** The cluster that the user's file and options name; null if they name none. */
   readonly requestedCluster: VirtualCluster | null
@@ -37,104 +38,149 @@ export interface DiagnosisContext {
   readonly deploymentMode: DeploymentMode | null
 }
 
-/**
- * How close the object of a problem is to the virtual cluster, the closest first: a part of it, any of its
- * workloads, an object without a link to it, one that is proven not to be vCluster's, and one that is ready
- * again.
- */
-const distances = ['own', 'workload', 'unrelated', 'foreign', 'recovered'] as const
+/** How close the object of a problem is to the virtual cluster, the closest first. */
+const distances = [
+  // It is a part of the virtual cluster, or is taken for one.
+  'own',
+  // It is one of its workloads.
+  'workload',
+  // Nothing links it to the virtual cluster.
+  'unrelated',
+  // It is proven not to belong to vCluster.
+  'foreign',
+  // It is ready again.
+  'recovered',
+] as const
 
 type Distance = (typeof distances)[number]
 
-const compareDistances = (a: Distance, b: Distance): number => distances.indexOf(a) - distances.indexOf(b)
+/** One line that shows a symptom. */
+interface Occurrence extends Pick<ObjectSymptom, 'line' | 'subject'> {
+  readonly distance: Distance
+}
 
 interface RankedProblem extends ObjectSymptom {
   readonly distance: Distance
   /** The length of the matched text. A longer match is more specific. */
-  readonly length: number
+  readonly matchLength: number
 }
 
-/** Such a problem counts only if there is no other. */
-const isUnrelated = ({ distance }: RankedProblem): boolean => compareDistances(distance, 'unrelated') >= 0
+/** Only the last lines of a symptom are examined. */
+const maxExaminedLines = 200
+
+/** Matches the lines that vCluster and etcd log when they start. */
+const programStartPattern = /\tvCluster version\t|"msg":"starting an etcd server"/
+/** Matches a failed request to the Kubernetes API at an IP address. */
+const failedApiCallPattern =
+  /Get "https:\/\/\d+\.\d+\.\d+\.\d+:443\/api\/v1\/.*(?:no route to host|i\/o timeout|refused)/
+/**
+ * Matches a line of vCluster's own log, which has a `"component"`, or of its CLI, such as `12:00:00 fatal …`.
+ */
+const vclusterLogLinePattern = /"component"|^\S* ?\S* (?:fatal|debug)/
+const ipAddressStartPattern = /^\d+\./
+/** Matches the names of the Services that the chart creates besides that of the control plane. */
+const extraServicePattern = /-(?:headless|lb|etcd)$/
+
+/**
+ * Lists all problems, with causes before their consequences. `stateProblems` were concluded from the state of
+ * objects instead of from a message.
+ */
+export function findProblems(
+  symptomMatches: readonly SymptomMatch[],
+  stateProblems: readonly ObjectSymptom[],
+  output: DiagnosisContext,
+): readonly ObjectSymptom[] {
+  const newestRunStart = output.evidence.lines.findLastIndex((line) => programStartPattern.test(line))
+  const matchedProblems = symptomMatches
+    .filter(({ symptom }) => symptom.stage !== 'harmless')
+    .map((symptomMatch) => rankMatch(symptomMatch, output))
+  const rankedStateProblems = stateProblems.map((problem): RankedProblem => ({
+    ...problem,
+    distance: 'own',
+    matchLength: 0,
+  }))
+  const problems = [...matchedProblems, ...rankedStateProblems].toSorted((a, b) =>
+    compareProblems(a, b, newestRunStart),
+  )
+  const oldAddressProblem = findOldAddressProblem(output)
+  return oldAddressProblem ? [oldAddressProblem, ...problems] : problems
+}
+
+/**
+ * Puts the more likely root cause first. `newestRunStart` is the line at which a log shows the latest
+ * restart.
+ */
+function compareProblems(a: RankedProblem, b: RankedProblem, newestRunStart: number): number {
+  const relevantFirst = Number(isRelevant(b)) - Number(isRelevant(a))
+  const newestRunFirst = Number(b.last >= newestRunStart) - Number(a.last >= newestRunStart)
+  const earlierStageFirst = compareStages(a.symptom.stage, b.symptom.stage)
+  const closerFirst = compareDistances(a.distance, b.distance)
+  const longerMatchFirst = b.matchLength - a.matchLength
+  const order = relevantFirst || newestRunFirst || earlierStageFirst || closerFirst || longerMatchFirst
+  // Among equals, the order of the list of symptoms decides.
+  return order || symptoms.indexOf(a.symptom) - symptoms.indexOf(b.symptom)
+}
+
+function isRelevant({ distance }: RankedProblem): boolean {
+  return distance === 'own' || distance === 'workload'
+}
+
+function compareDistances(a: Distance, b: Distance): number {
+  return distances.indexOf(a) - distances.indexOf(b)
+}
+
+/**
+ * Picks the object of a symptom that is closest to the virtual cluster; among equals, the last one in the
+ * text.
+ */
+function rankMatch(symptomMatch: SymptomMatch, output: DiagnosisContext): RankedProblem {
+  const { symptom, logSources, lineIndices, last, length } = symptomMatch
+  const relevantNodes = symptom.id === 'node-not-ready' ? findRelevantNodes(output) : null
+  const examineLine = (line: number): Occurrence => {
+    const subject = findLineSubject(line, output.evidence, output.clusters)
+    const isOtherNode =
+      relevantNodes !== null && subject.kind === 'node' && !relevantNodes.has(subject.name ?? '')
+    const distance = isOtherNode ? 'unrelated' : measureDistance(subject, line, symptom, output)
+    return { line, subject, distance }
+  }
+  const occurrences = lineIndices.slice(-maxExaminedLines).map(examineLine)
+  const closestFirst = occurrences.toSorted(
+    (a, b) => compareDistances(a.distance, b.distance) || b.line - a.line,
+  )
+  const closest = closestFirst[0] ?? examineLine(last)
+  return { symptom, logSources, last, matchLength: length, ...closest }
+}
 
 function measureDistance(
   { role }: LineSubject,
-  line: number,
+  lineIndex: number,
   { stage }: Symptom,
   { evidence, clustersInText }: DiagnosisContext,
 ): Distance {
-  const row = evidence.rows.get(line)
-  // Kubernetes reports some faults of volume claims as normal events.
-  if (row?.isReady === true && row.kind !== 'event') return 'recovered'
-  if (role === 'other') return 'foreign'
-  if (role === 'unknown' && !isEarlierStage(stage, 'consequence') && clustersInText.size > 0)
-    return 'unrelated'
+  const objectOnLine = evidence.rows.get(lineIndex)
+  // An event proves no recovery, because Kubernetes reports some faults of volume claims as normal events.
+  if (objectOnLine?.isReady === true && objectOnLine.kind !== 'event') return 'recovered'
+  const isOutsideVcluster = role === 'other'
+  if (isOutsideVcluster) return 'foreign'
+  // From the stage `consequence` on, symptoms name no fault of their own: a pod waits, for example.
+  const isUnspecificSymptom = !isEarlierStage(stage, 'consequence')
+  const belongsToNoNamedCluster = role === 'unknown' && clustersInText.size > 0
+  if (isUnspecificSymptom && belongsToNoNamedCluster) return 'unrelated'
   return role === 'workload' ? 'workload' : 'own'
 }
 
 /**
  * Returns the nodes of broken pods and of control planes, whose pods still look ready on a dead node. Other
- * nodes explain nothing.
+ * nodes explain nothing. Returns null if the text shows no such node.
  */
-const findRelevantNodes = ({ evidence, clusters }: DiagnosisContext): ReadonlySet<string> =>
-  new Set(
-    listObjectsWithOwners(evidence, clusters).flatMap(({ object: { kind, node, isReady }, role }) =>
-      kind === 'pod' && node && (!isReady || role === 'control-plane' || role === 'etcd') ? node : [],
-    ),
-  )
-
-/** Only the last lines of a symptom are examined. */
-const maxExaminedLines = 200
-
-/** Picks the object of a symptom that matters most; among equals, the last one in the text. */
-function rankMatch(symptomMatch: SymptomMatch, context: DiagnosisContext): RankedProblem {
-  const { symptom, logSources, lineIndices, last, length } = symptomMatch
-  const nodes = symptom.id === 'node-not-ready' ? findRelevantNodes(context) : new Set()
-  const locate = (line: number): Pick<RankedProblem, 'line' | 'subject' | 'distance'> => {
-    const subject = findLineSubject(line, context.evidence, context.clusters)
-    const isElsewhere = subject.kind === 'node' && nodes.size > 0 && !nodes.has(subject.name ?? '')
-    return {
-      line,
-      subject,
-      distance: isElsewhere ? 'unrelated' : measureDistance(subject, line, symptom, context),
-    }
+function findRelevantNodes({ evidence, clusters }: DiagnosisContext): ReadonlySet<string> | null {
+  const nodeNames = new Set<string>()
+  for (const { object, role } of listObjectsWithOwners(evidence, clusters)) {
+    if (object.kind !== 'pod' || !object.node) continue
+    const isControlPlaneOrEtcd = role === 'control-plane' || role === 'etcd'
+    if (!object.isReady || isControlPlaneOrEtcd) nodeNames.add(object.node)
   }
-  const [closest = locate(last)] = lineIndices
-    .slice(-maxExaminedLines)
-    .map(locate)
-    .toSorted((a, b) => compareDistances(a.distance, b.distance) || b.line - a.line)
-  return { symptom, logSources, last, length, ...closest }
-}
-
-/**
- * Lists all problems, with causes before their consequences. If a log has several runs of a program, the
- * problems of its newest run come first.
- */
-export function findProblems(
-  symptomMatches: readonly SymptomMatch[],
-  stateProblems: readonly ObjectSymptom[],
-  context: DiagnosisContext,
-): readonly ObjectSymptom[] {
-  const { lines } = context.evidence
-  // vCluster and etcd log these lines when they start.
-  const newestRunStart = lines.findLastIndex((line) =>
-    /\tvCluster version\t|"msg":"starting an etcd server"/.test(line),
-  )
-  const problems = symptomMatches
-    .filter(({ symptom }) => symptom.stage !== 'harmless')
-    .map((symptomMatch) => rankMatch(symptomMatch, context))
-    .concat(stateProblems.map((problem): RankedProblem => ({ ...problem, distance: 'own', length: 0 })))
-    .toSorted(
-      (a, b) =>
-        Number(isUnrelated(a)) - Number(isUnrelated(b)) ||
-        Number(a.last < newestRunStart) - Number(b.last < newestRunStart) ||
-        compareStages(a.symptom.stage, b.symptom.stage) ||
-        compareDistances(a.distance, b.distance) ||
-        b.length - a.length ||
-        symptoms.indexOf(a.symptom) - symptoms.indexOf(b.symptom),
-    )
-  const oldAddressProblem = findOldAddress(context)
-  return oldAddressProblem ? [oldAddressProblem, ...problems] : problems
+  return nodeNames.size > 0 ? nodeNames : null
 }
 
 /** Reports a symptom at a line that was found by other evidence, not by the patterns of the symptom. */
@@ -150,34 +196,34 @@ export const createProblem = (id: string, line: number, subject: LineSubject): O
 export const createLineProblem = (id: string, line: number, context: DiagnosisContext): ObjectSymptom =>
   createProblem(id, line, findLineSubject(line, context.evidence, context.clusters))
 
-/** Matches a failed request to the Kubernetes API at an IP address, which is the group. */
-const failedApiCall =
-  /Get "https:\/\/(\d+\.\d+\.\d+\.\d+):443\/api\/v1\/.*(?:no route to host|i\/o timeout|refused)/
-
-/** Finds pods that call an address that their Service no longer has. */
-function findOldAddress(context: DiagnosisContext): ObjectSymptom | null {
-  const { evidence } = context
-  // The Services of control planes: those with an IP address, except for the chart's extra ones.
-  const services = evidence.objects.filter(
-    ({ kind, name, row }) =>
-      kind === 'service' && /^\d+\./.test(row['CLUSTER-IP'] ?? '') && !/-(?:headless|lb|etcd)$/.test(name),
-  )
+/**
+ * Finds a pod that calls the Kubernetes API at an address that the Service of the control plane no longer
+ * has.
+ */
+function findOldAddressProblem(output: DiagnosisContext): ObjectSymptom | null {
+  const { objects, lines } = output.evidence
+  const services = objects.filter(isControlPlaneService)
   if (services.length === 0) return null
-  const calls = evidence.lines.flatMap((text, line) => {
-    // Lines of vCluster's own log and of its CLI do not count.
-    const address = /"component"|^\S* ?\S* (?:fatal|debug)/.test(text)
-      ? undefined
-      : failedApiCall.exec(text)?.[1]
-    return address === undefined ? [] : [{ line, text }]
-  })
+  const failedCalls = [...lines.entries()].filter(([, text]) => isFailedCallOfPod(text))
   for (const { name, row } of services) {
     const address = row['CLUSTER-IP'] ?? ''
-    const call = calls.find(({ text }) => !text.includes(address))
-    if (call)
+    for (const [lineIndex, text] of failedCalls) {
+      if (text.includes(address)) continue
       return {
-        ...createLineProblem('old-service-address', call.line, context),
+        ...createLineProblem('old-service-address', lineIndex, output),
         because: t`The Service ${name} has the address ${address}.`,
       }
+    }
   }
   return null
+}
+
+function isControlPlaneService({ kind, name, row }: SeenObject): boolean {
+  if (kind !== 'service') return false
+  const hasIpAddress = ipAddressStartPattern.test(row['CLUSTER-IP'] ?? '')
+  return hasIpAddress && !extraServicePattern.test(name)
+}
+
+function isFailedCallOfPod(line: string): boolean {
+  return !vclusterLogLinePattern.test(line) && failedApiCallPattern.test(line)
 }

@@ -4,10 +4,10 @@ import type { JsonObject } from '../../core/text/json.ts'
 import { get, isPathPrefix, read, set } from '../../core/text/values/tree.ts'
 import type { DiagnosisCase } from '../case.ts'
 import type { LineSubject } from '../evidence/subject.ts'
-import { adaptSettingPath } from '../setting.ts'
 import type { DiagnosisInput } from '../question.ts'
 import type { Cause, Role, SettingCondition } from '../symptoms/symptom.ts'
 import { contradictsValues } from './conditions.ts'
+import { adaptSettingPath } from '../adapt-setting.ts'
 
 // Uses the user's values file to rule out causes of a problem. For example, a defect cannot be the cause if
 // the chart version has its fix.

@@ -72,8 +72,8 @@ export function readTracedText(
   locate: LineLocator,
   dialect: YamlDialect = 'helm',
 ): ReadDocuments {
-  if (text.length > inputLimits.length)
-    return { ok: false, message: limitMessages.length(text), at: locate(1) }
+  if (text.length > inputLimits.textCharacters)
+    return { ok: false, message: limitMessages.textCharacters(text), at: locate(1) }
   const parts = splitDocuments(text, inputLimits.documents)
   if (parts.length > inputLimits.documents)
     return { ok: false, message: limitMessages.documents(parts.length), at: locate(1) }

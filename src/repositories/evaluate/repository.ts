@@ -84,7 +84,7 @@ export function openRepository(
       requestedPaths.add(path)
       const result = parseFile(path, dialect)
       if (result.ok) return result.documents
-      const isTooLongForUs = (files.get(path)?.length ?? 0) > inputLimits.length
+      const isTooLongForUs = (files.get(path)?.length ?? 0) > inputLimits.textCharacters
       gapLog.add({ file: path, reason: result.message, line: result.at.line, mayBeCorrect: isTooLongForUs })
       return []
     },

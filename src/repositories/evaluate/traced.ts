@@ -1,5 +1,5 @@
 import type { Json, JsonObject, Path } from '../../core/text/json.ts'
-import { put } from '../../core/text/values/tree.ts'
+import { put } from '../../core/text/json.ts'
 
 // Defines "traced" values: YAML values in which each part carries the file and line that determine it. They
 // let us tell the user where a setting comes from after patches and templates have been applied, and edit it

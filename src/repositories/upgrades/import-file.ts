@@ -41,7 +41,7 @@ export async function importWholeFile(file: NamedFile, context: ImportContext): 
   if (isForOtherChart(result, file, repository)) return nothingImported
   if (result.ok) return onlyCluster(createCluster(file, result, null, repository))
   if (result.reason === 'several') return importSeveralReleases(file, result.options, context)
-  const isTooLong = file.text.length > inputLimits.length
+  const isTooLong = file.text.length > inputLimits.textCharacters
   return onlyFault(isTooLong ? createGapFault(file, result.message) : createFailureFault(file, result))
 }
 

@@ -58,7 +58,7 @@ const mayBeScript = (path: string): boolean =>
   /^[\w-]+$/.test(getBaseName(path)) &&
   (namesVcluster(getBaseName(path)) || /(?:^|[/\\])(?:vclusters?|bin|scripts|hack)[/\\]/.test(path))
 
-const maxImportBytes = inputLimits.length
+const maxImportBytes = inputLimits.textCharacters
 
 /**
  * YAML and Terraform files are read even if they are too large to import. Only their text shows whether they

@@ -9,8 +9,8 @@ import {
 } from '@cfworker/json-schema'
 import { quoteMeta, Regex } from '../../text/go/regex/regex.ts'
 import { TemplateError } from '../../text/go/template-error.ts'
-import { WorkBudget, defaultRenderLimits } from '../../text/go/template/function.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-budget.ts'
 
 // Validates values against a JSON schema as Helm does. A JavaScript library does the validation; this file
 // makes it match patterns like Go's regular expressions, with a limit on the work.

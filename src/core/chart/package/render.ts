@@ -8,7 +8,6 @@ import {
   buildFilesObject,
   buildHelmReleaseObject,
 } from '../../text/go/template/built-in.ts'
-import { WorkBudget, defaultRenderLimits } from '../../text/go/template/function.ts'
 import {
   parseTemplateFiles,
   TemplateRun,
@@ -21,6 +20,7 @@ import { deepCopyGoValue, isGoMap, assignGoType, type GoMap } from '../../text/g
 import { ChartRejection } from './archive.ts'
 import type { PackedChart } from './chart.ts'
 import { satisfiesVersionConstraint } from './values.ts'
+import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-budget.ts'
 
 // Renders a chart package that the user supplied, by running its Go templates with our own interpreter.
 

@@ -6,8 +6,7 @@ import {
 } from '../catalog/validate.ts'
 import { parseVersion, satisfiesVersionRange } from '../../text/go/semver.ts'
 import { TemplateError } from '../../text/go/template-error.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { put } from '../../text/values/tree.ts'
+import { put, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { ChartRejection } from './archive.ts'
 import type { PackedChart, Dependency } from './chart.ts'
 

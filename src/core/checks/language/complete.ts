@@ -23,7 +23,8 @@ import {
   formatSettingLifetime,
   formatSpotType,
 } from './spot.ts'
-import { type TolerantTree, type TolerantNode, parseTolerantly } from '../../text/values/tolerant-reader.ts'
+import { parseTolerantly } from '../../text/values/tolerant-reader.ts'
+import type { TolerantNode, TolerantTree } from '../../text/values/tolerant-tree.ts'
 
 // Provides completions and hover texts for a values file in an editor. A "spot" is a setting together with
 // its types in the chart's schema and in Kubernetes.

@@ -1,12 +1,8 @@
 import type { Path } from '../../text/json.ts'
 import { findLineIndex } from '../../text/values/positions.ts'
-import {
-  findClosingQuote,
-  type TolerantNode,
-  type Line,
-  type TolerantTree,
-  parseTolerantly,
-} from '../../text/values/tolerant-reader.ts'
+import { parseTolerantly } from '../../text/values/tolerant-reader.ts'
+import { findClosingQuote } from '../../text/values/scan-line.ts'
+import type { TolerantTree, Line, TolerantNode } from '../../text/values/tolerant-tree.ts'
 
 // Finds out which key or value the cursor is in, so that an editor can complete it. It must work while the
 // user types, so it uses a tolerant parser that accepts invalid YAML. Start with `findCursorContext`. "Flow"
@@ -174,7 +170,7 @@ export function findCursorContext(source: string, offset: number): CursorContext
     case 'blank':
     case 'comment':
       return findLineContext(tree, index, offset - line.start, offset, offset)
-    case 'loose':
+    case 'without-colon':
       return findLooseWordContext(tree, index, line, offset)
     case 'flow':
       return line.nodes[0] ? findFlowContext(tree, line.nodes[0], offset) : null
@@ -216,7 +212,7 @@ function findLineContext(
   const nextLine = tree.lines.slice(index + 1).find(({ kind }) => kind !== 'blank' && kind !== 'comment')
   const hasBody = nextLine?.kind === 'entries' && nextLine.indent > column
   // A new line would split a multi-line scalar, or take over what belongs to a key above.
-  if (nextLine?.kind === 'loose' || (hasBody && start === end)) return null
+  if (nextLine?.kind === 'without-colon' || (hasBody && start === end)) return null
   const parent = findParentNode(tree, index, column)
   if (!parent) return null
   const siblings = parent.children.filter((child) => child.column === column)

@@ -6,10 +6,10 @@ import type { View } from '../../derive-values.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import { buildTypedTextPatch } from '../../revise-text.ts'
 import { apply } from '../../apply.ts'
-import { WorkBudget } from '../../text/go/template/function.ts'
 import { addAcceptComment, removeAcceptComment } from './comments.ts'
 import { readTeamFile } from './read-team.ts'
 import { buildTeamCheck } from './team-check.ts'
+import { WorkBudget } from '../../text/go/template/work-budget.ts'
 
 const version = (await loadVersion(defaultConfig.chart)) as LoadedChart
 

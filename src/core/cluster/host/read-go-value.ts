@@ -1,5 +1,5 @@
 import type { Json } from '../../text/json.ts'
-import { put } from '../../text/values/tree.ts'
+import { put } from '../../text/json.ts'
 
 // Parses maps and lists in Go's print format, in which `kubectl get -o custom-columns` shows them.
 

@@ -57,7 +57,7 @@ test('aliases stop repeating a long value, and a text above the limit is not par
   const text = `a: &x ${'b'.repeat(600)}\n${Array.from({ length: 9 }, (_, index) => `k${index}: *x`).join('\n')}`
   const aliases = (roots: readonly TextBranch[] = []) => shapeOf(roots).match(/\*k/g)?.length ?? 0
   expect([aliases(parseStructure(text)?.roots), aliases(outlineStructure(text))]).toEqual([4, 0])
-  expect(parseStructure('a: '.padEnd(inputLimits.length + 1, 'b'))).toBeNull()
+  expect(parseStructure('a: '.padEnd(inputLimits.textCharacters + 1, 'b'))).toBeNull()
 })
 
 test.each(['a «{b {c} {d}}» } «{e}» {', '{ «{a}»', '«{"a}b": "}\\"}", c:\'}}\', d: ["}"]}»', '«{a "}» b"}'])(

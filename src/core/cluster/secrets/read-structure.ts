@@ -1,9 +1,9 @@
 import { inputLimits } from '../../text/values/limits.ts'
 import type { YamlNode } from '../../text/values/nodes.ts'
 import { parseYamlRoots } from '../../text/values/read-nodes.ts'
-import { findClosingQuote } from '../../text/values/tolerant-reader.ts'
 import type { Extent } from '../../text/values/positions.ts'
 import type { KeyedNode } from './walk.ts'
+import { findClosingQuote } from '../../text/values/scan-line.ts'
 
 // Reads a text as a tree of keys and values with their offsets, so that secrets can be found by their keys
 // and replaced in place. `parseStructure` handles valid YAML and JSON, and `outlineStructure` guesses the
@@ -56,7 +56,7 @@ function maskTemplateActions(source: string): string {
 export function parseStructure(
   source: string,
 ): { roots: readonly TextBranch[]; keys: readonly Extent[] } | null {
-  if (source.length > inputLimits.length) return null
+  if (source.length > inputLimits.textCharacters) return null
   const anchors = new Map<string, readonly [branch: TextBranch, length: number]>()
   const keys: Extent[] = []
   // Limits the expansion of aliases to 4 times the length of the text.

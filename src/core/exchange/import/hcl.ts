@@ -1,6 +1,6 @@
 import { measureIndent } from '../../text/basics.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { get, put } from '../../text/values/tree.ts'
+import { put, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { get } from '../../text/values/tree.ts'
 
 // Parses blocks of Terraform's language (HCL) into JSON. It reads literal values and keeps all other
 // expressions as `${...}` strings.

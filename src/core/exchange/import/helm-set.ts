@@ -1,7 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
+import { put, isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { put } from '../../text/values/tree.ts'
 
 // Parses and applies Helm's `--set` options and their variants, with the same results and errors as Helm.
 

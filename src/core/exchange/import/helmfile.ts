@@ -1,5 +1,5 @@
-import { isObject, type Json, type JsonObject, asList, wrapInList } from '../../text/json.ts'
-import { get, put } from '../../text/values/tree.ts'
+import { put, isObject, type Json, type JsonObject, asList, wrapInList } from '../../text/json.ts'
+import { get } from '../../text/values/tree.ts'
 
 /** Limits how deeply templates may inherit from each other. */
 const maxDepth = 5

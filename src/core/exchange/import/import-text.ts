@@ -57,7 +57,8 @@ export const cleanPastedText = async (text: string): Promise<CleanedPaste> =>
  * effects. Notes list what could not be imported.
  */
 export async function importText(input: string, options: ImportOptions = {}): Promise<ImportResult> {
-  if (input.length > inputLimits.length) return createImportFailure('unreadable', limitMessages.length(input))
+  if (input.length > inputLimits.textCharacters)
+    return createImportFailure('unreadable', limitMessages.textCharacters(input))
   const tree = await loadLifetimeTree()
 
   // 1. Repair the text.

@@ -24,7 +24,7 @@ export function findInstallationsInFile(
   text: string,
   options: TerraformOptions & { readonly path: string },
 ): readonly Installation[] {
-  if (text.length > inputLimits.length) return []
+  if (text.length > inputLimits.textCharacters) return []
   return findAllReleases(text, options)
     .filter(isVclusterRelease)
     .map(applyDefaultChartVersion)

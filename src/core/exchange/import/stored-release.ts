@@ -116,7 +116,7 @@ export const helmReleaseSecretReader: ReleaseReader = (placedObject) => {
     object['kind'] === 'Secret' ? decodeBase64(stored.replaceAll(/\s/g, '')) : stored,
   )
   const config = isObject(record) ? (record['config'] ?? null) : null
-  if (!isObject(record) || countNodes(config, inputLimits.depth) > inputLimits.values)
+  if (!isObject(record) || countNodes(config, inputLimits.depth) > inputLimits.expandedValues)
     return reportUnreadableObject(placedObject, t`The release in ${name} cannot be read.`)
   const releaseName = readNonEmptyText(record, ['name']) ?? ''
   const revision = get(record, ['version'])

@@ -42,7 +42,7 @@ export function trackScriptVariables(text: string): (line: number) => ShellVaria
   const varyingNames = new Set<string>()
   const namesTestedForEmptiness = new Set([...text.matchAll(/-z +"?\$\{?(\w+)/g)].map(([, name]) => name))
   // Variables that repeat each other would grow exponentially, so only this many characters are handed out.
-  let budget = 4 * inputLimits.length
+  let budget = 4 * inputLimits.textCharacters
   // Without an earlier assignment, `looksAhead` allows the next one below the line.
   const getLineVariables =
     (line: number, looksAhead = true): ShellVariables =>

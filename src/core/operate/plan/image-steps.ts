@@ -87,7 +87,7 @@ function buildMirrorBlocks(
     : after.filter((image) => !before.some((oldImage) => oldImage.to === image.to))
   const blocks = isUncertain ? [adviseCopyingAllImages(from, to)] : []
   if (images.length === 0) return blocks
-  const commands = wrapRawShellText(formatMirrorCommands(to, to.catalog, images), 'machine')
+  const commands = wrapRawShellText(formatMirrorCommands(to, to.catalog, images), { changes: 'machine' })
   return [...blocks, write.script(t`Copy the images of ${name}`, commands)]
 }
 

@@ -133,7 +133,7 @@ const buildHostCheckStep = (conditions: readonly HostCheck[]): PlanStep => ({
       needs.kind === 'Secret' && help?.kind === 'preparation'
         ? [
             write.lead(t`If the Secret ${needs.name} is missing, fill in its values and create it:`),
-            write.script(t`Create the Secret`, wrapRawShellText(help.text, 'cluster')),
+            write.script(t`Create the Secret`, wrapRawShellText(help.text, { changes: 'cluster' })),
           ]
         : [],
     ),

@@ -140,7 +140,9 @@ export const writeDnsSection: SectionWriter = ({ view, config }) => {
   const [step] = buildDnsRecordSteps(view.effective, config)
   if (!step) return null
   // The second argument says what the command can change: it only reads.
-  const blocks = step.commands.map((text) => write.command(wrapRawShellText(text, 'nothing'), step.note))
+  const blocks = step.commands.map((text) =>
+    write.command(wrapRawShellText(text, { changes: 'nothing' }), step.note),
+  )
   return { id: step.id, title: step.title, blocks }
 }
 
@@ -236,7 +238,9 @@ export const writeInstallSection: SectionWriter = (facts) => {
       write.text(describeSavingFiles(files, installer)),
       ...namespaceCommands.map((create) => write.command(create)),
       ...(platform ? buildLicenceBlocks(platform) : []),
-      ...stages.map(({ commands, note }) => write.command(wrapRawShellText(commands, 'cluster'), note)),
+      ...stages.map(({ commands, note }) =>
+        write.command(wrapRawShellText(commands, { changes: 'cluster' }), note),
+      ),
       ...(target.install.connects
         ? [write.command(command('vcluster disconnect'), t`kubectl uses the host cluster again.`)]
         : []),

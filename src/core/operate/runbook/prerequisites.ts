@@ -128,7 +128,7 @@ function warnOfErrors({ view }: RunbookFacts): readonly RunbookBlock[] {
 const buildPreparationBlocks = ({ view }: RunbookFacts): readonly RunbookBlock[] =>
   view.checks.flatMap(({ help, title }) =>
     help?.kind === 'preparation'
-      ? [write.command(wrapRawShellText(help.text, 'cluster'), t`Afterwards: ${title}.`)]
+      ? [write.command(wrapRawShellText(help.text, { changes: 'cluster' }), t`Afterwards: ${title}.`)]
       : [],
   )
 

@@ -67,7 +67,7 @@ function writeInstallSections({ config, catalog, machines }: HostlessCluster): r
 const createStandaloneSnapshots = (name: string): SnapshotCommands => ({
   name,
   hasStatus: true,
-  showFailure: wrapRawShellText(formatHostlessLogCommand('standalone', name), 'nothing'),
+  showFailure: wrapRawShellText(formatHostlessLogCommand('standalone', name), { changes: 'nothing' }),
   run: (verb, url, ...options) => command(`vcluster ${verb}`, ['--standalone'], url, ...options),
 })
 
@@ -193,7 +193,9 @@ function writeDockerSections({ config: { release } }: HostlessCluster): readonly
     {
       id: 'logs',
       title: t`Read the log`,
-      blocks: [write.command(wrapRawShellText(formatHostlessLogCommand('docker', name), 'nothing'))],
+      blocks: [
+        write.command(wrapRawShellText(formatHostlessLogCommand('docker', name), { changes: 'nothing' })),
+      ],
     },
   ]
 }
@@ -226,7 +228,7 @@ function writeStandaloneSections({
       title: t`Read the log`,
       blocks: [
         write.command(
-          wrapRawShellText(formatHostlessLogCommand('standalone', release.name), 'nothing'),
+          wrapRawShellText(formatHostlessLogCommand('standalone', release.name), { changes: 'nothing' }),
           t`If the service restarts every 5 seconds, the first error names the cause.`,
         ),
       ],

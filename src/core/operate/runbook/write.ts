@@ -136,5 +136,5 @@ export const convertToolStepsToBlocks = (steps: readonly ToolStep[]): readonly R
 /** Returns one block per requirement of the host cluster, with the command that checks it. */
 export const buildHostCheckBlocks = (checks: readonly HostCheck[]): readonly RunbookBlock[] =>
   checks.map(({ command: checkCommand, title }) =>
-    write.command(wrapRawShellText(checkCommand, 'nothing'), `${title}.`),
+    write.command(wrapRawShellText(checkCommand, { changes: 'nothing' }), `${title}.`),
   )

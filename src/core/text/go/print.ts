@@ -4,16 +4,17 @@ import { foldQuotedLines } from './line-breaks.ts'
 import { fromYaml, resolveScalar, parseGoInt } from './read-yaml.ts'
 import { TemplateError } from './template-error.ts'
 
-// Prints values as Go templates do, so that our renderer produces the same manifests as Helm. `quote`,
-// `trunc` and `toJson` keep the names of the template functions (from the library sprig) that they port.
+// Converts values to text exactly as Go templates do, so that our renderer produces the same manifests as
+// Helm. Helm prints a value into a manifest and then parses that as YAML; the `printAndParse` functions do
+// both steps. sprig is the library from which most of Helm's template functions come.
 
 /**
  * Formats a float64 like Go's `%v` and `%g`: the shortest digits, with an exponent below 1e-4 and from 1e6.
  */
 export function formatFloat(value: number): string {
   if (Object.is(value, -0)) return '-0'
-  const size = Math.abs(value)
-  if (value === 0 || (size >= 1e-4 && size < 1e6)) return String(value)
+  const magnitude = Math.abs(value)
+  if (value === 0 || (magnitude >= 1e-4 && magnitude < 1e6)) return String(value)
   if (Number.isNaN(value)) return 'NaN'
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf'
   const [mantissa = '', exponent = ''] = value.toExponential().split('e')
@@ -75,12 +76,13 @@ export function printUnquoted(value: Json | undefined): Json {
   const text = printValue(value)
   if (text === '') return null
   if (!safeUnquotedPattern.test(text)) return parseAsManifestValue(text)
-  const resolved = resolveScalar(text)
-  if (resolved.type === 'null') return null
-  if (!('value' in resolved)) return text
-  if (typeof resolved.value === 'number' && !Number.isFinite(resolved.value))
-    return parseAsManifestValue(text)
-  return resolved.value
+  const scalar = resolveScalar(text)
+  if (scalar.type === 'null') return null
+  const isBooleanOrNumber = 'value' in scalar
+  if (!isBooleanOrNumber) return text
+  // JSON has no `.inf` and `.nan`, so the full parser decides what happens to them.
+  const isNonFinite = typeof scalar.value === 'number' && !Number.isFinite(scalar.value)
+  return isNonFinite ? parseAsManifestValue(text) : scalar.value
 }
 
 /**
@@ -89,28 +91,35 @@ export function printUnquoted(value: Json | undefined): Json {
  */
 function parseAsManifestValue(text: string): Json {
   const parsed = fromYaml(`outer:\n    key: ${text}\n    next: 0\n`)
-  const outer = isObject(parsed) ? parsed['outer'] : undefined
-  const isIntact =
-    isObject(parsed) && isObject(outer) && Object.keys(parsed).length === 1 && outer['next'] === 0
-  if (!isIntact || Object.keys(outer).length !== 2)
-    throw new TemplateError('manifest', 'the text breaks the manifest')
+  const outer = isObject(parsed) && Object.keys(parsed).length === 1 ? parsed['outer'] : undefined
+  const isManifestIntact = isObject(outer) && outer['next'] === 0 && Object.keys(outer).length === 2
+  if (!isManifestIntact) throw createBrokenManifestError()
   return outer['key'] ?? null
 }
 
-/** Strings that need no escapes in double quotes: printable ASCII without `"` and `\`. */
-const needsNoEscapes = /^[ !#-[\]-~]*$/
-const unescapedQuote = /^(?:[^"\\]|\\[^])*"/
+function createBrokenManifestError(): TemplateError {
+  return new TemplateError('manifest', 'the text breaks the manifest')
+}
+
+/** Matches a text of printable ASCII (from the space to `~`) without `"` and `\`, which needs no escapes. */
+const escapeFreeTextPattern = /^[ !#-[\]-~]*$/
+/** Matches a text that contains a `"` without a backslash before it. */
+const unescapedQuotePattern = /^(?:[^"\\]|\\[^])*"/
 
 /**
- * Returns the value of `key: "text"` if a template inserts the text between the quotes. Lines are folded;
+ * Returns the value that `key: "{{ text }}"` has in a manifest. YAML resolves escapes and joins the lines;
  * unlike other YAML parsers, Go's does not require them to be indented.
  * @throws TemplateError('manifest') where the text breaks the YAML
  */
 export function printDoubleQuoted(text: string): string {
-  if (needsNoEscapes.test(text)) return text
-  const oneLine = unescapedQuote.test(text) ? text : foldQuotedLines(text)
-  const parsed = oneLine === null ? null : parseAsManifestValue(`"${oneLine}"`)
-  if (typeof parsed !== 'string') throw new TemplateError('manifest', 'the text breaks the manifest')
+  if (escapeFreeTextPattern.test(text)) return text
+  // What follows an unescaped quote is outside of the string, so its lines must not be joined.
+  const closesStringEarly = unescapedQuotePattern.test(text)
+  const content = closesStringEarly ? text : foldQuotedLines(text)
+  // The text has a document marker such as `---`, which ends the manifest.
+  if (content === null) throw createBrokenManifestError()
+  const parsed = parseAsManifestValue(`"${content}"`)
+  if (typeof parsed !== 'string') throw createBrokenManifestError()
   return parsed
 }
 
@@ -130,12 +139,19 @@ export function toInt(value: Json | undefined): number {
   if (typeof value === 'number') return Math.trunc(value) + 0
   if (typeof value === 'boolean') return value ? 1 : 0
   if (typeof value !== 'string') return 0
-  const parsed = parseGoInt(value.replace(/\.0+\.*$/, ''), /* allowsUnderscores */ true)
-  return parsed === null || parsed < minInt || parsed > maxInt ? 0 : Number(parsed)
+  return Number(coerceTextToInt64(value))
 }
 
-const minInt = -(2n ** 63n)
-const maxInt = 2n ** 63n - 1n
+/** Matches a fraction of zeros, as in `10.0` and `10.00`, with any dots that follow it. */
+const zeroFractionPattern = /\.0+\.*$/
+
+/** Parses a text as sprig does. The result is 0 if it is no whole number or does not fit into 64 bits. */
+export function coerceTextToInt64(text: string): bigint {
+  const parsed = parseGoInt(text.replace(zeroFractionPattern, ''), /* allowsUnderscores */ true)
+  return parsed !== null && fitsInt64(parsed) ? parsed : 0n
+}
+
+export const fitsInt64 = (value: bigint): boolean => value === BigInt.asIntN(64, value)
 
 /** Go's `json.Marshal`, also used on the way to YAML: keys in byte order, and `<`, `>` and `&` escaped. */
 export function toJson(value: Json | undefined): string {
@@ -171,17 +187,21 @@ export const toGoJsonString = (text: string): string =>
 
 function escapeCharacter(character: string): string {
   const code = character.charCodeAt(0)
-  if (code >= 0xd800 && code <= 0xdfff) return '\ufffd'
+  const isSurrogate = code >= 0xd800 && code <= 0xdfff
+  if (isSurrogate) return '\ufffd'
   return shortEscapes.get(character) ?? `\\u${code.toString(16).padStart(4, '0')}`
 }
 
-/** sprig's `trunc`: the first `count` bytes of a string or, if negative, the last. */
+const nonAsciiPattern = /[\u0080-\uffff]/
+
+/**
+ * Ports sprig's `trunc`: returns the first `count` bytes of a string or, if `count` is negative, the last.
+ */
 export function trunc(count: number, text: string): string {
-  if (!/[\u0080-\uffff]/.test(text))
-    return count >= 0 ? text.slice(0, count) : text.slice(Math.max(text.length + count, 0))
+  // In ASCII, each character is one byte, so the text need not be encoded.
+  if (!nonAsciiPattern.test(text)) return count < 0 ? text.slice(count) : text.slice(0, count)
   const bytes = encodeUtf8(text)
-  const start = count < 0 ? Math.max(bytes.length + count, 0) : 0
-  return decodeUtf8(bytes.subarray(start, count < 0 ? bytes.length : count))
+  return decodeUtf8(count < 0 ? bytes.subarray(count) : bytes.subarray(0, count))
 }
 
 /**

@@ -1,6 +1,6 @@
 import type { JsonObject } from '../json.ts'
 import { buildCapabilitiesObject, buildHelmReleaseObject } from './template/built-in.ts'
-import { WorkBudget, defineGoFunction } from './template/function.ts'
+import { defineGoFunction } from './template/function.ts'
 import { TemplateRun, removeNoValueMarkers } from './template/template-set.ts'
 import {
   deepCopyGoValue,
@@ -9,6 +9,7 @@ import {
   type GoMap,
   type GoValue,
 } from './template/value.ts'
+import { WorkBudget } from './template/work-budget.ts'
 
 // Some values of a chart are themselves Go templates, which the chart renders with Helm's function `tpl`.
 // This file ports that function. The "dot" is the data that a template reads, as in `.Release.Name`.
@@ -83,5 +84,5 @@ function createPartialObject(type: string, fields: GoMap): GoObject {
   const reject = (): never => {
     throw createUnsupportedError(`use of ${type} beyond ${Object.keys(fields).join(', ') || 'its name'}`)
   }
-  return Object.defineProperty(new GoObject(type, null, methods), 'data', { get: reject })
+  return Object.defineProperty(new GoObject({ type, data: null, methods }), 'data', { get: reject })
 }

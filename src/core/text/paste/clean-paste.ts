@@ -52,7 +52,7 @@ export interface CleanedPaste {
 export function cleanPaste(text: string, tree: Lifetimes): CleanedPaste {
   const unchanged = { text, file: text, damage: [], question: null }
   // The YAML reader will reject a text of this length anyway.
-  if (text.length > inputLimits.length) return unchanged
+  if (text.length > inputLimits.textCharacters) return unchanged
   // Helm accepts a byte order mark at the start.
   const originalLines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/)
   let lines: readonly string[] = originalLines

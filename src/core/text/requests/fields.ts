@@ -3,13 +3,13 @@ import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
 import { formatPath } from '../values/tree.ts'
 import { readValues } from '../values/yaml.ts'
 
-// Building blocks for the zod schemas of requests, such as the lines of a batch. The message of each field
-// completes a sentence like "release.name must be ...".
+// Building blocks for the zod schemas of JSON requests, such as the lines of a batch. Each schema has an
+// expectation such as "a string", which completes the error message "release.name must be ...".
 
-/** The schema of a field. A field that may be missing may also be null. */
+/** The schema of a request or of one of its fields. A field that may be missing may also be null. */
 export type RequestFieldType<Value = unknown> = z.ZodMiniType<Value>
 
-/** The value of a field, with defaults. */
+/** The type of a parsed value, after defaults are added. */
 export type FieldValue<Type extends RequestFieldType> = z.output<Type>
 
 export type ParsedRequest<Request> =
@@ -18,10 +18,10 @@ export type ParsedRequest<Request> =
 
 /** Checks a request and adds defaults. Unknown fields are ignored. */
 export function readRequest<Request>(
-  type: RequestFieldType<Request>,
+  schema: RequestFieldType<Request>,
   input: JsonObject,
 ): ParsedRequest<Request> {
-  const result = type.safeParse(input)
+  const result = schema.safeParse(input)
   if (result.success) return { ok: true, request: result.data }
   const [issue] = result.error.issues
   const path = issue?.path.map(String) ?? []
@@ -35,13 +35,13 @@ export const stringField = z.string('a string')
 export const chartField = z.string('a chart version such as 0.36')
 export const flagField = z.boolean('true or false')
 
-/** Text in a certain format. */
+/** Accepts the strings that pass `isValid`. `format` describes them in the error message. */
 export const formatField = (format: string, isValid: (input: string) => boolean) =>
   z.custom<string>((input) => typeof input === 'string' && isValid(input), format)
 
 export function countField(max: number) {
-  const range = `a whole number from 0 to ${max}`
-  return z.int(range).check(z.minimum(0, range), z.maximum(max, range))
+  const expectation = `a whole number from 0 to ${max}`
+  return z.int(expectation).check(z.minimum(0, expectation), z.maximum(max, expectation))
 }
 
 export const wordField = <const Words extends readonly string[]>(words: Words) =>
@@ -50,32 +50,32 @@ export const wordField = <const Words extends readonly string[]>(words: Words) =
 /** By default, the message names the first field, which should be the most important one. */
 export const objectField = <Fields extends z.core.$ZodLooseShape>(
   fields: Fields,
-  name = `an object with fields such as ${Object.keys(fields)[0]}`,
-) => z.object(fields, name)
+  expectation = `an object with fields such as ${Object.keys(fields)[0]}`,
+) => z.object(fields, expectation)
 
-export function fieldWithDefault<Type extends z.ZodMiniType>(type: Type, value: z.input<Type>) {
+export function fieldWithDefault<Type extends z.ZodMiniType>(schema: Type, defaultValue: z.input<Type>) {
   // The default is parsed once, when the first request needs it.
   let parsedDefault: z.output<Type> | undefined
   return z.pipe(
-    z.nullish(type),
+    z.nullish(schema),
     z.transform((input) => {
       if (input !== null && input !== undefined) return input
-      parsedDefault ??= z.parse(type, value)
+      parsedDefault ??= z.parse(schema, defaultValue)
       return parsedDefault
     }),
   )
 }
 
-/** Creates a field that is null if it is missing. */
-export const optionalField = <Type extends z.ZodMiniType>(type: Type) =>
+/** Makes a field optional: it is null if it is missing. */
+export const optionalField = <Type extends z.ZodMiniType>(schema: Type) =>
   z.pipe(
-    z.nullish(type),
+    z.nullish(schema),
     z.transform((input) => input ?? null),
   )
 
-/** Values as an object, or as the text of a values file. `readValuesField` reads them. */
+/** Accepts Helm values as an object, or as the text of a values file. */
 export const valuesField = z.union(
-  [z.string(), z.custom<JsonObject>((value) => isObject(value as Json))],
+  [z.string(), z.custom<JsonObject>((input) => isObject(input as Json))],
   'a string or an object',
 )
 

@@ -1,13 +1,13 @@
 import { type Change, classifyCallChange, hasVerb } from './changes.ts'
 
-// Builds the shell commands that we print for the user, with safe quoting. A `Command` also records which
+// Builds the shell commands that we print for the user, with safe quoting. A command also records which
 // programs it calls, which files they use and what they change, so that other code never has to parse its
-// text. Example: `command('kubectl get', 'pods', ['--namespace', 'team'])`.
+// text. Example: `buildShellCommand('kubectl get', 'pods', ['--namespace', 'team'])`.
 
 /** One program that a command runs. Files are named as in the shell, so a name may contain a variable. */
 export interface ProgramCall {
   readonly program: string
-  /** Its verb and arguments, without options. */
+  /** Its subcommand and arguments, without options. */
   readonly args: readonly string[]
   readonly reads: readonly string[]
   readonly writes: readonly string[]
@@ -16,15 +16,19 @@ export interface ProgramCall {
   readonly text: string
 }
 
-/** Text for a POSIX shell, without a final newline. Code should inspect `calls`, and only print `text`. */
+/**
+ * Text for a POSIX shell, without a final newline. Code should inspect the calls, and only print the text.
+ */
 export interface Command {
   readonly text: string
   readonly calls: readonly ProgramCall[]
 }
 
+const plainWordPattern = /^[\w@%+=:,./-]+$/
+
 /** Quotes any string as a single POSIX shell word. Plain words stay unquoted. */
 export const shellQuote = (text: string): string =>
-  /^[\w@%+=:,./-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
+  plainWordPattern.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 
 /**
  * Text that the shell interprets and that is printed unquoted: variables, files and redirections. Any input
@@ -32,14 +36,13 @@ export const shellQuote = (text: string): string =>
  */
 interface ShellSyntax {
   readonly shell: string
-  /** The word without its quotation marks. */
   readonly name?: string
   /** Set if the word names a file, and says what the program does with it. */
   readonly file?: 'reads' | 'writes'
   readonly isRedirection?: true
 }
 
-/** An argument. A string is quoted when it is printed. */
+/** An argument, the value of an option, or a redirection. A string is quoted when it is printed. */
 export type Word = string | ShellSyntax
 
 /** An option, without a value or with one: `['--namespace', 'team']`. */
@@ -65,7 +68,7 @@ export const requiredVariable = (name: string): ShellSyntax => ({
   name: `$${name}`,
 })
 
-/** Joins several pieces into one word: `concatShellWords('pod/', requiredVariable('POD'))`. */
+/** Joins several words into one, such as `pod/` and a variable. */
 export const concatShellWords = (...words: readonly Word[]): Word =>
   words.every((word) => typeof word === 'string')
     ? words.join('')
@@ -99,11 +102,13 @@ export const redirectFromFile = (file: Word): ShellSyntax => ({
 export const innerCommand = (...parts: InnerCommand['inner']): InnerCommand => ({ inner: parts })
 
 const isOption = (part: CommandPart): part is Option => Array.isArray(part)
-const isInner = (part: CommandPart): part is InnerCommand => typeof part === 'object' && 'inner' in part
+const isInnerCommand = (part: CommandPart): part is InnerCommand =>
+  typeof part === 'object' && 'inner' in part
 const isRedirection = (part: CommandPart): part is ShellSyntax =>
   typeof part === 'object' && 'isRedirection' in part
+/** Checks for a positional argument, such as `pods` in `kubectl get pods`. */
 const isArgument = (part: CommandPart): part is Word =>
-  !isOption(part) && !isInner(part) && !isRedirection(part)
+  !isOption(part) && !isInnerCommand(part) && !isRedirection(part)
 
 /**
  * Formats a part. An option and its value become one word, `--a=b`. As two words, an option whose value is
@@ -116,94 +121,114 @@ const formatPart = (part: Word | Option): string => {
   return value === undefined ? name : `${name}=${formatShellWord(value)}`
 }
 
-/** Checks for a plain word or a file name that begins with a dash. */
-const looksLikeOption = (word: Word): boolean =>
-  getUnquotedText(word).startsWith('-') && (typeof word === 'string' || word.file !== undefined)
+/**
+ * Checks for a string or a file name that begins with a dash. Other shell syntax is printed as the caller
+ * wrote it.
+ */
+function looksLikeOption(word: Word): boolean {
+  const isStringOrFile = typeof word === 'string' || word.file !== undefined
+  return isStringOrFile && getUnquotedText(word).startsWith('-')
+}
 
 /**
- * Formats the parts as the pieces between which a line may break. If an argument begins with a dash, the
- * arguments follow `--`, so that they are not read as options.
+ * Formats each part, in the order in which they are printed. If an argument begins with a dash, the arguments
+ * follow `--`, so that they are not read as options.
  */
-function formatPieces(parts: readonly CommandPart[]): readonly string[] {
-  const outerParts = parts.filter((part): part is Word | Option => !isInner(part) && !isRedirection(part))
-  const innerPieces = parts.filter(isInner).flatMap((part) => part.inner.map(formatPart))
+function formatParts(parts: readonly CommandPart[]): readonly string[] {
+  const argsAndOptions = parts.filter(
+    (part): part is Word | Option => !isInnerCommand(part) && !isRedirection(part),
+  )
+  const innerTexts = parts.filter(isInnerCommand).flatMap((part) => part.inner.map(formatPart))
   const redirections = parts.filter(isRedirection).map((part) => part.shell)
-  const args = outerParts.filter(isArgument)
-  if (!args.some(looksLikeOption))
-    return [
-      ...outerParts.map(formatPart),
-      ...(innerPieces.length > 0 ? ['--', ...innerPieces] : []),
-      ...redirections,
-    ]
-  return [
-    ...outerParts.filter(isOption).map(formatPart),
-    '--',
-    ...args.map(formatPart),
-    ...innerPieces,
-    ...redirections,
-  ]
+  const args = argsAndOptions.filter(isArgument)
+  if (args.some(looksLikeOption)) {
+    const options = argsAndOptions.filter(isOption)
+    return [...options.map(formatPart), '--', ...args.map(formatPart), ...innerTexts, ...redirections]
+  }
+  const texts = argsAndOptions.map(formatPart)
+  if (innerTexts.length > 0) texts.push('--', ...innerTexts)
+  return [...texts, ...redirections]
 }
 
 /**
  * Records what a command does. If it runs another command, as `kubectl exec` does, it changes what that one
  * changes.
  */
-function describeCall(verb: string, parts: readonly CommandPart[]): Omit<ProgramCall, 'text'> {
-  const [program = '', ...args] = [...verb.split(' '), ...parts.filter(isArgument).map(getUnquotedText)]
-  const words = parts.flatMap((part) => {
-    if (isInner(part)) return []
-    if (!isOption(part)) return [part]
-    const [, optionValue = ''] = part
-    return [optionValue]
-  })
-  const listFiles = (use: ShellSyntax['file']): readonly string[] =>
-    words.filter((word) => typeof word !== 'string' && word.file === use).map(getUnquotedText)
-  const [innerProgram, ...innerArgs] =
-    parts.find(isInner)?.inner.filter(isArgument).map(getUnquotedText) ?? []
+function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<ProgramCall, 'text'> {
+  const [program = '', ...args] = [...commandName.split(' '), ...listArguments(parts)]
+  const [innerProgram, ...innerArgs] = listArguments(parts.find(isInnerCommand)?.inner ?? [])
+  const changeScope =
+    innerProgram === undefined
+      ? classifyCallChange(program, args)
+      : classifyCallChange(innerProgram, innerArgs)
   return {
     program,
     args,
-    reads: listFiles('reads'),
-    writes: listFiles('writes'),
-    changes:
-      innerProgram === undefined
-        ? classifyCallChange(program, args)
-        : classifyCallChange(innerProgram, innerArgs),
+    reads: listFiles(parts, 'reads'),
+    writes: listFiles(parts, 'writes'),
+    changes: changeScope,
   }
 }
 
-/** Maximum length of a line, including the continuation: what fits next to a form. */
+function listArguments(parts: readonly CommandPart[]): readonly string[] {
+  return parts.filter(isArgument).map(getUnquotedText)
+}
+
+/** Lists the files with this access among the arguments, the values of options and the redirections. */
+function listFiles(parts: readonly CommandPart[], access: ShellSyntax['file']): readonly string[] {
+  const fileNames: string[] = []
+  for (const part of parts) {
+    if (isInnerCommand(part)) continue
+    const word = isOption(part) ? part[1] : part
+    if (typeof word === 'object' && word.file === access) fileNames.push(getUnquotedText(word))
+  }
+  return fileNames
+}
+
+/** The length of a line that fits next to a form, including its continuation. */
 const maxLineLength = 72
+const lineContinuation = ' \\'
 
 /**
- * Builds a command from a program with its verb (`kubectl delete`), then arguments and options. Long commands
- * continue on the next line. Every command that the product prints comes from here.
+ * Builds a command from its name (a program with its subcommand, such as `kubectl delete`), arguments and
+ * options. Long commands continue on the next line. Every command that the product prints comes from here.
  */
-export function command(verb: string, ...parts: readonly CommandPart[]): Command {
-  // A first argument always stays on the line of the verb, but a first option may move to the next.
-  const [first = '', ...others] = formatPieces(parts)
-  const lines = [first === '' || first.startsWith('-') ? verb : `${verb} ${first}`]
-  if (first.startsWith('-')) others.unshift(first)
-  for (const piece of others) {
-    const extendedLine = `${lines.at(-1)} ${piece}`
-    if (extendedLine.length + ' \\'.length <= maxLineLength) lines[lines.length - 1] = extendedLine
-    else lines.push(`  ${piece}`)
-  }
-  const text = lines.join(' \\\n')
-  return { text, calls: [{ ...describeCall(verb, parts), text }] }
+export function command(commandName: string, ...parts: readonly CommandPart[]): Command {
+  const text = wrapCommandLines(commandName, formatParts(parts))
+  return { text, calls: [{ ...describeCall(commandName, parts), text }] }
 }
 
-/** Returns the text of a command that is shown by itself, and is not part of a procedure. */
-export const formatCommand = (verb: string, ...parts: readonly CommandPart[]): string =>
-  command(verb, ...parts).text
+function wrapCommandLines(commandName: string, partTexts: readonly string[]): string {
+  const fullLines: string[] = []
+  let line = commandName
+  for (const [index, partText] of partTexts.entries()) {
+    const extendedLine = `${line} ${partText}`
+    const fitsOnLine = extendedLine.length + lineContinuation.length <= maxLineLength
+    // A leading argument always stays on the first line, but a leading option may move to the next.
+    const isLeadingArgument = index === 0 && !partText.startsWith('-')
+    if (fitsOnLine || isLeadingArgument) {
+      line = extendedLine
+    } else {
+      fullLines.push(line)
+      line = `  ${partText}`
+    }
+  }
+  return [...fullLines, line].join(`${lineContinuation}\n`)
+}
+
+/** Returns only the text of a command, for one that is shown by itself and not combined with others. */
+export const formatCommand = (commandName: string, ...parts: readonly CommandPart[]): string =>
+  command(commandName, ...parts).text
 
 /** Formats a command on a single line, for use within a sentence. */
-export const formatInlineCommand = (verb: string, ...parts: readonly CommandPart[]): string =>
-  [verb, ...formatPieces(parts)].join(' ')
+export const formatInlineCommand = (commandName: string, ...parts: readonly CommandPart[]): string =>
+  [commandName, ...formatParts(parts)].join(' ')
 
-/** Checks whether a call matches one of the programs, each with an optional verb, such as `helm upgrade`. */
-export const matchesProgramCall = ({ program, args }: ProgramCall, ...verbs: readonly string[]): boolean =>
-  verbs.some((verb) => hasVerb([program, ...args], verb))
+/** Checks whether a call starts with one of the command names, such as `helm` or `helm upgrade`. */
+export const matchesProgramCall = (
+  { program, args }: ProgramCall,
+  ...commandNames: readonly string[]
+): boolean => commandNames.some((commandName) => hasVerb([program, ...args], commandName))
 
 export const changesCluster = ({ calls }: Pick<Command, 'calls'>): boolean =>
   calls.some(({ changes }) => changes === 'cluster')

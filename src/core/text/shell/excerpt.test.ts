@@ -11,7 +11,7 @@ test('the excerpt has each change in full, wherever it stands, and no check', ()
     command('chmod', '600', 'snapshot'),
     loopOverWords('member', ['0'], command('kubectl exec', 'pod/a', innerCommand('mv', 'data', 'old'))),
     command('kubectl delete', name, ['--cascade', 'orphan']),
-    wrapRawShellText('unknown --tool', 'cluster'),
+    wrapRawShellText('unknown --tool', { changes: 'cluster' }),
   )
   expect(listChangingLines(script)).toEqual([
     'kubectl delete pod/helper',

@@ -1,5 +1,5 @@
-import { isObject, type JsonObject, type Json } from '../json.ts'
-import { put, equals } from './tree.ts'
+import { put, isObject, type JsonObject, type Json } from '../json.ts'
+import { equals } from './tree.ts'
 
 // Merges values as Helm does, and computes the reverse: the smallest overrides for a result.
 

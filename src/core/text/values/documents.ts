@@ -1,15 +1,21 @@
 // Splits a YAML stream at its document markers (`---` and `...`) without parsing it.
 
-const marker = /^(---|\.\.\.)(?=[ \t\r\n]|$)/gm
+/** Matches `---`, which starts a document, or `...`, which ends one, at the start of a line. */
+const startOrEndMarkerPattern = /^(---|\.\.\.)(?=[ \t\r\n]|$)/gm
+const startMarkerPattern = /^---(?=[ \t\r\n]|$)/gm
+const lineBreakPattern = /\r\n?|\n/
+/** Matches a comment, an empty line, or a directive such as `%YAML 1.2`. */
+const preambleLinePattern = /^\s*(?:#|$)|^%/
 
 /**
  * Returns the first document of a YAML stream; positions in the returned text are the same as in the stream.
  */
 export function extractFirstDocument(text: string): string {
   let hasStarted = false
-  for (const { 0: mark, index } of text.matchAll(marker)) {
-    const opensFirstDocument = mark === '---' && !hasStarted && isPreamble(text.slice(0, index))
-    if (!opensFirstDocument) return text.slice(0, index)
+  for (const marker of text.matchAll(startOrEndMarkerPattern)) {
+    const textBefore = text.slice(0, marker.index)
+    const opensFirstDocument = marker[0] === '---' && !hasStarted && isPreamble(textBefore)
+    if (!opensFirstDocument) return textBefore
     hasStarted = true
   }
   return text
@@ -17,35 +23,34 @@ export function extractFirstDocument(text: string): string {
 
 /** Checks whether a text contains only comments, directives and empty lines. */
 function isPreamble(text: string): boolean {
-  return text.split(/\r\n?|\n/).every((line) => /^\s*(?:#|$)|^%/.test(line))
+  return text.split(lineBreakPattern).every((line) => preambleLinePattern.test(line))
 }
 
 /** One document of a YAML stream. */
 export interface SourceDocument {
   readonly text: string
-  /** Number of lines before it. */
   readonly line: number
 }
 
-const separator = /^---(?=[ \t\r\n]|$)/gm
-
 /**
- * Returns the documents that contain more than comments and directives. It stops after `limit` + 1 of them,
- * so that the caller can tell that the limit is exceeded.
+ * Splits a stream at each `---`, and returns the documents that contain more than comments and directives. It
+ * stops after `maxCount` + 1 of them, so that the caller can tell that the limit is exceeded.
  */
-export function splitDocuments(text: string, limit = Infinity): readonly SourceDocument[] {
+export function splitDocuments(text: string, maxCount = Infinity): readonly SourceDocument[] {
   const documents: SourceDocument[] = []
   let start = 0
-  let line = 0
+  let linesBefore = 0
   const addDocument = (end: number): void => {
-    const part = text.slice(start, end)
-    if (!isPreamble(extractFirstDocument(part))) documents.push({ text: part, line })
-    line += part.split(/\r\n?|\n/).length - 1
+    const documentText = text.slice(start, end)
+    // The text may still contain the end marker `...`. What follows that does not count as content.
+    const hasContent = !isPreamble(extractFirstDocument(documentText))
+    if (hasContent) documents.push({ text: documentText, line: linesBefore })
+    linesBefore += documentText.split(lineBreakPattern).length - 1
   }
-  for (const { index, 0: mark } of text.matchAll(separator)) {
-    if (documents.length > limit) return documents
-    addDocument(index)
-    start = index + mark.length
+  for (const marker of text.matchAll(startMarkerPattern)) {
+    if (documents.length > maxCount) return documents
+    addDocument(marker.index)
+    start = marker.index + marker[0].length
   }
   addDocument(text.length)
   return documents

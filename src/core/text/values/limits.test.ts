@@ -6,7 +6,7 @@ const repeated = (count: number, piece: string): string => piece.repeat(count)
 
 /** A text for each limit, of a given size in its unit, and the error message. */
 const texts: readonly (readonly [keyof typeof inputLimits, (size: number) => string, string])[] = [
-  ['length', (size) => `a: ${repeated(size - 3, 'x')}`, 'it has 1048577 characters'],
+  ['textCharacters', (size) => `a: ${repeated(size - 3, 'x')}`, 'it has 1048577 characters'],
   ['documents', (size) => repeated(size, '---\na: 1\n'), 'contains 10001 documents'],
   ['depth', (size) => `a: ${repeated(size - 1, '[')}${repeated(size - 1, ']')}`, 'more than 100 levels'],
   ['aliases', (size) => `a: &a 1\nb: [${repeated(size, '*a, ')}]`, 'more than 1000 aliases'],
@@ -18,7 +18,7 @@ const texts: readonly (readonly [keyof typeof inputLimits, (size: number) => str
     'more than 10000 keys',
   ],
   // The root, its list and the scalars.
-  ['values', (size) => `a:\n${repeated(size - 2, '- 1\n')}`, 'more than 200000 values'],
+  ['expandedValues', (size) => `a:\n${repeated(size - 2, '- 1\n')}`, 'more than 200000 values'],
 ]
 
 describe.each(texts)('%s', (name, textOf, message) => {

@@ -5,27 +5,27 @@ import { t } from '../../../i18n/index.ts'
  * docs/limits.md lists them.
  */
 export const inputLimits = {
-  /** Characters. Real files have a few thousand lines. */
-  length: 1024 * 1024,
+  /** Real files have a few thousand lines. */
+  textCharacters: 1024 * 1024,
   documents: 10_000,
-  /** Virtual clusters in one file, for the table of upgrades. */
+  /** Releases of virtual clusters in one file, for the table of upgrades. */
   releases: 200,
   depth: 100,
   aliases: 1000,
   mergedKeys: 10_000,
   /** Maps, lists and scalars, after aliases are expanded. */
-  values: 200_000,
+  expandedValues: 200_000,
 } as const
 
-/** The message for each limit, which explains why a text that exceeds it is not read. */
+/** Messages that explain why a text that exceeds a limit is not read. */
 export const limitMessages = {
-  length: (text: string): string =>
-    t`the text is longer than 1 MiB: it has ${text.length} characters, and the limit is ${inputLimits.length}.`,
+  textCharacters: (text: string): string =>
+    t`the text is longer than 1 MiB: it has ${text.length} characters, and the limit is ${inputLimits.textCharacters}.`,
   documents: (count: number): string =>
     t`the text contains ${count} documents, and the limit is ${inputLimits.documents}.`,
   depth: (): string => t`the values are nested more than ${inputLimits.depth} levels deep.`,
   aliases: (): string => t`the text has more than ${inputLimits.aliases} aliases.`,
   mergedKeys: (): string => t`merges (<<) add more than ${inputLimits.mergedKeys} keys.`,
-  values: (): string =>
-    t`the text has more than ${inputLimits.values} values, including those that aliases repeat.`,
+  expandedValues: (): string =>
+    t`the text has more than ${inputLimits.expandedValues} values, including those that aliases repeat.`,
 } as const

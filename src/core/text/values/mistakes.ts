@@ -1,6 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { TextSpan } from './positions.ts'
-import { type Line, type TolerantTree, parseTolerantly } from './tolerant-reader.ts'
+import { parseTolerantly } from './tolerant-reader.ts'
+import type { TolerantTree, Line } from './tolerant-tree.ts'
 
 // Finds the actual mistake in an invalid YAML text, using a tolerant parser, and offers a fix where one is
 // obvious. That parser gives each line a `kind`: `entries` has keys or dashes, `loose` has text without a
@@ -115,7 +116,7 @@ function checkColon(
   previousLine: Line | undefined,
   place: Place,
 ): Mistake | null {
-  if (kind !== 'loose') return null
+  if (kind !== 'without-colon') return null
   const mark = content.trim().charAt(0)
   if (mark === '"' || mark === "'") return { reason: describeUnclosed(mark), ...place }
   if (/^[\]}]/.test(mark)) return { reason: t`this bracket was never opened.`, ...place }

@@ -17,13 +17,12 @@ export interface YamlNode {
   readonly isFlow: boolean
   /** Start of the value, including its anchor and tag. */
   readonly start: number
-  /** Start of the value without them; for a block scalar, its `|` or `>`. */
+  /** For a block scalar, this is the offset of its `|` or `>`. */
   readonly body: number
   /** End of the value. Blank lines after a block scalar belong to it only if it keeps them (`|+`). */
   readonly end: number
   /**
-   * The text of the value as the parser reports it: without quotes, closing brackets, `*` and `|`. -1 if it
-   * is empty.
+   * The offsets of the bare value, without quotes, closing brackets, `*` and `|`. They are -1 if it is empty.
    */
   readonly innerStart: number
   readonly innerEnd: number
@@ -44,7 +43,7 @@ export interface YamlNode {
 
 /** An entry of a map or an item of a list. */
 export interface Child {
-  /** The key as in the values, so `yes` is `true`; empty in a list. */
+  /** The key as Helm reads it, which turns `yes` into `true` (YAML 1.1). It is empty in a list. */
   readonly key: string
   /** The key as in the text, but without quotes: `yes`. */
   readonly written: string
@@ -55,8 +54,8 @@ export interface Child {
   /** Start of the key, the dash, or the item of a flow list. */
   readonly start: number
   /**
-   * After the colon or dash; in a flow list, the start of the item. For a key without value in a flow map,
-   * after the key.
+   * The offset after the indicator, which is the colon or dash. In a flow list, it is the start of the item;
+   * for a key without value in a flow map, the end of the key.
    */
   readonly after: number
   readonly hasColon: boolean
@@ -64,8 +63,8 @@ export interface Child {
 }
 
 /**
- * Returns the entries and items that lead to a path, as far as the text has them. Of duplicate keys, the last
- * one wins.
+ * Returns one child for each segment of a path, and stops where the text has none. Of duplicate keys, the
+ * last one wins.
  */
 export function findPathEntries(root: YamlNode, path: Path): readonly Child[] {
   const entries: Child[] = []
@@ -100,7 +99,6 @@ const indexEntries = memoizePerObject((node: YamlNode): ReadonlyMap<string, Chil
 /** A key that appears again in the same map. */
 interface RepeatedKey {
   readonly path: Path
-  /** The earlier occurrence of the key, and the one that repeats it. */
   readonly key: YamlNode
   readonly next: YamlNode
 }
@@ -124,36 +122,36 @@ export function findRepeatedKeys(root: YamlNode): readonly RepeatedKey[] {
   return repeated
 }
 
-const blankPattern = /(?:[ \t\r\n]|#[^\r\n]*)*/y
+const spaceAndCommentsPattern = /(?:[ \t\r\n]|#[^\r\n]*)*/y
 
 /**
  * Returns the offset of the next character that is neither white space nor part of a comment. `from` must be
  * outside of scalars.
  */
 export function skipBlank(source: string, from: number): number {
-  blankPattern.lastIndex = from
-  blankPattern.test(source)
-  return blankPattern.lastIndex
+  spaceAndCommentsPattern.lastIndex = from
+  spaceAndCommentsPattern.test(source)
+  return spaceAndCommentsPattern.lastIndex
 }
 
 /** Start and end of a line (without its line break), and the start of the next one. */
-interface Line {
+interface LineOffsets {
   readonly start: number
   readonly end: number
   readonly next: number
 }
 
 /** Returns the line that contains an offset. Lines end with a line feed, a carriage return, or both. */
-export function findSourceLine(source: string, offset: number): Line {
+export function findSourceLine(source: string, offset: number): LineOffsets {
   let start = offset
-  while (start > 0 && !isBreak(source, start - 1)) start--
+  while (start > 0 && !isLineBreak(source, start - 1)) start--
   let end = offset
-  while (end < source.length && !isBreak(source, end)) end++
+  while (end < source.length && !isLineBreak(source, end)) end++
   if (end >= source.length) return { start, end, next: end }
   return { start, end, next: end + (source.startsWith('\r\n', end) ? 2 : 1) }
 }
 
-const isBreak = (source: string, offset: number): boolean => {
+const isLineBreak = (source: string, offset: number): boolean => {
   const code = source.charCodeAt(offset)
   return code === 10 /* LF */ || code === 13 /* CR */
 }

@@ -11,12 +11,9 @@ import {
   dropAnchors,
   insertFlowChildren,
   removeFlowChildren,
-  detectFlowStyle,
   type WritingPlace,
-  writeFlowValue,
-  writeBlockValue,
-  type WrittenValue,
 } from './write-document.ts'
+import { type WrittenValue, writeBlockValue, writeFlowValue, detectFlowStyle } from './format-value.ts'
 
 // Walks the syntax tree of a YAML text, and collects the text replacements ("splices") that change its values
 // while keeping its formatting and comments. `patchValue` at the end is the entry point. `patching` holds the
@@ -157,7 +154,7 @@ function insertItems(
       patching,
       node,
       previousChild,
-      writeBlockValue(values, document.style, 'line').tail,
+      writeBlockValue(values, document.style, 'own-lines').tail,
     )
   const style = detectFlowStyle(document, node)
   const childStyle = { ...style, lineStart: style.lineStart === null ? null : style.lineStart + style.step }
@@ -178,7 +175,7 @@ function replaceValue(patching: Patching, place: WritingPlace, newValue: Json): 
   const writtenValue = writeBlockValue(
     newValue,
     patching.document.style,
-    place.isItem ? 'item' : 'key',
+    place.isItem ? 'after-dash' : 'after-key',
     node.quote,
   )
   const isInline = !isBlock(node) && node.kind !== 'empty'
@@ -198,7 +195,7 @@ function replaceInline({ splices, anchors }: Patching, node: YamlNode, newValue:
 }
 
 function replaceRoot({ document, splices }: Patching, node: YamlNode, newValue: Json): void {
-  const { tail } = writeBlockValue(newValue, document.style, 'line')
+  const { tail } = writeBlockValue(newValue, document.style, 'own-lines')
   const text = tail.length > 0 ? tail.join(document.eol) : '{}'
   splices.push({ start: node.start, end: node.end, text })
 }
@@ -401,7 +398,7 @@ function insertEntries(
 ): void {
   const { document } = patching
   if (!node.isFlow) {
-    const { tail } = writeBlockValue(added, document.style, 'line')
+    const { tail } = writeBlockValue(added, document.style, 'own-lines')
     return insertBlockLines(patching, node, node.children.at(-1), tail)
   }
   const style = detectFlowStyle(document, node)

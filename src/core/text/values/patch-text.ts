@@ -1,11 +1,12 @@
-import { type JsonObject, isObject, type Json, type Path } from '../json.ts'
+import { put, type JsonObject, isObject, type Json, type Path } from '../json.ts'
 import { patchValue } from './patch-document.ts'
 import { patchDocuments } from './patch-documents.ts'
 import { patchAndMoveComments } from './moved-values.ts'
 import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
-import { get, equals, put } from './tree.ts'
-import { applySplices, type Patching, writeBlockValue, dumpDocument } from './write-document.ts'
+import { get, equals } from './tree.ts'
+import { applySplices, type Patching, dumpDocument } from './write-document.ts'
 import { splitDocuments } from './documents.ts'
+import { writeBlockValue } from './format-value.ts'
 
 // Edits the text of a values file so that it has new values, and keeps the user's comments and formatting.
 // Each edit is verified by reading the result; if it fails, we retry with fewer changes at a time, and then
@@ -35,7 +36,7 @@ function attemptPatch(
   const place = { column: 0, hasColon: true, isItem: false, isInFlow: false, depth: 0 }
   if (root) patchValue(patching, { ...place, node: root, after: root.start }, values, newValues)
   else {
-    const { tail } = writeBlockValue(newValues, document.style, 'line')
+    const { tail } = writeBlockValue(newValues, document.style, 'own-lines')
     patching.splices.push({
       start: source.length,
       end: source.length,

@@ -21,23 +21,29 @@ export function buildPatternTree<T>(entries: Iterable<readonly [pattern: string,
   const root: MutableNode<T> = { value: null, below: new Map() }
   for (const [pattern, value] of entries) {
     let node = root
-    for (const step of pattern.replaceAll('[]', '.[]').split('.')) {
-      const next = node.below.get(step) ?? { value: null, below: new Map() }
-      node.below.set(step, next)
-      node = next
+    for (const segment of pattern.replaceAll('[]', '.[]').split('.')) {
+      const child = node.below.get(segment) ?? { value: null, below: new Map() }
+      node.below.set(segment, child)
+      node = child
     }
     node.value = value
   }
   return root
 }
 
+const listIndexPattern = /^\d+$/
+
 /**
  * Returns the child that matches a path segment: the key itself, else `[]` for an index, else `*`. Returns
  * undefined if none matches.
  */
 export function findPatternChild<T>({ below }: PatternNode<T>, segment: string): PatternNode<T> | undefined {
-  const exactChild = below.get(segment) ?? (/^\d+$/.test(segment) ? below.get('[]') : undefined)
-  return exactChild ?? (segment === '[]' ? undefined : below.get('*'))
+  const exactChild = below.get(segment)
+  if (exactChild) return exactChild
+  // The segment `[]` stands for a list item, so it does not match `*`, which stands for keys.
+  if (segment === '[]') return undefined
+  const itemChild = listIndexPattern.test(segment) ? below.get('[]') : undefined
+  return itemChild ?? below.get('*')
 }
 
 /** Returns the value stored for a real path, or null if there is none. */

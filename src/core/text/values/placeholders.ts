@@ -1,5 +1,4 @@
-import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
-import { put } from './tree.ts'
+import { put, isObject, type Json, type JsonObject, type Path } from '../json.ts'
 
 // Finds values that are not final: placeholders that another tool fills in, and our own placeholder for
 // omitted secrets.

@@ -9,10 +9,7 @@ import {
   put,
 } from '../json.ts'
 
-// Reads, changes and compares JSON trees by path, without ever mutating them. `get`, `set` and `unset` are
-// named after their counterparts in lodash.
-
-export { put }
+// Reads, changes and compares JSON trees by path. The trees that are passed in are never mutated.
 
 /** Returns the list index in a path segment, or null if it is not one. */
 function parseListIndex(segment: string): number | null {
@@ -118,7 +115,9 @@ function removeAtDepth(node: Json, path: Path, depth: number): Json | undefined 
   if (!isObject(node)) {
     const index = parseListIndex(segment) ?? 0
     const list = node as JsonArray
-    return depth === path.length - 1 ? list.toSpliced(index, 1) : list.with(index, after ?? {})
+    const isItemItselfRemoved = depth === path.length - 1
+    // An item that only lost its last key stays as an empty map, so that the other items keep their index.
+    return isItemItselfRemoved ? list.toSpliced(index, 1) : list.with(index, after ?? {})
   }
   const map = { ...node }
   if (after === undefined) delete map[segment]
@@ -127,6 +126,8 @@ function removeAtDepth(node: Json, path: Path, depth: number): Json | undefined 
 }
 
 const pathCache = new Map<string, Path>()
+/** Our own code names a few hundred settings, but a file can name any number. */
+const maxCachedPaths = 5000
 
 /**
  * Splits a dotted path such as `controlPlane.statefulSet`, whose keys must not contain dots. The result is
@@ -136,8 +137,7 @@ export function splitDottedPath(dotted: string): Path {
   const cached = pathCache.get(dotted)
   if (cached) return cached
   const path = dotted.split('.')
-  // Our own code names a few hundred settings; a file can name any number.
-  if (pathCache.size < 5000) pathCache.set(dotted, path)
+  if (pathCache.size < maxCachedPaths) pathCache.set(dotted, path)
   return path
 }
 
@@ -157,8 +157,8 @@ export const read = {
     return get(values, path) === true
   },
   /**
-   * Returns a boolean or string as templates compare it: `true`, `false`, `auto`. The result is empty if
-   * there is none.
+   * Returns a switch, which may be a boolean or a string, as templates compare it: `true`, `false` or `auto`.
+   * The result is empty if there is none.
    */
   word(values: Json | undefined, path: Path): string {
     const value = get(values, path)
@@ -218,11 +218,12 @@ function collectChanges(
     collectChanges(get(oldMap, [key]), get(newMap, [key]), [...path, key], changes)
 }
 
-/**
- * Returns the map to descend into, or null for a leaf. Compared with a map, a missing value counts as an
- * empty map, but an empty map alone is a leaf.
- */
+/** Returns the map whose keys are compared one by one, or null if the value is compared as a whole. */
 function getMapToCompare(value: Json | undefined, other: Json | undefined): JsonObject | null {
-  if (isObject(value)) return other !== undefined || Object.keys(value).length > 0 ? value : null
-  return value === undefined && isObject(other) ? {} : null
+  // Compared with a map, a missing value counts as an empty map.
+  if (value === undefined) return isObject(other) ? {} : null
+  if (!isObject(value)) return null
+  // Adding or removing `{}` is a change, although no key differs.
+  const isEmptyMapOnOneSide = other === undefined && Object.keys(value).length === 0
+  return isEmptyMapOnOneSide ? null : value
 }

@@ -88,7 +88,7 @@ export const getYamlErrorReason = ({ message, line, column }: Unreadable): strin
 
 /** Reads the first document of a YAML text as JSON, like Helm; an empty text is null. Its work is bounded. */
 export function parseYaml(text: string): ParsedYaml {
-  if (text.length > inputLimits.length) return createYamlError(limitMessages.length(text))
+  if (text.length > inputLimits.textCharacters) return createYamlError(limitMessages.textCharacters(text))
   const source = extractFirstDocument(text.startsWith('\ufeff') ? text.slice(1) : text)
   try {
     const [value = null] = constructFromEvents(reorderMergeKeys(source, parseYamlEvents(source)), {
@@ -100,7 +100,7 @@ export function parseYaml(text: string): ParsedYaml {
     }) as Json[]
     const count = countNodes(value, inputLimits.depth)
     if (count === Infinity) return createYamlError(limitMessages.depth())
-    if (count > inputLimits.values) return createYamlError(limitMessages.values())
+    if (count > inputLimits.expandedValues) return createYamlError(limitMessages.expandedValues())
     return { ok: true, value }
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error
@@ -118,7 +118,7 @@ export function countNodes(value: Json, depth: number): number {
   let nodes = 1
   for (const item of Object.values(value)) {
     nodes += countNodes(item, depth - 1)
-    if (nodes > inputLimits.values) break
+    if (nodes > inputLimits.expandedValues) break
   }
   return nodes
 }

@@ -1,7 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import type { MissingKey } from '../../../core/text/go/template/evaluate.ts'
 import {
-  WorkBudget,
   defineGoFunction,
   type GoFunctionTable,
   defineVariadicGoFunction,
@@ -15,6 +14,7 @@ import { toPlainJson, type TracedMap, type TracedScalar } from '../traced.ts'
 import { Markers, stripMarkers } from './markers.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { MarkedValues, TracingEvaluator } from './tracing-evaluator.ts'
+import { WorkBudget } from '../../../core/text/go/template/work-budget.ts'
 
 // Fills parameters into the strings of an ApplicationSet that has `goTemplate: true`. Values are "traced":
 // `at` is the file and line of a string, and `lines` locates each of its lines.

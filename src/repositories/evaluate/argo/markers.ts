@@ -21,7 +21,7 @@ export class MarkedValue extends GoObject {
   readonly marker: string
 
   constructor(value: GoValue, marker: string) {
-    super(getGoType(value), value, {})
+    super({ type: getGoType(value), data: value, methods: {} })
     this.marker = marker
   }
 }

@@ -2,7 +2,6 @@ import { t } from '../../../i18n/index.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import { inputLimits } from '../../../core/text/values/limits.ts'
 import { defaultKubeVersion } from '../../../core/config.ts'
-import { WorkBudget, defaultRenderLimits } from '../../../core/text/go/template/function.ts'
 import type { SourceFile } from '../../../core/text/go/template/template-set.ts'
 import { buildHelmReleaseObject } from '../../../core/text/go/template/built-in.ts'
 import { deepCopyGoValue, type GoMap } from '../../../core/text/go/template/value.ts'
@@ -28,6 +27,7 @@ import {
   type RepositoryChart,
 } from './repository-chart.ts'
 import { MarkedValues, TracingEvaluator } from './tracing-evaluator.ts'
+import { defaultRenderLimits, WorkBudget } from '../../../core/text/go/template/work-budget.ts'
 
 // Renders a Helm chart of the repository, to find the Applications and releases that it creates. The
 // templates run twice: normally for the output, and with invisible markers on the values, to find the file
@@ -66,7 +66,7 @@ export function renderRepositoryChart(
       const start = { file: toRepositoryPath(source, chart, folder), line: 1 }
       const result = readTracedText(text, locatorFactories.get(source)?.(text) ?? (() => start))
       // An output that is only too long for us may be valid.
-      const ErrorClass = text.length > inputLimits.length ? OutOfReachError : NotEvaluatedError
+      const ErrorClass = text.length > inputLimits.textCharacters ? OutOfReachError : NotEvaluatedError
       if (!result.ok)
         throw new ErrorClass(t`${start.file} renders invalid YAML: ${result.message}`, result.at)
       return result.documents

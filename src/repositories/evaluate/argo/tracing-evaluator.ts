@@ -1,6 +1,5 @@
 import { compareText } from '../../../core/text/go/print.ts'
 import { Evaluator, type Environment } from '../../../core/text/go/template/evaluate.ts'
-import type { WrittenText } from '../../../core/text/go/template/parser.ts'
 import {
   formatGoValue,
   type GoFunction,
@@ -23,6 +22,7 @@ import {
   markTemplateText,
   stripMarkers,
 } from './markers.ts'
+import type { WrittenText } from '../../../core/text/go/template/syntax-tree.ts'
 
 // Runs a Go template so that its output can be traced back to the user's files. Each value, and each line of
 // the template, gets a "marker": an invisible character that stands for a file and line. The work here is to

@@ -41,7 +41,7 @@ export function expandVariables(text: string, variables: FluxVariables, depth = 
   let offset = 0
   let isWhole = false
   const dollarPattern = /\$[${]/g // Matches `$$` and `${`.
-  while (output.length <= inputLimits.length) {
+  while (output.length <= inputLimits.textCharacters) {
     dollarPattern.lastIndex = offset
     const start = dollarPattern.exec(text)?.index
     if (start === undefined) break

@@ -48,7 +48,7 @@ function substituteText(scalar: TracedScalar, variables: FluxVariables): Traced 
   // A value that consists of one readable variable gets the line of that variable.
   const at =
     isOneVariable && firstVariable?.sealed === undefined ? (firstVariable?.at ?? scalar.at) : scalar.at
-  if (text.length > inputLimits.length)
+  if (text.length > inputLimits.textCharacters)
     throw new BuildError(`${formatFileLine(scalar.at)} is longer than 1 MiB with its variables`)
   if (isMultiline) return { ...scalar, value: text, ...(sealed !== '' && { sealed }) }
   const parsed = parseYaml(`value: ${text}`)

@@ -157,7 +157,7 @@ class PatchedDocument {
       this.copies.delete(node)
     }
     this.copiedSize += measureTracedSize(value)
-    if (this.copiedSize > inputLimits.length) throw new BuildError('an object is larger than 1 MiB')
+    if (this.copiedSize > inputLimits.textCharacters) throw new BuildError('an object is larger than 1 MiB')
   }
 }
 

@@ -76,7 +76,8 @@ export const getResourceIdentity = (object: TracedMap): Identity => ({
  * it.
  */
 export function requireSizeLimit<T extends Traced>(object: T): T {
-  if (measureTracedSize(object) > inputLimits.length) throw new BuildError('an object is larger than 1 MiB')
+  if (measureTracedSize(object) > inputLimits.textCharacters)
+    throw new BuildError('an object is larger than 1 MiB')
   return object
 }
 

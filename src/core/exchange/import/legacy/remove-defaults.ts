@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
-import { equals, put } from '../../../text/values/tree.ts'
+import { put, isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
+import { equals } from '../../../text/values/tree.ts'
 import { noteChanged } from '../result.ts'
 import legacyDefaults from './defaults.json' with { type: 'json' }
 import type { ConversionDraft } from './draft.ts'

@@ -1,5 +1,4 @@
-import { type Json, isObject, type JsonObject } from '../../../text/json.ts'
-import { put } from '../../../text/values/tree.ts'
+import { put, type Json, isObject, type JsonObject } from '../../../text/json.ts'
 import { parseYaml } from '../../../text/values/yaml.ts'
 import type { LegacyDistro } from '../result.ts'
 

@@ -80,23 +80,35 @@ export function buildCapabilitiesObject(kubeVersion: string): GoObject {
   const { major, minor } = parseVersion(kubeVersion)
   const version = kubeVersion.startsWith('v') ? kubeVersion : `v${kubeVersion}`
   const fields = {
-    KubeVersion: new GoObject(
-      'common.KubeVersion',
-      { Version: version, Major: String(major), Minor: String(minor) },
-      { GitVersion: defineGoFunction([], () => version), String: defineGoFunction([], () => version) },
-      version,
-    ),
-    APIVersions: new GoObject('common.VersionSet', apiVersions, {
-      Has: defineGoFunction(['string'], ([name]) => apiVersions.includes(name)),
+    KubeVersion: new GoObject({
+      type: 'common.KubeVersion',
+      data: { Version: version, Major: String(major), Minor: String(minor) },
+      methods: {
+        GitVersion: defineGoFunction([], () => version),
+        String: defineGoFunction([], () => version),
+      },
+      printedText: version,
+    }),
+    APIVersions: new GoObject({
+      type: 'common.VersionSet',
+      data: apiVersions,
+      methods: {
+        Has: defineGoFunction(['string'], ([name]) => apiVersions.includes(name)),
+      },
     }),
     HelmVersion: { Version: 'v4.1.4', GoVersion: 'go1.25.9', GitCommit: '', GitTreeState: 'clean' },
   }
-  return new GoObject('*common.Capabilities', fields, {})
+  return new GoObject({ type: '*common.Capabilities', data: fields, methods: {} })
 }
 
 /** Creates a file's content: a string in templates, base64 in JSON. */
 const buildBytesObject = (data: Uint8Array): GoObject =>
-  new GoObject('[]uint8', encodeBase64Bytes(data), {}, bytesToGoString(data))
+  new GoObject({
+    type: '[]uint8',
+    data: encodeBase64Bytes(data),
+    methods: {},
+    printedText: bytesToGoString(data),
+  })
 
 /** `.Release`. Templates cannot distinguish the first revision from later ones here. */
 export const buildHelmReleaseObject = ({ name, namespace, isUpgrade }: Release): GoMap => ({
@@ -123,19 +135,23 @@ export function buildFilesObject(files: readonly PackedFile[]): GoObject {
   const contents: GoMap = {}
   for (const { name, data } of files)
     Object.defineProperty(contents, name, { get: () => buildBytesObject(data), enumerable: true })
-  return new GoObject('engine.files', contents, {
-    Get: defineGoFunction(['string'], ([name]) => bytesToGoString(readFile(name))),
-    GetBytes: defineGoFunction(['string'], ([name]) => buildBytesObject(readFile(name))),
-    Glob: defineGoFunction(['string'], ([pattern]) => {
-      const matches = compileGlob(pattern)
-      return buildFilesObject(files.filter(({ name }) => matches(name)))
-    }),
-    AsConfig: defineGoFunction([], () => formatAsYamlMap(bytesToGoString)),
-    AsSecrets: defineGoFunction([], () => formatAsYamlMap(encodeBase64Bytes)),
-    Lines: defineGoFunction(['string'], ([name]) =>
-      files.some((file) => file.name === name)
-        ? bytesToGoString(readFile(name)).replace(/\n$/, '').split('\n')
-        : nilList,
-    ),
+  return new GoObject({
+    type: 'engine.files',
+    data: contents,
+    methods: {
+      Get: defineGoFunction(['string'], ([name]) => bytesToGoString(readFile(name))),
+      GetBytes: defineGoFunction(['string'], ([name]) => buildBytesObject(readFile(name))),
+      Glob: defineGoFunction(['string'], ([pattern]) => {
+        const matches = compileGlob(pattern)
+        return buildFilesObject(files.filter(({ name }) => matches(name)))
+      }),
+      AsConfig: defineGoFunction([], () => formatAsYamlMap(bytesToGoString)),
+      AsSecrets: defineGoFunction([], () => formatAsYamlMap(encodeBase64Bytes)),
+      Lines: defineGoFunction(['string'], ([name]) =>
+        files.some((file) => file.name === name)
+          ? bytesToGoString(readFile(name)).replace(/\n$/, '').split('\n')
+          : nilList,
+      ),
+    },
   })
 }

@@ -1,6 +1,5 @@
 import { sortGoKeys } from '../print.ts'
-import { type WorkBudget, convertArgument } from './function.ts'
-import type { Branch, PipelineStage, Expression, Pipeline, Statement, WrittenText } from './parser.ts'
+import { convertArgument } from './function.ts'
 import {
   createGoError,
   type GoValue,
@@ -17,6 +16,8 @@ import {
   type Engine,
   type GoFunction,
 } from './value.ts'
+import { WorkBudget } from './work-budget.ts'
+import type { WrittenText, Statement, Pipeline, Expression, PipelineStage, Branch } from './syntax-tree.ts'
 
 // Executes a parsed Go template, like the Go package text/template. `dot` is the current value, which a
 // template writes as `.`. A pipeline's `targets` are the variables that receive its value, and `assigns` is

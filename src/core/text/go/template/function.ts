@@ -9,14 +9,12 @@ import {
   type GoMap,
   type GoValue,
   type ParameterType,
-  unwrapGoObject,
-  isGoList,
-  createUnsupportedError,
 } from './value.ts'
 
-// The tools to define the functions of Go templates: typed parameters with Go's error messages, and a budget
-// that limits their work.
+// Defines the functions that Go templates can call. Each function declares the Go types of its parameters,
+// and a wrong argument causes the same error message as in Go.
 
+/** The JavaScript type in which a function receives an argument of each Go type. */
 export interface ArgumentTypes {
   any: GoValue
   string: string
@@ -30,6 +28,7 @@ export function convertArgument(value: GoValue, type: ParameterType): GoValue | 
   if (type === 'any') return value ?? null
   if (type === 'string') return typeof value === 'string' ? value : throwTypeMismatch(value, type)
   if (type === 'map') {
+    // A pipeline without a result counts as an empty map, but an explicit nil (`null`) is rejected.
     if (value === undefined) return {}
     return isGoMap(value) ? value : throwTypeMismatch(value, 'map[string]interface {}')
   }
@@ -44,71 +43,6 @@ function throwTypeMismatch(value: GoValue, expected: string): never {
   if (value === undefined) throw createGoError(`invalid value; expected ${expected}`)
   const actualType = value === null ? 'interface {}' : getGoType(value)
   throw createGoError(`wrong type for value; expected ${expected}; got ${actualType}`)
-}
-
-/** Limits of one rendering. */
-export interface RenderLimits {
-  /** Statements, calls, items, and created characters (in units of 64). */
-  readonly steps: number
-  /** Characters in the output of all templates; included templates count again wherever they are used. */
-  readonly written: number
-  /** Characters of a single string. */
-  readonly text: number
-}
-
-/** 205 public charts took at most 27,000 steps and 4.5 MiB of output. */
-export const defaultRenderLimits: RenderLimits = {
-  steps: 1_000_000,
-  written: 32 * 1024 ** 2,
-  text: 16 * 1024 ** 2,
-}
-
-const itemsPerStep = 8
-
-/** Counts the work of a rendering, so that a hostile template ends early. */
-export class WorkBudget {
-  private readonly limits: RenderLimits
-  private steps = 0
-  private written = 0
-  /** Visited values that are not charged yet. */
-  private weight = 0
-
-  constructor(limits: RenderLimits) {
-    this.limits = limits
-  }
-
-  spend(steps: number): void {
-    this.steps += steps
-    if (this.steps > this.limits.steps) throw createUnsupportedError('work beyond the limit')
-  }
-
-  /** Charges for reading a value. Shared parts count each time, because they are also written each time. */
-  visit(value: GoValue): void {
-    const content = unwrapGoObject(value)
-    if (typeof content !== 'object' || content === null) return
-    let items: readonly GoValue[] = []
-    if (isGoList(content)) items = content
-    else if (isGoMap(content)) items = Object.values(content)
-    this.weight += items.length
-    // The remainder stays for the next visit.
-    if (this.weight >= itemsPerStep) {
-      this.spend(Math.floor(this.weight / itemsPerStep))
-      this.weight %= itemsPerStep
-    }
-    for (const item of items) this.visit(item)
-  }
-
-  write(length: number): void {
-    this.written += length
-    if (this.written > this.limits.written) throw createUnsupportedError('output beyond the limit')
-  }
-
-  /** Charges for a string before it is created. */
-  text(length: number): void {
-    if (length > this.limits.text) throw createUnsupportedError('text beyond the limit')
-    // Every 64 characters cost one step.
-    this.spend(length >> 6)
-  }
 }
 
 export type GoFunctionTable = Readonly<Record<string, GoFunction>>
@@ -127,32 +61,33 @@ export const defineGoFunction = <const P extends readonly ParameterType[]>(
   run: (args: Arguments<P>, engine: Engine) => GoValue,
 ): GoFunction => ({ parameters, rest: null, call: run })
 
-/** Defines a function with any number of additional arguments of one type. */
+/**
+ * Defines a function that takes any number of arguments of `restType` after its fixed parameters. For
+ * example, `['string'], 'any'` is Go's `func(string, ...any)`.
+ */
 export const defineVariadicGoFunction = <const P extends readonly ParameterType[], R extends ParameterType>(
   parameters: P,
-  rest: R,
-  run: (args: Arguments<P>, rest: readonly ArgumentTypes[R][], engine: Engine) => GoValue,
+  restType: R,
+  run: (args: Arguments<P>, restArgs: readonly ArgumentTypes[R][], engine: Engine) => GoValue,
 ): GoFunction => ({
   parameters,
-  rest,
-  call: (args, engine) =>
-    run(
-      args.slice(0, parameters.length) as Arguments<P>,
-      args.slice(parameters.length) as ArgumentTypes[R][],
-      engine,
-    ),
+  rest: restType,
+  call(args, engine) {
+    const fixedArgs = args.slice(0, parameters.length) as Arguments<P>
+    const restArgs = args.slice(parameters.length) as ArgumentTypes[R][]
+    return run(fixedArgs, restArgs, engine)
+  },
 })
 
 /**
- * Adds the aliases that the library sprig has for variants that report errors, such as `mustFirst` for
- * `first`.
+ * Adds an alias such as `mustFirst` for each of the names, such as `first`. In sprig, the library of Helm's
+ * template functions, these variants differ only in how they report errors.
  */
-export const addMustVariants = (functions: GoFunctionTable, names: readonly string[]): GoFunctionTable => ({
-  ...functions,
-  ...Object.fromEntries(
-    names.map((name) => [
-      `must${name.charAt(0).toUpperCase()}${name.slice(1)}`,
-      functions[name] as GoFunction,
-    ]),
-  ),
-})
+export function addMustVariants(functions: GoFunctionTable, names: readonly string[]): GoFunctionTable {
+  const functionsWithAliases = { ...functions }
+  for (const name of names) {
+    const alias = `must${name.charAt(0).toUpperCase()}${name.slice(1)}`
+    functionsWithAliases[alias] = functions[name] as GoFunction
+  }
+  return functionsWithAliases
+}

@@ -1,9 +1,11 @@
 import { TemplateError } from '../template-error.ts'
 import { Evaluator, type Environment, type MissingKey } from './evaluate.ts'
-import type { WorkBudget, GoFunctionTable } from './function.ts'
+import type { GoFunctionTable } from './function.ts'
 import { templateFunctions } from './functions/index.ts'
-import { type TemplateProgram, type Statement, isBlankTemplate, parseGoTemplate } from './parser.ts'
+import { isBlankTemplate, parseGoTemplate } from './parser.ts'
 import { createGoError, createUnsupportedError, type GoFunction, type GoValue } from './value.ts'
+import { WorkBudget } from './work-budget.ts'
+import type { Statement, TemplateProgram } from './syntax-tree.ts'
 
 // Parses the template files of a chart into a set of named templates, and runs them. This is the entry point
 // of our Go template engine.

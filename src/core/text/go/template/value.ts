@@ -1,6 +1,5 @@
 import { type Json, put } from '../../json.ts'
-import { toInt, formatFloat, compareText } from '../print.ts'
-import { parseGoInt } from '../read-yaml.ts'
+import { coerceTextToInt64, toInt, formatFloat, compareText } from '../print.ts'
 import { TemplateError } from '../template-error.ts'
 
 // Models the values of Go templates in JavaScript, including the distinctions of Go that change a template's
@@ -17,27 +16,37 @@ export class GoInt {
   }
 }
 
-/** A value with methods: `.Files`, the Kubernetes version, a semantic version or a time. */
-export class GoObject {
-  /** Go's name of the type. */
+interface GoObjectDefinition {
   readonly type: string
-  /** The data for `range`, `index`, fields and JSON; null if JSON contains the text. */
   readonly data: GoValue
   readonly methods: Readonly<Record<string, GoFunction>>
-  /** The output of `{{ }}`; by default, that of the data. */
+  readonly printedText?: string
+}
+
+/** A value with methods: `.Files`, the Kubernetes version, a semantic version or a time. */
+export class GoObject {
+  /** Go's name of the type, such as `time.Time`. */
+  readonly type: string
+  /**
+   * What `range`, `index` and fields read, and what is written as JSON. If it is null, JSON gets the printed
+   * text.
+   */
+  readonly data: GoValue
+  readonly methods: Readonly<Record<string, GoFunction>>
+  /** What `{{ }}` prints for the object. If it is undefined, the data is printed. */
   readonly text: string | undefined
 
-  constructor(type: string, data: GoValue, methods: Readonly<Record<string, GoFunction>>, text?: string) {
+  constructor({ type, data, methods, printedText }: GoObjectDefinition) {
     this.type = type
     this.data = data
     this.methods = methods
-    this.text = text
+    this.text = printedText
   }
 }
 
 /**
- * The result of an expression. Numbers from values are floats. `null` is an empty entry of a map or list,
- * `undefined` a pipeline without result: Go allows reading fields only of the latter.
+ * The result of an expression. Numbers from values are floats. `null` is an empty entry of a map or list, and
+ * reading a field of it is an error. `undefined` is a pipeline without a result, whose fields may be read.
  */
 export type GoValue =
   | undefined
@@ -60,10 +69,16 @@ export interface GoMap {
  */
 export type ParameterType = 'any' | 'string' | 'int' | 'bool' | 'map'
 
+/** Lets a function report its work. Both methods throw if the rendering exceeds its limits. */
+export interface FunctionBudget {
+  spend(steps: number): void
+  /** Charges for a string of this length. Call it before the string is created. */
+  text(length: number): void
+}
+
 /** The services that the running template engine offers to functions. */
 export interface Engine {
-  /** Charges for steps, and for a string before it is created. */
-  readonly budget: { spend(steps: number): void; text(length: number): void }
+  readonly budget: FunctionBudget
   /** The current time in milliseconds since 1970. */
   readonly now: number
   include(name: string, data: GoValue): string
@@ -85,7 +100,10 @@ export const createUnsupportedError = (feature: string): TemplateError =>
 /** Creates an error that Go itself reports. */
 export const createGoError = (message: string): TemplateError => new TemplateError('render', message)
 
-/** Go's nil slice: like any empty list, but null in JSON. */
+/**
+ * Go's nil slice. It works like any empty list, but is null in JSON. It is recognised by its identity, so do
+ * not copy it.
+ */
 export const nilList: readonly GoValue[] = []
 
 /** Returns the data of an object with methods, and any other value as it is. */
@@ -107,7 +125,10 @@ export function getGoKind(value: GoValue): string {
   if (typeof value === 'number') return 'float64'
   if (typeof value === 'string') return 'string'
   if (value instanceof GoInt) return value.kind
-  if (value instanceof GoObject) return value.type.startsWith('*') ? 'ptr' : getGoKind(value.data)
+  if (value instanceof GoObject) {
+    const isPointer = value.type.startsWith('*')
+    return isPointer ? 'ptr' : getGoKind(value.data)
+  }
   return isGoList(value) ? 'slice' : 'map'
 }
 
@@ -115,10 +136,11 @@ export function getGoKind(value: GoValue): string {
  * Go types of lists and maps with a named type. Functions treat them like others, unless they ask for the
  * type.
  */
-const typeNames = new WeakMap<object, string>()
+const typeNamesByValue = new WeakMap<object, string>()
 
+/** Records the Go type of a list or map, such as `[]string`, and returns the same list or map. */
 export function assignGoType<T extends GoMap | readonly GoValue[]>(type: string, value: T): T {
-  typeNames.set(value, type)
+  typeNamesByValue.set(value, type)
   return value
 }
 
@@ -126,8 +148,8 @@ export function assignGoType<T extends GoMap | readonly GoValue[]>(type: string,
 export function getGoType(value: GoValue): string {
   if (value === undefined || value === null) return '<nil>'
   if (value instanceof GoObject) return value.type
-  if (isGoList(value)) return typeNames.get(value) ?? '[]interface {}'
-  return isGoMap(value) ? (typeNames.get(value) ?? 'map[string]interface {}') : getGoKind(value)
+  if (isGoList(value)) return typeNamesByValue.get(value) ?? '[]interface {}'
+  return isGoMap(value) ? (typeNamesByValue.get(value) ?? 'map[string]interface {}') : getGoKind(value)
 }
 
 /** Returns the truth value in `if` and `default`. */
@@ -211,11 +233,7 @@ export function toInt64(value: GoValue): bigint {
   if (value instanceof GoInt) return value.value
   if (typeof value === 'number' && !Number.isSafeInteger(Math.trunc(value)))
     throw createUnsupportedError('conversion of a huge float')
-  if (typeof value === 'string') {
-    // sprig reads `10.0` as 10.
-    const parsed = parseGoInt(value.replace(/\.0+\.*$/, ''), /* allowsUnderscores */ true)
-    return parsed === null || parsed !== BigInt.asIntN(64, parsed) ? 0n : parsed
-  }
+  if (typeof value === 'string') return coerceTextToInt64(value)
   return typeof value === 'number' || typeof value === 'boolean' ? BigInt(toInt(value)) : 0n
 }
 

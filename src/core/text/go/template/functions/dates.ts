@@ -52,17 +52,17 @@ function createTimeObject(milliseconds: number): GoObject {
   const time = new Date(milliseconds)
   const seconds = new GoInt(Math.floor(milliseconds / 1000), 'int64')
   // A time has no data for fields, only methods and the text that it prints as.
-  const object = new GoObject(
-    'time.Time',
-    null,
-    {
+  const object = new GoObject({
+    type: 'time.Time',
+    data: null,
+    methods: {
       Format: defineGoFunction(['string'], ([pattern]) => formatTime(time, pattern)),
       Unix: defineGoFunction([], () => seconds),
       Year: defineGoFunction([], () => new GoInt(time.getUTCFullYear(), 'int')),
       UTC: defineGoFunction([], () => object),
     },
-    formatTime(time, '2006-01-02 15:04:05 -0700 MST'),
-  )
+    printedText: formatTime(time, '2006-01-02 15:04:05 -0700 MST'),
+  })
   millisecondsByObject.set(object, milliseconds)
   return object
 }

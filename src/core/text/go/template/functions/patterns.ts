@@ -45,10 +45,10 @@ function createVersionObject(text: string): GoObject {
       if (!otherVersion) throw createGoError('wrong type for value; expected *semver.Version')
       return interpret(compareVersions(version, otherVersion))
     })
-  const object = new GoObject(
-    '*semver.Version',
-    null,
-    {
+  const object = new GoObject({
+    type: '*semver.Version',
+    data: null,
+    methods: {
       Major: defineConstant(new GoInt(major, 'int64')),
       Minor: defineConstant(new GoInt(minor, 'int64')),
       Patch: defineConstant(new GoInt(patch, 'int64')),
@@ -61,8 +61,8 @@ function createVersionObject(text: string): GoObject {
       LessThan: defineComparison((sign) => sign < 0),
       GreaterThan: defineComparison((sign) => sign > 0),
     },
-    formatSemanticVersion(version),
-  )
+    printedText: formatSemanticVersion(version),
+  })
   versionByObject.set(object, version)
   return object
 }

@@ -1,0 +1,78 @@
+import {
+  type FunctionBudget,
+  type GoValue,
+  createUnsupportedError,
+  isGoList,
+  isGoMap,
+  unwrapGoObject,
+} from './value.ts'
+
+// Limits the work and the memory that rendering a Go template may take, so that a hostile template ends
+// early.
+
+/** The most that one rendering may use. */
+export interface RenderLimits {
+  /** A step is a statement, a call, or a fixed number of items or created characters. */
+  readonly steps: number
+  /** The characters in the output of all templates. Included templates count again wherever they are used. */
+  readonly written: number
+  /** The characters of a single string. */
+  readonly text: number
+}
+
+/** 205 public charts took at most 27,000 steps and 4.5 MiB of output. */
+export const defaultRenderLimits: RenderLimits = {
+  steps: 1_000_000,
+  written: 32 * 1024 ** 2,
+  text: 16 * 1024 ** 2,
+}
+
+const itemsPerStep = 8
+const charactersPerStep = 64
+
+/** Counts the work of one rendering. Each method throws as soon as a limit is exceeded. */
+export class WorkBudget implements FunctionBudget {
+  private readonly limits: RenderLimits
+  private usedSteps = 0
+  private outputLength = 0
+  /** The items that did not add up to a whole step yet. */
+  private unchargedItemCount = 0
+
+  constructor(limits: RenderLimits) {
+    this.limits = limits
+  }
+
+  spend(steps: number): void {
+    this.usedSteps += steps
+    if (this.usedSteps > this.limits.steps) throw createUnsupportedError('work beyond the limit')
+  }
+
+  /**
+   * Charges for all nested items of a value. Shared parts count each time, because they are also written each
+   * time.
+   */
+  visit(value: GoValue): void {
+    const content = unwrapGoObject(value)
+    if (typeof content !== 'object' || content === null) return
+    let items: readonly GoValue[] = []
+    if (isGoList(content)) items = content
+    else if (isGoMap(content)) items = Object.values(content)
+    this.unchargedItemCount += items.length
+    if (this.unchargedItemCount >= itemsPerStep) {
+      this.spend(Math.floor(this.unchargedItemCount / itemsPerStep))
+      this.unchargedItemCount %= itemsPerStep
+    }
+    for (const item of items) this.visit(item)
+  }
+
+  write(length: number): void {
+    this.outputLength += length
+    if (this.outputLength > this.limits.written) throw createUnsupportedError('output beyond the limit')
+  }
+
+  /** Charges for a string of this length. Call it before the string is created. */
+  text(length: number): void {
+    if (length > this.limits.text) throw createUnsupportedError('text beyond the limit')
+    this.spend(Math.floor(length / charactersPerStep))
+  }
+}

@@ -1,0 +1,24 @@
+// Words from pasted output end up in the commands that a diagnosis prints. This file lets only well-formed
+// ones through, so that the output cannot inject anything into a command.
+
+const patternsByKind = {
+  namespace: /^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/,
+  /** The name of a Kubernetes object. */
+  name: /^[a-z\d](?:[a-z\d.-]{0,251}[a-z\d])?$/,
+  /** A kind and a name, such as `Service/web`. */
+  object: /^[A-Z]\w{0,62}\/[a-z\d][a-z\d.:-]{0,252}$/,
+  /** A DNS name. */
+  host: /^\w[\w.-]{0,252}$/,
+  /** The name of a context in a kubeconfig. */
+  context: /^\w[\w.:@/-]{0,252}$/,
+  /** A quantity such as `5Gi`. */
+  size: /^\d+(?:\.\d+)?[KMGTP]i?$/,
+  /** A full version. Helm reads `0.28` as a range, and would install its newest patch release. */
+  version: /^v?\d+\.\d+\.\d+(?:-[a-z\d.]{1,40})?$/,
+} as const
+
+/** Returns the word if it is valid for its kind, and undefined otherwise. */
+export const validateCommandWord = (
+  kind: keyof typeof patternsByKind,
+  word: string | null | undefined,
+): string | undefined => (typeof word === 'string' && patternsByKind[kind].test(word) ? word : undefined)

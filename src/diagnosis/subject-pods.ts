@@ -1,0 +1,72 @@
+import { validateCommandWord } from './command-words.ts'
+import { syncedNamePattern } from './evidence/clusters.ts'
+import type { LineSubject } from './evidence/subject.ts'
+
+// Works out which pod a printed command should name. The "subject" is the object that an error line is about.
+// Its `kind` is empty if unknown, and `event` if the line is a Kubernetes event. Its `role` is `other` if it
+// does not belong to vCluster.
+
+/** Matches the end of `web-0` and `web-5d9c6b7f4d-x2k4q`. Kubernetes leaves vowels out of random names. */
+const podSuffixPattern = /-\d{1,5}$|-[b-df-hj-np-tv-z\d]{5}$/
+/** Matches what follows the release name in its pods: `-0`, `-etcd-0` or `-5d9c6b7f4d-x2k4q`. */
+const releasePodSuffixPattern = /^(?:-etcd)?-\d{1,5}$|^-?\w+-\w{5}$/
+/** Matches the `-0` of a StatefulSet's pod. Five digits could be the random end of a Deployment's pod. */
+const statefulSetPodSuffixPattern = /-\d{1,4}$/
+/** Matches the name of a volume claim, such as `data-team-a-0`. */
+const claimNamePattern = /^data-.*-\d+$/
+const claimPrefix = 'data-'
+/** Kubernetes cuts generated names to this length. */
+const maxNameLength = 63
+
+/**
+ * Returns the name of the subject if it is a pod. The name alone does not tell: a virtual cluster ("pr-412")
+ * or a volume claim can look like a pod.
+ */
+export function findSubjectPodName(subject: LineSubject, releaseName: string): string | undefined {
+  const { name = '', kind } = subject
+  const isVolumeClaim = kind !== 'pod' && claimNamePattern.test(name)
+  if (name === releaseName || isVolumeClaim) return undefined
+  if (isControlPlaneOrEtcd(subject)) {
+    if (isOtherObjectOfRelease(name, releaseName)) return undefined
+    // Events outlive the pods of a Deployment, whereas a StatefulSet reuses its names.
+    const mayBeGone = kind === 'event' && !statefulSetPodSuffixPattern.test(name)
+    if (mayBeGone) return undefined
+  }
+  return isLikelyPod(subject) ? validateCommandWord('name', name) : undefined
+}
+
+/**
+ * Checks for a name that starts with the release name, but does not end like one of its pods. For example, a
+ * message about a pod that could not be created has the name of its ReplicaSet.
+ */
+function isOtherObjectOfRelease(name: string, releaseName: string): boolean {
+  const mayBeCut = name.length >= maxNameLength
+  if (mayBeCut || !name.startsWith(releaseName)) return false
+  return !releasePodSuffixPattern.test(name.slice(releaseName.length))
+}
+
+function isLikelyPod({ name = '', kind, role }: LineSubject): boolean {
+  if (kind === 'pod') return true
+  const isKindUnknown = kind === '' || kind === 'event'
+  if (!isKindUnknown) return false
+  return role === 'other' || syncedNamePattern.test(name) || podSuffixPattern.test(name)
+}
+
+/**
+ * Returns the pod of the control plane or of etcd that the subject is, or whose volume claim it is. If the
+ * subject names none, the result is the first pod, such as `team-a-0`.
+ */
+export function findControlPlaneOrEtcdPod(subject: LineSubject, releaseName: string): string {
+  const { name = '', role } = subject
+  const firstPod = role === 'etcd' ? `${releaseName}-etcd-0` : `${releaseName}-0`
+  if (!isControlPlaneOrEtcd(subject)) return firstPod
+  const isVolumeClaim = name.startsWith(`${claimPrefix}${releaseName}-`)
+  const podOrWorkload = isVolumeClaim ? name.slice(claimPrefix.length) : name
+  const isWorkload = podOrWorkload === releaseName || podOrWorkload === `${releaseName}-etcd`
+  if (isWorkload || !podSuffixPattern.test(podOrWorkload)) return firstPod
+  return validateCommandWord('name', podOrWorkload) ?? firstPod
+}
+
+function isControlPlaneOrEtcd({ role }: LineSubject): boolean {
+  return role === 'control-plane' || role === 'etcd'
+}
