@@ -25,13 +25,15 @@ export const asList = (value: Json | undefined): JsonArray =>
   Array.isArray(value) ? (value as JsonArray) : []
 
 /** Returns a list as it is, a single value as a list of one, and undefined as an empty list. */
-export const wrapInList = (value: Json | undefined): JsonArray =>
-  value === undefined || Array.isArray(value) ? asList(value) : [value]
+export function wrapInList(value: Json | undefined): JsonArray {
+  if (value === undefined) return []
+  return Array.isArray(value) ? (value as JsonArray) : [value]
+}
 
 /** Returns the value if it is a map, else an empty map. */
 export const asMap = (value: Json | undefined): JsonObject => (isObject(value) ? value : {})
 
-/** Adds a key to a map under construction; `__proto__` becomes an ordinary key and never the prototype. */
+/** Like `map[key] = value`, but `__proto__` becomes an ordinary key and never the prototype. */
 export function put<Value>(map: Record<string, Value>, key: string, value: NoInfer<Value>): void {
   if (key === '__proto__')
     Object.defineProperty(map, key, { value, enumerable: true, configurable: true, writable: true })

@@ -9,8 +9,8 @@ import type { ToolId } from '../../tool-names.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import type { Body } from './hcl.ts'
 
-// The types that the import takes and returns, and the constructors of its failures and notes. A note tells
-// the user about something that was changed or left out.
+// The types that the import takes and returns, and the constructors of its failures and notes. The import
+// reads the values of a virtual cluster from a text, such as a values file, a HelmRelease or a shell script.
 
 /**
  * Creates a failed result. Line and column count from 1. For unreadable text, they are also added to the
@@ -26,7 +26,7 @@ export function createImportFailure(
   return { ok: false, reason, message: fullMessage, line, column }
 }
 
-/** Name and namespace of a release, as far as known. */
+/** The parts that the text does not show are missing. */
 export interface ReleaseName {
   readonly name?: string
   readonly namespace?: string
@@ -38,7 +38,7 @@ export interface InstalledBy
   readonly tool: ToolId
   /** Where Flux keeps the Helm release, if the HelmRelease says so. */
   readonly storageNamespace?: string | undefined
-  /** The file turns on automatic rollbacks or automatic syncs. */
+  /** The tool acts on its own: Argo CD's automated sync, Flux's remediation, or `atomic` in Terraform. */
   readonly isAutomatic?: true | undefined
   /** The `helm_release` block in Terraform has `prevent_destroy`. */
   readonly isProtected?: true | undefined
@@ -58,28 +58,33 @@ export interface TerraformDefinition {
   readonly line: number
 }
 
-/**
- * The object or block that installs a release, with all of its fields. `file` is the name of one of several
- * files. In YAML, `at` is the path of the object in its document.
- */
-export type ReleaseDefinition = { readonly file?: string } & (
-  | TerraformDefinition
-  | { readonly format: 'yaml'; readonly source: SourceDocument; readonly at: Path }
-)
+/** The Kubernetes object that installs a release, such as a HelmRelease. */
+interface YamlDefinition {
+  readonly format: 'yaml'
+  readonly source: SourceDocument
+  /** The path of the object in its document. */
+  readonly at: Path
+}
+
+/** The object or block that installs a release, with all of its fields. */
+export type ReleaseDefinition = {
+  /** The name of its file, if several files were imported. */
+  readonly file?: string
+} & (TerraformDefinition | YamlDefinition)
 
 /** The kind of object that contains the values. */
 export type ImportKind =
   | 'values'
-  | 'legacy-values'
+  | 'legacy-values' // A values file for a chart before 0.20.
   | 'helm-output'
-  | 'helm-release'
+  | 'helm-release' // A release as Helm stores it.
   | 'helm-chart'
   | 'cluster-api'
   | 'terraform'
   | 'command'
-  | 'flux'
+  | 'flux' // A HelmRelease of Flux.
   | 'argo-cd'
-  | 'platform'
+  | 'platform' // An object of vCluster Platform.
   | 'config-secret'
   | 'config-text'
 
@@ -95,6 +100,7 @@ export type LegacyDistro = 'k3s' | 'k8s' | 'k0s' | 'eks'
  */
 export type ImportNoteKind = 'unknown' | 'not-included' | 'converted' | 'not-converted' | 'changed'
 
+/** Tells the user about something that the import changed, left out, or may have misread. */
 export interface ImportNote {
   readonly kind: ImportNoteKind
   /**
@@ -142,6 +148,15 @@ export const noteMissingValues = (message: string, path: Path = []): ImportNote 
 /** Finds the place of a value, or of its nearest ancestor. `file` is the name of one of several files. */
 export type ValueLocator = (path: Path) => (LocatedSpan & { readonly file?: string }) | null
 
+/** The chart version that an imported text asks for. */
+interface DeclaredChart {
+  readonly minor: string
+  /** Tells the user where the version comes from, such as "the version in the command". */
+  readonly why: string
+  /** The version is from the comment at the top of a downloaded values file. */
+  readonly isFromHeader?: true
+}
+
 /** A virtual cluster that was read from one text, or from several merged files. */
 export interface ImportedRelease {
   readonly ok: true
@@ -171,11 +186,8 @@ export interface ImportedRelease {
   readonly version: string | null
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */
   readonly otherMinor?: string
-  /**
-   * The chart version in the text, if it is supported. `why` names its source for the user. `isFromHeader`
-   * marks a version from the comment at the top of a downloaded values file.
-   */
-  readonly chart: { readonly minor: string; readonly why: string; readonly isFromHeader?: true } | null
+  /** Null if the text names no chart version, or one that is not supported. */
+  readonly chart: DeclaredChart | null
   /**
    * The minor version used for notes and conversion: as requested, else as in the text, else the newest
    * possible.
@@ -185,22 +197,20 @@ export interface ImportedRelease {
   readonly fits: readonly string[]
   /** The distribution from which values before 0.20 were converted. */
   readonly converted: LegacyDistro | null
-  /**
-   * The original values file with its comments; null if the values come in another form. Represents `values`.
-   */
+  /** The original values file with its comments, which yields `values`. Null if they come in another form. */
   readonly text: string | null
   /**
    * The original text, if a tool installs from it: a HelmRelease, an Application or Terraform. `rewriteFile`
    * updates it.
    */
   readonly file: string | null
-  /** The place of the values in the text; null if they are not in it as such, or were converted. */
+  /**
+   * The position of the values in the text. Null if they are not written there as YAML, or were converted.
+   */
   readonly origin: TextOrigin | null
   /** Whether Helm can be given the text as it is: it is a values file. */
   readonly isFile: boolean
-  /**
-   * The defects that keep Helm from reading the input, if it is a values file. They are repaired in `text`.
-   */
+  /** The defects that keep Helm from reading a values file. They are repaired in `valuesFileText`. */
   readonly damage: readonly (Damage & Pick<ImportNote, 'file'>)[]
   readonly notes: readonly ImportNote[]
   /** The objects of other files, such as ConfigMaps, from which some of the values were taken. */

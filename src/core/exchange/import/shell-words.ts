@@ -8,31 +8,44 @@ export interface RawWords {
   readonly input: string | null
   /** The offset after the last word. */
   readonly end: number
-  /** The offset of a line of options that was added although the backslash before it is missing. */
+  /**
+   * If a line lacks its final backslash but options follow: the offset of the first line that was read
+   * anyway.
+   */
   readonly joinedLineOffset: number | null
 }
 
 /**
- * Matches the space between words. A backslash within a line counts, because some web pages leave it behind
- * from a line break.
+ * Matches the space between words. A line continues after a backslash, a backtick (PowerShell) or a caret
+ * (cmd). A backslash within a line counts too, because some web pages leave it behind from a line break.
  */
 const wordSeparator = /(?:[ \t]|[\\`^][ \t]*\r?\n|\\(?=[ \t]+-))*/y
 const arrayItemSeparator = /(?:\s|\\\r?\n|#.*)*/y
 /** Matches a line break that is followed by an option, such as `--set` or `-f`. */
 const optionLine = /\r?\n[ \t]*(?=--[a-z]|-[a-z][ \t])/y
 
-/** `$(command)` and `${NAME}`, each with one level of nesting. */
-const substitution = /\$\((?:[^()\n]|\([^()\n]*\))*\)/.source
-const braces = /\$\{(?:[^{}\n]|\{[^{}\n]*\})*\}/.source
-
 /**
- * Matches one word, made of template tags, quoted strings, escapes, substitutions and plain characters. It
- * accepts `<name>`, which guides use for something that the reader fills in.
+ * The sources of the regular expressions for the parts of a word, in the order in which they are tried. The
+ * limits on length keep an unclosed part from swallowing the rest of the text.
  */
-export const shellWordPattern = new RegExp(
-  String.raw`(?:\$?\{\{[^\r\n]{0,500}?\}\}|"(?:\\.|[^"\\])*"|'[^']*'|\\[^\r\n]|${substitution}|${braces}|<[A-Za-z][\w .-]{0,60}(?<! )>|\`[^\`\s][^\`\n]{0,200}\`|[^\s"'\\;&|<>()\`])+`,
-  'sy',
-)
+const syntax = {
+  /** `{{ name }}` or `${{ env.NAME }}`. */
+  templateTag: /\$?\{\{[^\r\n]{0,500}?\}\}/.source,
+  doubleQuoted: /"(?:\\.|[^"\\])*"/.source,
+  singleQuoted: /'[^']*'/.source,
+  escapedCharacter: /\\[^\r\n]/.source,
+  /** `$(command)`, with one level of nesting. */
+  commandSubstitution: /\$\((?:[^()\n]|\([^()\n]*\))*\)/.source,
+  /** `${NAME}`, with one level of nesting. */
+  bracedVariable: /\$\{(?:[^{}\n]|\{[^{}\n]*\})*\}/.source,
+  /** `<name>`, which guides use for something that the reader fills in. */
+  guidePlaceholder: /<[A-Za-z][\w .-]{0,60}(?<! )>/.source,
+  backtickCommand: /`[^`\s][^`\n]{0,200}`/.source,
+  plainCharacter: /[^\s"'\\;&|<>()`]/.source,
+}
+
+/** Matches one word, such as `--set=name="$(whoami)"`. */
+export const shellWordPattern = new RegExp(`(?:${Object.values(syntax).join('|')})+`, 'sy')
 
 const hereDocument = /<<-?[ \t]*["'\\]?[\w-]+["']?/y
 const inputRedirection = /<{3}[ \t]*|<(?![<(])[ \t]*/y
@@ -41,10 +54,9 @@ const outputRedirection = /(?:\d|&)?>>?(?:&[\d-]|[ \t]*[^\s(;&|]+)/y
 const processSubstitution = /<\((?:[^()]|\([^()]*\))*\)/y
 
 /**
- * Reads the words from an offset to the end of the command.
- * @param isList whether they are the items of an array, which continue over line breaks
+ * Reads the words from an offset to the end of the command. The items of an array continue over line breaks.
  */
-export function readShellWords(text: string, start: number, isList = false): RawWords {
+export function readShellWords(text: string, start: number, { isArray = false } = {}): RawWords {
   const words: string[] = []
   let position = start
   let input: string | null = null
@@ -56,7 +68,7 @@ export function readShellWords(text: string, start: number, isList = false): Raw
     return matchedText
   }
   for (;;) {
-    consume(isList ? arrayItemSeparator : wordSeparator)
+    consume(isArray ? arrayItemSeparator : wordSeparator)
     // The rest of the line is a comment.
     if (text.charAt(position) === '#') break
     const redirection = consume(outputRedirection) ?? consume(hereDocument)
@@ -78,20 +90,24 @@ export function readShellWords(text: string, start: number, isList = false): Raw
   return { words, input, end: position, joinedLineOffset }
 }
 
-/** The value of a variable. `words`: the items, if it is an array. */
+/** The value of a variable. */
 export interface ShellVariable {
   readonly text: string
+  /** The items, if the variable is an array. */
   readonly words?: readonly string[]
   /** Whether a tool sets it before a shell runs, such as Make or GitHub Actions. */
   readonly isSetByTool?: boolean
 }
 
-/** The variables that are known at one place of a text. */
+/** Looks up a variable among those that are known at one place of a text. */
 export type ShellVariables = (name: string) => ShellVariable | undefined
+
+/** Matches `(text)`, with one level of nesting. */
+const parenthesesSource = /\((?:[^()\n]|\([^()\n]*\))*\)/.source
 
 /** A command that prints the folder of the script, or one above it: `$(dirname "$0")`, `$(cd … && pwd)`. */
 const scriptFolderCommand = new RegExp(
-  String.raw`(?=\$\( ?(?:dirname|cd|git rev-parse) )\$\((?:[^()\n]|${substitution.slice(2)}){1,200}\)`,
+  String.raw`(?=\$\( ?(?:dirname|cd|git rev-parse) )\$\((?:[^()\n]|${parenthesesSource}){1,200}\)`,
   'g',
 )
 
@@ -101,109 +117,150 @@ export const scriptFolderPlaceholder = '${script_dir}'
 export const replaceScriptFolderCommands = (text: string): string =>
   text.replaceAll(scriptFolderCommand, () => scriptFolderPlaceholder)
 
-/** Removes the quotes of a word and expands its variables, except those in single quotes. */
-export const unquoteShellWord = (text: string, variables: ShellVariables): string =>
+/** Matches a part of a word. Its groups are in the order of the parameters in `unquoteShellWord`. */
+const wordPartPattern = new RegExp(
+  [
+    String.raw`"((?:\\.|${syntax.bracedVariable}|[^"\\])*)"`,
+    "'([^']*)'",
+    String.raw`\\(.)`,
+    String.raw`((?:${syntax.templateTag}|${syntax.bracedVariable}|${syntax.commandSubstitution}|[^"'\\])+)`,
+  ].join('|'),
+  'gs',
+)
+
+/** Removes the quotes of a word and expands its variables: `"$NAME"-'$a'` becomes `demo-$a`. */
+export const unquoteShellWord = (text: string, findVariable: ShellVariables): string =>
   replaceScriptFolderCommands(text).replaceAll(
-    // The alternatives are a text in double quotes, one in single quotes, an escaped character, and bare
-    // text.
-    new RegExp(
-      String.raw`"((?:\\.|${braces}|[^"\\])*)"|'([^']*)'|\\(.)|((?:\$?\{\{[^\r\n]{0,500}?\}\}|${braces}|${substitution}|[^"'\\])+)`,
-      'gs',
-    ),
-    (_, doubleQuoted?: string, singleQuoted?: string, escaped?: string, bareText?: string) =>
-      singleQuoted === undefined
-        ? (escaped ?? expandShellVariables(doubleQuoted ?? bareText ?? '', variables))
-        : fillTemplateTags(singleQuoted, variables),
+    wordPartPattern,
+    (_, doubleQuoted?: string, singleQuoted?: string, escapedCharacter?: string, unquoted?: string) => {
+      // Template tags are filled in before the shell runs, so single quotes do not protect them.
+      if (singleQuoted !== undefined) return fillTemplateTags(singleQuoted, findVariable)
+      if (escapedCharacter !== undefined) return escapedCharacter
+      return expandShellVariables(doubleQuoted ?? unquoted ?? '', findVariable)
+    },
   )
+
+/** Matches a word that is only a variable: `$A`, `"${A[@]}"` or `$(A)`. */
+const soleVariablePattern = /^"?\$[{(]?(?<name>\w+)(?:\[[@*]\])?[)}]?"?$/
 
 /**
  * Returns the arguments that a word expands to. An array, or a variable without quotes, can expand to
  * several.
  */
-export function expandShellArguments(text: string, variables: ShellVariables): readonly string[] {
-  // Matches a word that is only a variable: `$A`, `"${A[@]}"` or `$(A)`.
-  const name = /^"?\$[{(]?(\w+)(?:\[[@*]\])?[)}]?"?$/.exec(text)?.[1]
-  const items = name === undefined ? undefined : variables(name)?.words
+export function expandShellArguments(text: string, findVariable: ShellVariables): readonly string[] {
+  const name = soleVariablePattern.exec(text)?.groups?.['name']
+  const items = name === undefined ? undefined : findVariable(name)?.words
   if (items) return items
-  const value = unquoteShellWord(text, variables)
+  const value = unquoteShellWord(text, findVariable)
   if (name === undefined || text.startsWith('"')) return [value]
   // Split the value into words. Its variables are already expanded.
-  return readShellWords(value, 0, true).words.map((part) => unquoteShellWord(part, () => undefined))
+  const { words } = readShellWords(value, 0, { isArray: true })
+  return words.map((word) => unquoteShellWord(word, () => undefined))
 }
 
 /**
  * Fills in the template variables of GitHub Actions, Ansible, Task and just: `${{ env.NAME }}`, `{{ name }}`,
  * `{{.NAME}}`.
  */
-export const fillTemplateTags = (text: string, variables: ShellVariables): string =>
+export const fillTemplateTags = (text: string, findVariable: ShellVariables): string =>
   text.replaceAll(/\$?\{\{ *(?:env\.|variables\.|\.)?([\w-]+) *\}\}/g, (match, name: string) => {
-    const variable = variables(name)
+    const variable = findVariable(name)
     return variable?.isSetByTool ? variable.text : match
   })
 
 /**
- * Matches an escape, `${{ tag }}`, `$(command)`, `${NAME}`, `$NAME`, `%NAME%` of a batch file, or a command
- * in backticks.
+ * Matches what a shell expands. Its groups are in the order of the parameters in `expandShellVariables`. A
+ * Makefile doubles the dollar sign, so a second one is allowed.
  */
 const expansionPattern = new RegExp(
-  String.raw`\\(["\\\`$])|\$\{\{.{0,500}?\}\}|\$?(${substitution})|\$?(${braces})|\$(?:\$(?=[A-Za-z]))?(?:env:)?([A-Za-z_]\w*|[\d@*])|%([A-Z_][A-Z\d_]{2,})%|\`([^\`]{1,200})\``,
+  [
+    /\\(["\\`$])/.source, // An escaped character.
+    /\$\{\{.{0,500}?\}\}/.source, // `${{ tag }}`, which stays as it is.
+    String.raw`\$?(${syntax.commandSubstitution})`,
+    String.raw`\$?(${syntax.bracedVariable})`,
+    /\$(?:\$(?=[A-Za-z]))?(?:env:)?([A-Za-z_]\w*|[\d@*])/.source, // `$NAME`, `$1`, PowerShell's `$env:NAME`.
+    /%([A-Z_][A-Z\d_]{2,})%/.source, // `%NAME%` in a batch file.
+    /`([^`]{1,200})`/.source, // A command in backticks.
+  ].join('|'),
   'g',
 )
 
 /**
  * Fills in variables and their defaults (`${NAME:-default}`, `${NAME:=default}`). Unknown variables and the
- * output of commands become placeholders: `${NAME}`.
- * @param isQuoted false for the content of a file, in which `\"` and backticks stay as they are
+ * output of commands become placeholders: `${NAME}`. In the content of a file, `\"` and backticks stay as
+ * they are.
  */
-export const expandShellVariables = (text: string, variables: ShellVariables, isQuoted = true): string =>
-  fillTemplateTags(text, variables).replaceAll(
+export const expandShellVariables = (
+  text: string,
+  findVariable: ShellVariables,
+  { isFileContent = false } = {},
+): string =>
+  fillTemplateTags(text, findVariable).replaceAll(
     expansionPattern,
     (
       match,
-      escaped?: string,
-      command?: string,
-      braced?: string,
-      bareText?: string,
-      batch?: string,
-      backticked?: string,
+      escapedCharacter?: string,
+      substitution?: string,
+      bracedVariable?: string,
+      variableName?: string,
+      batchVariableName?: string,
+      backtickText?: string,
     ) => {
-      // In a file, backticks usually belong to a rule of Traefik, or to a comment.
-      if (backticked !== undefined)
-        return isQuoted
-          ? createShellPlaceholder(backticked)
-          : `\`${expandShellVariables(backticked, variables, false)}\``
-      if (escaped !== undefined) return escaped === '"' && !isQuoted ? match : escaped
-      if (braced !== undefined) return expandParameter(braced.slice(2, -1), variables)
-      const name = bareText ?? batch ?? command?.slice(2, -1)
+      if (backtickText !== undefined) {
+        if (!isFileContent) return createShellPlaceholder(backtickText)
+        // In a file, backticks are rarely a command: comments use them, and so do Traefik's routing rules.
+        return `\`${expandShellVariables(backtickText, findVariable, { isFileContent })}\``
+      }
+      if (escapedCharacter === '"' && isFileContent) return match
+      if (escapedCharacter !== undefined) return escapedCharacter
+      if (bracedVariable !== undefined) return expandParameter(removeBrackets(bracedVariable), findVariable)
+      if (substitution !== undefined) return expandSubstitution(removeBrackets(substitution), findVariable)
+      const name = variableName ?? batchVariableName
       if (name === undefined) return match
-      const variable = variables(name)
-      // `$(NAME)` is a variable in Make and in Azure Pipelines, and a command in a shell.
-      const isVariable =
-        command === undefined || variable?.isSetByTool === true || name === name.toUpperCase()
-      return variable && isVariable ? variable.text : createShellPlaceholder(name)
+      return findVariable(name)?.text ?? createShellPlaceholder(name)
     },
   )
+
+/** Returns the content of `$(…)` or `${…}`. */
+const removeBrackets = (expansion: string): string => expansion.slice(2, -1)
 
 /** Creates a placeholder for text that is only known when the script runs. */
 export const createShellPlaceholder = (source: string): string =>
   `\${${source.replaceAll(/[{}`]/g, '').replaceAll(/\s+/g, ' ')}}`
 
+/**
+ * Expands the content of `$(…)`, which is a variable in Make and in Azure Pipelines, and a command in a
+ * shell.
+ */
+function expandSubstitution(content: string, findVariable: ShellVariables): string {
+  const variable = findVariable(content)
+  const isVariable = variable?.isSetByTool === true || content === content.toUpperCase()
+  return variable && isVariable ? variable.text : createShellPlaceholder(content)
+}
+
+/** Matches `NAME`, `NAME:-default` or `NAME##prefix`. The colon before `-`, `=` and `?` is optional. */
+const parameterPattern = /^(?<name>\w+)(?:(?<operator>:?[-=?]|##?|%%?)(?<operand>.*))?$/
+const quotedTextPattern = /^(?<quote>["'])(?<content>.*)\k<quote>$/
+
 /** Expands the content of `${...}`. Source: POSIX, Shell Command Language, 2.6.2. */
-function expandParameter(expression: string, variables: ShellVariables): string {
-  const [, name = '', operator, rest = ''] = /^(\w+)(?:(:?[-=?]|##?|%%?)(.*))?$/.exec(expression) ?? []
-  const value = variables(name)?.text
+function expandParameter(expression: string, findVariable: ShellVariables): string {
+  const { name = '', operator, operand = '' } = parameterPattern.exec(expression)?.groups ?? {}
+  const value = findVariable(name)?.text
   // `${NAME}` and `${NAME:?message}`.
   if (operator === undefined || operator.endsWith('?'))
     return value ?? createShellPlaceholder(name || expression)
   // `${NAME:-default}` and `${NAME:=default}`. With the colon, an empty value counts as unset.
   if (/[-=]/.test(operator)) {
     const isSet = value !== undefined && (value !== '' || !operator.startsWith(':'))
-    // An argument with an empty default is checked later.
-    if (!isSet && rest === '' && /^\d$/.test(name)) return createShellPlaceholder(name)
-    return isSet ? value : expandShellVariables(rest.replace(/^(["'])(.*)\1$/, '$2'), variables)
+    if (isSet) return value
+    // A script that writes `${1:-}` checks its argument later, so the empty default is not the real value.
+    const isScriptArgument = /^\d$/.test(name)
+    if (isScriptArgument && operand === '') return createShellPlaceholder(name)
+    const unquotedDefault = operand.replace(quotedTextPattern, '$<content>')
+    return expandShellVariables(unquotedDefault, findVariable)
   }
   // `${NAME#prefix}` and `${NAME%suffix}`. Wildcards are not evaluated.
-  if (value === undefined || /[*?[$]/.test(rest)) return createShellPlaceholder(expression)
-  if (operator.startsWith('#')) return value.startsWith(rest) ? value.slice(rest.length) : value
-  return value.endsWith(rest) ? value.slice(0, value.length - rest.length) : value
+  if (value === undefined || /[*?[$]/.test(operand)) return createShellPlaceholder(expression)
+  if (operator.startsWith('#')) return value.startsWith(operand) ? value.slice(operand.length) : value
+  return value.endsWith(operand) ? value.slice(0, value.length - operand.length) : value
 }

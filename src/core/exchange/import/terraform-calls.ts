@@ -68,7 +68,7 @@ export function findModuleCalls(
         const evaluated =
           typeof value === 'string' && !value.includes('\n') ? evaluateHcl(value, scope) : value
         // The empty set would collect the names of the variables used, which are not needed here.
-        const resolved = fillTerraformValuesList(evaluated, () => defaults, new Set())
+        const resolved = fillTerraformValuesList(evaluated, () => defaults)
         return [key, isObject(resolved) ? resolved : fillStrings(resolved)]
       })
       return { source, inputs: { ...Object.fromEntries(inputs), for_each: each }, loop, line, lastLine }

@@ -1,30 +1,37 @@
 import { type Json, type JsonObject } from '../../text/json.ts'
-import { type Body, parseHclBody } from './hcl.ts'
+import { parseHclBody } from './hcl.ts'
 import { listSiblingFiles } from './references.ts'
 
 // Collects the values of Terraform variables and locals, from a file and its neighbours, and fills them into
 // expressions.
 
 /**
- * Variables with a fixed value: `var.chart`, `local.version`. `set.var.teams` marks a variable whose type is
- * a set.
+ * The variables and locals that have a fixed value, by the name with which expressions refer to them:
+ * `var.chart`, `local.version`. If the type of `var.teams` is a set, there is also the key `set.var.teams`.
  */
 export type TerraformDefaults = ReadonlyMap<string, Json>
 
 /** Matches `variable "name" {` or `locals {`. */
-const declarationHeader = /^[ \t]*(?:variable[ \t]+"([^"\n]+)"|(locals))[ \t]*\{/gm
+const declarationHeader = /^[ \t]*(?:variable[ \t]+"(?<variableName>[^"\n]+)"|locals)[ \t]*\{/gm
+/** Matches a text that is only one reference, such as `${var.values}`. */
+const soleReferencePattern = /^\$\{(?<name>(?:var|local)\.[\w-]+)\}$/
 
 /** Reads the default values of variables, and the locals of a Terraform file. */
-function readDeclaredDefaults(text: string): TerraformDefaults {
-  const defaults = new Map<string, Json>()
-  for (const { 0: header, 1: name, index } of text.matchAll(declarationHeader)) {
-    const { attributes = {} }: Partial<Body> = parseHclBody(text, index + header.length)?.body ?? {}
-    if (name === undefined)
-      for (const [key, value] of Object.entries(attributes)) defaults.set(`local.${key}`, value)
-    else if (attributes['default'] !== undefined) defaults.set(`var.${name}`, attributes['default'])
-    if (attributes['type'] === '${set(string)}') defaults.set(`set.var.${name}`, true)
+function readVariablesAndLocals(text: string): TerraformDefaults {
+  const valuesByName = new Map<string, Json>()
+  for (const header of text.matchAll(declarationHeader)) {
+    const bodyStart = header.index + header[0].length
+    const attributes = parseHclBody(text, bodyStart)?.body.attributes ?? {}
+    const variableName = header.groups?.['variableName']
+    const isLocalsBlock = variableName === undefined
+    if (isLocalsBlock) {
+      for (const [key, value] of Object.entries(attributes)) valuesByName.set(`local.${key}`, value)
+    } else if (attributes['default'] !== undefined) {
+      valuesByName.set(`var.${variableName}`, attributes['default'])
+    }
+    if (attributes['type'] === '${set(string)}') valuesByName.set(`set.var.${variableName}`, true)
   }
-  return defaults
+  return valuesByName
 }
 
 /** Reads the values of variables in a `.tfvars` file. */
@@ -41,9 +48,10 @@ const readTfvars = (text: string): TerraformDefaults =>
 const cache = new WeakMap<JsonObject, TerraformDefaults>()
 
 /**
- * Returns the variables of a Terraform text, from itself and the files next to it. `terraform.tfvars`
- * overrides defaults, and `*.auto.tfvars` override both in the order of their names. The `inputs` of a call
- * override all. Source: developer.hashicorp.com/terraform/language/values/variables.
+ * Returns the variables and locals of a Terraform text, from itself and the files next to it.
+ * `terraform.tfvars` overrides defaults, and `*.auto.tfvars` override both in the order of their names. The
+ * `inputs` of a module call override all. Source:
+ * developer.hashicorp.com/terraform/language/values/variables.
  */
 export function collectTerraformDefaults(
   text: string,
@@ -54,7 +62,7 @@ export function collectTerraformDefaults(
   const siblings = path === undefined ? [] : listSiblingFiles(otherFiles, path)
   const readSiblings = (
     namePattern: RegExp,
-    reader: typeof readDeclaredDefaults,
+    reader: typeof readVariablesAndLocals,
   ): readonly TerraformDefaults[] =>
     siblings
       .filter((file) => namePattern.test(file.name))
@@ -65,8 +73,8 @@ export function collectTerraformDefaults(
         return variables
       })
   const sources = [
-    ...readSiblings(/\.tf$/, readDeclaredDefaults),
-    readDeclaredDefaults(text),
+    ...readSiblings(/\.tf$/, readVariablesAndLocals),
+    readVariablesAndLocals(text),
     ...readSiblings(/(?:^|\/)terraform\.tfvars$/, readTfvars),
     ...readSiblings(/\.auto\.tfvars$/, readTfvars),
     new Map(Object.entries(inputs).map(([key, value]) => [`var.${key}`, value])),
@@ -83,30 +91,33 @@ export function readOnlyTfvarsFile(path: string, otherFiles: readonly JsonObject
   return file && !other ? readTfvars(file.text) : new Map()
 }
 
-/** A few rounds are enough: a local may refer to a variable, but a variable cannot refer to anything. */
-const maxSubstitutionRounds = 3
-
 /**
- * Fills in the locals and variables that stand for the whole `values` list of a release, or for a whole item
- * of it. Single values remain placeholders, so that an update of the file does not replace them.
- * @param usedNames collects the variables that were used
+ * Replaces a reference that stands for a whole value, or for a whole item of a list: `values = var.values` or
+ * `values = [local.base]`. References deeper inside stay placeholders, so that writing the values back to the
+ * file keeps them.
+ * @param usedNames receives the names of the variables that were filled in
  */
 export function fillTerraformValuesList(
-  raw: Json,
-  getDefaults: () => TerraformDefaults,
-  usedNames: Set<string>,
+  expression: Json,
+  getKnownValues: () => TerraformDefaults,
+  usedNames = new Set<string>(),
 ): Json {
-  const fill = (value: Json): Json => {
-    const name = typeof value === 'string' ? /^\$\{((?:var|local)\.[\w-]+)\}$/.exec(value)?.[1] : undefined
-    const defaultValue = name === undefined ? null : (getDefaults().get(name) ?? null)
-    // An empty default only makes the variable optional.
-    if (name === undefined || defaultValue === null || Object.keys(defaultValue).length === 0) return value
+  const resolve = (value: Json): Json => {
+    const name = typeof value === 'string' ? soleReferencePattern.exec(value)?.groups?.['name'] : undefined
+    if (name === undefined) return value
+    const knownValue = getKnownValues().get(name) ?? null
+    // An empty default only makes the variable optional. Numbers and booleans have no keys, so they count as
+    // empty.
+    if (knownValue === null || Object.keys(knownValue).length === 0) return value
     usedNames.add(name)
-    return defaultValue
+    return knownValue
   }
-  const list = fill(raw)
-  return Array.isArray(list) ? (list as readonly Json[]).map(fill) : list
+  const resolvedValue = resolve(expression)
+  return Array.isArray(resolvedValue) ? (resolvedValue as readonly Json[]).map(resolve) : resolvedValue
 }
+
+/** A local may refer to a variable or to another local. Longer chains than this stay unresolved. */
+const maxSubstitutionRounds = 3
 
 /**
  * Fills the known variables into a text, and returns it with their names. Maps and lists are not filled in.
@@ -117,7 +128,7 @@ export function fillTerraformVariables(
 ): { readonly text: string; readonly names: readonly string[] } {
   const names: string[] = []
   let filled = text
-  for (let step = 0; step < maxSubstitutionRounds; step++)
+  for (let round = 0; round < maxSubstitutionRounds; round++)
     filled = filled.replaceAll(/\$\{((?:var|local)\.[\w-]+)\}/g, (match, name: string) => {
       const value = defaults.get(name) ?? null
       if (value === null || typeof value === 'object') return match

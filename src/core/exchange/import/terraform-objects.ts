@@ -52,7 +52,7 @@ function toKubernetesObject(
   const getField = (name: string): Json => get(fields, [name]) ?? null
   const helmRelease = {
     chart: { name: getField('chartName'), version: getField('chartVersion') },
-    values: fillTerraformValuesList(getField('values'), getDefaults, new Set()),
+    values: fillTerraformValuesList(getField('values'), getDefaults),
   }
   return {
     apiVersion,

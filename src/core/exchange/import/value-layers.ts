@@ -29,14 +29,18 @@ export type ReleaseReader = (
 export const reportUnreadableObject = ({ document }: PlacedObject, problem: string): ImportFailure =>
   createImportFailure('unreadable', problem, document.line + 1)
 
+/**
+ * Values that the reader has decoded itself, because the object stores them in another form, such as base64.
+ */
+interface DecodedValues {
+  readonly computed: JsonObject
+}
+
 /** The values of a release, in the order in which its tool merges them: later ones win. */
 export interface ValueLayers {
   readonly baseValues?: JsonObject
-  /**
-   * The values that the object itself contains. `path` leads from the object to a map or a YAML string. If
-   * they are stored in another form, such as base64, the reader passes them as `computed`.
-   */
-  readonly mainValues: { readonly path: Path } | { readonly computed: JsonObject }
+  /** The values that the object itself contains. `path` leads from the object to a map or a YAML string. */
+  readonly mainValues: { readonly path: Path } | DecodedValues
   readonly overridingValues?: JsonObject
   readonly setOptions?: readonly SetOption[]
 }
@@ -60,6 +64,7 @@ export function buildRelease(
   if (!mainLayer.ok) return mainLayer
   const mergedLayers = mergeValues(mergeValues(baseValues, mainLayer.values), overridingValues)
   const { values, notes: setNotes } = applySetOptions(mergedLayers, setOptions)
+  // An excerpt lacks the outer levels of its object, so it does not define the release.
   const isWholeObject = missingLevels === 0
   return {
     ...release,
@@ -98,10 +103,13 @@ function readMainLayer(
   return readInlineValues(valuesPath, document, root) ?? emptyLayer
 }
 
+/** Matches a text that is only `{{ values }}` or `${VALUES}`. */
+const solePlaceholderPattern = /^(?:\{\{[^\n]*\}\}|\$\{[^{}\n]*\})$/
+
 /** Returns the placeholder if one stands for all values, as in `values: '{{values}}'`. */
 function findValuesPlaceholder(root: Json, valuesPath: Path): string | null {
   const text = readNonEmptyText(root, valuesPath)?.trim() ?? ''
-  return /^(?:\{\{[^\n]*\}\}|\$\{[^{}\n]*\})$/.test(text) ? text : null
+  return solePlaceholderPattern.test(text) ? text : null
 }
 
 /** For these kinds, we can write a map of values into the object even if it has none yet. */
@@ -132,12 +140,9 @@ function readInlineValues(
       origin: createOrigin(path, document),
     }
   if (Array.isArray(value) && value.length > 0) {
-    const line = document.line + (createYamlLocator(document.text)(path)?.startLine ?? 1)
-    return createImportFailure(
-      'unreadable',
-      t`${path.slice(-2).join('.')} is a list, but must be a map of settings. Remove the "-".`,
-      line,
-    )
+    const lineInDocument = createYamlLocator(document.text)(path)?.startLine ?? 1
+    const message = t`${formatFieldName(path)} is a list, but must be a map of settings. Remove the "-".`
+    return createImportFailure('unreadable', message, document.line + lineInDocument)
   }
   if (typeof value !== 'string') return null
   const parsed = readTemplatedValues(value)
@@ -149,39 +154,43 @@ function readInlineValues(
       valuesText: parsed.text,
       origin: { text: parsed.text, at: [], ...textStart },
     }
-  const name = path.slice(-2).join('.')
-  return createImportFailure(
-    'unreadable',
-    t`The text in ${name}: ${getYamlErrorReason(parsed)}`,
-    textStart.line + parsed.line,
-    textStart.column + parsed.column,
-  )
+  const message = t`The text in ${formatFieldName(path)}: ${getYamlErrorReason(parsed)}`
+  // The start counts from 0 and the error from 1, so their sums count from 1.
+  const errorLine = textStart.line + parsed.line
+  const errorColumn = textStart.column + parsed.column
+  return createImportFailure('unreadable', message, errorLine, errorColumn)
 }
 
+/** Names a field by its last two keys, such as `helm.values`. */
+const formatFieldName = (path: Path): string => path.slice(-2).join('.')
+
 /**
- * Finds where a string with YAML begins in the document. Usually its lines follow the key's line and are
- * indented.
+ * Finds the line and column, both from 0, at which a string with YAML begins in the imported text. Usually
+ * its lines follow the key's line and are indented.
  */
 function locateStringValue(
   text: string,
   path: Path,
   document: SourceDocument,
 ): Pick<TextOrigin, 'line' | 'column'> {
-  const { startLine: keyLine, endLine } = createYamlLocator(document.text)(path) ?? {
-    startLine: 1,
-    endLine: 1,
-  }
-  const lines = text.split('\n')
-  const firstIndex = lines.findIndex((line) => line.trim() !== '')
+  const { startLine, endLine } = createYamlLocator(document.text)(path) ?? { startLine: 1, endLine: 1 }
+  const keyLineIndex = startLine - 1
+  const stringLines = text.split('\n')
+  const leadingBlankLineCount = stringLines.findIndex((line) => line.trim() !== '')
+  const firstLine = stringLines[leadingBlankLineCount] ?? ''
+  const firstContent = firstLine.trim()
+
+  // Look for that content in the lines below the key.
   const documentLines = splitLinesCached(document.text)
-  const firstContent = (lines[firstIndex] ?? '').trim()
-  // Look for the string's first line in the document. `keyLine` counts from 1, so it is the index of the next
-  // line.
-  let matchIndex = keyLine
-  while (matchIndex < endLine && documentLines[matchIndex]?.trim() !== firstContent) matchIndex++
-  // A quoted string starts on the key's own line.
-  if (matchIndex === endLine) return { line: document.line + keyLine - 1, column: 0 }
-  const column =
-    (documentLines[matchIndex] ?? '').indexOf(firstContent) - (lines[firstIndex] ?? '').search(/\S/)
-  return { line: document.line + matchIndex - firstIndex, column }
+  let lineIndex = keyLineIndex + 1
+  while (lineIndex < endLine && documentLines[lineIndex]?.trim() !== firstContent) lineIndex++
+  const startsOnKeyLine = lineIndex === endLine
+  if (startsOnKeyLine) return { line: document.line + keyLineIndex, column: 0 }
+
+  const indentInDocument = (documentLines[lineIndex] ?? '').indexOf(firstContent)
+  const indentInString = firstLine.search(/\S/)
+  return {
+    line: document.line + lineIndex - leadingBlankLineCount,
+    column: indentInDocument - indentInString,
+  }
 }

@@ -260,7 +260,7 @@ function parseShellAssignments(
         isAppended: plus === '+',
       })
     } else {
-      const { words: items, end } = readShellWords(text, position, true)
+      const { words: items, end } = readShellWords(text, position, { isArray: true })
       const words =
         text.charAt(end) === ')'
           ? items.flatMap((item) => expandShellArguments(item, variables))

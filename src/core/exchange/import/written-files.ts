@@ -158,7 +158,7 @@ function buildFile(lines: readonly string[], openFile: OpenFile, closingLine = '
       .map((fileLine) => fileLine.slice(indent))
       .map(
         (fileLine) =>
-          `${isExpanded ? expandShellVariables(fileLine, variables, false) : fillTemplateTags(fileLine, variables)}\n`,
+          `${isExpanded ? expandShellVariables(fileLine, variables, { isFileContent: true }) : fillTemplateTags(fileLine, variables)}\n`,
       )
       .join(''),
     indent,

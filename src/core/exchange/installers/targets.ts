@@ -8,15 +8,11 @@ import {
   privateFolder,
   addPrivateIgnoreFile,
 } from './shared/private-files.ts'
-import {
-  listReleaseNotes,
-  type Target,
-  type TargetInput,
-  type TargetResult,
-  buildTargetValues,
-} from './shared/target.ts'
+import { type Target, type TargetInput, type TargetResult } from './shared/target.ts'
 import { helmTool } from './helm/index.ts'
 import { tools } from './tools.ts'
+import { listReleaseNotes } from './shared/install-warnings.ts'
+import { buildTargetValues } from './shared/download-values.ts'
 
 // Lists the targets: the formats in which a user can download a virtual cluster, such as a Flux HelmRelease
 // or plain manifests. A fleet is several virtual clusters that share their values.

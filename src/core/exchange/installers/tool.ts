@@ -4,8 +4,9 @@ import type { InstallerOperations } from './shared/operations.ts'
 import type { Target } from './shared/target.ts'
 
 /**
- * Everything that we know about a tool that installs releases. Plans, rules and the page read these fields
- * instead of comparing tool IDs. Only code that parses the files of one tool asks for its ID.
+ * Everything that we know about an installer, such as Helm or Flux. The inherited fields describe its files
+ * and how to install them. Plans, rules and the page read these fields instead of comparing IDs. Only code
+ * that parses the files of one installer asks for its ID.
  */
 export interface Tool extends Omit<Target, 'title'> {
   readonly names: ToolNames

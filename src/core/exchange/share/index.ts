@@ -1,34 +1,17 @@
-// Entry point for sharing configurations in links: it encodes a config as a URL fragment, and decodes it
-// again. A link stores only what differs from a base config, under one-letter keys (see `partNames`).
-import type * as z from 'zod/mini'
+// Entry point for sharing configurations in links: it encodes a config as a URL fragment, without its
+// secrets. A link stores only what differs from a base config, under one-letter keys (see `toSparseConfig`).
 import { t } from '../../../i18n/index.ts'
-import { minors } from '../../chart/catalog/catalog.ts'
-import { noPresetStart, type Cluster, type Config, type PreviousRelease, type Release } from '../../config.ts'
-import { compareMinors, isPackageId } from '../../text/formats/minor.ts'
+import { type Config, type PreviousRelease } from '../../config.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { reviseText } from '../../revise-text.ts'
-import { formatPath, equals } from '../../text/values/tree.ts'
+import { equals } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import { findOmittedSecrets } from '../../text/values/placeholders.ts'
-import {
-  linkCodecs,
-  linkLimits,
-  writeFragment,
-  type LinkBase,
-  type LinkPlace,
-  type SparseConfig,
-} from './codecs.ts'
-import {
-  describeMissing,
-  normalizeMissingContent,
-  type MissingContent,
-  reduceToAddress,
-  findStillMissingContent,
-} from './address.ts'
-import { areValuesWithinLimits, noteLimits, sparseSchema } from './config-schema.ts'
+import { linkLimits, writeFragment, type LinkBase, type LinkPlace, type SparseConfig } from './codecs.ts'
+import { reduceToAddress, findStillMissingContent } from './address.ts'
+import { noteLimits, sparseSchema } from './config-schema.ts'
 import { hideSecrets, redact, redactConfig, type Omission } from '../../cluster/secrets/redact.ts'
-import { listCurrentMarks, createNotSecretMark, redactMarks } from '../../cluster/secrets/marks.ts'
-import { restoreMarks } from '../../cluster/secrets/stored-marks.ts'
+import { listCurrentMarks, redactMarks } from '../../cluster/secrets/marks.ts'
+export { type DecodedLink, decodeLink, type LinkProblem } from './decode-link.ts'
 export { noteLimits } from './config-schema.ts'
 export {
   hideSecrets,
@@ -41,171 +24,6 @@ export {
 export { listCurrentMarks, createNotSecretMark } from '../../cluster/secrets/marks.ts'
 export { secretPlaceholder } from '../../text/values/placeholders.ts'
 
-/**
- * Returns the chart minor version itself if it is offered, else the next later one, else the newest; null if
- * none is offered.
- */
-function findNearestMinor(minor: string, offeredMinors: readonly string[]): string | null {
-  // Packages are not offered by the wizard: the link's recipient has to provide them.
-  if (offeredMinors.includes(minor) || isPackageId(minor)) return minor
-  const sorted = offeredMinors.toSorted(compareMinors)
-  return sorted.find((candidate) => compareMinors(candidate, minor) > 0) ?? sorted.at(-1) ?? null
-}
-
-/** Why a link cannot be opened. */
-export type LinkProblem = 'not-a-link' | 'too-long' | 'unknown-codec' | 'damaged' | 'invalid'
-
-export type DecodedLink =
-  | {
-      readonly ok: true
-      readonly config: Config
-      /** The place in the wizard that the link opens. */
-      readonly place: LinkPlace
-      /** The sender's note, which is untrusted plain text. Unset if there is none. */
-      readonly note?: string
-      /**
-       * Set if the link was copied from the address bar, and lacks a part of the configuration. `notes` says
-       * so, too.
-       */
-      readonly missing?: MissingContent
-      /** One sentence for each difference from the original configuration. */
-      readonly notes: readonly string[]
-    }
-  | { readonly ok: false; readonly problem: LinkProblem; readonly message: string }
-
-/** Names of a link's parts in messages. */
-const partNames: Readonly<Record<string, () => string>> = {
-  c: () => t`chart version`,
-  r: () => t`release`,
-  k: () => t`host cluster`,
-  v: () => t`values`,
-  m: () => t`silenced rules`,
-  p: () => t`step`,
-  n: () => t`note`,
-}
-/** Number of secrets named in a note; others are counted. */
-const maxNamedSecrets = 3
-
-const createFailure = (problem: LinkProblem, message: string): DecodedLink => ({
-  ok: false,
-  problem,
-  message,
-})
-
-/**
- * Returns the config of a link, written with any codec. A chart version that is not offered is replaced by
- * the next later one, which `notes` mentions. Length, decompressed size, depth and node count are limited,
- * and the schema is strict. Never throws.
- */
-export function decodeLink(
-  fragment: string,
-  base: LinkBase,
-  offeredMinors: readonly string[] = minors,
-): DecodedLink {
-  if (fragment.length > linkLimits.fragment)
-    return createFailure(
-      'too-long',
-      t`The link is longer than ${linkLimits.fragment} characters, so it was not opened.`,
-    )
-  // A fragment has the form `VERSION.PAYLOAD`.
-  const [, version, payload = ''] = /^(\d{1,9})\.(.*)$/s.exec(fragment) ?? []
-  if (version === undefined) return createFailure('not-a-link', t`This address contains no configuration.`)
-  const codec = linkCodecs.find((candidate) => candidate.version === version)
-  if (!codec)
-    return createFailure(
-      'unknown-codec',
-      t`The link has format ${version}, which this version of the wizard does not support. Reload the page to update it.`,
-    )
-  const json = codec.read(payload)
-  if (json === undefined)
-    return createFailure(
-      'damaged',
-      t`The link is damaged or incomplete. Copy it again, or ask the sender for a new one.`,
-    )
-  return restoreConfig(json, base, offeredMinors)
-}
-
-function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly string[]): DecodedLink {
-  const result = sparseSchema.safeParse(json)
-  if (!result.success) return createFailure('invalid', describeSchemaIssue(result.error.issues[0]))
-  const {
-    c: linkChart,
-    r: releaseFields,
-    k: clusterFields,
-    v: linkValues = {},
-    m: mutes = {},
-    s: notSecretPaths = [],
-    p: place = {},
-    n: { note = '', file = '' } = {},
-    x: missingContent,
-  } = result.data
-  const chart = findNearestMinor(linkChart, offeredMinors)
-  if (chart === null) return createFailure('invalid', t`No available chart version can open this link.`)
-  // A link has either the values, or a whole values file with its comments.
-  const parsed = file === '' ? { ok: true as const, values: linkValues } : readValues(file)
-  if (!parsed.ok || !areValuesWithinLimits(parsed.values))
-    return createFailure('invalid', describeInvalidValues())
-  // The marks "Not a secret" are rebuilt from paths alone, so they can cover only values that the link
-  // contains anyway.
-  const notSecret = notSecretPaths.flatMap((path) => createNotSecretMark(parsed.values, path) ?? [])
-  const config = restoreMarks({
-    chart,
-    release: { ...base.release, ...releaseFields } as Release,
-    cluster: { ...base.cluster, ...clusterFields } as Cluster,
-    host: null,
-    overrides: parsed.values,
-    text: file,
-    invalidText: null,
-    mutes,
-    confirmedChecks: [],
-    start: noPresetStart,
-    aside: [],
-    ...(notSecret.length > 0 && { notSecret }),
-  })
-  const missing = missingContent && normalizeMissingContent(missingContent)
-  return {
-    ok: true,
-    config,
-    place: place as LinkPlace,
-    ...(note.trim() && { note: note.trim() }),
-    ...(missing && { missing }),
-    notes: [
-      ...(missing ? describeMissing(missing, config) : []),
-      ...explainChartChange(linkChart, chart),
-      ...explainOmittedSecrets(config),
-    ],
-  }
-}
-
-const describeInvalidValues = (): string =>
-  t`The link was not opened: its values are not a map, or are too large or too deeply nested.`
-
-/** Names the invalid part. Keys of the values are not repeated, because they come from a stranger. */
-function describeSchemaIssue(issue: z.core.$ZodIssue | undefined): string {
-  const [part, ...innerPath] = issue?.path.map(String) ?? []
-  const name = part === undefined || !Object.hasOwn(partNames, part) ? undefined : partNames[part]?.()
-  if (name === undefined) return t`The link does not contain a valid configuration.`
-  if (part === 'v') return describeInvalidValues()
-  // The inner key of the silenced rules (`m`) is not named either, because the sender has chosen it.
-  const where = part === 'm' || innerPath.length === 0 ? '' : ` (${innerPath[0] ?? ''})`
-  return t`The link was not opened: invalid ${name}${where}.`
-}
-
-function explainChartChange(requestedChart: string, openedChart: string): readonly string[] {
-  if (requestedChart === openedChart) return []
-  return [
-    t`The link is for chart ${requestedChart}, which is not available here. It was opened with ${openedChart}; findings list settings that this version lacks.`,
-  ]
-}
-
-function explainOmittedSecrets({ overrides }: Config): readonly string[] {
-  const paths = findOmittedSecrets(overrides)
-  if (paths.length === 0) return []
-  const list = paths.slice(0, maxNamedSecrets).map((path) => formatPath(path))
-  if (paths.length > maxNamedSecrets) list.push(t`${paths.length - maxNamedSecrets} more`)
-  return [t`Secrets were replaced in the link. Fill them in: ${list.join(', ')}.`]
-}
-
 const omitIfEmpty = (map: JsonObject): JsonObject | undefined =>
   Object.keys(map).length > 0 ? map : undefined
 
@@ -216,27 +34,26 @@ function findDifferences(value: object, base: object): JsonObject | undefined {
 }
 
 /**
- * Returns the content of a link for a config: the differences from the base. `notes` has the note of the
- * sender and the file with comments.
+ * Returns the content of a link for a config: the differences from the base. `extras` can have the sender's
+ * `note`, and the values `file` with its comments, which then replaces the values.
  */
 export function toSparseConfig(
   config: Config,
   base: LinkBase,
   place: LinkPlace,
-  notes: JsonObject = {},
+  extras: JsonObject = {},
 ): SparseConfig {
-  // A path is repeated for each marked part of its text, which `restoreMarks` counts.
+  // The user can mark parts of a value as "Not a secret". Its path is listed once for each marked part,
+  // because decoding counts them.
   const notSecretPaths = listCurrentMarks(config).map(({ path }) => path)
-  // The keys are r: release, k: host cluster, v: values, m: silenced rules, s: "Not a secret", p: place, n:
-  // notes.
   const parts = {
     r: findDifferences(config.release, base.release),
     k: findDifferences(config.cluster, base.cluster),
-    v: Object.hasOwn(notes, 'file') ? undefined : omitIfEmpty(config.overrides),
+    v: Object.hasOwn(extras, 'file') ? undefined : omitIfEmpty(config.overrides),
     m: omitIfEmpty(config.mutes),
     s: notSecretPaths.length > 0 ? notSecretPaths : undefined,
     p: findDifferences(place, {}),
-    n: omitIfEmpty(notes),
+    n: omitIfEmpty(extras),
   }
   return { c: config.chart, ...Object.fromEntries(Object.entries(parts).filter(([, part]) => part)) }
 }
@@ -262,21 +79,27 @@ export interface EncodedLink {
   readonly obstacle: string | null
 }
 
-/** Returns the installed release without the user's own file, which is long and may contain anything. */
-function removeUserFile(previous: PreviousRelease): PreviousRelease {
+/**
+ * Returns the running release without its label and the user's own file, which is long and may contain
+ * anything.
+ */
+function removeFileAndLabel(previous: PreviousRelease): PreviousRelease {
   const { file: _, label: __, ...rest } = previous
   return rest
 }
 
 /** Returns the config with its secrets replaced by placeholders, and the list of those secrets. */
-function removeSecrets(config: Config): { readonly config: Config; readonly omitted: readonly Omission[] } {
+function redactLinkContent(config: Config): {
+  readonly config: Config
+  readonly omitted: readonly Omission[]
+} {
   const { previous } = config.cluster
   const marks = listCurrentMarks(config)
   const redactedOverrides = redact(config.overrides, config.notSecret)
   const redactedRunningValues = previous && redact(previous.values, marks)
   const reasons = Object.entries(config.mutes).map(([rule, reason]) => ({
     rule,
-    ...hideInProse(reason, ['mutes', rule], config),
+    ...redactProse(reason, ['mutes', rule], config),
   }))
   return {
     config: {
@@ -288,7 +111,7 @@ function removeSecrets(config: Config): { readonly config: Config; readonly omit
         previous:
           previous &&
           redactedRunningValues &&
-          removeUserFile({ ...previous, values: redactedRunningValues.values }),
+          removeFileAndLabel({ ...previous, values: redactedRunningValues.values }),
       },
       mutes: Object.fromEntries(reasons.map(({ rule, text }) => [rule, text])),
     },
@@ -307,17 +130,19 @@ function removeSecrets(config: Config): { readonly config: Config; readonly omit
  * Hides secrets in a text that the user wrote about the values, such as the note. This includes a bare copy
  * of a password from the new or the running values, as in "we rotate hunter2x soon".
  */
-function hideInProse(
+function redactProse(
   input: string,
   path: Path,
   { overrides, cluster }: Config,
 ): { readonly text: string; readonly omitted: readonly Omission[] } {
   const text = hideSecrets(input, [overrides, cluster.previous?.values ?? {}])
+  // `hideSecrets` gives no reason, so the text is also redacted as if it were a value.
   const [omission] = redact({ note: input }).omitted
-  return { text, omitted: text === input ? [] : [{ path, reason: omission?.reason ?? 'name says secret' }] }
+  if (text === input) return { text, omitted: [] }
+  return { text, omitted: [{ path, reason: omission?.reason ?? 'name says secret' }] }
 }
 
-function findObstacle(sparse: SparseConfig, fragment: string): string | null {
+function describeExceededLimit(sparse: SparseConfig, fragment: string): string | null {
   if (fragment.length > linkLimits.fragment)
     return t`The link has ${fragment.length} characters; the limit is ${linkLimits.fragment}.`
   return sparseSchema.safeParse(sparse).success
@@ -346,8 +171,8 @@ export function encodeLink(
   place: LinkPlace = {},
   { note: senderNote = '', withComments = false }: SenderNotes = {},
 ): EncodedLink {
-  const { config: safeConfig, omitted } = removeSecrets(config)
-  const { text, omitted: omittedFromNote } = hideInProse(senderNote.trim(), ['note'], config)
+  const { config: safeConfig, omitted } = redactLinkContent(config)
+  const { text, omitted: omittedFromNote } = redactProse(senderNote.trim(), ['note'], config)
   const note = text.slice(0, noteLimits.note)
   const file = withComments ? buildSharedFile(config, safeConfig.overrides) : null
   const missing = findStillMissingContent(config)
@@ -361,7 +186,7 @@ export function encodeLink(
     fragment,
     omitted: [...omitted, ...omittedFromNote],
     hasComments: file !== null,
-    obstacle: findObstacle(sparse, fragment),
+    obstacle: describeExceededLimit(sparse, fragment),
   }
 }
 
@@ -372,9 +197,9 @@ export function encodeLink(
 export function encodeAddress(config: Config, base: LinkBase): string | null {
   const { safe, missing } = reduceToAddress(config)
   const sparse = {
-    ...toSparseConfig(removeSecrets(safe).config, base, {}),
+    ...toSparseConfig(redactLinkContent(safe).config, base, {}),
     ...(missing && { x: { ...missing } }),
   }
   const fragment = writeFragment(sparse)
-  return findObstacle(sparse, fragment) === null ? fragment : null
+  return describeExceededLimit(sparse, fragment) === null ? fragment : null
 }

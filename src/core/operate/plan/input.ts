@@ -13,9 +13,9 @@ import type { JsonObject } from '../../text/json.ts'
 import { type RunbookFacts, collectRunbookFacts } from '../runbook/runbook-context.ts'
 import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 
-// The types that all parts of an upgrade plan share, and helpers that read the plan's input. A state is a
-// chart version with its values and rendered objects. A plan leads from the running state (`from`) to the new
-// one (`to`), through intermediate versions if necessary.
+// The types that all parts of an upgrade plan share, and helpers that read the plan's input. A plan leads
+// from the running state (`from`) to the new one (`to`), through intermediate versions if necessary. Each
+// state is a `RenderedRelease`: a chart version with its values and rendered objects.
 
 /** A step of the plan. `edits` is set if the step corrects the new values. */
 export interface PlanStep extends RunbookSection {
@@ -39,11 +39,11 @@ export interface PlanFile {
 export interface InputFiles {
   /** No step writes to any of these. */
   readonly all: readonly string[]
-  /** The file with the running state, if the tool can take it as it is. */
+  /** The file with the running state, if the installer can apply it unchanged. */
   readonly running?: string | undefined
-  /** The same for the new state. */
+  /** The file with the new state, if the installer can apply it unchanged. */
   readonly wanted?: string | undefined
-  /** The file with the secret values, which commands pass after `wanted`. */
+  /** The file with the secret values, which commands pass after `newStateFile`. */
   readonly secrets?: string | undefined
 }
 
@@ -57,7 +57,7 @@ export interface LockedChart {
 
 /** The change to the user's own files for one upgrade. */
 export interface FilePatch {
-  /** The file for `git apply`; null if the reader has to follow `instructions`. */
+  /** The file for `git apply`; null if the user has to follow `instructions`. */
   readonly name: string | null
   /** The files that change. */
   readonly files: readonly string[]
@@ -71,13 +71,14 @@ export interface FilePatch {
 }
 
 export interface PlanInput {
-  /** The new configuration, with the running release. */
+  /** The new configuration. Its `cluster.previous` describes the running release. */
   readonly config: Config
   readonly from: RenderedRelease
   readonly to: RenderedRelease
-  /** The new chart, with the running one and those between them. */
+  /** The new chart. Its fields also hold the running chart and the versions between the two. */
   readonly chart: LoadedChart
   readonly installer: Installer
+  /** Faster implementations of the encodings that rendering the chart needs. */
   readonly codec?: FastEncodings | undefined
   /** The date and the team's rules with which a state is linted. */
   readonly environment?: (state: RenderedRelease) => DeriveEnvironment
@@ -97,7 +98,7 @@ export interface PlanInput {
    * plan has no commands.
    */
   readonly effectsOfFiles?: readonly ChangeEffect[]
-  /** Returns the instructions with which the reader gets the files that the plan adds. */
+  /** Returns the instructions with which the user gets the files that the plan adds. */
   readonly saveFiles?: (files: readonly PlanFile[]) => readonly RunbookBlock[]
 }
 
@@ -211,15 +212,17 @@ export function collectStateFacts(
 ): RunbookFacts | null {
   const { config, from } = input
   if (from.deploymentMode) return null
-  const printedState = renderPrintedState(input, state, release)
-  const { catalog, overrides, topology } = printedState
+  const stateForCommands = renderPrintedState(input, state, release)
+  const { catalog, overrides, topology } = stateForCommands
   const installer = getPrintedInstaller(input)
   const isPaused = getInstallerOperations(installer).automation?.isPause === true
-  // The runbook reads the installer from `previous`, the running release, so that must exist.
-  const previous = { chart: from.catalog.minor, values: {}, ...config.cluster.previous, installer }
+  // The runbook reads the installer from `previous`, the running release, so a stand-in is needed if the
+  // config has none.
+  const standInForPrevious = { chart: from.catalog.minor, values: {} }
+  const previous = { ...standInForPrevious, ...config.cluster.previous, installer }
   return collectRunbookFacts({
     config: { ...config, release, cluster: { ...config.cluster, previous }, chart: catalog.minor, overrides },
-    view: { ...printedState, findings: [], checks: [] },
+    view: { ...stateForCommands, findings: [], checks: [] },
     catalog,
     topology,
     isPaused,

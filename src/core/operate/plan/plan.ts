@@ -54,9 +54,9 @@ export interface Plan {
   readonly shownSteps: readonly PlanStep[]
   /** The upgrades to intermediate versions, if any. */
   readonly intermediate: readonly IntermediateUpgrade[]
-  /** The upgrades that the steps make, in order; none if there is no plan. */
+  /** The upgrades that the steps make, in order; none if the change is blocked. */
   readonly upgrades: readonly PlannedUpgrade[]
-  /** The files for values that the user has in no file yet. */
+  /** The new files that the user must save, because none of theirs has the values of an upgrade. */
   readonly files: readonly PlanFile[]
   /** The new state after all corrections. */
   readonly to: RenderedRelease
@@ -83,61 +83,78 @@ type PlanWithoutSteps = Omit<Plan, 'steps' | 'shownSteps'>
  * plan has no commands.
  */
 export function buildPlan(input: PlanInput): Plan {
-  const { from, to } = input
-
-  // 1. Find the versions that lie between the running and the new chart.
-  const intermediate = listIntermediateUpgrades(input)
-  const intermediateStates = intermediate.map((upgrade) => upgrade.to)
-  const beforeLastUpgrade = intermediateStates.at(-1) ?? from
-  const needsHostVersion =
-    intermediate.some((upgrade) => dependsOnGuessedHostVersion(upgrade.from, upgrade.to)) ||
-    dependsOnGuessedHostVersion(beforeLastUpgrade, to)
-  const findings = findNewFindings(input, to, intermediateStates)
-  const emptyPlan: PlanWithoutSteps = {
-    intermediate,
-    upgrades: [],
-    files: [],
-    to,
-    effects: [],
-    conditions: [],
-    findings,
-    dependsOnHostVersion: needsHostVersion,
-  }
-
-  // 2. Stop if the new files or an intermediate version make the change impossible.
-  const blockedPlan = findBlockedPlan(input, emptyPlan)
+  const draft = draftPlan(input)
+  const blockedPlan = findBlockedPlan(input, draft)
   if (blockedPlan) return blockedPlan
 
-  // 3. Correct the new values, and stop if problems remain.
-  const { correctionSteps, lastUpgrade, remainingErrors } = correctNewValues(input, beforeLastUpgrade)
-  const correctedPlan = { ...emptyPlan, to: lastUpgrade.to, effects: lastUpgrade.effects }
-  const invalidValuesSteps = buildInvalidValuesSteps(beforeLastUpgrade, to, findings.errors, correctionSteps)
-  // `open` has the harmful effects that no correction of the values removes.
-  if (lastUpgrade.open.length > 0 || remainingErrors.length > 0)
-    return withSteps(correctedPlan, [
-      ...buildMigrationSteps(input),
-      ...invalidValuesSteps,
-      ...correctionSteps,
-      ...buildDigestSteps(input, [lastUpgrade.to]),
-      ...buildDeadEndSteps(lastUpgrade.to, lastUpgrade.open, remainingErrors),
-    ])
+  const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, draft.intermediate)
+  const correctedValues = correctNewValues(input, stateBeforeLastUpgrade)
+  const { correctionSteps, lastUpgrade, remainingErrors } = correctedValues
+  const { to: correctedState, open: unavoidableEffects } = lastUpgrade
+  const correctedDraft = { ...draft, to: correctedState, effects: lastUpgrade.effects }
+  const invalidValuesSteps = buildInvalidValuesSteps(
+    stateBeforeLastUpgrade,
+    input.to,
+    draft.findings.errors,
+    correctionSteps,
+  )
 
-  // 4. List the upgrades, and choose the file that each one applies.
-  const isUnchanged = isSameRenderedRelease(beforeLastUpgrade, lastUpgrade.to)
-  const statesToApply = isUnchanged ? intermediateStates : [...intermediateStates, lastUpgrade.to]
-  const files = chooseStateFiles(input, statesToApply, correctionSteps.length > 0)
-  const lastChartUpgrade = isUnchanged ? null : analyseUpgrade(beforeLastUpgrade, lastUpgrade.to)
-  const requiredUpgrades = planChartUpgrades(input, intermediate, lastChartUpgrade, files)
-  const upgrades = [
-    ...requiredUpgrades,
-    ...planLaterKubernetesUpgrades(input, lastUpgrade, isUnchanged, requiredUpgrades.at(-1)?.file),
-  ]
-  if (upgrades.length === 0)
-    return withSteps(correctedPlan, [...buildMigrationSteps(input), ...correctionSteps])
+  const hasUnfixableProblems = unavoidableEffects.length > 0 || remainingErrors.length > 0
+  if (!hasUnfixableProblems) return addUpgrades(input, correctedDraft, correctedValues, invalidValuesSteps)
+  return completePlan(correctedDraft, [
+    ...buildMigrationSteps(input),
+    ...invalidValuesSteps,
+    ...correctionSteps,
+    ...buildDigestSteps(input, [correctedState]),
+    ...buildDeadEndSteps(correctedState, unavoidableEffects, remainingErrors),
+  ])
+}
 
-  // 5. Write the steps.
-  const conditions = from.deploymentMode ? [] : findNewHostChecks(input, lastUpgrade.to)
-  const migratedFile = intermediate.length > 0 ? findMigratedFile(input, files) : undefined
+/**
+ * Starts a plan with the versions between the running and the new chart, and the findings that the change
+ * adds.
+ */
+function draftPlan(input: PlanInput): PlanWithoutSteps {
+  const intermediateUpgrades = listIntermediateUpgrades(input)
+  const intermediateStates = intermediateUpgrades.map((upgrade) => upgrade.to)
+  const dependsOnHostVersion =
+    intermediateUpgrades.some((upgrade) => dependsOnGuessedHostVersion(upgrade.from, upgrade.to)) ||
+    dependsOnGuessedHostVersion(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.to)
+  return {
+    intermediate: intermediateUpgrades,
+    upgrades: [],
+    files: [],
+    to: input.to,
+    effects: [],
+    conditions: [],
+    findings: findNewFindings(input, input.to, intermediateStates),
+    dependsOnHostVersion,
+  }
+}
+
+/**
+ * Returns the state from which the upgrade to the new chart starts. Only upgrades of Kubernetes follow that
+ * one.
+ */
+const getStateBeforeLastUpgrade = (
+  input: PlanInput,
+  intermediateUpgrades: readonly IntermediateUpgrade[],
+): RenderedRelease => intermediateUpgrades.at(-1)?.to ?? input.from
+
+/** Completes a plan that nothing blocks, with its upgrades, their files, and all steps. */
+function addUpgrades(
+  input: PlanInput,
+  draft: PlanWithoutSteps,
+  correctedValues: CorrectedValues,
+  invalidValuesSteps: readonly PlanStep[],
+): Plan {
+  const { correctionSteps } = correctedValues
+  const { upgrades, files, isLastUpgradeEmpty } = planUpgrades(input, draft.intermediate, correctedValues)
+  if (upgrades.length === 0) return completePlan(draft, [...buildMigrationSteps(input), ...correctionSteps])
+
+  const newHostChecks = input.from.deploymentMode ? [] : findNewHostChecks(input, draft.to)
+  const migratedFile = draft.intermediate.length > 0 ? findMigratedFile(input, files) : undefined
+  const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
     // The added files are derived from the user's own file, so they are saved before that file changes.
     ...buildSaveFilesSteps(input, files.added),
@@ -145,30 +162,62 @@ export function buildPlan(input: PlanInput): Plan {
     ...invalidValuesSteps,
     // If only Kubernetes changes, the correction that keeps its running version is left out: the first
     // Kubernetes upgrade would replace it.
-    ...(isUnchanged ? [] : correctionSteps),
-    ...buildDigestSteps(
-      input,
-      upgrades.map((upgrade) => upgrade.to),
-    ),
-    ...buildPreparationSteps(input, upgrades, conditions),
+    ...(isLastUpgradeEmpty ? [] : correctionSteps),
+    ...buildDigestSteps(input, upgradedStates),
+    ...buildPreparationSteps(input, upgrades, newHostChecks),
     ...buildClusterSteps(input, upgrades),
   ]
-  const stepsForDisplay = input.patches ? allSteps : mergeUpgradesIntoTables(input, allSteps)
+  const hasPatchForEachUpgrade = input.patches !== undefined
+  const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
   return {
-    ...correctedPlan,
+    ...draft,
     upgrades,
     files: files.added,
-    conditions,
+    conditions: newHostChecks,
     steps: finishPlanSteps(input, allSteps),
     shownSteps: finishPlanSteps(input, stepsForDisplay),
   }
+}
+
+interface UpgradesWithFiles {
+  readonly upgrades: readonly PlannedUpgrade[]
+  readonly files: StateFiles
+  /**
+   * After their corrections, the new values change nothing, so that at most Kubernetes is left to upgrade.
+   */
+  readonly isLastUpgradeEmpty: boolean
+}
+
+/** Lists the upgrades of the chart and then of Kubernetes, and chooses the file that each one applies. */
+function planUpgrades(
+  input: PlanInput,
+  intermediateUpgrades: readonly IntermediateUpgrade[],
+  { correctionSteps, lastUpgrade }: CorrectedValues,
+): UpgradesWithFiles {
+  const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, intermediateUpgrades)
+  const correctedState = lastUpgrade.to
+  const isLastUpgradeEmpty = isSameRenderedRelease(stateBeforeLastUpgrade, correctedState)
+  const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
+  if (!isLastUpgradeEmpty) statesToApply.push(correctedState)
+  const hasCorrections = correctionSteps.length > 0
+  const files = chooseStateFiles(input, statesToApply, hasCorrections)
+
+  const lastChartUpgrade = isLastUpgradeEmpty ? null : analyseUpgrade(stateBeforeLastUpgrade, correctedState)
+  const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, lastChartUpgrade, files)
+  const kubernetesUpgrades = planLaterKubernetesUpgrades(
+    input,
+    lastUpgrade,
+    isLastUpgradeEmpty,
+    chartUpgrades.at(-1)?.file,
+  )
+  return { upgrades: [...chartUpgrades, ...kubernetesUpgrades], files, isLastUpgradeEmpty }
 }
 
 /**
  * Completes a plan that has no upgrades, so that its steps are the same for display and for machine-readable
  * output.
  */
-const withSteps = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => ({
+const completePlan = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => ({
   ...plan,
   steps,
   shownSteps: steps,
@@ -178,7 +227,7 @@ const withSteps = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => 
  * Lists the upgrades before the last one. A release before 0.20 is first upgraded to its converted values.
  */
 function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrade[] {
-  const conversion = input.isOld ? [planConversion(input.from)] : []
+  const conversion = input.isOld ? [planLegacyConversion(input.from)] : []
   const upgrades = planIntermediateUpgrades(input.from, input.to, {
     chart: input.chart,
     render: (chart, overrides) => renderState(input, chart, overrides),
@@ -188,10 +237,11 @@ function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrad
 }
 
 /**
- * Returns the upgrade of a release before 0.20 to its converted values. The old chart is not known, so only
- * the restart is certain.
+ * Returns the upgrade of a release before 0.20 to its converted values. The old chart is not known, so the
+ * converted state stands for both sides, and the only certain effect is that the API is away during the
+ * restart.
  */
-const planConversion = (state: RenderedRelease): IntermediateUpgrade => ({
+const planLegacyConversion = (state: RenderedRelease): IntermediateUpgrade => ({
   from: state,
   to: state,
   effects: [createEffect('api-away')],
@@ -200,16 +250,16 @@ const planConversion = (state: RenderedRelease): IntermediateUpgrade => ({
 })
 
 /** Returns a plan that only explains why the change cannot be made, or null if nothing blocks it so far. */
-function findBlockedPlan(input: PlanInput, emptyPlan: PlanWithoutSteps): Plan | null {
-  if (input.to.rejections.length > 0) return withSteps(emptyPlan, [buildRejectedValuesStep(input.to)])
+function findBlockedPlan(input: PlanInput, draft: PlanWithoutSteps): Plan | null {
+  if (input.to.rejections.length > 0) return completePlan(draft, [buildRejectedValuesStep(input.to)])
   if (input.effectsOfFiles?.length)
-    return withSteps(emptyPlan, input.effectsOfFiles.map(buildHarmfulFilesStep))
-  for (const { to, open: harmfulEffects } of emptyPlan.intermediate) {
+    return completePlan(draft, input.effectsOfFiles.map(buildHarmfulFilesStep))
+  for (const { to, open: unavoidableEffects } of draft.intermediate) {
     const errors = findAddedErrors(input, to)
-    if (harmfulEffects.length > 0 || errors.length > 0)
-      return withSteps(
-        { ...emptyPlan, effects: harmfulEffects },
-        buildDeadEndSteps(to, harmfulEffects, errors),
+    if (unavoidableEffects.length > 0 || errors.length > 0)
+      return completePlan(
+        { ...draft, effects: unavoidableEffects },
+        buildDeadEndSteps(to, unavoidableEffects, errors),
       )
   }
   return null
@@ -218,13 +268,12 @@ function findBlockedPlan(input: PlanInput, emptyPlan: PlanWithoutSteps): Plan | 
 /**
  * Lists the upgrades of Kubernetes that follow those of the chart. They are optional unless the new values
  * ask for them.
- * @param isUnchanged whether the corrected new values change nothing
  * @param file the file that the last chart upgrade applies
  */
 function planLaterKubernetesUpgrades(
   input: PlanInput,
   lastUpgrade: CorrectedValues['lastUpgrade'],
-  isUnchanged: boolean,
+  isLastUpgradeEmpty: boolean,
   file = getNewStateFile(input),
 ): readonly PlannedUpgrade[] {
   const { from, to } = input
@@ -238,7 +287,8 @@ function planLaterKubernetesUpgrades(
       (overrides) => renderWithOverrides(input, to, overrides),
       isTestedKubernetesVersion,
     )
-  const isRequired = isHeldBack && (isUnchanged || isKubernetesPinChanged(from, to))
+  // The user has asked for a newer Kubernetes if they changed its pinned version, or changed nothing else.
+  const isRequired = isHeldBack && (isLastUpgradeEmpty || isKubernetesPinChanged(from, to))
   const upgrades = planKubernetesStages(input, lastUpgrade.to, stages, file)
   return isRequired ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
 }

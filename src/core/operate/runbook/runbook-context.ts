@@ -18,8 +18,51 @@ import type { View } from '../../derive-values.ts'
 import { read } from '../../text/values/tree.ts'
 
 // A runbook has the commands to install, back up, upgrade and repair one virtual cluster, with its real
-// names. This file collects those names and other facts (`RunbookFacts`) from the rendered manifests, and has
-// the helpers that read them.
+// names. This file collects those names (`RunbookContext`) from the rendered manifests, and has the helpers
+// that read them.
+
+/** Input for the runbook. */
+export interface RunbookInput {
+  readonly config: Config
+  /** The results of rendering and checking the config. */
+  readonly view: Pick<View, 'checks' | 'effective' | 'findings' | 'manifests' | 'rejections'>
+  /** The catalog of the chart; `chartVersion` is the version to install. */
+  readonly catalog: Catalog
+  readonly topology: Topology
+  /** Flux or Argo CD undo nothing at the moment, so no procedure needs to pause them. */
+  readonly isPaused?: boolean
+  /** The kubectl context of the host cluster, if it is not the current one. */
+  readonly context?: string | undefined
+}
+
+/** Everything that the sections of a runbook need, with the names from the manifests. */
+export interface RunbookFacts extends RunbookInput {
+  /** The second part of the chart minor: 36 for `0.36`. */
+  readonly minor: number
+  readonly distro: Distro
+  readonly rendered: RenderedObjects
+  /** The workload that serves the API. */
+  readonly controlPlane: NamedWorkload
+  /** Null unless etcd runs as a StatefulSet of its own. */
+  readonly etcd: NamedWorkload | null
+  /** The volume with the files of the store; null if the data is outside the control-plane pods. */
+  readonly data: VolumeStorage | null
+}
+
+/** A workload with the names that commands use. */
+export interface NamedWorkload extends Workload {
+  /** In kubectl notation: `statefulset/my-vcluster`. */
+  readonly ref: string
+  /** Selector of its pods: `app=vcluster,release=my-vcluster`. */
+  readonly selector: string
+  /** The main container; sidecars follow it. */
+  readonly container: JsonObject
+  readonly containerName: string
+  /** Pod names of a StatefulSet, up to a limit; empty for a Deployment, whose pods have random names. */
+  readonly pods: readonly string[]
+  /** Claim names for each pod, in the order of `pods`. */
+  readonly claims: readonly (readonly string[])[]
+}
 
 /**
  * Returns the value of a `--name=value` argument in a container's command or arguments; the last one counts.
@@ -39,7 +82,10 @@ export const formatKubectlSelector = (labels: JsonObject): string =>
 
 export const readObjectName = (object: JsonObject): string => read.scalar(object, ['metadata', 'name'])
 
-/** Returns the client port of deployed etcd, from its Service; by default, etcd's usual 2379. */
+/**
+ * Returns the client port of etcd, from the first headless Service that has one; by default, etcd's usual
+ * 2379.
+ */
 export function findEtcdClientPort({ rendered }: RunbookFacts): string {
   const services = ['etcd-headless-service.yaml', 'headless-service.yaml'].map((name) => rendered.first(name))
   const ports = services.flatMap((service) => (service ? read.maps(service, ['spec', 'ports']) : []))
@@ -82,7 +128,7 @@ function indexManifests(manifests: readonly Manifest[]): RenderedObjects {
   }
 }
 
-/** Objects that the control plane creates, so that no manifest contains them. */
+/** The names of objects that the control plane creates when it runs, so that no manifest contains them. */
 interface RuntimeNames {
   /** Secret with the certificates; deployed etcd mounts it. */
   readonly certificates: string
@@ -150,50 +196,8 @@ export function findSecretOfFile({ containers, pod }: Workload, file: string): S
     .filter((part) => part !== '')
     .join('/')
   const key = findSecretKey(volume, pathInVolume)
+  // The key of a Secret cannot contain a slash, so such a path is not one.
   return key === '' || key.includes('/') ? null : { secret, key }
-}
-
-/** Input for the runbook. */
-export interface RunbookInput {
-  readonly config: Config
-  /** The result of `derive` for the config. */
-  readonly view: Pick<View, 'checks' | 'effective' | 'findings' | 'manifests' | 'rejections'>
-  /** The catalog of the chart; `chartVersion` is the version to install. */
-  readonly catalog: Catalog
-  readonly topology: Topology
-  /** Flux or Argo CD undo nothing at the moment, so no procedure needs to pause them. */
-  readonly isPaused?: boolean
-  /** The kubectl context of the host cluster, if it is not the current one. */
-  readonly context?: string | undefined
-}
-
-/** Everything that the sections need, with the names from the manifests. */
-export interface RunbookFacts extends RunbookInput {
-  /** The second part of the chart minor: 36 for `0.36`. */
-  readonly minor: number
-  readonly distro: Distro
-  readonly rendered: RenderedObjects
-  /** The workload that serves the API. */
-  readonly controlPlane: NamedWorkload
-  /** Deployed etcd; null without it. */
-  readonly etcd: NamedWorkload | null
-  /** The volume with the files of the store; null if the data is outside the control-plane pods. */
-  readonly data: VolumeStorage | null
-}
-
-/** A workload with the names that commands use. */
-export interface NamedWorkload extends Workload {
-  /** In kubectl notation: `statefulset/my-vcluster`. */
-  readonly ref: string
-  /** Selector of its pods: `app=vcluster,release=my-vcluster`. */
-  readonly selector: string
-  /** The main container; sidecars follow it. */
-  readonly container: JsonObject
-  readonly containerName: string
-  /** Pod names of a StatefulSet, up to a limit; empty for a Deployment, whose pods have random names. */
-  readonly pods: readonly string[]
-  /** Claim names for each pod, in the order of `pods`. */
-  readonly claims: readonly (readonly string[])[]
 }
 
 export const listNamedWorkloads = ({ controlPlane, etcd }: RunbookFacts): readonly NamedWorkload[] =>
@@ -204,17 +208,17 @@ export const listClaimRefs = ({ claims }: NamedWorkload): readonly string[] =>
   claims.flat().map((claim) => `pvc/${claim}`)
 
 /**
- * Commands that name more pods would be too long to be useful. The certificates of the charts cover 20
- * members.
+ * Commands that name more pods would be too long to be useful. The charts' certificates cover no more than 20
+ * etcd members anyway.
  */
-const maxPods = 20
+const maxListedPods = 20
 
-/** Adds the names to a workload; null without a container. */
-function addNames(workload: Workload | null): NamedWorkload | null {
+/** Adds what commands need to address a workload, its pods and its claims; null without a container. */
+function describeForKubectl(workload: Workload | null): NamedWorkload | null {
   const container = workload?.containers[0]
   if (!workload || !container) return null
   const { kind, name, replicas, matchLabels, claimTemplates } = workload
-  const count = kind === 'StatefulSet' ? Math.min(Math.max(replicas, 0), maxPods) : 0
+  const count = kind === 'StatefulSet' ? Math.min(Math.max(replicas, 0), maxListedPods) : 0
   const pods = Array.from({ length: count }, (_, index) => `${name}-${index}`)
   const templates = claimTemplates.map(readObjectName)
   return {
@@ -233,7 +237,7 @@ export function collectRunbookFacts(input: RunbookInput): RunbookFacts | null {
   const { view, catalog, topology } = input
   const rendered = indexManifests(view.manifests)
   const minor = parseMinorNumber(catalog.minor) ?? 0
-  const controlPlane = addNames(findControlPlaneWorkload(view.manifests))
+  const controlPlane = describeForKubectl(findControlPlaneWorkload(view.manifests))
   if (!controlPlane) return null
   const isStoreInControlPlane = topology.store === 'sqlite' || topology.store === 'embedded-etcd'
   return {
@@ -242,7 +246,7 @@ export function collectRunbookFacts(input: RunbookInput): RunbookFacts | null {
     distro: resolveDistro(view.effective, minor),
     rendered,
     controlPlane,
-    etcd: addNames(findEtcdWorkload(view.manifests)),
+    etcd: describeForKubectl(findEtcdWorkload(view.manifests)),
     data: isStoreInControlPlane ? findVolumeStorage(controlPlane, 'data') : null,
   }
 }

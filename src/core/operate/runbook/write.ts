@@ -8,16 +8,18 @@ import { chainCommands, wrapRawShellText } from '../../text/shell/compose.ts'
 import type { RunbookFacts } from './runbook-context.ts'
 
 // The building blocks of runbooks and upgrade plans: sections, which consist of texts, warnings, tables and
-// commands, and the helpers that create them.
+// commands, and the helpers that create them, including the kubectl and Helm commands for a release.
+
+interface RunbookTextBlock {
+  readonly kind: 'text'
+  readonly text: string
+  /** The text makes no sense without the next block. */
+  readonly isLead?: true
+}
 
 /** A part of a section. Texts are plain, without Markdown or HTML. */
 export type RunbookBlock =
-  | {
-      readonly kind: 'text'
-      readonly text: string
-      /** The text introduces the next block, and makes no sense without it. */
-      readonly isLead?: true
-    }
+  | RunbookTextBlock
   | { readonly kind: 'warning'; readonly text: string }
   | { readonly kind: 'list'; readonly items: readonly string[] }
   | {
@@ -32,8 +34,8 @@ export type RunbookBlock =
 export interface RunbookCommandBlock extends Command {
   readonly kind: 'command'
   /**
-   * The name of a script, which says what it does: "Save and verify a snapshot of etcd". Without one, a
-   * folded script is named after the text that leads to it, or after its step.
+   * Says what the commands do: "Save and verify a snapshot of etcd". It labels a script that is shown
+   * collapsed. Without it, the label is the introduction of the block, or the title of its step.
    */
   readonly title?: string
   /** The expected result ("You should see ..."), and what to do otherwise. It is always visible. */

@@ -5,21 +5,26 @@ import type { LegacyDistro } from '../result.ts'
 // Defines a row of the tables that convert values of the charts before 0.20, and the value conversions that
 // rows can use.
 
-/** Converts a value; undefined if it had no effect, null if it cannot be used. */
+/**
+ * Converts an old value. Returns undefined if the old value had no effect, so that nothing needs to be set,
+ * and null if it cannot be converted.
+ */
 type Conversion = (value: Json) => Json | undefined
 
 /**
- * The target of a value: dotted keys of the current format, with `{distro}` for the distribution, and
- * optionally a conversion for this place only.
+ * A dotted key of the current format, with `{distro}` for the distribution. It may come with a conversion
+ * that applies to this key only.
  */
-export type TargetKey = string | readonly [place: string, convert: Conversion]
+export type TargetKey = string | readonly [dottedKey: string, convert: Conversion]
 
-export const getTargetKeyPath = (place: TargetKey): string => (typeof place === 'string' ? place : place[0])
+export const getTargetKeyPath = (newKey: TargetKey): string =>
+  typeof newKey === 'string' ? newKey : newKey[0]
 
-/** The conversion of one key of the charts before 0.20. No key contains a dot, so paths are dotted. */
+/** The conversion of one key of the charts before 0.20. */
 export interface LegacyRow {
+  /** The old key, such as `syncer.replicas`. Dots always separate levels: no single key contains one. */
   readonly from: string
-  /** The possible paths, newest first. The first that the target chart has is used. */
+  /** The possible new keys, newest first. The first that exists in the chosen chart version is used. */
   readonly to?: readonly TargetKey[]
   readonly convert?: Conversion
   /** The distributions to which the row applies; all if it is missing. */
@@ -29,12 +34,15 @@ export interface LegacyRow {
     readonly path: string
     readonly requiredValue: Json
     readonly dropReason: () => string
-    /** The path to mention, if it is not the key itself. */
+    /** The path that the note to the user names, if it is not `from`. */
     readonly reportedPath?: string
   }
   /** Items are added to the existing list. */
   readonly append?: true
-  /** Why the value is dropped: always, or if the target has none of the places or cannot use the value. */
+  /**
+   * Why the value is dropped. A row without `to` always drops it. Other rows drop it if the chart has none of
+   * the new keys, or cannot use the value.
+   */
   readonly dropReason?: () => string
   /** The old default, which is dropped without a note. */
   readonly oldDefault?: Json
@@ -47,14 +55,13 @@ export interface LegacyRow {
  * colon is not a registry. Digests stay with the tag.
  */
 function splitImage(image: string): JsonObject {
-  const slash = image.indexOf('/')
-  const first = image.slice(0, Math.max(slash, 0))
-  const hasRegistry = /[.:]/.test(first) || first === 'localhost'
-  const rest = hasRegistry ? image.slice(slash + 1) : image
+  const [firstPart = '', ...laterParts] = image.split('/')
+  const hasRegistry = laterParts.length > 0 && (/[.:]/.test(firstPart) || firstPart === 'localhost')
+  const rest = hasRegistry ? laterParts.join('/') : image
   const colon = rest.indexOf(':')
   const tag = colon < 0 ? '' : rest.slice(colon + 1)
   return {
-    registry: hasRegistry ? first : '',
+    registry: hasRegistry ? firstPart : '',
     // `library/` is the implied folder of Docker Hub's official images.
     repository: (colon < 0 ? rest : rest.slice(0, colon)).replace(/^library\//, ''),
     ...(tag && { tag }),
@@ -72,15 +79,12 @@ function parseLabels(pairs: string): JsonObject | null {
   return map
 }
 
-/**
- * Creates a conversion that yields `result` for one boolean, also as a string. The other boolean has no
- * effect.
- */
-const whenBoolean =
-  (expected: boolean, result: Json): Conversion =>
+/** Creates a conversion that turns `true` or "true" into `result`. A false value has no effect. */
+const whenTrue =
+  (result: Json): Conversion =>
   (value) => {
-    if (value === expected || value === `${expected}`) return result
-    return value === !expected || value === `${!expected}` ? undefined : null
+    if (value === true || value === 'true') return result
+    return value === false || value === 'false' ? undefined : null
   }
 
 const whenText =
@@ -94,10 +98,10 @@ export const legacyConversions = {
   labels: whenText((value) => parseLabels(value)),
   /** `v1.29.0-eks-1` -> `v1.29.0`: the Kubernetes version in an image tag. */
   kubernetesVersion: whenText((value) => /:(v1\.\d+\.\d+)/.exec(value)?.[1] ?? null),
-  trueOnly: whenBoolean(true, true),
-  falseIfTrue: whenBoolean(true, false),
-  deleteIfTrue: whenBoolean(true, 'Delete'),
-  baselineIfTrue: whenBoolean(true, 'baseline'),
+  trueOnly: whenTrue(true),
+  falseIfTrue: whenTrue(false),
+  deleteIfTrue: whenTrue('Delete'),
+  baselineIfTrue: whenTrue('baseline'),
   positive: (value) => {
     if (typeof value === 'object' || !/^-?\d+$/.test(String(value))) return null
     return Number(value) > 0 ? Number(value) : undefined
@@ -118,7 +122,5 @@ export const legacyConversions = {
   },
   secretName: whenText((value) => value.split('/').at(-1)),
   secretNamespace: whenText((value) => (value.includes('/') ? value.split('/')[0] : undefined)),
-  openShiftRule: whenBoolean(true, [
-    { apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] },
-  ]),
+  openShiftRule: whenTrue([{ apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] }]),
 } satisfies Record<string, Conversion>

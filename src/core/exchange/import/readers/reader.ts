@@ -12,7 +12,7 @@ export type ReaderResult = FoundRelease | ImportFailure
  */
 export type ImportReader = (input: ReaderInput) => ReaderResult | null
 
-/** The input of all readers. `documents` and `yaml` do their work on the first call only. */
+/** The input of all readers. `getDocuments` and `getParsedYaml` do their work on the first call only. */
 export interface ReaderInput {
   /** The whole text, without a byte order mark. */
   readonly source: string
@@ -24,8 +24,8 @@ export interface ReaderInput {
   /** The YAML documents of `text`, not parsed. */
   readonly documents: () => readonly SourceDocument[]
   readonly yaml: () => ParsedYaml
-  /** Runs the readers on files that are embedded in the text. */
-  readonly readEmbedded: (files: string) => ReaderResult
+  /** Runs the readers on files that are embedded in the text, which the caller has joined into one text. */
+  readonly readEmbedded: (joinedFiles: string) => ReaderResult
 }
 
 /**

@@ -4,14 +4,10 @@ import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { toObjectFileName } from '../../../tool-names.ts'
 import { chartSource } from '../shared/commands.ts'
 import { findOfflineChartFolder } from '../shared/own-registry.ts'
-import {
-  hasNull,
-  listReleaseNotes,
-  type TargetInput,
-  type TargetResult,
-  buildTargetValues,
-} from '../shared/target.ts'
+import { hasNull, type TargetInput, type TargetResult } from '../shared/target.ts'
 import { getArgoApplication, buildIgnoreDifferences } from './application.ts'
+import { listReleaseNotes } from '../shared/install-warnings.ts'
+import { buildTargetValues } from '../shared/download-values.ts'
 
 /**
  * Values with a null are passed as text, because Argo CD drops nulls in `valuesObject` (argoproj/argo-cd

@@ -7,13 +7,12 @@ import { toObjectFileName } from '../../../tool-names.ts'
 import { chartSource } from '../shared/commands.ts'
 import {
   buildNamespaceObject,
-  ensureNonEmptyValues,
-  listReleaseNotes,
   type TargetInput,
   type TargetResult,
-  buildTargetValues,
   formatYamlDocuments,
 } from '../shared/target.ts'
+import { buildTargetValues, ensureNonEmptyValues } from '../shared/download-values.ts'
+import { listReleaseNotes } from '../shared/install-warnings.ts'
 
 // Writes the objects with which Cluster API installs a virtual cluster.
 

@@ -3,11 +3,12 @@ import { isObject, type Json, type JsonArray, type JsonObject, asList } from '..
 
 // Splits the values of a fleet (several virtual clusters) into the settings that all share, and those that
 // contain the name of one virtual cluster. To tell them apart, the form produces its values for a made-up
-// release name, the "probe".
+// release, `placeholderRelease`.
 
 /** A name that no setting contains by chance, so each setting that contains it depends on the name. */
 export const probe = { name: 'qzprobeqz', namespace: toFleetNamespace('qzprobeqz') } as const
 
+/** The replacement is a function, so that a `$` in the name has no special meaning. */
 export const replaceProbeName = (text: string, name: string): string =>
   text.replaceAll(probe.name, () => name)
 
@@ -35,8 +36,8 @@ function mapStrings(value: Json, change: (text: string) => string): Json {
 /**
  * Replaces `release: NAME` in label selectors with "the label `release` exists", so that all virtual clusters
  * can share the selector. This works because a selector looks only into its own namespace, which has one
- * release. The label must still exist: tenants can give their pods the label `app`, but vCluster renames
- * their label `release`.
+ * release. Dropping the label would also select pods of tenants, which can have the same label `app`. They
+ * cannot have `release`, because vCluster renames that label.
  */
 function removeNameFromSelectors(value: Json): Json {
   if (isList(value)) return value.map(removeNameFromSelectors)
@@ -45,11 +46,13 @@ function removeNameFromSelectors(value: Json): Json {
   const isForSameNamespace = !namespaces && !namespaceSelector
   if (isForSameNamespace && isObject(labelSelector) && isObject(labelSelector['matchLabels'])) {
     const { release, ...matchLabels } = labelSelector['matchLabels']
-    const matchExpressions = [
-      ...asList(labelSelector['matchExpressions']),
-      { key: 'release', operator: 'Exists' },
-    ]
-    if (release === probe.name) return { ...value, labelSelector: { matchLabels, matchExpressions } }
+    if (release === probe.name) {
+      const matchExpressions = [
+        ...asList(labelSelector['matchExpressions']),
+        { key: 'release', operator: 'Exists' },
+      ]
+      return { ...value, labelSelector: { matchLabels, matchExpressions } }
+    }
   }
   return Object.fromEntries(
     Object.entries(value).map(([key, child]) => [key, removeNameFromSelectors(child)]),
@@ -57,25 +60,29 @@ function removeNameFromSelectors(value: Json): Json {
 }
 
 /**
- * Returns either the settings that contain the probe's name, or all others. Helm replaces lists, so a list
- * stays whole.
+ * Returns either the settings that contain the placeholder name, or all others. Helm replaces lists, so a
+ * list stays whole.
  */
 function pickSettings(values: JsonObject, group: 'with-name' | 'without-name'): JsonObject {
   const entries: (readonly [string, Json])[] = []
   for (const [key, value] of Object.entries(values)) {
     const containsName = JSON.stringify([key, value]).includes(probe.name)
+    const groupOfSetting = containsName ? 'with-name' : 'without-name'
     if (containsName && isObject(value) && !key.includes(probe.name)) {
       // The name is somewhere inside this map, so the map is split as well.
       const child = pickSettings(value, group)
       if (Object.keys(child).length > 0) entries.push([key, child])
-    } else if (group === (containsName ? 'with-name' : 'without-name')) {
+    } else if (groupOfSetting === group) {
       entries.push([key, value])
     }
   }
   return Object.fromEntries(entries)
 }
 
-/** Puts the name of the probe where the user has typed the placeholder. No other text of the user changes. */
+/**
+ * Where the user has typed `namePlaceholder` by hand, puts the name of `placeholderRelease`, so that only one
+ * stand-in remains. No other text of the user changes.
+ */
 export const insertProbeName = (values: JsonObject): JsonObject =>
   mapStrings(values, (text) => replaceName(text, namePlaceholder, probe.name)) as JsonObject
 
@@ -83,12 +90,12 @@ const fillInName = (values: Json, name: string): JsonObject =>
   mapStrings(values, (text) => replaceProbeName(text, name)) as JsonObject
 
 /** Returns all values of one virtual cluster, as Helm merges its two files. */
-export const buildFleetMemberValues = (probedValues: JsonObject, name: string): JsonObject =>
-  fillInName(removeNameFromSelectors(insertProbeName(probedValues)), name)
+export const buildFleetMemberValues = (formValues: JsonObject, name: string): JsonObject =>
+  fillInName(removeNameFromSelectors(insertProbeName(formValues)), name)
 
-/** Splits the values that the form produces for the release name `probe.name`. */
-export function splitFleetValues(probedValues: JsonObject): SplitValues {
-  const values = buildFleetMemberValues(probedValues, probe.name)
+/** Splits the values that the form produces for `placeholderRelease`. */
+export function splitFleetValues(formValues: JsonObject): SplitValues {
+  const values = removeNameFromSelectors(insertProbeName(formValues)) as JsonObject
   const nameDependentValues = pickSettings(values, 'with-name')
   return {
     shared: pickSettings(values, 'without-name'),

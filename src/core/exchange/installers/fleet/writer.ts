@@ -71,18 +71,15 @@ export interface FleetSupport {
   readonly rejectsUsedNames?: true
 }
 
-/** A tool that a shell script runs for each virtual cluster. */
+/** The commands of an installer that a shell script runs for each virtual cluster. */
 export interface ScriptedTool {
   readonly installOrUpgrade: (
     release: Readonly<Record<'name' | 'namespace' | 'version', Word>>,
     input: FleetInput,
-    valuesFiles: readonly Option[],
+    valuesFileOptions: readonly Option[],
   ) => string
-  readonly uninstall: (name: Word, namespace: Option) => string
-  /**
-   * Whether the tool is preinstalled on GitHub's runners. False for the vCluster CLI, which the workflow must
-   * install.
-   */
+  readonly uninstall: (name: Word, namespaceOption: Option) => string
+  /** False for the vCluster CLI, which the workflow must install. */
   readonly isOnRunners: boolean
 }
 

@@ -11,13 +11,13 @@ import type { TargetFile } from '../shared/target-file.ts'
 import {
   hasNull,
   buildNamespaceObject,
-  listReleaseNotes,
   type TargetInput,
   type TargetResult,
-  type TargetValues,
-  buildTargetValues,
   formatYamlDocuments,
 } from '../shared/target.ts'
+import { listReleaseNotes } from '../shared/install-warnings.ts'
+import type { TargetValues } from '../shared/download-values.ts'
+import { buildTargetValues } from '../shared/download-values.ts'
 
 // Writes the objects with which Flux installs one virtual cluster: a Namespace, a HelmRepository and a
 // HelmRelease.

@@ -8,10 +8,10 @@ import { buildChartArguments, buildHelmCommandWithOptions } from '../shared/comm
 import { buildReplicasOption } from '../shared/first-member.ts'
 import { createValuesInstall, type InstallCommands } from '../shared/install-files.ts'
 import { addChartLocation } from '../shared/own-registry.ts'
-import { listReleaseNotes } from '../shared/target.ts'
 import { buildInstallScriptFiles } from '../shared/values-files.ts'
 import type { Tool } from '../tool.ts'
 import { helmOperations } from './operate.ts'
+import { listReleaseNotes } from '../shared/install-warnings.ts'
 
 // Describes the Helm CLI as an installer: its commands for one virtual cluster, and for a fleet of several.
 

@@ -9,9 +9,9 @@ import {
 } from '../shared/commands.ts'
 import { createValuesInstall, type InstallCommands } from '../shared/install-files.ts'
 import { type InstallerOperations, createValuesFileOperations } from '../shared/operations.ts'
-import { listReleaseNotes } from '../shared/target.ts'
 import { buildInstallScriptFiles } from '../shared/values-files.ts'
 import type { Tool } from '../tool.ts'
+import { listReleaseNotes } from '../shared/install-warnings.ts'
 
 // Describes vCluster Platform as an installer: the commands of the vCluster CLI that let it install, upgrade
 // and remove a virtual cluster.

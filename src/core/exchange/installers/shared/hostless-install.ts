@@ -5,8 +5,9 @@ import { usesFips } from '../../../cluster/topology/fips.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { InstalledChart } from './commands.ts'
-import { type Target, type TargetInput, buildTargetValues } from './target.ts'
+import { type Target, type TargetInput } from './target.ts'
 import type { HostlessInstall, HostlessStep } from './hostless-step.ts'
+import { buildTargetValues } from './download-values.ts'
 
 // Installs a virtual cluster that has no host cluster ("hostless"): Standalone on Linux machines, or the
 // Docker driver.

@@ -6,7 +6,7 @@ import type { Machines } from '../../../cluster/assumptions/machines.ts'
 import type { InstalledChart } from './commands.ts'
 
 // The types for installing a virtual cluster that has no host cluster ("hostless"): Standalone on Linux
-// machines, or the Docker driver.
+// machines, or the Docker driver. It also has the step that checks the nodes after the installation.
 
 /** A cluster to install without a host cluster. */
 export interface HostlessSetup {
@@ -24,9 +24,10 @@ export interface HostlessSetup {
 export interface HostlessStep {
   readonly id: 'check' | 'install' | 'join' | 'nodes' | 'see' | 'connect'
   readonly title: string
-  /** The expected result, in a few words. */
+  /** What the user should see after the commands, in a few words; empty if there is nothing to see. */
   readonly result: string
   readonly note: string
+  /** One or more commands, joined into a block that is pasted at once. */
   readonly commands: Command
 }
 
@@ -34,8 +35,8 @@ export interface HostlessStep {
  * Returns the step that lists the nodes. Machines that run no workloads are not nodes, so they are not
  * counted.
  */
-export function buildNodeCheckStep({ all }: Machines): HostlessStep {
-  const count = all.filter(({ runsWorkloads }) => runsWorkloads).length
+export function buildNodeCheckStep({ all: machines }: Machines): HostlessStep {
+  const count = machines.filter(({ runsWorkloads }) => runsWorkloads).length
   return {
     id: 'see',
     title: t`See that it worked`,
@@ -49,8 +50,13 @@ export function buildNodeCheckStep({ all }: Machines): HostlessStep {
 export interface HostlessInstall {
   readonly deploymentMode: DeploymentMode
   readonly steps: (setup: HostlessSetup) => readonly HostlessStep[]
-  /** Installs another version. `values` are those of the file. */
-  readonly upgrade: (name: string, chart: InstalledChart, file: Word, values: JsonObject) => Command
+  /** Builds the command that installs another version. */
+  readonly upgrade: (
+    name: string,
+    chart: InstalledChart,
+    valuesFile: Word,
+    valuesInFile: JsonObject,
+  ) => Command
   /**
    * Set if the commands run on a Linux server, and not on the user's computer: the command that saves pasted
    * values there.

@@ -19,9 +19,9 @@ import { secretObjectsFile } from './private-files.ts'
 /** The release to install, and the files that describe it. */
 export interface InstallContext {
   readonly config: Pick<Config, 'release' | 'cluster' | 'overrides'>
-  /** The chart version, or the facts of a chart that may be the user's own. */
+  /** The version of the public chart, or the details of a chart, which may be the user's own package. */
   readonly chart: InstalledChart
-  /** Names of the target's files, in order. */
+  /** The names of the downloaded files, in order. */
   readonly files: readonly string[]
   /** Options that pass the values instead of the values files, such as `--values -`. */
   readonly values?: readonly Option[]
@@ -35,12 +35,12 @@ export interface InstallContext {
 
 /** How a tool installs its files. */
 export interface InstallCommands {
-  readonly install: (installation: InstallContext) => readonly string[]
+  readonly install: (context: InstallContext) => readonly string[]
   /** Like `install`, but with 1 replica of the control plane: the first stage for embedded etcd. */
-  readonly installFirstMember: (installation: InstallContext) => readonly string[]
+  readonly installFirstMember: (context: InstallContext) => readonly string[]
   /** The second stage, which scales to `count` replicas. If unset, `install` runs again as an upgrade. */
-  readonly installAllMembers?: (installation: InstallContext, count: number) => readonly string[]
-  /** The files that the commands use, unless secrets are in a separate one. */
+  readonly installAllMembers?: (context: InstallContext, count: number) => readonly string[]
+  /** Lists the files that the commands use when no secrets are split off into another file. */
   readonly usualFiles: (installer: Pick<Installer, 'name'>) => readonly string[]
   readonly note: () => string
   /** Whether the tool would take over an existing release of the same name, instead of rejecting the name. */
@@ -61,15 +61,12 @@ const getValuesOptions = ({ values, files }: InstallContext): readonly Option[] 
  * tool's command with the given values options.
  */
 export const createValuesInstall = (
-  formatToolCommand: (installation: InstallContext, values: readonly Option[]) => string,
+  formatToolCommand: (context: InstallContext, values: readonly Option[]) => string,
 ): Pick<InstallCommands, 'install' | 'installFirstMember' | 'usualFiles'> => ({
   usualFiles: () => ['values.yaml'],
-  install: (installation) => [formatToolCommand(installation, getValuesOptions(installation))],
-  installFirstMember: (installation) => [
-    formatToolCommand(installation, [
-      ...getValuesOptions(installation),
-      buildReplicasOption(installation.chart, 1),
-    ]),
+  install: (context) => [formatToolCommand(context, getValuesOptions(context))],
+  installFirstMember: (context) => [
+    formatToolCommand(context, [...getValuesOptions(context), buildReplicasOption(context.chart, 1)]),
   ],
 })
 
@@ -84,17 +81,17 @@ const listObjectFiles = ({ files }: InstallContext): readonly string[] =>
  * `listLaterCommands` returns commands that follow `kubectl apply`.
  */
 export const createObjectInstall = (
-  listLaterCommands: (installation: InstallContext) => readonly string[] = () => [],
+  listLaterCommands: (context: InstallContext) => readonly string[] = () => [],
 ): Omit<InstallCommands, 'note'> => ({
   usualFiles: (installer) => [toObjectFileName(installer)],
   takesOver: () => true,
-  install: (installation) => [
-    ...listObjectFiles(installation).map((file) => formatCommand('kubectl apply', ['--filename', file])),
-    ...listLaterCommands(installation),
+  install: (context) => [
+    ...listObjectFiles(context).map((file) => formatCommand('kubectl apply', ['--filename', file])),
+    ...listLaterCommands(context),
   ],
-  installFirstMember: (installation) => [
-    formatPipeline(formatOneReplicaFilter('values', ...listObjectFiles(installation)), applyStdinCommand),
-    ...listLaterCommands(installation),
+  installFirstMember: (context) => [
+    formatPipeline(formatOneReplicaFilter('values', ...listObjectFiles(context)), applyStdinCommand),
+    ...listLaterCommands(context),
   ],
 })
 
@@ -113,61 +110,69 @@ export interface InstallStage {
  *   stage
  */
 export function buildInstallStages(
-  commands: InstallCommands,
-  installation: InstallContext,
+  installer: InstallCommands,
+  context: InstallContext,
   followsGit = false,
 ): readonly InstallStage[] {
-  const etcdMembers = findNewEtcdMembers(installation.manifests, installation.config.release)
-  const {
-    install,
-    installFirstMember,
-    installAllMembers,
-    note,
-    createsObjectsLater,
-    connects: connectsItself,
-  } = commands
-  if (!etcdMembers) return [{ commands: install(installation).join('\n'), note: note() }]
-  const { config } = installation
-  const { namespace } = config.release
+  const etcdMembers = findNewEtcdMembers(context.manifests, context.config.release)
+  if (!etcdMembers) return [{ commands: installer.install(context).join('\n'), note: installer.note() }]
+  const { ref: statefulSet, count: memberCount } = etcdMembers
+
+  const firstStage = {
+    commands: listFirstMemberCommands(installer, context, statefulSet).join('\n'),
+    note: t`Starts one etcd member. Several that start at the same time may form separate clusters.`,
+  }
+  const joinCommands = listJoinCommands(installer, context, statefulSet, memberCount)
+  const joinNotes = [t`The other members join: ${memberCount} pods are ready.`]
+  if (followsGit) joinNotes.push(t`If you commit the file, do so only after this step.`)
+  return [firstStage, { commands: joinCommands.join('\n'), note: joinNotes.join(' ') }]
+}
+
+/** Lists the commands that install one etcd member, and wait until it is ready. */
+function listFirstMemberCommands(
+  installer: InstallCommands,
+  context: InstallContext,
+  statefulSet: string,
+): readonly string[] {
+  const { namespace } = context.config.release
+  const commands = [...installer.installFirstMember(context)]
+  if (installer.createsObjectsLater) {
+    commands.push(
+      formatCommand(
+        'kubectl wait',
+        statefulSet,
+        ['--for', 'create'],
+        ['--timeout', '5m'],
+        ['--namespace', namespace],
+      ),
+    )
+  }
+  // A tool that connects has already waited for the pods.
+  if (!installer.connects) commands.push(formatWaitForMembers(statefulSet, 1, namespace))
+  return commands
+}
+
+/** Lists the commands that add the other etcd members, and wait until all are ready. */
+function listJoinCommands(
+  installer: InstallCommands,
+  context: InstallContext,
+  statefulSet: string,
+  memberCount: number,
+): readonly string[] {
+  const { config } = context
   const upgradeContext = {
-    ...installation,
+    ...context,
     config: { ...config, release: { ...config.release, isUpgrade: true } },
   }
-  const waitForCreation = formatCommand(
-    'kubectl wait',
-    etcdMembers.ref,
-    ['--for', 'create'],
-    ['--timeout', '5m'],
-    ['--namespace', namespace],
-  )
-  // A tool that connects has already waited for the pods. Its connection must end before the second stage.
-  const waitUntilReady = (count: number): readonly string[] =>
-    connectsItself ? [] : [formatWaitForMembers(etcdMembers.ref, count, namespace)]
-  return [
-    {
-      commands: [
-        ...installFirstMember(installation),
-        ...(createsObjectsLater ? [waitForCreation] : []),
-        ...waitUntilReady(1),
-      ].join('\n'),
-      note: t`Starts one etcd member. Several that start at the same time may form separate clusters.`,
-    },
-    {
-      commands: [
-        ...(connectsItself ? [formatCommand('vcluster disconnect')] : []),
-        ...(installAllMembers?.(installation, etcdMembers.count) ?? install(upgradeContext)),
-        ...waitUntilReady(etcdMembers.count),
-      ].join('\n'),
-      note: [
-        t`The other members join: ${etcdMembers.count} pods are ready.`,
-        ...(followsGit ? [t`If you commit the file, do so only after this step.`] : []),
-      ].join(' '),
-    },
-  ]
+  const scaleCommands =
+    installer.installAllMembers?.(context, memberCount) ?? installer.install(upgradeContext)
+  // The first stage has pointed kubectl to the virtual cluster, but these commands are for the host cluster.
+  if (installer.connects) return [formatCommand('vcluster disconnect'), ...scaleCommands]
+  return [...scaleCommands, formatWaitForMembers(statefulSet, memberCount, config.release.namespace)]
 }
 
 /** Joins the commands of all stages. */
-export const formatInstallScript = (install: InstallCommands, installation: InstallContext): string =>
-  buildInstallStages(install, installation)
+export const formatInstallScript = (installer: InstallCommands, context: InstallContext): string =>
+  buildInstallStages(installer, context)
     .map(({ commands }) => commands)
     .join('\n')

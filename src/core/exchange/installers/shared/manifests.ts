@@ -11,13 +11,8 @@ import {
   folderInstallCommands,
   kustomizeInstallCommands,
 } from './by-hand.ts'
-import {
-  listReleaseNotes,
-  type Target,
-  type TargetFile,
-  type TargetInput,
-  type TargetResult,
-} from './target.ts'
+import { type Target, type TargetFile, type TargetInput, type TargetResult } from './target.ts'
+import { listReleaseNotes } from './install-warnings.ts'
 
 // The three downloads ("targets") that contain the rendered objects instead of a Helm release: one file, one
 // file per object, and a kustomization.

@@ -24,7 +24,10 @@ export interface ToolStep {
   readonly note?: string
 }
 
-/** A release, and the object from which a tool installed it, which may have another name and namespace. */
+/**
+ * A release, and the object that installed it (`installer`), such as a HelmRelease. The object may have
+ * another name and namespace.
+ */
 interface InstalledRelease {
   readonly release: Pick<Release, 'name' | 'namespace'>
   readonly installer: Installer
@@ -41,28 +44,28 @@ interface ChangedRelease extends InstalledRelease {
   readonly isPaused: boolean
 }
 
+/** A setting that makes the tool roll back or sync automatically, and the steps that turn it off and on. */
+interface AutomaticRollbackOrSync {
+  /** The setting as the user's file has it, such as `atomic = true`. */
+  readonly setting: string
+  readonly off: (installer: Installer) => ToolStep
+  /** The user has put the setting back into their file, and this step applies that file. */
+  readonly on?: (installer: Installer) => ToolStep
+  /** If the user's file lacks the setting, this step verifies that it is also off in the cluster. */
+  readonly check?: (installer: Installer) => ToolStep
+  /** While the setting is off, the tool does not undo manual changes either. */
+  readonly isPause?: true
+}
+
 /** How a tool treats the releases that it has installed. */
 export interface InstallerOperations {
+  readonly automation?: AutomaticRollbackOrSync
   /**
-   * The setting that makes the tool roll back or sync automatically, such as `atomic = true`, and the steps
-   * that turn it off and on.
-   */
-  readonly automation?: {
-    readonly setting: string
-    readonly off: (installer: Installer) => ToolStep
-    /** The step that applies the user's file after the setting has been put back. */
-    readonly on?: (installer: Installer) => ToolStep
-    /** For a file without the setting: the step that verifies that it is also off in the cluster. */
-    readonly check?: (installer: Installer) => ToolStep
-    /** Turning the setting off also pauses the tool, so that it does not undo manual changes. */
-    readonly isPause?: true
-  }
-  /**
-   * The tool's command takes a values file and a version. Other tools have both in files of their own, which
-   * the user edits.
+   * The tool's command takes a values file and a version. Other tools read both from a file that the user
+   * edits.
    */
   readonly takesValuesFile: boolean
-  /** The user's own file, if the tool has one. */
+  /** Set if a file defines the release, such as a HelmRelease or a Terraform file. */
   readonly ownFile?: {
     /** The name that a plan uses if it does not know the real one, such as `helmrelease.yaml`. */
     readonly usualName: string
@@ -90,8 +93,9 @@ export interface InstallerOperations {
   readonly describeRenaming?: () => string
   /** Prints the version and state of a release that Helm has no record of. */
   readonly show?: (installer: Installer) => Command
-  /** Return the title of an upgrade in a plan, and a note on it. */
+  /** Returns the title of an upgrade in a plan. */
   readonly upgradeTitle?: (isPaused: boolean) => string
+  /** Returns a note on an upgrade in a plan. */
   readonly upgradeNote?: () => string
   /**
    * A command that waits after `apply` until the tool has upgraded the release. It runs before the wait for
@@ -143,13 +147,15 @@ export const createValuesFileOperations = (
   gitOps: null,
   apply({ installer, release, chart, file, laterFiles = [] }) {
     const version = getInstalledChartVersion(chart)
+    const isVersionLiteral = typeof version === 'string'
     // `false` means that the user's command has inputs which we could not read. Unset counts as known.
     if (installer.areInputsKnown === false)
       return [
         buildDeployAsUsualStep(
-          typeof version === 'string' ? t`It must upgrade the release, with chart ${version}.` : '',
+          isVersionLiteral ? t`It must upgrade the release, with chart ${version}.` : '',
         ),
       ]
+    // A plan that was made from the user's files knows all of their values files, in Helm's order.
     const files = installer.valuesFiles ?? [file, ...laterFiles]
     return [
       {
@@ -159,6 +165,8 @@ export const createValuesFileOperations = (
     ]
   },
 })
+
+const kindsThatGitOpsRestores = ['deployment', 'service', 'statefulset']
 
 /**
  * Checks whether Flux or Argo CD would undo these commands or race with them, so that the tool must be paused
@@ -173,5 +181,5 @@ export const isUndoneByGitOps = ({ calls }: Pick<Command, 'calls'>): boolean =>
     // For example, the arguments `delete` and `statefulset/a`.
     const [, resource = ''] = call.args
     const [kind = ''] = resource.split('/')
-    return ['deployment', 'service', 'statefulset'].includes(kind)
+    return kindsThatGitOpsRestores.includes(kind)
   })

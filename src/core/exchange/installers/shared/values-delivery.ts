@@ -1,7 +1,8 @@
 import type { Option } from '../../../text/shell/command.ts'
 import { isPasteable } from '../../../text/shell/script.ts'
-import type { Target, TargetValues } from './target.ts'
+import type { Target } from './target.ts'
 import { buildValuesFileOptions } from './commands.ts'
+import type { TargetValues } from './download-values.ts'
 
 /** How an install command gets the values. */
 export interface ValuesDelivery {

@@ -1,5 +1,6 @@
 import { formatInstallScript, type InstallCommands } from './install-files.ts'
-import { type TargetFile, type TargetInput, buildTargetValues } from './target.ts'
+import { type TargetFile, type TargetInput } from './target.ts'
+import { buildTargetValues } from './download-values.ts'
 
 /**
  * Returns the download for a command-line tool: a shell script called `name` with the install commands, and

@@ -3,8 +3,10 @@ import { formatInlineCommand } from '../../../text/shell/command.ts'
 import { chartSource } from '../shared/commands.ts'
 import { findOfflineChartFolder } from '../shared/own-registry.ts'
 import type { TargetFile } from '../shared/target-file.ts'
-import { listReleaseNotes, type TargetInput, type TargetResult, buildTargetValues } from '../shared/target.ts'
+import { type TargetInput, type TargetResult } from '../shared/target.ts'
 import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
+import { listReleaseNotes } from '../shared/install-warnings.ts'
+import { buildTargetValues } from '../shared/download-values.ts'
 
 // Writes the Terraform files that install one virtual cluster.
 

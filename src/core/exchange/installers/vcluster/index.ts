@@ -8,10 +8,11 @@ import type { ScriptedTool } from '../fleet/writer.ts'
 import { buildVclusterCreateCommand, helmDriverOption, noConnectOption } from '../shared/commands.ts'
 import { createValuesInstall, type InstallCommands } from '../shared/install-files.ts'
 import type { TargetFile } from '../shared/target-file.ts'
-import { ensureNonEmptyValues, listReleaseNotes, buildTargetValues } from '../shared/target.ts'
 import { buildInstallScriptFiles } from '../shared/values-files.ts'
 import type { Tool } from '../tool.ts'
 import { cliOperations } from './operate.ts'
+import { buildTargetValues, ensureNonEmptyValues } from '../shared/download-values.ts'
+import { listReleaseNotes } from '../shared/install-warnings.ts'
 
 // Describes the vCluster CLI as an installer: its commands for one virtual cluster, and for a fleet of
 // several.

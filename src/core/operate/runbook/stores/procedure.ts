@@ -29,7 +29,8 @@ import { retainWorkloadVolumes } from './workload-volumes.ts'
 // files of one procedure.
 
 /**
- * How the data of a store is saved and brought back. Both can run again after an error or an interruption.
+ * How the data of a store is saved and brought back. Either procedure can run again after an error or an
+ * interruption.
  */
 export interface BackupProcedures {
   /** @param extraCommands commands that save more, after the data */
@@ -87,9 +88,15 @@ export const finishBackupFile = (
   printBackup,
 ]
 
-/** Saves the output of a command beside a backup, if that command succeeds. */
-export const saveValuesBesideBackup = ({ config }: CommandTarget, print: Command): readonly Command[] => [
-  assignShellVariable('values', print),
+/**
+ * Saves the values of the release in a private file beside a backup, if the command that prints them
+ * succeeds.
+ */
+export const saveValuesBesideBackup = (
+  { config }: CommandTarget,
+  printValuesCommand: Command,
+): readonly Command[] => [
+  assignShellVariable('values', printValuesCommand),
   assignShellVariable(
     'file',
     concatShellWords(`${config.release.name}-`, interpolatedWord('$(date +%Y%m%d-%H%M%S)'), '.values.yaml'),
@@ -165,7 +172,7 @@ export const startAfterRestore = (facts: RunbookFacts): readonly Command[] => [
   ...startWorkload(facts, facts.controlPlane),
 ]
 
-/** Marks where `toJsonShellWord` inserts a shell variable. */
+/** Marks where `toJsonWordWithVariables` inserts a shell variable. */
 export const variablePlaceholder = '\0'
 
 /**

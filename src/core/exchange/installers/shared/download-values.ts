@@ -1,0 +1,82 @@
+import { t } from '../../../../i18n/index.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
+import { reviseText } from '../../../revise-text.ts'
+import { appendPrivateSettingsComment, splitSecrets } from '../../../text/values/split-secrets.ts'
+import { dumpYaml } from '../../../text/values/write-yaml.ts'
+import { readValues } from '../../../text/values/yaml.ts'
+import { createPrivateFile, secretValuesFile } from './private-files.ts'
+import type { TargetFile, TargetInput } from './target.ts'
+
+// Prepares the user's values for the downloaded files: it moves secrets into a second file, and nests the
+// values if the user has a wrapper chart, which has vCluster as a dependency.
+
+/** The values as files and as trees. */
+export interface TargetValues {
+  /** `values.yaml`, and `secrets.values.yaml` if secrets are separate. */
+  readonly files: readonly [TargetFile, ...TargetFile[]]
+  /** The content of `values.yaml`, in the order of its text. */
+  readonly plain: JsonObject
+  /** The content of `secrets.values.yaml`; null if there is no such file. */
+  readonly secret: JsonObject | null
+  /** All values in one tree, for installers without a second file. */
+  readonly whole: JsonObject
+}
+
+export function buildTargetValues(input: TargetInput): TargetValues {
+  const values = separateSecrets(input)
+  const wrapperChart = input.catalog.own
+  const wrapperKeys = wrapperChart?.below ?? []
+  if (wrapperKeys.length === 0) return values
+  const nestTree = (tree: JsonObject): JsonObject =>
+    wrapperKeys.reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), tree)
+  const nestFile = (file: TargetFile): TargetFile => ({
+    ...file,
+    text: nestValuesText(file.text, wrapperKeys),
+  })
+  const [mainFile, ...otherFiles] = values.files
+  return {
+    files: [nestFile(mainFile), ...otherFiles.map(nestFile)],
+    plain: nestTree(values.plain),
+    secret: values.secret && nestTree(values.secret),
+    whole: nestTree(values.whole),
+  }
+}
+
+/** Moves a values text below the keys of a wrapper chart. Comments stay in place. */
+export function nestValuesText(text: string, wrapperKeys: Path): string {
+  let nestedText = text
+  for (const key of wrapperKeys.toReversed()) {
+    // Dumps `key: null` and drops the value, so that the key is quoted if YAML needs that.
+    const keyLine = dumpYaml({ [key]: null }).replace(/ null\n$/, '')
+    const indentedText = nestedText.replaceAll(/^(?=.)/gm, '  ')
+    nestedText = `${keyLine}\n${indentedText}`
+  }
+  return nestedText
+}
+
+/**
+ * Returns the values, or an empty section if there are none: an upgrade without any values keeps the old ones
+ * (helm/helm pkg/action/upgrade.go, `reuseValues`), and not every tool can pass `--reset-values`. An empty
+ * map would still count as no values.
+ */
+export const ensureNonEmptyValues = (values: JsonObject): JsonObject =>
+  Object.keys(values).length > 0 ? values : { sync: {} }
+
+function separateSecrets({ secrets, view }: TargetInput): TargetValues {
+  const parsed = readValues(view.valuesYaml)
+  // Generated text is always readable; for an unreadable user's text, the view still has the values.
+  const allValues = parsed.ok ? parsed.values : view.minimal
+  const secretPaths = secrets?.omitted.map(({ path }) => path) ?? []
+  if (secretPaths.length === 0)
+    return { files: [createValuesFile(view.valuesYaml)], plain: allValues, secret: null, whole: allValues }
+  const { plain: publicValues, secret: secretValues } = splitSecrets(allValues, secretPaths)
+  const publicText = reviseText(view.valuesYaml, publicValues)
+  const publicFile = createValuesFile(appendPrivateSettingsComment(publicText, allValues, secretPaths))
+  const secretFile = createPrivateFile(secretValuesFile, dumpYaml(secretValues))
+  return { files: [publicFile, secretFile], plain: publicValues, secret: secretValues, whole: allValues }
+}
+
+function createValuesFile(text: string): TargetFile {
+  const content = text.trim() === '' ? `# ${t`No changes from the chart defaults.`}\n` : text
+  return { name: 'values.yaml', text: content, language: 'yaml' }
+}

@@ -1,0 +1,186 @@
+import type * as z from 'zod/mini'
+import { t } from '../../../i18n/index.ts'
+import { minors } from '../../chart/catalog/catalog.ts'
+import { noPresetStart, type Cluster, type Config, type Release } from '../../config.ts'
+import { compareMinors, isPackageId } from '../../text/formats/minor.ts'
+import type { Json } from '../../text/json.ts'
+import { formatPath } from '../../text/values/tree.ts'
+import { readValues } from '../../text/values/yaml.ts'
+import { findOmittedSecrets } from '../../text/values/placeholders.ts'
+import { linkCodecs, linkLimits, type LinkBase, type LinkPlace } from './codecs.ts'
+import { describeMissing, normalizeMissingContent, type MissingContent } from './address.ts'
+import { areValuesWithinLimits, sparseSchema } from './config-schema.ts'
+import { createNotSecretMark } from '../../cluster/secrets/marks.ts'
+import { restoreMarks } from '../../cluster/secrets/stored-marks.ts'
+
+// Restores a config from the URL fragment of a shared link. A link stores only what differs from a base
+// config, under one-letter keys. It may come from a stranger, so all of it is validated.
+
+/** Why a link cannot be opened. */
+export type LinkProblem = 'not-a-link' | 'too-long' | 'unknown-codec' | 'damaged' | 'invalid'
+
+interface OpenedLink {
+  readonly ok: true
+  readonly config: Config
+  /** The place in the wizard that the link opens. */
+  readonly place: LinkPlace
+  /** The sender's note, which is untrusted plain text. Unset if there is none. */
+  readonly note?: string
+  /** Set if the link was copied from the address bar, and lacks a part of the configuration. */
+  readonly missing?: MissingContent
+  /** One sentence for each difference from the original configuration, including missing parts. */
+  readonly notes: readonly string[]
+}
+
+export type DecodedLink =
+  | OpenedLink
+  | { readonly ok: false; readonly problem: LinkProblem; readonly message: string }
+
+/** Names of a link's parts in messages. */
+const partNames: Readonly<Record<string, () => string>> = {
+  c: () => t`chart version`,
+  r: () => t`release`,
+  k: () => t`host cluster`,
+  v: () => t`values`,
+  m: () => t`silenced rules`,
+  p: () => t`step`,
+  n: () => t`note`,
+}
+/** Number of secrets named in a note; others are counted. */
+const maxNamedSecrets = 3
+/** Matches `VERSION.PAYLOAD`, where the version is that of the codec. */
+const fragmentPattern = /^(?<version>\d{1,9})\.(?<payload>.*)$/s
+
+/**
+ * Returns the config of a link, written with any codec. A chart version that is not offered is replaced by
+ * the next later one, with a warning. Length, decompressed size, depth and node count are limited,
+ * and the schema is strict. Never throws.
+ */
+export function decodeLink(
+  fragment: string,
+  base: LinkBase,
+  offeredMinors: readonly string[] = minors,
+): DecodedLink {
+  if (fragment.length > linkLimits.fragment)
+    return createFailure(
+      'too-long',
+      t`The link is longer than ${linkLimits.fragment} characters, so it was not opened.`,
+    )
+  const { version, payload = '' } = fragmentPattern.exec(fragment)?.groups ?? {}
+  if (version === undefined) return createFailure('not-a-link', t`This address contains no configuration.`)
+  const codec = linkCodecs.find((candidate) => candidate.version === version)
+  if (!codec)
+    return createFailure(
+      'unknown-codec',
+      t`The link has format ${version}, which this version of the wizard does not support. Reload the page to update it.`,
+    )
+  const json = codec.read(payload)
+  if (json === undefined)
+    return createFailure(
+      'damaged',
+      t`The link is damaged or incomplete. Copy it again, or ask the sender for a new one.`,
+    )
+  return restoreConfig(json, base, offeredMinors)
+}
+
+function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly string[]): DecodedLink {
+  const result = sparseSchema.safeParse(json)
+  if (!result.success) return createFailure('invalid', describeSchemaIssue(result.error.issues[0]))
+  const {
+    c: linkChart,
+    r: releaseFields,
+    k: clusterFields,
+    v: linkValues = {},
+    m: mutes = {},
+    s: notSecretPaths = [],
+    p: place = {},
+    n: { note = '', file: valuesFileText = '' } = {},
+    x: missingContent,
+  } = result.data
+  const chart = findNearestMinor(linkChart, offeredMinors)
+  if (chart === null) return createFailure('invalid', t`No available chart version can open this link.`)
+  // A link has either the values, or a whole values file with its comments.
+  const parsed =
+    valuesFileText === '' ? { ok: true as const, values: linkValues } : readValues(valuesFileText)
+  if (!parsed.ok || !areValuesWithinLimits(parsed.values))
+    return createFailure('invalid', describeInvalidValues())
+  // The sender can mark a value as "Not a secret". The marks are rebuilt from paths alone, so they can cover
+  // only values that the link contains anyway.
+  const notSecret = notSecretPaths.flatMap((path) => createNotSecretMark(parsed.values, path) ?? [])
+  const config = restoreMarks({
+    chart,
+    release: { ...base.release, ...releaseFields } as Release,
+    cluster: { ...base.cluster, ...clusterFields } as Cluster,
+    host: null,
+    overrides: parsed.values,
+    text: valuesFileText,
+    invalidText: null,
+    mutes,
+    confirmedChecks: [],
+    start: noPresetStart,
+    aside: [],
+    ...(notSecret.length > 0 && { notSecret }),
+  })
+  const missing = missingContent && normalizeMissingContent(missingContent)
+  return {
+    ok: true,
+    config,
+    place: place as LinkPlace,
+    ...(note.trim() && { note: note.trim() }),
+    ...(missing && { missing }),
+    notes: [
+      ...(missing ? describeMissing(missing, config) : []),
+      ...explainChartChange(linkChart, chart),
+      ...explainOmittedSecrets(config),
+    ],
+  }
+}
+
+/**
+ * Returns the chart minor version itself if it is offered, else the next later one, else the newest; null if
+ * none is offered.
+ */
+function findNearestMinor(minor: string, offeredMinors: readonly string[]): string | null {
+  // Instead of a version, a config can name the user's own chart package. The recipient has to provide it.
+  if (offeredMinors.includes(minor) || isPackageId(minor)) return minor
+  const sorted = offeredMinors.toSorted(compareMinors)
+  return sorted.find((candidate) => compareMinors(candidate, minor) > 0) ?? sorted.at(-1) ?? null
+}
+
+const createFailure = (problem: LinkProblem, message: string): DecodedLink => ({
+  ok: false,
+  problem,
+  message,
+})
+
+const describeInvalidValues = (): string =>
+  t`The link was not opened: its values are not a map, or are too large or too deeply nested.`
+
+/** Names the invalid part. Keys of the values are not repeated, because they come from a stranger. */
+function describeSchemaIssue(issue: z.core.$ZodIssue | undefined): string {
+  const [partKey, ...innerPath] = issue?.path.map(String) ?? []
+  const name =
+    partKey === undefined || !Object.hasOwn(partNames, partKey) ? undefined : partNames[partKey]?.()
+  if (name === undefined) return t`The link does not contain a valid configuration.`
+  const isInValues = partKey === 'v'
+  if (isInValues) return describeInvalidValues()
+  // The inner key of the silenced rules (`m`) is not named either, because the sender has chosen it.
+  const isInSilencedRules = partKey === 'm'
+  const fieldHint = isInSilencedRules || innerPath.length === 0 ? '' : ` (${innerPath[0] ?? ''})`
+  return t`The link was not opened: invalid ${name}${fieldHint}.`
+}
+
+function explainChartChange(requestedChart: string, openedChart: string): readonly string[] {
+  if (requestedChart === openedChart) return []
+  return [
+    t`The link is for chart ${requestedChart}, which is not available here. It was opened with ${openedChart}; findings list settings that this version lacks.`,
+  ]
+}
+
+function explainOmittedSecrets({ overrides }: Config): readonly string[] {
+  const paths = findOmittedSecrets(overrides)
+  if (paths.length === 0) return []
+  const list = paths.slice(0, maxNamedSecrets).map((path) => formatPath(path))
+  if (paths.length > maxNamedSecrets) list.push(t`${paths.length - maxNamedSecrets} more`)
+  return [t`Secrets were replaced in the link. Fill them in: ${list.join(', ')}.`]
+}
