@@ -5,34 +5,26 @@ import type { View } from '../derive-values.ts'
 import type { RuleId } from './engine/rule-ids.ts'
 import type { Finding } from './engine/rule.ts'
 
-/**
- * Sums up a configuration in one status, such as "Ready" or "2 warnings", so that all parts of the page show
- * the same.
- */
+// Sums up a configuration in a few words, such as "Ready" or "2 warnings", so that all parts of the page show
+// the same.
+
 export interface Readiness {
-  /**
-   * - `refused`: Helm or vCluster rejects the values file.
-   * - `broken`: a rule reports an error.
-   * - `unplaced`: some pods cannot run.
-   * - `unfilled`: a value is missing (only the user knows it, or the page's URL left it out), or a field has
-   *   invalid text.
-   * - `unchecked`: we do not know that the host cluster has everything that is needed.
-   */
+  /** The states are listed from the most serious to the best. */
   readonly state:
-    | 'loading'
-    | 'refused'
-    | 'broken'
-    | 'unplaced'
-    | 'unfilled'
+    | 'refused' // Helm or vCluster rejects the values file.
+    | 'broken' // A rule reports an error.
+    | 'loading' // The rules and templates are not loaded yet.
+    | 'unplaced' // Some pods cannot run.
+    | 'unfilled' // A value is invalid or missing: only the user knows it, or the page's URL left it out.
     | 'warnings'
-    | 'unlicensed'
-    | 'unchecked'
+    | 'unlicensed' // A feature needs vCluster Platform.
+    | 'unchecked' // The host cluster is not known to meet all requirements, or fails to meet some.
     | 'ready'
   /** Only the state `ready` has the tone `ok`, a green tick. */
   readonly tone: 'plain' | 'ok' | 'warning' | 'error'
   /** For example `2 warnings · 1 pod waits for a node`. */
   readonly title: string
-  /** A short version for narrow places: `2 warnings`. */
+  /** The title for narrow places: `2 warnings`. */
   readonly short: string
   /** The reason, for `refused` and `broken`; else null. */
   readonly detail: string | null
@@ -42,14 +34,15 @@ export interface Readiness {
   readonly isInstallable: boolean
 }
 
-/** The texts and tone of one state. `short` defaults to the title, and `detail` to null. */
-type Status = Pick<Readiness, 'state' | 'tone' | 'title'> & Partial<Pick<Readiness, 'short' | 'detail'>>
+/** A state with its tone and texts. `shortTitle` defaults to the title, and `detail` to null. */
+type ReadinessSummary = Pick<Readiness, 'state' | 'tone' | 'title'> &
+  Partial<Pick<Readiness, 'short' | 'detail'>>
 
 /**
  * These rules state a fact about a valid configuration, not a fault. The page shows these facts at their
  * field or in the runbook.
  */
-const backgroundRuleIds: ReadonlySet<string> = new Set<RuleId>([
+const informationalRuleIds: ReadonlySet<string> = new Set<RuleId>([
   'db-connections',
   'db-password-in-logs',
   'docker-driver',
@@ -68,142 +61,162 @@ const backgroundRuleIds: ReadonlySet<string> = new Set<RuleId>([
 ])
 
 /**
- * Checks whether a finding is a note that states a fact or a requirement on the host cluster. Neither the
- * page nor `lint` lists it by default.
- */
-export const isBackgroundNote = ({ rule, severity }: Finding, checks: View['checks']): boolean =>
-  severity === 'info' && (backgroundRuleIds.has(rule) || checks.some((check) => check.rule === rule))
-
-/**
- * Returns the findings that are listed and counted. Values to fill in are left out, because they have a
- * status of their own.
- */
-export const filterListedFindings = ({
-  findings,
-  checks,
-}: Pick<View, 'findings' | 'checks'>): readonly Finding[] =>
-  findings.filter((finding) => {
-    const isValueToFill = finding.isOpen === true
-    return !isValueToFill && !isBackgroundNote(finding, checks)
-  })
-
-/**
- * Returns the most serious status that applies to a configuration.
+ * Returns the most serious state that applies to a configuration.
  * @param invalidFieldCount the number of form fields whose text is invalid, and therefore not in the file
  */
 export function assessReadiness(view: View, config: Config, invalidFieldCount = 0): Readiness {
-  const visibleFindings = filterListedFindings(view)
-  const errors = visibleFindings.filter(({ severity }) => severity === 'error')
-  const warnings = visibleFindings.filter(({ severity }) => severity === 'warning').length
-  const blockingStatus = findErrorStatus(view, config, errors) ?? findBlockingStatus(view)
-  const status =
-    blockingStatus ??
-    findUnfilledStatus(view.openValues.length, invalidFieldCount) ??
-    findWarningStatus(view, warnings) ??
-    findLicenceStatus(view) ??
-    determineHostStatus(view, config)
-  const counts = { errors: errors.length, warnings }
+  const findings = filterListedFindings(view)
+  const errorFindings = findings.filter(({ severity }) => severity === 'error')
+  const warningCount = findings.filter(({ severity }) => severity === 'warning').length
+  const missingValueCount = view.openValues.length
+  const blockingSummary =
+    summariseRejection(view, config, errorFindings) ??
+    summariseErrors(view, errorFindings) ??
+    summariseIncompleteCheck(view) ??
+    summariseNodeShortage(view)
+  const summary =
+    blockingSummary ??
+    summariseMissingInput(missingValueCount, invalidFieldCount) ??
+    summariseWarnings(view, warningCount) ??
+    summariseUnlicensedFeatures(view) ??
+    summariseHostRequirements(view, config)
   return {
-    short: status.title,
+    short: summary.title,
     detail: null,
-    ...status,
-    ...counts,
-    isInstallable: !blockingStatus,
+    ...summary,
+    errors: errorFindings.length,
+    warnings: warningCount,
+    isInstallable: !blockingSummary,
   }
 }
 
 /**
- * Returns the status for a rejected file or for errors, or null if there are none. For a running virtual
- * cluster, `broken` describes what the change would break.
+ * Returns the findings that are shown and counted by default. Values to fill in are left out, because they
+ * have a state of their own.
  */
-function findErrorStatus(
-  { rejections, changes }: View,
-  config: Config,
-  errors: readonly Finding[],
-): Status | null {
-  const [firstError] = errors
-  // A deployment mode (Standalone or Docker) runs vCluster without Helm.
-  if (config.invalidText !== null || rejections.length > 0)
-    return {
-      state: 'refused',
-      tone: 'error',
-      title: resolveDeploymentMode(config) ? t`vCluster rejects this file` : t`Helm rejects this file`,
-      short: resolveDeploymentMode(config) ? t`Will not start` : t`Helm rejects it`,
-      detail:
-        config.invalidText === null
-          ? (firstError?.message ?? rejections[0]?.message ?? null)
-          : t`Its YAML cannot be read.`,
-    }
-  if (!firstError) return null
-  const brokenStatus = { state: 'broken', tone: 'error', detail: firstError.message } as const
-  const headline = changes?.effects.some(({ severity }) => severity === 'error') ? changes.headline() : null
-  if (headline) return { ...brokenStatus, ...headline }
-  return errors.every(({ team }) => team !== undefined)
-    ? { ...brokenStatus, title: t`Breaks a team rule` }
-    : { ...brokenStatus, title: t`It will not start`, short: t`Will not start` }
+export function filterListedFindings({
+  findings,
+  checks,
+}: Pick<View, 'findings' | 'checks'>): readonly Finding[] {
+  return findings.filter((finding) => finding.isOpen !== true && !isBackgroundNote(finding, checks))
 }
 
 /**
- * Returns the status for anything besides errors that blocks the installation, or null. `shortage` lists the
- * pods that have no node, and tells whether the virtual cluster starts without them.
+ * Checks whether a finding only states a fact or a requirement on the host cluster. Neither the page nor
+ * `lint` lists it by default.
  */
-function findBlockingStatus({ manifests, shortage, changes }: View): Status | null {
-  // A chart either renders something or rejects the values: if neither is the case, rules and templates are
-  // not loaded yet.
-  if (manifests.length === 0) return { state: 'loading', tone: 'plain', title: t`Checking…` }
+export function isBackgroundNote({ rule, severity }: Finding, hostRequirements: View['checks']): boolean {
+  if (severity !== 'info') return false
+  return informationalRuleIds.has(rule) || hostRequirements.some((requirement) => requirement.rule === rule)
+}
+
+function summariseRejection(
+  { rejections }: View,
+  config: Config,
+  errorFindings: readonly Finding[],
+): ReadinessSummary | null {
+  const hasUnparsableYaml = config.invalidText !== null
+  if (!hasUnparsableYaml && rejections.length === 0) return null
+  const runsWithoutHelm = resolveDeploymentMode(config) !== null
+  const firstMessage = errorFindings[0]?.message ?? rejections[0]?.message ?? null
+  return {
+    state: 'refused',
+    tone: 'error',
+    title: runsWithoutHelm ? t`vCluster rejects this file` : t`Helm rejects this file`,
+    short: runsWithoutHelm ? t`Will not start` : t`Helm rejects it`,
+    detail: hasUnparsableYaml ? t`Its YAML cannot be read.` : firstMessage,
+  }
+}
+
+/** For a running virtual cluster, the texts describe what the change would break. */
+function summariseErrors({ changes }: View, errorFindings: readonly Finding[]): ReadinessSummary | null {
+  const [firstError] = errorFindings
+  if (!firstError) return null
+  const brokenSummary = { state: 'broken', tone: 'error', detail: firstError.message } as const
+  if (changes?.effects.some(({ severity }) => severity === 'error')) {
+    const worstEffectTexts = changes.headline()
+    return { ...brokenSummary, ...worstEffectTexts }
+  }
+  const breaksOnlyTeamRules = errorFindings.every(({ team }) => team !== undefined)
+  if (breaksOnlyTeamRules) return { ...brokenSummary, title: t`Breaks a team rule` }
+  return { ...brokenSummary, title: t`It will not start`, short: t`Will not start` }
+}
+
+function summariseIncompleteCheck({ manifests, changes }: View): ReadinessSummary | null {
+  // The chart has not rejected the values, so it renders something as soon as its templates are loaded.
+  const isLoading = manifests.length === 0
+  if (isLoading) return { state: 'loading', tone: 'plain', title: t`Checking…` }
   if (changes?.isUnknown) return { state: 'unfilled', tone: 'warning', title: t`Effect unknown` }
+  return null
+}
+
+function summariseNodeShortage({ shortage }: View): ReadinessSummary | null {
   if (!shortage || shortage.isAccepted) return null
-  const count = shortage.pods.length
+  const podCount = shortage.pods.length
+  const startsWithoutThesePods = shortage.starts
   return {
     state: 'unplaced',
-    tone: shortage.starts ? 'warning' : 'error',
-    title: count === 1 ? t`1 pod cannot run` : t`${count} pods cannot run`,
+    tone: startsWithoutThesePods ? 'warning' : 'error',
+    title: podCount === 1 ? t`1 pod cannot run` : t`${podCount} pods cannot run`,
   }
 }
 
-function findUnfilledStatus(missingValueCount: number, invalidFieldCount: number): Status | null {
-  const parts = [
-    missingValueCount > 0 &&
-      (missingValueCount === 1 ? t`1 value to fill in` : t`${missingValueCount} values to fill in`),
-    invalidFieldCount > 0 &&
-      (invalidFieldCount === 1 ? t`1 value to correct` : t`${invalidFieldCount} values to correct`),
-  ].filter((part) => part !== false)
-  const short = parts.at(-1)
-  return short === undefined ? null : { state: 'unfilled', tone: 'warning', title: parts.join(' · '), short }
+/** If there are both missing and invalid values, the short title names the invalid ones. */
+function summariseMissingInput(
+  missingValueCount: number,
+  invalidFieldCount: number,
+): ReadinessSummary | null {
+  const parts: string[] = []
+  if (missingValueCount > 0) {
+    parts.push(missingValueCount === 1 ? t`1 value to fill in` : t`${missingValueCount} values to fill in`)
+  }
+  if (invalidFieldCount > 0) {
+    parts.push(invalidFieldCount === 1 ? t`1 value to correct` : t`${invalidFieldCount} values to correct`)
+  }
+  const lastPart = parts.at(-1)
+  if (lastPart === undefined) return null
+  return { state: 'unfilled', tone: 'warning', title: parts.join(' · '), short: lastPart }
 }
 
-function findWarningStatus({ shortage }: View, warnings: number): Status | null {
+/** If there are both warnings and waiting pods, the short title names the warnings. */
+function summariseWarnings({ shortage }: View, warningCount: number): ReadinessSummary | null {
   const pendingPodCount = shortage?.pods.length ?? 0
-  const parts = [
-    warnings > 0 && (warnings === 1 ? t`1 warning` : t`${warnings} warnings`),
-    pendingPodCount > 0 &&
-      (pendingPodCount === 1 ? t`1 pod waits for a node` : t`${pendingPodCount} pods wait for a node`),
-  ].filter((part) => part !== false)
-  const [short] = parts
-  return short === undefined ? null : { state: 'warnings', tone: 'warning', title: parts.join(' · '), short }
+  const parts: string[] = []
+  if (warningCount > 0) parts.push(warningCount === 1 ? t`1 warning` : t`${warningCount} warnings`)
+  if (pendingPodCount > 0) {
+    parts.push(pendingPodCount === 1 ? t`1 pod waits for a node` : t`${pendingPodCount} pods wait for a node`)
+  }
+  const [firstPart] = parts
+  if (firstPart === undefined) return null
+  return { state: 'warnings', tone: 'warning', title: parts.join(' · '), short: firstPart }
 }
 
-const findLicenceStatus = ({ unlicensed }: View): Status | null =>
-  unlicensed.length > 0
-    ? { state: 'unlicensed', tone: 'plain', title: t`Needs vCluster Platform`, short: t`Needs Platform` }
-    : null
+function summariseUnlicensedFeatures({ unlicensed }: View): ReadinessSummary | null {
+  if (unlicensed.length === 0) return null
+  return { state: 'unlicensed', tone: 'plain', title: t`Needs vCluster Platform`, short: t`Needs Platform` }
+}
 
 /**
  * Returns `ready` only if the output of kubectl shows that the host cluster fits. The user must confirm what
  * it cannot show, such as a Secret.
  */
-function determineHostStatus({ answers, questions }: View, config: Config): Status {
-  const { host, confirmedChecks } = config
-  const uncheckedStatus = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
-  const hasNoHostCluster = Boolean(resolveDeploymentMode(config))
-  if (hasNoHostCluster || !host || host.isVirtual) return uncheckedStatus
-  const unmetCount = answers.filter(({ isMet }) => isMet === false).length
+function summariseHostRequirements(view: View, config: Config): ReadinessSummary {
+  const uncheckedSummary = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
+  const runsOnHostCluster = resolveDeploymentMode(config) === null
+  const hasFactsOfRealHost = config.host && !config.host.isVirtual
+  if (!runsOnHostCluster || !hasFactsOfRealHost) return uncheckedSummary
+
+  const requirementResults = view.answers
+  const unmetCount = requirementResults.filter(({ isMet }) => isMet === false).length
   if (unmetCount > 0) {
     const title =
       unmetCount === 1 ? t`1 host requirement not met` : t`${unmetCount} host requirements not met`
     return { state: 'unchecked', tone: 'warning', title }
   }
-  const hasUnconfirmedCheck = answers.some(({ id, isMet }) => isMet === null && !confirmedChecks.includes(id))
-  if (questions.length > 0 || hasUnconfirmedCheck) return uncheckedStatus
+  const hasUnconfirmedRequirement = requirementResults.some(
+    ({ id, isMet }) => isMet === null && !config.confirmedChecks.includes(id),
+  )
+  const hasUnansweredQuestions = view.questions.length > 0
+  if (hasUnansweredQuestions || hasUnconfirmedRequirement) return uncheckedSummary
   return { state: 'ready', tone: 'ok', title: t`Ready` }
 }

@@ -18,11 +18,7 @@ import { memoizePerObject } from '../text/once-for.ts'
 // Prepares the input of the rules, which check a config for faults: its values, its rendered objects and
 // facts about its environment.
 
-/**
- * Facts about the environment that the rules use, provided by the caller. `unseen` lists the settings that
- * may be set in sources that we cannot read, such as a Secret. `objectsBeside` finds the Kubernetes objects
- * in other files of the user's folder.
- */
+/** What the caller knows about the environment of a config. */
 export interface RuleEnvironment extends Pick<RuleInput, 'unseen' | 'objectsBeside'> {
   /**
    * The current date, such as `2026-12-17`, to compare with end-of-support dates. Default: the day those
@@ -69,71 +65,96 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unseen' | 'objectsBesi
  */
 export function buildRuleInput(
   config: Config,
-  version: LoadedChart,
-  {
-    today,
-    codec,
-    kubernetes,
-    hasPlatform,
-    hasPlan,
-    isPage,
-    mayBeRunning,
-    convertedFrom,
-    written,
-    file,
-    unseen = [],
-    objectsBeside,
-  }: RuleEnvironment = {},
-  renderedConfig: RenderedConfig = renderConfig(config, version, codec),
+  chart: LoadedChart,
+  environment: RuleEnvironment = {},
+  renderedConfig: RenderedConfig = renderConfig(config, chart, environment.codec),
 ): RuleInput {
-  const { catalog, minimal, effective, rejections, result } = renderedConfig
-  const { release, cluster, host, overrides, text } = config
-  const changes = analyseRunningChanges(config, version, codec, renderedConfig, hasPlan)
-  const intent = resolvePurpose(config)
-  // The page shows the purpose of a starting point in a field, where the user can correct it.
-  const isPurposeStated = intent === cluster.intent || (isPage === true && config.start.presetId !== null)
-  const deploymentMode = resolveDeploymentMode(config)
-  // Host facts count only if they describe a real host cluster, and vCluster runs on one (not Standalone or
-  // Docker).
-  const hasUsableHostFacts = host && !host.isVirtual && !deploymentMode
-  const render = (otherOverrides: JsonObject): RenderedRelease =>
-    renderReleaseForComparison({ ...config, overrides: otherOverrides }, version, codec)
+  const { catalog, effective } = renderedConfig
+  const purpose = resolvePurpose(config)
+  const fileText = environment.file ?? config.text
+  const pathsInSecretsFile = readPrivateSettingPaths(fileText, config.overrides)
   return {
     values: effective,
-    overrides: minimal,
-    allOverrides: overrides,
-    release,
+    overrides: renderedConfig.minimal,
+    allOverrides: config.overrides,
+    release: config.release,
     confirmedChecks: config.confirmedChecks,
-    cluster: { ...cluster, intent },
-    assumedFacts: [
-      ...(isNameAssumed(config) ? (['name'] as const) : []),
-      ...(isPurposeStated ? [] : (['purpose'] as const)),
-    ],
+    cluster: { ...config.cluster, intent: purpose },
+    assumedFacts: listAssumedInputs(config, purpose, environment),
     catalog,
     topology: deriveTopology(effective, catalog.minor),
-    rejections,
-    written: written ?? createWrittenScalarFinder(text),
-    markedValues: findMarkedValues(effective, file ?? text),
-    unseen: [...unseen, ...readPrivateSettingPaths(file ?? text, overrides)],
-    objectsBeside,
-    ...(deploymentMode && { deploymentMode }),
-    ...(today === undefined ? {} : { today }),
-    ...(kubernetes && { kubernetes }),
-    ...(hasPlatform === true && { hasPlatform }),
-    ...(isPage === true && { isPage }),
-    ...(convertedFrom && { convertedFrom }),
-    ...(result && { rendering: summariseRendering(result) }),
-    ...(hasUsableHostFacts && {
-      host,
-      unmetHostNeeds: listHostChecks(config, {
-        manifests: result?.ok ? result.manifests : [],
-        effective,
-      }).flatMap(({ isMet, needs }) => (isMet === false ? [needs] : [])),
-    }),
-    ...(rejections.length === 0 && { renderObjects: createObjectRenderer(config, version, codec) }),
-    ...(changes && { changes }),
-    ...((release.isUpgrade || mayBeRunning === true) && { render }),
+    rejections: renderedConfig.rejections,
+    written: environment.written ?? createWrittenScalarFinder(config.text),
+    markedValues: findMarkedValues(effective, fileText),
+    unseen: [...(environment.unseen ?? []), ...pathsInSecretsFile],
+    objectsBeside: environment.objectsBeside,
+    ...pickEnvironmentFields(environment),
+    ...buildHostFields(config, renderedConfig),
+    ...buildRenderFields(config, chart, environment, renderedConfig),
   }
+}
+
+/** Some of the optional fields of `RuleInput`, while they are being collected. */
+type OptionalFields = { -readonly [Key in keyof RuleInput]?: RuleInput[Key] }
+
+function listAssumedInputs(
+  config: Config,
+  purpose: Config['cluster']['intent'],
+  { isPage }: RuleEnvironment,
+): readonly ('name' | 'purpose')[] {
+  const isPurposeStated = purpose === config.cluster.intent
+  // The page shows the purpose of a starting point in a field, where the user can correct it.
+  const isPurposeShown = isPage === true && config.start.presetId !== null
+  const assumedInputs: ('name' | 'purpose')[] = []
+  if (isNameAssumed(config)) assumedInputs.push('name')
+  if (!isPurposeStated && !isPurposeShown) assumedInputs.push('purpose')
+  return assumedInputs
+}
+
+/** Copies the fields that the caller has set, and that the rules read unchanged. */
+function pickEnvironmentFields(environment: RuleEnvironment): OptionalFields {
+  const fields: OptionalFields = {}
+  if (environment.today !== undefined) fields.today = environment.today
+  if (environment.kubernetes) fields.kubernetes = environment.kubernetes
+  if (environment.hasPlatform === true) fields.hasPlatform = true
+  if (environment.isPage === true) fields.isPage = true
+  if (environment.convertedFrom) fields.convertedFrom = environment.convertedFrom
+  return fields
+}
+
+/** Host facts count only if vCluster runs on a host cluster, and they describe a real one. */
+function buildHostFields(config: Config, { effective, result }: RenderedConfig): OptionalFields {
+  const deploymentMode = resolveDeploymentMode(config)
+  if (deploymentMode) return { deploymentMode }
+  const { host } = config
+  if (!host || host.isVirtual) return {}
+  const manifests = result?.ok ? result.manifests : []
+  const unmetChecks = listHostChecks(config, { manifests, effective }).filter(({ isMet }) => isMet === false)
+  return { host, unmetHostNeeds: unmetChecks.map(({ needs }) => needs) }
+}
+
+/**
+ * Provides the rendered chart, its effects on a running virtual cluster, and the functions with which rules
+ * try out other overrides.
+ */
+function buildRenderFields(
+  config: Config,
+  chart: LoadedChart,
+  { codec, hasPlan, mayBeRunning }: RuleEnvironment,
+  renderedConfig: RenderedConfig,
+): OptionalFields {
+  const fields: OptionalFields = {}
+  if (renderedConfig.result) fields.rendering = summariseRendering(renderedConfig.result)
+  const areValuesAccepted = renderedConfig.rejections.length === 0
+  if (areValuesAccepted) fields.renderObjects = createObjectRenderer(config, chart, codec)
+  const changes = analyseRunningChanges(config, chart, codec, renderedConfig, hasPlan)
+  if (changes) fields.changes = changes
+  const mayAffectRunningCluster = config.release.isUpgrade || mayBeRunning === true
+  if (mayAffectRunningCluster) {
+    fields.render = (overrides): RenderedRelease =>
+      renderReleaseForComparison({ ...config, overrides }, chart, codec)
+  }
+  return fields
 }
 
 /** Reduces a render result to what the rules need. */
@@ -161,11 +182,11 @@ const listRenderedObjects = (manifests: readonly Manifest[]): readonly JsonObjec
  */
 function createObjectRenderer(
   config: Config,
-  version: LoadedChart,
+  chart: LoadedChart,
   codec?: FastEncodings,
 ): (overrides: JsonObject) => readonly JsonObject[] {
   return memoizePerObject((overrides: JsonObject) => {
-    const { result } = renderConfig({ ...config, overrides }, version, codec)
+    const { result } = renderConfig({ ...config, overrides }, chart, codec)
     return result?.ok ? listRenderedObjects(result.manifests) : []
   })
 }

@@ -2,8 +2,8 @@ import type { JsonArray, JsonObject } from '../../text/json.ts'
 import type { RuleExample } from './rule.ts'
 
 /**
- * Shorthands for the examples of rules. Each builder puts settings into one section of the values, and
- * enables that section if needed. For example, `claim({ size: '1Gi' })` sets
+ * Builders for the examples of rules. Each puts settings into one section of the values, and enables that
+ * section if needed. For example, `volumeClaim({ size: '1Gi' })` sets
  * `controlPlane.statefulSet.persistence.volumeClaim.size`. `otherSections` are added at the top level.
  */
 export const ruleExample = {
@@ -18,12 +18,12 @@ export const ruleExample = {
   k8s: (k8s: JsonObject): RuleExample => ruleExample.distro({ k8s }),
   apiArgs: (...extraArgs: JsonArray): RuleExample => ruleExample.k8s({ apiServer: { extraArgs } }),
 
-  /** The `statefulSet` parameter is that of the control plane. */
-  store: (backingStore: JsonObject, statefulSet?: JsonObject): RuleExample =>
-    ruleExample.controlPlane({ backingStore, ...(statefulSet && { statefulSet }) }),
-  externalDatabase: (settings: JsonObject, statefulSet?: JsonObject): RuleExample =>
-    ruleExample.store({ database: { external: { enabled: true, ...settings } } }, statefulSet),
-  /** The StatefulSet of deployed etcd. */
+  store(backingStore: JsonObject, controlPlaneStatefulSet?: JsonObject): RuleExample {
+    if (!controlPlaneStatefulSet) return ruleExample.controlPlane({ backingStore })
+    return ruleExample.controlPlane({ backingStore, statefulSet: controlPlaneStatefulSet })
+  },
+  externalDatabase: (settings: JsonObject, controlPlaneStatefulSet?: JsonObject): RuleExample =>
+    ruleExample.store({ database: { external: { enabled: true, ...settings } } }, controlPlaneStatefulSet),
   etcd: (statefulSet: JsonObject): RuleExample =>
     ruleExample.store({ etcd: { deploy: { enabled: true, statefulSet } } }),
   etcdClaim: (volumeClaim: JsonObject): RuleExample => ruleExample.etcd({ persistence: { volumeClaim } }),

@@ -16,9 +16,10 @@ import { rules } from '../rules/index.ts'
 import { removeRedundantFindings } from './redundant.ts'
 import type { Finding, Fix, DeployedCluster, Problem, Rule, RuleContext, RuleInput } from './rule.ts'
 import { adaptFixesToRunningCluster } from './running-fixes.ts'
-import { maxFixes, downgradeUnsoundFix } from './fixes.ts'
+import { maxFixes } from './fixes.ts'
 import { findDisabledMoveTarget } from './switched-parts.ts'
 import { legacyValuesFormatRule } from '../rules/values/legacy-format.ts'
+import { downgradeUnsoundFix } from './fix-safety.ts'
 
 // The rule engine. It runs the rules on a configuration, and checks that the offered fixes are safe. A rule
 // reports "problems"; a "finding" is a problem together with the ID, title and severity of its rule. A

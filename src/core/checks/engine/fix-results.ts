@@ -9,8 +9,8 @@ import { groupItems } from '../../text/values/group-by.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { removePlaceholders } from '../../text/values/placeholders.ts'
 import { diffValues, equals, get, read, unset } from '../../text/values/tree.ts'
-import { removeRejectedSettings } from './fixes.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
+import { removeRejectedSettings } from './schema-valid-edits.ts'
 
 /**
  * Verifies the fixes that rules call `safe` by looking at their result, because a rule sees only its own

@@ -9,10 +9,10 @@ import type { RenderedRelease } from '../../cluster/changes/state.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { equals } from '../../text/values/tree.ts'
-import { removeRejectedSettings } from './fixes.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
 import { rules } from '../rules/index.ts'
 import { runningClusterRuleIds } from '../rules/release/running-cluster.ts'
+import { removeRejectedSettings } from './schema-valid-edits.ts'
 
 // A fix that is right for a new installation can harm a virtual cluster that is already running. This file
 // simulates the upgrade that each fix would cause, and downgrades or removes risky fixes.

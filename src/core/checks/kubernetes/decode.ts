@@ -9,30 +9,40 @@ import { duplicateValueReason, requiredValueReason, wrongTypeReason } from './re
 
 // Decodes a manifest into its Kubernetes type as the API server does before it validates it.
 
-/**
- * The stage at which Kubernetes rejects an object.
- * - `decode`: a value has the wrong type.
- * - `invalid`: the validation fails.
- * - `pod`: the object is accepted, but its pods are not created.
- * - `apply`: only server-side apply rejects it.
- */
-export type RejectionStage = 'decode' | 'invalid' | 'pod' | 'apply'
+/** Tells when Kubernetes rejects an object. */
+export type RejectionStage =
+  | 'decode' // A value has the wrong type.
+  | 'invalid' // The validation fails.
+  | 'pod' // The object is accepted, but its pods are not created.
+  | 'apply' // Only server-side apply rejects it.
 export type ReportRejection = (stage: RejectionStage, path: Path, reason: string) => void
 
-type AmountsField = 'limits' | 'requests' | 'overhead' | 'hard' | Exclude<keyof LimitRangeItem, 'type'>
+/** The fields that map resources to quantities, such as `limits: { memory: '1Gi' }`. */
+type QuantityMapKey = 'limits' | 'requests' | 'overhead' | 'hard' | Exclude<keyof LimitRangeItem, 'type'>
 
 /**
- * A Kubernetes type after decoding: any field may be missing, and maps of quantities are parsed. The three
- * branches are for lists, maps with free keys, and structs.
+ * A Kubernetes type after decoding: any field may be missing, and maps of quantities are parsed into exact
+ * numbers.
  */
 export type Decoded<Type> = Type extends readonly (infer Item)[]
   ? readonly Decoded<Item>[]
-  : string extends keyof Type
-    ? Readonly<Type>
-    : { readonly [Key in keyof Type]?: DecodedField<Key, NonNullable<Type[Key]>> }
-type DecodedField<Key, Value> = [Key, Value] extends [AmountsField, Record<string, string>]
+  : DecodedObject<Type>
+
+/** A map, which allows any string as a key, stays as it is. In a struct, each field is decoded. */
+type DecodedObject<Type> = string extends keyof Type
+  ? Readonly<Type>
+  : { readonly [Key in keyof Type]?: DecodedField<Key, NonNullable<Type[Key]>> }
+
+/** A field holds quantities if both its key and its type fit. The tuple tests both at once. */
+type DecodedField<Key, Value> = [Key, Value] extends [QuantityMapKey, Record<string, string>]
   ? ExactAmounts
   : Decoded<Value>
+
+/** The fields of a struct, each with the text of its type. */
+type FieldTypes = Readonly<Record<string, string>>
+
+const listTypeName = '[]'
+const mapTypeName = '{}'
 
 /** What Go decodes a null into, by type. */
 const zeroValues: Readonly<Record<string, unknown>> = {
@@ -46,13 +56,40 @@ const zeroValues: Readonly<Record<string, unknown>> = {
   bytes: '',
 }
 
-/** Values that server-side apply assumes for keys of lists. */
+/** Server-side apply assumes these values for missing keys when it compares list items. */
 const listKeyDefaults: Readonly<Record<string, Json>> = { protocol: 'TCP', containerPort: 0, port: 0 }
 
+/** Matches a time such as `2026-01-31T12:00:00Z` or `2026-01-31T12:00:00.5+01:00`. */
+const timePattern = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/
+
+interface ScalarType {
+  readonly accepts: (value: Json) => boolean
+  /** Describes the type for a message. */
+  readonly describe: () => string
+}
+
+const scalarTypesByName: Readonly<Record<string, ScalarType>> = {
+  string: { accepts: (value) => typeof value === 'string', describe: () => t`a string` },
+  bool: { accepts: (value) => typeof value === 'boolean', describe: () => t`true or false, without quotes` },
+  float: { accepts: (value) => typeof value === 'number', describe: () => t`a number` },
+  int32: { accepts: (value) => fitsInteger(value, 32), describe: () => t`a whole number, without quotes` },
+  int64: { accepts: (value) => fitsInteger(value, 64), describe: () => t`a whole number, without quotes` },
+  intOrString: {
+    accepts: (value) => typeof value === 'string' || fitsInteger(value, 32),
+    describe: () => t`a whole number or a string`,
+  },
+  time: {
+    accepts: (value) => typeof value === 'string' && timePattern.test(value),
+    describe: () => t`a time such as 2026-01-31T12:00:00Z`,
+  },
+  bytes: { accepts: (value) => typeof value === 'string' && isBase64(value), describe: () => t`base64` },
+}
+
 /**
- * Reads a value like the API server: nulls are dropped and quantities parsed. Reports wrong types, unknown
- * fields and duplicates. A value of the wrong type gives undefined. `typeText` is a type such as `int32`,
- * `[]Container` (a list) or `{}string` (a map).
+ * Reads a value like the API server: quantities are parsed, fields that are null are dropped, and any other
+ * null becomes Go's zero value. Reports wrong types, unknown fields and duplicates. A value of the wrong type
+ * gives undefined.
+ * @param typeText a type such as `int32`, `[]Container` (a list) or `{}string` (a map)
  */
 export function decodeKubernetesValue(
   typeText: string,
@@ -61,120 +98,115 @@ export function decodeKubernetesValue(
   report: ReportRejection,
 ): unknown {
   const type = parseKubernetesType(typeText)
-  const { name, fields, item } = type
-  const isList = name === '[]'
-  const isMap = name === '{}'
-  if (value === null) {
-    if (isList || isMap) return undefined
-    return fields ? {} : zeroValues[name]
+  if (value === null) return getZeroValue(type)
+  if (type.name === listTypeName) return decodeList(type, value, path, report)
+  const isScalarType = type.name !== mapTypeName && !type.fields
+  if (isScalarType) return decodeScalar(type.name, value, path, report)
+  if (!isObject(value)) {
+    report('decode', path, wrongTypeReason(t`a map`))
+    return undefined
   }
-  if (isList) {
-    if (!Array.isArray(value)) return report('decode', path, wrongTypeReason(t`a list`))
-    const items = value as JsonArray
-    if (type.keys) reportDuplicates(type, items, path, report)
-    return items.map((listItem, index) =>
-      decodeKubernetesValue(item, listItem, [...path, String(index)], report),
-    )
-  }
-  if (!isMap && !fields) return decodeScalar(name, value, path, report)
-  if (!isObject(value)) return report('decode', path, wrongTypeReason(t`a map`))
-  if (fields) return decodeFields(fields, value, path, report)
-  const entries = Object.entries(value).map(([key, mapValue]) => [
+  return type.fields
+    ? decodeStruct(type.fields, value, path, report)
+    : decodeMap(type.item, value, path, report)
+}
+
+function getZeroValue({ name, fields }: KubernetesType): unknown {
+  if (name === listTypeName || name === mapTypeName) return undefined
+  const isStruct = Boolean(fields)
+  return isStruct ? {} : zeroValues[name]
+}
+
+function decodeScalar(typeName: string, value: Json, path: Path, report: ReportRejection): unknown {
+  if (typeName === 'quantity') return decodeQuantity(value, path, report)
+  const scalarType = scalarTypesByName[typeName]
+  if (!scalarType || scalarType.accepts(value)) return value
+  report('decode', path, wrongTypeReason(scalarType.describe()))
+  return undefined
+}
+
+function decodeQuantity(value: Json, path: Path, report: ReportRejection): unknown {
+  const quantity = typeof value === 'string' || typeof value === 'number' ? parseAmount(value) : null
+  if (quantity !== null) return quantity
+  report('decode', path, invalidQuantityReason())
+  return undefined
+}
+
+function fitsInteger(value: Json, bits: number): boolean {
+  return Number.isInteger(value) && Math.abs(value as number) < 2 ** (bits - 1)
+}
+
+function decodeMap(valueType: string, map: JsonObject, path: Path, report: ReportRejection): unknown {
+  const entries = Object.entries(map).map(([key, value]) => [
     key,
-    decodeKubernetesValue(item, mapValue, [...path, key], report),
+    decodeKubernetesValue(valueType, value, [...path, key], report),
   ])
   return Object.fromEntries(entries)
 }
 
-function decodeFields(
-  fields: Readonly<Record<string, string>>,
-  value: JsonObject,
+function decodeStruct(
+  fieldTypes: FieldTypes,
+  struct: JsonObject,
   path: Path,
   report: ReportRejection,
 ): Record<string, unknown> {
   const result: Record<string, unknown> = {}
-  for (const [key, item] of Object.entries(value)) {
-    const type = Object.hasOwn(fields, key) ? fields[key] : undefined
-    if (type === undefined) report('apply', [...path, key], t`Kubernetes has no such field`)
-    else if (item !== null) result[key] = decodeKubernetesValue(type, item, [...path, key], report)
+  for (const [key, value] of Object.entries(struct)) {
+    const fieldType = Object.hasOwn(fieldTypes, key) ? fieldTypes[key] : undefined
+    if (fieldType === undefined) report('apply', [...path, key], t`Kubernetes has no such field`)
+    else if (value !== null) result[key] = decodeKubernetesValue(fieldType, value, [...path, key], report)
   }
-  for (const [key, emptyObject] of listImplicitObjects(fields)) result[key] ??= emptyObject
+  for (const [key, emptyStruct] of getImplicitStructs(fieldTypes)) result[key] ??= emptyStruct
   return result
 }
 
-type EmptyObjects = readonly (readonly [key: string, empty: unknown])[]
+/** Returns the fields that Go fills with an empty struct if they are missing. Pointer fields stay missing. */
+const getImplicitStructs = memoizePerObject((fieldTypes: FieldTypes): ReadonlyMap<string, unknown> => {
+  const emptyStructsByKey = new Map<string, unknown>()
+  for (const [key, typeText] of Object.entries(fieldTypes)) {
+    const { isPointer, fields } = parseKubernetesType(typeText)
+    if (fields && !isPointer) emptyStructsByKey.set(key, Object.fromEntries(getImplicitStructs(fields)))
+  }
+  return emptyStructsByKey
+})
+
+function decodeList(listType: KubernetesType, value: Json, path: Path, report: ReportRejection): unknown {
+  if (!Array.isArray(value)) {
+    report('decode', path, wrongTypeReason(t`a list`))
+    return undefined
+  }
+  const items = value as JsonArray
+  reportUnidentifiableItems(listType, items, path, report)
+  return items.map((item, index) =>
+    decodeKubernetesValue(listType.item, item, [...path, String(index)], report),
+  )
+}
 
 /**
- * Lists the struct fields that Go fills with an empty object if they are missing. Pointer fields stay
- * missing.
+ * Reports the list items that server-side apply cannot tell apart, because they are null, unnamed references
+ * or duplicates. It identifies an item by its merge keys, such as `name`, or in a set by the item itself.
  */
-const listImplicitObjects = memoizePerObject((fields: Readonly<Record<string, string>>): EmptyObjects =>
-  Object.entries(fields).flatMap(([key, type]) => {
-    const { isPointer, fields: nestedFields } = parseKubernetesType(type)
-    return !isPointer && nestedFields
-      ? [[key, Object.fromEntries(listImplicitObjects(nestedFields))] as const]
-      : []
-  }),
-)
-
-/**
- * Reports the list items that server-side apply cannot tell apart. It compares their `keys`, or in a set the
- * items themselves.
- */
-function reportDuplicates(
-  { item, keys }: KubernetesType,
+function reportUnidentifiableItems(
+  { item: itemType, keys: mergeKeys }: KubernetesType,
   items: JsonArray,
   path: Path,
   report: ReportRejection,
 ): void {
-  const seenKeys = new Set<string>()
-  for (const [index, entry] of items.entries()) {
+  if (!mergeKeys) return
+  const seenIds = new Set<string>()
+  for (const [index, item] of items.entries()) {
     const itemPath = [...path, String(index)]
-    if (entry === null) {
+    if (item === null) {
       report('apply', itemPath, requiredValueReason())
       continue
     }
-    const fields = isObject(entry) ? entry : {}
-    if (item === 'ObjectReference' && fields['name'] === undefined)
-      report('apply', itemPath, requiredValueReason())
-    const key =
-      keys === 'set' || keys === null
-        ? entry
-        : keys.map((name) => fields[name] ?? listKeyDefaults[name] ?? '')
-    const id = JSON.stringify(key)
-    if (seenKeys.has(id)) report('apply', itemPath, duplicateValueReason())
-    seenKeys.add(id)
+    const itemFields = isObject(item) ? item : {}
+    const isUnnamedReference = itemType === 'ObjectReference' && itemFields['name'] === undefined
+    if (isUnnamedReference) report('apply', itemPath, requiredValueReason())
+    const identity =
+      mergeKeys === 'set' ? item : mergeKeys.map((key) => itemFields[key] ?? listKeyDefaults[key] ?? '')
+    const id = JSON.stringify(identity)
+    if (seenIds.has(id)) report('apply', itemPath, duplicateValueReason())
+    seenIds.add(id)
   }
-}
-
-const fitsInteger = (value: Json, bits: number): boolean =>
-  Number.isInteger(value) && Math.abs(value as number) < 2 ** (bits - 1)
-
-/** For each scalar type: the test of a value, and the description of the type for messages. */
-const scalarChecks: Readonly<Record<string, readonly [(value: Json) => boolean, () => string]>> = {
-  string: [(value) => typeof value === 'string', () => t`a string`],
-  bool: [(value) => typeof value === 'boolean', () => t`true or false, without quotes`],
-  float: [(value) => typeof value === 'number', () => t`a number`],
-  int32: [(value) => fitsInteger(value, 32), () => t`a whole number, without quotes`],
-  int64: [(value) => fitsInteger(value, 64), () => t`a whole number, without quotes`],
-  intOrString: [
-    (value) => typeof value === 'string' || fitsInteger(value, 32),
-    () => t`a whole number or a string`,
-  ],
-  time: [
-    (value) =>
-      typeof value === 'string' && /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?(Z|[+-]\d\d:\d\d)$/.test(value),
-    () => t`a time such as 2026-01-31T12:00:00Z`,
-  ],
-  bytes: [(value) => typeof value === 'string' && isBase64(value), () => t`base64`],
-}
-
-function decodeScalar(name: string, value: Json, path: Path, report: ReportRejection): unknown {
-  if (name === 'quantity') {
-    const amount = typeof value === 'string' || typeof value === 'number' ? parseAmount(value) : null
-    return amount ?? report('decode', path, invalidQuantityReason())
-  }
-  const [hasRightType, describeType] = scalarChecks[name] ?? []
-  if (!hasRightType || !describeType || hasRightType(value)) return value
-  return report('decode', path, wrongTypeReason(describeType()))
 }

@@ -4,7 +4,7 @@ import { outOfRangeReason, tooLongReason, allowedValuesReason, type Reason } fro
 // Checks the format of single values as Kubernetes 1.36.2 does (apimachinery pkg/util/validation and
 // pkg/apis/core/validation). Each check returns the reason why a value is invalid, or '' if it is valid.
 
-/** What checks need to know about the place of a value. */
+/** What checks need to know about the cluster, and about the object that contains a value. */
 export interface FormatContext {
   /** Minor version of the host cluster's Kubernetes: 36 for 1.36. */
   readonly kube: number
@@ -21,6 +21,15 @@ export type FormatCheck<Value = string> = (value: Value, context: FormatContext)
 
 const dnsLabelPattern = '[a-z0-9](?:[-a-z0-9]*[a-z0-9])?'
 const dnsNamePattern = `${dnsLabelPattern}(?:\\.${dnsLabelPattern})*`
+/** Like a DNS label, but with underscores in the middle and one at the start, as in `_tcp`. */
+const underscoreLabelPattern = '_?[a-z0-9](?:[-_a-z0-9]*[a-z0-9])?'
+/** Matches one part of a sysctl, such as `ip_forward` in `net.ipv4.ip_forward`. */
+const sysctlPartPattern = '[a-z0-9](?:[-_a-z0-9]*[a-z0-9])?'
+/** Matches a field path such as `metadata.labels['app']`. */
+const metadataFieldPattern = /^metadata\.(?<section>labels|annotations)\['(?<key>.*)'\]$/
+/** Matches all printable ASCII characters except `=`. */
+const relaxedEnvNamePattern = /^[ -<>-~]+$/
+const strictEnvNamePattern = /^[-._a-zA-Z][-._a-zA-Z0-9]*$/
 
 function createPatternCheck(
   pattern: string,
@@ -48,9 +57,9 @@ const invalidDnsNameReason = (): Reason => t`use a DNS name of lowercase letters
 export const checkDnsSubdomain = createPatternCheck(dnsNamePattern, 253, invalidDnsNameReason)
 const checkWildcardName = createPatternCheck(`\\*\\.${dnsNamePattern}`, 253, invalidDnsNameReason)
 export const checkHostNameFormat = (text: string): Reason =>
-  (text.includes('*') ? checkWildcardName : checkDnsSubdomain)(text)
+  text.includes('*') ? checkWildcardName(text) : checkDnsSubdomain(text)
 const checkNameWithUnderscores = createPatternCheck(
-  '_?[a-z0-9](?:[-_a-z0-9]*[a-z0-9])?(?:\\._?[a-z0-9](?:[-_a-z0-9]*[a-z0-9])?)*',
+  `${underscoreLabelPattern}(?:\\.${underscoreLabelPattern})*`,
   253,
   invalidDnsNameReason,
 )
@@ -62,47 +71,50 @@ export const checkSearchDomain: FormatCheck = (text, { kube }) => {
 }
 /** Names of Services may start with a digit from Kubernetes 1.36 on. */
 export const checkServiceNameFormat: FormatCheck = (text, { kube }) =>
-  (kube >= 36 ? checkDnsLabel : checkRfc1035Label)(text)
+  kube >= 36 ? checkDnsLabel(text) : checkRfc1035Label(text)
 
 export const checkLabelValueFormat = createPatternCheck(
   '(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?)?',
   63,
   () => t`a label value has letters, digits, "-", "_" and ".", with a letter or digit at both ends`,
 )
-const checkKeyName = createPatternCheck(
+const checkUnprefixedLabelKey = createPatternCheck(
   '[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?',
   63,
   () => t`a key has letters, digits, "-", "_" and ".", with a letter or digit at both ends`,
 )
 export function checkLabelKeyFormat(text: string): Reason {
   const [first = '', second, ...extraParts] = text.split('/')
-  if (second === undefined) return checkKeyName(first)
+  if (second === undefined) return checkUnprefixedLabelKey(first)
   if (extraParts.length > 0) return t`a key can have at most one "/"`
   return checkDnsSubdomain(first) === ''
-    ? checkKeyName(second)
+    ? checkUnprefixedLabelKey(second)
     : t`the part of a key before "/" must be a DNS name`
 }
 export const checkAnnotationKeyFormat = (text: string): Reason => checkLabelKeyFormat(text.toLowerCase())
 
-const checkKeyCharacters = createPatternCheck(
+const checkDataKeyCharacters = createPatternCheck(
   '[-._a-zA-Z0-9]+',
   253,
   () => t`a key has letters, digits, "-", "_" and "."`,
 )
 /** Keys of Secrets and ConfigMaps. */
-export const checkDataKeyFormat = (text: string): Reason =>
-  checkKeyCharacters(text) || (text === '.' || text.startsWith('..') ? t`a key must not start with ".."` : '')
+export function checkDataKeyFormat(text: string): Reason {
+  const characterReason = checkDataKeyCharacters(text)
+  if (characterReason !== '') return characterReason
+  return text === '.' || text.startsWith('..') ? t`a key must not start with ".."` : ''
+}
 export const checkPathSegmentName = (text: string): Reason =>
   text === '.' || text === '..' || /[/%]/.test(text) ? t`a name must not contain "/" or "%"` : ''
 
 /**
- * Adapts a check to a prefix of a name, which may end with a dash. Like Kubernetes, it replaces that dash and
- * the character before it with a letter.
+ * Adapts the check of a name to the start of a generated name, which may end with a dash. Like Kubernetes, it
+ * replaces that dash and the character before it with a letter.
  */
 export const createPrefixCheck =
-  (format: (text: string) => Reason) =>
+  (checkName: (text: string) => Reason) =>
   (text: string): Reason =>
-    format(text.replace(/.-$/, 'a'))
+    checkName(text.replace(/.-$/, 'a'))
 
 export const createEnumCheck =
   (...words: readonly string[]) =>
@@ -113,9 +125,9 @@ export const createRangeCheck =
   (value: number): Reason =>
     value >= min && value <= max ? '' : outOfRangeReason(min, max)
 export const createListCheck =
-  <Value>(format: FormatCheck<Value>): FormatCheck<readonly Value[]> =>
+  <Value>(checkItem: FormatCheck<Value>): FormatCheck<readonly Value[]> =>
   (values, context) =>
-    values.map((value) => format(value, context)).find(Boolean) ?? ''
+    values.map((value) => checkItem(value, context)).find((reason) => reason !== '') ?? ''
 
 export const checkPortNumber = createRangeCheck(1, 65_535)
 export const checkPortName = (text: string): Reason =>
@@ -129,34 +141,40 @@ export function checkCountOrPercentage(value: number | string): Reason {
   if (typeof value === 'number') return createRangeCheck(0)(value)
   return /^\d+%$/.test(value) ? '' : t`use a number or a percentage such as 50%`
 }
-export const checkBoundedPercentage = (value: number | string): Reason =>
-  checkCountOrPercentage(value) ||
-  (typeof value === 'string' && Number.parseInt(value) > 100 ? t`a percentage is at most 100%` : '')
+export function checkBoundedPercentage(value: number | string): Reason {
+  const formatReason = checkCountOrPercentage(value)
+  if (formatReason !== '') return formatReason
+  return typeof value === 'string' && Number.parseInt(value) > 100 ? t`a percentage is at most 100%` : ''
+}
 
 export const checkNoParentFolder = (path: string): Reason =>
   path.split('/').includes('..') ? t`a path must not contain ".."` : ''
 export const checkRelativePath = (path: string): Reason =>
   path.startsWith('/') ? t`the path must be relative` : checkNoParentFolder(path)
-export const checkFilePathFormat = (path: string): Reason =>
-  checkRelativePath(path) || (path.startsWith('..') ? t`a path must not contain ".."` : '')
+/** Checks for a relative path whose first name does not even start with two dots, as `..data` does. */
+export function checkFilePathFormat(path: string): Reason {
+  const relativePathReason = checkRelativePath(path)
+  if (relativePathReason !== '') return relativePathReason
+  return path.startsWith('..') ? t`a path must not contain ".."` : ''
+}
 
 /** Checks the key in a field path such as `metadata.labels['app']`, if it has one. */
-export function checkFieldPathKey(path: string): Reason {
-  const [, map, key] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path) ?? []
-  return key === undefined ? '' : (map === 'labels' ? checkLabelKeyFormat : checkAnnotationKeyFormat)(key)
+export function checkFieldPathKey(fieldPath: string): Reason {
+  const { section, key } = metadataFieldPattern.exec(fieldPath)?.groups ?? {}
+  if (key === undefined) return ''
+  return section === 'labels' ? checkLabelKeyFormat(key) : checkAnnotationKeyFormat(key)
 }
 
 /** Kubernetes 1.32 relaxed the names of environment variables. */
 export const checkEnvVariableName: FormatCheck = (text, { kube }) => {
-  // Since then, all printable ASCII characters except `=` are allowed.
   const isValid =
     kube >= 32
-      ? /^[ -<>-~]+$/.test(text)
-      : /^[-._a-zA-Z][-._a-zA-Z0-9]*$/.test(text) && !text.startsWith('..') && text !== '.'
+      ? relaxedEnvNamePattern.test(text)
+      : strictEnvNamePattern.test(text) && !text.startsWith('..') && text !== '.'
   return isValid ? '' : t`this is not a valid name of an environment variable`
 }
 export const checkSysctlName = createPatternCheck(
-  '(?:[a-z0-9](?:[-_a-z0-9]*[a-z0-9])?[./])*[a-z0-9](?:[-_a-z0-9]*[a-z0-9])?',
+  `(?:${sysctlPartPattern}[./])*${sysctlPartPattern}`,
   253,
   () => t`this is not a valid name of a sysctl`,
 )

@@ -1,8 +1,13 @@
 import { parseDnsLabel, parseDnsSubdomain, parseLabelValue } from '../../text/formats/names.ts'
 import { parseIpAddress } from '../../text/formats/ip.ts'
 
-// Checks names, quantities and addresses in the same way as the vCluster control plane does when it validates
-// its values at startup.
+// Checks and takes apart names, quantities and addresses in the same way as the vCluster control plane does
+// when it validates its values at startup.
+
+/** Matches an optional number and an optional unit or exponent: `500m`, `1.5Gi`, `1e3`. */
+const quantityPattern = /^[-+]?\d*(?:\.\d*)?(?:[numkMGTPE]|[KMGTPE]i|[eE][-+]?\d{1,18})?$/
+/** Matches `Pi` or `Ei` without digits. */
+const bareHugeUnitPattern = /^[-+]?\.?[PE]i$/
 
 export const isNamespace = (text: string): boolean => parseDnsLabel(text).ok
 
@@ -10,7 +15,10 @@ export const isObjectName = (text: string): boolean => parseDnsSubdomain(text).o
 
 export const isLabelValue = (text: string): boolean => parseLabelValue(text).ok
 
-/** Accepts `*`, `key`, `key=value`, `key:effect` and `key=value:effect`. Only the value is validated. */
+/**
+ * Accepts `*`, `key`, `key=value`, `key:effect` and `key=value:effect`. The key and the effect may be any
+ * text.
+ */
 export function isToleration(text: string): boolean {
   const [taint = '', ...effects] = text.split(':')
   const [, value = '', ...extraParts] = taint.split('=')
@@ -22,9 +30,7 @@ export function isToleration(text: string): boolean {
  * unit without a number, which means zero, except for `Pi` and `Ei`.
  */
 export const isQuantity = (text: string): boolean =>
-  text !== '' &&
-  !/^[-+]?\.?[PE]i$/.test(text) &&
-  /^[-+]?\d*(?:\.\d*)?(?:[numkMGTPE]|[KMGTPE]i|[eE][-+]?\d{1,18})?$/.test(text)
+  text !== '' && quantityPattern.test(text) && !bareHugeUnitPattern.test(text)
 
 /**
  * Checks whether Go can split a text into `host:port`. Neither part is validated, but IPv6 addresses need
@@ -44,8 +50,8 @@ export function isHostPort(text: string): boolean {
 }
 
 /**
- * Checks for an IP address without zone. Go rejects leading zeros in IPv4, but accepts them if the address is
- * mapped to IPv6.
+ * Checks for an IP address without an IPv6 zone such as `%eth0`. Go rejects leading zeros in IPv4, but
+ * accepts them if the address is mapped to IPv6.
  */
 export function isGoAddress(text: string): boolean {
   const rejectsLeadingZeros = !text.includes(':')
@@ -63,7 +69,10 @@ export function countHostBits(text: string): number | null {
   return isGoAddress(address) && isRange ? addressBits - Number(mask) : null
 }
 
-/** Returns the API group in the key of a custom resource: `example.com` for `teams.example.com/v1`. */
+/**
+ * Returns the API group in the key of a custom resource: `example.com` for `teams.example.com/v1`, and '' for
+ * `teams`.
+ */
 export function parseCustomResourceGroup(key: string): string {
   const [resource = ''] = key.split('/')
   return resource.includes('.') ? resource.slice(resource.indexOf('.') + 1) : ''

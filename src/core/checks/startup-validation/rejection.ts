@@ -7,9 +7,9 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 
 /** What the control plane starts with. */
 export interface StartupInput {
-  /** Chart defaults coalesced with the user's settings: the control plane reads and checks all of them. */
+  /** The chart defaults merged with the user's settings: the control plane reads and checks all of them. */
   readonly values: JsonObject
-  /** Minor version of the chart as a number: 36 for `0.36`. */
+  /** For example 36 for chart `0.36`. */
   readonly minor: number
   readonly release: { readonly name: string; readonly namespace: string }
 }
@@ -36,13 +36,12 @@ export const matchSettingPattern = (
   basePath: Path = [],
 ): readonly ValueAtPath[] => findValuesByPattern(value, splitDottedPath(pattern), basePath)
 
-/** Checks whether `enabled` is true at a dotted path. */
-export const isSectionActive = (values: Json | undefined, path: string): boolean =>
-  read.flag(values, [...splitDottedPath(path), 'enabled'])
+export const isSectionActive = (values: Json | undefined, dottedPath: string): boolean =>
+  read.flag(values, [...splitDottedPath(dottedPath), 'enabled'])
 
-/** Returns the scalar at a dotted path as text, or '' if there is none. */
-export const readSettingText = (values: Json | undefined, path: string): string =>
-  read.scalar(values, splitDottedPath(path))
+/** Returns a string, number or boolean as text, or '' if there is none. */
+export const readSettingText = (values: Json | undefined, dottedPath: string): string =>
+  read.scalar(values, splitDottedPath(dottedPath))
 
 /** Returns the entries of the map at a path, with their values as text. */
 export const readTextEntries = (
@@ -51,5 +50,5 @@ export const readTextEntries = (
 ): readonly (readonly [string, string])[] =>
   Object.entries(read.map(values, path)).map(([key, value]) => [key, convertScalarToText(value)])
 
-/** Returns a scalar as text, and '' for anything else. */
+/** Returns a scalar as text, and '' for anything else. The empty path selects the value itself. */
 export const convertScalarToText = (value: Json | undefined): string => read.scalar(value, [])

@@ -10,13 +10,13 @@ import { resolveDeploymentMode } from './assume.ts'
 
 /** A Linux machine of Standalone, or a container of the Docker driver. */
 export interface Machine {
-  /** The machine's number, counted from 1. With Docker, it is the name of the node. */
+  /** With Docker, the name of the node. Standalone machines are named `1`, `2` and so on. */
   readonly name: string
   readonly isControlPlane: boolean
   readonly runsWorkloads: boolean
 }
 
-/** A cluster that needs no host cluster. */
+/** The machines of a virtual cluster that needs no host cluster. */
 export interface Machines {
   readonly deploymentMode: DeploymentMode
   /** All machines, with those of the control plane first. */
@@ -47,35 +47,38 @@ export const joinNodeEnabledPath = splitDottedPath('controlPlane.standalone.join
 const minHaNodes = 3
 
 /**
- * Lists the machines of a config, whose number is `cluster.nodes`. Returns null if the virtual cluster runs
- * as pods in a host cluster.
+ * Returns null if the virtual cluster runs as pods in a host cluster. For Standalone, `cluster.nodes` is the
+ * number of machines; for Docker, the values list the workers.
  */
 export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overrides'>): Machines | null {
   const deploymentMode = resolveDeploymentMode(config)
   if (deploymentMode === null) return null
-  const { overrides, cluster, release } = config
+  const { overrides, release } = config
+  const statedMachineCount = config.cluster.nodes
   const store = readBackingStore(overrides)
   const controlPlaneRunsWorkloads = get(overrides, joinNodeEnabledPath) !== false
-  const isHighlyAvailable =
-    deploymentMode === 'standalone' && store !== 'sqlite' && (cluster.nodes ?? minHaNodes) >= minHaNodes
-  const controlPlanes = isHighlyAvailable ? minHaNodes : 1
+  const mayHaveQuorum = statedMachineCount === null || statedMachineCount >= minHaNodes
+  const isHighlyAvailable = deploymentMode === 'standalone' && store !== 'sqlite' && mayHaveQuorum
+  const controlPlaneCount = isHighlyAvailable ? minHaNodes : 1
   // Unless the user has stated a number, we assume the fewest machines that can run workloads.
-  const neededWorkers = controlPlaneRunsWorkloads ? 0 : 1
-  const machineCount = Math.max(cluster.nodes ?? controlPlanes + neededWorkers, 1)
+  const assumedMachineCount = controlPlaneRunsWorkloads ? controlPlaneCount : controlPlaneCount + 1
   const names =
     deploymentMode === 'docker'
       ? [release.name, ...readDockerWorkers(overrides).map((node) => read.text(node, ['name']))]
-      : Array.from({ length: machineCount }, (_, index) => String(index + 1))
+      : listStandaloneNames(statedMachineCount ?? assumedMachineCount)
   return {
     deploymentMode,
-    all: names.map((name, index) => ({
-      name,
-      isControlPlane: index < controlPlanes,
-      runsWorkloads: index >= controlPlanes || controlPlaneRunsWorkloads,
-    })),
-    controlPlanes,
-    workers: names.length - controlPlanes,
+    all: names.map((name, index) => {
+      const isControlPlane = index < controlPlaneCount
+      return { name, isControlPlane, runsWorkloads: !isControlPlane || controlPlaneRunsWorkloads }
+    }),
+    controlPlanes: controlPlaneCount,
+    workers: names.length - controlPlaneCount,
     store,
-    isAssumed: deploymentMode === 'standalone' && cluster.nodes === null,
+    isAssumed: deploymentMode === 'standalone' && statedMachineCount === null,
   }
+}
+
+function listStandaloneNames(machineCount: number): readonly string[] {
+  return Array.from({ length: Math.max(machineCount, 1) }, (_, index) => String(index + 1))
 }

@@ -4,7 +4,7 @@ import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { storeDisplayNames, storeEnabledPaths } from '../topology/stores.ts'
 import type { Edit } from '../../config.ts'
 import type { Json, Path, JsonObject } from '../../text/json.ts'
-import { diffValues, equals, get, splitDottedPath } from '../../text/values/tree.ts'
+import { doPathsOverlap, diffValues, equals, get, splitDottedPath } from '../../text/values/tree.ts'
 import type { ChangeEffect } from './effect.ts'
 import type { StepName } from './steps.ts'
 import { listChangeEffects } from './effects.ts'
@@ -13,172 +13,24 @@ import { type RenderedRelease, readReleaseValue } from './state.ts'
 import { getReleaseDistro, etcdMigrationFlag, getReleaseStore } from './stores.ts'
 import { readEtcdTagWithDigest, readKubernetesTag } from './versions.ts'
 
-// Some changes would damage a running virtual cluster, for example a smaller volume. A correction is an edit
-// of the new values that avoids such an effect, usually by keeping the running value. `from` is the running
-// release, and `to` the one with the new values.
-
-/** Steps that correct the new values before anything changes in the cluster. */
-const correctingSteps: ReadonlySet<StepName> = new Set([
-  'one-replica',
-  'keep-value',
-  'keep-kubernetes',
-  'keep-etcd',
-  'set-fsgroup',
-])
-
-/** Whether the new values must be corrected first, which may change all other effects. */
-export const needsValueCorrection = ({ steps }: ChangeEffect): boolean =>
-  steps.some((step) => correctingSteps.has(step))
-
-/**
- * How the user still gets a change that an upgrade alone cannot make: by manual steps, or only with a second
- * virtual cluster.
- */
-export type WayForward = 'steps' | 'new-cluster'
-
-export function findWayForward({ steps }: ChangeEffect): WayForward | undefined {
-  const hasStep = (...names: readonly StepName[]): boolean => names.some((name) => steps.includes(name))
-  if (hasStep('keep-value', 'keep-etcd')) return 'new-cluster'
-  if (
-    hasStep(
-      'orphan-statefulset',
-      'orphan-service',
-      'move-data-first',
-      'try-on-a-copy',
-      'newest-etcd-35-first',
-    )
-  )
-    return 'steps'
-  return undefined
-}
-
-/**
- * Builds the edits that restore the old values below the paths, as far as the new chart has these settings.
- */
-function buildRestoringEdits(
-  from: RenderedRelease,
-  to: RenderedRelease,
-  paths: readonly Path[],
-): readonly Edit[] {
-  // A path overlaps another if it is the same, or lies above or below it.
-  const overlapsPaths = (path: Path): boolean =>
-    paths.some((restoredPath) =>
-      restoredPath.every((key, index) => index >= path.length || path[index] === key),
-    )
-  return diffValues(from.effective, to.effective)
-    .filter(({ path }) => overlapsPaths(path) && supportsSetting(to.catalog, path))
-    .map(({ path, before }): Edit => {
-      const defaultValue = get(to.catalog.defaults, path)
-      if (equals(before ?? null, defaultValue ?? null)) return { op: 'unset', path }
-      return { op: 'set', path, value: before ?? null }
-    })
-}
-
-const securitySection = 'controlPlane.statefulSet.security'
-
-/**
- * For the steps whose correction is not simply the old value: the settings to write, as pairs of path and
- * value.
- */
-const valuesPerStep: Partial<
-  Record<StepName, (from: RenderedRelease, to: RenderedRelease) => readonly (readonly [Path, Json])[]>
-> = {
-  'one-replica': () => [[splitDottedPath('controlPlane.statefulSet.highAvailability.replicas'), 1]],
-  'keep-kubernetes': (from, to) => {
-    // Each distribution has its own tags; those of k8s are plain versions, so `v1.30.2-k3s1` becomes
-    // `v1.30.2`.
-    const isSameDistro = getReleaseDistro(from) === getReleaseDistro(to)
-    const tag = isSameDistro ? copyKubernetesTag(from, to) : readKubernetesTag(from).replace(/[-+].*$/, '')
-    return [[buildKubernetesVersionEdit(to, tag).path, tag]]
-  },
-  'keep-etcd': (from) => [
-    [
-      splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'),
-      readEtcdTagWithDigest(from),
-    ],
-  ],
-  'set-fsgroup': (_, to) => {
-    const user =
-      readReleaseValue(to, `${securitySection}.containerSecurityContext.runAsUser`) ??
-      readReleaseValue(to, `${securitySection}.podSecurityContext.runAsUser`)
-    return [[splitDottedPath(`${securitySection}.podSecurityContext.fsGroup`), user ?? null]]
-  },
-}
+// Some changes would damage a running virtual cluster, for example a smaller volume. Each such effect lists
+// the steps that remedy it. This file turns those steps into corrections: edits of the new values that avoid
+// the effect, usually by keeping the running value. `from` is the running release, and `to` the one with the
+// new values.
 
 /** A change to the new values that removes an effect. */
 export interface Correction {
-  /** Label of the button: `Keep 20Gi`. */
+  /** The label of the button: `Keep 20Gi`. */
   readonly title: string
   readonly edits: readonly Edit[]
 }
 
-function formatStepTitle(step: StepName, value: string): string {
-  if (step === 'set-fsgroup') return t`Set fsGroup`
-  return step === 'one-replica' ? t`Use ${value} replica` : t`Keep ${value}`
-}
-
-/** Returns the correction that avoids an effect, or null if no value can avoid it. */
-export function findValueCorrection(
-  from: RenderedRelease,
-  to: RenderedRelease,
-  effect: ChangeEffect,
-): Correction | null {
-  const [step] = effect.steps
-  const values = step && valuesPerStep[step]?.(from, to)
-  if (values) {
-    const edits = values.map(([path, value]) => ({ op: 'set', path, value }) as const)
-    const [value] = values.map(([, newValue]) => (typeof newValue === 'object' ? '' : String(newValue)))
-    // The digest of an image is too long for a button.
-    return { title: formatStepTitle(step, (value ?? '').replace(/@.*$/, '')), edits }
-  }
-  // Otherwise, the settings that cause the effect get their old values. If none of them differs, their whole
-  // section (`within`) does.
-  const pathEdits = buildRestoringEdits(from, to, effect.paths)
-  const edits =
-    pathEdits.length > 0 || !effect.within ? pathEdits : buildRestoringEdits(from, to, [effect.within])
-  const [firstEdit] = edits
-  if (!firstEdit) return null
-  const [oldStore, newStore] = [getReleaseStore(from), getReleaseStore(to)]
-  const isStoreChange = equals(effect.paths[0] ?? null, storeEnabledPaths[newStore])
-  return {
-    title: isStoreChange
-      ? t`Keep ${storeDisplayNames[oldStore]}`
-      : formatKeepTitle(get(from.effective, firstEdit.path)),
-    edits,
-  }
-}
-
-/**
- * Names the value only if it is a number or a one-line text. A section, a boolean or a manifest would mean
- * nothing on a button.
- */
-function formatKeepTitle(value: Json | undefined): string {
-  const isPlainLine = typeof value === 'string' && /^[^\n{]+$/.test(value)
-  return typeof value === 'number' || isPlainLine ? t`Keep ${String(value)}` : t`Keep the current setting`
-}
-
-/**
- * Migrates the data from deployed to embedded etcd: the flag keeps the old etcd running until its data is
- * copied, with the members and claims that are still in the values. Null for any other change. Source:
- * vcluster-docs migrate-etcd-backing-store.mdx, chart/templates/etcd-statefulset.yaml.
- */
-export function buildEtcdMigration(from: RenderedRelease, to: RenderedRelease): Correction | null {
-  if (getReleaseStore(from) !== 'deployed-etcd' || getReleaseStore(to) !== 'embedded-etcd') return null
-  const restoringEdits = buildRestoringEdits(from, to, [
-    splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet'),
-  ])
-  return {
-    title: t`Migrate the data`,
-    edits: [{ op: 'set', path: splitDottedPath(etcdMigrationFlag), value: true }, ...restoringEdits],
-  }
-}
-
-/** A correction of the new values, with the effect that it removes. */
 export interface EffectCorrection extends Correction {
+  /** The effect that the correction removes. */
   readonly effect: ChangeEffect
 }
 
-/** The new state after all corrections. */
+/** The new release after all corrections. */
 interface CorrectedRelease {
   readonly corrections: readonly EffectCorrection[]
   /** The effects that no value can avoid. If there are any, the change is not possible. */
@@ -187,11 +39,32 @@ interface CorrectedRelease {
   readonly effects: readonly ChangeEffect[]
 }
 
-/** Reducing replicas comes last: keeping the old store may make it unnecessary. */
-const sortReplicaCorrectionsLast = (effects: readonly ChangeEffect[]): readonly ChangeEffect[] =>
-  effects.toSorted(
-    (a, b) => Number(a.steps.includes('one-replica')) - Number(b.steps.includes('one-replica')),
-  )
+/**
+ * How the user still gets a change that an upgrade alone cannot make: by manual steps, or only with a second
+ * virtual cluster.
+ */
+export type WayForward = 'steps' | 'new-cluster'
+
+/** The steps that correct the new values before anything changes in the cluster. */
+const correctingSteps: ReadonlySet<StepName> = new Set([
+  'one-replica',
+  'keep-value',
+  'keep-kubernetes',
+  'keep-etcd',
+  'set-fsgroup',
+])
+
+/** The steps that give up the change, which then needs a new virtual cluster. */
+const revertingSteps: ReadonlySet<StepName> = new Set(['keep-value', 'keep-etcd'])
+
+/** The steps that the user carries out by hand, so that the change can be made. */
+const manualSteps: ReadonlySet<StepName> = new Set([
+  'orphan-statefulset',
+  'orphan-service',
+  'move-data-first',
+  'try-on-a-copy',
+  'newest-etcd-35-first',
+])
 
 /**
  * One correction can require another: back on SQLite, 3 replicas are too many. This limit is never reached in
@@ -199,9 +72,14 @@ const sortReplicaCorrectionsLast = (effects: readonly ChangeEffect[]): readonly 
  */
 const maxRounds = 12
 
+const securitySection = 'controlPlane.statefulSet.security'
+
+/** Matches a text of one line without `{`, which would start JSON or a template. */
+const plainLinePattern = /^[^\n{]+$/
+
 /**
  * Corrects the new values one effect at a time, because each correction can change the remaining effects.
- * `render` renders the new chart with other overrides.
+ * @param render renders the new chart with other overrides
  */
 export function keepRunningValues(
   from: RenderedRelease,
@@ -209,17 +87,157 @@ export function keepRunningValues(
   render: (overrides: JsonObject) => RenderedRelease,
 ): CorrectedRelease {
   const corrections: EffectCorrection[] = []
-  let corrected = to
-  let effects = listChangeEffects(from, corrected)
+  let correctedRelease = to
+  let effects = listChangeEffects(from, correctedRelease)
   for (let round = 0; round < maxRounds; round++) {
-    const [next] = sortReplicaCorrectionsLast(effects.filter(needsValueCorrection)).flatMap((effect) => {
-      const correction = findValueCorrection(from, corrected, effect)
-      return correction ? [{ ...correction, effect }] : []
-    })
-    if (!next) break
-    corrections.push(next)
-    corrected = render(next.edits.reduce(applyEdit, corrected.overrides))
-    effects = listChangeEffects(from, corrected)
+    const correction = findNextCorrection(from, correctedRelease, effects)
+    if (!correction) break
+    corrections.push(correction)
+    correctedRelease = render(correction.edits.reduce(applyEdit, correctedRelease.overrides))
+    effects = listChangeEffects(from, correctedRelease)
   }
-  return { corrections, open: effects.filter(needsValueCorrection), to: corrected, effects }
+  return { corrections, open: effects.filter(needsValueCorrection), to: correctedRelease, effects }
+}
+
+function findNextCorrection(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  effects: readonly ChangeEffect[],
+): EffectCorrection | null {
+  const effectsToCorrect = effects.filter(needsValueCorrection)
+  // Reducing replicas comes last, because keeping the old store may make it unnecessary.
+  const replicaEffects = effectsToCorrect.filter(({ steps }) => steps.includes('one-replica'))
+  const otherEffects = effectsToCorrect.filter((effect) => !replicaEffects.includes(effect))
+  for (const effect of [...otherEffects, ...replicaEffects]) {
+    const correction = findValueCorrection(from, to, effect)
+    if (correction) return { ...correction, effect }
+  }
+  return null
+}
+
+/** Checks whether the new values must be corrected first, which may change all other effects. */
+export function needsValueCorrection({ steps }: ChangeEffect): boolean {
+  return steps.some((step) => correctingSteps.has(step))
+}
+
+export function findWayForward({ steps }: ChangeEffect): WayForward | undefined {
+  if (steps.some((step) => revertingSteps.has(step))) return 'new-cluster'
+  if (steps.some((step) => manualSteps.has(step))) return 'steps'
+  return undefined
+}
+
+/**
+ * Returns the correction that avoids an effect, or null if no value can avoid it. The first step of the
+ * effect decides which.
+ */
+export function findValueCorrection(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  effect: ChangeEffect,
+): Correction | null {
+  const [firstStep] = effect.steps
+  if (firstStep === 'one-replica') return buildSingleReplicaCorrection()
+  if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(from, to)
+  if (firstStep === 'keep-etcd') return buildEtcdCorrection(from)
+  if (firstStep === 'set-fsgroup') return buildFsGroupCorrection(to)
+  return buildRestoringCorrection(from, to, effect)
+}
+
+function buildSingleReplicaCorrection(): Correction {
+  const replicaCount = 1
+  const path = splitDottedPath('controlPlane.statefulSet.highAvailability.replicas')
+  return { title: t`Use ${String(replicaCount)} replica`, edits: [{ op: 'set', path, value: replicaCount }] }
+}
+
+function buildKubernetesCorrection(from: RenderedRelease, to: RenderedRelease): Correction {
+  // Each distribution has its own tags; those of k8s are plain versions, so `v1.30.2-k3s1` becomes `v1.30.2`.
+  const isSameDistro = getReleaseDistro(from) === getReleaseDistro(to)
+  const runningTag = isSameDistro
+    ? copyKubernetesTag(from, to)
+    : readKubernetesTag(from).replace(/[-+].*$/, '')
+  return buildTagCorrection(buildKubernetesVersionEdit(to, runningTag).path, runningTag)
+}
+
+function buildEtcdCorrection(from: RenderedRelease): Correction {
+  const path = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
+  return buildTagCorrection(path, readEtcdTagWithDigest(from))
+}
+
+function buildTagCorrection(path: Path, imageTag: string): Correction {
+  // The digest of an image is too long for a button.
+  const tagWithoutDigest = imageTag.replace(/@.*$/, '')
+  return { title: t`Keep ${tagWithoutDigest}`, edits: [{ op: 'set', path, value: imageTag }] }
+}
+
+/** Sets fsGroup to the ID of the new user, who can then use the existing files. */
+function buildFsGroupCorrection(to: RenderedRelease): Correction {
+  const userId =
+    readReleaseValue(to, `${securitySection}.containerSecurityContext.runAsUser`) ??
+    readReleaseValue(to, `${securitySection}.podSecurityContext.runAsUser`)
+  const path = splitDottedPath(`${securitySection}.podSecurityContext.fsGroup`)
+  return { title: t`Set fsGroup`, edits: [{ op: 'set', path, value: userId ?? null }] }
+}
+
+/**
+ * Gives the settings that cause an effect their old values. If none of them differs, their whole section is
+ * restored.
+ */
+function buildRestoringCorrection(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  effect: ChangeEffect,
+): Correction | null {
+  let edits = buildRestoringEdits(from, to, effect.paths)
+  if (edits.length === 0 && effect.within) edits = buildRestoringEdits(from, to, [effect.within])
+  const [firstEdit] = edits
+  if (!firstEdit) return null
+
+  const mainCausePath = effect.paths[0] ?? null
+  const isCausedByNewStore = equals(mainCausePath, storeEnabledPaths[getReleaseStore(to)])
+  if (isCausedByNewStore) return { title: t`Keep ${storeDisplayNames[getReleaseStore(from)]}`, edits }
+  return { title: formatKeepTitle(get(from.effective, firstEdit.path)), edits }
+}
+
+/**
+ * Builds the edits that restore the old values at, above or below the paths, as far as the new chart has
+ * these settings.
+ */
+function buildRestoringEdits(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  pathsToRestore: readonly Path[],
+): readonly Edit[] {
+  const shouldRestore = (path: Path): boolean =>
+    pathsToRestore.some((pathToRestore) => doPathsOverlap(path, pathToRestore))
+  return diffValues(from.effective, to.effective)
+    .filter(({ path }) => shouldRestore(path) && supportsSetting(to.catalog, path))
+    .map(({ path, before }): Edit => {
+      const oldValue = before ?? null
+      const newDefault = get(to.catalog.defaults, path) ?? null
+      return equals(oldValue, newDefault) ? { op: 'unset', path } : { op: 'set', path, value: oldValue }
+    })
+}
+
+/**
+ * Names the value only if it is a number or a one-line text. A section, a boolean or a manifest would mean
+ * nothing on a button.
+ */
+function formatKeepTitle(value: Json | undefined): string {
+  const isPlainLine = typeof value === 'string' && plainLinePattern.test(value)
+  return typeof value === 'number' || isPlainLine ? t`Keep ${String(value)}` : t`Keep the current setting`
+}
+
+/**
+ * Migrates the data from deployed to embedded etcd, or returns null for any other change. The migration
+ * setting keeps the old etcd running until its data is copied, so the old settings of its StatefulSet are
+ * restored too. Source: vcluster-docs migrate-etcd-backing-store.mdx, chart/templates/etcd-statefulset.yaml.
+ */
+export function buildEtcdMigration(from: RenderedRelease, to: RenderedRelease): Correction | null {
+  if (getReleaseStore(from) !== 'deployed-etcd' || getReleaseStore(to) !== 'embedded-etcd') return null
+  const enableMigration: Edit = { op: 'set', path: splitDottedPath(etcdMigrationFlag), value: true }
+  const statefulSetPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet')
+  return {
+    title: t`Migrate the data`,
+    edits: [enableMigration, ...buildRestoringEdits(from, to, [statefulSetPath])],
+  }
 }

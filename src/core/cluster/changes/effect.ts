@@ -3,6 +3,9 @@ import type { Path } from '../../text/json.ts'
 import { effectKinds, type EffectName, type EffectGroup } from './effect-kinds.ts'
 import type { StepName } from './steps.ts'
 
+// Describes what a change of the values or the chart version does to a running virtual cluster. The table
+// `effectKinds` has the severity, steps and text of each kind of effect.
+
 /** One effect of a change on the running virtual cluster. */
 export interface ChangeEffect {
   readonly effect: EffectName
@@ -15,7 +18,7 @@ export interface ChangeEffect {
   readonly paths: readonly Path[]
   /** The section to revert if none of `paths` differs. */
   readonly within?: Path
-  /** The affected workload, if not the control plane. */
+  /** Missing if the effect concerns the control plane. */
   readonly part?: 'etcd'
 }
 
@@ -46,6 +49,7 @@ export const createEffect = (
  */
 export const releaseReplacedEffect: ChangeEffect = /* @__PURE__ */ createEffect('release-replaced')
 
+/** `effectKinds` lists the worst effects first. */
 const effectNames = Object.keys(effectKinds)
 
 /** The sort key of an effect: lower is worse. */

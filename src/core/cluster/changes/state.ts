@@ -60,9 +60,9 @@ export const findReleaseWorkloads = ({ manifests }: RenderedRelease): ReleaseWor
 /** Replicas of a workload; 0 if there is none. */
 export const countWorkloadReplicas = (workload: Workload | null): number => workload?.replicas ?? 0
 
-/** Whether the pods are recreated, which any change to their template causes. */
-export const isRestarted = (before: Workload | null, after: Workload | null): boolean =>
-  before !== null && after !== null && !equals(readPodTemplate(before), readPodTemplate(after))
+/** Any change to the pod template restarts the pods. */
+export const isRestarted = (from: Workload | null, to: Workload | null): boolean =>
+  from !== null && to !== null && !equals(readPodTemplate(from), readPodTemplate(to))
 
 const readPodTemplate = ({ object }: Workload): JsonObject => read.map(object, ['spec', 'template'])
 

@@ -8,6 +8,7 @@ import {
   estimateLeaderFailoverSeconds,
 } from '../../chart/facts/failure-times.ts'
 import {
+  getMaxRecoverySeconds,
   pickLaterRecovery,
   recoverAutomatically,
   predictTimeToQuorum,
@@ -26,25 +27,26 @@ import { placePods, type Pod } from './placement.ts'
 import { countPodsNeededForApi } from '../topology/availability.ts'
 
 // Predicts what a failure in the host cluster does to a virtual cluster: to its API, syncing, DNS and tenant
-// pods, and when each recovers. A "silent" node has stopped responding. The only key of a `Failure` says what
-// fails: `nodes` (they go silent), `removed` (nodes are deleted), `drain`, `upgrade`, `restart` (pods),
-// `disks`, `store`, or `host` (its API server). A `Recovery` says what ends an outage (`until`; `hand` is a
-// manual step), and after how many `seconds` (minimum and maximum). Start reading at `predictFailureOutcome`.
+// pods, and when each recovers. Tenant pods are those that users run in the virtual cluster.
 
-/** `partly`: some calls fail. `lost`: the store starts empty, and the workloads are deleted. */
+/**
+ * The state of one function of the virtual cluster. Unless it works, `until` says what ends the outage
+ * (`hand` is a manual step), and `seconds` how long it lasts at least and at most.
+ */
 export interface FailureEffect extends Partial<Recovery> {
+  /** `partly`: some calls fail. `lost`: the store starts empty, and the tenant pods are deleted. */
   readonly state: 'works' | 'partly' | 'down' | 'lost'
 }
 
-/** What still works after a failure, and when the rest recovers. */
+/** What still works after a failure, and when the rest recovers. `whatif` prints these fields as JSON. */
 export interface FailureOutcome {
   readonly api: FailureEffect
-  /** New workloads get pods on the host cluster. */
+  /** Whether new tenant pods get pods on the host cluster. */
   readonly sync: FailureEffect
   readonly dns: FailureEffect
   /**
-   * Workload pods that were already running. On a silent node, the times are those of Deployments without a
-   * volume.
+   * Tenant pods that were already running. On a node that stops responding, the times are those of
+   * Deployments without a volume.
    */
   readonly workloads: FailureEffect
   /** The same for pods of StatefulSets and pods with a volume. */
@@ -60,13 +62,77 @@ export interface FailureOutcome {
 const works: FailureEffect = { state: 'works' }
 const lost: FailureEffect = { state: 'lost', until: 'restore' }
 const allLost = { api: lost, sync: lost, dns: lost, workloads: lost, statefulWorkloads: lost }
-const toFailureEffect = (state: FailureEffect['state'], { until, seconds }: Recovery): FailureEffect => ({
-  state,
-  until,
-  ...(seconds ? { seconds } : {}),
-})
+const statesFromBest: readonly FailureEffect['state'][] = ['works', 'partly', 'down', 'lost']
 
-const hasSilentNodes = (failure: Failure): boolean => 'nodes' in failure || 'removed' in failure
+/**
+ * Predicts what still works after a failure, how long outages last, and what ends them. The model ignores
+ * full nodes, slow disks, network partitions and a second failure during recovery.
+ */
+export function predictFailureOutcome(
+  installation: PlacedInstallation,
+  failure: Failure,
+  pods: readonly Pod[] = placePods(installation.nodes, installation.workloads),
+): FailureOutcome {
+  if ('upgrade' in failure) return simulateNodeUpgrade(installation, pods)
+  const context = buildFailureContext(installation, failure, pods)
+  const controlPlane = countComponentLosses('controlPlane', context)
+  const etcd = countComponentLosses('etcd', context)
+  const coredns = countComponentLosses('coredns', context)
+  const podOutcome = {
+    pending: listPendingPodNames(pods),
+    back: collectPodRecoveries([controlPlane, etcd, coredns], context.blockedEvictions),
+    refused: context.blockedEvictions,
+  }
+  const storeLosses = installation.store === 'deployed-etcd' ? etcd : controlPlane
+  if (isAllDataLost(installation, storeLosses)) return { ...podOutcome, ...allLost }
+  const api = predictApi(context, controlPlane, etcd)
+  return {
+    ...podOutcome,
+    api,
+    sync: predictSync(context, controlPlane, api),
+    dns: predictDns(context, coredns, api),
+    workloads: predictTenantPods(context, api, { isStateful: false }),
+    statefulWorkloads: predictTenantPods(context, api, { isStateful: true }),
+  }
+}
+
+function listPendingPodNames(pods: readonly Pod[]): readonly string[] {
+  return pods.filter(({ node }) => !node).map(({ name }) => name)
+}
+
+function collectPodRecoveries(
+  components: readonly ComponentLosses[],
+  blockedEvictions: readonly BlockedEviction[],
+): Record<string, Recovery> {
+  const recoveryByPod: Record<string, Recovery> = {}
+  for (const { name, ...recovery } of components.flatMap(({ recoveries }) => recoveries))
+    recoveryByPod[name] = recovery
+  for (const { pod } of blockedEvictions) recoveryByPod[pod] = { until: 'hand' }
+  return recoveryByPod
+}
+
+function isAllDataLost(installation: PlacedInstallation, storeLosses: ComponentLosses): boolean {
+  const hasLocalStore = installation.workloads.some(({ holdsData }) => holdsData)
+  const haveAllPodsFailed = storeLosses.failedCount > 0 && storeLosses.runningCount === 0
+  return (
+    hasLocalStore && haveAllPodsFailed && storeLosses.recoveries.every(({ until }) => until === 'restore')
+  )
+}
+
+function toFailureEffect(state: FailureEffect['state'], { until, seconds }: Recovery): FailureEffect {
+  return seconds ? { state, until, seconds } : { state, until }
+}
+
+/** Returns when an outage ends, or null if there is none. */
+function findRecovery({ until, seconds }: FailureEffect): Recovery | null {
+  if (!until) return null
+  return seconds ? { until, seconds } : { until }
+}
+
+/** Checks whether nodes stop responding or are deleted, which Kubernetes notices only after a while. */
+function hasUnreachableNodes(failure: Failure): boolean {
+  return 'nodes' in failure || 'removed' in failure
+}
 
 function predictApi(
   context: FailureContext,
@@ -75,9 +141,14 @@ function predictApi(
 ): FailureEffect {
   const recoveries = listRecoveriesNeededForApi(context, controlPlane, etcd)
   if (recoveries.length > 0) return toFailureEffect('down', recoveries.reduce(pickLaterRecovery))
-  if ('host' in context.failure)
-    return controlPlane.count > 1 ? toFailureEffect('partly', { until: 'host' }) : works
-  return hasSilentNodes(context.failure) ? predictApiWithSilentNodes(context, controlPlane, etcd) : works
+  if ('host' in context.failure) {
+    // Several replicas elect a leader, which exits if it cannot renew its Lease on the host cluster.
+    const hasLeaderElection = controlPlane.count > 1
+    return hasLeaderElection ? toFailureEffect('partly', { until: 'host' }) : works
+  }
+  return hasUnreachableNodes(context.failure)
+    ? predictApiWithUnreachableNodes(context, controlPlane, etcd)
+    : works
 }
 
 /** The API needs one control-plane pod and a working store. The list is empty if it has both. */
@@ -92,30 +163,29 @@ function listRecoveriesNeededForApi(
     holdsData: hasEmbeddedEtcd,
   })
   const recoveries = [predictTimeToQuorum(controlPlane, neededControlPlanePods)]
-  if (store === 'deployed-etcd')
-    recoveries.push(predictTimeToQuorum(etcd, countPodsNeededForApi({ count: etcd.count, holdsData: true })))
+  if (store === 'deployed-etcd') {
+    const neededEtcdPods = countPodsNeededForApi({ count: etcd.count, holdsData: true })
+    recoveries.push(predictTimeToQuorum(etcd, neededEtcdPods))
+  }
   if ('store' in failure) recoveries.push({ until: 'store' })
   // The leader exits if it cannot renew its Lease, and 1 of 2 members has no quorum.
   if ('host' in failure && hasEmbeddedEtcd && controlPlane.count === 2) recoveries.push({ until: 'host' })
   return recoveries.filter((recovery) => recovery !== null)
 }
 
-/** The API still works, but requests to pods on a silent node fail until Kubernetes notices it. */
-function predictApiWithSilentNodes(
+/** The API still works, but requests to pods on an unreachable node fail until Kubernetes notices it. */
+function predictApiWithUnreachableNodes(
   { installation }: FailureContext,
   controlPlane: ComponentLosses,
   etcd: ComponentLosses,
 ): FailureEffect {
   const [minSeconds, maxSeconds] = getNodeDetectionSeconds(installation.kubeMinor)
   const hasLostControlPlanePod = controlPlane.failedCount > 0
-  if (installation.store === 'deployed-etcd' && etcd.failedCount > 0)
-    return toFailureEffect(
-      'partly',
-      recoverAutomatically([hasLostControlPlanePod ? minSeconds : 0, maxSeconds + hangingEtcdClientSeconds]),
-    )
-  return hasLostControlPlanePod
-    ? toFailureEffect('partly', recoverAutomatically([minSeconds, maxSeconds]))
-    : works
+  const hasLostEtcdPod = installation.store === 'deployed-etcd' && etcd.failedCount > 0
+  if (!hasLostControlPlanePod && !hasLostEtcdPod) return works
+  const shortestSeconds = hasLostControlPlanePod ? minSeconds : 0
+  const longestSeconds = hasLostEtcdPod ? maxSeconds + hangingEtcdClientSeconds : maxSeconds
+  return toFailureEffect('partly', recoverAutomatically([shortestSeconds, longestSeconds]))
 }
 
 /**
@@ -133,9 +203,11 @@ function predictSync(
     (workload) => workload.part === 'controlPlane' && workload.isStateful,
   )
   // A StatefulSet pod comes back with the same name and can reclaim its Lease at once.
-  const restartSeconds = isStateful ? (controlPlane.recoveries[0]?.seconds?.[1] ?? Infinity) : Infinity
+  const [earliestRecovery] = controlPlane.recoveries
+  const reclaimSeconds = isStateful ? getMaxRecoverySeconds(earliestRecovery) : undefined
   const [, maxFailoverSeconds] = estimateLeaderFailoverSeconds(installation.lease)
-  return toFailureEffect('down', recoverAutomatically([0, Math.min(maxFailoverSeconds, restartSeconds)]))
+  const maxOutageSeconds = Math.min(maxFailoverSeconds, reclaimSeconds ?? Infinity)
+  return toFailureEffect('down', recoverAutomatically([0, maxOutageSeconds]))
 }
 
 /** The virtual cluster replaces failed CoreDNS pods itself, so DNS may have to wait for the API. */
@@ -146,27 +218,22 @@ function predictDns(
 ): FailureEffect {
   if (installation.dns === 'embedded') return api
   if (coredns.runningCount > 0) {
-    return hasSilentNodes(failure) && coredns.failedCount > 0
-      ? toFailureEffect('partly', recoverAutomatically(getNodeDetectionSeconds(installation.kubeMinor)))
-      : works
+    const hasUnreachablePods = hasUnreachableNodes(failure) && coredns.failedCount > 0
+    if (!hasUnreachablePods) return works
+    return toFailureEffect('partly', recoverAutomatically(getNodeDetectionSeconds(installation.kubeMinor)))
   }
   if (coredns.count === 0) return works
-  const firstRecovery = coredns.recoveries[0] ?? { until: 'node' }
-  if (api.state !== 'down' || !api.until) return toFailureEffect('down', firstRecovery)
-  return toFailureEffect(
-    'down',
-    pickLaterRecovery(
-      firstRecovery,
-      api.seconds
-        ? recoverAutomatically(api.seconds, recoveryEstimateSeconds.start.coredns)
-        : { until: api.until },
-    ),
-  )
+  const earliestRecovery = coredns.recoveries[0] ?? { until: 'node' }
+  if (api.state !== 'down' || !api.until) return toFailureEffect('down', earliestRecovery)
+  const recoveryAfterApi = api.seconds
+    ? recoverAutomatically(api.seconds, recoveryEstimateSeconds.start.coredns)
+    : { until: api.until }
+  return toFailureEffect('down', pickLaterRecovery(earliestRecovery, recoveryAfterApi))
 }
 
 /**
- * The virtual cluster replaces workload pods on failed nodes once the host has evicted them, and needs its
- * API for that.
+ * The virtual cluster replaces tenant pods on failed nodes once the host has evicted them, and needs its API
+ * for that.
  */
 function predictTenantPods(
   context: FailureContext,
@@ -177,9 +244,8 @@ function predictTenantPods(
   if (context.failedNodes.size === 0) return works
   if ('drain' in context.failure && !isApiDown) return works
   const eviction = predictTenantPodEviction(context, isStateful)
-  if (!isApiDown || !api.until) return toFailureEffect('partly', eviction)
-  const apiRecovery: Recovery = { until: api.until, ...(api.seconds ? { seconds: api.seconds } : {}) }
-  return toFailureEffect('partly', pickLaterRecovery(eviction, apiRecovery))
+  const apiRecovery = isApiDown ? findRecovery(api) : null
+  return toFailureEffect('partly', apiRecovery ? pickLaterRecovery(eviction, apiRecovery) : eviction)
 }
 
 /**
@@ -191,19 +257,17 @@ function predictTenantPodEviction(
 ): Recovery {
   if ('drain' in failure) return recoverAutomatically([0, 0])
   if ('removed' in failure) {
+    const detectionSeconds = getNodeDetectionSeconds(installation.kubeMinor)
     const volumeDelays = isStateful ? [forcedDetachSeconds, recoveryEstimateSeconds.attach] : []
-    return recoverAutomatically(
-      getNodeDetectionSeconds(installation.kubeMinor),
-      podGcSeconds,
-      ...volumeDelays,
-    )
+    return recoverAutomatically(detectionSeconds, podGcSeconds, ...volumeDelays)
   }
-  const isInFrozenZone = installation.nodes.some(
+  // Kubernetes evicts nothing in a zone in which most nodes are unreachable, because it suspects the network.
+  const areEvictionsSuspended = installation.nodes.some(
     (node) => failedNodes.has(node.name) && evictions.frozenZones.has(node.zone),
   )
-  if (isInFrozenZone) return { until: 'node' }
-  // The host keeps the old pod, and the syncer the one of the virtual cluster (vcluster
-  // pkg/controllers/resources/pods).
+  if (areEvictionsSuspended) return { until: 'node' }
+  // The old pod stays on the host cluster until someone acts, so the syncer does not delete it in the virtual
+  // cluster either (vcluster pkg/controllers/resources/pods).
   if (isStateful) return { until: 'hand' }
   return recoverAutomatically(evictions.detectionSeconds, [
     defaultTolerationSeconds,
@@ -211,95 +275,59 @@ function predictTenantPodEviction(
   ])
 }
 
-/**
- * Predicts what still works after a failure, how long outages last, and what ends them. The model ignores
- * full nodes, slow disks, network partitions and a second failure during recovery.
- */
-export function predictFailureOutcome(
-  installation: PlacedInstallation,
-  failure: Failure,
-  pods: readonly Pod[] = placePods(installation.nodes, installation.workloads),
-): FailureOutcome {
-  if ('upgrade' in failure) return simulateNodeUpgrade(installation, pods)
-  const context = buildFailureContext(installation, failure, pods)
-  const controlPlane = countComponentLosses('controlPlane', context)
-  const etcd = countComponentLosses('etcd', context)
-  const coredns = countComponentLosses('coredns', context)
-  const recoveries = [...controlPlane.recoveries, ...etcd.recoveries, ...coredns.recoveries]
-  const podOutcome = {
-    pending: pods.filter(({ node }) => !node).map(({ name }) => name),
-    back: {
-      ...Object.fromEntries(recoveries.map(({ name, ...when }) => [name, when])),
-      ...Object.fromEntries(context.blockedEvictions.map(({ pod }) => [pod, { until: 'hand' as const }])),
-    },
-    refused: context.blockedEvictions,
-  }
-  const storeLosses = installation.store === 'deployed-etcd' ? etcd : controlPlane
-  const hasLocalStore = installation.workloads.some(({ holdsData }) => holdsData)
-  const isAllDataLost =
-    storeLosses.failedCount > 0 &&
-    storeLosses.runningCount === 0 &&
-    storeLosses.recoveries.every(({ until }) => until === 'restore')
-  if (hasLocalStore && isAllDataLost) return { ...podOutcome, ...allLost }
-  const api = predictApi(context, controlPlane, etcd)
-  return {
-    ...podOutcome,
-    api,
-    sync: predictSync(context, controlPlane, api),
-    dns: predictDns(context, coredns, api),
-    workloads: predictTenantPods(context, api, { isStateful: false }),
-    statefulWorkloads: predictTenantPods(context, api, { isStateful: true }),
-  }
-}
-
-/**
- * Whether drains in a row can evict all of several CoreDNS pods, while their replacements wait for a leader
- * to sync them.
- */
-export const isDnsUnprotected = ({ workloads }: PlacedInstallation): boolean =>
-  workloads.some(
-    ({ part, count, budget }) => part === 'coredns' && count > 1 && (budget?.minHealthyPods ?? 0) < 1,
-  )
-
 /** Drains each node in turn, and returns the worst effect that any of the drains has. */
 function simulateNodeUpgrade(installation: PlacedInstallation, pods: readonly Pod[]): FailureOutcome {
   const { drains, blockedEvictions } = drainAllNodes(installation.nodes, pods)
   const outcomes = drains.map((drain) =>
     predictFailureOutcome(installation, { drain: drain.nodeName }, drain.podsBeforeDrain),
   )
-  const [, maxFailoverSeconds] = estimateLeaderFailoverSeconds(installation.lease)
-  const [, maxDnsStartSeconds] = recoveryEstimateSeconds.start.coredns
-  const dnsReplacementSeconds = maxFailoverSeconds + maxDnsStartSeconds
-  const dnsAfterQuickDrains = isDnsUnprotected(installation)
-    ? toFailureEffect('down', recoverAutomatically([0, dnsReplacementSeconds]))
-    : works
-  const isDataPersistent = installation.workloads.every(
-    ({ holdsData, volumeReach }) => !holdsData || volumeReach !== 'none',
-  )
-  return {
-    ...(isDataPersistent
-      ? {
-          api: pickWorst(outcomes.map(({ api }) => api)),
-          sync: pickWorst(outcomes.map(({ sync }) => sync)),
-          dns: pickWorst([...outcomes.map(({ dns }) => dns), dnsAfterQuickDrains]),
-          workloads: pickWorst(outcomes.map(({ workloads }) => workloads)),
-          statefulWorkloads: pickWorst(outcomes.map(({ statefulWorkloads }) => statefulWorkloads)),
-        }
-      : allLost),
-    pending: pods.filter(({ node }) => !node).map(({ name }) => name),
-    back: Object.assign({}, ...outcomes.map(({ back }) => back)) as FailureOutcome['back'],
+  const podOutcome = {
+    pending: listPendingPodNames(pods),
+    back: Object.fromEntries(outcomes.flatMap((outcome) => Object.entries(outcome.back))),
     refused: blockedEvictions,
+  }
+  const hasDataWithoutVolume = installation.workloads.some(
+    ({ holdsData, volumeReach }) => holdsData && volumeReach === 'none',
+  )
+  if (hasDataWithoutVolume) return { ...allLost, ...podOutcome }
+  return {
+    api: pickWorst(outcomes.map(({ api }) => api)),
+    sync: pickWorst(outcomes.map(({ sync }) => sync)),
+    dns: pickWorst([...outcomes.map(({ dns }) => dns), predictDnsAfterQuickDrains(installation)]),
+    workloads: pickWorst(outcomes.map(({ workloads }) => workloads)),
+    statefulWorkloads: pickWorst(outcomes.map(({ statefulWorkloads }) => statefulWorkloads)),
+    ...podOutcome,
   }
 }
 
-const pickWorst = (effects: readonly FailureEffect[]): FailureEffect =>
-  effects.toSorted(compareWorstFirst)[0] ?? works
+/**
+ * Without a disruption budget, drains in quick succession can evict every CoreDNS pod, while the replacements
+ * still wait for a leader to sync them.
+ */
+function predictDnsAfterQuickDrains(installation: PlacedInstallation): FailureEffect {
+  if (!isDnsUnprotected(installation)) return works
+  const [, maxFailoverSeconds] = estimateLeaderFailoverSeconds(installation.lease)
+  const [, maxDnsStartSeconds] = recoveryEstimateSeconds.start.coredns
+  return toFailureEffect('down', recoverAutomatically([0, maxFailoverSeconds + maxDnsStartSeconds]))
+}
 
-const statesFromBest: readonly FailureEffect['state'][] = ['works', 'partly', 'down', 'lost']
+/** Checks whether CoreDNS has several pods, but no disruption budget that keeps one of them running. */
+export function isDnsUnprotected({ workloads }: PlacedInstallation): boolean {
+  return workloads.some(
+    ({ part, count, budget }) => part === 'coredns' && count > 1 && (budget?.minHealthyPods ?? 0) < 1,
+  )
+}
+
+function pickWorst(effects: readonly FailureEffect[]): FailureEffect {
+  return effects.toSorted(compareWorstFirst)[0] ?? works
+}
 
 function compareWorstFirst(a: FailureEffect, b: FailureEffect): number {
   const stateOrder = statesFromBest.indexOf(b.state) - statesFromBest.indexOf(a.state)
   if (stateOrder !== 0) return stateOrder
-  if (!a.until || !b.until) return 0
-  return compareRecoveries({ ...b, until: b.until }, { ...a, until: a.until })
+  const recoveryA = findRecovery(a)
+  const recoveryB = findRecovery(b)
+  if (!recoveryA || !recoveryB) return 0
+  // The arguments are swapped to put the hardest recovery first.
+  return compareRecoveries(recoveryB, recoveryA)
 }

@@ -30,38 +30,39 @@ export interface PlacedInstallation {
   readonly kubeMinor: number
   readonly store: Store
   readonly workloads: readonly PlacedWorkload[]
-  /** Where DNS runs: in its own pods, in the control plane, or unknown. */
+  /** Where DNS runs: in its own pods, or in the control plane. With `none`, we know of no DNS server. */
   readonly dns: 'pods' | 'embedded' | 'none'
   readonly lease: Lease
 }
 
-/**
- * What fails, by names of pods or nodes. `nodes` stop responding; `removed` ones are deleted by the cloud
- * provider, because the machine no longer exists. `upgrade` drains all nodes, one after the other.
- */
+/** What fails. The one key of the object tells the kind of failure. */
 export type Failure =
-  | { readonly restart: readonly string[] }
-  | { readonly drain: string }
-  | { readonly upgrade: true }
-  | { readonly nodes: readonly string[] }
-  | { readonly removed: readonly string[] }
-  | { readonly disks: readonly string[] }
-  | { readonly store: true }
-  | { readonly host: true }
+  | { readonly restart: readonly string[] } // These pods restart.
+  | { readonly drain: string } // This node is drained.
+  | { readonly upgrade: true } // All nodes are drained, one after the other.
+  | { readonly nodes: readonly string[] } // These nodes stop responding.
+  | { readonly removed: readonly string[] } // The cloud provider deletes these nodes: their machines are gone.
+  | { readonly disks: readonly string[] } // These pods lose their volumes.
+  | { readonly store: true } // The backing store is unavailable.
+  | { readonly host: true } // The API server of the host cluster is unavailable.
 
-/**
- * What ends an outage, the easiest first. `hand`: someone takes the node out of service. `node`: the node
- * comes back, or another one has room.
- */
-const recoveryOrder = ['itself', 'hand', 'node', 'restore', 'store', 'host'] as const
+/** What ends an outage, the easiest first. */
+const recoveryOrder = [
+  'itself', // It ends without anyone acting.
+  'hand', // Someone acts, for example by taking the node out of service.
+  'node', // The node comes back, or another one has room.
+  'restore', // The data is restored from a backup.
+  'store', // The backing store comes back.
+  'host', // The API server of the host cluster comes back.
+] as const
 
 /** When an outage ends, in seconds if that happens automatically. */
 export interface Recovery {
   readonly until: (typeof recoveryOrder)[number]
   readonly seconds?: SecondsRange
   /**
-   * Taking the node out of service is not enough: a strict spread constraint counts it as empty until the
-   * Node object is deleted.
+   * Taking the node out of service is not enough: a strict spread constraint counts that node as an empty one
+   * until its Node object is deleted.
    */
   readonly needsDeletion?: true
 }
@@ -73,15 +74,23 @@ export const recoverAutomatically = (...delays: readonly SecondsRange[]): Recove
 })
 
 /** Sorts recoveries from the easiest and soonest to the hardest. */
-export const compareRecoveries = (a: Recovery, b: Recovery): number =>
-  recoveryOrder.indexOf(a.until) - recoveryOrder.indexOf(b.until) ||
-  (a.seconds?.[1] ?? 0) - (b.seconds?.[1] ?? 0)
+export function compareRecoveries(a: Recovery, b: Recovery): number {
+  const difficultyOrder = recoveryOrder.indexOf(a.until) - recoveryOrder.indexOf(b.until)
+  if (difficultyOrder !== 0) return difficultyOrder
+  return (getMaxRecoverySeconds(a) ?? 0) - (getMaxRecoverySeconds(b) ?? 0)
+}
+
+export function getMaxRecoverySeconds(recovery: Recovery | undefined): number | undefined {
+  const [, maxSeconds] = recovery?.seconds ?? []
+  return maxSeconds
+}
 
 /** Returns when both recoveries are complete. */
 export function pickLaterRecovery(a: Recovery, b: Recovery): Recovery {
   if (!a.seconds || !b.seconds) return compareRecoveries(a, b) > 0 ? a : b
-  const [from, to] = b.seconds
-  return { until: 'itself', seconds: [Math.max(a.seconds[0], from), Math.max(a.seconds[1], to)] }
+  const [minA, maxA] = a.seconds
+  const [minB, maxB] = b.seconds
+  return { until: 'itself', seconds: [Math.max(minA, minB), Math.max(maxA, maxB)] }
 }
 
 export function listFailedNodes(failure: Failure): readonly string[] {
@@ -90,7 +99,7 @@ export function listFailedNodes(failure: Failure): readonly string[] {
   return 'drain' in failure ? [failure.drain] : []
 }
 
-/** Pods that fail themselves, with or without their volume. */
+/** Lists the pods that restart or lose their volume while their node stays healthy. */
 export function listDirectlyFailedPods(failure: Failure): readonly string[] {
   if ('restart' in failure) return failure.restart
   return 'disks' in failure ? failure.disks : []
@@ -103,16 +112,19 @@ export interface FailureContext {
   readonly pods: readonly Pod[]
   readonly failedNodes: ReadonlySet<string>
   readonly evictions: Evictions
-  /** Pods that are not where they were. A drain leaves those that it may not evict. */
+  /** The pods that stop running. In a drain, this excludes those whose eviction is blocked. */
   readonly failedPods: readonly string[]
   readonly blockedEvictions: readonly BlockedEviction[]
-  /**
-   * Whether a failed pod finds a node: by itself, after its node is taken out of service, or after its node
-   * is deleted.
-   */
-  readonly findsNode: Readonly<
-    Record<'byItself' | 'afterOutOfService' | 'afterDeletion', (pod: string) => boolean>
-  >
+  readonly findsNode: ReschedulingChecks
+}
+
+/** Each function tells whether a failed pod finds a new node. */
+interface ReschedulingChecks {
+  readonly byItself: (podName: string) => boolean
+  /** After someone has taken the failed node out of service. */
+  readonly afterOutOfService: (podName: string) => boolean
+  /** After the Node object of the failed node is deleted. */
+  readonly afterDeletion: (podName: string) => boolean
 }
 
 export function buildFailureContext(
@@ -120,16 +132,28 @@ export function buildFailureContext(
   failure: Failure,
   pods: readonly Pod[],
 ): FailureContext {
+  const { nodes } = installation
   const failedNodes = new Set(listFailedNodes(failure))
   const directlyFailedPods = listDirectlyFailedPods(failure)
-  const { nodes } = installation
-  const drained = 'drain' in failure ? simulateNodeDrain(pods, failure.drain, nodes) : null
-  const blockedEvictions = drained?.blockedEvictions ?? []
+  const drainResult = 'drain' in failure ? simulateNodeDrain(pods, failure.drain, nodes) : null
+  const blockedEvictions = drainResult?.blockedEvictions ?? []
   const failedPods = pods
     .filter(({ name, node }) => node && (failedNodes.has(node.name) || directlyFailedPods.includes(name)))
     .map(({ name }) => name)
     .filter((name) => !blockedEvictions.some(({ pod }) => pod === name))
-  const remainingNodes = nodes.filter(({ name }) => !failedNodes.has(name))
+
+  const hostWithFailedNodes = { nodes, unusableNodeNames: failedNodes }
+  const hostWithoutFailedNodes = {
+    nodes: nodes.filter(({ name }) => !failedNodes.has(name)),
+    unusableNodeNames: noNodes,
+  }
+  const reschedulingChecks: ReschedulingChecks = {
+    byItself: drainResult
+      ? (name) => drainResult.pods.some((pod) => pod.name === name && pod.node)
+      : createLazyNodeSearch(pods, failedPods, hostWithFailedNodes, { areOldPodsTerminating: true }),
+    afterOutOfService: createLazyNodeSearch(pods, failedPods, hostWithFailedNodes),
+    afterDeletion: createLazyNodeSearch(pods, failedPods, hostWithoutFailedNodes),
+  }
   return {
     installation,
     failure,
@@ -138,21 +162,7 @@ export function buildFailureContext(
     evictions: predictEvictions(nodes, failedNodes, installation.kubeMinor),
     failedPods,
     blockedEvictions,
-    findsNode: {
-      byItself: drained
-        ? (name) => drained.pods.some((pod) => pod.name === name && pod.node)
-        : createLazyNodeSearch(
-            pods,
-            failedPods,
-            { nodes, unusableNodeNames: failedNodes },
-            { areOldPodsTerminating: true },
-          ),
-      afterOutOfService: createLazyNodeSearch(pods, failedPods, { nodes, unusableNodeNames: failedNodes }),
-      afterDeletion: createLazyNodeSearch(pods, failedPods, {
-        nodes: remainingNodes,
-        unusableNodeNames: noNodes,
-      }),
-    },
+    findsNode: reschedulingChecks,
   }
 }
 
@@ -177,13 +187,15 @@ function createLazyNodeSearch(
 function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): Recovery {
   const { failure } = context
   const { startSeconds, volumeReach, holdsData } = pod.workload
-  const hasVolume = volumeReach !== 'none'
-  const isDataLost = holdsData && ('disks' in failure || !hasVolume)
+  const hasPersistentVolume = volumeReach !== 'none'
+  const isDataLost = holdsData && ('disks' in failure || !hasPersistentVolume)
   if (isDataLost) return { until: 'restore' }
-  const onlyRestarts = 'restart' in failure || ('disks' in failure && !hasVolume)
+  const onlyRestarts = 'restart' in failure || ('disks' in failure && !hasPersistentVolume)
   if (onlyRestarts) return recoverAutomatically(startSeconds)
   if ('drain' in failure) return predictDrainRecovery(pod, context)
   if ('removed' in failure) return predictRemovedNodeRecovery(pod, context)
+  // A pod that loses a volume without the store's data is treated like one on a node that has stopped
+  // responding.
   return predictSilentNodeRecovery(pod, context)
 }
 
@@ -218,7 +230,8 @@ function predictSilentNodeRecovery(
 ): Recovery {
   const { isStateful, tolerationSeconds, startSeconds } = workload
   if (!isStateful) {
-    const isNeverEvicted = evictions.frozenZones.has(node.zone) || !Number.isFinite(tolerationSeconds)
+    const areEvictionsSuspended = evictions.frozenZones.has(node.zone)
+    const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
     if (isNeverEvicted) return { until: 'node' }
     // The old pod keeps an exclusive volume attached until someone acts.
     if (!hasExclusiveVolume(workload) && findsNode.byItself(name))
@@ -234,6 +247,7 @@ function predictSilentNodeRecovery(
 
 /** What a failure does to the pods of one component: the control plane, etcd or CoreDNS. */
 export interface ComponentLosses {
+  /** All pods, including those that were already Pending. */
   readonly count: number
   readonly failedCount: number
   readonly runningCount: number
@@ -241,8 +255,9 @@ export interface ComponentLosses {
   readonly recoveries: readonly (Recovery & { readonly name: string })[]
 }
 
-export function countComponentLosses(part: PlacedComponent, context: FailureContext): ComponentLosses {
-  const scheduledPods = context.pods.filter(hasNode).filter(({ workload }) => workload.part === part)
+export function countComponentLosses(component: PlacedComponent, context: FailureContext): ComponentLosses {
+  const allPods = context.pods.filter(({ workload }) => workload.part === component)
+  const scheduledPods = allPods.filter(hasNode)
   const failedPods = scheduledPods.filter(({ name }) => context.failedPods.includes(name))
   const recoveries = failedPods
     .map((pod) => ({ name: pod.name, ...predictPodRecovery(pod, context) }))
@@ -251,9 +266,8 @@ export function countComponentLosses(part: PlacedComponent, context: FailureCont
   const unavailableCount = budget
     ? countUnavailableInDrain(recoveries, scheduledPods.length - budget.minHealthyPods)
     : failedPods.length
-  const count = context.pods.filter(({ workload }) => workload.part === part).length
   return {
-    count,
+    count: allPods.length,
     failedCount: failedPods.length,
     runningCount: scheduledPods.length - unavailableCount,
     recoveries,

@@ -68,6 +68,9 @@ export function get(values: Json | undefined, path: Path): Json | undefined {
 export const isPathPrefix = (path: Path, other: Path): boolean =>
   path.length <= other.length && path.every((key, index) => other[index] === key)
 
+/** Checks whether two paths are the same, or one lies below the other. */
+export const doPathsOverlap = (a: Path, b: Path): boolean => isPathPrefix(a, b) || isPathPrefix(b, a)
+
 /**
  * Returns the values with one path set. Everything else is shared, and the same object is returned if nothing
  * changes. Missing maps are created, and other values on the path are replaced by maps. An index after the

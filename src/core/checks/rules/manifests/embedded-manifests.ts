@@ -16,8 +16,8 @@ export const initDeployPaths = {
 }
 
 /** Builds a rule example with these settings under `experimental.deploy.vcluster`. */
-export const initDeployExample = (vcluster: JsonObject, otherOverrides: JsonObject = {}): RuleExample => ({
-  overrides: { experimental: { deploy: { vcluster } }, ...otherOverrides },
+export const initDeployExample = (settings: JsonObject, otherOverrides: JsonObject = {}): RuleExample => ({
+  overrides: { experimental: { deploy: { vcluster: settings } }, ...otherOverrides },
 })
 
 /**
@@ -30,6 +30,12 @@ const mask = 'FILLED_LATER'
 /** Matches a line that starts with a placeholder, which may stand for any number of lines. */
 const maskedLinePattern = new RegExp(`^[ \\t]*${mask}.*$`, 'gm')
 
+/** Matches a YAML alias such as ` *name`, but not a wildcard such as ` * ` or the start of a cron step. */
+const aliasPattern = /[\s[,:{]\*[^\s/]/
+
+/** Aliases can make a short document expensive, so only this many documents with aliases are read. */
+const maxDocumentsWithAliases = 20
+
 /**
  * The result of parsing YAML that is embedded in a setting: its value, or the line of its error. Both are
  * missing if the value depends on lines that are filled in later.
@@ -39,81 +45,27 @@ export interface EmbeddedYaml {
   readonly errorLine?: number
 }
 
-export function readEmbeddedYaml(text: string): EmbeddedYaml {
-  const maskedText = text.replace(placeholderPattern, mask)
-  const withoutMaskedLines = maskedText.replace(maskedLinePattern, '')
-  const parsed = parseYaml(withoutMaskedLines)
-  if (withoutMaskedLines !== maskedText) {
-    // Whole lines are filled in later, so the rest is trusted only if it still looks like a manifest.
-    return parsed.ok && isObject(parsed.value) && 'kind' in parsed.value ? parsed : {}
-  }
-  if (parsed.ok) return parsed
-  // Text that looks like a placeholder may be valid YAML, so the original text gets a second chance.
-  const unmaskedResult = maskedText === text ? parsed : parseYaml(text)
-  return unmaskedResult.ok ? unmaskedResult : { errorLine: parsed.line }
-}
-
 /** One document of the manifests. Messages give only its line, because the text may contain secrets. */
 export interface InitManifest {
   readonly path: Path
   readonly line: number
   readonly objects: readonly JsonObject[]
-  /** The message about an invalid document, or null. */
+  /** Null if the document is valid. */
   readonly fault: string | null
   readonly hasPlaceholders: boolean
-  /** Whether the document may contain other objects, because lines are filled in later or were not read. */
+  /** Whether lines are filled in later, or the following documents may have been skipped. */
   readonly isPartial: boolean
 }
 
-/** Matches a YAML alias such as ` *name`. */
-const aliasPattern = /[\s[,:{]\*[^\s/]/
-
-/** Aliases can make a short document expensive, so only this many documents with aliases are read. */
-const maxDocumentsWithAliases = 20
-
-function describeDocumentFault(document: string, value: Json, line: number): string | null {
-  if (value === null) return null
-  if (!isObject(value)) return t`The manifest at line ${line} of this text is not a map.`
-  const hasMaskedLines = document.replace(placeholderPattern, mask).search(maskedLinePattern) >= 0
-  if (Object.keys(value).length === 0 || hasMaskedLines) return null
-  const missingKey = ['kind', 'apiVersion'].find((key) => read.text(value, [key]) === '')
-  if (missingKey) return t`The manifest at line ${line} of this text has no ${missingKey}.`
-  const kindCount = document.split(/^kind:/m).length - 1
-  return kindCount > 1
-    ? t`The manifest at line ${line} of this text has kind twice. Without --- between objects, only the last one is applied.`
-    : null
-}
-
-/**
- * Splits and reads manifests as the control plane does: loft-sh/vcluster
- * pkg/controllers/deploy/unstructured.go@v0.36.1.
- */
-export function readInitManifests(text: string, path: Path): readonly InitManifest[] {
-  let nextLine = 1
-  let documentsWithAliases = 0
-  return text.split('\n---').flatMap((document) => {
-    const start = nextLine
-    nextLine += document.split('\n').length
-    const hasAliases = document.includes('&') && aliasPattern.test(document)
-    if (hasAliases) documentsWithAliases += 1
-    const isTooCostly = hasAliases && documentsWithAliases > maxDocumentsWithAliases
-    if (isTooCostly || document.trim() === '') return []
-    const masked = document.replace(placeholderPattern, mask)
-    const line = document.startsWith('\n') ? start + 1 : start
-    const { value = null, errorLine } = readEmbeddedYaml(document)
-    const fault =
-      errorLine === undefined
-        ? describeDocumentFault(document, value, line)
-        : t`Line ${start + errorLine - 1} of this text is not valid YAML.`
-    const objects = isObject(value) ? [value, ...read.maps(value, ['items'])] : []
-    const hasPlaceholders = masked !== document || document.includes('{{')
-    // The documents after the last one with aliases may have been skipped.
-    const isPartial =
-      masked.search(maskedLinePattern) >= 0 ||
-      masked.includes('{{') ||
-      documentsWithAliases >= maxDocumentsWithAliases
-    return [{ path, line, objects, fault, hasPlaceholders, isPartial }]
-  })
+/** An object of the manifests whose apiVersion and kind are known. */
+export interface InitObject extends Pick<InitManifest, 'path' | 'line' | 'hasPlaceholders'> {
+  readonly object: JsonObject
+  readonly apiVersion: string
+  readonly kind: string
+  readonly name: string
+  readonly namespace: string
+  /** Whether a template may leave the object out or change its structure. */
+  readonly isConditional: boolean
 }
 
 /** Returns all init manifests of the values. Several rules need them, so the result is cached. */
@@ -123,38 +75,135 @@ export const parseInitManifests = memoizePerObject((values: JsonObject): readonl
   ),
 )
 
-/** Checks whether a part of a parsed manifest contains text that is filled in later. */
-export const containsMaskedPlaceholder = (value: Json): boolean => JSON.stringify(value).includes(mask)
-
-/** An object of the manifests whose apiVersion and kind are known. */
-export interface InitObject extends Pick<InitManifest, 'path' | 'line' | 'hasPlaceholders'> {
-  readonly object: JsonObject
-  readonly apiVersion: string
-  readonly kind: string
-  readonly name: string
-  readonly namespace: string
-  /** Whether a template may leave it out or change its structure. */
-  readonly isConditional: boolean
-}
-
 /**
  * Lists the objects of the init manifests in the order in which they are applied. A List is replaced by its
  * items.
  */
 export function listInitObjects(values: JsonObject): readonly InitObject[] {
   const manifests = parseInitManifests(values)
-  // A condition can span several documents.
-  const partialPaths = new Set(manifests.filter(({ isPartial }) => isPartial).map(({ path }) => path))
-  return manifests.flatMap(({ path, line, objects, fault, hasPlaceholders }) =>
-    (fault === null ? objects : []).flatMap((object) => {
-      const apiVersion = read.text(object, ['apiVersion'])
-      const kind = read.text(object, ['kind'])
-      const isList = kind.endsWith('List') && 'items' in object
-      if (!apiVersion || !kind || isList || containsMaskedPlaceholder([apiVersion, kind])) return []
-      const name = read.text(object, ['metadata', 'name'])
-      const namespace = read.text(object, ['metadata', 'namespace'])
-      const isConditional = partialPaths.has(path)
-      return [{ path, line, hasPlaceholders, object, apiVersion, kind, name, namespace, isConditional }]
-    }),
-  )
+  // A template's `{{ if }}` can span several documents, so one incomplete document casts doubt on all that
+  // share its `path` object.
+  const doubtfulPaths = new Set(manifests.filter(({ isPartial }) => isPartial).map(({ path }) => path))
+  const validManifests = manifests.filter(({ fault }) => fault === null)
+  return validManifests.flatMap((manifest) => listManifestObjects(manifest, doubtfulPaths.has(manifest.path)))
+}
+
+function listManifestObjects(
+  { path, line, objects, hasPlaceholders }: InitManifest,
+  mayBeChangedByTemplate: boolean,
+): readonly InitObject[] {
+  const initObjects: InitObject[] = []
+  for (const object of objects) {
+    const apiVersion = read.text(object, ['apiVersion'])
+    const kind = read.text(object, ['kind'])
+    const isTypeKnown = apiVersion !== '' && kind !== '' && !containsMaskedPlaceholder([apiVersion, kind])
+    const isList = kind.endsWith('List') && 'items' in object
+    if (!isTypeKnown || isList) continue
+    const name = read.text(object, ['metadata', 'name'])
+    const namespace = read.text(object, ['metadata', 'namespace'])
+    initObjects.push({
+      path,
+      line,
+      hasPlaceholders,
+      object,
+      apiVersion,
+      kind,
+      name,
+      namespace,
+      isConditional: mayBeChangedByTemplate,
+    })
+  }
+  return initObjects
+}
+
+/**
+ * Splits and parses manifests as the control plane does: loft-sh/vcluster
+ * pkg/controllers/deploy/unstructured.go@v0.36.1.
+ */
+export function readInitManifests(text: string, path: Path): readonly InitManifest[] {
+  const manifests: InitManifest[] = []
+  let nextLine = 1
+  let aliasDocumentCount = 0
+  for (const document of text.split('\n---')) {
+    const firstLine = nextLine
+    nextLine += document.split('\n').length
+    if (document.trim() === '') continue
+
+    const hasAliases = document.includes('&') && aliasPattern.test(document)
+    if (hasAliases && aliasDocumentCount === maxDocumentsWithAliases) continue
+    if (hasAliases) aliasDocumentCount += 1
+
+    const manifest = parseDocument(document, firstLine, path)
+    const maySkipLaterDocuments = aliasDocumentCount === maxDocumentsWithAliases
+    manifests.push(maySkipLaterDocuments ? { ...manifest, isPartial: true } : manifest)
+  }
+  return manifests
+}
+
+/** @param firstLine the line of the whole text on which the document, or its `---`, starts */
+function parseDocument(document: string, firstLine: number, path: Path): InitManifest {
+  const contentLine = document.startsWith('\n') ? firstLine + 1 : firstLine
+  const { value = null, errorLine } = readEmbeddedYaml(document)
+  const precedingLineCount = firstLine - 1
+  const errorMessage =
+    errorLine === undefined
+      ? describeInvalidManifest(document, value, contentLine)
+      : t`Line ${precedingLineCount + errorLine} of this text is not valid YAML.`
+  const maskedDocument = maskPlaceholders(document)
+  // The mask misses some template actions, such as those that span several lines.
+  const hasUnmaskedAction = maskedDocument.includes('{{')
+  return {
+    path,
+    line: contentLine,
+    objects: isObject(value) ? [value, ...read.maps(value, ['items'])] : [],
+    fault: errorMessage,
+    hasPlaceholders: maskedDocument !== document || hasUnmaskedAction,
+    isPartial: hasMaskedLines(maskedDocument) || hasUnmaskedAction,
+  }
+}
+
+function describeInvalidManifest(document: string, value: Json, line: number): string | null {
+  if (value === null) return null
+  if (!isObject(value)) return t`The manifest at line ${line} of this text is not a map.`
+  if (Object.keys(value).length === 0 || hasMaskedLines(maskPlaceholders(document))) return null
+  const missingKey = ['kind', 'apiVersion'].find((key) => read.text(value, [key]) === '')
+  if (missingKey) return t`The manifest at line ${line} of this text has no ${missingKey}.`
+  const kindCount = document.split(/^kind:/m).length - 1
+  return kindCount > 1
+    ? t`The manifest at line ${line} of this text has kind twice. Without --- between objects, only the last one is applied.`
+    : null
+}
+
+/** Parses YAML after masking its placeholders: `name: ${APP}` gives `{ name: 'FILLED_LATER' }`. */
+export function readEmbeddedYaml(text: string): EmbeddedYaml {
+  const maskedText = maskPlaceholders(text)
+  if (hasMaskedLines(maskedText)) return parseWithoutMaskedLines(maskedText)
+  const maskedResult = parseYaml(maskedText)
+  if (maskedResult.ok) return maskedResult
+  if (maskedText !== text) {
+    // Text that looks like a placeholder may be valid YAML, so the original text gets a second chance.
+    const originalResult = parseYaml(text)
+    if (originalResult.ok) return originalResult
+  }
+  return { errorLine: maskedResult.line }
+}
+
+/** If whole lines are filled in later, the rest is trusted only if it still looks like a manifest. */
+function parseWithoutMaskedLines(maskedText: string): EmbeddedYaml {
+  const result = parseYaml(maskedText.replace(maskedLinePattern, ''))
+  const looksLikeManifest = result.ok && isObject(result.value) && 'kind' in result.value
+  return looksLikeManifest ? result : {}
+}
+
+function maskPlaceholders(text: string): string {
+  return text.replace(placeholderPattern, mask)
+}
+
+function hasMaskedLines(maskedText: string): boolean {
+  return maskedText.search(maskedLinePattern) >= 0
+}
+
+/** Checks whether a part of a parsed manifest contained a placeholder. */
+export function containsMaskedPlaceholder(value: Json): boolean {
+  return JSON.stringify(value).includes(mask)
 }

@@ -56,8 +56,8 @@ function buildReplaceJobFix(
     manifest,
     setBackupScratchSpace(buildBackupJobManifest(job), cluster.platform),
   )
-  const kind = isUneditedManifest(`${manifest.trim()}\n`) ? 'safe' : 'confirm'
-  return { fix: fix[kind](t`Replace the backup job`, edit) }
+  const buildFix = isUneditedManifest(`${manifest.trim()}\n`) ? fix.safe : fix.confirm
+  return { fix: buildFix(t`Replace the backup job`, edit) }
 }
 
 /** Checks that the image of etcd has the programs that the job calls. */

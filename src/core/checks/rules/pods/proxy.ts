@@ -15,8 +15,9 @@ import { extractHost } from '../../../text/formats/host-name.ts'
 import type { JsonArray, JsonObject } from '../../../text/json.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { splitVariableReferences } from '../persistence/expansion.ts'
-import { editValue, editList, fix, isNameUnknown } from '../../engine/fixes.ts'
+import { editValue, editList, fix } from '../../engine/fixes.ts'
 import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import { isNameUnknown } from '../../engine/fix-safety.ts'
 
 // If the control plane has an HTTP proxy, its connections to etcd and to the API of the host cluster must
 // bypass it. This rule checks that NO_PROXY lists those "destinations". A destination has the `entry` that

@@ -7,7 +7,6 @@ import {
   findWayForward,
 } from '../../../cluster/changes/corrections.ts'
 import { getEffectGroup } from '../../../cluster/changes/effect.ts'
-import { describeEffect } from '../../../cluster/changes/rows.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { compareSeverity, type Severity } from '../../../cluster/topology/severity.ts'
 import type { JsonObject } from '../../../text/json.ts'
@@ -15,6 +14,7 @@ import { isPathPrefix, set, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
 import { fix, editValue } from '../../engine/fixes.ts'
+import { describeEffect } from '../../../cluster/changes/changed-settings.ts'
 
 // These rules warn about changes to a virtual cluster that is already running. Other code compares the
 // deployed values with the new ones and lists the "effects" of the change, such as `service-removed`. Each

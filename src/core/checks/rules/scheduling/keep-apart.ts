@@ -13,10 +13,11 @@ import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import type { Labels } from '../../../cluster/topology/workloads.ts'
 import type { Edit } from '../../../config.ts'
 import { get, read } from '../../../text/values/tree.ts'
-import { addHostManifest, editValue, fix, isNameUnknown } from '../../engine/fixes.ts'
+import { addHostManifest, editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
 import { survivesNodeFailure, findWorstPlacement } from './worst-placement.ts'
 import { memoizePerObject } from '../../../text/once-for.ts'
+import { isNameUnknown } from '../../engine/fix-safety.ts'
 
 // This file builds the fixes that keep the pods of a workload (the control plane, etcd or CoreDNS) on
 // different nodes, so that it survives the failure of one node. `findWorstPlacement` tells how many pods are

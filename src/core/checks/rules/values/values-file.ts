@@ -15,9 +15,10 @@ import { type Json, type Path, type JsonObject } from '../../../text/json.ts'
 import { equals, formatPath, get, splitDottedPath, set, unset } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule, Problem, RuleContext, SchemaRejection, Fix } from '../../engine/rule.ts'
-import { editValue, fitEditsToSchema, fix } from '../../engine/fixes.ts'
+import { editValue, fix } from '../../engine/fixes.ts'
 import { findDisabledMoveTarget } from '../../engine/switched-parts.ts'
 import { findVersionsWithSetting, reportSettingTooNew } from '../distro/later-settings.ts'
+import { fitEditsToSchema } from '../../engine/schema-valid-edits.ts'
 
 // These rules report values that the schema of the chart rejects: unknown keys, wrong types, and settings
 // that an upgrade removes. Most of the code looks for the best fix, such as correcting a typo or moving a

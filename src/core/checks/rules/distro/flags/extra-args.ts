@@ -71,11 +71,11 @@ export function replaceFlag(context: RuleContext, path: Path, flag: string | nul
   const itemCount = takesNextItemAsValue(items[index], items[index + 1]) ? 2 : 1
   if (flag === null) {
     const isOnlyFlag = items.length === itemCount
-    return isOnlyFlag ? editValue.unset(listPath) : editList.remove(context, path, itemCount, [])
+    return isOnlyFlag ? editValue.unset(listPath) : editList.splice(context, path, itemCount, [])
   }
   if (itemCount === 1) return editList.replace(context, path, flag)
   // The new flag takes the place of the two removed items.
-  return editList.remove(context, path, itemCount, [flag])
+  return editList.splice(context, path, itemCount, [flag])
 }
 
 /**

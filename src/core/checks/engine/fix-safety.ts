@@ -1,0 +1,193 @@
+import { applyEdit } from '../../apply.ts'
+import { describeField, supportsSetting } from '../../chart/catalog/fields.ts'
+import { migrateValues } from '../../chart/catalog/migrate.ts'
+import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
+import { defaultConfig, type Edit } from '../../config.ts'
+import { quantityToNumber } from '../../text/formats/quantity.ts'
+import type { Json, JsonObject, Path } from '../../text/json.ts'
+import { isPlaceholder } from '../../text/values/placeholders.ts'
+import { equals, get, isPathPrefix } from '../../text/values/tree.ts'
+import { findUnmatchedValues, pickEditedBranches, type UnmatchedValue } from './edited-values.ts'
+import type { RuleContext, Fix, Finding } from './rule.ts'
+
+// Checks that a fix which a rule offers as `safe` really is. A safe fix is applied with one click or by
+// `lint --fix`, so it must not lose input, write an assumed name or tighten a limit.
+
+/** What a fix does to the overrides. A replaced value appears in both lists. */
+interface FixDiff {
+  /** The branches of the overrides that the fix edits, before the fix. */
+  readonly oldOverrides: JsonObject
+  readonly removals: readonly UnmatchedValue[]
+  readonly additions: readonly UnmatchedValue[]
+}
+
+/** Matches the keys of settings that reflect a deliberate choice: scheduling, numbers of pods, versions. */
+const deliberateKeyPattern =
+  /^(replicas|tag|digest|version|affinity|nodeSelector|tolerations|topologySpreadConstraints)$/
+
+/** Matches the `v` of a version such as `v0.36.1`, and everything but letters, digits and dots. */
+const insignificantCharacterPattern = /^v(?=\d)|[^a-z0-9.]/g
+
+/** Changes the kind of a fix from `safe` to `confirm` unless it is safe to apply. */
+export function downgradeUnsoundFix(fix: Fix, finding: Finding, context: RuleContext): Fix {
+  if (fix.kind === 'confirm' || isSafeToApply(fix, finding, context)) return fix
+  return { ...fix, kind: 'confirm' }
+}
+
+function isSafeToApply({ patch }: Fix, finding: Finding, context: RuleContext): boolean {
+  // A fix that does more than edit single values is not safe. Only for an error may it change the release.
+  if (patch.chart !== undefined || patch.cluster || patch.overrides) return false
+  if (patch.release && finding.severity !== 'error') return false
+  const { edits = [] } = patch
+  const diff = computeFixDiff(edits, context)
+  if (!diff.removals.every((removal) => isHarmlessRemoval(removal, diff, finding, context))) return false
+  if (edits.some((edit) => scalesOrDisables(edit, context))) return false
+  return !diff.additions.some(
+    (addition) => writesAssumedName(addition, diff, context) || tightensLimit(addition, diff, context),
+  )
+}
+
+function computeFixDiff(edits: readonly Edit[], context: RuleContext): FixDiff {
+  const oldOverrides = pickEditedBranches(context.allOverrides ?? context.overrides, edits)
+  const newOverrides = edits.reduce(applyEdit, oldOverrides)
+  return {
+    oldOverrides,
+    removals: findUnmatchedValues(oldOverrides, newOverrides),
+    additions: findUnmatchedValues(newOverrides, oldOverrides),
+  }
+}
+
+function isHarmlessRemoval(
+  removal: UnmatchedValue,
+  diff: FixDiff,
+  finding: Finding,
+  context: RuleContext,
+): boolean {
+  if (isPlaceholder(removal.value)) return false
+  return (
+    changesOnlySpelling(removal) ||
+    addsOnlyQuotes(removal, context) ||
+    isMovedFromObsoleteKey(removal, diff, context) ||
+    isInvalidValue(removal, finding) ||
+    isObsoleteWithoutEffect(removal, diff, context)
+  )
+}
+
+/** Examples: `1 Gi` becomes `1Gi`, `v0.36.1` becomes `0.36.1`, or 30 becomes `"30"`. */
+function changesOnlySpelling({ value, otherValue: newValue }: UnmatchedValue): boolean {
+  return newValue !== undefined && differOnlyInSpelling(value, newValue)
+}
+
+function differOnlyInSpelling(a: Json, b: Json): boolean {
+  const normalisedText = normaliseSpelling(a)
+  return normalisedText !== '' && normalisedText === normaliseSpelling(b)
+}
+
+/** Returns '' for maps, lists and null. */
+function normaliseSpelling(value: Json): string {
+  if (typeof value === 'object') return ''
+  return String(value).toLowerCase().replace(insignificantCharacterPattern, '')
+}
+
+/** Checks whether the fix quotes a value as it is spelt in the file: `1.10` becomes `"1.10"`. */
+function addsOnlyQuotes(
+  { path, value, otherValue: newValue }: UnmatchedValue,
+  context: RuleContext,
+): boolean {
+  return typeof newValue === 'string' && context.written?.(path, value) === newValue
+}
+
+/**
+ * Checks whether a removed value reappears under another key, and its old key was unknown or deprecated.
+ * Equal values are counted, so that one added `true` cannot account for two removed ones.
+ */
+function isMovedFromObsoleteKey(
+  removal: UnmatchedValue,
+  { removals, additions }: FixDiff,
+  { catalog }: RuleContext,
+): boolean {
+  const isCurrentKey =
+    supportsSetting(catalog, removal.path) && !describeField(catalog, removal.path)?.deprecated
+  if (isCurrentKey) return false
+  const hasSameValue = ({ value }: UnmatchedValue): boolean =>
+    equals(value, removal.value) || differOnlyInSpelling(value, removal.value)
+  const additionCount = additions.filter(hasSameValue).length
+  return additionCount > 0 && additionCount >= removals.filter(hasSameValue).length
+}
+
+/** Checks whether the value causes an error. Switches and other deliberate choices never count as invalid. */
+function isInvalidValue({ path, value }: UnmatchedValue, finding: Finding): boolean {
+  if (finding.severity !== 'error') return false
+  const isDeliberateChoice = typeof value === 'boolean' || path.some((key) => deliberateKeyPattern.test(key))
+  return !isDeliberateChoice && finding.paths.some((errorPath) => isPathPrefix(errorPath, path))
+}
+
+/** Checks whether the value belongs to a setting that the chart no longer has, and that had no effect. */
+function isObsoleteWithoutEffect(
+  { path }: UnmatchedValue,
+  { oldOverrides }: FixDiff,
+  { catalog }: RuleContext,
+): boolean {
+  if (supportsSetting(catalog, path)) return false
+  return migrateValues(oldOverrides, catalog).moves.some((move) => {
+    const hasReplacement = move.to.length > 0
+    return !hasReplacement && move.edits.some((edit) => isPathPrefix(edit.path, path))
+  })
+}
+
+/**
+ * Checks whether an edit changes the number of pods or disables something, which needs the user's consent.
+ */
+function scalesOrDisables(edit: Edit, { values }: RuleContext): boolean {
+  if (edit.op === 'unset') return false
+  const currentValue = get(values, edit.path)
+  if (equals(edit.value, currentValue)) return false
+  const isScaling = edit.path.at(-1) === 'replicas'
+  const isDisabling = edit.value === false && currentValue === true
+  return isScaling || isDisabling
+}
+
+function writesAssumedName(addition: UnmatchedValue, { removals }: FixDiff, context: RuleContext): boolean {
+  if (!isNameUnknown(context)) return false
+  const containsName = ({ value }: UnmatchedValue): boolean =>
+    JSON.stringify(value).includes(context.release.name)
+  return containsName(addition) && !removals.some(containsName)
+}
+
+/** Checks whether the release name is only the default, so that a fix must not write it into the values. */
+export function isNameUnknown({ assumedFacts, isPage, release, deployed }: RuleContext): boolean {
+  const isDefaultName = assumedFacts?.includes('name') === true && release.name === defaultConfig.release.name
+  // A new virtual cluster in the web page will be installed under the name that the page shows.
+  const isNewInWebPage = isPage === true && !release.isUpgrade && deployed === null
+  return isDefaultName && !isNewInWebPage
+}
+
+/**
+ * Checks whether a fix lowers a container's resource limit, or sets the first one. That is unsafe, because
+ * the real usage is unknown.
+ */
+function tightensLimit(
+  { path, value }: UnmatchedValue,
+  { removals }: FixDiff,
+  context: RuleContext,
+): boolean {
+  const newAmount = isResourceLimitPath(path) ? quantityToNumber(value) : null
+  if (newAmount === null) return false
+  const isOnlyMoved = removals.some((removal) => equals(removal.value, value))
+  if (isOnlyMoved) return false
+  const currentLimit = get(context.values, path) ?? findLimitRangeDefault(path, context)
+  const currentAmount = currentLimit === undefined ? Infinity : (quantityToNumber(currentLimit) ?? 0)
+  return newAmount < currentAmount
+}
+
+/** Checks for a path that ends like `resources.limits.memory`. */
+function isResourceLimitPath(path: Path): boolean {
+  const parentPath = path.slice(0, -1)
+  return equals(parentPath.slice(-2), ['resources', 'limits'])
+}
+
+function findLimitRangeDefault(limitPath: Path, context: RuleContext): Json | undefined {
+  const hasLimitRange = isPolicyRendered(context, quotaSwitches.limits)
+  if (!hasLimitRange) return undefined
+  return get(context.values, ['policies', 'limitRange', 'default', ...limitPath.slice(-1)])
+}

@@ -1,0 +1,117 @@
+import { t } from '../../../i18n/index.ts'
+import { storeDisplayNames } from '../topology/stores.ts'
+import { type Json, type Path, isObject } from '../../text/json.ts'
+import { redact } from '../secrets/redact.ts'
+import { diffValues, get, isPathPrefix, set, splitDottedPath } from '../../text/values/tree.ts'
+import { type ChangeEffect, summariseEffect } from './effect.ts'
+import type { RenderedRelease } from './state.ts'
+import { getReleaseStore } from './stores.ts'
+
+// Finds the setting that causes an effect on a running virtual cluster, and formats its old and new value.
+// `from` is the running release, and `to` the new one.
+
+interface ValueTexts {
+  readonly before: string
+  readonly after: string
+}
+
+/**
+ * `findCauseOfEffect` returns this very array for a change of the store, and `formatOldAndNewValue`
+ * recognises it by identity.
+ */
+const storeChangePath = splitDottedPath('controlPlane.backingStore')
+const maxValueLength = 48
+
+/** Describes an effect in a sentence, with the old and new value of the setting that causes it. */
+export function describeEffect(from: RenderedRelease, to: RenderedRelease, effect: ChangeEffect): string {
+  const path = findCauseOfEffect(effect, from, to, listUserChangedPaths(from, to))
+  const summary = summariseEffect(effect.effect)
+  if (!path && from.catalog.chartVersion === to.catalog.chartVersion) return summary
+  const { before, after } = formatOldAndNewValue(from, to, path)
+  return before === after ? summary : t`From ${before} to ${after}: ${summary}`
+}
+
+/** Lists the settings that differ, and that the user has set in either release. */
+export function listUserChangedPaths(from: RenderedRelease, to: RenderedRelease): readonly Path[] {
+  return diffValues(from.effective, to.effective)
+    .map(({ path }) => path)
+    .filter((path) => isSetByUser(from, path) || isSetByUser(to, path))
+}
+
+/** Checks whether the user has set this path, a setting below it, or a value other than a map above it. */
+export function isSetByUser({ overrides }: RenderedRelease, path: Path): boolean {
+  let node: Json | undefined = overrides
+  for (const key of path) {
+    if (!isObject(node)) return node !== undefined
+    node = Object.hasOwn(node, key) ? node[key] : undefined
+  }
+  return node !== undefined
+}
+
+/** Returns the setting at which an effect is shown, or null if the user changed none that causes it. */
+export function findCauseOfEffect(
+  effect: ChangeEffect,
+  from: RenderedRelease,
+  to: RenderedRelease,
+  changedPaths: readonly Path[],
+): Path | null {
+  const mainPath = effect.paths[0] ?? null
+  // A rejected setting is the cause whether or not it has changed.
+  if (effect.effect === 'chart-refuses') return mainPath
+
+  // A new store takes several settings, which are shown as one change. Effects on the pods of etcd keep their
+  // own setting.
+  const isStoreChange =
+    getReleaseStore(from) !== getReleaseStore(to) &&
+    effect.paths.some((path) => isPathPrefix(storeChangePath, path))
+  if (isStoreChange && effect.part !== 'etcd') return storeChangePath
+
+  const suspectPaths = effect.within ? [...effect.paths, effect.within] : effect.paths
+  for (const suspectPath of suspectPaths) {
+    const cause = changedPaths.find((changedPath) => isPathPrefix(suspectPath, changedPath))
+    if (cause) return cause
+  }
+  // A setting that a version between the two releases lacks can be the same in both.
+  return effect.effect === 'setting-dropped' ? mainPath : null
+}
+
+/** Formats the two values of a setting. Without a path, it returns the two chart versions. */
+export function formatOldAndNewValue(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  path: Path | null,
+): ValueTexts {
+  if (!path) return { before: from.catalog.chartVersion, after: to.catalog.chartVersion }
+  if (path === storeChangePath) {
+    return { before: storeDisplayNames[getReleaseStore(from)], after: storeDisplayNames[getReleaseStore(to)] }
+  }
+  const before = formatRedactedSetting(from, path)
+  const after = formatRedactedSetting(to, path)
+  const areBothSetAndAlike = before === after && before !== t`not set`
+  if (!areBothSetAndAlike) return { before, after }
+  // Only quotes tell the number 20 from the text "20".
+  const wasText = typeof get(from.effective, path) === 'string'
+  const isText = typeof get(to.effective, path) === 'string'
+  if (wasText === isText) return { before, after }
+  return wasText ? { before: `"${before}"`, after } : { before, after: `"${after}"` }
+}
+
+/** Formats the value at a path, shortened and without secrets. */
+export function formatRedactedSetting({ effective }: RenderedRelease, path: Path): string {
+  const value = get(effective, path)
+  if (value === undefined || value === null || value === '') return t`not set`
+  // Redaction depends on the keys, so it gets the value with its whole path.
+  const valueInTree = set({}, path, value)
+  const redactedValue = get(redact(valueInTree).values, path)
+  const text = formatValue(redactedValue) || t`not set`
+  return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text
+}
+
+/** Formats a value on one line, with only the innermost keys: `{ limits: { cpu: 1 } }` becomes `cpu: 1`. */
+function formatValue(value: Json | undefined): string {
+  if (Array.isArray(value)) return value.map(formatValue).join(', ')
+  if (!isObject(value)) return typeof value === 'string' ? value : JSON.stringify(value)
+  return Object.entries(value)
+    .map(([key, item]) => (isObject(item) ? formatValue(item) || key : `${key}: ${formatValue(item)}`))
+    .join(', ')
+}

@@ -1,0 +1,161 @@
+import { hasDefect } from '../../chart/facts/defects.ts'
+import { competesForVolume, staysAvailable } from '../topology/availability.ts'
+import { findDataLocation } from '../topology/data-location.ts'
+import type { Store } from '../topology/topology.ts'
+import type { Workload } from '../topology/workloads.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { equals, get, splitDottedPath } from '../../text/values/tree.ts'
+import { type ChangeEffect, createEffect } from './effect.ts'
+import type { EffectName } from './effect-kinds.ts'
+import { listUnseenCharts } from './image-versions.ts'
+import { listRolloutQuotaEffects } from './rollout-quota.ts'
+import { isRestarted, findReleaseWorkloads, countWorkloadReplicas, type RenderedRelease } from './state.ts'
+import { getReleaseStore } from './stores.ts'
+
+// Predicts which pods restart when a running release (`from`) is replaced by a new one (`to`), and whether
+// the API stays available. In the names of effects, `away` is a short interruption, and `down` an outage that
+// lasts.
+
+/** Effects that keep the new pods from starting. */
+const fatalEffectNames: readonly EffectName[] = [
+  'store-refused',
+  'distro-refused',
+  'replicas-refused',
+  'service-removed',
+  'account-removed',
+]
+
+/** The fatal effects that stop the old pods as well. */
+const effectsThatStopOldPods: readonly EffectName[] = ['service-removed', 'account-removed']
+
+const placementKeys = ['nodeSelector', 'affinity', 'tolerations', 'topologySpreadConstraints']
+const securitySection = 'controlPlane.statefulSet.security'
+const rootUserId = 0
+
+/** @param otherEffects the effects of the same change that are already known */
+export function listRestartEffects(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  otherEffects: readonly ChangeEffect[],
+): readonly ChangeEffect[] {
+  const oldControlPlane = findReleaseWorkloads(from).controlPlane
+  const newControlPlane = findReleaseWorkloads(to).controlPlane
+  const fatalEffects = otherEffects.filter(({ effect }) => fatalEffectNames.includes(effect))
+  const effects = [
+    ...listControlPlaneRestartEffects(oldControlPlane, newControlPlane, getReleaseStore(to), fatalEffects),
+    ...listVolumeAccessEffects(oldControlPlane, newControlPlane),
+    ...listRolloutQuotaEffects(oldControlPlane, to),
+    ...listEtcdRestartEffects(from, to),
+  ]
+  // A hash of the configuration in the pod template normally restarts the control plane. A chart with this
+  // defect hashes only a part of it.
+  const hasIncompleteHash = hasDefect(to.catalog.chartVersion, 'hash-of-private-nodes-only')
+  const needsManualRestart =
+    hasIncompleteHash &&
+    !isRestarted(oldControlPlane, newControlPlane) &&
+    !equals(from.overrides, to.overrides)
+  if (needsManualRestart) effects.push(createEffect('restart-needed'))
+  return effects
+}
+
+function listControlPlaneRestartEffects(
+  oldWorkload: Workload | null,
+  newWorkload: Workload | null,
+  store: Store,
+  fatalEffects: readonly ChangeEffect[],
+): readonly ChangeEffect[] {
+  if (!newWorkload || countWorkloadReplicas(oldWorkload) === 0 || countWorkloadReplicas(newWorkload) === 0)
+    return []
+  const hasKindChanged = oldWorkload?.kind !== newWorkload.kind
+  const isApiInterrupted = !staysAvailable('controlPlane', newWorkload, store)
+  if (fatalEffects.length > 0) {
+    const stopsOldPods = fatalEffects.some(({ effect }) => effectsThatStopOldPods.includes(effect))
+    const isApiDown = hasKindChanged || isApiInterrupted || stopsOldPods
+    return [createEffect(isApiDown ? 'api-down' : 'rollout-stuck')]
+  }
+  if (hasKindChanged) return [createEffect('workload-replaced')]
+  if (!isRestarted(oldWorkload, newWorkload)) return [createEffect('no-restart')]
+
+  const effects = [createEffect(isApiInterrupted ? 'api-away' : 'rolling')]
+  if (competesForVolume(newWorkload, store)) effects.push(createEffect('volume-in-use'))
+  if (store !== 'sqlite' && mayRunTwoSyncers(oldWorkload, newWorkload))
+    effects.push(createEffect('two-syncers'))
+  return effects
+}
+
+/**
+ * Checks whether the rollout runs a second pod beside one that expects to be the only replica. A StatefulSet
+ * does so only when it scales up; a Deployment does so in any rollout.
+ */
+function mayRunTwoSyncers(oldWorkload: Workload | null, newWorkload: Workload): boolean {
+  const oldReplicaCount = countWorkloadReplicas(oldWorkload)
+  const newReplicaCount = countWorkloadReplicas(newWorkload)
+  if (newWorkload.kind === 'StatefulSet') return oldReplicaCount === 1 && newReplicaCount > 1
+  return oldReplicaCount === 1 || newReplicaCount === 1
+}
+
+/**
+ * Deployed etcd restarts if its pods change. If we have no data about one of the charts, we cannot rule that
+ * out.
+ */
+function listEtcdRestartEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const oldEtcd = findReleaseWorkloads(from).etcd
+  const newEtcd = findReleaseWorkloads(to).etcd
+  if (getReleaseStore(to) !== 'deployed-etcd' || !oldEtcd) return []
+  const keepsQuorum = staysAvailable('etcd', oldEtcd, 'deployed-etcd')
+  if (isRestarted(oldEtcd, newEtcd)) return [createEtcdEffect(keepsQuorum ? 'etcd-rolling' : 'etcd-away')]
+  const areChartsKnown = listUnseenCharts(from, to).length === 0
+  if (areChartsKnown) return []
+  return [createEtcdEffect(keepsQuorum ? 'etcd-perhaps-rolling' : 'etcd-perhaps-away')]
+}
+
+function createEtcdEffect(name: EffectName): ChangeEffect {
+  return createEffect(name, [], { part: 'etcd' })
+}
+
+/** Warns if the restarted control plane may be unable to use its existing volume. */
+function listVolumeAccessEffects(
+  oldWorkload: Workload | null,
+  newWorkload: Workload | null,
+): readonly ChangeEffect[] {
+  if (!oldWorkload || !newWorkload || oldWorkload.replicas === 0 || newWorkload.replicas === 0) return []
+  if (!hasDataOnClaim(oldWorkload) || !hasDataOnClaim(newWorkload)) return []
+  return [
+    ...listPlacementEffects(oldWorkload.pod, newWorkload.pod),
+    ...listFileOwnerEffects(oldWorkload.pod, newWorkload.pod),
+  ]
+}
+
+/** Checks for a claim for each pod (`claims`), or a single one for the workload (`claim`). */
+function hasDataOnClaim(workload: Workload): boolean {
+  return ['claims', 'claim'].includes(findDataLocation(workload).kind)
+}
+
+/** New scheduling rules may exclude the zone of the volume. */
+function listPlacementEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
+  const changedKeys = placementKeys.filter((key) => !equals(oldPod[key] ?? null, newPod[key] ?? null))
+  if (changedKeys.length === 0) return []
+  const changedPaths = changedKeys.map((key) => splitDottedPath(`controlPlane.statefulSet.scheduling.${key}`))
+  return [createEffect('placement-changed', changedPaths)]
+}
+
+/**
+ * A new user other than root may lack access to the files. With fsGroup, the kubelet makes them readable and
+ * writable for the group.
+ */
+function listFileOwnerEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
+  const newUserId = readUserId(newPod)
+  const hasFsGroup = get(newPod, splitDottedPath('securityContext.fsGroup')) !== undefined
+  const canAccessFiles = newUserId === readUserId(oldPod) || newUserId === rootUserId || hasFsGroup
+  if (canAccessFiles) return []
+  const paths = [
+    splitDottedPath(`${securitySection}.containerSecurityContext.runAsUser`),
+    splitDottedPath(securitySection),
+  ]
+  return [createEffect('files-of-another-user', paths)]
+}
+
+function readUserId(pod: JsonObject): number {
+  const containerUserId = get(pod, splitDottedPath('containers.0.securityContext.runAsUser'))
+  return Number(containerUserId ?? get(pod, splitDottedPath('securityContext.runAsUser')) ?? rootUserId)
+}

@@ -1,0 +1,174 @@
+import { supportsSetting } from '../../chart/catalog/fields.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
+import { get, isPathPrefix, splitDottedPath, read } from '../../text/values/tree.ts'
+import { listDeletedDeployEffects } from './deployed.ts'
+import { type ChangeEffect, createEffect } from './effect.ts'
+import type { EffectName } from './effect-kinds.ts'
+import { type RenderedRelease, isSettingChanged, getChartMinorNumber, readReleaseValue } from './state.ts'
+import { listTenantEffects } from './tenants.ts'
+
+// Lists what changed settings for nodes, networking and syncing do to a running virtual cluster. `from` is
+// the running release, and `to` the new one.
+
+type SyncDirection = 'toHost' | 'fromHost'
+
+/** Settings that cannot be changed after the installation. */
+interface InstallTimeSection {
+  readonly effectName: EffectName
+  /** The first chart version that has these settings. */
+  readonly sinceChartMinor: number
+  readonly section: string
+  readonly keys: readonly string[]
+}
+
+/** Only `vcluster create --upgrade` rejects changes to these: pkg/cli/create_helm.go of loft-sh/vcluster. */
+const installTimeSections: readonly InstallTimeSection[] = [
+  {
+    effectName: 'namespaces-fixed',
+    sinceChartMinor: 26,
+    section: 'sync.toHost.namespaces',
+    keys: ['enabled', 'mappingsOnly', 'mappings.byName', 'patches'],
+  },
+  {
+    effectName: 'vpn-fixed',
+    sinceChartMinor: 30,
+    section: 'privateNodes.vpn',
+    keys: ['enabled', 'nodeToNode.enabled'],
+  },
+]
+
+const clusterDomainPath = 'networking.advanced.clusterDomain'
+const gatewayApiPath = splitDottedPath('sync.toHost.gatewayApi')
+const gatewayKinds = ['gateways', 'httpRoutes', 'tlsRoutes', 'backendTLSPolicies']
+/** `gatewayApi.enabled` turns these on. Source: pkg/util/gatewayapi/enabled.go of loft-sh/vcluster. */
+const basicGatewayKinds = ['gateways', 'httpRoutes']
+
+/** Matches the end of the key of a custom resource, such as `/v1` in `teams.example.com/v1`. */
+const apiVersionSuffixPattern = /\/.*$/
+
+export function listSettingEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const effects = installTimeSections.flatMap((section) => listInstallTimeEffects(from, to, section))
+  // Private nodes can be chosen only at the first deployment. Source: vcluster-docs high-availability.mdx.
+  if (hasPrivateNodes(from) !== hasPrivateNodes(to)) {
+    effects.push(createEffect('node-mode-fixed', [splitDottedPath('privateNodes.enabled')]))
+  }
+  effects.push(...listNetworkEffects(from, to), ...listDeletedDeployEffects(from, to))
+  if (!hasPrivateNodes(to)) effects.push(...listSyncEffects(from, to), ...listTenantEffects(from, to))
+  return effects
+}
+
+function hasPrivateNodes(release: RenderedRelease): boolean {
+  return readReleaseValue(release, 'privateNodes.enabled') === true
+}
+
+function listInstallTimeEffects(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  { effectName, sinceChartMinor, section, keys }: InstallTimeSection,
+): readonly ChangeEffect[] {
+  const olderChartMinor = Math.min(getChartMinorNumber(from), getChartMinorNumber(to))
+  if (olderChartMinor < sinceChartMinor) return []
+  const changedPaths = keys
+    .map((key) => `${section}.${key}`)
+    .filter((path) => isSettingChanged(from, to, path))
+  return changedPaths.length > 0 ? [createEffect(effectName, changedPaths.map(splitDottedPath))] : []
+}
+
+/**
+ * Warns about a changed cluster domain or Service range. The domain is part of the issuer of all tokens
+ * (pkg/k8s/k8s.go), and the certificate contains the first address of the Service range (pkg/certs). Both are
+ * in loft-sh/vcluster.
+ */
+function listNetworkEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const effects: ChangeEffect[] = []
+  if (isSettingChanged(from, to, clusterDomainPath)) {
+    effects.push(createEffect('domain-changed', [splitDottedPath(clusterDomainPath)]))
+  }
+  const isSetInEitherRelease = (path: string): boolean =>
+    [from, to].some((release) => Boolean(readReleaseValue(release, path)))
+  const changedRangePaths = ['serviceCIDR', 'networking.serviceCIDR'].filter(
+    (path) => isSettingChanged(from, to, path) && isSetInEitherRelease(path),
+  )
+  if (changedRangePaths.length > 0) {
+    effects.push(createEffect('service-range-changed', changedRangePaths.map(splitDottedPath)))
+  }
+  return effects
+}
+
+/**
+ * Warns about objects that remain when syncing is turned off: vCluster does not delete them. Source:
+ * pkg/setup/cleanup.go of loft-sh/vcluster, which cleans up replicated Services only.
+ */
+function listSyncEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
+  const effects: ChangeEffect[] = []
+  const pathsLeftOnHost = listNoLongerSyncedPaths(from, to, 'toHost')
+  if (pathsLeftOnHost.length > 0) {
+    const includesGatewayKinds = pathsLeftOnHost.some((path) => isPathPrefix(gatewayApiPath, path))
+    const details = includesGatewayKinds ? { within: gatewayApiPath } : {}
+    effects.push(createEffect('copies-left-on-host', toEnabledPaths(pathsLeftOnHost), details))
+  }
+  // Syncing a custom resource to the host cluster also copies its CRD into the virtual cluster, where it
+  // remains too.
+  const customResourcePaths = pathsLeftOnHost.filter((path) =>
+    isPathPrefix(['sync', 'toHost', 'customResources'], path),
+  )
+  const pathsLeftInTenant = [...listNoLongerSyncedPaths(from, to, 'fromHost'), ...customResourcePaths]
+  if (pathsLeftInTenant.length > 0) {
+    effects.push(createEffect('imports-left-in-tenant', toEnabledPaths(pathsLeftInTenant)))
+  }
+  return effects
+}
+
+function toEnabledPaths(sectionPaths: readonly Path[]): readonly Path[] {
+  return sectionPaths.map((path) => [...path, 'enabled'])
+}
+
+function listNoLongerSyncedPaths(
+  from: RenderedRelease,
+  to: RenderedRelease,
+  direction: SyncDirection,
+): readonly Path[] {
+  const stillSyncedIds = new Set(listSyncedPaths(to, direction).map(toResourceId))
+  // A resource type that the new version does not have was not disabled by the user.
+  return listSyncedPaths(from, direction).filter(
+    (path) => !stillSyncedIds.has(toResourceId(path)) && supportsSetting(to.catalog, path),
+  )
+}
+
+/**
+ * Identifies a synced resource type without its API version, so that a new version alone is no change. The
+ * keys are joined with line breaks, because they may contain dots.
+ */
+function toResourceId(path: Path): string {
+  return path.join('\n').replace(apiVersionSuffixPattern, '')
+}
+
+/**
+ * Lists the sections of the synced resource types, such as `sync.toHost.ingresses`, including one for each
+ * custom resource.
+ */
+function listSyncedPaths({ effective }: RenderedRelease, direction: SyncDirection): readonly Path[] {
+  const listChildPaths = (path: Path): readonly Path[] =>
+    Object.keys(read.map(effective, path)).map((key) => [...path, key])
+  const directionPath: Path = ['sync', direction]
+  const resourcePaths = [
+    ...listChildPaths(directionPath),
+    ...listChildPaths([...directionPath, 'customResources']),
+  ]
+  const syncedPaths = resourcePaths.filter(
+    (path) => !isPathPrefix(gatewayApiPath, path) && isTrueOrAuto(get(effective, [...path, 'enabled'])),
+  )
+  return direction === 'toHost' ? [...syncedPaths, ...listSyncedGatewayPaths(effective)] : syncedPaths
+}
+
+function isTrueOrAuto(value: unknown): boolean {
+  return value === true || value === 'true' || value === 'auto'
+}
+
+function listSyncedGatewayPaths(values: JsonObject): readonly Path[] {
+  const isGatewayApiEnabled = read.flag(values, [...gatewayApiPath, 'enabled'])
+  const isSynced = (kind: string): boolean =>
+    read.flag(values, [...gatewayApiPath, kind, 'enabled']) ||
+    (isGatewayApiEnabled && basicGatewayKinds.includes(kind))
+  return gatewayKinds.filter(isSynced).map((kind) => [...gatewayApiPath, kind])
+}
