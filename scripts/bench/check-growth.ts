@@ -13,7 +13,7 @@ import { slips } from './slips.ts'
 
 const workSince = await countWork()
 const { tryRun } = await import('../../src/cli/try-run.fixture.ts')
-const { derive, buildExampleConfig, rules } = await import('../../src/core/derive.ts')
+const { derive: derive, buildExampleConfig, rules } = await import('../../src/core/derive.ts')
 const { loadVersion } = await import('../../src/core/chart/load-version.ts')
 
 /** From this length on, reports and fixes have reached their limits. */
@@ -57,7 +57,7 @@ async function workFor(count: number): Promise<Work> {
     const version = await loadVersion(config.chart, config.cluster.previous?.chart)
     for (const isNumbered of [false, true]) {
       const overrides = lengthened(config.overrides, count, isNumbered)
-      if (version) derive({ ...config, text: '', overrides }, version, { only: [rule] })
+      if (version) derive({ ...config, text: '', overrides }, version, { rulesToRun: [rule] })
     }
   }
   return workSince()

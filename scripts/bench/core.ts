@@ -1,6 +1,10 @@
 import { join } from 'node:path'
 import { openChart } from '../../src/cli/system/open-chart.ts'
-import { candidates, minorsWithCandidatesLast, minors } from '../../src/core/chart/catalog/catalog.ts'
+import {
+  releaseCandidateMinors,
+  chartMinorsNewestStableFirst,
+  chartMinorsNewestFirst,
+} from '../../src/core/chart/catalog/catalog.ts'
 import { validateValues } from '../../src/core/chart/catalog/validate.ts'
 import type { Chart } from '../../src/core/chart/render/chart.ts'
 import { createContext } from '../../src/core/chart/render/context.ts'
@@ -16,7 +20,7 @@ import {
 import { formatChartTitle, parseMinorNumber } from '../../src/core/text/formats/minor.ts'
 import type { JsonObject } from '../../src/core/text/json.ts'
 import { loadTemplates, loadVersion } from '../../src/core/chart/load-version.ts'
-import type { View } from '../../src/core/derive-values.ts'
+import type { DerivedView } from '../../src/core/derive-values.ts'
 import { buildRuleInput } from '../../src/core/checks/rule-input.ts'
 import { runRules } from '../../src/core/checks/engine/findings.ts'
 import { coalesceValues } from '../../src/core/text/values/coalesce.ts'
@@ -26,7 +30,7 @@ import { corpusFolder, readCases } from '../test/read-cases.ts'
 /** The recorded case with the longest values file that Helm renders. */
 function largestCase(minor: string): CorpusCase {
   // Release candidates have no recorded cases, so those of the newest final chart are used.
-  const recorded = candidates.includes(minor) ? minorsWithCandidatesLast[0] : minor
+  const recorded = releaseCandidateMinors.includes(minor) ? chartMinorsNewestStableFirst[0] : minor
   return readCases(join(corpusFolder, `${recorded}.jsonl.gz`))
     .filter(({ expect }) => expect.docs)
     .reduce((a, b) => (b.values.length > a.values.length ? b : a))
@@ -60,9 +64,9 @@ function measureTemplates({
   const context = {
     ...input,
     kubeVersion,
-    parts: chart.parts,
+    versionSpecific: chart.versionSpecific,
     chart: { name: 'vcluster', version: chartVersion },
-    chartRelease: chartVersion,
+    templatesVersion: chartVersion,
   }
   return Object.entries(chart.templates)
     .map(([file, template]) => {
@@ -82,7 +86,7 @@ export async function benchCore(packages: readonly string[]): Promise<void> {
     `core, milliseconds (median of 50 )   validate   render    rules   derive  what if   ${helmProcess} ms / render   slowest template   values file`,
   )
   // Neighbouring versions share almost all of their templates.
-  for (const minor of minors.filter((_, index) => index % 6 === 0)) {
+  for (const minor of chartMinorsNewestFirst.filter((_, index) => index % 6 === 0)) {
     const [version, own] = await Promise.all([loadVersion(minor), loadTemplates(minor)])
     if (!version || !own) continue
     const record = largestCase(minor)
@@ -138,13 +142,13 @@ async function benchPackage(path: string): Promise<void> {
 
 function medianOf(chart: Chart, overrides: JsonObject): string {
   const times = measure(100, () =>
-    chart.render({ values: chart.effective(overrides), release: newRelease(), kubeVersion: '1.35' }),
+    chart.render({ values: chart.mergeWithDefaults(overrides), release: newRelease(), kubeVersion: '1.35' }),
   )
   return percentile(times, 0.5).toFixed(2)
 }
 
 /** Computes every failure scenario shown for an installation, on 6 nodes in 3 zones. */
-function whatFails(config: Config, view: View): void {
+function whatFails(config: Config, view: DerivedView): void {
   const cluster = { ...config.cluster, nodes: 6, zones: 3 }
   const installation = modelInstallation({ ...config, cluster }, view)
   if (!installation) return

@@ -2,7 +2,7 @@ import { openChart } from '../../src/cli/system/open-chart.ts'
 import { loadVersion } from '../../src/core/chart/load-version.ts'
 import { traceSettings } from '../../src/core/chart/origins/index.ts'
 import { derive } from '../../src/core/derive.ts'
-import { type LoadedChart, set } from '../../src/core/index.ts'
+import { type LoadedChart, setAtPath } from '../../src/core/index.ts'
 import { firstVisit, typed } from '../../src/wizard/actions/wander.fixture.ts'
 import { percentile } from './core.ts'
 import type { Config } from '../../src/core/config.ts'
@@ -19,10 +19,10 @@ const sum = (times: readonly number[]): number => times.reduce((total, time) => 
 
 function report(title: string, start: Config, version: LoadedChart): void {
   for (let warmUp = 0; warmUp < 50; warmUp++)
-    derive({ ...start, overrides: set(start.overrides, ['logging', 'encoding'], `${warmUp}`) }, version)
+    derive({ ...start, overrides: setAtPath(start.overrides, ['logging', 'encoding'], `${warmUp}`) }, version)
   const samples = Array.from({ length: runs }, (_, run) => {
     // A different value in each run, so that the manifests are rendered and do not come from a cache.
-    const config = { ...start, overrides: set(start.overrides, ['logging', 'encoding'], `json${run}`) }
+    const config = { ...start, overrides: setAtPath(start.overrides, ['logging', 'encoding'], `json${run}`) }
     const before = performance.now()
     derive(config, version)
     const derived = performance.now()

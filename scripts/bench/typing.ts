@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test'
-import { loadCatalog, minors, dumpValuesYaml } from '../../src/core/index.ts'
+import { loadCatalog, chartMinorsNewestFirst, dumpValuesYaml } from '../../src/core/index.ts'
 import { withSite } from '../build/with-site.ts'
 import { percentile } from './core.ts'
 
@@ -92,7 +92,7 @@ const head =
 
 /** A values file of 1,300 lines: all defaults of the newest chart, with a comment above every setting. */
 async function longValues(): Promise<string> {
-  const catalog = await loadCatalog(minors[0] ?? '')
+  const catalog = await loadCatalog(chartMinorsNewestFirst[0] ?? '')
   if (!catalog) throw new Error('no chart is offered')
   const settings = dumpValuesYaml(catalog, catalog.defaults).replaceAll(
     /^( *)([\w-]+):/gm,

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { openChart, readChartFiles } from '../../src/cli/system/open-chart.ts'
-import { type Catalog, loadCatalog, minors } from '../../src/core/chart/catalog/catalog.ts'
+import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../src/core/chart/catalog/catalog.ts'
 import { readTgz } from '../../src/core/chart/package/archive.ts'
 import { compareMinors } from '../../src/core/text/formats/minor.ts'
 import { compareVersions, extendLifetimes, factsOf, type Lifetimes } from './add-version/facts.ts'
@@ -54,11 +54,11 @@ const opened = await openChart(path)
 const chartVersion = options['chart-version'] ?? opened.version
 const [, minor, pre] = /^(\d+\.\d+)\.\d+(-.+)?$/.exec(chartVersion) ?? []
 if (!minor) throw new Error(`${chartVersion} is not a version: use --chart-version`)
-const isKnown = minors.includes(minor)
-if (!isKnown && compareMinors(minor, minors[0] ?? '') < 0)
-  throw new Error(`${chartVersion} is older than ${minors[0]}: use --chart-version`)
+const isKnown = chartMinorsNewestFirst.includes(minor)
+if (!isKnown && compareMinors(minor, chartMinorsNewestFirst[0] ?? '') < 0)
+  throw new Error(`${chartVersion} is older than ${chartMinorsNewestFirst[0]}: use --chart-version`)
 
-const before = await loadCatalog(isKnown ? minor : (minors[0] ?? ''))
+const before = await loadCatalog(isKnown ? minor : (chartMinorsNewestFirst[0] ?? ''))
 if (!before) throw new Error('no facts to compare with')
 const kubernetesVersionSupport = options.kubernetes
   ? readImages(readFileSync(options.kubernetes, 'utf8'))

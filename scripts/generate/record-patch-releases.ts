@@ -4,11 +4,11 @@ import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { brotliCompressSync } from 'node:zlib'
 import { openChart } from '../../src/cli/system/open-chart.ts'
-import { minors } from '../../src/core/chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../src/core/chart/catalog/catalog.ts'
 import type { CorpusCase } from '../../src/core/chart/corpus/compare-case.ts'
 import { isAtLeast } from '../../src/core/text/formats/minor.ts'
 import type { Json, JsonObject } from '../../src/core/text/json.ts'
-import { set, splitDottedPath } from '../../src/core/text/values/tree.ts'
+import { setAtPath, splitDottedPath } from '../../src/core/text/values/tree.ts'
 import { recordOf, renderWithHelm } from '../test/helm-check/renderings.ts'
 
 // Records the output of `helm template` for the releases on both sides of every change that a patch release
@@ -115,7 +115,7 @@ async function recordRelease(minor: string, version: string): Promise<CorpusCase
       .filter(({ minors: range }) => !range || (isAtLeast(minor, range[0]) && isAtLeast(range[1], minor)))
       .map(({ id, settings }) => {
         const values = Object.entries(settings).reduce<JsonObject>(
-          (tree, [path, value]) => set(tree, splitDottedPath(path), value),
+          (tree, [path, value]) => setAtPath(tree, splitDottedPath(path), value),
           {},
         )
         const input = {
@@ -132,7 +132,7 @@ async function recordRelease(minor: string, version: string): Promise<CorpusCase
 }
 
 const records: CorpusCase[] = []
-for (const minor of minors.toReversed())
+for (const minor of chartMinorsNewestFirst.toReversed())
   for (const version of listBoundaryReleases(minor)) records.push(...(await recordRelease(minor, version)))
 // The records are nearly equal, which Brotli finds over longer distances than gzip.
 writeFileSync(

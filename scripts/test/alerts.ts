@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { stringify } from 'yaml'
-import { joinSafeName } from '../../src/core/operate/runbook/runbook-context.ts'
+import { joinAndShortenName } from '../../src/core/operate/runbook/runbook-context.ts'
 import { acted, clicked, firstVisit, typed, viewOf } from '../../src/wizard/actions/wander.fixture.ts'
 import { getDottedValue } from '../../src/wizard/form/conditions.ts'
 import { findPromtool } from './runner/promtool.ts'
@@ -103,7 +103,7 @@ function seriesOf(config: Config, state: State) {
         series: `${metric}{namespace="${namespace}",${labels}}`,
         values: typeof samples === 'number' ? `${samples}x120` : samples,
       }))
-  const dnsPod = joinSafeName('coredns-5d78c9869d-x7k2p-x-kube-system-x', name)
+  const dnsPod = joinAndShortenName('coredns-5d78c9869d-x7k2p-x-kube-system-x', name)
   return [
     ...names('Deployment').map((candidate) =>
       series(`deployment="${candidate}"`, {

@@ -2,7 +2,7 @@ import { readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { parseArgs } from 'node:util'
 import { openChart } from '../../src/cli/system/open-chart.ts'
-import { candidates, minors } from '../../src/core/chart/catalog/catalog.ts'
+import { releaseCandidateMinors, chartMinorsNewestFirst } from '../../src/core/chart/catalog/catalog.ts'
 import {
   compareCase,
   type CorpusCase,
@@ -138,7 +138,7 @@ for (const { minor, path } of files) {
   }
 }
 // Release candidates have no recorded cases yet.
-for (const minor of minors.filter((candidate) => !candidates.includes(candidate)))
+for (const minor of chartMinorsNewestFirst.filter((candidate) => !releaseCandidateMinors.includes(candidate)))
   if (wanted(options.chart, minor) && !files.some((file) => file.minor === minor))
     failures.push(`${minor}: no recorded cases in ${folder}`)
 

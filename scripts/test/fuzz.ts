@@ -5,7 +5,7 @@ import { join } from 'node:path'
 import { isDeepStrictEqual, parseArgs } from 'node:util'
 import { derive } from '../../src/core/derive.ts'
 import { targets } from '../../src/core/exchange/installers/shared/target-input.fixture.ts'
-import { diagnoseInput, loadErrorFacts } from '../../src/diagnosis/index.ts'
+import { diagnoseInput, loadDiagnosisReferenceData } from '../../src/diagnosis/index.ts'
 import { recordedCases } from '../../src/diagnosis/recorded-cases.setup.ts'
 import { importText } from '../../src/core/exchange/import/index.ts'
 import {
@@ -15,14 +15,14 @@ import {
   readConfig,
   toStoredConfig,
   readValues,
-  reviseText,
+  writeOverridesIntoText,
 } from '../../src/core/index.ts'
 import { loadVersion } from '../../src/core/chart/load-version.ts'
 import { redact } from '../../src/core/exchange/share/index.ts'
-import { buildBundleFiles, type TargetInput } from '../../src/core/exchange/installers/index.ts'
-import { set } from '../../src/core/text/values/tree.ts'
+import { buildBundleFiles, type DownloadInput } from '../../src/core/exchange/installers/index.ts'
+import { setAtPath } from '../../src/core/text/values/tree.ts'
 import { readCases } from './read-cases.ts'
-import { listFields } from '../../src/core/chart/catalog/list-settings.ts'
+import { listChartSettings } from '../../src/core/chart/catalog/list-settings.ts'
 
 /** A component that receives external text. */
 interface Suite<Input = unknown> {
@@ -118,14 +118,14 @@ const links = ['codec-1', 'codec-2'].flatMap((name) =>
 
 const typed = <Input>(suite: Suite<Input>): Suite => suite as Suite
 
-const errors = await loadErrorFacts()
+const errors = await loadDiagnosisReferenceData()
 const newest = await loadVersion(defaultConfig.chart)
 if (!newest) throw new Error('The newest chart is missing')
 const version = newest
-const isNumber = ({ type, path }: ReturnType<typeof listFields>[number]): boolean =>
+const isNumber = ({ type, path }: ReturnType<typeof listChartSettings>[number]): boolean =>
   type === 'integer' && !path.some((key) => /^(?:\*|\[\])$/.test(key))
 /** All numeric settings. */
-const numbers = listFields(version.catalog)
+const numbers = listChartSettings(version.catalog)
   .filter(isNumber)
   .map(({ path }) => path)
 const name = fc.oneof(
@@ -134,14 +134,14 @@ const name = fc.oneof(
 )
 
 /** Inputs for export targets: recorded values files, rendered with a hostile release name and namespace. */
-const targetInputs: fc.Arbitrary<TargetInput> = fc
+const targetInputs: fc.Arbitrary<DownloadInput> = fc
   .tuple(fc.constantFrom(...values), name, name, fc.boolean())
   .map(([text, releaseName, namespace, split]) => {
     const read = readValues(text)
     const release = { name: releaseName, namespace, isUpgrade: false }
     const config = { ...defaultConfig, release, overrides: read.ok ? read.values : {} }
     const view = derive(config, version)
-    const secrets = split ? redact(view.minimal) : null
+    const secrets = split ? redact(view.minimalOverrides) : null
     return { config, catalog: version.catalog, view, secrets, options: { ociChart: null } }
   })
 
@@ -192,7 +192,7 @@ const suites: readonly Suite[] = [
     feed([text, other]) {
       const [read, target] = [readValues(text), readValues(other)]
       if (!read.ok || !target.ok) return
-      const revised = readValues(reviseText(text, target.values, {}))
+      const revised = readValues(writeOverridesIntoText(text, target.values, {}))
       if (!revised.ok) throw new Error('the revised text cannot be read')
     },
   }),
@@ -227,7 +227,7 @@ const suites: readonly Suite[] = [
       if (!read.ok) return
       const release = { name: releaseName, namespace, isUpgrade: false }
       // Code that counts up to a number from the input must have a limit.
-      const overrides = set(read.values, place, size)
+      const overrides = setAtPath(read.values, place, size)
       const view = derive({ ...defaultConfig, release, overrides }, version)
       for (const { message } of view.findings) if (message === '') throw new Error('a finding has no message')
       requireCleanPrototype()
@@ -237,7 +237,7 @@ const suites: readonly Suite[] = [
     name: 'export targets',
     inputs: fc.tuple(fc.constantFrom(...targets), targetInputs),
     feed([target, input]) {
-      const made = target.files(input)
+      const made = target.buildFiles(input)
       if (!made.ok) requireMessage(made.message)
       else requireTameNames(made.files)
     },

@@ -11,7 +11,7 @@ import { setTimeout } from 'node:timers/promises'
 import { promisify } from 'node:util'
 import { parse, stringify } from 'yaml'
 import { buildOidcKubeconfigSteps } from '../../src/core/exchange/installers/shared/users-kubeconfig.ts'
-import { get, type Json, type JsonObject, dumpManifests } from '../../src/core/index.ts'
+import { getAtPath, type Json, type JsonObject, dumpManifests } from '../../src/core/index.ts'
 import { splitDottedPath, read } from '../../src/core/text/values/tree.ts'
 import { charts, clicked, firstVisit, viewOf } from '../../src/wizard/actions/wander.fixture.ts'
 import { apiServerArgsPath } from '../../src/wizard/steps/access/flags.ts'
@@ -94,20 +94,24 @@ async function serveIssuer() {
  */
 function mountFiles(config: Config): readonly string[] {
   const pod = charts
-    .manifestsOf(config)
-    .map(({ object }) => read.map(object ?? {}, splitDottedPath('spec.template')))
-    .find((object) => read.text(object, splitDottedPath('spec.containers.0.name')) === 'syncer')
-  for (const mount of read.maps(pod, splitDottedPath('spec.containers.0.volumeMounts'))) {
-    const volume = read.maps(pod, splitDottedPath('spec.volumes')).find(({ name }) => name === mount['name'])
-    for (const item of ['configMap', 'downwardAPI'].flatMap((key) => read.maps(volume, [key, 'items']))) {
-      const [, annotation] = /'(.*)'/.exec(read.text(item, ['fieldRef', 'fieldPath'])) ?? []
-      const file = at(join(read.text(mount, ['mountPath']), read.text(item, ['path'])))
+    .renderManifests(config)
+    .map(({ object }) => read.object(object ?? {}, splitDottedPath('spec.template')))
+    .find((object) => read.string(object, splitDottedPath('spec.containers.0.name')) === 'syncer')
+  for (const mount of read.objectList(pod, splitDottedPath('spec.containers.0.volumeMounts'))) {
+    const volume = read
+      .objectList(pod, splitDottedPath('spec.volumes'))
+      .find(({ name }) => name === mount['name'])
+    for (const item of ['configMap', 'downwardAPI'].flatMap((key) =>
+      read.objectList(volume, [key, 'items']),
+    )) {
+      const [, annotation] = /'(.*)'/.exec(read.string(item, ['fieldRef', 'fieldPath'])) ?? []
+      const file = at(join(read.string(mount, ['mountPath']), read.string(item, ['path'])))
       mkdirSync(dirname(file), { recursive: true })
       writeFileSync(
         file,
         annotation
-          ? read.text(pod, ['metadata', 'annotations', annotation])
-          : textOf(read.text(item, ['key'])),
+          ? read.string(pod, ['metadata', 'annotations', annotation])
+          : textOf(read.string(item, ['key'])),
       )
     }
   }
@@ -159,7 +163,9 @@ async function play(
   const flags = mountFiles(config).map((flag) => flag.replace('/proc/1/', '/proc/self/'))
   await startApi(port, flags)
 
-  const workloads = charts.manifestsOf(config).filter(({ object }) => get(object ?? {}, ['spec', 'template']))
+  const workloads = charts
+    .renderManifests(config)
+    .filter(({ object }) => getAtPath(object ?? {}, ['spec', 'template']))
   writeFileSync(at('pods.yaml'), dumpManifests(workloads))
   await sh(`kubectl create namespace ${config.release.namespace}`)
   check('it accepts the volumes', await sh('kubectl create -f pods.yaml >/dev/null && echo yes'), 'yes')
@@ -168,7 +174,7 @@ async function play(
   check('without the binding, the group has no rights', await until(mayAll(ada), 'no'), 'no')
   writeFileSync(
     at('binding.yaml'),
-    read.text(effective, splitDottedPath('experimental.deploy.vcluster.manifests')),
+    read.string(effective, splitDottedPath('experimental.deploy.vcluster.manifests')),
   )
   await sh('kubectl apply -f binding.yaml')
   check('with it, the group has all', await until(mayAll(ada), 'yes'), 'yes')
@@ -179,10 +185,13 @@ async function play(
 
   const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', spec: { token: ada } }
   writeFileSync(at('review.yaml'), stringify(review))
-  const user = read.map(parse(await sh('kubectl create -f review.yaml -o yaml')) as Json, ['status', 'user'])
+  const user = read.object(parse(await sh('kubectl create -f review.yaml -o yaml')) as Json, [
+    'status',
+    'user',
+  ])
   check(
     'the proxy learns the user',
-    [user['username'], get(user, ['groups', '0'])],
+    [user['username'], getAtPath(user, ['groups', '0'])],
     ['ada@example.com', 'oidc:platform team'],
   )
   await sh(
@@ -196,7 +205,7 @@ async function play(
   check(
     'its request is in the log',
     ['level', 'user.username', 'impersonatedUser.username', 'requestObject.kind'].map((path) =>
-      read.text(event, splitDottedPath(path)),
+      read.string(event, splitDottedPath(path)),
     ),
     [level, 'proxy', 'ada@example.com', level === 'Request' ? 'Secret' : ''],
   )

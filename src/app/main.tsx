@@ -10,12 +10,12 @@ import { startSession } from './session.ts'
 import { preloadDiagram } from './diagram/LazyDiagram.tsx'
 import { preloadStepStatus } from './shell/Steps.tsx'
 import { App } from './shell/App.tsx'
-import { waitForFirstPaint, waitForRuleChunks } from './base/loading/first-paint.tsx'
+import { waitForFormChunks, waitForRulesAndTemplates } from './base/loading/first-paint.tsx'
 import { loadFonts } from './base/loading/first-start.ts'
-import { startEngine } from './base/state/store.ts'
+import { loadRulesAndTemplates } from './base/state/store.ts'
 import { startTeam } from './base/loading/start-team.ts'
-import { loadActions } from './base/state/dispatch.ts'
-import { yieldToMain } from './base/loading/scheduling.ts'
+import { loadActionsModule } from './base/state/dispatch.ts'
+import { yieldToEventLoop } from './base/loading/scheduling.ts'
 
 // The entry point of the web page. It shows the first view as early as possible, and loads the form, the
 // rules and the chart templates afterwards.
@@ -28,10 +28,10 @@ function startPage(): void {
   void showFirstView(root)
 
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
-  void waitForFirstPaint().then(loadActions).catch(reportLoadFailure)
-  void waitForFirstPaint().then(startRules).catch(reportLoadFailure).then(loadFonts)
-  void waitForFirstPaint().then(FormStep.preload).catch(reportLoadFailure)
-  if (import.meta.env.PROD) void waitForFirstPaint().then(enableOffline)
+  void waitForFormChunks().then(loadActionsModule).catch(reportLoadFailure)
+  void waitForFormChunks().then(startRules).catch(reportLoadFailure).then(loadFonts)
+  void waitForFormChunks().then(FormStep.preload).catch(reportLoadFailure)
+  if (import.meta.env.PROD) void waitForFormChunks().then(enableOffline)
 }
 
 /** Loads the language and the session, then hydrates or renders the page. */
@@ -42,9 +42,9 @@ async function showFirstView(root: HTMLElement): Promise<void> {
   if (opensOtherView) await waitForLocale().catch(reportLoadFailure)
   await Promise.all([startSession(), opensOtherView ? FormStep.preload() : null])
   // React DOM is evaluated in a task of its own, because a slow phone needs a while for it.
-  await yieldToMain()
+  await yieldToEventLoop()
   const { createRoot, hydrateRoot } = await import('react-dom/client')
-  await yieldToMain()
+  await yieldToEventLoop()
   // The build puts the first step into the page as HTML, which React then takes over.
   const isPrerendered = root.hasChildNodes()
   const onShown = (): void => {
@@ -70,9 +70,9 @@ async function showFirstView(root: HTMLElement): Promise<void> {
  * result changes afterwards or is missing for a moment.
  */
 async function startRules(): Promise<void> {
-  const loaders = [waitForRuleChunks, waitForLocale, startTeam, preloadDiagram, preloadStepStatus]
+  const loaders = [waitForRulesAndTemplates, waitForLocale, startTeam, preloadDiagram, preloadStepStatus]
   await Promise.all(loaders.map((load) => load().catch(reportLoadFailure)))
-  await startEngine()
+  await loadRulesAndTemplates()
 }
 
 async function enableOffline(): Promise<void> {

@@ -2,10 +2,10 @@ import { screen, waitFor, within } from '@testing-library/react'
 import fc from 'fast-check'
 import { beforeAll, expect, test } from 'vitest'
 import { loadVersion } from '../core/chart/load-version.ts'
-import { modelInstallation, judgeWorstPlacement } from '../core/cluster/failures/index.ts'
-import { affinityLists, buildNodeAntiAffinityTerm } from '../core/cluster/topology/anti-affinity.ts'
+import { modelInstallation, judgeWorstCaseSurvival } from '../core/cluster/failures/index.ts'
+import { affinityListKeys, buildOnePodPerNodeTerm } from '../core/cluster/topology/anti-affinity.ts'
 import { derive } from '../core/derive.ts'
-import { apply, defaultConfig, type Json, filterListedFindings, assessReadiness } from '../core/index.ts'
+import { apply, defaultConfig, type Json, listActionableFindings, assessReadiness } from '../core/index.ts'
 import { allPresets } from '../wizard/steps/start/presets.ts'
 import { writeStartingPoint } from '../wizard/steps/start/write.ts'
 import type { WizardState } from './base/state/store.ts'
@@ -62,9 +62,9 @@ test.each<[string, Edit, string, readonly string[]]>([
     ['Keep the volume, and use 1 replica'],
   ],
 ])('%s on a first visit is reported by its name', (_, edit, name, fixes) => {
-  const [first] = filterListedFindings(viewAt(edited(edit)))
+  const [first] = listActionableFindings(viewAt(edited(edit)))
   expect(`${first?.severity}: ${first?.title}`).toBe(name)
-  const offered = [first?.fix, ...(first?.alternatives ?? [])].map((fix) => fix?.short ?? fix?.title)
+  const offered = [first?.fix, ...(first?.alternatives ?? [])].map((fix) => fix?.shortTitle ?? fix?.title)
   expect(offered.slice(0, fixes.length)).toEqual(fixes)
 })
 
@@ -92,7 +92,7 @@ const left: Readonly<Record<string, readonly string[]>> = {
 
 test.each(allPresets)('Findings lists nothing about the starting point $id', ({ id }) => {
   const rules = platforms.flatMap((platform) =>
-    filterListedFindings(viewAt(startingPoint(id, { platform })))
+    listActionableFindings(viewAt(startingPoint(id, { platform })))
       .filter(({ rule, severity }) => severity !== 'info' || !ofPlatform.test(rule))
       .map(({ rule }) => rule),
   )
@@ -126,26 +126,31 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
     const status = assessReadiness(view, config)
     const steps = computeStepStatuses({ view, config, catalog: version.catalog } as WizardState)
     const count = (severity: string) =>
-      filterListedFindings(view).filter((finding) => finding.severity === severity).length
+      listActionableFindings(view).filter((finding) => finding.severity === severity).length
     for (const key of ['errors', 'warnings'] as const) {
       const total = count(key === 'errors' ? 'error' : 'warning')
       const countBadge = (entry: string) => steps[key].filter((step) => step === entry).length
-      expect([status[key], countBadge('findings')]).toEqual([total, total])
+      expect([status[key === 'errors' ? 'errorCount' : 'warningCount'], countBadge('findings')]).toEqual([
+        total,
+        total,
+      ])
       // Each finding is counted at least once, because every step that shows it counts it.
       const badges = Object.keys(steps.summaries).map(countBadge)
       expect(badges.reduce((sum, badge) => sum + badge, 0)).toBeGreaterThanOrEqual(total)
       expect(Math.max(...badges)).toBeLessThanOrEqual(total)
     }
     expect(status.state).not.toBe('ready')
-    expect(status.state === 'unchecked' && status.errors + status.warnings > 0).toBe(false)
+    expect(status.state === 'unchecked' && status.errorCount + status.warningCount > 0).toBe(false)
     const several = combineSafeFixes(config, view, viewAt)
     const after = several ? assessReadiness(viewAt(apply(config, several.patch)), config) : status
-    expect(after.errors + after.warnings).toBe(status.errors + status.warnings - (several?.fixedCount ?? 0))
-    if (status.errors === 0) return
+    expect(after.errorCount + after.warningCount).toBe(
+      status.errorCount + status.warningCount - (several?.fixedCount ?? 0),
+    )
+    if (status.errorCount === 0) return
     const installation = modelInstallation(config, view)
     expect(status.tone).toBe('error')
     const { tone, title } = installation
-      ? chooseDiagramHeadline(status, judgeWorstPlacement(installation))
+      ? chooseDiagramHeadline(status, judgeWorstCaseSurvival(installation))
       : status
     expect([tone, title === status.title || title.includes(' is down: ')]).toEqual(['error', true])
     expect(Object.values(steps.summaries).join()).not.toMatch(/survives/i)
@@ -157,13 +162,13 @@ test.each(allPresets)('status, diagram and counts agree after edits of $id', ({ 
 function anyPlacement(home: string, app: string): fc.Arbitrary<readonly Edit[]> {
   const matchLabels = { app, release: defaultConfig.release.name }
   const anti = (list: string, weight: number | null, labels = matchLabels): Json => ({
-    podAntiAffinity: { [list]: [buildNodeAntiAffinityTerm(labels, weight)] },
+    podAntiAffinity: { [list]: [buildOnePodPerNodeTerm(labels, weight)] },
   })
   const affinity = fc.constantFrom<Json>(
     {},
-    anti(affinityLists.preferred, 100),
-    anti(affinityLists.required, null),
-    anti(affinityLists.required, null, { ...matchLabels, app: 'other' }),
+    anti(affinityListKeys.preferred, 100),
+    anti(affinityListKeys.required, null),
+    anti(affinityListKeys.required, null, { ...matchLabels, app: 'other' }),
   )
   const constraint = fc.record({
     maxSkew: fc.constantFrom(1, 2),
@@ -201,16 +206,16 @@ test('an amber diagram has a warning with a fix, and crowded pods have one about
     const view = viewAt(config)
     const installation = modelInstallation(config, view)
     if (!installation || isUnableToRun(assessReadiness(view, config))) return
-    const { tone, crowded } = judgeWorstPlacement(installation)
+    const { tone, crowdedPodNames } = judgeWorstCaseSurvival(installation)
     tones.add(tone)
-    const warnings = filterListedFindings(view).filter(({ severity }) => severity === 'warning')
+    const warnings = listActionableFindings(view).filter(({ severity }) => severity === 'warning')
     const fixable = warnings.filter(
       ({ fix, paths }) =>
         fix && /\.(?:affinity|topologySpreadConstraints|replicas)$/.test(paths[0]?.join('.') ?? ''),
     )
     const sharing = warnings.filter(({ rule }) => /antiaffinity-(?:missing|soft)|drops-default/.test(rule))
     expect(tone === 'warning' && fixable.length === 0).toBe(false)
-    expect(sharing.length > 0).toBe(crowded.length > 0)
+    expect(sharing.length > 0).toBe(crowdedPodNames.length > 0)
   })
   fc.assert(agree, { numRuns: runsOf(300) })
   expect([...tones].toSorted()).toEqual(['ok', 'plain', 'warning'])

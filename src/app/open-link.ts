@@ -13,7 +13,7 @@ import { getWizardState } from './base/state/store.ts'
 import './base/loading/zod-config.ts'
 import { beginDraft } from './drafts/keep-drafts.ts'
 import type { Config } from '../core/config.ts'
-import { newConfig } from './base/state/initial-config.ts'
+import { initialConfig } from './base/state/initial-config.ts'
 
 // Opens a share link, which is a URL whose fragment contains an encoded configuration.
 
@@ -27,7 +27,7 @@ async function ensureChartAvailable(
 ): Promise<{ readonly config: Config; readonly notice: Notice | null }> {
   const notice: Notice | null = notes.length > 0 ? { tone: 'info', text: notes.join(' ') } : null
   if (!isPackageId(config.chart) || (await loadAnyChart(config.chart))) return { config, notice }
-  const { chart } = newConfig
+  const { chart } = initialConfig
   // The ID of a chart package ends in `@` and its digest.
   const [, digest = ''] = config.chart.split('@')
   const text = messages.wanted(formatChartTitle(config.chart), digest, chart)
@@ -54,16 +54,16 @@ export async function openLink(fragment: string): Promise<void> {
     return
   }
   // `place` is the step and tab that the link names; `missing` describes the values that it left out.
-  const { place, note = '', missing } = decoded
+  const { place, senderNote = '', missingContent } = decoded
   const linkConfig = recogniseStart(decoded.config)
   const { config, notice } = await ensureChartAvailable(
-    missing ? markMissing(linkConfig, missing) : linkConfig,
-    decoded.notes,
+    missingContent ? markMissing(linkConfig, missingContent) : linkConfig,
+    decoded.warnings,
   )
   // Find the user's own work on the same release, so that the link can be compared with it.
-  const { past } = getWizardState()
+  const { undoStack } = getWizardState()
   const userConfig = getWizardState().config
-  const hasNoUserWork = isSameConfig(userConfig, newConfig) || findUneditedLink(userConfig) !== null
+  const hasNoUserWork = isSameConfig(userConfig, initialConfig) || findUneditedLink(userConfig) !== null
   const { name, namespace } = config.release
   const sameReleaseConfig = [
     ...(hasNoUserWork ? [] : [userConfig]),
@@ -75,12 +75,15 @@ export async function openLink(fragment: string): Promise<void> {
     fragment,
     config,
     yours: sameReleaseConfig ?? null,
-    note,
+    note: senderNote,
     notice,
-    isIncomplete: missing !== undefined,
+    isIncomplete: missingContent !== undefined,
   })
-  await initialiseState(config, { past: hasNoUserWork ? past : [...past, userConfig], future: [] })
-  const entry = readHistoryEntry() ?? { view: chooseFirstView(place, note), tab: place.tab ?? 'values' }
+  await initialiseState(config, {
+    undoStack: hasNoUserWork ? undoStack : [...undoStack, userConfig],
+    redoStack: [],
+  })
+  const entry = readHistoryEntry() ?? { view: chooseFirstView(place, senderNote), tab: place.tab ?? 'values' }
   openOutputTab(entry.tab)
   replaceAddress(fragment, entry)
 }

@@ -12,8 +12,8 @@ import { App } from './shell/App.tsx'
 import { openDialog } from './base/state/open-dialog.ts'
 import { setMoreSectionOpen } from './base/routing/open-fact.ts'
 import { restrictionsFold, setFoldOpen } from './base/routing/open-field.ts'
-import { loadActions, initialiseState } from './base/state/dispatch.ts'
-import { getWizardState, startEngine } from './base/state/store.ts'
+import { loadActionsModule, initialiseState } from './base/state/dispatch.ts'
+import { getWizardState, loadRulesAndTemplates } from './base/state/store.ts'
 import { discardInputs } from './base/form/form.ts'
 import { useWhatIfState } from './base/state/what-if.ts'
 import type { Config } from '../core/config.ts'
@@ -75,7 +75,7 @@ async function show(
   // Assigning `location.hash` would fire an event that a previous page still handles.
   history.replaceState(null, '', `${location.pathname}#${fragment}`)
   endSession = (await begin()) ?? (() => {})
-  await Promise.all([FormStep.preload(), loadActions(), startEngine()])
+  await Promise.all([FormStep.preload(), loadActionsModule(), loadRulesAndTemplates()])
   // An async `act` also waits for lazily loaded parts.
   await act(async () => void render(<App />))
   await waitFor(() => screen.getByRole('heading', { level: 1 }), { timeout: 20_000 })

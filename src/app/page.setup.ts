@@ -1,7 +1,7 @@
 import { cleanup, configure } from '@testing-library/react'
 import type { EvaluatedModules } from 'vite/module-runner'
 import { afterAll, vi } from 'vitest'
-import { languageId } from '../i18n/index.ts'
+import { getLanguageId } from '../i18n/index.ts'
 import '../testing/properties.setup.ts'
 
 configure({
@@ -28,7 +28,7 @@ afterAll(async () => {
   vi.unstubAllGlobals()
   localStorage.clear()
   sessionStorage.clear()
-  if (languageId() === 'en') resetPageModules()
+  if (getLanguageId() === 'en') resetPageModules()
   else vi.resetModules()
 })
 

@@ -2,14 +2,14 @@ import { StrictMode } from 'react'
 import { renderToString } from 'react-dom/server'
 import { buildValuesFileText, loadCatalog, assessReadiness, getSupportStatus } from '../core/index.ts'
 import { computeFirstValues, firstStartId, applyFirstStart } from './base/loading/first-start.ts'
-import { type FirstVerdict, setFirstVerdict } from './base/loading/first-verdict.ts'
+import { type PrecomputedResults, setPrecomputedResults } from './base/loading/first-verdict.ts'
 import { initialiseState } from './base/state/dispatch.ts'
-import { getWizardState, startEngine } from './base/state/store.ts'
-import { getToday } from './base/state/version-advice.ts'
+import { getWizardState, loadRulesAndTemplates } from './base/state/store.ts'
+import { getTodayIsoDate } from './base/state/version-advice.ts'
 import Diagram from './diagram/Diagram.tsx'
 import { App } from './shell/App.tsx'
 import { computeStepStatuses } from './shell/step-status.ts'
-import { newConfig } from './base/state/initial-config.ts'
+import { initialConfig } from './base/state/initial-config.ts'
 
 // Runs at build time. It renders the first step to HTML, together with the "verdict": the results of checking
 // the values that a new visitor starts with.
@@ -27,8 +27,8 @@ export interface PrerenderedPage {
   readonly until: string
 }
 
-async function deriveVerdict(): Promise<FirstVerdict> {
-  await startEngine()
+async function deriveVerdict(): Promise<PrecomputedResults> {
+  await loadRulesAndTemplates()
   const { view, config } = getWizardState()
   const { summaries } = computeStepStatuses(getWizardState())
   return { status: assessReadiness(view, config), summaries, manifests: view.manifests.length }
@@ -39,23 +39,23 @@ async function deriveVerdict(): Promise<FirstVerdict> {
  * is still supported. Once support has ended, any later day will do.
  */
 function computeVerdictExpiry(chart: string): string {
-  const { until = '' } = getSupportStatus(chart, { today: getToday() }) ?? {}
+  const { until = '' } = getSupportStatus(chart, { today: getTodayIsoDate() }) ?? {}
   const laterDay = `${new Date().getUTCFullYear() + 2}-01-01`
-  return until > getToday() ? until : laterDay
+  return until > getTodayIsoDate() ? until : laterDay
 }
 
 export async function prerender(): Promise<PrerenderedPage> {
-  const values = await computeFirstValues(newConfig)
+  const values = await computeFirstValues(initialConfig)
   const catalog = await loadCatalog(values.chart)
   if (!catalog) throw new Error(`Chart ${values.chart} is not offered`)
   const firstStart = {
     values,
-    file: buildValuesFileText({ ...newConfig, ...values }, catalog, values.overrides),
+    file: buildValuesFileText({ ...initialConfig, ...values }, catalog, values.overrides),
   }
   await applyFirstStart(firstStart)
-  await initialiseState(newConfig)
+  await initialiseState(initialConfig)
   const verdict = await deriveVerdict()
-  setFirstVerdict(verdict)
+  setPrecomputedResults(verdict)
   // With `<` escaped, the JSON cannot close the script element that contains it.
   const json = JSON.stringify({ ...firstStart, verdict }).replaceAll('<', String.raw`\u003c`)
   const page = renderToString(

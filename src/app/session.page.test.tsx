@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, waitFor } from '@testing-library/react'
 import { beforeEach, expect, test, vi } from 'vitest'
-import { apply, defaultConfig, encodeLink, get, toStoredConfig } from '../core/index.ts'
+import { apply, defaultConfig, encodeLink, getAtPath, toStoredConfig } from '../core/index.ts'
 import { reloadPage } from './base/loading/load-failure.ts'
 import { dispatchEdit, undo } from './base/state/dispatch.ts'
 import { readHistoryEntry } from './base/routing/route.ts'
@@ -16,7 +16,7 @@ import {
   writeSessionStorage,
 } from './base/state/storage.ts'
 import { visitPage, type TestPage } from './page.fixture.tsx'
-import { newConfig } from './base/state/initial-config.ts'
+import { initialConfig } from './base/state/initial-config.ts'
 
 const dataSource = 'controlPlane.backingStore.database.external.dataSource'.split('.')
 const secret = 'postgres://vc:hunter2@db.example:5432/vc'
@@ -68,7 +68,7 @@ test('Start over leaves no earlier step in the storage of the tab', async () => 
   setSecret()
   act(startOver)
   await reopen('this tab')
-  expect(getWizardState().past).toEqual([])
+  expect(getWizardState().undoStack).toEqual([])
 })
 
 test('the page opens although the storage of the tab is damaged', async () => {
@@ -97,7 +97,7 @@ test('a reload restores secrets, which are in no draft', async () => {
   expect(kept()).not.toContain('hunter2')
   await hasAddress()
   const { config } = await reopen('this tab')
-  expect(get(config().overrides, dataSource)).toBe(secret)
+  expect(getAtPath(config().overrides, dataSource)).toBe(secret)
   expect(heading()).toBe('Backing store')
 })
 
@@ -131,7 +131,7 @@ test('an outdated own address is no shared link, even if all work was undone', a
   act(() => dispatchEdit({ release: { name: 'shop' } }))
   await hasAddress()
   act(undo)
-  expect((await reopen('this tab')).config()).toEqual(newConfig)
+  expect((await reopen('this tab')).config()).toEqual(initialConfig)
 })
 
 test('a link opens in a tab with work, and undo returns to that work after a reload', async () => {
@@ -141,7 +141,7 @@ test('a link opens in a tab with work, and undo returns to that work after a rel
   const { config } = await reopen('this tab')
   expect(heading()).toBe('Shared with you: shop')
   act(undo)
-  expect(get(config().overrides, dataSource)).toBe(secret)
+  expect(getAtPath(config().overrides, dataSource)).toBe(secret)
 })
 
 test('the own address finds its draft in a new tab, and is a link in another browser', async () => {
@@ -150,7 +150,7 @@ test('the own address finds its draft in a new tab, and is a link in another bro
   await hasAddress()
   const { config } = await reopen('new tab')
   screen.getByText(/^Opened your draft/)
-  expect(get(config().overrides, dataSource)).toContain('REPLACE-ME')
+  expect(getAtPath(config().overrides, dataSource)).toContain('REPLACE-ME')
   localStorage.clear()
   await reopen('new tab')
   expect(heading()).toMatch(/^Opened from a URL/)
@@ -201,7 +201,7 @@ test('ignores a damaged draft', async () => {
   localStorage.setItem(`vcluster-wizard.draft.2.${tab}`, '{"chart":"0.36","overrides":[[[')
   const { config } = await visitPage('high-availability')
   expect(heading()).toBe('High availability')
-  expect(config()).toEqual(newConfig)
+  expect(config()).toEqual(initialConfig)
 })
 
 test('the current work stays as a draft when a running cluster is opened', { timeout: 60_000 }, async () => {

@@ -1,4 +1,4 @@
-import { isPackageId, type Json, type JsonObject, minors } from '../core/index.ts'
+import { isPackageId, type Json, type JsonObject, chartMinorsNewestFirst } from '../core/index.ts'
 import { t } from '../i18n/index.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
 import { applyFirstStart } from './base/loading/first-start.ts'
@@ -16,13 +16,13 @@ import {
   readLocalStorage,
   listLocalStorageKeys,
 } from './base/state/storage.ts'
-import { startEngine, waitForState } from './base/state/store.ts'
+import { loadRulesAndTemplates, waitForState } from './base/state/store.ts'
 import { readTabState } from './base/state/tab-state.ts'
 import { identifyTab, startSavingDrafts } from './drafts/keep-drafts.ts'
 import { startSavingTabState } from './drafts/keep-saving.ts'
 import type { Config } from '../core/config.ts'
-import { yieldToMain } from './base/loading/scheduling.ts'
-import { newConfig } from './base/state/initial-config.ts'
+import { yieldToEventLoop } from './base/loading/scheduling.ts'
+import { initialConfig } from './base/state/initial-config.ts'
 
 // Decides which configuration the page starts with: the state of this browser tab, a draft in local storage,
 // a share link in the address bar, or the defaults.
@@ -34,7 +34,9 @@ const loadDrafts = () => import('./base/state/drafts.ts')
 async function keepIfChartAvailable(config: Config | null | undefined): Promise<Config | null> {
   if (!config) return null
   const { chart } = config
-  return minors.includes(chart) || (isPackageId(chart) && (await loadAnyChart(chart))) ? config : null
+  return chartMinorsNewestFirst.includes(chart) || (isPackageId(chart) && (await loadAnyChart(chart)))
+    ? config
+    : null
 }
 
 const openTabConfig = async (stored: Json): Promise<Config | null> =>
@@ -123,7 +125,7 @@ export async function startSession(): Promise<() => void> {
   const { work, past = [], inputs = {}, link, source } = await findInitialState(tab.from)
   await applyFirstStart()
   setResumedWork(work && { saved: await findLastSavedTime(work) })
-  await initialiseState(work ?? newConfig, { past, future: [] })
+  await initialiseState(work ?? initialConfig, { undoStack: past, redoStack: [] })
   const isReloaded = source === 'tab' && tab.id === tab.from
   startSavingDrafts(tab.id, isReloaded && work !== null && link === null, sessionEnd.signal)
   // Open the link, or tell the user about drafts.
@@ -140,8 +142,8 @@ export async function startSession(): Promise<() => void> {
   startSavingTabState(sessionEnd.signal)
   openOutputTab(readHistoryEntry()?.tab ?? 'values')
   window.addEventListener('hashchange', onHashChange, { signal: sessionEnd.signal })
-  void waitForState(({ ready }) => ready)
-    .then(yieldToMain)
+  void waitForState(({ areRulesLoaded }) => areRulesLoaded)
+    .then(yieldToEventLoop)
     .then(() => import('./share/keep-address.ts'))
     .then(({ startUpdatingAddress }) => startUpdatingAddress(sessionEnd.signal))
     .catch(reportLoadFailure)
@@ -169,5 +171,5 @@ async function openPastedLink(): Promise<void> {
   if (fragment === null) return
   await showLink(fragment)
   window.dispatchEvent(new Event('hashchange'))
-  await startEngine()
+  await loadRulesAndTemplates()
 }

@@ -2,7 +2,7 @@ import { availableParallelism } from 'node:os'
 import { type BatchJob, type Io } from './command.ts'
 import { WorkerPool } from './worker-pool.ts'
 import { readLines } from './read-input.ts'
-import { notePatchRelease } from './built-in-charts.ts'
+import { warnIfVersionUnverified } from './built-in-charts.ts'
 
 // Runs `--batch`: reads one request as JSON from each line of standard input, and prints one answer for each.
 // Large batches use worker threads.
@@ -40,7 +40,7 @@ export async function runBatch(io: Io, job: BatchJob): Promise<void> {
   try {
     for await (const lines of readLines(io.stdin)) {
       lineCount += lines.length
-      for (const chart of findPatchReleases(lines)) await notePatchRelease(io, chart)
+      for (const chart of findPatchReleases(lines)) await warnIfVersionUnverified(io, chart)
       if (lineCount > maxLinesWithoutWorkers) pool ??= startPool(io, job)
       for (let i = 0; i < lines.length; i += linesPerChunk) {
         const chunk = lines.slice(i, i + linesPerChunk)

@@ -1,6 +1,11 @@
 import { loadVersion } from '../core/chart/load-version.ts'
-import { getPatchCatalog, hasSeenChart, type LoadedChart, minors } from '../core/index.ts'
-import type { InputIo } from './command.ts'
+import {
+  getCatalogOfExactVersion,
+  hasSeenChart,
+  type LoadedChart,
+  chartMinorsNewestFirst,
+} from '../core/index.ts'
+import type { ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 
 // Loads one of the charts that are built into the command line, by a version as users write it. It warns
@@ -16,27 +21,27 @@ const versionPrefixPattern = /^(?:vcluster-)?v?(?=\d+\.\d)/
 const chartsByMinor = new Map<string, LoadedChart>()
 
 /** The chart versions about which each run has already warned. */
-const warnedVersionsByRun = new WeakMap<InputIo, Set<string>>()
+const warnedVersionsByRun = new WeakMap<ReadingIo, Set<string>>()
 
 /**
  * Loads a chart by minor version (`0.36`) or by any of its patch releases (`0.36.0`), as `helm list` shows
  * it; null if there is none.
  */
-export async function findVersion(versionText: string): Promise<LoadedChart | null> {
+export async function loadBuiltInChart(versionText: string): Promise<LoadedChart | null> {
   const { minor = '', patchSuffix } = versionPattern.exec(stripVersionPrefix(versionText))?.groups ?? {}
   const chart = chartsByMinor.get(minor) ?? (await loadVersion(minor))
   if (!chart) return null
   chartsByMinor.set(minor, chart)
   const patchVersion = patchSuffix === undefined ? undefined : minor + patchSuffix
-  return { ...chart, catalog: getPatchCatalog(chart.catalog, patchVersion) }
+  return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, patchVersion) }
 }
 
 /**
  * Like `loadBuiltInChart`, for a version that the user typed as an option. @throws UsageError if there is no
  * such chart
  */
-export async function requireVersion(versionText: string): Promise<LoadedChart> {
-  const chart = await findVersion(versionText)
+export async function loadBuiltInChartOrThrow(versionText: string): Promise<LoadedChart> {
+  const chart = await loadBuiltInChart(versionText)
   if (!chart) throw new UsageError(describeUnknownChart(versionText))
   return chart
 }
@@ -49,7 +54,7 @@ export const stripVersionPrefix = (versionText: string): string =>
  * Warns on standard error, once for each run and version, if this patch release has not been compared with
  * the built-in chart.
  */
-export function noteUnseenChart(io: InputIo, { catalog }: LoadedChart): void {
+export function warnIfChartUnverified(io: ReadingIo, { catalog }: LoadedChart): void {
   const warnedVersions = warnedVersionsByRun.get(io) ?? new Set()
   if (hasSeenChart(catalog) || warnedVersions.has(catalog.chartVersion)) return
   warnedVersions.add(catalog.chartVersion)
@@ -60,14 +65,14 @@ export function noteUnseenChart(io: InputIo, { catalog }: LoadedChart): void {
 /**
  * Like `warnIfChartUnverified`, for a version as the user wrote it. Ignores any other text, such as a path.
  */
-export async function notePatchRelease(io: InputIo, versionText: string | undefined): Promise<void> {
-  const chart = await findVersion(versionText ?? '')
-  if (chart) noteUnseenChart(io, chart)
+export async function warnIfVersionUnverified(io: ReadingIo, versionText: string | undefined): Promise<void> {
+  const chart = await loadBuiltInChart(versionText ?? '')
+  if (chart) warnIfChartUnverified(io, chart)
 }
 
 /** The error message for an unknown chart version. */
 export function describeUnknownChart(versionText: string): string {
-  const oldestMinor = minors.at(-1)
-  const newestMinor = minors[0]
+  const oldestMinor = chartMinorsNewestFirst.at(-1)
+  const newestMinor = chartMinorsNewestFirst[0]
   return `unknown chart version ${JSON.stringify(versionText)}; available: ${oldestMinor} to ${newestMinor}, and their patch releases`
 }

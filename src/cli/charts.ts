@@ -1,8 +1,13 @@
-import { minorsWithCandidatesLast, type LoadedChart, parseMinorNumber, minors } from '../core/index.ts'
-import type { PackageVersion } from '../core/chart/package/open-package.ts'
-import { type InputIo } from './command.ts'
+import {
+  chartMinorsNewestStableFirst,
+  type LoadedChart,
+  parseMinorNumber,
+  chartMinorsNewestFirst,
+} from '../core/index.ts'
+import type { OpenedChartPackage } from '../core/chart/package/open-package.ts'
+import { type ReadingIo } from './command.ts'
 import { getErrorMessage, UsageError } from './usage-error.ts'
-import { requireVersion } from './built-in-charts.ts'
+import { loadBuiltInChartOrThrow } from './built-in-charts.ts'
 
 // Resolves the option `--chart`, which is either a built-in version or the path of the user's own chart.
 
@@ -12,7 +17,7 @@ export const importPackageSupport = () => import('../core/chart/package/open-pac
 interface SelectedChart {
   readonly version: LoadedChart
   /** The same chart again if it is the user's own package; null for a built-in version. */
-  readonly own: PackageVersion | null
+  readonly own: OpenedChartPackage | null
 }
 
 /** A path contains a slash or backslash, ends in `.tgz`, or is `.` or `..`. */
@@ -31,20 +36,20 @@ export function rejectChartPath(text = ''): void {
  * Loads the chart for `--chart`: a version, or a path if `io` can read charts. @throws UsageError if there is
  * no such chart
  */
-export async function loadChart(io: Pick<InputIo, 'readChart'>, text: string): Promise<SelectedChart> {
+export async function loadChart(io: Pick<ReadingIo, 'readChart'>, text: string): Promise<SelectedChart> {
   if (isChartPath(text)) {
     const userChart = await openUserChart(io, text)
     return { version: userChart, own: userChart }
   }
-  return { version: await requireVersion(text), own: null }
+  return { version: await loadBuiltInChartOrThrow(text), own: null }
 }
 
-async function openUserChart(io: Pick<InputIo, 'readChart'>, path: string): Promise<PackageVersion> {
+async function openUserChart(io: Pick<ReadingIo, 'readChart'>, path: string): Promise<OpenedChartPackage> {
   if (!io.readChart) throw new UsageError(versionOnlyMessage)
-  const { openPackage } = await importPackageSupport()
+  const { openChartPackage } = await importPackageSupport()
   try {
     const acceptsAnyChart = false
-    return await openPackage(await io.readChart(path), Date.now(), { acceptsAnyChart })
+    return await openChartPackage(await io.readChart(path), Date.now(), { acceptsAnyChart })
   } catch (error) {
     throw new UsageError(`${path}: ${getErrorMessage(error)}`, { cause: error })
   }
@@ -53,5 +58,5 @@ async function openUserChart(io: Pick<InputIo, 'readChart'>, path: string): Prom
 /** Returns the minor version of a chart if it is built in, and otherwise the newest released one. */
 export function findNearestMinor({ catalog }: LoadedChart): string | undefined {
   const minor = `0.${parseMinorNumber(catalog.minor)}`
-  return minors.includes(minor) ? minor : minorsWithCandidatesLast[0]
+  return chartMinorsNewestFirst.includes(minor) ? minor : chartMinorsNewestStableFirst[0]
 }

@@ -2,7 +2,7 @@ import fc, { array, assert, asyncProperty, constantFrom, nat, string } from 'fas
 import { describe, expect, it, test } from 'vitest'
 import { builtInEncodings } from '../core/text/go/encodings.ts'
 import { type RejectedValues, createYamlLocator } from '../core/index.ts'
-import { nativeCodec } from './command.ts'
+import { nodeJsEncodings } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
 import { readLines } from './read-input.ts'
 
@@ -96,7 +96,7 @@ describe('nativeCodec', () => {
     ['', '', 'e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855'],
     ['abc', 'YWJj', 'ba7816bf8f01cfea414140de5dae2223b00361a396177a9cb410ff61f20015ad'],
   ])('%j', (text, base64, sha256) => {
-    expect({ base64: nativeCodec.base64(text), sha256: nativeCodec.sha256(text) }).toEqual({
+    expect({ base64: nodeJsEncodings.base64(text), sha256: nodeJsEncodings.sha256(text) }).toEqual({
       base64,
       sha256,
     })
@@ -109,8 +109,8 @@ describe('nativeCodec', () => {
     )
     fc.assert(
       fc.property(text, (input) => {
-        expect(nativeCodec.base64(input)).toBe(builtInEncodings.base64(input))
-        expect(nativeCodec.sha256(input)).toBe(builtInEncodings.sha256(input))
+        expect(nodeJsEncodings.base64(input)).toBe(builtInEncodings.base64(input))
+        expect(nodeJsEncodings.sha256(input)).toBe(builtInEncodings.sha256(input))
       }),
     )
   })

@@ -1,17 +1,12 @@
 import type { Worker } from 'node:worker_threads'
-import {
-  type FastEncodings,
-  type DeriveEnvironment,
-  defaultConfig,
-  defaultKubeVersion,
-} from '../core/index.ts'
+import { type FastEncodings, type DeriveOptions, defaultConfig, defaultKubeVersion } from '../core/index.ts'
 import { findValuesKubernetesRejects } from '../core/checks/language/index.ts'
 import type { FolderEntry } from '../repositories/index.ts'
 import type { PackedFile } from '../core/chart/package/open-package.ts'
 import { setUps } from '../wizard/set-ups/index.ts'
 import type { OptionTable } from './options/table.ts'
 import type { KnownSecrets } from './secrets/known-secrets.ts'
-import type { Input } from './read-input.ts'
+import type { PathOrText } from './read-input.ts'
 
 // What every command of the command line implements (`CliCommand`), and what it gets from its surroundings:
 // input and output (`Io`), and the services of Node.js that the core lacks.
@@ -39,7 +34,7 @@ export interface ProgramOutput {
  * What a command needs to read its inputs and to report problems with them. A caller that provides only
  * `err`, as the library does, gives no access to files.
  */
-export interface InputIo {
+export interface ReadingIo {
   /**
    * Receives notes, and the reasons why values are rejected: whole lines, which the terminal prints on
    * standard error.
@@ -55,13 +50,13 @@ export interface InputIo {
   /** The current folder, in which the team's file is searched; missing if there are no real files. */
   readonly folder?: string
   /** The files in a folder and its subfolders; null if it is not a folder. */
-  filesBelow?(folder: string): Promise<readonly FolderEntry[] | null>
+  listFilesRecursively?(folder: string): Promise<readonly FolderEntry[] | null>
   /** Shows how far a long command is, in place of what it showed before; missing if nobody watches. */
   progress?(text: string): void
 }
 
 /** Input and output of a command. */
-export interface Io extends InputIo {
+export interface Io extends ReadingIo {
   readonly stdin: AsyncIterable<Uint8Array>
   /** @throws as Node's file system does */
   readFile(path: string): Promise<Uint8Array>
@@ -73,7 +68,7 @@ export interface Io extends InputIo {
   /** Writes to standard output. Resolves when more can be written. */
   out(text: string | Uint8Array): Promise<void>
   /** Like `out`, but does not redact secrets. It is missing if `out` does not redact them either. */
-  outExact?(text: string): Promise<void>
+  outUnredacted?(text: string): Promise<void>
   /** Runs a program without a shell; missing if there is no real system. @throws if it cannot be started */
   readonly runProgram?: (program: string, args: readonly string[]) => Promise<ProgramOutput>
   /** The context that kubectl uses without an option; null if it is not known. */
@@ -85,10 +80,11 @@ export interface Io extends InputIo {
 }
 
 /** Prints a file that the user asked for, including its secrets. */
-export const printExact = (io: Io, text: string): Promise<void> => io.outExact?.(text) ?? io.out(text)
+export const printUnredacted = (io: Io, text: string): Promise<void> =>
+  io.outUnredacted?.(text) ?? io.out(text)
 
 /** Node's encodings are several times as fast as ours. */
-export const nativeCodec: FastEncodings = {
+export const nodeJsEncodings: FastEncodings = {
   base64: (text) => Buffer.from(text, 'utf8').toString('base64'),
   sha256: (text) => process.getBuiltinModule('node:crypto').hash('sha256', text),
 }
@@ -97,9 +93,9 @@ export const nativeCodec: FastEncodings = {
  * Provides what the pure core cannot do by itself: the current date in UTC, Node's encodings, and the check
  * of Kubernetes fields, which the page runs in a worker.
  */
-export const createNodeEnvironment = (): DeriveEnvironment => ({
-  codec: nativeCodec,
-  kubernetes: findValuesKubernetesRejects,
+export const createCliEnvironment = (): DeriveOptions => ({
+  fastEncodings: nodeJsEncodings,
+  findKubernetesRejections: findValuesKubernetesRejects,
   setUps,
   // A values file does not say whether it is installed, so assume that it may be.
   mayBeRunning: true,
@@ -113,18 +109,18 @@ type TerminalOptionKey = 'config' | 'printConfig' | 'output' | 'batch'
  * The options of a command, as the library and the MCP server pass them. The options named in `FileKeys`, and
  * `config`, take texts as well as paths.
  */
-export type OperationOptions<Options, FileKeys extends keyof Options> = Omit<
+export type OptionsWithInlineFiles<Options, FileKeys extends keyof Options> = Omit<
   Options,
   FileKeys | TerminalOptionKey
 > &
-  FileListOptions<FileKeys> & { readonly config?: Input | undefined }
+  FileListOptions<FileKeys> & { readonly config?: PathOrText | undefined }
 
 type FileListOptions<FileKeys extends PropertyKey> = {
-  readonly [Key in FileKeys]?: readonly Input[] | undefined
+  readonly [Key in FileKeys]?: readonly PathOrText[] | undefined
 }
 
 /** Defaults of `helm template`; chart and host version are those of the page. */
-export const renderDefaults = {
+export const helmTemplateDefaults = {
   chart: defaultConfig.chart,
   name: 'release-name',
   namespace: 'default',

@@ -6,20 +6,20 @@ import {
 } from '../core/exchange/import/index.ts'
 import {
   compareMinors,
-  minorsWithCandidatesLast,
+  chartMinorsNewestStableFirst,
   formatPath,
   loadCatalog,
   readFileHeader,
   dumpValuesYaml,
   setHeaderVersion,
 } from '../core/index.ts'
-import { printExact } from './command.ts'
+import { printUnredacted } from './command.ts'
 import { UsageError } from './usage-error.ts'
-import { toSafeLine } from './print.ts'
+import { toPrintableLine } from './print.ts'
 import { loadChart, findNearestMinor } from './charts.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
-import { readSource } from './read-input.ts'
+import { readPathOrText } from './read-input.ts'
 
 const distros: readonly LegacyDistro[] = ['k3s', 'k8s', 'k0s', 'eks']
 
@@ -43,14 +43,15 @@ const options = {
     type: 'string',
     argument: 'VERSION',
     help: 'target chart version',
-    fallback: `from the file, else ${minorsWithCandidatesLast[0]} or the latest possible one`,
+    defaultDescription: `from the file, else ${chartMinorsNewestStableFirst[0]} or the latest possible one`,
   },
   distro: {
     type: 'choice',
     argument: 'WORD',
     choices: distros,
     help: 'distribution of values before 0.20, if their keys do not show it',
-    invalid: (text) => `unknown distribution ${JSON.stringify(text)}; available: ${distros.join(', ')}`,
+    describeInvalidValue: (text) =>
+      `unknown distribution ${JSON.stringify(text)}; available: ${distros.join(', ')}`,
   },
   name: { type: 'string', argument: 'NAME', help: 'virtual cluster to use, if the file contains several' },
 } as const satisfies OptionTable
@@ -67,7 +68,7 @@ export const convertCommand = defineCommand({
     if (file === undefined) throw new UsageError('no file given')
     if (others.length > 0) throw new UsageError('one file at a time')
     const chart = version === undefined ? undefined : findNearestMinor((await loadChart(io, version)).version)
-    const source = await readSource(io, file)
+    const source = await readPathOrText(io, file)
     const imported = await readInput(source.text, {
       encoding: source.encoding,
       chart,
@@ -84,11 +85,11 @@ export const convertCommand = defineCommand({
         'options' in result
           ? ` Choose one with ${option} ${result.options.slice(0, maxListedChoices).join('|')}.`
           : ''
-      io.err(`${source.name}:${result.line}:${result.column}: ${toSafeLine(message)}${hint}\n`)
+      io.err(`${source.name}:${result.line}:${result.column}: ${toPrintableLine(message)}${hint}\n`)
       return 1
     }
     io.err(describeImport(source.name, result))
-    await printExact(io, await formatValuesFile(result, chart !== undefined))
+    await printUnredacted(io, await formatValuesFile(result, chart !== undefined))
     return 0
   },
 })
@@ -98,14 +99,16 @@ export const convertCommand = defineCommand({
  * sets, including those that equal a default.
  */
 async function formatValuesFile(
-  { text, values, target: targetMinor }: ImportedRelease,
+  { valuesFileText, values, targetMinor }: ImportedRelease,
   isChartChosen: boolean,
 ): Promise<string> {
   const catalog = await loadCatalog(targetMinor)
-  if (text === null) return catalog ? dumpValuesYaml(catalog, values) : ''
+  if (valuesFileText === null) return catalog ? dumpValuesYaml(catalog, values) : ''
   // With `--chart`, the header comment of the file must name that version.
-  const hasOtherHeader = isChartChosen && !readFileHeader(text)?.version.startsWith(`${targetMinor}.`)
-  const updatedText = catalog && hasOtherHeader ? setHeaderVersion(text, catalog.chartVersion) : text
+  const hasOtherHeader =
+    isChartChosen && !readFileHeader(valuesFileText)?.version.startsWith(`${targetMinor}.`)
+  const updatedText =
+    catalog && hasOtherHeader ? setHeaderVersion(valuesFileText, catalog.chartVersion) : valuesFileText
   return updatedText === '' || updatedText.endsWith('\n') ? updatedText : `${updatedText}\n`
 }
 
@@ -115,19 +118,19 @@ async function formatValuesFile(
  */
 function describeImport(
   name: string,
-  { title, chart, target, fits: fittingMinors, release, notes }: ImportedRelease,
+  { title, declaredChart, targetMinor, compatibleMinors: fittingMinors, release, notes }: ImportedRelease,
 ): string {
   const lines = [
     title,
-    ...(chart ? [`chart ${chart.minor}: ${chart.why}`] : []),
+    ...(declaredChart ? [`chart ${declaredChart.minor}: ${declaredChart.versionSource}`] : []),
     ...(release.name === undefined ? [] : [`release ${release.name}`]),
     ...(release.namespace === undefined ? [] : [`namespace ${release.namespace}`]),
-    `for chart ${target}; ${describeFittingVersions(fittingMinors)}`,
+    `for chart ${targetMinor}; ${describeFittingVersions(fittingMinors)}`,
     ...notes.map(
       ({ kind, path, message }) => `${kind}: ${path.length > 0 ? `${formatPath(path)}: ` : ''}${message}`,
     ),
   ]
-  return lines.map((line) => `${name}: ${toSafeLine(line)}\n`).join('')
+  return lines.map((line) => `${name}: ${toPrintableLine(line)}\n`).join('')
 }
 
 /**
@@ -135,7 +138,7 @@ function describeImport(
  * these settings".
  */
 function describeFittingVersions(fittingMinors: readonly string[]): string {
-  const sortedMinors = minorsWithCandidatesLast.toSorted(compareMinors)
+  const sortedMinors = chartMinorsNewestStableFirst.toSorted(compareMinors)
   const isFitting = (minor: string): boolean => fittingMinors.includes(minor)
   const range = sortedMinors.slice(
     sortedMinors.findIndex(isFitting),

@@ -1,4 +1,4 @@
-import { type NamedFile, importClusters } from '../repositories/index.ts'
+import { type NamedFile, importClustersInBatches } from '../repositories/index.ts'
 
 /**
  * Finds the version of vCluster that a wrapper chart depends on. Returns undefined unless there is exactly
@@ -6,9 +6,10 @@ import { type NamedFile, importClusters } from '../repositories/index.ts'
  */
 export async function findDependencyVersion(files: readonly NamedFile[]): Promise<string | undefined> {
   const versions = new Set<string | undefined>()
-  for await (const { clusters } of importClusters(files)) {
-    for (const { traced: evaluatedCluster, input: importedRelease } of clusters) {
-      if (evaluatedCluster) versions.add(evaluatedCluster.version?.value ?? importedRelease.chart?.minor)
+  for await (const { clusters } of importClustersInBatches(files)) {
+    for (const { tracedCluster: evaluatedCluster, importedRelease } of clusters) {
+      if (evaluatedCluster)
+        versions.add(evaluatedCluster.version?.value ?? importedRelease.declaredChart?.minor)
     }
   }
   return versions.size === 1 ? [...versions][0] : undefined

@@ -16,7 +16,7 @@ export function describeRejection(
 ): string[] {
   const { line, column } = rejection
   if (line !== undefined && column !== undefined) {
-    return [`${fileName}:${line}:${column}: ${stripPosition(rejection.message)}`]
+    return [`${fileName}:${line}:${column}: ${stripLineAndColumnPrefix(rejection.message)}`]
   }
   const furtherReasons = rejection.more ?? []
   return [rejection, ...furtherReasons]
@@ -33,7 +33,8 @@ export function describeRejection(
  * Removes the "Line 3, column 1: " from the start of a parser's message, for callers that print the position
  * themselves.
  */
-export const stripPosition = (message: string): string => message.replace(/^Line \d+, column \d+: /, '')
+export const stripLineAndColumnPrefix = (message: string): string =>
+  message.replace(/^Line \d+, column \d+: /, '')
 
 function getSortLine(span: TextSpan | null): number {
   return span ? span.startLine : Number.MAX_SAFE_INTEGER

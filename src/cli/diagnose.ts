@@ -4,7 +4,7 @@ import { formatDiagnosis } from './diagnosis-text.ts'
 import { diagnoseOptions, runDiagnosis } from './operations/diagnose.ts'
 import { defineOutputOption, teamOptions } from './options/common.ts'
 import { defineCommand } from './options/define-command.ts'
-import { stringifyEscaped } from './print.ts'
+import { toLogSafeJson } from './print.ts'
 import { printConfig, loadTeamFile } from './team-file.ts'
 import { UsageError } from './usage-error.ts'
 
@@ -39,7 +39,7 @@ export const diagnoseCommand = defineCommand({
     const report = await runDiagnosis({ ...options, text: textFile }, io)
     await io.out(
       options.output === 'json'
-        ? `${stringifyEscaped(formatDiagnosisJson(report), 2)}\n`
+        ? `${toLogSafeJson(formatDiagnosisJson(report), 2)}\n`
         : formatDiagnosis(report),
     )
     return chooseExitCode(report)

@@ -2,8 +2,8 @@ import {
   listSymptomChoices,
   type Diagnosis,
   type DiagnosisInput,
-  type KnownCause,
-  type Setting,
+  type KnownCauseDiagnosis,
+  type SettingAtFault,
   detectDeploymentMode,
 } from '../diagnosis/index.ts'
 import type * as Api from './api.d.ts'
@@ -26,7 +26,7 @@ export interface DiagnosisReport {
   readonly input: DiagnosisInput
   /** The name of the diagnosed file, or "stdin". */
   readonly name: string
-  readonly describeSetting: (setting: Setting, rule: string | null) => SettingFacts
+  readonly describeSetting: (setting: SettingAtFault, rule: string | null) => SettingFacts
 }
 
 /**
@@ -45,16 +45,16 @@ export function formatDiagnosisJson(report: DiagnosisReport): Api.Diagnosis {
     symptoms: listSymptomChoices(input.release, detectDeploymentMode(input.values ?? {})),
   })
   if (diagnosis.kind === 'healthy') {
-    const { kind: answer, because, harmless } = diagnosis
-    return harmless.length > 0
-      ? { kind: 'harmless', answer, because, seen: harmless }
-      : { kind: 'nothing', answer, because, ...buildChoiceFields() }
+    const { kind: answer, proofSentences, harmlessSymptoms } = diagnosis
+    return harmlessSymptoms.length > 0
+      ? { kind: 'harmless', answer, because: proofSentences, seen: harmlessSymptoms }
+      : { kind: 'nothing', answer, because: proofSentences, ...buildChoiceFields() }
   }
   if (diagnosis.kind === 'cause') {
-    const { kind: answer, finding, ...rest } = diagnosis
-    return { kind: 'cause', answer, ...addSettingLocations(finding, report), ...rest }
+    const { kind: answer, recognizedMessage, ...rest } = diagnosis
+    return { kind: 'cause', answer, ...addSettingLocations(recognizedMessage, report), ...rest }
   }
-  const { kind: answer, finding, ...rest } = diagnosis
+  const { kind: answer, recognizedMessage: finding, ...rest } = diagnosis
   return finding
     ? { kind: 'unclear', answer, ...addSettingLocations(finding, report), ...rest }
     : { kind: 'unknown', answer, ...rest, ...buildChoiceFields() }
@@ -64,7 +64,10 @@ export function formatDiagnosisJson(report: DiagnosisReport): Api.Diagnosis {
  * Adds two fields to each possible cause: the line of its setting in the values file, and the fix that `lint`
  * offers.
  */
-function addSettingLocations(finding: KnownCause['finding'], { describeSetting }: DiagnosisReport) {
+function addSettingLocations(
+  finding: KnownCauseDiagnosis['recognizedMessage'],
+  { describeSetting }: DiagnosisReport,
+) {
   // `answers` are the possible causes. The first is taken apart so that the type stays a non-empty list.
   const [first, ...others] = finding.answers
   const addLocation = (cause: typeof first) => {

@@ -1,14 +1,14 @@
 import type {
   CauseAnswer,
   HealthyDiagnosis,
-  KnownCause,
+  KnownCauseDiagnosis,
   SeenSymptom,
-  Setting,
+  SettingAtFault,
   InconclusiveDiagnosis,
 } from '../diagnosis/index.ts'
 import { formatPath } from '../core/index.ts'
 import type { DiagnosisReport } from './diagnosis-report.ts'
-import { sanitiseLogText, toSafeLine } from './print.ts'
+import { toLogSafeText, toPrintableLine } from './print.ts'
 
 // Prints the result of `diagnose` for people. There are three kinds of result: healthy, a known cause with
 // steps, and an unknown cause.
@@ -28,13 +28,13 @@ const indent = (text: string, width = 2): string =>
     .join('')
 
 const formatList = (lines: readonly string[]): string =>
-  lines.map((line) => indent(toSafeLine(line))).join('')
+  lines.map((line) => indent(toPrintableLine(line))).join('')
 
 /** Returns a titled paragraph, or nothing if there is no text. */
 const formatParagraph = (title: string, text: string): string => (text === '' ? '' : `\n${title}\n${text}`)
 
 const formatExcerpt = ({ excerpt }: SeenSymptom, { name }: DiagnosisReport): string =>
-  excerpt.text === '' ? '' : `\n  ${name}:${excerpt.line}: ${toSafeLine(excerpt.text)}\n`
+  excerpt.text === '' ? '' : `\n  ${name}:${excerpt.line}: ${toPrintableLine(excerpt.text)}\n`
 
 const formatSeenLines = (seenLines: readonly SeenSymptom[], { name }: DiagnosisReport): string =>
   formatList(seenLines.map(({ means, excerpt }) => `${name}:${excerpt.line}: ${means}`))
@@ -42,23 +42,29 @@ const formatSeenLines = (seenLines: readonly SeenSymptom[], { name }: DiagnosisR
 /** Formats a diagnosis for the terminal. */
 export function formatDiagnosis(report: DiagnosisReport): string {
   const { diagnosis } = report
-  if (diagnosis.kind === 'cause') return sanitiseLogText(formatKnownCause(diagnosis, report))
-  return sanitiseLogText(
+  if (diagnosis.kind === 'cause') return toLogSafeText(formatKnownCause(diagnosis, report))
+  return toLogSafeText(
     diagnosis.kind === 'healthy' ? formatHealthy(diagnosis, report) : formatUnknownCause(diagnosis, report),
   )
 }
 
-const formatHealthy = ({ because, harmless }: HealthyDiagnosis, report: DiagnosisReport): string =>
-  `Healthy, because:\n${formatList(because)}${formatParagraph('These lines are harmless:', formatSeenLines(harmless, report))}`
+const formatHealthy = (
+  { proofSentences, harmlessSymptoms }: HealthyDiagnosis,
+  report: DiagnosisReport,
+): string =>
+  `Healthy, because:\n${formatList(proofSentences)}${formatParagraph('These lines are harmless:', formatSeenLines(harmlessSymptoms, report))}`
 
-function formatKnownCause({ finding, state, also }: KnownCause, report: DiagnosisReport): string {
-  const [answer] = finding.answers
+function formatKnownCause(
+  { recognizedMessage, state, also }: KnownCauseDiagnosis,
+  report: DiagnosisReport,
+): string {
+  const [answer] = recognizedMessage.answers
   const isConfirmed = answer.isShown
   const certainty = isConfirmed ? 'Cause' : 'Probably'
   return [
-    `${toSafeLine(finding.means)}\n${formatExcerpt(finding, report)}`,
-    answer.title === finding.means ? '' : `\n${certainty}: ${toSafeLine(answer.title)}\n`,
-    ...answer.notes.map((note) => `${toSafeLine(note)}\n`),
+    `${toPrintableLine(recognizedMessage.means)}\n${formatExcerpt(recognizedMessage, report)}`,
+    answer.title === recognizedMessage.means ? '' : `\n${certainty}: ${toPrintableLine(answer.title)}\n`,
+    ...answer.notes.map((note) => `${toPrintableLine(note)}\n`),
     formatParagraph('State:', formatList(state.slice(0, maxStateLines))),
     formatAnswer(answer, report),
     formatParagraph('Also seen:', formatSeenLines(also, report)),
@@ -70,14 +76,16 @@ function formatKnownCause({ finding, state, also }: KnownCause, report: Diagnosi
  * repair.
  */
 function formatUnknownCause(diagnosis: InconclusiveDiagnosis, report: DiagnosisReport): string {
-  const { finding, message, setting, reason, next: nextCommand, choices, state, also } = diagnosis
-  const answer = finding?.answers[0]
+  const { recognizedMessage, message, setting, reason, next: nextCommand, choices, state, also } = diagnosis
+  const answer = recognizedMessage?.answers[0]
   const origin = message && message.from !== null ? `  From: ${message.from}\n` : ''
   return [
     diagnosis.isResolved ? '' : 'The cause is not known yet.\n',
-    finding ? `${formatExcerpt(finding, report)}  This only shows: ${toSafeLine(finding.means)}\n` : '',
+    recognizedMessage
+      ? `${formatExcerpt(recognizedMessage, report)}  This only shows: ${toPrintableLine(recognizedMessage.means)}\n`
+      : '',
     formatList(answer?.notes ?? []),
-    message ? `\n  ${report.name}:${message.line}: ${toSafeLine(message.text)}\n${origin}` : '',
+    message ? `\n  ${report.name}:${message.line}: ${toPrintableLine(message.text)}\n${origin}` : '',
     reason === null ? '' : `${reason}\n`,
     setting ? formatSetting('Setting:', setting, null, report) : '',
     formatParagraph('State:', formatList(state.slice(0, maxStateLines))),
@@ -94,10 +102,10 @@ function formatUnknownCause(diagnosis: InconclusiveDiagnosis, report: DiagnosisR
  */
 function formatAnswer(answer: CauseAnswer, report: DiagnosisReport): string {
   const { isAssumed, condition, setting, rule, check, never, steps } = answer
-  const conditionText = condition ? `\n${toSafeLine(condition.text)}\n` : ''
+  const conditionText = condition ? `\n${toPrintableLine(condition.text)}\n` : ''
   const settingTitle = isAssumed && !condition ? 'Setting of a virtual cluster:' : 'Setting:'
   const settingParagraph = setting ? formatSetting(settingTitle, setting, rule, report) : ''
-  const expected = check.expected === null ? '' : indent(`Expected: ${toSafeLine(check.expected)}`)
+  const expected = check.expected === null ? '' : indent(`Expected: ${toPrintableLine(check.expected)}`)
   const confirmation = formatParagraph('To confirm, run:', `${indent(check.command)}${expected}`)
   return [
     // The command that confirms the cause comes first if the condition does not apply to it.
@@ -122,21 +130,21 @@ function formatStep(
       : ` (section "${runbookTitles[runbook]}" of the runbook)`
   const marker = changes ? '[changes the cluster] ' : ''
   const commandLines = commands.map((command) => indent(command, stepCommandIndent)).join('')
-  return `  ${index + 1}. ${marker}${toSafeLine(text)}${hint}\n${commandLines}`
+  return `  ${index + 1}. ${marker}${toPrintableLine(text)}${hint}\n${commandLines}`
 }
 
 const runbookTitles = { 'back-up': 'Back up', restore: 'Restore', failures: 'When something fails' } as const
 
 function formatSetting(
   title: string,
-  setting: Setting,
+  setting: SettingAtFault,
   rule: string | null,
   report: DiagnosisReport,
 ): string {
   const { path, value, versions } = setting
   const { place, findings, fix } = report.describeSetting(setting, rule)
   const notes = [place, versions].filter((note) => note !== null)
-  const assignment = `${formatPath(path)}${value === null ? '' : `: ${toSafeLine(value)}`}`
+  const assignment = `${formatPath(path)}${value === null ? '' : `: ${toPrintableLine(value)}`}`
   return formatParagraph(
     title,
     formatList([

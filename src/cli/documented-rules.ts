@@ -1,5 +1,5 @@
 import { rules } from '../core/derive.ts'
-import { minors, type Rule } from '../core/index.ts'
+import { chartMinorsNewestFirst, type Rule } from '../core/index.ts'
 import { fileRuleIds, unusedAcceptRuleId, getUnusedAcceptTexts } from '../core/checks/team/index.ts'
 
 // The documentation of all rules that `lint` can report: the rules of the core, and a few that only the
@@ -59,8 +59,8 @@ export const getRuleFields = ({ id, title, why, docs }: DocumentedRule) => ({ ru
 export function describeRuleVersions({ from, to }: Rule['versions'] = {}): string {
   if (from === undefined && to === undefined) return 'all'
   // `minors` is sorted with the newest version first.
-  const first = from ?? minors.at(-1) ?? ''
-  const last = to ?? minors[0] ?? ''
+  const first = from ?? chartMinorsNewestFirst.at(-1) ?? ''
+  const last = to ?? chartMinorsNewestFirst[0] ?? ''
   return first === last ? first : `${first} to ${last}`
 }
 

@@ -1,10 +1,10 @@
 import {
   type Catalog,
-  describeField,
-  type Field,
-  get,
-  listLifetimes,
-  loadLifetimes,
+  findChartSetting,
+  type ChartSetting,
+  getAtPath,
+  loadSettingLifetimes,
+  loadLifetimeLookup,
   type Path,
   findRelatedProFeature,
   parseValuesPath,
@@ -16,18 +16,18 @@ import { findTranslatedSettingTitle } from '../wizard/help/setting-title.ts'
 import { formatFullPath } from '../wizard/search/path-text.ts'
 import { isPathQuery } from '../wizard/search/query.ts'
 import { buildSearchIndex, type SearchIndex, searchSettings } from '../wizard/search/search.ts'
-import type { SettingDoc } from '../wizard/search/setting-docs.ts'
+import type { SearchEntry } from '../wizard/search/setting-docs.ts'
 import {
   describeDefaultValue,
   describeSettingType,
   describeSettingVersions,
 } from '../wizard/help/setting-words.ts'
-import { lensFieldsByAnchor } from '../wizard/steps/pages.ts'
+import { lensFieldsByElementId } from '../wizard/steps/pages.ts'
 import { documentedRules } from './documented-rules.ts'
-import { formatColumns, sanitiseLogText } from './print.ts'
+import { formatColumns, toLogSafeText } from './print.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
 import { UsageError } from './usage-error.ts'
-import { requireVersion } from './built-in-charts.ts'
+import { loadBuiltInChartOrThrow } from './built-in-charts.ts'
 
 // The part of `explain` that deals with settings: it describes the setting at a path, or searches the
 // settings for words.
@@ -60,7 +60,7 @@ async function formatRelatedRules(path: Path): Promise<string> {
   return formatSection('Related rules', rows) + (omittedCount > 0 ? `  and ${omittedCount} more\n` : '')
 }
 
-function describeLicence({ path, pro: needsLicence }: Field, catalog: Catalog): string {
+function describeLicence({ path, needsLicence }: ChartSetting, catalog: Catalog): string {
   const feature = findRelatedProFeature(path, catalog.minor)
   if (feature) return `vCluster Platform, tier ${tierNames[feature.tier]} or higher`
   return needsLicence ? 'vCluster Platform' : 'none'
@@ -70,21 +70,21 @@ function describeLicence({ path, pro: needsLicence }: Field, catalog: Catalog): 
  * Formats the default of a setting. It falls back to the chart's values, because the schema has no defaults
  * for the keys of free-form maps.
  */
-const formatDefault = (field: Field, catalog: Catalog): string =>
-  describeDefaultValue(field.default ?? get(catalog.defaults, field.path))
+const formatDefault = (field: ChartSetting, catalog: Catalog): string =>
+  describeDefaultValue(field.default ?? getAtPath(catalog.defaults, field.path))
 
-function describeStatus(field: Field, catalog: Catalog): string {
-  if (field.rejected) return `chart ${catalog.minor} rejects it`
-  return field.deprecated ? 'deprecated' : ''
+function describeStatus(field: ChartSetting, catalog: Catalog): string {
+  if (field.isRejectedByChart) return `chart ${catalog.minor} rejects it`
+  return field.isDeprecated ? 'deprecated' : ''
 }
 
 /**
  * Returns a label and a text for each fact about a setting. The text is empty if the fact does not apply. A
  * section (`closed`) shows the default and licence of its `enabled` key.
  */
-function listFactRows(field: Field, catalog: Catalog): readonly (readonly [string, string])[] {
-  const isSection = field.closed
-  const valueField = isSection ? describeField(catalog, [...field.path, 'enabled']) : field
+function listFactRows(field: ChartSetting, catalog: Catalog): readonly (readonly [string, string])[] {
+  const isSection = field.hasFixedKeys
+  const valueField = isSection ? findChartSetting(catalog, [...field.path, 'enabled']) : field
   const licence = describeLicence(valueField ?? field, catalog)
   return [
     ['Type', isSection ? 'section' : describeSettingType(field)],
@@ -99,9 +99,9 @@ function listFactRows(field: Field, catalog: Catalog): readonly (readonly [strin
  * Describes a setting with its facts, children and related rules. Returns null if no chart version has it.
  */
 async function describeSetting(path: Path, catalog: Catalog, { docs }: SearchIndex): Promise<string | null> {
-  const field = describeField(catalog, path)
+  const field = findChartSetting(catalog, path)
   // The lifetime says which chart versions have the setting.
-  const lifetime = (await loadLifetimes())(path)
+  const lifetime = (await loadLifetimeLookup())(path)
   if (!field && !lifetime) return null
   const text = formatFullPath(path)
   const [title, help] = [findTranslatedSettingTitle(path), findHelpText(path)]
@@ -115,7 +115,8 @@ async function describeSetting(path: Path, catalog: Catalog, { docs }: SearchInd
   ]
   // `elsewhere` is set for a setting that only other chart versions have.
   const children = [...docs.values()].filter(
-    (doc) => !doc.elsewhere && doc.path.length === path.length + 1 && doc.text.startsWith(`${text}.`),
+    (doc) =>
+      !doc.onlyInOtherVersions && doc.path.length === path.length + 1 && doc.pathText.startsWith(`${text}.`),
   )
   return [
     title ? `${title} (${text})\n\n` : `${text}\n\n`,
@@ -134,15 +135,22 @@ async function describeSetting(path: Path, catalog: Catalog, { docs }: SearchInd
   ].join('')
 }
 
-function formatSearchResult({ text, title, help, elsewhere, pro, deprecated }: SettingDoc): string {
+function formatSearchResult({
+  pathText,
+  title,
+  help,
+  onlyInOtherVersions,
+  needsLicence,
+  isDeprecated,
+}: SearchEntry): string {
   const marks = [
-    elsewhere && describeSettingVersions(elsewhere),
-    pro && 'needs a licence',
-    deprecated && 'deprecated',
+    onlyInOtherVersions && describeSettingVersions(onlyInOtherVersions),
+    needsLicence && 'needs a licence',
+    isDeprecated && 'deprecated',
   ].filter(Boolean)
   // The search index writes a flag after a slash: `extraArgs/--max-requests-inflight`. Print it after a
   // space.
-  const heading = [text.replace('/--', ' --'), title, marks.length > 0 && `(${marks.join(', ')})`].filter(
+  const heading = [pathText.replace('/--', ' --'), title, marks.length > 0 && `(${marks.join(', ')})`].filter(
     Boolean,
   )
   return `${heading.join('  ')}\n${help ? `  ${help}\n` : ''}`
@@ -152,20 +160,21 @@ function formatSearchResult({ text, title, help, elsewhere, pro, deprecated }: S
  * Excludes form fields that edit part of a value, such as `affinity/SPOT`, because a values file has no such
  * name. Command-line flags are kept.
  */
-const isSetting = ({ text }: SettingDoc): boolean => !lensFieldsByAnchor.has(text) || text.includes('/--')
+const isSetting = ({ pathText }: SearchEntry): boolean =>
+  !lensFieldsByElementId.has(pathText) || pathText.includes('/--')
 
 /**
  * Explains the setting at a path, or lists the best results for words. @throws UsageError if there are none
  */
 export async function explainSettings(query: string, chart: string): Promise<string> {
-  const { catalog } = await requireVersion(chart)
-  const index = buildSearchIndex(catalog, await listLifetimes())
+  const { catalog } = await loadBuiltInChartOrThrow(chart)
+  const index = buildSearchIndex(catalog, await loadSettingLifetimes())
   const path = isPathQuery(query) || index.docs.has(query) ? parseValuesPath(query) : null
   const setting = path && (await describeSetting(path, catalog, index))
-  if (setting) return sanitiseLogText(setting)
+  if (setting) return toLogSafeText(setting)
   const results = searchSettings([index], query, isSetting).slice(0, maxResults)
   if (path) {
-    const similar = results.slice(0, maxSimilarSettings).map(({ text }) => text)
+    const similar = results.slice(0, maxSimilarSettings).map(({ pathText }) => pathText)
     throw new UsageError(
       `unknown setting ${JSON.stringify(query)}${similar.length > 0 ? `; similar: ${similar.join(', ')}` : ''}`,
     )

@@ -1,9 +1,9 @@
 import { type HostFacts, readHost, mergeHostFacts } from '../core/cluster/host/index.ts'
-import { type InputIo } from './command.ts'
+import { type ReadingIo } from './command.ts'
 import { UsageError } from './usage-error.ts'
 import { summarizeFacts } from './cluster/describe-facts.ts'
-import type { Input } from './read-input.ts'
-import { readSource, getInputName } from './read-input.ts'
+import type { PathOrText } from './read-input.ts'
+import { readPathOrText, getInputName } from './read-input.ts'
 
 // Reads the files of `--cluster`. They contain output of kubectl about the host cluster, such as its nodes
 // and storage classes.
@@ -26,10 +26,10 @@ export function parseHostFacts(name: string, text: string): HostFacts {
  * Reads the facts from several files. If two list the same kind of object, the later one wins. @throws
  * UsageError if a file cannot be read
  */
-export async function readHostFactFiles(io: InputIo, files: readonly Input[]): Promise<HostFacts> {
+export async function readHostFactFiles(io: ReadingIo, files: readonly PathOrText[]): Promise<HostFacts> {
   let facts: HostFacts | null = null
   for (const file of files) {
-    const { name, text, encoding } = await readSource(io, file)
+    const { name, text, encoding } = await readPathOrText(io, file)
     if (encoding === null) throw new UsageError(`${name} is not a text file`)
     const fileFacts = parseHostFacts(name, text)
     facts = facts ? mergeHostFacts(facts, fileFacts) : fileFacts
@@ -43,8 +43,11 @@ export async function readHostFactFiles(io: InputIo, files: readonly Input[]): P
  * only once.
  */
 export function createHostFactsLoader(
-  io: InputIo,
-): (files: readonly Input[] | undefined, valuesFiles?: readonly Input[]) => Promise<HostFacts | null> {
+  io: ReadingIo,
+): (
+  files: readonly PathOrText[] | undefined,
+  valuesFiles?: readonly PathOrText[],
+) => Promise<HostFacts | null> {
   const cache = new Map<string, Promise<HostFacts | null>>()
   return (files, valuesFiles) => {
     const key = JSON.stringify(files)
@@ -60,9 +63,9 @@ export function createHostFactsLoader(
  * @throws UsageError if a file cannot be read or has no facts
  */
 export async function openHostFacts(
-  io: InputIo,
-  files: readonly Input[] | undefined,
-  valuesFiles: readonly Input[] = [],
+  io: ReadingIo,
+  files: readonly PathOrText[] | undefined,
+  valuesFiles: readonly PathOrText[] = [],
 ): Promise<HostFacts | null> {
   if (!files) return null
   if (files.includes('-') && valuesFiles.includes('-'))

@@ -4,7 +4,7 @@ import {
   type LoadedChart,
   mergeValuesFiles,
   renameToMatchSelectors,
-  type ToolId,
+  type InstallerId,
 } from '../core/index.ts'
 import {
   describeHeaderVersion,
@@ -21,14 +21,14 @@ import {
 import { listSecrets } from '../core/cluster/secrets/index.ts'
 import { exposesSecret, type ValuesSource, type NamedFile, listSourceFiles } from '../repositories/index.ts'
 import { loadChart, importPackageSupport, findNearestMinor } from './charts.ts'
-import { type InputIo, renderDefaults } from './command.ts'
+import { type ReadingIo, helmTemplateDefaults } from './command.ts'
 import { addDependencyVersions } from './read-files.ts'
 import { printRemarks } from './print-remarks.ts'
 import { type SetOptions, applySetFlags } from './set-values.ts'
 import type { Release } from '../core/config.ts'
-import type { Input, CommandInput } from './read-input.ts'
-import { requireVersion, notePatchRelease } from './built-in-charts.ts'
-import { readSource } from './read-input.ts'
+import type { PathOrText, NamedText } from './read-input.ts'
+import { loadBuiltInChartOrThrow, warnIfVersionUnverified } from './built-in-charts.ts'
+import { readPathOrText } from './read-input.ts'
 
 // Turns the files and options of a command into one release: its values, its name and namespace, and its
 // chart.
@@ -38,21 +38,21 @@ import { readSource } from './read-input.ts'
 
 /** Options that identify the virtual cluster and its values. */
 export interface ReleaseInput extends SetOptions {
-  readonly file?: readonly Input[] | undefined
+  readonly file?: readonly PathOrText[] | undefined
   readonly chart?: string | undefined
   /** Selects the virtual cluster if the files contain several. Defaults to `name`. */
   readonly release?: string | undefined
   /** The result of evaluating the whole repository. If set, it is used instead of importing the files. */
-  readonly evaluated?: ImportedRelease | undefined
+  readonly releaseFromRepository?: ImportedRelease | undefined
   /**
    * The file as imported with the rest of its folder. Supplies the name, version and installer that other
    * files give it.
    */
-  readonly inFolder?: ImportedRelease | undefined
+  readonly releaseFromFolder?: ImportedRelease | undefined
   /** The file's content, if it has already been read. Replaces `file`. */
-  readonly source?: CommandInput | undefined
+  readonly alreadyReadFile?: NamedText | undefined
   /** Objects in other files, such as ConfigMaps and Secrets, from which the file may take values. */
-  readonly holders?: readonly ValuesSource[] | undefined
+  readonly valuesSources?: readonly ValuesSource[] | undefined
   /** Ignores the version in a header comment, as `chart` does. */
   readonly ignoresHeader?: boolean
   readonly name?: string | undefined
@@ -62,27 +62,30 @@ export interface ReleaseInput extends SetOptions {
 /** The release that a command is about: its values, and the chart that they are for. */
 export interface LoadedRelease {
   /** The input files. For a wrapper chart, only the vCluster part of each, with the original line numbers. */
-  readonly sources: readonly CommandInput[]
+  readonly inputFiles: readonly NamedText[]
   /** Puts a new text for the vCluster part back into the whole file. Only for a single input file. */
-  readonly whole: (text: string) => string
+  readonly restoreWholeFile: (text: string) => string
   /**
    * Other files that supply some of the values, such as the file of a ConfigMap that a HelmRelease refers to.
    */
-  readonly parts: readonly NamedFile[]
-  readonly imported: ImportResult
+  readonly referencedFiles: readonly NamedFile[]
+  readonly importResult: ImportResult
   /**
    * Returns the text of the input file with `values` in place of its current values; null if that would add a
    * secret to it, such as one of a Secret that it refers to. Only for a single input file.
    */
-  readonly rewrite: (imported: ImportedRelease, values: JsonObject) => Promise<ReplacedValues | null>
-  readonly version: LoadedChart
+  readonly rewriteValuesInFile: (
+    imported: ImportedRelease,
+    values: JsonObject,
+  ) => Promise<ReplacedValues | null>
+  readonly chart: LoadedChart
   /** The chart version, if a header comment has decided it. */
-  readonly headerVersion: string | undefined
+  readonly versionFromComment: string | undefined
   readonly release: Pick<Release, 'name' | 'namespace'>
   /**
    * The fields of `release` that neither the options nor the files give, so that they have default values.
    */
-  readonly assumed: readonly ('name' | 'namespace')[]
+  readonly defaultedFields: readonly ('name' | 'namespace')[]
 }
 
 type ReleaseNames = LoadedRelease['release']
@@ -92,7 +95,7 @@ type ChartOption = Awaited<ReturnType<typeof loadChart>> | null
 
 /** The input files, split into the values of vCluster and those of a wrapper chart. */
 interface SplitFiles {
-  readonly vclusterFiles: readonly CommandInput[]
+  readonly vclusterFiles: readonly NamedText[]
   /** For each file, the values outside the vCluster part. The list is empty without a wrapper chart. */
   readonly wrapperValuesByFile: readonly JsonObject[]
   readonly restoreFirstFile: (vclusterText: string) => string
@@ -104,7 +107,7 @@ interface ImportedFiles {
 }
 
 /** Without a file, the chart defaults are used. */
-export const noFile: CommandInput = { name: 'values', text: '' }
+export const emptyValuesFile: NamedText = { name: 'values', text: '' }
 
 /** Matches a version with exactly three numbers, such as `0.30.3`. */
 const patchVersionPattern = /^\d+\.\d+\.\d+$/
@@ -114,13 +117,13 @@ const patchVersionPattern = /^\d+\.\d+\.\d+$/
  * from the defaults. Notes about the files go to standard error. @throws UsageError
  */
 export async function loadRelease(
-  io: InputIo,
+  io: ReadingIo,
   input: ReleaseInput,
   defaultNames: ReleaseNames,
 ): Promise<LoadedRelease> {
   // Report an unknown chart first, whatever the files contain.
   const chartOption = input.chart === undefined ? null : await loadChart(io, input.chart)
-  await notePatchRelease(io, input.chart)
+  await warnIfVersionUnverified(io, input.chart)
   const userChart = chartOption?.own ?? null
   const { vclusterFiles, wrapperValuesByFile, restoreFirstFile } = await splitFiles(
     await readInputFiles(io, input),
@@ -134,7 +137,7 @@ export async function loadRelease(
     chartOption,
   )
   const wrapperValues = mergeValuesFiles(wrapperValuesByFile)
-  const vclusterPath = userChart?.below ?? []
+  const vclusterPath = userChart?.valuesPrefix ?? []
   const { imported: importResult, around: wrapperValuesWithFlags } = resultWithoutFlags.ok
     ? await applySetFlags(io, input, {
         imported: resultWithoutFlags,
@@ -147,88 +150,92 @@ export async function loadRelease(
   const chart = chartOption?.version ?? (await chooseChart(io, input, vclusterFiles, importResult))
   const versionFromComment = reportVersionFromComment(io, vclusterFiles, importResult)
   return {
-    sources: vclusterFiles,
-    whole: restoreFirstFile,
-    parts: referencedFiles,
-    imported: importResult,
-    rewrite: createFileRewriter(vclusterFiles[0] ?? noFile, buildImportOptions(input, chartOption)),
-    version: userChart ? userChart.with(wrapperValuesWithFlags) : chart,
-    headerVersion: versionFromComment,
+    inputFiles: vclusterFiles,
+    restoreWholeFile: restoreFirstFile,
+    referencedFiles,
+    importResult,
+    rewriteValuesInFile: createFileRewriter(
+      vclusterFiles[0] ?? emptyValuesFile,
+      buildImportOptions(input, chartOption),
+    ),
+    chart: userChart ? userChart.withWrapperValues(wrapperValuesWithFlags) : chart,
+    versionFromComment,
     ...resolveNames(input, importResult, defaultNames),
   }
 }
 
 /** Returns the release name and namespace, each only if the options or the files give it. */
-export function getStatedRelease({ release, assumed }: LoadedRelease): Partial<ReleaseNames> {
+export function getExplicitReleaseNames({ release, defaultedFields }: LoadedRelease): Partial<ReleaseNames> {
   const names: { name?: string; namespace?: string } = {}
-  if (!assumed.includes('name')) names.name = release.name
-  if (!assumed.includes('namespace')) names.namespace = release.namespace
+  if (!defaultedFields.includes('name')) names.name = release.name
+  if (!defaultedFields.includes('namespace')) names.namespace = release.namespace
   return names
 }
 
 /** Whether the file was found in a folder. Notes that would repeat for many files are then left out. */
-export const isInFolder = ({ evaluated, inFolder }: ReleaseInput): boolean =>
-  (evaluated ?? inFolder) !== undefined
+export const isFromFolderScan = ({ releaseFromRepository, releaseFromFolder }: ReleaseInput): boolean =>
+  (releaseFromRepository ?? releaseFromFolder) !== undefined
 
 /** Without any file, it returns one empty file. */
-async function readInputFiles(io: InputIo, input: ReleaseInput): Promise<readonly CommandInput[]> {
-  if (input.source) {
-    io.secrets?.add(input.source.text, input.source.name)
-    return [input.source]
+async function readInputFiles(io: ReadingIo, input: ReleaseInput): Promise<readonly NamedText[]> {
+  if (input.alreadyReadFile) {
+    io.secrets?.add(input.alreadyReadFile.text, input.alreadyReadFile.name)
+    return [input.alreadyReadFile]
   }
-  const files: CommandInput[] = []
-  for (const file of input.file ?? []) files.push(await readSource(io, file))
-  return files.length > 0 ? files : [noFile]
+  const files: NamedText[] = []
+  for (const file of input.file ?? []) files.push(await readPathOrText(io, file))
+  return files.length > 0 ? files : [emptyValuesFile]
 }
 
 /** Separates the vCluster part of each file, if `--chart` names the user's own chart. */
-async function splitFiles(files: readonly CommandInput[], chartOption: ChartOption): Promise<SplitFiles> {
+async function splitFiles(files: readonly NamedText[], chartOption: ChartOption): Promise<SplitFiles> {
   const userChart = chartOption?.own
   if (!userChart) return { vclusterFiles: files, wrapperValuesByFile: [], restoreFirstFile: (text) => text }
   const packageSupport = await importPackageSupport()
   const parts = files.map((file) => ({
     file,
-    section: packageSupport.extractVclusterSection(file.text, userChart.below),
+    section: packageSupport.extractVclusterSection(file.text, userChart.valuesPrefix),
   }))
   return {
     vclusterFiles: parts.map(({ file, section }) => ({ ...file, text: section.text })),
-    wrapperValuesByFile: parts.map(({ section }) => section.outer),
-    restoreFirstFile: parts[0]?.section.restore ?? ((text) => text),
+    wrapperValuesByFile: parts.map(({ section }) => section.wrapperValues),
+    restoreFirstFile: parts[0]?.section.replaceInWholeFile ?? ((text) => text),
   }
 }
 
 /** Imports the values, and follows their references to other files. */
 async function importFiles(
-  io: InputIo,
+  io: ReadingIo,
   input: ReleaseInput,
-  files: readonly CommandInput[],
+  files: readonly NamedText[],
   chartOption: ChartOption,
 ): Promise<ImportedFiles> {
   const hasChartOption = chartOption !== null
-  const filesToImport = hasChartOption || isInFolder(input) ? files : await addDependencyVersions(io, files)
+  const filesToImport =
+    hasChartOption || isFromFolderScan(input) ? files : await addDependencyVersions(io, files)
   const importResult =
-    input.evaluated ??
+    input.releaseFromRepository ??
     applyFolderIdentity(
       await importFilesAsRelease(filesToImport, buildImportOptions(input, chartOption)),
-      input.inFolder,
+      input.releaseFromFolder,
     )
   if (!importResult.ok) return { importResult, referencedFiles: [] }
 
   const shouldIgnoreVersionComment = hasChartOption || input.ignoresHeader
   const release = shouldIgnoreVersionComment ? dropHeaderVersion(importResult) : importResult
-  const usedValuesSources = release.taken
-  const referencedFiles = [...listSourceFiles(usedValuesSources, input.holders ?? [])]
+  const usedValuesSources = release.usedObjects
+  const referencedFiles = [...listSourceFiles(usedValuesSources, input.valuesSources ?? [])]
   // Positions of settings must also be found in the referenced files.
   return { importResult: await extendLocatorToFiles(release, referencedFiles), referencedFiles }
 }
 
 function buildImportOptions(input: ReleaseInput, chartOption: ChartOption): ImportOptions {
-  const referableObjects = (input.holders ?? []).map(({ object }) => object)
+  const referableObjects = (input.valuesSources ?? []).map(({ object }) => object)
   return {
     release: input.release ?? input.name,
     chart: chartOption ? findNearestMinor(chartOption.version) : undefined,
-    asWritten: true,
-    around: referableObjects,
+    shouldReadLikeHelm: true,
+    objectsFromOtherFiles: referableObjects,
   }
 }
 
@@ -238,28 +245,28 @@ function applyFolderIdentity(
   releaseFromFolder: ImportedRelease | undefined,
 ): ImportResult {
   if (!importResult.ok || !releaseFromFolder) return importResult
-  const { release, version, chart, installer } = releaseFromFolder
-  return { ...importResult, release, version, chart, installer }
+  const { release, exactChartVersion, declaredChart, installer } = releaseFromFolder
+  return { ...importResult, release, exactChartVersion, declaredChart, installer }
 }
 
 /** Loads the chart that the files name, or else the newest one that has all of their settings. */
 async function chooseChart(
-  io: InputIo,
+  io: ReadingIo,
   input: ReleaseInput,
-  files: readonly CommandInput[],
+  files: readonly NamedText[],
   importResult: ImportResult,
 ): Promise<LoadedChart> {
-  if (!importResult.ok) return requireVersion(defaultConfig.chart)
-  const { chart: statedChart, target: newestFittingMinor } = importResult
+  if (!importResult.ok) return loadBuiltInChartOrThrow(defaultConfig.chart)
+  const { declaredChart: statedChart, targetMinor: newestFittingMinor } = importResult
   if (statedChart) {
-    const patchVersion = importResult.version?.match(patchVersionPattern)?.[0]
-    return requireVersion(patchVersion ?? statedChart.minor)
+    const patchVersion = importResult.exactChartVersion?.match(patchVersionPattern)?.[0]
+    return loadBuiltInChartOrThrow(patchVersion ?? statedChart.minor)
   }
-  if (!isInFolder(input) && newestFittingMinor !== defaultConfig.chart) {
+  if (!isFromFolderScan(input) && newestFittingMinor !== defaultConfig.chart) {
     const message = `Chart ${newestFittingMinor} is used, the newest one with all of these settings.`
     printRemarks(io, files, [{ kind: 'note', message }])
   }
-  return requireVersion(newestFittingMinor)
+  return loadBuiltInChartOrThrow(newestFittingMinor)
 }
 
 /**
@@ -267,8 +274,8 @@ async function chooseChart(
  * version.
  */
 function reportVersionFromComment(
-  io: InputIo,
-  files: readonly CommandInput[],
+  io: ReadingIo,
+  files: readonly NamedText[],
   importResult: ImportResult,
 ): string | undefined {
   const version = importResult.ok ? getHeaderVersion(importResult) : undefined
@@ -280,11 +287,11 @@ function resolveNames(
   input: ReleaseInput,
   importResult: ImportResult,
   defaultNames: ReleaseNames,
-): Pick<LoadedRelease, 'release' | 'assumed'> {
+): Pick<LoadedRelease, 'release' | 'defaultedFields'> {
   const namesInFiles = importResult.ok ? importResult.release : {}
   // `helm template` has a fixed default name, whatever the values. Other commands default to the name that
   // selectors in the values use.
-  const imitatesHelmTemplate = defaultNames === renderDefaults
+  const imitatesHelmTemplate = defaultNames === helmTemplateDefaults
   const fallbackNames =
     importResult.ok && !imitatesHelmTemplate
       ? renameToMatchSelectors(importResult.values, defaultNames)
@@ -294,16 +301,16 @@ function resolveNames(
       name: input.name ?? namesInFiles.name ?? fallbackNames.name,
       namespace: input.namespace ?? namesInFiles.namespace ?? fallbackNames.namespace,
     },
-    assumed: (['name', 'namespace'] as const).filter(
+    defaultedFields: (['name', 'namespace'] as const).filter(
       (field) => (input[field] ?? namesInFiles[field]) === undefined,
     ),
   }
 }
 
 function createFileRewriter(
-  { name, text }: CommandInput,
+  { name, text }: NamedText,
   importOptions: ImportOptions,
-): LoadedRelease['rewrite'] {
+): LoadedRelease['rewriteValuesInFile'] {
   return async (release, values) => {
     const replacement = await replaceValues(text, release, values, importOptions)
     // If the place of the values was not found, the result is a new values file and not an edit of this one.
@@ -315,7 +322,7 @@ function createFileRewriter(
 
 /** Returns the installer that a file describes, unless `--installer` names a different tool. */
 export const chooseInstaller = (
-  tool: ToolId | undefined,
+  tool: InstallerId | undefined,
   importedInstaller: ImportedRelease['installer'],
 ): ImportedRelease['installer'] =>
   tool === undefined || importedInstaller?.tool === tool ? importedInstaller : { tool }

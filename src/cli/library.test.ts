@@ -1,5 +1,5 @@
 import { describe, expect, expectTypeOf, test } from 'vitest'
-import type { ToolId } from '../core/index.ts'
+import type { InstallerId } from '../core/index.ts'
 import type * as Api from './api.d.ts'
 import { diagnose, lint, plan, render, whatif } from './library.ts'
 import type { lintOptions } from './lint/options.ts'
@@ -55,7 +55,7 @@ test('api.d.ts declares every option and every tool', () => {
   expectTypeOf<Undeclared<typeof planOptions, Parameters<typeof plan>[2]>>().toBeNever()
   expectTypeOf<Undeclared<typeof whatifOptions, Parameters<typeof whatif>[1]>>().toBeNever()
   expectTypeOf<Undeclared<typeof diagnoseOptions, Parameters<typeof diagnose>[1]>>().toBeNever()
-  expectTypeOf<Exclude<ToolId, Api.WithInstaller['installer']>>().toBeNever()
+  expectTypeOf<Exclude<InstallerId, Api.WithInstaller['installer']>>().toBeNever()
 })
 
 test('a plan follows the installer and single values', async () => {

@@ -4,17 +4,17 @@ import type { WithNotes } from './operations/notes.ts'
 import { createTextInput } from './operations/text-input.ts'
 import { checkOptions } from './options/parse.ts'
 import type { OptionTable } from './options/table.ts'
-import { sanitiseLogText } from './print.ts'
+import { toLogSafeText } from './print.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
 import { UsageError } from './usage-error.ts'
-import type { CommandInput } from './read-input.ts'
+import type { NamedText } from './read-input.ts'
 
 /**
  * The public functions of the npm package. Each loads the operation behind its CLI command on first use, and
  * calls it with texts and without file access. `api.d.ts` declares them, and is published unchanged.
  */
 
-const toTextInput = (name: string, values: Api.Values = ''): CommandInput =>
+const toTextInput = (name: string, values: Api.Values = ''): NamedText =>
   createTextInput(name, typeof values === 'string' ? values : JSON.stringify(values))
 
 /** Validates the options at run time, because JavaScript callers may pass anything. @throws UsageError */
@@ -37,7 +37,7 @@ async function withSecrets<Result>(call: (secrets: KnownSecrets) => Promise<Resu
   } catch (error) {
     if (!(error instanceof UsageError)) throw error
     // oxlint-disable-next-line preserve-caught-error -- the cause may quote a secret
-    throw new Error(sanitiseLogText(secrets.hide(error.message)).split('\n')[0])
+    throw new Error(toLogSafeText(secrets.hide(error.message)).split('\n')[0])
   }
 }
 
@@ -52,7 +52,7 @@ const redactResult = <Data>(data: Data, secrets: KnownSecrets): Data =>
 
 const toRejection = ({ notes }: WithNotes, secrets: KnownSecrets): Api.Rejected => ({
   ok: false,
-  message: sanitiseLogText(secrets.hide(notes.join(''))).trimEnd(),
+  message: toLogSafeText(secrets.hide(notes.join(''))).trimEnd(),
 })
 
 export const render: typeof Api.render = (values, options) =>

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import { objectField, stringField } from '../core/text/requests/fields.ts'
+import { createObjectSchema, stringSchema } from '../core/text/requests/fields.ts'
 import { answerEach } from './lines.ts'
 
 test('every line has its answer, in order, even after an internal error', async () => {
   const lines = ['{"id":1,"name":"a"}', '{"id":[2],"name":"fails"}', '', '{"id":4}', '{"name":"b"}']
   const answers = await answerEach(lines, {
-    type: objectField({ name: stringField }),
+    type: createObjectSchema({ name: stringSchema }),
     answer: ({ name }) => {
       if (name === 'fails') throw new Error('why')
       return { name }

@@ -6,8 +6,8 @@ import {
   type Path,
   parseJson,
 } from '../core/index.ts'
-import { type RequestFieldType, readRequest } from '../core/text/requests/fields.ts'
-import { stringifyEscaped } from './print.ts'
+import { type RequestSchema, parseWithSchema } from '../core/text/requests/fields.ts'
+import { toLogSafeJson } from './print.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
 
 // The part of `--batch` that all commands share: it parses and validates each line, and turns any problem
@@ -25,7 +25,7 @@ export interface LineProblem {
 
 /** How a command answers its lines. */
 interface LineJob<Request> {
-  readonly type: RequestFieldType<Request>
+  readonly type: RequestSchema<Request>
   readonly answer: (request: Request) => object | Promise<object>
   /** The error in the answer; by default without the path. */
   readonly formatProblem?: (problem: LineProblem) => object
@@ -34,7 +34,7 @@ interface LineJob<Request> {
 /** Answers each line with one line of JSON, in order. An invalid line only affects its own answer. */
 export async function answerEach<Request>(lines: readonly string[], job: LineJob<Request>): Promise<string> {
   let output = ''
-  for (const line of lines) output += `${stringifyEscaped(redactError(await answerLine(line, job), line))}\n`
+  for (const line of lines) output += `${toLogSafeJson(redactError(await answerLine(line, job), line))}\n`
   return output
 }
 
@@ -56,7 +56,7 @@ async function answerLine<Request>(
   const line = parseLine(text)
   if (!('fields' in line)) return { id: null, error: formatProblem(line) }
   const id = line.fields['id'] ?? null
-  const parsed = readRequest(type, line.fields)
+  const parsed = parseWithSchema(type, line.fields)
   if (!parsed.ok)
     return { id, error: formatProblem({ kind: 'schema', message: parsed.message, path: parsed.path }) }
   try {

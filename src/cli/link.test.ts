@@ -6,8 +6,8 @@ import { z } from 'zod'
 import type { CorpusCase } from '../core/chart/corpus/compare-case.ts'
 import {
   defaultConfig,
-  encodeAddress,
-  equals,
+  encodeAddressBarFragment,
+  isSameJson,
   dumpManifests,
   readValues,
   renderValues,
@@ -111,7 +111,7 @@ describe('link', () => {
 
   it('says which settings an address lacks', async () => {
     const overrides = { controlPlane: { service: { annotations: { door: 'Open Sesame' } } } }
-    const address = encodeAddress({ ...defaultConfig, overrides }, defaultConfig) ?? ''
+    const address = encodeAddressBarFragment({ ...defaultConfig, overrides }, defaultConfig) ?? ''
     const { code, out, err } = await link(['--decode', address])
     expect(code).toBe(0)
     expect(err).toContain('Missing: controlPlane.service.annotations')
@@ -195,8 +195,8 @@ describe('link --batch', () => {
       const read = readValues(values)
       const result = answers[index]
       if (!result || 'error' in result) return read.ok || errorKind !== 'values'
-      const isSame = read.ok && equals(result.decoded.values, read.values)
-      return !(isSame || result.omitted.length > 0) || !equals(result.decoded.release, { ...release })
+      const isSame = read.ok && isSameJson(result.decoded.values, read.values)
+      return !(isSame || result.omitted.length > 0) || !isSameJson(result.decoded.release, { ...release })
     })
     expect(wrong.map(({ chartVersion, id }) => `${chartVersion} ${id}`)).toEqual([])
   })

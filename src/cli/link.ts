@@ -8,38 +8,41 @@ import {
   findLinkContents,
 } from '../core/index.ts'
 import {
-  type FieldValue,
-  fieldWithDefault,
-  objectField,
-  readValuesField,
-  valuesField,
+  type SchemaOutput,
+  withDefaultValue,
+  createObjectSchema,
+  parseValuesInput,
+  valuesInputSchema,
 } from '../core/text/requests/fields.ts'
 import { type AnswerError, toAnswerError, renderRequestFields } from './render-batch.ts'
-import { renderDefaults, type ExitCode, type Io } from './command.ts'
+import { helmTemplateDefaults, type ExitCode, type Io } from './command.ts'
 import { answerEach } from './lines.ts'
 import { isInstalled, readReleaseContext } from './lint/check-values.ts'
-import { stringifyEscaped, toSafeLine } from './print.ts'
+import { toLogSafeJson, toPrintableLine } from './print.ts'
 import { loadRelease } from './inputs.ts'
 import { defineConfigurationOptions, type ConfigurationOptions, batchOption } from './options/common.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'
 import type { Config } from '../core/config.ts'
-import { describeUnknownChart, findVersion } from './built-in-charts.ts'
+import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 import { readLines } from './read-input.ts'
-import { acceptImport } from './print-remarks.ts'
+import { reportAndUnwrapImport } from './print-remarks.ts'
 
 // The command `link`, which encodes a configuration as the fragment of a share link, or decodes one.
 
 /** A line as in `render --batch`, but values may also be an object. */
-const linkLine = objectField({ ...renderRequestFields, values: fieldWithDefault(valuesField, '') })
-type LinkRequest = FieldValue<typeof linkLine>
+const linkLine = createObjectSchema({
+  ...renderRequestFields,
+  values: withDefaultValue(valuesInputSchema, ''),
+})
+type LinkRequest = SchemaOutput<typeof linkLine>
 
 /** A link, its decoded contents and what it leaves out, or an error. */
 type LinkAnswer =
   | {
       readonly fragment: string
       readonly decoded: Pick<Config, 'chart' | 'release'> & { readonly values: JsonObject }
-      readonly omitted: EncodedLink['omitted']
+      readonly omitted: EncodedLink['replacedSecrets']
     }
   | { readonly error: AnswerError }
 
@@ -48,17 +51,17 @@ const linkLines = (lines: readonly string[]): Promise<string> =>
   answerEach(lines, { type: linkLine, answer: answerRequest, formatProblem: toAnswerError })
 
 async function answerRequest(request: LinkRequest): Promise<LinkAnswer> {
-  const version = await findVersion(request.chart)
+  const version = await loadBuiltInChart(request.chart)
   if (!version)
     return { error: { kind: 'schema', message: describeUnknownChart(request.chart), path: ['chart'] } }
-  const parsed = readValuesField(request.values)
+  const parsed = parseValuesInput(request.values)
   if (!parsed.ok) return { error: { kind: 'yaml', message: parsed.message } }
   return createLinkAnswer(buildConfig(request, version.catalog.minor, parsed.values))
 }
 
 /** Builds the configuration for a request. The host's version is left out if it is the default. */
 function buildConfig({ release, kubeVersion }: LinkRequest, chart: string, overrides: JsonObject): Config {
-  const statedKubeVersion = kubeVersion === renderDefaults.kubeVersion ? null : kubeVersion
+  const statedKubeVersion = kubeVersion === helmTemplateDefaults.kubeVersion ? null : kubeVersion
   return {
     ...defaultConfig,
     chart,
@@ -71,21 +74,21 @@ function buildConfig({ release, kubeVersion }: LinkRequest, chart: string, overr
 /** Encodes a link and decodes it again, so that the answer shows what the recipient will get. */
 function createLinkAnswer(config: Config): LinkAnswer {
   // `obstacle` is the reason why no link can be made, or null.
-  const { fragment, omitted, obstacle } = encodeLink(config, defaultConfig)
+  const { fragment, replacedSecrets, limitErrorMessage } = encodeLink(config, defaultConfig)
   const decodedLink = decodeLink(fragment, defaultConfig)
-  if (obstacle !== null) return { error: { kind: 'schema', message: obstacle } }
+  if (limitErrorMessage !== null) return { error: { kind: 'schema', message: limitErrorMessage } }
   if (!decodedLink.ok) return { error: { kind: 'schema', message: decodedLink.message } }
   const { chart, release, overrides: values } = decodedLink.config
-  return { fragment, decoded: { chart, release, values }, omitted }
+  return { fragment, decoded: { chart, release, values }, omitted: replacedSecrets }
 }
 
 const linkOptions = {
-  ...defineConfigurationOptions(renderDefaults),
+  ...defineConfigurationOptions(helmTemplateDefaults),
   decode: {
     type: 'string',
     argument: 'FRAGMENT',
     help: 'print the contents of a link: {"chart", "release", "cluster", "values", "mutes"}, and the "note" of the sender; for an address from the address bar, what is "missing"',
-    alone: 'the link has its own',
+    whyNoOtherArguments: 'the link has its own',
   },
   batch: batchOption,
 } as const satisfies OptionTable
@@ -99,19 +102,19 @@ async function printLinkContents(text: string, io: Io): Promise<ExitCode> {
     io.err(`${decodedLink.message}\n`)
     return 1
   }
-  for (const note of decodedLink.notes) io.err(`${note}\n`)
+  for (const note of decodedLink.warnings) io.err(`${note}\n`)
   const { chart, release, cluster, overrides: values, mutes } = decodedLink.config
-  const { note, missing } = decodedLink
+  const { senderNote, missingContent } = decodedLink
   const contents = {
     chart,
     release,
     cluster,
     values,
     mutes,
-    ...(note && { note }),
-    ...(missing && { missing }),
+    ...(senderNote && { note: senderNote }),
+    ...(missingContent && { missing: missingContent }),
   }
-  await io.out(`${stringifyEscaped(contents, 2)}\n`)
+  await io.out(`${toLogSafeJson(contents, 2)}\n`)
   return 0
 }
 
@@ -144,9 +147,9 @@ export const linkCommand = defineCommand({
 })
 
 async function printLink(options: ConfigurationOptions, io: Io): Promise<ExitCode> {
-  const loaded = await loadRelease(io, options, renderDefaults)
+  const loaded = await loadRelease(io, options, helmTemplateDefaults)
   const releaseContext = readReleaseContext(options, loaded)
-  const imported = acceptImport(io, loaded.sources, loaded.imported)
+  const imported = reportAndUnwrapImport(io, loaded.inputFiles, loaded.importResult)
   if (!imported) return 1
   // Mark an installed release as an upgrade, so that the page proposes no fix that an upgrade would reject.
   const release = {
@@ -154,14 +157,15 @@ async function printLink(options: ConfigurationOptions, io: Io): Promise<ExitCod
     isUpgrade: releaseContext.release.isUpgrade || isInstalled(imported),
   }
   const config = { ...defaultConfig, ...releaseContext, release, overrides: imported.values }
-  const { fragment, omitted, obstacle } = encodeLink(config, defaultConfig)
-  if (obstacle !== null) {
-    io.err(`${obstacle}\n`)
+  const { fragment, replacedSecrets, limitErrorMessage } = encodeLink(config, defaultConfig)
+  if (limitErrorMessage !== null) {
+    io.err(`${limitErrorMessage}\n`)
     return 1
   }
-  for (const { path, reason } of omitted) io.err(`left out: ${toSafeLine(formatPath(path))} (${reason})\n`)
+  for (const { path, reason } of replacedSecrets)
+    io.err(`left out: ${toPrintableLine(formatPath(path))} (${reason})\n`)
   const freeTextPaths = new Set(
-    findLinkContents(fragment, config).freeText.map(({ path }) => toSafeLine(formatPath(path))),
+    findLinkContents(fragment, config).freeText.map(({ path }) => toPrintableLine(formatPath(path))),
   )
   for (const place of freeTextPaths) io.err(`free text: ${place}\n`)
   if (freeTextPaths.size > 0)

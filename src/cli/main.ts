@@ -1,7 +1,7 @@
 import { version } from '../../package.json'
 import type { ExitCode, Io } from './command.ts'
 import { commands } from './commands.ts'
-import { sanitiseLogText } from './print.ts'
+import { toLogSafeText } from './print.ts'
 import { UsageError } from './usage-error.ts'
 
 const help = `Renders and checks the Helm values of vCluster, without Helm and without a cluster.
@@ -21,7 +21,7 @@ vCluster's documentation calls a virtual cluster "tenant cluster", and a host cl
 
 /** Runs a command line, without the program name, and returns the exit code. */
 export async function run(argv: readonly string[], terminal: Io): Promise<ExitCode> {
-  const io: Io = { ...terminal, err: (text) => terminal.err(sanitiseLogText(text)) }
+  const io: Io = { ...terminal, err: (text) => terminal.err(toLogSafeText(text)) }
   const [name, ...args] = argv
   if (name === '-h' || name === '--help' || name === 'help') return print(io, help)
   if (name === '-V' || name === '--version') return print(io, `${version}\n`)

@@ -1,7 +1,7 @@
 import type { ImportedRelease, ImportResult } from '../core/exchange/import/index.ts'
-import type { InputIo } from './command.ts'
+import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
-import type { CommandInput } from './read-input.ts'
+import type { NamedText } from './read-input.ts'
 import { type FileRemark, listFileRemarks } from './remarks.ts'
 
 // Prints on standard error what the import of a command's files has found: remarks on the files, or the
@@ -11,9 +11,9 @@ import { type FileRemark, listFileRemarks } from './remarks.ts'
  * Returns the imported release and prints the remarks on its files. If the import failed, prints the reason
  * and returns null.
  */
-export function acceptImport(
-  io: InputIo,
-  files: readonly CommandInput[],
+export function reportAndUnwrapImport(
+  io: ReadingIo,
+  files: readonly NamedText[],
   importResult: ImportResult,
 ): ImportedRelease | null {
   if (!importResult.ok) {
@@ -30,8 +30,8 @@ export function acceptImport(
  * Prints each remark as `file:line: message`. A remark that names no file is attributed to all of `files`.
  */
 export function printRemarks(
-  io: InputIo,
-  files: readonly CommandInput[],
+  io: ReadingIo,
+  files: readonly NamedText[],
   remarks: readonly FileRemark[],
 ): void {
   for (const { kind, message, line, file } of remarks) {

@@ -23,18 +23,18 @@ const colonCommandPattern = /^(?<indent>[^\S\n]*):(?=:)/gm
  * Removes escape codes from a text of one or more lines, and disarms commands to the CI system: `::name`
  * becomes `: :name`, and `##[name]` becomes `# #[name]`.
  */
-export const sanitiseLogText = (text: string): string =>
+export const toLogSafeText = (text: string): string =>
   text
     .replaceAll(controlCharacters, ' ')
     .replaceAll(colonCommandPattern, '$<indent>: ')
     .replaceAll(hashCommandPattern, '# #')
 
 /** Puts a name or value on one line, without control characters. */
-export const toSafeLine = (text: string): string =>
+export const toPrintableLine = (text: string): string =>
   text.replaceAll(controlCharacters, ' ').replaceAll(/ *\n+ */g, ' ')
 
 /** Returns JSON in which control characters and CI commands are escaped. It parses to the same value. */
-export const stringifyEscaped = (value: unknown, indent?: number): string =>
+export const toLogSafeJson = (value: unknown, indent?: number): string =>
   JSON.stringify(value, null, indent)
     .replaceAll(controlCharacters, (characters) => Array.from(characters, toUnicodeEscape).join(''))
     .replaceAll(hashCommandPattern, `${toUnicodeEscape('#')}#`)
@@ -44,7 +44,7 @@ const toUnicodeEscape = (character: string): string =>
 
 /** Aligns the columns of a table. */
 export function formatColumns(rawRows: readonly (readonly string[])[]): string {
-  const rows = rawRows.map((row) => row.map(toSafeLine))
+  const rows = rawRows.map((row) => row.map(toPrintableLine))
   const widths = (rows[0] ?? []).map((_, column) => Math.max(...rows.map((row) => row[column]?.length ?? 0)))
   const formatRow = (row: readonly string[]): string => {
     const paddedCells = row.map((cell, column) => cell.padEnd(widths[column] ?? 0))

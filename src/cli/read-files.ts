@@ -1,19 +1,19 @@
 import { inputLimits, readInput } from '../core/exchange/import/index.ts'
 import { decodeFile } from '../core/index.ts'
-import { isZip, type NamedFile, readEntries, unzip } from '../repositories/index.ts'
-import { type InputIo } from './command.ts'
+import { isZip, type NamedFile, readRelevantEntries, unzip } from '../repositories/index.ts'
+import { type ReadingIo } from './command.ts'
 import { addFileSecrets } from './secrets/add-file-secrets.ts'
 import { UsageError } from './usage-error.ts'
-import type { Input, CommandInput } from './read-input.ts'
-import { readBytes, readSource } from './read-input.ts'
+import type { PathOrText, NamedText } from './read-input.ts'
+import { readBytes, readPathOrText } from './read-input.ts'
 
 // Reads folders and zip files, and the `Chart.yaml` beside a values file.
 
 /** Reads the files in a folder and its subfolders. Returns null if the path is not a folder. */
-export async function readFolder(io: InputIo, folder: string): Promise<readonly NamedFile[] | null> {
-  const entries = folder === '-' ? null : await io.filesBelow?.(folder)
+export async function readFolder(io: ReadingIo, folder: string): Promise<readonly NamedFile[] | null> {
+  const entries = folder === '-' ? null : await io.listFilesRecursively?.(folder)
   if (!entries) return null
-  const files = await readEntries(entries, (readCount) =>
+  const files = await readRelevantEntries(entries, (readCount) =>
     io.progress?.(`${readCount} of ${entries.length} files read`),
   )
   if (io.secrets) addFileSecrets(io.secrets, files)
@@ -24,8 +24,8 @@ export async function readFolder(io: InputIo, folder: string): Promise<readonly 
  * Reads what a name stands for: a single file, the files in a folder, or the files in a zip archive.
  * @throws UsageError if it cannot be read
  */
-export async function readNamedFiles(io: InputIo, name: Input): Promise<readonly NamedFile[]> {
-  if (typeof name !== 'string') return [await checkReleaseLimit(await readSource(io, name))]
+export async function readNamedFiles(io: ReadingIo, name: PathOrText): Promise<readonly NamedFile[]> {
+  if (typeof name !== 'string') return [await checkReleaseLimit(await readPathOrText(io, name))]
   const folderFiles = await readFolder(io, name)
   if (folderFiles) return folderFiles
   const bytes = await readBytes(io, name)
@@ -54,7 +54,11 @@ async function checkReleaseLimit(file: NamedFile): Promise<NamedFile> {
 }
 
 /** Reads the file `name` in the same folder as `file`. Returns undefined if there is none. */
-export async function readSiblingFile(io: InputIo, file: string, name: string): Promise<string | undefined> {
+export async function readSiblingFile(
+  io: ReadingIo,
+  file: string,
+  name: string,
+): Promise<string | undefined> {
   const siblingPath = file.replace(/[^/\\]*$/, name)
   return io.readFile?.(siblingPath).then(
     (bytes) => decodeFile(bytes)?.text,
@@ -66,12 +70,12 @@ export async function readSiblingFile(io: InputIo, file: string, name: string): 
  * Adds a version to each values file that belongs to a wrapper chart: the version of vCluster on which that
  * chart depends.
  */
-export const addDependencyVersions = (io: InputIo, files: readonly CommandInput[]) =>
+export const addDependencyVersions = (io: ReadingIo, files: readonly NamedText[]) =>
   Promise.all(
     files.map(async (file) => ({ ...file, dependencyVersion: await findSiblingChartVersion(io, file) })),
   )
 
-async function findSiblingChartVersion(io: InputIo, file: CommandInput): Promise<string | undefined> {
+async function findSiblingChartVersion(io: ReadingIo, file: NamedText): Promise<string | undefined> {
   const isYamlOrJson = /\.(?:ya?ml|json)\b/.test(file.name)
   const chartYaml = isYamlOrJson ? await readSiblingFile(io, file.name, 'Chart.yaml') : undefined
   if (chartYaml === undefined) return undefined

@@ -1,12 +1,12 @@
 import { decodeFile, type FileEncoding } from '../core/index.ts'
-import type { InputIo } from './command.ts'
+import type { ReadingIo } from './command.ts'
 import { getErrorMessage, UsageError } from './usage-error.ts'
 
 // Reads what a command is given: a file, standard input, or a text that the library or the MCP server passes
 // directly.
 
 /** The text of a file, and its name in messages. */
-export interface CommandInput {
+export interface NamedText {
   readonly name: string
   readonly text: string
   /** Null if the file is binary. `text` is then empty. */
@@ -14,17 +14,17 @@ export interface CommandInput {
 }
 
 /** A file path, `-` for standard input, or a text with its name in messages. */
-export type Input = string | CommandInput
+export type PathOrText = string | NamedText
 
 const byteOrderMarkPattern = /^\ufeff/
 
-export const getInputName = (input: Input): string => (typeof input === 'string' ? input : input.name)
+export const getInputName = (input: PathOrText): string => (typeof input === 'string' ? input : input.name)
 
 /**
  * Reads an input, and registers the secrets in it so that they are hidden in the output. @throws UsageError
  * if it cannot be read
  */
-export async function readSource(io: InputIo, input: Input): Promise<CommandInput> {
+export async function readPathOrText(io: ReadingIo, input: PathOrText): Promise<NamedText> {
   const namedText =
     typeof input === 'string'
       ? await readTextFile(io, input)
@@ -33,14 +33,14 @@ export async function readSource(io: InputIo, input: Input): Promise<CommandInpu
   return namedText
 }
 
-async function readTextFile(io: InputIo, filePath: string): Promise<CommandInput> {
+async function readTextFile(io: ReadingIo, filePath: string): Promise<NamedText> {
   const binaryContent = { text: '', encoding: null }
   const content = decodeFile(await readBytes(io, filePath)) ?? binaryContent
   return { name: filePath === '-' ? 'stdin' : filePath, ...content }
 }
 
 /** Reads a file, or standard input for `-`. @throws UsageError if it cannot be read */
-export async function readBytes(io: InputIo, filePath: string): Promise<Uint8Array> {
+export async function readBytes(io: ReadingIo, filePath: string): Promise<Uint8Array> {
   try {
     const isStdin = filePath === '-'
     if (isStdin && io.stdin) return await readWholeStream(io.stdin)

@@ -9,7 +9,7 @@ test.each([
     /^Chart version "0\.19\.7" .* converted for chart 0\.32\.\ncontrolPlane\.\S+podManagementPolicy: Added/,
   ],
 ])('remarks on the old format name their subject: %j', async (text, expected) => {
-  const read = await readInput(text, { asWritten: true })
+  const read = await readInput(text, { shouldReadLikeHelm: true })
   expect(
     read.ok &&
       listFileRemarks(read)

@@ -18,14 +18,14 @@ export interface FileRemark {
  * report them.
  */
 export function listFileRemarks({
-  damage: defects,
+  syntaxDefects: defects,
   notes,
-  converted,
+  convertedFromDistro,
 }: ImportedRelease): readonly FileRemark[] {
-  const wasConvertedFromOldFormat = converted !== null
+  const wasConvertedFromOldFormat = convertedFromDistro !== null
   const remarks = defects.map((defect): FileRemark => ({ kind: 'unreadable', ...defect }))
-  for (const { kind, message, line, path, file, isOldKey } of notes) {
-    const isWorthReporting = kind === 'not-included' || kind === 'changed' || isOldKey === true
+  for (const { kind, message, line, path, file, isAboutLegacyKey } of notes) {
+    const isWorthReporting = kind === 'not-included' || kind === 'changed' || isAboutLegacyKey === true
     const repeatsDefect = defects.some((defect) => defect.message === message)
     if (!isWorthReporting || repeatsDefect) continue
 
@@ -33,7 +33,7 @@ export function listFileRemarks({
     const hasLine = line !== undefined
     // Notes about the old format do not name their setting, so its path is put in front.
     const isConversionNote = wasConvertedFromOldFormat && kind === 'changed' && !hasLine
-    const needsPath = isOldKey || (isConversionNote && path.length > 0)
+    const needsPath = isAboutLegacyKey || (isConversionNote && path.length > 0)
     remarks.push({
       ...(hasLine ? { kind: 'ignored', line, path } : { kind: 'note' }),
       message: needsPath ? `${formatPath(path)}: ${message}` : message,

@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { objectField, readRequest } from '../core/text/requests/fields.ts'
+import { createObjectSchema, parseWithSchema } from '../core/text/requests/fields.ts'
 import { toRenderAnswer, renderLines, renderRequestFields } from './render-batch.ts'
 
 describe('answer', () => {
@@ -59,7 +59,7 @@ describe('requestFields', () => {
       defaults,
     ],
   ])('read %s', (_, line, request) => {
-    expect(readRequest(objectField(renderRequestFields), line)).toEqual({ ok: true, request })
+    expect(parseWithSchema(createObjectSchema(renderRequestFields), line)).toEqual({ ok: true, request })
   })
 })
 

@@ -1,17 +1,17 @@
 import { type Path, type RejectedValues, type RenderValuesResult, renderValues } from '../core/index.ts'
 import {
-  chartField,
-  type FieldValue,
-  fieldWithDefault,
-  flagField,
-  objectField,
-  optionalField,
-  stringField,
+  chartVersionSchema,
+  type SchemaOutput,
+  withDefaultValue,
+  booleanSchema,
+  createObjectSchema,
+  withDefaultNull,
+  stringSchema,
 } from '../core/text/requests/fields.ts'
 import type { Rendered } from './api.d.ts'
-import { nativeCodec, renderDefaults } from './command.ts'
+import { nodeJsEncodings, helmTemplateDefaults } from './command.ts'
 import { answerEach, type LineProblem } from './lines.ts'
-import { describeUnknownChart, findVersion } from './built-in-charts.ts'
+import { describeUnknownChart, loadBuiltInChart } from './built-in-charts.ts'
 
 // The JSON that `render` prints, and `render --batch`, which answers each line of JSON with the objects that
 // Helm would create.
@@ -46,22 +46,22 @@ export function toRenderAnswer(result: RenderValuesResult): RenderAnswer {
 
 /** The fields of a line of `render --batch`. */
 export const renderRequestFields = {
-  chart: chartField,
+  chart: chartVersionSchema,
   /** Overrides `.Chart.Version`. */
-  chartVersion: optionalField(stringField),
-  kubeVersion: fieldWithDefault(stringField, renderDefaults.kubeVersion),
-  values: fieldWithDefault(stringField, ''),
-  release: fieldWithDefault(
-    objectField({
-      name: fieldWithDefault(stringField, renderDefaults.name),
-      namespace: fieldWithDefault(stringField, renderDefaults.namespace),
-      isUpgrade: fieldWithDefault(flagField, false),
+  chartVersion: withDefaultNull(stringSchema),
+  kubeVersion: withDefaultValue(stringSchema, helmTemplateDefaults.kubeVersion),
+  values: withDefaultValue(stringSchema, ''),
+  release: withDefaultValue(
+    createObjectSchema({
+      name: withDefaultValue(stringSchema, helmTemplateDefaults.name),
+      namespace: withDefaultValue(stringSchema, helmTemplateDefaults.namespace),
+      isUpgrade: withDefaultValue(booleanSchema, false),
     }),
     {},
   ),
 }
 
-const renderRequest = objectField(renderRequestFields)
+const renderRequest = createObjectSchema(renderRequestFields)
 
 /**
  * Converts the problem of an invalid line to the error in its answer. Answers have no kind for an internal
@@ -81,15 +81,15 @@ async function answerRequest({
   chartVersion,
   values,
   ...rest
-}: FieldValue<typeof renderRequest>): Promise<RenderAnswer> {
-  const version = await findVersion(chart)
+}: SchemaOutput<typeof renderRequest>): Promise<RenderAnswer> {
+  const version = await loadBuiltInChart(chart)
   if (!version) return { error: { kind: 'schema', message: describeUnknownChart(chart), path: ['chart'] } }
   return toRenderAnswer(
     renderValues(version, {
       ...rest,
       ...(chartVersion !== null && { chartVersion }),
       text: values,
-      codec: nativeCodec,
+      codec: nodeJsEncodings,
     }),
   )
 }

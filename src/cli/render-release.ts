@@ -1,9 +1,9 @@
 import type { ImportedRelease } from '../core/exchange/import/index.ts'
 import { explainTemplateError, removePlaceholders, type RenderedValues, renderValues } from '../core/index.ts'
-import type { InputIo } from './command.ts'
+import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
 import type { LoadedRelease } from './inputs.ts'
-import { acceptImport } from './print-remarks.ts'
+import { reportAndUnwrapImport } from './print-remarks.ts'
 
 // Renders the manifests of the release that a command has loaded from its files and options.
 
@@ -14,7 +14,7 @@ interface RenderingOptions {
    * False if the values may still contain placeholders such as `${NAME}`, which are then removed before
    * rendering. Default: true.
    */
-  readonly isFilled?: boolean
+  readonly arePlaceholdersFilled?: boolean
 }
 
 /**
@@ -22,15 +22,15 @@ interface RenderingOptions {
  * returns null.
  */
 export function renderRelease(
-  io: InputIo,
+  io: ReadingIo,
   loadedRelease: LoadedRelease,
-  { isUpgrade, kubeVersion, isFilled = true }: RenderingOptions,
+  { isUpgrade, kubeVersion, arePlaceholdersFilled = true }: RenderingOptions,
 ): (RenderedValues & Pick<ImportedRelease, 'values'>) | null {
-  const { sources: files, version: chart, release } = loadedRelease
-  const importedRelease = acceptImport(io, files, loadedRelease.imported)
+  const { inputFiles: files, chart, release } = loadedRelease
+  const importedRelease = reportAndUnwrapImport(io, files, loadedRelease.importResult)
   if (!importedRelease) return null
-  const { values, find: findSettingSpan } = importedRelease
-  const valuesToRender = isFilled ? values : removePlaceholders(values)
+  const { values, locateValue: findSettingSpan } = importedRelease
+  const valuesToRender = arePlaceholdersFilled ? values : removePlaceholders(values)
   const result = renderValues(chart, {
     text: valuesToRender,
     release: { ...release, isUpgrade },

@@ -7,9 +7,9 @@ import {
 } from '../core/index.ts'
 import { redact } from '../core/cluster/secrets/index.ts'
 import { runBatch } from './batch.ts'
-import { type ExitCode, type Io, printExact, renderDefaults } from './command.ts'
+import { type ExitCode, type Io, printUnredacted, helmTemplateDefaults } from './command.ts'
 import { UsageError } from './usage-error.ts'
-import { stringifyEscaped } from './print.ts'
+import { toLogSafeJson } from './print.ts'
 import { loadRelease } from './inputs.ts'
 import { valuesOptions, defineOutputOption, describeUnknownFormat, batchOption } from './options/common.ts'
 import { explainedRenderOptions, renderObjects } from './operations/render.ts'
@@ -39,7 +39,7 @@ Exit codes: 0 success, 1 Helm would reject the values, 2 usage error.`
 
 const options = {
   ...explainedRenderOptions,
-  output: { ...defineOutputOption(['yaml', 'json']), invalid: describeUnknownFormat },
+  output: { ...defineOutputOption(['yaml', 'json']), describeInvalidValue: describeUnknownFormat },
   hideSecrets: {
     type: 'flag',
     help: 'replace secrets and the data of Secrets by REPLACE-ME: for a review, not to install',
@@ -67,9 +67,9 @@ async function printManifests(request: OptionValues<typeof options>, io: Io): Pr
   const formatYaml = request.explain
     ? (await import('../core/chart/origins/index.ts')).formatYamlWithOrigins
     : dumpManifests
-  if (output === 'json') await printExact(io, `${stringifyEscaped(result.output, 2)}\n`)
+  if (output === 'json') await printUnredacted(io, `${toLogSafeJson(result.output, 2)}\n`)
   else if (hideSecrets) await io.out(formatYaml(docs.map((manifest) => redactManifest(manifest, io))))
-  else await printExact(io, formatYaml(docs))
+  else await printUnredacted(io, formatYaml(docs))
   return 0
 }
 
@@ -95,14 +95,14 @@ export const valuesCommand = defineCommand({
   details: valuesDetails,
   run: async (request, io) => {
     if (request.file === undefined) throw new UsageError('--file is missing')
-    const loaded = await loadRelease(io, request, renderDefaults)
-    const { kubeVersion } = renderDefaults
-    const result = renderRelease(io, loaded, { isUpgrade: false, kubeVersion, isFilled: false })
+    const loaded = await loadRelease(io, request, helmTemplateDefaults)
+    const { kubeVersion } = helmTemplateDefaults
+    const result = renderRelease(io, loaded, { isUpgrade: false, kubeVersion, arePlaceholdersFilled: false })
     if (!result) return 1
-    const { catalog } = loaded.version
-    await printExact(
+    const { catalog } = loaded.chart
+    await printUnredacted(
       io,
-      loaded.whole(dumpValuesYaml(catalog, minimiseOverrides(catalog.defaults, result.values))),
+      loaded.restoreWholeFile(dumpValuesYaml(catalog, minimiseOverrides(catalog.defaults, result.values))),
     )
     return 0
   },

@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest'
 import { z } from 'zod'
-import { dumpManifests, minors, renderValues } from '../core/index.ts'
+import { dumpManifests, chartMinorsNewestFirst, renderValues } from '../core/index.ts'
 import { loadVersion } from '../core/chart/load-version.ts'
 import { tryRun } from './try-run.fixture.ts'
 
@@ -173,8 +173,10 @@ describe('render --batch', () => {
   })
 
   it('supports every chart version and uses the given chartVersion', async () => {
-    const answers = await ask(minors.map((chart) => ({ id: chart, chart, chartVersion: '0.0.1-mine' })))
-    expect(answers).toEqual(minors.map((chart) => rendered(chart)))
+    const answers = await ask(
+      chartMinorsNewestFirst.map((chart) => ({ id: chart, chart, chartVersion: '0.0.1-mine' })),
+    )
+    expect(answers).toEqual(chartMinorsNewestFirst.map((chart) => rendered(chart)))
     expect(JSON.stringify(answers)).not.toContain('vcluster-0.3')
   })
 

@@ -4,30 +4,30 @@ import {
   type ImportedRelease,
   sortSetOptions,
   parseSetOption,
-  type SetKind,
+  type SetOptionKind,
 } from '../core/exchange/import/index.ts'
 import {
   formatPath,
-  get,
+  getAtPath,
   isObject,
   isPathPrefix,
   type Json,
   type JsonObject,
   type Path,
-  set,
+  setAtPath,
 } from '../core/index.ts'
-import { type InputIo } from './command.ts'
+import { type ReadingIo } from './command.ts'
 import { setOptions } from './options/common.ts'
 import { toFlag, type OptionValues } from './options/table.ts'
 import { UsageError } from './usage-error.ts'
-import { readSource } from './read-input.ts'
+import { readPathOrText } from './read-input.ts'
 
 // Applies Helm's `--set`, `--set-string`, `--set-json`, `--set-file` and `--set-literal` on top of the values
 // files.
 
 type SetOptionName = keyof typeof setOptions
 
-const setKinds: Readonly<Record<SetOptionName, SetKind>> = {
+const setKinds: Readonly<Record<SetOptionName, SetOptionKind>> = {
   set: 'auto',
   setString: 'string',
   setJson: 'json',
@@ -53,32 +53,32 @@ interface NestedValues {
  * file.
  */
 export async function applySetFlags(
-  io: InputIo,
+  io: ReadingIo,
   options: SetOptions,
   files: NestedValues,
 ): Promise<Omit<NestedValues, 'below'>> {
   const { imported, below: vclusterPath, around: wrapperValues } = files
   // The flags name paths in the wrapper chart, so put vCluster's values into it first.
-  const chartValues = set(wrapperValues, vclusterPath, imported.values)
+  const chartValues = setAtPath(wrapperValues, vclusterPath, imported.values)
   const changed = await applySetOptions(io, chartValues, options)
   if (changed.paths.length === 0) return files
-  const vclusterValues = get(changed.values, vclusterPath)
+  const vclusterValues = getAtPath(changed.values, vclusterPath)
   const values = isObject(vclusterValues ?? null) ? (vclusterValues as JsonObject) : {}
   const isSet = (path: Path): boolean =>
     changed.paths.some((changedPath) => isPathPrefix(changedPath, [...vclusterPath, ...path]))
   const place = { file: '--set', startLine: 1, startColumn: 1, endLine: 1, endColumn: 1 }
   return {
-    around: set(changed.values, vclusterPath, {}),
+    around: setAtPath(changed.values, vclusterPath, {}),
     imported: {
       ...imported,
       values,
       ...(await findFittingCharts(values)),
       // The values no longer match the text of any file.
-      text: null,
-      origin: null,
+      valuesFileText: null,
+      valuesOrigin: null,
       // `find` gives the position of a value, and `written` its spelling in the file.
-      find: (path) => (isSet(path) ? { ...place, depth: path.length } : imported.find(path)),
-      written: (path, value) => (isSet(path) ? null : imported.written(path, value)),
+      locateValue: (path) => (isSet(path) ? { ...place, depth: path.length } : imported.locateValue(path)),
+      findSpelling: (path, value) => (isSet(path) ? null : imported.findSpelling(path, value)),
     },
   }
 }
@@ -92,7 +92,7 @@ interface SetValues {
 /**
  * Applies the options to the merged values of all files, in Helm's order. @throws UsageError where Helm fails
  */
-async function applySetOptions(io: InputIo, values: JsonObject, options: SetOptions): Promise<SetValues> {
+async function applySetOptions(io: ReadingIo, values: JsonObject, options: SetOptions): Promise<SetValues> {
   const passedOptions = setOptionNames.flatMap((name) =>
     (options[name] ?? []).map((text) => ({ name, kind: setKinds[name], text })),
   )
@@ -101,12 +101,12 @@ async function applySetOptions(io: InputIo, values: JsonObject, options: SetOpti
   for (const { name, kind, text } of sortSetOptions(passedOptions)) {
     const reject = (reason: string): UsageError =>
       new UsageError(`${toFlag(name)} ${JSON.stringify(text)}: ${reason}`)
-    const { assignments, problem } = parseSetOption(text, kind)
-    if (problem !== null) throw reject(problem)
-    for (const { steps, value } of assignments) {
-      const path = steps.map(String)
+    const { assignments, syntaxError } = parseSetOption(text, kind)
+    if (syntaxError !== null) throw reject(syntaxError)
+    for (const { pathSegments, value } of assignments) {
+      const path = pathSegments.map(String)
       const next = applySetAssignment(changed, {
-        steps,
+        pathSegments,
         value: kind === 'file' ? await readValueFiles(io, value) : value,
       })
       if (!next) throw reject(`${formatPath(path.slice(0, -1))} is not a map or list`)
@@ -119,7 +119,7 @@ async function applySetOptions(io: InputIo, values: JsonObject, options: SetOpti
 }
 
 /** Reads the file that `--set-file` names, or each file if it names a list. */
-const readValueFiles = async (io: InputIo, name: Json): Promise<Json> =>
+const readValueFiles = async (io: ReadingIo, name: Json): Promise<Json> =>
   Array.isArray(name)
     ? Promise.all((name as readonly Json[]).map((item) => readValueFiles(io, item)))
-    : (await readSource(io, name as string)).text
+    : (await readPathOrText(io, name as string)).text

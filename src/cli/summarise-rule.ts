@@ -11,7 +11,7 @@ import {
   dumpValuesYaml,
 } from '../core/index.ts'
 import { loadVersion } from '../core/chart/load-version.ts'
-import { createNodeEnvironment } from './command.ts'
+import { createCliEnvironment } from './command.ts'
 import { describeRuleVersions, type DocumentedRule } from './documented-rules.ts'
 import type { Config } from '../core/config.ts'
 
@@ -44,12 +44,12 @@ export const summariseRule = memoizePerObject(runExamples)
 async function runExamples(rule: DocumentedRule): Promise<RuleSummary> {
   const rulesToRun = rules.filter(({ id }) => id === rule.id)
   // Without a date, so that every build has the same result.
-  const { today: _, ...environment } = createNodeEnvironment()
+  const { today: _, ...environment } = createCliEnvironment()
   const findingsByExample = await Promise.all(
     rule.examples.bad.map(async (example) => {
       const config = { ...buildExampleConfig(rule, example), confirmedChecks: allUnsureAnswerIds }
       const version = await loadVersion(config.chart, config.cluster.previous?.chart)
-      return version ? derive(config, version, { ...environment, only: rulesToRun }).findings : []
+      return version ? derive(config, version, { ...environment, rulesToRun }).findings : []
     }),
   )
   const findings = findingsByExample.flat().filter((finding) => finding.rule === rule.id)

@@ -1,13 +1,13 @@
 import { basename, dirname, isAbsolute, join, relative, resolve } from 'node:path'
 import { type Finding, createYamlLocator, type Path } from '../core/index.ts'
 import { readTeamFile, type Team, buildTeamCheck } from '../core/checks/team/index.ts'
-import { type InputIo, type Io, createNodeEnvironment } from './command.ts'
+import { type ReadingIo, type Io, createCliEnvironment } from './command.ts'
 import { type HostOptions, teamFileName } from './options/common.ts'
 import { toFlag, toOptionName } from './options/table.ts'
 import { UsageError } from './usage-error.ts'
-import { formatColumns, sanitiseLogText } from './print.ts'
-import type { Input } from './read-input.ts'
-import { readSource, getInputName } from './read-input.ts'
+import { formatColumns, toLogSafeText } from './print.ts'
+import type { PathOrText } from './read-input.ts'
+import { readPathOrText, getInputName } from './read-input.ts'
 
 // A team can keep its own rules and its default options in one YAML file, which applies to all folders below
 // it. This module finds that file, and completes the options of a command with it.
@@ -27,20 +27,20 @@ export interface TeamFile {
  * @throws UsageError if it is not valid
  */
 export async function loadTeamFile(
-  io: InputIo,
-  { config }: { readonly config?: Input | undefined },
-  file: Input | undefined,
+  io: ReadingIo,
+  { config }: { readonly config?: PathOrText | undefined },
+  file: PathOrText | undefined,
 ): Promise<TeamFile | null> {
   const input = config ?? (await findNearestTeamFile(io, getInputName(file ?? '-')))
   if (input === null) return null
-  const { name, text } = await readSource(io, input)
+  const { name, text } = await readPathOrText(io, input)
   const parsed = readTeamFile(text)
   if (parsed.ok) return { name, text, team: parsed.team }
   const messages = parsed.problems.map(({ message, line, column }) => `${name}:${line}:${column}: ${message}`)
   throw new UsageError(`${messages.join('\n')}\nNothing was checked.`)
 }
 
-async function findNearestTeamFile(io: InputIo, file: string): Promise<string | null> {
+async function findNearestTeamFile(io: ReadingIo, file: string): Promise<string | null> {
   const { folder } = io
   if (folder === undefined || !io.readFile) return null
   let currentFolder = file === '-' ? folder : dirname(resolve(folder, file))
@@ -53,7 +53,7 @@ async function findNearestTeamFile(io: InputIo, file: string): Promise<string | 
   }
 }
 
-async function fileExists(io: InputIo, name: string): Promise<boolean> {
+async function fileExists(io: ReadingIo, name: string): Promise<boolean> {
   try {
     await io.readFile?.(name)
     return true
@@ -68,7 +68,7 @@ async function fileExists(io: InputIo, name: string): Promise<boolean> {
  */
 export const applyTeamRules = (findings: readonly Finding[], team: Team | null): readonly Finding[] =>
   team && findings.length > 0
-    ? buildTeamCheck(team).applyToFindings(findings, '', createNodeEnvironment().today ?? '').findings
+    ? buildTeamCheck(team).applyToFindings(findings, '', createCliEnvironment().today ?? '').findings
     : findings
 
 /** The options that the team's file can set, each with the path of its setting in that file. */
@@ -185,5 +185,5 @@ export async function printConfig(
       formatLocation(['rules', String(index)]),
     ]),
   ]
-  await io.out(sanitiseLogText(formatColumns(rows)))
+  await io.out(toLogSafeText(formatColumns(rows)))
 }

@@ -33,7 +33,7 @@ const terminal: Io = {
   },
   writeFile: async (...args) => (await import('./system/save-file.ts')).saveFile(...args),
   folder: process.cwd(),
-  filesBelow: async (folder) => (await import('./system/walk-folder.ts')).walkFolder(folder),
+  listFilesRecursively: async (folder) => (await import('./system/walk-folder.ts')).walkFolder(folder),
   readChart: async (path) => (await import('./system/open-chart.ts')).readChartFiles(path),
   runProgram: async (...args) => (await import('./system/run-program.ts')).runProgram(...args),
   currentContext: async () => (await import('./system/current-context.ts')).readCurrentContext(),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { renderDefaults } from './command.ts'
+import { helmTemplateDefaults } from './command.ts'
 import { loadRelease } from './inputs.ts'
 import { loadTeamFile } from './team-file.ts'
 
@@ -11,9 +11,9 @@ test('texts need no files, and notes go to the function', async () => {
   const loaded = await loadRelease(
     { err: (text) => notes.push(text) },
     { file, chart: '0.37.1' },
-    renderDefaults,
+    helmTemplateDefaults,
   )
-  expect(loaded.imported).toMatchObject({ ok: true, values: { telemetry: { enabled: false } } })
+  expect(loaded.importResult).toMatchObject({ ok: true, values: { telemetry: { enabled: false } } })
   expect(notes).toEqual([expect.stringContaining('We have not seen chart 0.37.1')])
   const config = { name: 'team', text: 'title: Ours' }
   expect(await loadTeamFile(io, { config }, file[0])).toMatchObject({ team: { title: 'Ours' } })
@@ -27,5 +27,5 @@ test.each([
   [{ file: ['-'] }, 'only texts'],
   [{ setFile: ['a=package.json'] }, 'only texts'],
 ])('%j does not reach the disk', async (input, message) => {
-  await expect(loadRelease(io, input, renderDefaults)).rejects.toThrow(message)
+  await expect(loadRelease(io, input, helmTemplateDefaults)).rejects.toThrow(message)
 })

@@ -27,10 +27,12 @@ export async function tryRun(
       name in files
         ? Promise.resolve(bytes(name))
         : Promise.reject(new Error(`ENOENT: no such file or directory, open '${name}'`)),
-    filesBelow: (folder) => {
+    listFilesRecursively: (folder) => {
       const found = Object.keys(files).filter((name) => name.startsWith(`${folder}/`))
       return Promise.resolve(
-        found.length > 0 ? found.map((name) => ({ name, read: async () => bytes(name) })) : null,
+        found.length > 0
+          ? found.map((name) => ({ name, readerOrUnreadReason: async () => bytes(name) }))
+          : null,
       )
     },
     writeFile: () => Promise.reject(new Error('EROFS: read-only file system')),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { apply } from './apply.ts'
-import { noPresetStart, type Config } from './config.ts'
+import { emptyStartingPoint, type Config } from './config.ts'
 
 const config: Config = {
   chart: '0.36',
@@ -21,7 +21,7 @@ const config: Config = {
   mutes: {},
   confirmedChecks: [],
   aside: [],
-  start: noPresetStart,
+  start: emptyStartingPoint,
 }
 
 describe('a patch', () => {

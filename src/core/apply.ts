@@ -1,7 +1,7 @@
-import type { Config, Edit, Patch, ValuesStart } from './config.ts'
+import type { Config, Edit, ConfigPatch, AppliedStartingPoint } from './config.ts'
 import type { JsonObject } from './text/json.ts'
 import { isNameAssumed, renameToMatchSelectors } from './cluster/assumptions/assume.ts'
-import { equals, type PathChange, set, unset } from './text/values/tree.ts'
+import { isSameJson, type PathChange, setAtPath, unsetAtPath } from './text/values/tree.ts'
 
 // `applyPatch` is the only way to change a `Config`. Every edit of the user, every fix and every starting
 // point is a `Patch` that goes through it.
@@ -27,7 +27,7 @@ const configFields = [
  * fields are replaced. Unchanged fields keep their identity, and `config` itself is returned if nothing
  * changes, so callers can compare with `===`.
  */
-export function apply(config: Config, patch: Patch): Config {
+export function apply(config: Config, patch: ConfigPatch): Config {
   const overrides = patchOverrides(config.overrides, patch)
   const {
     host: hostFacts = config.host,
@@ -43,9 +43,9 @@ export function apply(config: Config, patch: Patch): Config {
     overrides,
     text,
     invalidText,
-    mutes: replaceUnlessSame(config.mutes, patch.mutes, equals),
+    mutes: replaceUnlessSame(config.mutes, patch.mutes, isSameJson),
     confirmedChecks: replaceUnlessSame(config.confirmedChecks, patch.confirmedChecks, (a, b) =>
-      equals([...a], [...b]),
+      isSameJson([...a], [...b]),
     ),
     start: replaceUnlessSame(config.start, patch.start, isSameStartingPoint),
     // These are the answers that the user has switched away from.
@@ -61,18 +61,18 @@ export function apply(config: Config, patch: Patch): Config {
  * Returns the edit that gives `path` the value `after`, or removes it if that is undefined. It takes an entry
  * of a `diff`.
  */
-export const toEdit = ({ path, after }: Pick<PathChange, 'path' | 'after'>): Edit =>
+export const toSetOrUnsetEdit = ({ path, after }: Pick<PathChange, 'path' | 'after'>): Edit =>
   after === undefined ? { op: 'unset', path } : { op: 'set', path, value: after }
 
-export function applyEdit(overrides: JsonObject, edit: Edit): JsonObject {
-  return edit.op === 'set' ? set(overrides, edit.path, edit.value) : unset(overrides, edit.path)
+export function applyEditToValues(overrides: JsonObject, edit: Edit): JsonObject {
+  return edit.op === 'set' ? setAtPath(overrides, edit.path, edit.value) : unsetAtPath(overrides, edit.path)
 }
 
 /** Returns the overrides after the patch, or `overrides` itself if their content stays the same. */
-function patchOverrides(overrides: JsonObject, patch: Patch): JsonObject {
-  let patchedOverrides = replaceUnlessSame(overrides, patch.overrides, equals)
-  for (const edit of patch.edits ?? []) patchedOverrides = applyEdit(patchedOverrides, edit)
-  return equals(patchedOverrides, overrides) ? overrides : patchedOverrides
+function patchOverrides(overrides: JsonObject, patch: ConfigPatch): JsonObject {
+  let patchedOverrides = replaceUnlessSame(overrides, patch.overrides, isSameJson)
+  for (const edit of patch.edits ?? []) patchedOverrides = applyEditToValues(patchedOverrides, edit)
+  return isSameJson(patchedOverrides, overrides) ? overrides : patchedOverrides
 }
 
 /** As long as the user has not named the release, its name follows the label selectors in the values. */
@@ -101,12 +101,12 @@ function replaceUnlessSame<Value>(
   return newValue && !isSame(newValue, oldValue) ? newValue : oldValue
 }
 
-function isSameStartingPoint(a: ValuesStart, b: ValuesStart): boolean {
+function isSameStartingPoint(a: AppliedStartingPoint, b: AppliedStartingPoint): boolean {
   return (
     a.presetId === b.presetId &&
     a.text === b.text &&
     a.isGiven === b.isGiven &&
-    equals([...a.presetOptions], [...b.presetOptions])
+    isSameJson([...a.presetOptions], [...b.presetOptions])
   )
 }
 

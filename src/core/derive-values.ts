@@ -1,6 +1,6 @@
 import type { Catalog } from './chart/catalog/catalog.ts'
 import type { HelmRejection } from './chart/catalog/validate.ts'
-import type { Changes } from './cluster/changes/effects.ts'
+import type { ChangeAnalysis } from './cluster/changes/effects.ts'
 import type { Manifest } from './chart/render/chart.ts'
 import type { AnsweredCheck, HostCheck } from './checks/host-checks.ts'
 import type { Config } from './config.ts'
@@ -13,38 +13,38 @@ import type { AcceptedFinding } from './checks/team/team-check.ts'
 import { memoizeRecent } from './text/keep-last.ts'
 import { coalesceValues, minimiseOverrides } from './text/values/coalesce.ts'
 
-/** Everything that the page and the command line show for a config. `evaluateConfig` computes it. */
-export interface View {
+/** Everything that the page and the command line show for a config. `derive` computes it. */
+export interface DerivedView {
   /** The chart defaults and the overrides, merged as Helm does it. */
   readonly effective: JsonObject
   /** The overrides without those that equal a default: the content of the values file. */
-  readonly minimal: JsonObject
+  readonly minimalOverrides: JsonObject
   readonly valuesYaml: string
   readonly findings: readonly Finding[]
   /** The findings of the rules that the user has muted in the page. */
-  readonly muted: readonly Finding[]
+  readonly mutedFindings: readonly Finding[]
   /** Findings accepted by comments in the values file, or by the team. */
-  readonly accepted: readonly AcceptedFinding[]
+  readonly acceptedFindings: readonly AcceptedFinding[]
   /** Empty if the chart rejects the values. */
   readonly manifests: readonly Manifest[]
   /** The reasons why Helm would refuse to render the values. */
-  readonly rejections: readonly HelmRejection[]
+  readonly helmRejections: readonly HelmRejection[]
   /** The requirements on the host cluster that the user has to check, including those already confirmed. */
-  readonly checks: readonly HostCheck[]
+  readonly manualHostChecks: readonly HostCheck[]
   /** All requirements on the host cluster, each with whether the host cluster is known to meet it. */
-  readonly answers: readonly AnsweredCheck[]
+  readonly hostCheckResults: readonly AnsweredCheck[]
   /** Questions about unknown facts, which replace the findings that depend on them. */
-  readonly questions: readonly OpenQuestion[]
+  readonly openQuestions: readonly OpenQuestion[]
   /** The findings about features that need a licence, as long as nobody has said whether there is one. */
-  readonly unlicensed: readonly Finding[]
+  readonly licenceFindings: readonly Finding[]
   /**
    * Values that only the user knows and that are still missing. The values file has a comment in their place.
    */
-  readonly openValues: readonly ValueToFill[]
+  readonly valuesToFill: readonly ValueToFill[]
   /** Effects on the running virtual cluster; null if there is none, or its chart is not loaded yet. */
-  readonly changes: Changes | null
+  readonly runningChanges: ChangeAnalysis | null
   /** Pods that no node of the host cluster can run; null if all of them run, as far as it is known. */
-  readonly shortage: Shortage | null
+  readonly nodeShortage: Shortage | null
 }
 
 /**
@@ -55,28 +55,28 @@ const cachedMergeCount = 4
 
 const mergeWithDefaults = memoizeRecent((defaults: JsonObject, overrides: JsonObject) => {
   const minimalOverrides = minimiseOverrides(defaults, overrides)
-  return { effective: coalesceValues(defaults, minimalOverrides), minimal: minimalOverrides }
+  return { effective: coalesceValues(defaults, minimalOverrides), minimalOverrides }
 }, cachedMergeCount)
 
 /**
  * Computes only the effective values and the minimal overrides, and leaves the other fields empty. It needs
  * no templates or rules, so the form can be shown before they are loaded.
  */
-export function derivePartialView(config: Config, catalog: Catalog): View {
+export function deriveValuesOnly(config: Config, catalog: Catalog): DerivedView {
   return {
     ...mergeWithDefaults(catalog.defaults, config.overrides),
     valuesYaml: '',
     findings: [],
-    muted: [],
-    accepted: [],
+    mutedFindings: [],
+    acceptedFindings: [],
     manifests: [],
-    rejections: [],
-    checks: [],
-    answers: [],
-    questions: [],
-    unlicensed: [],
-    openValues: [],
-    changes: null,
-    shortage: null,
+    helmRejections: [],
+    manualHostChecks: [],
+    hostCheckResults: [],
+    openQuestions: [],
+    licenceFindings: [],
+    valuesToFill: [],
+    runningChanges: null,
+    nodeShortage: null,
   }
 }

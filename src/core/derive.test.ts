@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest'
 import { apply } from './apply.ts'
-import { type Patch, defaultConfig } from './config.ts'
+import { type ConfigPatch, defaultConfig } from './config.ts'
 import { derive, deriveIncrementally, type LoadedChart } from './derive.ts'
 import { loadVersion } from './chart/load-version.ts'
 import { buildTypedTextPatch } from './revise-text.ts'
@@ -17,9 +17,9 @@ const start = apply(defaultConfig, {
   overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } } },
   text: '# ours\ncontrolPlane:\n  statefulSet:\n    highAvailability:\n      replicas: 3\n',
 })
-const typed = (text: string): Patch => buildTypedTextPatch(start, text, start.text)
+const typed = (text: string): ConfigPatch => buildTypedTextPatch(start, text, start.text)
 
-const patches: readonly (readonly [what: string, patch: Patch])[] = [
+const patches: readonly (readonly [what: string, patch: ConfigPatch])[] = [
   ['nothing', {}],
   ['a comment', typed(`${start.text}# more\n`)],
   [

@@ -1,4 +1,4 @@
-import { isEffectUnknown } from './cluster/secrets/left-out.ts'
+import { isChangeImpactUnknown } from './cluster/secrets/left-out.ts'
 import { listHostChecks, isOpenCheck, lacksClusterRole } from './checks/host-checks.ts'
 import { listMirroredImages } from './cluster/topology/images.ts'
 import type { Config } from './config.ts'
@@ -6,7 +6,7 @@ import { findNodeShortage } from './cluster/failures/shortage.ts'
 import { newestKnownKubeMinor, validateObjects } from './checks/kubernetes/validate.ts'
 import { buildValuesFileText } from './exchange/values-file/file-text.ts'
 import { findValuesToFill, markAsMissing } from './checks/values-to-fill.ts'
-import { derivePartialView, type View } from './derive-values.ts'
+import { deriveValuesOnly, type DerivedView } from './derive-values.ts'
 import {
   mergeConfigValues,
   renderConfig,
@@ -24,8 +24,8 @@ import { mergeWarningsByCause } from './checks/engine/same-cause.ts'
 import { missingNodesRuleId } from './cluster/assumptions/node-plan.ts'
 import { formatMirrorCommands } from './exchange/installers/shared/own-registry.ts'
 import type { TeamCheck } from './checks/team/team-check.ts'
-import type { Prerequisites } from './cluster/needs/prerequisites.ts'
-import { equals } from './text/values/tree.ts'
+import type { InstallContributions } from './cluster/needs/prerequisites.ts'
+import { isSameJson } from './text/values/tree.ts'
 import { dumpValuesYaml } from './text/values/write-yaml.ts'
 
 export { buildExampleConfig } from './checks/engine/example-config.ts'
@@ -38,27 +38,27 @@ export { type DefectWarning, findTriggeredDefects } from './chart/facts/defects.
 // Computes everything that the page and the command line show for a config. It merges the values, renders the
 // chart, runs the rules, and lists what the host cluster must provide.
 
-/** What an evaluation needs to know besides the config and the chart. */
-export interface DeriveEnvironment extends RuleEnvironment {
+/** What `derive` needs to know besides the config and the chart. */
+export interface DeriveOptions extends RuleEnvironment {
   /** By default, all built-in rules run. */
-  readonly only?: readonly Rule[]
+  readonly rulesToRun?: readonly Rule[]
   /** A team's own rules, and the findings that it has accepted. */
   readonly team?: TeamCheck | undefined
   /**
    * What the wizard's set-ups (features that take several settings, such as a proxy) require of the host
    * cluster.
    */
-  readonly setUps?: readonly Prerequisites[] | undefined
+  readonly setUps?: readonly InstallContributions[] | undefined
 }
 
-interface LastEvaluation {
+interface LastResult {
   readonly config: Config
-  readonly view: View
+  readonly view: DerivedView
 }
 
 type RulesInput = ReturnType<typeof buildRuleInput>
 
-/** If one of these fields changes, the whole config has to be evaluated again. */
+/** If one of these fields changes, everything has to be derived again. */
 const fieldsAffectingResults = [
   'chart',
   'release',
@@ -79,15 +79,15 @@ const rulesPerWarmUpStep = 3
 export function derive(
   config: Config,
   loadedChart: LoadedChart,
-  { team, setUps, only: rulesToRun = rules, ...environment }: DeriveEnvironment = {},
-): View {
-  const renderedConfig = renderConfig(config, loadedChart, environment.codec)
-  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = renderedConfig
+  { team, setUps, rulesToRun = rules, ...environment }: DeriveOptions = {},
+): DerivedView {
+  const renderedConfig = renderConfig(config, loadedChart, environment.fastEncodings)
+  const { catalog, minimalOverrides, effectiveValues } = renderedConfig
   const manifests = getManifests(renderedConfig)
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
   const valuesToFill = findValuesToFill(effectiveValues, valuesYaml)
 
-  const environmentWithFile = { ...environment, file: environment.file ?? valuesYaml }
+  const environmentWithFile = { ...environment, valuesFileText: environment.valuesFileText ?? valuesYaml }
   const ruleInput = buildRuleInput(config, loadedChart, environmentWithFile, renderedConfig)
   const allRules = team ? [...rulesToRun, ...team.rules] : rulesToRun
   const allFindings = markAsMissing(runRules(ruleInput, allRules), valuesToFill)
@@ -100,25 +100,25 @@ export function derive(
     ? findNodeShortage(config, { manifests, effective: effectiveValues })
     : null
   const hostCheckResults = hasHostCluster ? checkHostCluster(config, renderedConfig, ruleInput, setUps) : []
-  const renderFailure = ruleInput.rendering?.rejection
+  const renderFailure = ruleInput.renderedChart?.rejection
   return {
     effective: effectiveValues,
-    minimal: minimalOverrides,
+    minimalOverrides,
     valuesYaml,
     findings: nodeShortage?.isAccepted
       ? findingGroups.activeFindings.filter(({ rule }) => rule !== missingNodesRuleId)
       : findingGroups.activeFindings,
-    muted: findingGroups.mutedFindings,
-    accepted: teamVerdict?.accepted ?? [],
+    mutedFindings: findingGroups.mutedFindings,
+    acceptedFindings: teamVerdict?.accepted ?? [],
     manifests,
-    rejections: renderFailure ? [renderFailure] : renderedConfig.rejections,
-    checks: hostCheckResults.filter(isOpenCheck),
-    answers: hostCheckResults,
-    questions: findingGroups.openQuestions,
-    unlicensed: findingGroups.licenceFindings,
-    openValues: valuesToFill,
-    changes: ruleInput.changes ?? null,
-    shortage: nodeShortage,
+    helmRejections: renderFailure ? [renderFailure] : renderedConfig.rejections,
+    manualHostChecks: hostCheckResults.filter(isOpenCheck),
+    hostCheckResults,
+    openQuestions: findingGroups.openQuestions,
+    licenceFindings: findingGroups.licenceFindings,
+    valuesToFill,
+    runningChanges: ruleInput.changes ?? null,
+    nodeShortage,
   }
 }
 
@@ -132,10 +132,10 @@ function groupFindings(
   { cluster }: RulesInput,
   environment: RuleEnvironment,
 ) {
-  const reportedFindings = environment.isPage ? mergeWarningsByCause(findings) : findings
+  const reportedFindings = environment.isInWebPage ? mergeWarningsByCause(findings) : findings
   const mutedRuleIds = Object.keys(config.mutes)
   const isMuted = (finding: Finding): boolean => {
-    const canBeMuted = finding.isBinding !== true
+    const canBeMuted = finding.isEnforcedByTeam !== true
     return canBeMuted && mutedRuleIds.some((id) => doesRuleIdMatchFinding(id, finding))
   }
   const unmutedFindings = reportedFindings.filter((finding) => !isMuted(finding))
@@ -148,7 +148,7 @@ function groupFindings(
     activeFindings,
     openQuestions,
     mutedFindings: reportedFindings.filter(isMuted),
-    licenceFindings: unmutedFindings.filter((finding) => finding.fact === 'licence'),
+    licenceFindings: unmutedFindings.filter((finding) => finding.missingFact === 'licence'),
   }
 }
 
@@ -156,15 +156,15 @@ function groupFindings(
 function checkHostCluster(
   config: Config,
   renderedConfig: RenderedConfig,
-  { cluster, renderObjects = () => [] }: RulesInput,
-  setUps: DeriveEnvironment['setUps'],
-): View['answers'] {
-  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = renderedConfig
+  { cluster, renderObjectsForOverrides = () => [] }: RulesInput,
+  setUps: DeriveOptions['setUps'],
+): DerivedView['hostCheckResults'] {
+  const { catalog, minimalOverrides, effectiveValues } = renderedConfig
   const manifests = getManifests(renderedConfig)
   const images = listMirroredImages({ values: effectiveValues, catalog, cluster, manifests })
   const isClusterRoleMissing = lacksClusterRole(
     { effective: effectiveValues, overrides: minimalOverrides },
-    renderObjects,
+    renderObjectsForOverrides,
   )
   return listHostChecks(
     config,
@@ -173,74 +173,74 @@ function checkHostCluster(
   )
 }
 
-function getManifests({ result: renderResult }: RenderedConfig): View['manifests'] {
+function getManifests({ renderResult }: RenderedConfig): DerivedView['manifests'] {
   return renderResult?.ok ? renderResult.manifests : []
 }
 
 /**
- * Renders only the manifests, which takes a fraction of the time of `evaluateConfig`. Returns none if the
+ * Renders only the manifests, which takes a fraction of the time of `derive`. Returns none if the
  * chart rejects the values.
  */
-export function deriveManifests(config: Config, loadedChart: LoadedChart): View['manifests'] {
+export function deriveManifests(config: Config, loadedChart: LoadedChart): DerivedView['manifests'] {
   return getManifests(renderConfig(config, loadedChart))
 }
 
 /**
- * Works like `evaluateConfig`, but reuses the last result. If the config differs only in its text (a typed
+ * Works like `derive`, but reuses the last result. If the config differs only in its text (a typed
  * comment, or text that cannot be parsed for the moment), only the values file is computed again.
  */
 export function deriveIncrementally(
-  last: LastEvaluation | null,
+  last: LastResult | null,
   config: Config,
   loadedChart: LoadedChart,
-  options: DeriveEnvironment = {},
-): View {
-  if (!last || needsFullEvaluation(last, config, options)) return derive(config, loadedChart, options)
-  const valuesYaml = buildValuesFileText(config, loadedChart.catalog, last.view.minimal)
+  options: DeriveOptions = {},
+): DerivedView {
+  if (!last || needsFullDerive(last, config, options)) return derive(config, loadedChart, options)
+  const valuesYaml = buildValuesFileText(config, loadedChart.catalog, last.view.minimalOverrides)
   if (valuesYaml === last.view.valuesYaml) return last.view
 
   // A "TO FILL IN" comment causes a finding, so adding or removing one changes more than the file.
   const pathsToFill = findValuesToFill(last.view.effective, valuesYaml).map(({ path }) => path)
-  const lastPathsToFill = last.view.openValues.map(({ path }) => path)
-  if (!equals(pathsToFill, lastPathsToFill)) return derive(config, loadedChart, options)
+  const lastPathsToFill = last.view.valuesToFill.map(({ path }) => path)
+  if (!isSameJson(pathsToFill, lastPathsToFill)) return derive(config, loadedChart, options)
   return { ...last.view, valuesYaml }
 }
 
-function needsFullEvaluation(last: LastEvaluation, config: Config, options: DeriveEnvironment): boolean {
+function needsFullDerive(last: LastResult, config: Config, options: DeriveOptions): boolean {
   if (fieldsAffectingResults.some((field) => last.config[field] !== config[field])) return true
   if (last.config.text === config.text) return false
   const canCommentsAcceptFindings = options.team !== undefined
   if (canCommentsAcceptFindings) return true
   // A shared link can omit values, and comments mark their places. As long as values are omitted, the effect
   // on a running virtual cluster is unknown.
-  const hadOmittedValues = last.view.changes?.isUnknown === true
-  return hadOmittedValues || isEffectUnknown(config)
+  const hadOmittedValues = last.view.runningChanges?.hasMissingValues === true
+  return hadOmittedValues || isChangeImpactUnknown(config)
 }
 
 /**
  * Updates only the values and their file, as a quick first response to an edit. Everything else is taken from
  * the last result.
  */
-export function deriveOptimistic(lastResult: View, config: Config, loadedChart: LoadedChart): View {
-  const {
-    catalog,
-    minimal: minimalOverrides,
-    effective: effectiveValues,
-  } = mergeConfigValues(config, loadedChart)
+export function deriveWithLastFindings(
+  lastResult: DerivedView,
+  config: Config,
+  loadedChart: LoadedChart,
+): DerivedView {
+  const { catalog, minimalOverrides, effectiveValues } = mergeConfigValues(config, loadedChart)
   const valuesYaml = buildValuesFileText(config, catalog, minimalOverrides)
-  return { ...lastResult, minimal: minimalOverrides, effective: effectiveValues, valuesYaml }
+  return { ...lastResult, minimalOverrides, effective: effectiveValues, valuesYaml }
 }
 
 /**
- * Runs the parts of `evaluateConfig` one by one, pauses after each, and discards the results. JavaScript
+ * Runs the parts of `derive` one by one, pauses after each, and discards the results. JavaScript
  * engines compile a function on its first call. Doing that in short, separate tasks keeps a slow phone
- * responsive, and makes the first real evaluation as fast as later ones.
+ * responsive, and makes the first real call as fast as later ones.
  */
-export function* warmUp(config: Config, loadedChart: LoadedChart): Generator<undefined> {
+export function* warmUpDerive(config: Config, loadedChart: LoadedChart): Generator<undefined> {
   const renderedConfig = yield* warmUpRendering(config, loadedChart)
   yield* warmUpRules(config, loadedChart, renderedConfig)
 
-  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = renderedConfig
+  const { catalog, minimalOverrides, effectiveValues } = renderedConfig
   dumpValuesYaml(catalog, minimalOverrides)
   yield
   buildValuesFileText(config, catalog, minimalOverrides)
@@ -251,7 +251,7 @@ export function* warmUp(config: Config, loadedChart: LoadedChart): Generator<und
   const noMirrorCommands = ''
   listHostChecks(config, { manifests, effective: effectiveValues, lacksClusterRole: false }, noMirrorCommands)
   yield
-  derive(config, loadedChart, { only: [] })
+  derive(config, loadedChart, { rulesToRun: [] })
   yield
 }
 
@@ -259,14 +259,14 @@ function* warmUpRendering(
   config: Config,
   { catalog, chart }: LoadedChart,
 ): Generator<undefined, RenderedConfig> {
-  const { minimal: minimalOverrides, effective: effectiveValues } = derivePartialView(config, catalog)
+  const { minimalOverrides, effective: effectiveValues } = deriveValuesOnly(config, catalog)
   yield
-  yield* chart.warmUp(buildRenderInput(config, effectiveValues))
-  const rejections = chart.rejections(effectiveValues)
+  yield* chart.warmUpInSteps(buildRenderInput(config, effectiveValues))
+  const rejections = chart.validate(effectiveValues)
   yield
   const renderResult = chart.render(buildRenderInput(config, effectiveValues))
   yield
-  return { catalog, minimal: minimalOverrides, effective: effectiveValues, rejections, result: renderResult }
+  return { catalog, minimalOverrides, effectiveValues, rejections, renderResult }
 }
 
 function* warmUpRules(
@@ -276,7 +276,7 @@ function* warmUpRules(
 ): Generator<undefined> {
   const defaultEnvironment: RuleEnvironment = {}
   const ruleInput = buildRuleInput(toNewInstallation(config), loadedChart, defaultEnvironment, renderedConfig)
-  for (const object of ruleInput.rendering?.objects ?? []) {
+  for (const object of ruleInput.renderedChart?.objects ?? []) {
     validateObjects([object], newestKnownKubeMinor)
     yield
   }

@@ -8,7 +8,7 @@ import { callFaults, commandFaults } from './text/shell/call-faults.fixture.ts'
 import { joinScriptParts } from './text/shell/script.ts'
 import { runCommands } from './text/shell/run-commands.setup.ts'
 import { targetInput, targets } from './exchange/installers/shared/target-input.fixture.ts'
-import { chooseValuesDelivery, buildInstallSteps, buildTargetValues } from './exchange/installers/index.ts'
+import { chooseValuesDelivery, buildInstallSteps, buildDownloadValues } from './exchange/installers/index.ts'
 import { sampleOf } from '../testing/test-depth.setup.ts'
 
 // The commands of runbooks and plans are checked where they run: runbook.shell.test.ts and plan-runs.test.ts.
@@ -32,9 +32,9 @@ test.each(sampleOf(configurations, 3, 1))(
   async (_, overrides) => {
     for (const isUpgrade of [false, true]) {
       const input = await targetInput({ overrides, release: { isUpgrade } })
-      const { checks } = input.view
+      const { manualHostChecks } = input.view
       const commands = targets.flatMap((target) => {
-        const result = target.files(input)
+        const result = target.buildFiles(input)
         if (!result.ok) throw new Error(result.message)
         expect(result.notes.flatMap(commandFaults)).toEqual([])
         const scripts = result.files.filter(({ language }) => language === 'shell')
@@ -51,10 +51,10 @@ test.each(sampleOf(configurations, 3, 1))(
           ...(target.valuesSource
             ? buildInstallSteps(target, {
                 ...installation,
-                delivery: chooseValuesDelivery(target.valuesSource, buildTargetValues(input), false),
+                delivery: chooseValuesDelivery(target.valuesSource, buildDownloadValues(input), false),
               }).map(({ script }) => joinScriptParts(script))
             : []),
-          ...checks.flatMap(({ help }) => (help && help.kind !== 'manifest' ? [help.text] : [])),
+          ...manualHostChecks.flatMap(({ help }) => (help && help.kind !== 'manifest' ? [help.text] : [])),
         ]
       })
       expect(pasted(commands)).toEqual([])

@@ -8,7 +8,7 @@ import type { JsonObject } from './text/json.ts'
 import { minimiseOverrides } from './text/values/coalesce.ts'
 import { parseValuesDocument } from './text/values/read-document.ts'
 import { applyFirstChanges } from './text/values/patch-text.ts'
-import { reviseText } from './revise-text.ts'
+import { writeOverridesIntoText } from './revise-text.ts'
 import { readValues } from './text/values/yaml.ts'
 
 const defaults = { flag: false, size: 1, deep: { a: 1, b: { c: 'x' } }, list: [1], gone: 'x' }
@@ -38,7 +38,7 @@ test.each<readonly [name: string, before: string, target: JsonObject, after: str
   ['what the chart does not know is exact', 'x:\n  k: 1\n  z: 2\n', { x: { k: 1 } }, 'x:\n  k: 1\n'],
   ['what the chart does not know may be empty', 'x:\n  k: 1\n', { x: {} }, 'x: {}\n'],
   ['an unreadable text stays', 'x: [\n', { flag: true }, 'x: [\n'],
-])('%s', (_, before, target, after) => expect(reviseText(before, target, defaults)).toBe(after))
+])('%s', (_, before, target, after) => expect(writeOverridesIntoText(before, target, defaults)).toBe(after))
 
 const folder = join(import.meta.dirname, './chart/corpus/cases')
 const texts = readdirSync(folder).flatMap((file) =>
@@ -67,9 +67,9 @@ test('recorded values can be changed to the settings of others', () =>
       const chart = catalog?.defaults ?? {}
       const values = valuesOf(text)
       const target = applyFirstChanges(values, valuesOf(other), changes)
-      const revised = reviseText(text, target, chart)
+      const revised = writeOverridesIntoText(text, target, chart)
       expect(minimiseOverrides(chart, valuesOf(revised))).toEqual(minimiseOverrides(chart, target))
-      expect(reviseText(revised, target, chart)).toBe(revised)
+      expect(writeOverridesIntoText(revised, target, chart)).toBe(revised)
       expect(commentsOf(revised)).toEqual(commentsOf(text))
     }),
     { numRuns: 200 },
@@ -77,7 +77,7 @@ test('recorded values can be changed to the settings of others', () =>
 
 test('a corrected key keeps its comment and its place', () => {
   const text = 'a:\n  # lead\n  leaseDuratoin: 60 # why\n  b: 1\n'
-  expect(reviseText(text, { a: { leaseDuration: 60, b: 1 } }, {})).toBe(
+  expect(writeOverridesIntoText(text, { a: { leaseDuration: 60, b: 1 } }, {})).toBe(
     'a:\n  # lead\n  leaseDuration: 60 # why\n  b: 1\n',
   )
 })

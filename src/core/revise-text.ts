@@ -1,10 +1,10 @@
-import { applyEdit, toEdit } from './apply.ts'
-import type { Config, Patch } from './config.ts'
-import { put, type JsonObject, isObject, type Json } from './text/json.ts'
+import { applyEditToValues, toSetOrUnsetEdit } from './apply.ts'
+import type { Config, ConfigPatch } from './config.ts'
+import { setOwnProperty, type JsonObject, isObject, type Json } from './text/json.ts'
 import { minimiseOverrides } from './text/values/coalesce.ts'
 import { patchValuesText } from './text/values/patch-text.ts'
 import { parseValuesDocumentCached } from './text/values/read-document.ts'
-import { get, equals, diffValues } from './text/values/tree.ts'
+import { getAtPath, isSameJson, diffValues } from './text/values/tree.ts'
 import { readValues } from './text/values/yaml.ts'
 
 // Keeps the text in the values editor and the overrides of a config in step. It writes changed overrides into
@@ -23,10 +23,14 @@ interface KeyValues {
  * cannot be parsed.
  * @param chartDefaults if given, keys that repeat one of these defaults stay in the text, but none are added
  */
-export function reviseText(text: string, overrides: JsonObject, chartDefaults: JsonObject = {}): string {
+export function writeOverridesIntoText(
+  text: string,
+  overrides: JsonObject,
+  chartDefaults: JsonObject = {},
+): string {
   const document = parseValuesDocumentCached(text)
   if (!document) return text
-  const hasSameEffect = equals(
+  const hasSameEffect = isSameJson(
     minimiseOverrides(chartDefaults, document.values),
     minimiseOverrides(chartDefaults, overrides),
   )
@@ -47,14 +51,14 @@ function chooseSectionContent(
   for (const [key, inText] of Object.entries(valuesInText)) {
     const value = chooseKeyValue({
       inText,
-      inOverrides: get(overrides, [key]),
-      inDefaults: get(defaults, [key]),
+      inOverrides: getAtPath(overrides, [key]),
+      inDefaults: getAtPath(defaults, [key]),
     })
-    if (value !== undefined) put(content, key, value)
+    if (value !== undefined) setOwnProperty(content, key, value)
   }
   for (const [key, value] of Object.entries(minimiseOverrides(defaults, overrides))) {
     const isNewKey = !Object.hasOwn(valuesInText, key)
-    if (isNewKey) put(content, key, value)
+    if (isNewKey) setOwnProperty(content, key, value)
   }
   return content
 }
@@ -73,7 +77,7 @@ function chooseKeyValue({ inText, inOverrides, inDefaults }: KeyValues): Json | 
 
   if (inOverrides === undefined) {
     // In Helm, a null deletes the default, so it never merely repeats it.
-    const repeatsDefault = inText !== null && equals(inText, inDefaults)
+    const repeatsDefault = inText !== null && isSameJson(inText, inDefaults)
     return repeatsDefault ? inText : undefined
   }
 
@@ -94,7 +98,7 @@ function isEmpty(map: JsonObject): boolean {
  * Invalid text is stored next to the last valid text. When it is valid again, it is merged with the edits
  * made in the form in the meantime, and the typed text wins conflicts.
  */
-export function buildTypedTextPatch(config: Config, typedText: string, shownText: string): Patch {
+export function buildTypedTextPatch(config: Config, typedText: string, shownText: string): ConfigPatch {
   // `writeOverridesIntoText` gets the same text next, and finds it in this parser's cache.
   const typedDocument = parseValuesDocumentCached(typedText)
   const wasInvalid = config.invalidText !== null
@@ -114,7 +118,7 @@ function mergeTextChanges(config: Config, typedValues: JsonObject): JsonObject {
   if (!lastValidFile.ok) return typedValues
   let overrides = config.overrides
   for (const difference of diffValues(lastValidFile.values, typedValues)) {
-    overrides = applyEdit(overrides, toEdit(difference))
+    overrides = applyEditToValues(overrides, toSetOrUnsetEdit(difference))
   }
   return overrides
 }

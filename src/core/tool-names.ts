@@ -4,13 +4,13 @@ import names from './tool-names.json' with { type: 'json' }
 // Their code (exchange/installers) loads on demand, but the first page and the rules need these traits at
 // once, so `npm run generate:tools` copies them into a JSON file.
 
-export type ToolId = keyof typeof names
+export type InstallerId = keyof typeof names
 
 /**
  * An installer's "own object" describes the release to it, such as Flux's HelmRelease or Argo CD's
  * Application.
  */
-export interface ToolNames {
+export interface InstallerTraits {
   readonly title: string
   /** The usual namespace of the installer's own object, if it is not that of the release. */
   readonly objectNamespace?: string
@@ -46,20 +46,20 @@ interface FleetSupport {
   readonly needsRepository?: boolean
 }
 
-export const toolNames: Readonly<Record<ToolId, ToolNames & FleetSupport>> = names
+export const installerTraitsById: Readonly<Record<InstallerId, InstallerTraits & FleetSupport>> = names
 
 /** The installer that we assume if neither the user nor a file names one. */
-export const defaultToolId: ToolId = 'helm'
+export const defaultInstallerId: InstallerId = 'helm'
 
-export const toolIds = Object.keys(names) as readonly ToolId[]
+export const installerIds = Object.keys(names) as readonly InstallerId[]
 
-export const isToolId = (text: unknown): text is ToolId => toolIds.some((id) => id === text)
+export const isInstallerId = (text: unknown): text is InstallerId => installerIds.some((id) => id === text)
 
 /**
  * The file name for an object, such as `shop.yaml`. Naming files after their object lets several virtual
  * clusters share a folder. Anything but letters, digits, `_`, `.` and `-` becomes a hyphen.
  */
-export const toObjectFileName = ({ name }: { readonly name: string }): string =>
+export const toYamlFileName = ({ name }: { readonly name: string }): string =>
   `${name.replaceAll(/[^\w.-]+/g, '-') || 'vcluster'}.yaml`
 
 /**
@@ -67,7 +67,7 @@ export const toObjectFileName = ({ name }: { readonly name: string }): string =>
  * has no such file.
  */
 export const getInstallerFileName = (installer: {
-  readonly tool: ToolId
+  readonly tool: InstallerId
   readonly name: string
 }): string | null =>
-  toolNames[installer.tool].mainFile?.replace('NAME.yaml', toObjectFileName(installer)) ?? null
+  installerTraitsById[installer.tool].mainFile?.replace('NAME.yaml', toYamlFileName(installer)) ?? null

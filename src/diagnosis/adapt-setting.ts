@@ -1,7 +1,7 @@
 import type { JsonObject } from '../core/text/json.ts'
-import { get, splitDottedPath } from '../core/text/values/tree.ts'
-import { type LifetimeLookup, settingPathPattern } from './setting.ts'
-import type { Role } from './symptoms/symptom.ts'
+import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
+import { type SettingVersionsLookup, settingPathPattern } from './setting.ts'
+import type { VclusterRole } from './symptoms/symptom.ts'
 
 // The explanation of a symptom names settings of the control plane, but the object at fault may be another
 // component. This file adapts the settings to it: for an etcd pod, `controlPlane.statefulSet.resources`
@@ -10,7 +10,7 @@ import type { Role } from './symptoms/symptom.ts'
 const etcdPrefix = 'controlPlane.backingStore.etcd.deploy.statefulSet.'
 const controlPlanePrefix = 'controlPlane.statefulSet.'
 
-export const replicaSettings = {
+export const replicaCountPaths = {
   'control-plane': splitDottedPath(`${controlPlanePrefix}highAvailability.replicas`),
   etcd: splitDottedPath(`${etcdPrefix}highAvailability.replicas`),
 }
@@ -30,9 +30,9 @@ const optionalSectionPattern = /^(?:policies\.\w+|controlPlane\.backingStore\.et
  */
 export function adaptSettingPath(
   path: string,
-  component: Role,
+  component: VclusterRole,
   hasEmbeddedEtcd: boolean,
-  findSettingVersions: LifetimeLookup,
+  findSettingVersions: SettingVersionsLookup,
 ): string | null {
   if (component === 'workload' && path.startsWith('controlPlane.'))
     return workloadSettingPattern.test(path) ? path : null
@@ -50,7 +50,7 @@ function adaptToEmbeddedEtcd(path: string): string {
   return path.replace(etcdPrefix, controlPlanePrefix)
 }
 
-function adaptToDeployedEtcd(path: string, findSettingVersions: LifetimeLookup): string | null {
+function adaptToDeployedEtcd(path: string, findSettingVersions: SettingVersionsLookup): string | null {
   const isKnownSetting = (dottedPath: string): boolean =>
     Boolean(findSettingVersions(splitDottedPath(dottedPath)))
   const etcdPath = path.replace(controlPlanePrefix, etcdPrefix)
@@ -61,14 +61,17 @@ function adaptToDeployedEtcd(path: string, findSettingVersions: LifetimeLookup):
 /**
  * Checks whether a setting is in a section with `enabled: false`, so that the chart creates no object for it.
  */
-export function isSwitchedOff(path: string, effectiveValues: JsonObject | null): boolean {
+export function isInDisabledSection(path: string, effectiveValues: JsonObject | null): boolean {
   const section = optionalSectionPattern.exec(path)?.[0]
   if (section === undefined || effectiveValues === null) return false
-  return get(effectiveValues, splitDottedPath(`${section}.enabled`)) === false
+  return getAtPath(effectiveValues, splitDottedPath(`${section}.enabled`)) === false
 }
 
 /** If the control plane is at fault, drops the settings of etcd from a list that has settings of both. */
-export function preferControlPlane(paths: readonly string[], component: Role): readonly string[] {
+export function preferControlPlaneSettings(
+  paths: readonly string[],
+  component: VclusterRole,
+): readonly string[] {
   const shouldDropEtcd =
     component === 'control-plane' && paths.some((path) => path.startsWith(controlPlanePrefix))
   return shouldDropEtcd ? paths.filter((path) => !path.startsWith(etcdPrefix)) : paths
@@ -81,7 +84,10 @@ export function adaptSettingPathsInText(text: string, adaptPath: (path: string) 
 }
 
 /** Checks whether a text names a setting that does not apply to the component at fault. */
-export function hasForeignPath(text: string, adaptPath: (path: string) => string | null): boolean {
+export function mentionsInapplicableSetting(
+  text: string,
+  adaptPath: (path: string) => string | null,
+): boolean {
   const mentionedPaths = text.match(settingPathPattern) ?? []
   return mentionedPaths.some((path) => adaptPath(path) === null)
 }

@@ -1,27 +1,32 @@
 import { t, translate } from '../i18n/index.ts'
 import type { Change } from '../core/text/shell/changes.ts'
 import type { Cause, RepairStep } from './symptoms/symptom.ts'
-import { get, splitDottedPath } from '../core/text/values/tree.ts'
-import type { DiagnosisCase } from './case.ts'
+import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
+import type { ProblemInvestigation } from './case.ts'
 import { isAboutVcluster, assumesVcluster } from './vcluster-assumptions.ts'
 import { meetsSettingConditions } from './causes/conditions.ts'
 import { adaptCommand, classifyCommandTemplate, type CommandContext } from './command-context.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
 import type { LikelyCause } from './causes/likely-causes.ts'
 import { type FileFacts, adaptConditionsToObject } from './causes/refute.ts'
-import { type CommandNames, fillNamePlaceholders, fillNamesInPattern, resolveCommandNames } from './names.ts'
+import {
+  type PlaceholderValues,
+  fillNamePlaceholders,
+  fillPlaceholdersInPattern,
+  resolvePlaceholderValues,
+} from './names.ts'
 import { type FailedNode, findFailedNode, isMemberMissing, buildWhatIfStep } from './node-failure.ts'
 import { listAnswerNotes } from './notes.ts'
-import { describeSetting, type Setting } from './setting.ts'
+import { buildSettingAtFault, type SettingAtFault } from './setting.ts'
 import { isOutputOfVirtualCluster, type DiagnosedCluster } from './target-cluster.ts'
 import { buildRepairSteps, type PrintedRepairStep } from './steps.ts'
 import { isEarlierStage } from './symptoms/stages.ts'
-import { validateCommandWord } from './command-words.ts'
+import { keepIfValidWord } from './command-words.ts'
 import {
   adaptSettingPathsInText,
-  preferControlPlane,
-  isSwitchedOff,
-  hasForeignPath,
+  preferControlPlaneSettings,
+  isInDisabledSection,
+  mentionsInapplicableSetting,
 } from './adapt-setting.ts'
 
 // Turns a cause from the symptom tables into the answer that the user sees: it fills in the names from the
@@ -29,8 +34,8 @@ import {
 // cause is proven.
 //
 // The "subject" is the object that the error is about, and the `target` is its virtual cluster. A cause's
-// `when` and `likelyIf` are conditions on the values, and its `proof` is a pattern for the text. Symptoms
-// before the stage `consequence` can be the root cause.
+// `when` and `supportingValues` are conditions on the values, and its `proof` is a pattern for the text.
+// Symptoms before the stage `consequence` can be the root cause.
 
 /** A possible cause, with everything that is needed to confirm and repair it. */
 export interface CauseAnswer {
@@ -48,7 +53,7 @@ export interface CauseAnswer {
    * is one.
    */
   readonly condition: AnswerCondition | null
-  readonly setting: Setting | null
+  readonly setting: SettingAtFault | null
   /**
    * The rule whose finding has a fix for the values. Null while a member is missing, because a fix would
    * restart the others.
@@ -77,8 +82,8 @@ export interface AnswerCondition {
   readonly includesCheck: boolean
 }
 
-function isProvenByValues({ when = [], likelyIf = [] }: Cause, facts: FileFacts): boolean {
-  const conditions = adaptConditionsToObject([...when, ...likelyIf], facts)
+function isProvenByValues({ requiredValues = [], supportingValues = [] }: Cause, facts: FileFacts): boolean {
+  const conditions = adaptConditionsToObject([...requiredValues, ...supportingValues], facts)
   return conditions.length > 0 && facts.values !== null && meetsSettingConditions(conditions, facts.values)
 }
 
@@ -86,24 +91,32 @@ function isProvenByValues({ when = [], likelyIf = [] }: Cause, facts: FileFacts)
  * Checks whether any Kubernetes cluster could have written the message, and nothing in the text or the values
  * ties it to a virtual one.
  */
-function couldBeAnyCluster(cause: Cause, { details, target }: DiagnosisCase, facts: FileFacts): boolean {
-  const { problem, isOurs } = details
+function couldBeAnyCluster(
+  cause: Cause,
+  { problemDetails, diagnosedCluster }: ProblemInvestigation,
+  facts: FileFacts,
+): boolean {
+  const { problem, involvesVirtualCluster } = problemDetails
   const hasNoOwner = problem.subject.role === 'unknown' || problem.subject.role === 'coredns'
-  const isGeneral = problem.symptom.isGeneral === true && hasNoOwner && !isOurs && target.cluster === null
+  const isGeneral =
+    problem.symptom.occursInAnyCluster === true &&
+    hasNoOwner &&
+    !involvesVirtualCluster &&
+    diagnosedCluster.cluster === null
   return isGeneral && !isProvenByValues(cause, facts)
 }
 
 /** Builds the answer for one possible cause of a problem. */
 export function buildCauseAnswer(
   { cause, index, isShown }: LikelyCause,
-  diagnosisCase: DiagnosisCase,
+  diagnosisCase: ProblemInvestigation,
   facts: FileFacts,
 ): CauseAnswer {
-  const { question, context, details, target } = diagnosisCase
-  const { values } = question
-  const { problem } = details
+  const { input, parsedOutput, problemDetails, diagnosedCluster } = diagnosisCase
+  const { values } = input
+  const { problem } = problemDetails
   const { symptom, subject } = problem
-  const { cluster } = target
+  const { cluster } = diagnosedCluster
 
   // 1. Decide how much the text proves, and so whether commands may change something.
   const isAnyCluster = couldBeAnyCluster(cause, diagnosisCase, facts)
@@ -113,10 +126,13 @@ export function buildCauseAnswer(
   const mayChange = !isAnyCluster && isCauseProven(cause, names, diagnosisCase, facts)
 
   // 2. While a member of a highly available cluster is down, a change of the values would restart the others.
-  const lacksMember = cluster !== null && isMemberMissing(context.evidence, cluster, values)
+  const lacksMember = cluster !== null && isMemberMissing(parsedOutput.evidence, cluster, values)
   const isNodeFault =
-    symptom.id === 'node-not-ready' && cluster !== null && !target.isConflict && !context.deploymentMode
-  const failedNode = isNodeFault ? findFailedNode(context.evidence, cluster, values) : null
+    symptom.id === 'node-not-ready' &&
+    cluster !== null &&
+    !diagnosedCluster.isConflict &&
+    !parsedOutput.deploymentMode
+  const failedNode = isNodeFault ? findFailedNode(parsedOutput.evidence, cluster, values) : null
 
   // 3. Adapt the texts and steps of the cause to this cluster.
   const localise = (text: string): string =>
@@ -124,11 +140,11 @@ export function buildCauseAnswer(
   const condition = isAssumed ? buildCondition(cause, localise) : null
   const commandContext = buildCommandContext(names, mayChange, diagnosisCase)
   const applicableSteps = (cause.steps ?? []).filter(
-    ({ text }) => subject.role !== 'workload' || !hasForeignPath(text, facts.adaptPath),
+    ({ text }) => subject.role !== 'workload' || !mentionsInapplicableSetting(text, facts.adaptPath),
   )
-  const { steps, isWithheld } = selectAllowedSteps(applicableSteps, mayChange, target)
+  const { steps, isWithheld } = selectAllowedSteps(applicableSteps, mayChange, diagnosedCluster)
   const titleLacksName = subject.name === undefined && /\$(?:POD|MEMBER)\b/.test(cause.title)
-  const editsWhileMemberMissing = lacksMember && steps.some(({ edits = false }) => edits)
+  const editsWhileMemberMissing = lacksMember && steps.some(({ changesValues = false }) => changesValues)
   function buildSteps(): readonly PrintedRepairStep[] {
     if (failedNode !== null) return [buildWhatIfStep(failedNode, commandContext.files)]
     const qualifiedSteps = isAssumed && !condition ? steps.map(prefixWithVclusterCondition) : steps
@@ -140,18 +156,18 @@ export function buildCauseAnswer(
 
   return {
     id: `${symptom.id}/${index}`,
-    title: condition?.includesTitle || titleLacksName ? localise(symptom.means) : localise(cause.title),
+    title: condition?.includesTitle || titleLacksName ? localise(symptom.meaning) : localise(cause.title),
     isShown,
     isAssumed,
     condition,
     setting,
-    rule: failedNode !== null || lacksMember ? null : (cause.rule ?? null),
+    rule: failedNode !== null || lacksMember ? null : (cause.lintRuleId ?? null),
     check: {
-      command: adaptCommand(cause.check, commandContext).text,
-      expected: cause.expected === undefined ? null : localise(cause.expected),
+      command: adaptCommand(cause.checkCommand, commandContext).text,
+      expected: cause.outputIfConfirmed === undefined ? null : localise(cause.outputIfConfirmed),
     },
     never: [
-      ...(cause.never === undefined ? [] : [localise(cause.never)]),
+      ...(cause.warningText === undefined ? [] : [localise(cause.warningText)]),
       ...(failedNode !== null || editsWhileMemberMissing
         ? [
             t`Do not change other values while a member is missing: the change would restart the remaining ones.`,
@@ -159,7 +175,12 @@ export function buildCauseAnswer(
         : []),
     ],
     steps: buildSteps(),
-    notes: listAnswerNotes(cause, { isAssumed, isWithheld }, names, diagnosisCase),
+    notes: listAnswerNotes(
+      cause,
+      { isVirtualClusterAssumed: isAssumed, hasWithheldRepairSteps: isWithheld },
+      names,
+      diagnosisCase,
+    ),
     failedNode,
   }
 }
@@ -170,48 +191,54 @@ export function buildCauseAnswer(
  */
 function findCauseSetting(
   cause: Cause,
-  diagnosisCase: DiagnosisCase,
+  diagnosisCase: ProblemInvestigation,
   { values, effective, adaptPath }: FileFacts,
-): Setting | null {
-  const { settings = [], when = [], likelyIf = [] } = cause
-  const { details, target, facts } = diagnosisCase
-  if (target.isOther) return null
-  const candidatePaths = [...settings, ...[...when, ...likelyIf].map(([path]) => path)]
-  const paths = preferControlPlane(candidatePaths, details.problem.subject.role)
+): SettingAtFault | null {
+  const { relatedSettings = [], requiredValues = [], supportingValues = [] } = cause
+  const { problemDetails, diagnosedCluster, referenceData } = diagnosisCase
+  if (diagnosedCluster.isOther) return null
+  const candidatePaths = [
+    ...relatedSettings,
+    ...[...requiredValues, ...supportingValues].map(([path]) => path),
+  ]
+  const paths = preferControlPlaneSettings(candidatePaths, problemDetails.problem.subject.role)
     .flatMap((path) => adaptPath(path) ?? [])
-    .filter((path) => !isSwitchedOff(path, effective))
+    .filter((path) => !isInDisabledSection(path, effective))
     .map((path) => splitDottedPath(path))
   const path =
-    paths.find((candidate) => values && get(values, candidate) !== undefined) ??
-    details.setting ??
-    (settings.length > 0 ? paths[0] : undefined)
-  return path ? describeSetting(path, values, facts.lifetimeOf) : null
+    paths.find((candidate) => values && getAtPath(values, candidate) !== undefined) ??
+    problemDetails.settingPath ??
+    (relatedSettings.length > 0 ? paths[0] : undefined)
+  return path ? buildSettingAtFault(path, values, referenceData.findSettingVersions) : null
 }
 
 function collectCommandNames(
-  setting: Setting | null,
+  setting: SettingAtFault | null,
   isAnyCluster: boolean,
-  diagnosisCase: DiagnosisCase,
-): CommandNames {
-  const { question, context, details, target } = diagnosisCase
-  const { problem, lookup } = details
+  diagnosisCase: ProblemInvestigation,
+): PlaceholderValues {
+  const { input, parsedOutput, problemDetails, diagnosedCluster } = diagnosisCase
+  const { problem, failedDnsLookup } = problemDetails
   const { subject, symptom } = problem
-  const isSeenInside = isOutputOfVirtualCluster(target) && !isEarlierStage(symptom.stage, 'consequence')
-  const dockerName = context.deploymentMode === 'docker' ? findDockerClusterName(context.evidence) : null
-  return resolveCommandNames({
+  const isSeenInside =
+    isOutputOfVirtualCluster(diagnosedCluster) && !isEarlierStage(symptom.precedenceGroup, 'consequence')
+  const dockerName =
+    parsedOutput.deploymentMode === 'docker' ? findDockerClusterName(parsedOutput.evidence) : null
+  return resolvePlaceholderValues({
     subject,
-    cluster: target.cluster ?? (dockerName === null ? null : { name: dockerName, namespace: undefined }),
-    namespace: (isSeenInside ? subject.inside : undefined) ?? target.namespace,
-    line: context.evidence.lines[problem.line] ?? '',
+    cluster:
+      diagnosedCluster.cluster ?? (dockerName === null ? null : { name: dockerName, namespace: undefined }),
+    namespace: (isSeenInside ? subject.virtualNamespace : undefined) ?? diagnosedCluster.namespace,
+    errorLine: parsedOutput.evidence.faultCandidateLines[problem.lineIndex] ?? '',
     // The version of another cluster would be wrong.
-    evidence: context.clusters.size > 1 ? undefined : context.evidence,
-    values: question.values,
-    chartVersion: question.chartVersion,
-    setting: details.setting?.join('.'),
-    value: setting?.value ?? null,
-    host: lookup?.host,
-    isUnproven: isAnyCluster,
-    isEmbedded: target.isEmbedded,
+    evidence: parsedOutput.knownClusters.size > 1 ? undefined : parsedOutput.evidence,
+    values: input.values,
+    chartVersion: input.chartVersion,
+    setting: problemDetails.settingPath?.join('.'),
+    settingValue: setting?.value ?? null,
+    unresolvedHostname: failedDnsLookup?.hostname,
+    isUnrelatedToVcluster: isAnyCluster,
+    hasEmbeddedEtcd: diagnosedCluster.isEmbedded,
   })
 }
 
@@ -221,46 +248,48 @@ function collectCommandNames(
  */
 function isCauseProven(
   cause: Cause,
-  names: CommandNames,
-  { details, target }: DiagnosisCase,
+  names: PlaceholderValues,
+  { problemDetails, diagnosedCluster }: ProblemInvestigation,
   facts: FileFacts,
 ): boolean {
-  const { isNamed, isConflict, isOther } = target
-  const { problem, text } = details
-  if (!isNamed || isConflict || isOther || !isEarlierStage(problem.symptom.stage, 'consequence')) return false
+  const { isNamed, isConflict, isOther } = diagnosedCluster
+  const { problem, nearbyText } = problemDetails
+  if (!isNamed || isConflict || isOther || !isEarlierStage(problem.symptom.precedenceGroup, 'consequence'))
+    return false
   return (
-    cause.proof === undefined ||
-    fillNamesInPattern(cause.proof, names).test(text) ||
+    cause.patternRequiredForChanges === undefined ||
+    fillPlaceholdersInPattern(cause.patternRequiredForChanges, names).test(nearbyText) ||
     isProvenByValues(cause, facts)
   )
 }
 
 function buildCommandContext(
-  names: CommandNames,
+  names: PlaceholderValues,
   mayChange: boolean,
-  diagnosisCase: DiagnosisCase,
+  diagnosisCase: ProblemInvestigation,
 ): CommandContext {
-  const { question, details, target, context } = diagnosisCase
-  const { installer, isEmbedded, context: kubeContext, cluster, namespace } = target
-  const [file = 'vcluster.yaml', ...laterFiles] = question.files ?? []
+  const { input, problemDetails, diagnosedCluster, parsedOutput } = diagnosisCase
+  const { installer, isEmbedded, context: kubeContext, cluster, namespace } = diagnosedCluster
+  const [file = 'vcluster.yaml', ...laterFiles] = input.files ?? []
   const isForHost =
-    isOutputOfVirtualCluster(target) && isEarlierStage(details.problem.symptom.stage, 'consequence')
+    isOutputOfVirtualCluster(diagnosedCluster) &&
+    isEarlierStage(problemDetails.problem.symptom.precedenceGroup, 'consequence')
   const hostContext = isForHost ? undefined : kubeContext
   return {
     installer,
-    isInstallerKnown: Boolean(question.installer),
-    deploymentMode: context.deploymentMode,
+    isInstallerKnown: Boolean(input.installer),
+    deploymentMode: parsedOutput.deploymentMode,
     files: [file, ...laterFiles],
     names,
     isEmbedded,
     context: hostContext,
     mayChange,
     sectionOf: (id) => {
-      if (!cluster || namespace === undefined || context.deploymentMode) return []
-      const runbook = question.runbookFor?.(
+      if (!cluster || namespace === undefined || parsedOutput.deploymentMode) return []
+      const runbook = input.runbookFor?.(
         { name: cluster.name, namespace },
         installer,
-        validateCommandWord('context', hostContext),
+        keepIfValidWord('context', hostContext),
       )
       return runbook?.sections.find((section) => section.id === id)?.blocks ?? []
     },
@@ -278,8 +307,8 @@ function selectAllowedSteps(
 ): { readonly steps: readonly RepairStep[]; readonly isWithheld: boolean } {
   const mayConnect = isNamed && !isConflict && !isOther
   const allowedChanges: readonly Change[] = mayConnect ? ['nothing', 'machine'] : ['nothing']
-  const isHarmless = ({ commands = [], members }: RepairStep): boolean =>
-    members === undefined &&
+  const isHarmless = ({ commands = [], etcdMemberProcedure }: RepairStep): boolean =>
+    etcdMemberProcedure === undefined &&
     commands.every((command) => allowedChanges.includes(classifyCommandTemplate(command)))
   const firstUnsafeIndex = mayChange ? -1 : steps.findIndex((step) => !isHarmless(step))
   return firstUnsafeIndex < 0
@@ -297,11 +326,11 @@ const prefixWithVclusterCondition = (step: RepairStep): RepairStep =>
  * prefix its steps.
  */
 function buildCondition(
-  { title, of: ownerRoles, check, expected = '' }: Cause,
+  { title, appliesToRoles: ownerRoles, checkCommand, outputIfConfirmed = '' }: Cause,
   localise: (text: string) => string,
 ): AnswerCondition | null {
   const includesTitle = assumesVcluster(title) || (ownerRoles !== undefined && !ownerRoles.includes('other'))
-  const includesCheck = /\$VC\b/.test(check) || assumesVcluster(`${check} ${expected}`)
+  const includesCheck = /\$VC\b/.test(checkCommand) || assumesVcluster(`${checkCommand} ${outputIfConfirmed}`)
   const lead = t`Only if this belongs to a virtual cluster:`
   return includesTitle || includesCheck
     ? { text: includesTitle ? `${lead} ${localise(title)}` : lead, includesTitle, includesCheck }

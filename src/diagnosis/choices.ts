@@ -1,7 +1,7 @@
 import { translate } from '../i18n/index.ts'
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { fillCommandTemplate } from './command-context.ts'
-import { resolveCommandNames } from './names.ts'
+import { resolvePlaceholderValues } from './names.ts'
 import type { DiagnosisInput } from './question.ts'
 import { describeReleaseTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
@@ -172,8 +172,8 @@ export function listSymptomChoices(
   { name, namespace }: NonNullable<DiagnosisInput['release']> = {},
   deploymentMode: DeploymentMode | null = null,
 ): readonly SymptomChoice[] {
-  const names = resolveCommandNames({
-    subject: { kind: '', role: 'unknown', isTenant: false },
+  const names = resolvePlaceholderValues({
+    subject: { kind: '', role: 'unknown', isInsideVirtualCluster: false },
     cluster: name === undefined ? null : { name, namespace },
     namespace,
   })

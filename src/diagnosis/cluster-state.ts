@@ -1,6 +1,6 @@
 import { t } from '../i18n/index.ts'
 import { type OwnedObject, listObjectsWithOwners } from './evidence/owned-objects.ts'
-import type { DiagnosisContext } from './causes/problems.ts'
+import type { OutputWithClusters } from './causes/problems.ts'
 
 // Summarises which pods, nodes and releases in the pasted output are ready, in lines such as "Control plane
 // of lab: 1 of 1 ready".
@@ -41,8 +41,11 @@ function chooseGroup({ object, role, cluster }: OwnedObject): Pick<Group, 'kind'
  * Returns one line for each group. Single pods, releases and lists of virtual clusters appear only if
  * something is wrong with them, or with `includesHealthy`.
  */
-export function summariseClusterState(context: DiagnosisContext, includesHealthy = false): readonly string[] {
-  const objects = listObjectsWithOwners(context.evidence, context.clusters).filter(
+export function summariseClusterState(
+  context: OutputWithClusters,
+  includesHealthy = false,
+): readonly string[] {
+  const objects = listObjectsWithOwners(context.evidence, context.knownClusters).filter(
     ({ object }) => summarisedKinds.test(object.kind) && object.isReady !== undefined,
   )
   const downNodes = new Set(
@@ -52,11 +55,11 @@ export function summariseClusterState(context: DiagnosisContext, includesHealthy
   for (const ownedObject of objects) {
     const { object } = ownedObject
     const { kind, name } = chooseGroup(ownedObject)
-    const key = JSON.stringify([kind, name, object.context])
+    const key = JSON.stringify([kind, name, object.kubeContext])
     const group = groups.get(key) ?? {
       kind,
       name,
-      context: object.context,
+      context: object.kubeContext,
       ready: new Set(),
       down: new Set(),
     }

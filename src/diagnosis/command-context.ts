@@ -1,22 +1,27 @@
-import type { Installer } from '../core/config.ts'
+import type { InstallerDetails } from '../core/config.ts'
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { findHelmRecordNamespace } from '../core/exchange/installers/tools.ts'
 import type { RunbookBlock } from '../core/operate/runbook/runbook.ts'
-import { command, type Command, innerCommand, type Option } from '../core/text/shell/command.ts'
-import { fillNamePlaceholders, type CommandNames } from './names.ts'
+import {
+  buildShellCommand,
+  type PrintedCommand,
+  commandAfterDoubleDash,
+  type ShellOption,
+} from '../core/text/shell/command.ts'
+import { fillNamePlaceholders, type PlaceholderValues } from './names.ts'
 import { generalizeCommandTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import type { Change } from '../core/text/shell/changes.ts'
 import { wrapRawShellText } from '../core/text/shell/compose.ts'
 import { type EtcdAccess, etcdctl, getDefaultEtcdAccess } from '../core/operate/runbook/stores/etcd-access.ts'
-import { validateCommandWord } from './command-words.ts'
+import { keepIfValidWord } from './command-words.ts'
 
 // The symptom tables contain command templates, such as `kubectl logs $POD --namespace=$NS`. This file turns
 // them into real commands for the user's installation.
 
 /** Everything needed to adapt the commands of a diagnosis to the user's installation. */
 export interface CommandContext {
-  readonly installer: Installer
+  readonly installer: InstallerDetails
   /**
    * The installer comes from the user's file or a command-line option, and is not only inferred from the
    * pasted output.
@@ -26,7 +31,7 @@ export interface CommandContext {
   readonly deploymentMode?: DeploymentMode | null
   /** The names of the values files. */
   readonly files: readonly [string, ...string[]]
-  readonly names: CommandNames
+  readonly names: PlaceholderValues
   /** etcd runs within the pods of the control plane, which have no etcdctl. */
   readonly isEmbedded: boolean
   /**
@@ -48,7 +53,7 @@ const splitShellWords = (text: string): readonly string[] =>
   (text.match(/(?:'[^']*'|[^\s'])+/g) ?? []).map((word) => word.replaceAll("'", ''))
 
 /** Parses `--name` or `--name=value` as an option, and any other word as an argument. */
-function parseWord(word: string, fillIn: (word: string) => string): string | Option {
+function parseWord(word: string, fillIn: (word: string) => string): string | ShellOption {
   const [, name, value] = /^(--?[\w-]+)(?:=(.*))?$/s.exec(word) ?? []
   if (name === undefined) return fillIn(word)
   return value === undefined ? [name] : [name, fillIn(value)]
@@ -68,18 +73,18 @@ const contextOptionByProgram: Readonly<Record<string, string>> = {
 function parseCommand(
   text: string,
   fillIn: (word: string) => string,
-  ...options: readonly Option[]
-): Command {
+  ...options: readonly ShellOption[]
+): PrintedCommand {
   const [program = '', ...words] = splitShellWords(text)
   // The words after `--` are a command that runs elsewhere, such as in a pod.
   const separatorIndex = words.includes('--') ? words.indexOf('--') : words.length
   const outerParts = words.slice(0, separatorIndex).map((word) => parseWord(word, fillIn))
   const innerParts = words.slice(separatorIndex + 1).map((word) => parseWord(word, fillIn))
-  return command(
+  return buildShellCommand(
     program,
     ...outerParts,
     ...options,
-    ...(innerParts.length > 0 ? [innerCommand(...innerParts)] : []),
+    ...(innerParts.length > 0 ? [commandAfterDoubleDash(...innerParts)] : []),
   )
 }
 
@@ -88,18 +93,24 @@ function parseCommand(
  * pseudo-command that only reads the log.
  */
 export function classifyCommandTemplate(text: string): Change {
-  return text === 'log' ? 'nothing' : (parseCommand(text, (word) => word).calls[0]?.changes ?? 'cluster')
+  return text === 'log'
+    ? 'nothing'
+    : (parseCommand(text, (word) => word).programCalls[0]?.changeScope ?? 'cluster')
 }
 
-const sanitizeContext = (context: string): string => validateCommandWord('context', context) ?? 'CONTEXT'
+const sanitizeContext = (context: string): string => keepIfValidWord('context', context) ?? 'CONTEXT'
 
 /**
  * Fills `names` into a command template from the symptom tables, adds the kubectl context, and quotes the
  * result for a shell.
  */
-export function fillCommandTemplate(text: string, names: CommandNames, context?: string): Command {
+export function fillCommandTemplate(
+  text: string,
+  names: PlaceholderValues,
+  context?: string,
+): PrintedCommand {
   const option = contextOptionByProgram[splitShellWords(text)[0] ?? '']
-  const options: readonly Option[] =
+  const options: readonly ShellOption[] =
     option !== undefined && context !== undefined ? [[option, sanitizeContext(context)]] : []
   return parseCommand(
     generalizeCommandTemplate(text, names),
@@ -123,12 +134,12 @@ export const getDiagnosedEtcdAccess = ({ names, isEmbedded, context }: EtcdConte
  * Runs an etcdctl command in a healthy member's pod, because the members' addresses can be reached only
  * inside the host cluster.
  */
-function adaptEtcdctlCommand(text: string, etcdContext: EtcdContext): Command {
+function adaptEtcdctlCommand(text: string, etcdContext: EtcdContext): PrintedCommand {
   const { names, isEmbedded } = etcdContext
   const [, verb = '', ...parts] = splitShellWords(text).filter(
     (word) => !isEmbedded || !['--cluster', '--endpoints=$MEMBERS'].includes(word),
   )
-  const { healthy } = names.members
+  const { healthy } = names.etcdPods
   return etcdctl(
     getDiagnosedEtcdAccess(etcdContext),
     healthy ? `pod/${healthy}` : null,
@@ -144,18 +155,18 @@ function adaptEtcdctlCommand(text: string, etcdContext: EtcdContext): Command {
 export function adaptCommand(
   text: string,
   commandContext: EtcdContext & Pick<CommandContext, 'installer' | 'deploymentMode'>,
-): Command {
+): PrintedCommand {
   const { installer, names, context, deploymentMode } = commandContext
   if (text === 'log')
     return wrapRawShellText(formatHostlessLogCommand(deploymentMode ?? 'standalone', names.VC), {
-      changes: 'nothing',
+      changeScope: 'nothing',
     })
   if (text.startsWith('etcdctl ')) return adaptEtcdctlCommand(text, commandContext)
   if (!text.startsWith('helm ')) return fillCommandTemplate(text, names, context)
   // Helm has no record of a chart that is only rendered, so the namespace is then null.
   const namespace = findHelmRecordNamespace(installer, { namespace: names.NS })
   if (namespace === null && /^helm (?:get|history|list)\b/.test(text))
-    return command(
+    return buildShellCommand(
       'kubectl get',
       `application.argoproj.io/${installer.name}`,
       ['--output', 'yaml'],

@@ -18,7 +18,7 @@ const patternsByKind = {
 } as const
 
 /** Returns the word if it is valid for its kind, and undefined otherwise. */
-export const validateCommandWord = (
+export const keepIfValidWord = (
   kind: keyof typeof patternsByKind,
   word: string | null | undefined,
 ): string | undefined => (typeof word === 'string' && patternsByKind[kind].test(word) ? word : undefined)

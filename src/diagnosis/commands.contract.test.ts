@@ -5,17 +5,17 @@ import { runCommands } from '../core/text/shell/run-commands.setup.ts'
 import tools from '../core/text/shell/tools.json' with { type: 'json' }
 import { symptomChoices } from './choices.ts'
 import { adaptCommand, classifyCommandTemplate } from './command-context.ts'
-import { resolveCommandNames } from './names.ts'
+import { resolvePlaceholderValues } from './names.ts'
 import { changingCommand } from './recorded-cases.setup.ts'
 
 const causes = symptoms.flatMap(({ causes: own = [] }) => own)
 const checks = [
-  ...causes.map(({ check }) => check),
+  ...causes.map(({ checkCommand }) => checkCommand),
   ...symptomChoices.flatMap((group) => group.choices.flatMap(({ check }) => check ?? [])),
 ]
 const repairs = causes.flatMap(({ steps = [] }) => steps.flatMap(({ commands = [] }) => commands))
-const names = resolveCommandNames({
-  subject: { name: 'team-a-0', kind: 'pod', role: 'control-plane', isTenant: false },
+const names = resolvePlaceholderValues({
+  subject: { name: 'team-a-0', kind: 'pod', role: 'control-plane', isInsideVirtualCluster: false },
   cluster: { name: 'team-a', namespace: 'tenants' },
   namespace: 'tenants',
 })
@@ -34,7 +34,7 @@ test.each([
   const commands = [...new Set([...checks, ...repairs])]
     .filter((text) => text !== 'apply' && text !== 'log')
     .map((text) => adaptCommand(text, commandContext))
-    .filter(({ calls }) => calls.every(({ program }) => Object.hasOwn(tools, program)))
+    .filter(({ programCalls }) => programCalls.every(({ program }) => Object.hasOwn(tools, program)))
     .map(({ text }) => text)
   expect(commands.length).toBeGreaterThan(100)
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
@@ -44,8 +44,8 @@ test('no command guesses a pod or the kind of the control plane', () => {
   const cluster = { name: 'team-a', namespace: 'tenants' }
   const commandContext = {
     installer: { tool: 'helm', ...cluster },
-    names: resolveCommandNames({
-      subject: { kind: '', role: 'unknown', isTenant: false },
+    names: resolvePlaceholderValues({
+      subject: { kind: '', role: 'unknown', isInsideVirtualCluster: false },
       cluster,
       namespace: 'tenants',
     }),
@@ -69,12 +69,12 @@ test('a check changes nothing', () => {
 })
 
 test('every command in a sentence is right', () => {
-  const texts = symptoms.flatMap(({ means, causes: own = [] }) => [
-    means,
-    ...own.flatMap(({ title, expected = '', never = '', steps = [] }) => [
+  const texts = symptoms.flatMap(({ meaning, causes: own = [] }) => [
+    meaning,
+    ...own.flatMap(({ title, outputIfConfirmed = '', warningText = '', steps = [] }) => [
       title,
-      expected,
-      never,
+      outputIfConfirmed,
+      warningText,
       ...steps.map(({ text }) => text),
     ]),
   ])

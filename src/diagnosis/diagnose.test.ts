@@ -9,18 +9,19 @@ import {
   listSymptomChoices,
   type Diagnosis,
   diagnoseInput,
-  loadErrorFacts,
+  loadDiagnosisReferenceData,
   type DiagnosisInput,
 } from './index.ts'
 import { changingCommand, recordedCases } from './recorded-cases.setup.ts'
 import { sampleOf } from '../testing/test-depth.setup.ts'
 
-const facts = await loadErrorFacts()
+const facts = await loadDiagnosisReferenceData()
 
 const ask = (text: string, more: Partial<DiagnosisInput> = {}): Diagnosis =>
   diagnoseInput({ text, values: null, ...more }, facts)
 
-const findingOf = (diagnosis: Diagnosis) => ('finding' in diagnosis ? diagnosis.finding : null)
+const findingOf = (diagnosis: Diagnosis) =>
+  'recognizedMessage' in diagnosis ? diagnosis.recognizedMessage : null
 
 /** The most likely cause, with its steps; fails without one. */
 function answerTo(text: string, more: Partial<DiagnosisInput> = {}) {
@@ -222,7 +223,7 @@ describe('without a cause', () => {
     const first = 'blue-0   0/1   CrashLoopBackOff   7 (2m ago)   14m'
     expect(ask(first, { release: { namespace: 'tenants' } })).toMatchObject({
       kind: 'unknown',
-      finding: { symptom: 'crash-loop' },
+      recognizedMessage: { symptom: 'crash-loop' },
       next: expect.stringMatching(/^kubectl logs blue-0 [^]*--previous[^]*--namespace=tenants/),
     })
     expect(ask(`${first}\n${locked}`)).toMatchObject({ kind: 'cause', also: [{ symptom: 'crash-loop' }] })

@@ -1,24 +1,24 @@
 import { t } from '../i18n/index.ts'
 import { removePasteMarks } from '../core/text/paste/clean-output.ts'
-import type { DiagnosisRun } from './case.ts'
+import type { ParsedDiagnosisInput } from './case.ts'
 import { findFallbackSymptom } from './choices.ts'
 import { summariseClusterState } from './cluster-state.ts'
-import { findProvenClusters } from './evidence/clusters.ts'
+import { findClustersInOutput } from './evidence/clusters.ts'
 import { removeOtherClusters } from './evidence/owned-objects.ts'
 import { addRequestedCluster } from './evidence/owner.ts'
 import { findMissingControlPlane, findStateProblems } from './causes/state-problems.ts'
 import type { Diagnosis, SeenSymptom } from './diagnosis.ts'
-import type { ErrorFacts } from './error-facts.ts'
-import { readEvidence } from './evidence/evidence.ts'
+import type { DiagnosisReferenceData } from './error-facts.ts'
+import { parsePastedOutput } from './evidence/evidence.ts'
 import { repairOcrErrors } from './evidence/failure-patterns.ts'
 import { findDeploymentMode } from './evidence/deployment-mode.ts'
 import { findUnexplainedFailures } from './causes/failures.ts'
 import { describeSymptom, explainProblem } from './findings.ts'
 import {
   findProblems,
-  type ObjectSymptom,
-  createLineProblem,
-  type DiagnosisContext,
+  type ObservedProblem,
+  createProblemAtLine,
+  type OutputWithClusters,
 } from './causes/problems.ts'
 import type { DiagnosisInput } from './question.ts'
 import { findSymptomMatches, type SymptomMatch } from './causes/symptom-matches.ts'
@@ -38,14 +38,14 @@ const maxCharacters = 20 * 1024 * 1024
  * Finds out what a text proves about a broken cluster. Keeps nothing of it, and leaves secrets out of the
  * answer.
  */
-export function diagnoseInput(question: DiagnosisInput, facts: ErrorFacts): Diagnosis {
+export function diagnoseInput(question: DiagnosisInput, facts: DiagnosisReferenceData): Diagnosis {
   const diagnosis = diagnoseText(question, facts)
   return diagnosis.kind === 'cause' || diagnosis.kind === 'unknown'
     ? { ...diagnosis, state: [...diagnosis.state, ...explainPolicyTimeouts(question)] }
     : diagnosis
 }
 
-function diagnoseText(question: DiagnosisInput, facts: ErrorFacts): Diagnosis {
+function diagnoseText(question: DiagnosisInput, facts: DiagnosisReferenceData): Diagnosis {
   const { text, values, choice = '' } = question
   if (text.length > maxCharacters)
     return {
@@ -53,7 +53,7 @@ function diagnoseText(question: DiagnosisInput, facts: ErrorFacts): Diagnosis {
       message: t`the text is longer than 20 MiB: it has ${text.length} characters. Use only its end.`,
     }
   const context = readContext(question)
-  const run = { question, context, facts }
+  const run = { input: question, parsedOutput: context, referenceData: facts }
   // 1. Find the known symptoms, and the last failure that none of them explains.
   const symptomMatches = findSymptomsWithOcrRepair(context, values)
   const { fatal: fatalLine, last: lastFailureLine } = findUnexplainedFailures(
@@ -77,19 +77,19 @@ function diagnoseText(question: DiagnosisInput, facts: ErrorFacts): Diagnosis {
   const isOutweighed =
     mainProblem &&
     fatalLine !== null &&
-    fatalLine > mainProblem.last &&
-    !isEarlierStage(mainProblem.symptom.stage, 'operation')
+    fatalLine > mainProblem.lastLineIndex &&
+    !isEarlierStage(mainProblem.symptom.precedenceGroup, 'operation')
   if (mainProblem && !isOutweighed) return describeKnownProblem(mainProblem, problems, run)
   if (failure) return describeUnknownFailure(failure, describeProblems(problems, context), run)
   const fallbackSymptom = findFallbackSymptom(choice)
   return fallbackSymptom === undefined
     ? diagnoseWithoutFailure(symptomMatches, run)
-    : describeKnownProblem(createLineProblem(fallbackSymptom, 0, context), [], run)
+    : describeKnownProblem(createProblemAtLine(fallbackSymptom, 0, context), [], run)
 }
 
-function readContext({ text, values, release = {} }: DiagnosisInput): DiagnosisContext {
-  const wholeEvidence = readEvidence(removePasteMarks(text))
-  const clustersInText = findProvenClusters(wholeEvidence)
+function readContext({ text, values, release = {} }: DiagnosisInput): OutputWithClusters {
+  const wholeEvidence = parsePastedOutput(removePasteMarks(text))
+  const clustersInText = findClustersInOutput(wholeEvidence)
   const { name, namespace } = release
   const requestedCluster = name === undefined ? null : { name, namespace }
   const clusters = requestedCluster
@@ -100,8 +100,8 @@ function readContext({ text, values, release = {} }: DiagnosisInput): DiagnosisC
     : wholeEvidence
   return {
     evidence,
-    clustersInText,
-    clusters,
+    clustersNamedInText: clustersInText,
+    knownClusters: clusters,
     requestedCluster,
     deploymentMode: findDeploymentMode(values, evidence, clustersInText),
   }
@@ -113,13 +113,13 @@ function readContext({ text, values, release = {} }: DiagnosisInput): DiagnosisC
  */
 function reportMissingControlPlane(
   failure: UnknownFailure | null,
-  context: DiagnosisContext,
-): readonly ObjectSymptom[] {
+  context: OutputWithClusters,
+): readonly ObservedProblem[] {
   const missingPod = findMissingControlPlane(context)
   if (!missingPod) return []
-  if (failure === null || failure.line === missingPod.line) return [missingPod]
+  if (failure === null || failure.line === missingPod.lineIndex) return [missingPod]
   // A table row of an object shows only a state. An event or a line outside a table is a message.
-  const row = context.evidence.rows.get(failure.line)
+  const row = context.evidence.rowObjectsByLine.get(failure.line)
   const isMessage = row === undefined || row.kind === 'event'
   return isMessage ? [] : [missingPod]
 }
@@ -129,14 +129,16 @@ function reportMissingControlPlane(
  * after repairing the characters that OCR confuses.
  */
 function findSymptomsWithOcrRepair(
-  { evidence, deploymentMode }: DiagnosisContext,
+  { evidence, deploymentMode }: OutputWithClusters,
   values: DiagnosisInput['values'],
 ): readonly SymptomMatch[] {
   const symptomMatches = findSymptomMatches(evidence, values, deploymentMode)
-  if (symptomMatches.some(({ symptom }) => symptom.stage !== 'harmless')) return symptomMatches
-  const lines = evidence.lines.map(repairOcrErrors)
-  const isChanged = lines.some((line, index) => line !== evidence.lines[index])
-  const repairedMatches = isChanged ? findSymptomMatches({ ...evidence, lines }, values, deploymentMode) : []
+  if (symptomMatches.some(({ symptom }) => symptom.precedenceGroup !== 'harmless')) return symptomMatches
+  const lines = evidence.faultCandidateLines.map(repairOcrErrors)
+  const isChanged = lines.some((line, index) => line !== evidence.faultCandidateLines[index])
+  const repairedMatches = isChanged
+    ? findSymptomMatches({ ...evidence, faultCandidateLines: lines }, values, deploymentMode)
+    : []
   const seenSymptoms = new Set(symptomMatches.map(({ symptom }) => symptom))
   return [...symptomMatches, ...repairedMatches.filter(({ symptom }) => !seenSymptoms.has(symptom))]
 }
@@ -146,37 +148,44 @@ function findSymptomsWithOcrRepair(
  * problem can be the cause.
  */
 function prependRejectedConfig(
-  problems: readonly ObjectSymptom[],
+  problems: readonly ObservedProblem[],
   failure: UnknownFailure | null,
-  context: DiagnosisContext,
-): readonly ObjectSymptom[] {
+  context: OutputWithClusters,
+): readonly ObservedProblem[] {
   // A problem of a stage before the backing store happens even before that check. `known` is the message in
   // vCluster's source.
-  const hasEarlierProblem = problems[0] && isEarlierStage(problems[0].symptom.stage, 'store')
+  const hasEarlierProblem = problems[0] && isEarlierStage(problems[0].symptom.precedenceGroup, 'store')
   return failure?.known?.from === 'start-check' && !hasEarlierProblem
-    ? [createLineProblem('config-refused', failure.line, context), ...problems]
+    ? [createProblemAtLine('config-refused', failure.line, context), ...problems]
     : problems
 }
 
 function describeKnownProblem(
-  mainProblem: ObjectSymptom,
-  problems: readonly ObjectSymptom[],
-  run: DiagnosisRun,
+  mainProblem: ObservedProblem,
+  problems: readonly ObservedProblem[],
+  run: ParsedDiagnosisInput,
 ): Diagnosis {
-  const { context } = run
+  const { parsedOutput } = run
   const { finding, next, conflict, isUnproven } = explainProblem(mainProblem, {
     ...run,
-    context: { ...context, deploymentMode: mainProblem.symptom.deploymentMode ?? context.deploymentMode },
+    parsedOutput: {
+      ...parsedOutput,
+      deploymentMode: mainProblem.symptom.onlyInDeploymentMode ?? parsedOutput.deploymentMode,
+    },
   })
-  const otherSymptoms = describeProblems(problems, context).filter(
+  const otherSymptoms = describeProblems(problems, parsedOutput).filter(
     ({ symptom }) => symptom !== finding.symptom,
   )
-  const sharedFields = { state: summariseClusterState(context), also: otherSymptoms, conflict }
-  const { stage } = mainProblem.symptom
-  return isUnproven || stage === 'consequence' || stage === 'waiting'
+  const sharedFields = {
+    state: summariseClusterState(parsedOutput),
+    also: otherSymptoms,
+    otherClusterNote: conflict,
+  }
+  const { precedenceGroup } = mainProblem.symptom
+  return isUnproven || precedenceGroup === 'consequence' || precedenceGroup === 'waiting'
     ? {
         kind: 'unknown',
-        finding,
+        recognizedMessage: finding,
         message: null,
         setting: null,
         reason: null,
@@ -184,11 +193,11 @@ function describeKnownProblem(
         choices: [],
         ...sharedFields,
       }
-    : { kind: 'cause', finding, ...sharedFields }
+    : { kind: 'cause', recognizedMessage: finding, ...sharedFields }
 }
 
 const describeProblems = (
-  problems: readonly ObjectSymptom[],
-  { evidence }: DiagnosisContext,
+  problems: readonly ObservedProblem[],
+  { evidence }: OutputWithClusters,
 ): readonly SeenSymptom[] =>
-  problems.map(({ symptom, line, subject }) => describeSymptom(symptom, line, evidence, subject))
+  problems.map(({ symptom, lineIndex, subject }) => describeSymptom(symptom, lineIndex, evidence, subject))

@@ -1,15 +1,15 @@
 import type { CauseAnswer } from './answers.ts'
 import type { SymptomChoice } from './choices.ts'
 import type { Excerpt } from './excerpt.ts'
-import type { Setting } from './setting.ts'
-import type { Role } from './symptoms/symptom.ts'
+import type { SettingAtFault } from './setting.ts'
+import type { VclusterRole } from './symptoms/symptom.ts'
 
 // The result of diagnosing the output that a user has pasted. Most fields are printed unchanged by `diagnose`
 // as JSON, so their short names are part of the public interface.
 
 /** The result is a known cause, a healthy cluster, or neither, unless the text is too long to be read. */
 export type Diagnosis =
-  | KnownCause
+  | KnownCauseDiagnosis
   | HealthyDiagnosis
   | InconclusiveDiagnosis
   | { readonly kind: 'too-long'; readonly message: string }
@@ -27,7 +27,7 @@ export interface SeenSymptom {
 export interface MessageSubject {
   readonly name: string | null
   readonly namespace: string | null
-  readonly role: Role
+  readonly role: VclusterRole
   /** The virtual cluster that it belongs to. */
   readonly cluster: string | null
 }
@@ -48,7 +48,7 @@ interface DiagnosisExtras {
   /**
    * A warning that the user's values file or options name another cluster than the text; null if they agree.
    */
-  readonly conflict: string | null
+  readonly otherClusterNote: string | null
 }
 
 /** A message that no symptom explains. */
@@ -62,18 +62,18 @@ export interface UnknownMessage {
 }
 
 /** The text contains a known message that shows the cause. */
-export interface KnownCause extends DiagnosisExtras {
+export interface KnownCauseDiagnosis extends DiagnosisExtras {
   readonly kind: 'cause'
-  readonly finding: DiagnosedMessage
+  readonly recognizedMessage: DiagnosedMessage
 }
 
 /** Nothing reports a failure, and something proves health. */
 export interface HealthyDiagnosis {
   readonly kind: 'healthy'
   /** The sentences that prove the health. */
-  readonly because: readonly string[]
+  readonly proofSentences: readonly string[]
   /** Lines that look like a fault, but are not. */
-  readonly harmless: readonly SeenSymptom[]
+  readonly harmlessSymptoms: readonly SeenSymptom[]
 }
 
 /** Neither a cause nor health is proven. The text has a known message, an unknown one, or none at all. */
@@ -83,11 +83,11 @@ export interface InconclusiveDiagnosis extends DiagnosisExtras {
    * A known message that only follows from the real fault, such as a crash loop. Its cause is in another
    * output.
    */
-  readonly finding: DiagnosedMessage | null
+  readonly recognizedMessage: DiagnosedMessage | null
   /** An error message that we do not know. */
   readonly message: UnknownMessage | null
   /** The setting that the message names. */
-  readonly setting: Setting | null
+  readonly setting: SettingAtFault | null
   /** Why the text proves nothing; null if it contains a message. */
   readonly reason: string | null
   /** The only failure in the text is over, because a later revision of the release is deployed. */

@@ -1,30 +1,34 @@
-import { type Lifetimes, loadLifetimeTree, loadLifetimes } from '../core/chart/catalog/lifetimes.ts'
+import {
+  type KnownSettingsTree,
+  loadKnownSettingsTree,
+  loadLifetimeLookup,
+} from '../core/chart/catalog/lifetimes.ts'
 import { type KnownMessage, loadMessages } from './causes/known-messages.ts'
-import type { LifetimeLookup } from './setting.ts'
+import type { SettingVersionsLookup } from './setting.ts'
 
 /** What a diagnosis knows about vCluster, whatever its input is. */
-export interface ErrorFacts {
+export interface DiagnosisReferenceData {
   /** The error messages of vCluster itself. */
-  readonly messages: readonly KnownMessage[]
+  readonly knownMessages: readonly KnownMessage[]
   /** Returns the first and the last chart version that have a setting; null if none has it. */
-  readonly lifetimeOf: LifetimeLookup
+  readonly findSettingVersions: SettingVersionsLookup
   /** The same versions as a tree of all settings, for code that walks through them. */
-  readonly lifetimes: Lifetimes
+  readonly settingVersionTree: KnownSettingsTree
 }
 
-let cachedData: Promise<ErrorFacts> | undefined
+let cachedData: Promise<DiagnosisReferenceData> | undefined
 
 /** Loads the data on the first call, and returns the same promise afterwards. */
-export function loadErrorFacts(): Promise<ErrorFacts> {
+export function loadDiagnosisReferenceData(): Promise<DiagnosisReferenceData> {
   cachedData ??= loadAllData()
   return cachedData
 }
 
-async function loadAllData(): Promise<ErrorFacts> {
+async function loadAllData(): Promise<DiagnosisReferenceData> {
   const [messages, lifetimeOf, lifetimes] = await Promise.all([
     loadMessages(),
-    loadLifetimes(),
-    loadLifetimeTree(),
+    loadLifetimeLookup(),
+    loadKnownSettingsTree(),
   ])
-  return { messages, lifetimeOf, lifetimes }
+  return { knownMessages: messages, findSettingVersions: lifetimeOf, settingVersionTree: lifetimes }
 }

@@ -1,6 +1,6 @@
 import { redactText } from '../core/cluster/secrets/redact.ts'
 import { secretPlaceholder } from '../core/text/values/placeholders.ts'
-import type { Evidence } from './evidence/evidence.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
 
 // Cuts the part that shows a symptom out of the pasted text, and hides the secrets in it.
 
@@ -80,9 +80,13 @@ export function maskSecrets(text: string): string {
  * Returns the excerpt of a line, with the first match of the patterns marked. A terminal or a mail may have
  * wrapped the line, so it also tries to join it with the next two.
  */
-export function extractExcerpt(lineIndex: number, patterns: readonly RegExp[], evidence: Evidence): Excerpt {
-  const line = (evidence.origins[lineIndex] ?? 0) + 1
-  const [firstLine = '', ...nextLines] = evidence.lines
+export function extractExcerpt(
+  lineIndex: number,
+  patterns: readonly RegExp[],
+  evidence: ParsedOutput,
+): Excerpt {
+  const line = (evidence.originalLineIndexes[lineIndex] ?? 0) + 1
+  const [firstLine = '', ...nextLines] = evidence.faultCandidateLines
     .slice(lineIndex, lineIndex + 3)
     .map((text) => maskEscapedYaml(text.trim()))
   for (const text of [firstLine, [firstLine, ...nextLines].join(''), [firstLine, ...nextLines].join(' ')])

@@ -1,23 +1,23 @@
 import { t, translate } from '../i18n/index.ts'
 import type { Symptom } from './symptoms/symptom.ts'
 import { buildCauseAnswer, type CauseAnswer } from './answers.ts'
-import type { DiagnosisCase, DiagnosisRun } from './case.ts'
+import type { ProblemInvestigation, ParsedDiagnosisInput } from './case.ts'
 import { collectProblemDetails } from './causes/problem-details.ts'
 import { isAboutVcluster } from './vcluster-assumptions.ts'
 import type { DiagnosedMessage, SeenSymptom } from './diagnosis.ts'
-import type { Evidence } from './evidence/evidence.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
 import { extractExcerpt } from './excerpt.ts'
 import { findLikelyCauses, createFallbackCause } from './causes/likely-causes.ts'
-import { fillNamePlaceholders, resolveCommandNames } from './names.ts'
+import { fillNamePlaceholders, resolvePlaceholderValues } from './names.ts'
 import { containsCommandOutput } from './known-output.ts'
 import { suggestNextCommand } from './next-output.ts'
 import { describeConflict } from './notes.ts'
-import type { ObjectSymptom } from './causes/problems.ts'
+import type { ObservedProblem } from './causes/problems.ts'
 import { collectFileFacts } from './causes/refute.ts'
 import { classifyCommandTemplate } from './command-context.ts'
 import { identifyDiagnosedCluster } from './target-cluster.ts'
 import { selectCausesForMode } from './without-host.ts'
-import type { LineSubject } from './evidence/subject.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
 
 // Explains one problem that was found in the pasted text: it lists the possible causes, and chooses the
 // command whose output the user should paste next. A cause's "check" is a read-only command that confirms it.
@@ -27,19 +27,19 @@ import type { LineSubject } from './evidence/subject.ts'
  * message does.
  */
 export function describeSymptom(
-  { means, id, patterns }: Symptom,
+  { meaning, id, patterns }: Symptom,
   line: number,
-  evidence: Evidence,
-  subject: LineSubject,
+  evidence: ParsedOutput,
+  subject: ObjectOfLine,
 ): SeenSymptom {
-  const names = resolveCommandNames({
+  const names = resolvePlaceholderValues({
     subject,
     cluster: subject.cluster ?? null,
     namespace: subject.namespace,
   })
   return {
     symptom: id,
-    means: fillNamePlaceholders(translate(means), names),
+    means: fillNamePlaceholders(translate(meaning), names),
     excerpt: extractExcerpt(line, patterns, evidence),
   }
 }
@@ -48,12 +48,12 @@ export function describeSymptom(
  * Returns the check for a problem without a cause in the symptom tables, such as one of an object that is not
  * vCluster's.
  */
-const chooseGeneralCheck = ({ kind }: LineSubject): string =>
+const chooseGeneralCheck = ({ kind }: ObjectOfLine): string =>
   kind === 'release' ? 'helm history $VC --namespace=$NS' : 'kubectl describe pod/$POD --namespace=$NS'
 
 /** Returns true if a check shows only a part of what `kubectl describe` shows for the whole release. */
-const isPartOfRelease = (check: string, { role, isTenant }: LineSubject): boolean =>
-  !isTenant &&
+const isPartOfRelease = (check: string, { role, isInsideVirtualCluster }: ObjectOfLine): boolean =>
+  !isInsideVirtualCluster &&
   (role === 'control-plane' || role === 'etcd' || role === 'unknown') &&
   // Matches `kubectl describe` or `get` for pods, workloads and claims, without `--output`.
   /^kubectl (?:describe|get) (?:pod|statefulset|deployment|replicaset|pvc)(?!.*--output)/.test(check)
@@ -62,7 +62,7 @@ const isPartOfRelease = (check: string, { role, isTenant }: LineSubject): boolea
  * If the text already has the output of the check, the answer says what to look for in it, and asks for
  * `command` instead.
  */
-function replaceAnsweredCheck(answer: CauseAnswer, command: string, evidence: Evidence): CauseAnswer {
+function replaceAnsweredCheck(answer: CauseAnswer, command: string, evidence: ParsedOutput): CauseAnswer {
   const { check, notes } = answer
   if (!containsCommandOutput(check.command, evidence) || containsCommandOutput(command, evidence))
     return answer
@@ -76,60 +76,60 @@ function replaceAnsweredCheck(answer: CauseAnswer, command: string, evidence: Ev
  * file rules out the causes, or they are only guesses.
  */
 export function explainProblem(
-  foundProblem: ObjectSymptom,
-  run: DiagnosisRun,
+  foundProblem: ObservedProblem,
+  run: ParsedDiagnosisInput,
 ): {
   readonly finding: DiagnosedMessage
   readonly next: string
   readonly conflict: string | null
   readonly isUnproven: boolean
 } {
-  const { question, context, facts } = run
-  const details = collectProblemDetails(foundProblem, context, question.values, facts)
+  const { input, parsedOutput, referenceData } = run
+  const details = collectProblemDetails(foundProblem, parsedOutput, input.values, referenceData)
   const { problem } = details
-  const { subject, symptom, line } = problem
-  const target = identifyDiagnosedCluster(details, context, question)
-  const diagnosisCase: DiagnosisCase = { ...run, details, target }
+  const { subject, symptom, lineIndex } = problem
+  const target = identifyDiagnosedCluster(details, parsedOutput, input)
+  const diagnosisCase: ProblemInvestigation = { ...run, problemDetails: details, diagnosedCluster: target }
   const fileFacts = collectFileFacts(diagnosisCase)
 
   // 1. Rank the causes, and build the answer for the most likely one.
   const likelyCauses = findLikelyCauses(details, fileFacts)
-  const possibleCauses = selectCausesForMode(context.deploymentMode, likelyCauses ?? [], problem)
+  const possibleCauses = selectCausesForMode(parsedOutput.deploymentMode, likelyCauses ?? [], problem)
   // Without any cause, the symptom itself says whether it is ambiguous.
-  const isGuess = possibleCauses[0]?.isGuess ?? symptom.isAmbiguous === true
+  const isGuess = possibleCauses[0]?.isGuess ?? symptom.needsEvidenceToPickCause === true
   // If the cause is only a guess, the answer keeps just its read-only check.
   const [likeliestCause = createFallbackCause(symptom, chooseGeneralCheck(subject)), ...otherCauses] = isGuess
-    ? possibleCauses.slice(0, 1).map(({ cause }) => createFallbackCause(symptom, cause.check))
+    ? possibleCauses.slice(0, 1).map(({ cause }) => createFallbackCause(symptom, cause.checkCommand))
     : possibleCauses
   const firstAnswer = buildCauseAnswer(likeliestCause, diagnosisCase, fileFacts)
 
   // 2. Choose the next command: the check of that cause if it is useful, else a more general one.
   const { command } = firstAnswer.check
   const fallbackCommand = suggestNextCommand(
-    context,
+    parsedOutput,
     { ...subject, cluster: target.cluster ?? subject.cluster },
-    line,
+    lineIndex,
   )
   // The check of a guess about vCluster shows nothing about another cluster.
   const isElsewhere =
     isGuess &&
-    symptom.isGeneral &&
-    !details.isOurs &&
+    symptom.occursInAnyCluster &&
+    !details.involvesVirtualCluster &&
     possibleCauses[0] &&
     isAboutVcluster(possibleCauses[0].cause)
   const isCheckUseful =
     !isElsewhere &&
-    classifyCommandTemplate(likeliestCause.cause.check) === 'nothing' &&
+    classifyCommandTemplate(likeliestCause.cause.checkCommand) === 'nothing' &&
     // The name of the Application is not known.
-    !likeliestCause.cause.check.startsWith('argocd ') &&
+    !likeliestCause.cause.checkCommand.startsWith('argocd ') &&
     firstAnswer.condition?.includesCheck !== true &&
-    !containsCommandOutput(command, context.evidence) &&
-    !(target.cluster && isPartOfRelease(likeliestCause.cause.check, subject)) &&
+    !containsCommandOutput(command, parsedOutput.evidence) &&
+    !(target.cluster && isPartOfRelease(likeliestCause.cause.checkCommand, subject)) &&
     // A command that still has the placeholder NAME does not fit an object whose name is known.
     !(subject.name !== undefined && /\bNAME\b/.test(command))
   return {
     finding: {
-      ...describeSymptom(symptom, line, context.evidence, subject),
+      ...describeSymptom(symptom, lineIndex, parsedOutput.evidence, subject),
       about: {
         name: subject.name ?? null,
         namespace: target.namespace ?? null,
@@ -137,14 +137,12 @@ export function explainProblem(
         cluster: target.cluster?.name ?? null,
       },
       answers: [
-        replaceAnsweredCheck(firstAnswer, fallbackCommand, context.evidence),
+        replaceAnsweredCheck(firstAnswer, fallbackCommand, parsedOutput.evidence),
         ...otherCauses.map((cause) => buildCauseAnswer(cause, diagnosisCase, fileFacts)),
       ],
     },
     next: isCheckUseful ? command : fallbackCommand,
     isUnproven: likelyCauses === null || isGuess,
-    conflict: target.isConflict
-      ? describeConflict(target.cluster?.name ?? subject.name ?? '', question)
-      : null,
+    conflict: target.isConflict ? describeConflict(target.cluster?.name ?? subject.name ?? '', input) : null,
   }
 }

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { restoringAnnotation } from '../core/operate/runbook/stores/procedure.ts'
-import { type DiagnosisInput, diagnoseInput, loadErrorFacts } from './index.ts'
+import { type DiagnosisInput, diagnoseInput, loadDiagnosisReferenceData } from './index.ts'
 
-const facts = await loadErrorFacts()
+const facts = await loadDiagnosisReferenceData()
 const blue = { release: { name: 'blue', namespace: 'team' } }
 
 const ask = (text: string, more: Partial<DiagnosisInput> = blue) =>
@@ -10,7 +10,7 @@ const ask = (text: string, more: Partial<DiagnosisInput> = blue) =>
 
 const findingOf = (text: string, more?: Partial<DiagnosisInput>) => {
   const diagnosis = ask(text, more)
-  return 'finding' in diagnosis ? diagnosis.finding : null
+  return 'recognizedMessage' in diagnosis ? diagnosis.recognizedMessage : null
 }
 
 /** Aligns rows like kubectl. */
@@ -123,7 +123,7 @@ test('a conflict is a failure if it lasts for one object', () => {
 test('a shortened name belongs to the cluster beside it', () => {
   const name = `${'a'.repeat(40)}-x-shop-x-bl-0a1b2c3d4e`
   expect(ask(pods('blue-0', 'web-x-shop-x-blue', name), {})).toMatchObject({
-    because: ['Control plane of blue: 1 of 1 ready (blue-0)', 'Workloads of blue: 2 of 2 ready'],
+    proofSentences: ['Control plane of blue: 1 of 1 ready (blue-0)', 'Workloads of blue: 2 of 2 ready'],
   })
 })
 

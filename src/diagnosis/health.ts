@@ -1,16 +1,16 @@
 import { t } from '../i18n/index.ts'
-import { get } from '../core/text/values/tree.ts'
-import type { DiagnosisRun } from './case.ts'
+import { getAtPath } from '../core/text/values/tree.ts'
+import type { ParsedDiagnosisInput } from './case.ts'
 import { summariseClusterState } from './cluster-state.ts'
 import type { HealthyDiagnosis, InconclusiveDiagnosis } from './diagnosis.ts'
-import { isInNamespace } from './evidence/clusters.ts'
+import { mayBeInNamespace } from './evidence/clusters.ts'
 import { type OwnedObject, listObjectsWithOwners } from './evidence/owned-objects.ts'
-import { type LineSubject, findLineSubject } from './evidence/subject.ts'
+import { type ObjectOfLine, findObjectOfLine } from './evidence/subject.ts'
 import { describeSymptom } from './findings.ts'
-import type { DiagnosisContext } from './causes/problems.ts'
+import type { OutputWithClusters } from './causes/problems.ts'
 import type { SymptomMatch } from './causes/symptom-matches.ts'
 import { buildInconclusiveDiagnosis } from './unknown-failure.ts'
-import { replicaSettings } from './adapt-setting.ts'
+import { replicaCountPaths } from './adapt-setting.ts'
 
 /**
  * Diagnoses pasted output that shows no failure. The result is "healthy" only if a control plane is ready and
@@ -18,24 +18,38 @@ import { replicaSettings } from './adapt-setting.ts'
  */
 export function diagnoseWithoutFailure(
   symptomMatches: readonly SymptomMatch[],
-  run: DiagnosisRun,
+  run: ParsedDiagnosisInput,
 ): HealthyDiagnosis | InconclusiveDiagnosis {
-  const { context } = run
-  const { evidence, clusters } = context
+  const { parsedOutput } = run
+  const { evidence, knownClusters } = parsedOutput
   const harmless = symptomMatches.map(({ symptom, last: lastLine }) =>
-    describeSymptom(symptom, lastLine, evidence, { kind: '', role: 'unknown', isTenant: false }),
+    describeSymptom(symptom, lastLine, evidence, {
+      kind: '',
+      role: 'unknown',
+      isInsideVirtualCluster: false,
+    }),
   )
-  const objects = listObjectsWithOwners(evidence, clusters).filter((ownedObject) =>
-    isRequestedCluster(ownedObject.cluster, context),
+  const objects = listObjectsWithOwners(evidence, knownClusters).filter((ownedObject) =>
+    isRequestedCluster(ownedObject.cluster, parsedOutput),
   )
   const includesHealthy = true
-  const state = summariseClusterState(context, includesHealthy)
-  const proofs = [...describeReadyControlPlanes(objects, context), ...findStartInLog(symptomMatches, context)]
+  const state = summariseClusterState(parsedOutput, includesHealthy)
+  const proofs = [
+    ...describeReadyControlPlanes(objects, parsedOutput),
+    ...findStartInLog(symptomMatches, parsedOutput),
+  ]
   if (proofs.length > 0 && isComplete(objects, run))
-    return { kind: 'healthy', because: [...new Set([...proofs, ...state])], harmless }
+    return {
+      kind: 'healthy',
+      proofSentences: [...new Set([...proofs, ...state])],
+      harmlessSymptoms: harmless,
+    }
   const inconclusive = { ...buildInconclusiveDiagnosis(run), also: harmless }
   // All objects are releases whose earlier revision failed, and whose last one is deployed.
-  if (evidence.objects.length > 0 && evidence.objects.every((object) => object.hadFailed && object.isReady))
+  if (
+    evidence.objects.length > 0 &&
+    evidence.objects.every((object) => object.hasFailedRevision && object.isReady)
+  )
     return {
       ...inconclusive,
       state,
@@ -52,11 +66,11 @@ export function diagnoseWithoutFailure(
 }
 
 const isRequestedCluster = (
-  cluster: LineSubject['cluster'],
-  { requestedCluster }: DiagnosisContext,
+  cluster: ObjectOfLine['cluster'],
+  { requestedCluster }: OutputWithClusters,
 ): boolean =>
   !requestedCluster ||
-  (cluster?.name === requestedCluster.name && isInNamespace(requestedCluster, cluster.namespace))
+  (cluster?.name === requestedCluster.name && mayBeInNamespace(requestedCluster, cluster.namespace))
 
 /** A pod that has completed is not broken, but serves nothing. */
 const isRunningPod = ({ object: { kind, isReady, status } }: OwnedObject): boolean =>
@@ -64,7 +78,7 @@ const isRunningPod = ({ object: { kind, isReady, status } }: OwnedObject): boole
 
 function describeReadyControlPlanes(
   objects: readonly OwnedObject[],
-  context: DiagnosisContext,
+  context: OutputWithClusters,
 ): readonly string[] {
   const controlPlanes = objects.filter(({ role }) => role === 'control-plane')
   const isAnyRunning = controlPlanes.some(
@@ -93,19 +107,19 @@ const startedPattern = /Successfully started vCluster controllers|\bdone\b.{0,20
  */
 function findStartInLog(
   symptomMatches: readonly SymptomMatch[],
-  context: DiagnosisContext,
+  context: OutputWithClusters,
 ): readonly string[] {
-  const { evidence, clusters, clustersInText, requestedCluster } = context
-  const line = evidence.lines.findLastIndex((text) => startedPattern.test(text))
+  const { evidence, knownClusters, clustersNamedInText, requestedCluster } = context
+  const line = evidence.faultCandidateLines.findLastIndex((text) => startedPattern.test(text))
   if (line < 0) return []
   // A symptom with `after` is a message about waiting. "vCluster version" is the first line of a start.
   const isOutdated =
-    symptomMatches.some(({ symptom, last: lastLine }) => symptom.after && lastLine > line) ||
-    evidence.lines.findLastIndex((text) => text.includes('\tvCluster version\t')) > line
-  const { cluster } = findLineSubject(line, evidence, clusters)
+    symptomMatches.some(({ symptom, last: lastLine }) => symptom.escalation && lastLine > line) ||
+    evidence.faultCandidateLines.findLastIndex((text) => text.includes('\tvCluster version\t')) > line
+  const { cluster } = findObjectOfLine(line, evidence, knownClusters)
   const isRightCluster = cluster
     ? isRequestedCluster(cluster, context)
-    : !requestedCluster || clustersInText.size === 0 || clustersInText.has(requestedCluster.name)
+    : !requestedCluster || clustersNamedInText.size === 0 || clustersNamedInText.has(requestedCluster.name)
   return isRightCluster && !isOutdated
     ? [t`The control plane has started, and no line reports a failure.`]
     : []
@@ -118,11 +132,11 @@ const isDown = ({ object: { kind, isReady, replicas }, role }: OwnedObject): boo
  * Checks that nothing is stopped or not ready, and that a list of pods has as many replicas as the values ask
  * for.
  */
-function isComplete(objects: readonly OwnedObject[], { question: { values } }: DiagnosisRun): boolean {
-  const lacksPods = Object.entries(replicaSettings).some(([role, path]) => {
+function isComplete(objects: readonly OwnedObject[], { input: { values } }: ParsedDiagnosisInput): boolean {
+  const lacksPods = Object.entries(replicaCountPaths).some(([role, path]) => {
     const objectsOfRole = objects.filter((ownedObject) => ownedObject.role === role)
     const pods = new Set(objectsOfRole.filter(isRunningPod).map(({ object }) => object.name))
-    const desiredReplicas = values && get(values, path)
+    const desiredReplicas = values && getAtPath(values, path)
     // The desired replicas of a StatefulSet or Deployment are more current than the file.
     const isCounted = objectsOfRole.some(({ object }) => object.replicas)
     return !isCounted && typeof desiredReplicas === 'number' && pods.size > 0 && pods.size < desiredReplicas

@@ -6,13 +6,13 @@ export type {
   Diagnosis,
   DiagnosedMessage,
   HealthyDiagnosis,
-  KnownCause,
+  KnownCauseDiagnosis,
   SeenSymptom,
   InconclusiveDiagnosis,
 } from './diagnosis.ts'
-export { type ErrorFacts, loadErrorFacts } from './error-facts.ts'
+export { type DiagnosisReferenceData, loadDiagnosisReferenceData } from './error-facts.ts'
 export { detectDeploymentMode } from '../core/cluster/topology/without-host.ts'
 export type { Excerpt } from './excerpt.ts'
 export type { DiagnosisInput } from './question.ts'
-export type { Setting } from './setting.ts'
+export type { SettingAtFault } from './setting.ts'
 export type { PrintedRepairStep } from './steps.ts'

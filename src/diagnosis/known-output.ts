@@ -1,6 +1,6 @@
 import { toSingularKind } from '../core/text/tables/kinds.ts'
-import type { Evidence, OutputSection } from './evidence/evidence.ts'
-import { parseTypedCommand, type TypedCommand } from './evidence/typed-command.ts'
+import type { ParsedOutput, OutputSection } from './evidence/evidence.ts'
+import { parsePastedCommand, type PastedCommand } from './evidence/typed-command.ts'
 
 // A diagnosis must not ask for output that the user has already pasted. This file compares a command that we
 // would suggest with the commands that the user typed, and with the shape of output that has no command above
@@ -13,10 +13,10 @@ const isPlaceholder = (word: string | undefined): boolean => word === undefined 
  * Lists the kinds that a command asks for, in the singular, from an argument such as `pods,services` or
  * `pod/a`.
  */
-const listKinds = ({ verb, args: [first = ''] }: TypedCommand): readonly string[] =>
+const listKinds = ({ verb, args: [first = ''] }: PastedCommand): readonly string[] =>
   verb === 'logs' ? ['pod'] : first.replace(/\/.*/, '').split(',').map(toSingularKind)
 
-const readOption = ({ text }: TypedCommand, option: RegExp): string | undefined => option.exec(text)?.[1]
+const readOption = ({ text }: PastedCommand, option: RegExp): string | undefined => option.exec(text)?.[1]
 const selectorOption = / (?:--selector|-l)[= ]['"]?([^\s'"]+)/
 const outputOption = / (?:--output[= ]|-o[= ]?)['"]?([^\s'"]+)/
 const fieldSelectorOption = / --field-selector[= ](\S+)/
@@ -24,9 +24,9 @@ const allNamespacesOption = / (?:-A|--all-namespaces)\b/
 const previousOption = / (?:-p|--previous)\b/
 
 /** Checks whether the typed command selects all objects that the suggested one does. */
-function coversObjects(typed: TypedCommand, suggested: TypedCommand): boolean {
-  const { name } = typed.object
-  if (name !== undefined) return name === suggested.object.name || suggested.object.name === 'POD'
+function coversObjects(typed: PastedCommand, suggested: PastedCommand): boolean {
+  const { name } = typed.namedObject
+  if (name !== undefined) return name === suggested.namedObject.name || suggested.namedObject.name === 'POD'
   const labels = readOption(typed, selectorOption)?.split(',') ?? []
   const suggestedLabels = readOption(suggested, selectorOption)?.split(',')
   // NAME is our placeholder for any value, and the selector `release` matches every release.
@@ -39,7 +39,7 @@ function coversObjects(typed: TypedCommand, suggested: TypedCommand): boolean {
     )
   // We suggest one object. `release=a` covers it if its name starts with `a-`.
   const release = labels.find((label) => label.startsWith('release='))?.slice('release='.length)
-  const isOfRelease = labels.length === 1 && (suggested.object.name?.startsWith(`${release}-`) ?? false)
+  const isOfRelease = labels.length === 1 && (suggested.namedObject.name?.startsWith(`${release}-`) ?? false)
   return labels.length === 0 || isOfRelease
 }
 
@@ -47,7 +47,7 @@ function coversObjects(typed: TypedCommand, suggested: TypedCommand): boolean {
  * Checks whether the typed command shows at least as much of each object. `kubectl describe` shows all that a
  * table does.
  */
-function coversDetail(typed: TypedCommand, suggested: TypedCommand): boolean {
+function coversDetail(typed: PastedCommand, suggested: PastedCommand): boolean {
   const format = readOption(suggested, outputOption)
   if (suggested.verb === 'logs')
     return typed.verb === 'logs' && previousOption.test(typed.text) === previousOption.test(suggested.text)
@@ -61,12 +61,12 @@ function coversDetail(typed: TypedCommand, suggested: TypedCommand): boolean {
   )
 }
 
-const isAboutObjects = ({ tool, verb, text }: TypedCommand): boolean =>
+const isAboutObjects = ({ tool, verb, text }: PastedCommand): boolean =>
   tool === 'kubectl' && /^(?:get|describe|logs)$/.test(verb) && !text.includes(' --raw')
 
 /** Checks whether the typed command prints everything that the suggested one would. */
-function coversCommand(typed: TypedCommand, suggested: TypedCommand): boolean {
-  if (typed.tool !== suggested.tool || typed.inner !== suggested.inner) return false
+function coversCommand(typed: PastedCommand, suggested: PastedCommand): boolean {
+  if (typed.tool !== suggested.tool || typed.commandAfterDashes !== suggested.commandAfterDashes) return false
   const isEverywhere = allNamespacesOption.test(typed.text)
   if (!isEverywhere && allNamespacesOption.test(suggested.text)) return false
   if (
@@ -97,17 +97,17 @@ const helmColumns: Readonly<Record<string, RegExp>> = {
 
 /** Checks whether output that was pasted without its command looks like that of the suggested command. */
 function recognizesUntypedOutput(
-  suggested: TypedCommand,
-  { rawLines, objects, findSection }: Evidence,
+  suggested: PastedCommand,
+  { allLines, objects, findSection }: ParsedOutput,
 ): boolean {
   const isUntyped = (line: number): boolean => findSection(line).command === null
   const hasLine = (pattern: RegExp | undefined): boolean =>
-    pattern !== undefined && rawLines.some((line, index) => pattern.test(line) && isUntyped(index))
+    pattern !== undefined && allLines.some((line, index) => pattern.test(line) && isUntyped(index))
   if (suggested.tool === 'helm')
     return Object.hasOwn(helmColumns, suggested.verb) && hasLine(helmColumns[suggested.verb])
   if (!isAboutObjects(suggested) || suggested.verb === 'logs') return false
   const kinds = listKinds(suggested)
-  const { name } = suggested.object
+  const { name } = suggested.namedObject
   if (kinds[0] === 'event') return hasLine(/^(?:NAMESPACE\s+)?LAST SEEN\s/)
   const format = readOption(suggested, outputOption)
   function hasDetail(section: OutputSection, row: object): boolean {
@@ -122,8 +122,8 @@ function recognizesUntypedOutput(
   }
   const shownKinds = new Set(
     objects
-      .filter((object) => isUntyped(object.line) && (isPlaceholder(name) || object.name === name))
-      .filter(({ line, row }) => hasDetail(findSection(line), row))
+      .filter((object) => isUntyped(object.lineIndex) && (isPlaceholder(name) || object.name === name))
+      .filter(({ lineIndex, cellsByColumn }) => hasDetail(findSection(lineIndex), cellsByColumn))
       .map(({ kind }) => kind),
   )
   // If the command asks for many kinds, two are enough, because a cluster rarely has objects of all of them.
@@ -134,11 +134,11 @@ function recognizesUntypedOutput(
 const notFoundPattern = /\(NotFound\): (\w+)[\w.-]* "([^"]+)" not found/
 
 /** Checks whether the text says that the object of a command does not exist. */
-function isReportedMissing(suggested: TypedCommand, { rawLines }: Evidence): boolean {
+function isReportedMissing(suggested: PastedCommand, { allLines }: ParsedOutput): boolean {
   const [suggestedKind] = listKinds(suggested)
-  return rawLines.some((line) => {
+  return allLines.some((line) => {
     const [, kind, name] = notFoundPattern.exec(line) ?? []
-    return kind !== undefined && name === suggested.object.name && toSingularKind(kind) === suggestedKind
+    return kind !== undefined && name === suggested.namedObject.name && toSingularKind(kind) === suggestedKind
   })
 }
 
@@ -146,15 +146,15 @@ function isReportedMissing(suggested: TypedCommand, { rawLines }: Evidence): boo
  * Checks whether the pasted text has the output of a command: below that command or one that shows more, or
  * recognisable by its shape.
  */
-export function containsCommandOutput(command: string, evidence: Evidence): boolean {
+export function containsCommandOutput(command: string, evidence: ParsedOutput): boolean {
   // Joins continued lines and adds a prompt, so that the command is parsed like a typed one.
-  const suggested = parseTypedCommand(`$ ${command.replaceAll(/ \\\n +/g, ' ')}`)
+  const suggested = parsePastedCommand(`$ ${command.replaceAll(/ \\\n +/g, ' ')}`)
   if (!suggested) return false
   const typedCommands = new Set(evidence.sections.flatMap((section) => section.command ?? []))
   // `vcluster connect … -- kubectl get …` prints the output of its inner command. Only the name of an object
   // tells that output from the output of the host cluster.
-  const innerCommand = parseTypedCommand(`$ ${suggested.inner}`)
-  const printingCommand = innerCommand?.object.name === undefined ? suggested : innerCommand
+  const innerCommand = parsePastedCommand(`$ ${suggested.commandAfterDashes}`)
+  const printingCommand = innerCommand?.namedObject.name === undefined ? suggested : innerCommand
   return (
     [...typedCommands].some((typedCommand) => coversCommand(typedCommand, suggested)) ||
     isReportedMissing(printingCommand, evidence) ||

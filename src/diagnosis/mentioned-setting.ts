@@ -2,7 +2,7 @@ import { redact } from '../core/cluster/secrets/redact.ts'
 import type { JsonObject, Path } from '../core/text/json.ts'
 import { listScalars } from '../core/text/values/leaves.ts'
 import { maskSecrets } from './excerpt.ts'
-import type { Setting } from './setting.ts'
+import type { SettingAtFault } from './setting.ts'
 
 // Links an unknown error message to the user's values: if the message has a host name that a setting has too,
 // that setting is probably involved.
@@ -37,7 +37,7 @@ export function findMentionedSetting(
   message: string,
   values: JsonObject,
   ignoredNames: readonly (string | undefined)[],
-): Setting | null {
+): SettingAtFault | null {
   const names = new Set(findNames(message).filter((name) => !ignoredNames.includes(name)))
   if (names.size === 0) return null
   let longestMatch: { readonly path: Path; readonly line: string; readonly name: string } | undefined

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
-import { diagnoseInput, loadErrorFacts } from './index.ts'
+import { diagnoseInput, loadDiagnosisReferenceData } from './index.ts'
 
-const facts = await loadErrorFacts()
+const facts = await loadDiagnosisReferenceData()
 const diagnose = (text: string) => diagnoseInput({ text, values: null }, facts)
 
 function nextFor(text: string): string {
@@ -11,7 +11,7 @@ function nextFor(text: string): string {
 
 function firstAnswer(text: string) {
   const diagnosis = diagnose(text)
-  return diagnosis.kind === 'cause' ? diagnosis.finding.answers[0] : null
+  return diagnosis.kind === 'cause' ? diagnosis.recognizedMessage.answers[0] : null
 }
 
 const helmCall =
@@ -74,7 +74,9 @@ test.each([
 
 test('leaves neither the title nor the steps of a guess', () => {
   expect(diagnose('Waiting for plugin hooks to register')).toMatchObject({
-    finding: { answers: [{ title: expect.stringMatching(/^A plugin does not start/) as string, steps: [] }] },
+    recognizedMessage: {
+      answers: [{ title: expect.stringMatching(/^A plugin does not start/) as string, steps: [] }],
+    },
   })
 })
 

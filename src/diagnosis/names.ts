@@ -1,10 +1,10 @@
 import type { JsonObject } from '../core/text/json.ts'
-import { get } from '../core/text/values/tree.ts'
-import { validateCommandWord } from './command-words.ts'
+import { getAtPath } from '../core/text/values/tree.ts'
+import { keepIfValidWord } from './command-words.ts'
 import type { VirtualCluster } from './evidence/clusters.ts'
-import type { Evidence } from './evidence/evidence.ts'
-import type { LineSubject } from './evidence/subject.ts'
-import { replicaSettings } from './adapt-setting.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
+import { replicaCountPaths } from './adapt-setting.ts'
 import { findControlPlaneOrEtcdPod, findSubjectPodName } from './subject-pods.ts'
 
 // The texts and commands that explain a symptom have placeholders such as `$NS` and `$POD`. This file works
@@ -40,37 +40,37 @@ const placeholderNames = [
 type PlaceholderName = (typeof placeholderNames)[number]
 
 /** The value of each placeholder, and further facts about the pods that they name. */
-export interface CommandNames extends Readonly<Record<PlaceholderName, string>> {
+export interface PlaceholderValues extends Readonly<Record<PlaceholderName, string>> {
   /** The component that `$POD` belongs to; null if that is unknown. */
-  readonly podOwner: PodOwner | null
+  readonly podComponent: FaultyComponent | null
   /** The volume claims of all pods of `$STS`. */
-  readonly claims: readonly string[]
+  readonly volumeClaims: readonly string[]
   /** A broken and a healthy pod of etcd. Each is null if the text does not show one. */
-  readonly members: { readonly broken: string | null; readonly healthy: string | null }
+  readonly etcdPods: { readonly broken: string | null; readonly healthy: string | null }
 }
 
-export type PodOwner = 'control-plane' | 'etcd' | 'coredns' | 'workload'
+export type FaultyComponent = 'control-plane' | 'etcd' | 'coredns' | 'workload'
 
 /** The information from which the values of the placeholders are worked out. */
-export interface NameSources {
+export interface PlaceholderSources {
   /** The object that the error is about. */
-  readonly subject: LineSubject
+  readonly subject: ObjectOfLine
   readonly cluster: VirtualCluster | null
   readonly namespace: string | undefined
-  readonly line?: string
+  readonly errorLine?: string
   /** The whole parsed output, unless it is about several virtual clusters. */
-  readonly evidence?: Evidence | undefined
+  readonly evidence?: ParsedOutput | undefined
   readonly values?: JsonObject | null
   readonly chartVersion?: string | undefined
   /** The setting in the message. */
   readonly setting?: string | undefined
   /** The value of the setting behind the fault. */
-  readonly value?: string | null
-  readonly host?: string | undefined
+  readonly settingValue?: string | null
+  readonly unresolvedHostname?: string | undefined
   /** Nothing in the text belongs to a virtual cluster. */
-  readonly isUnproven?: boolean
+  readonly isUnrelatedToVcluster?: boolean
   /** etcd runs within the pods of the control plane. */
-  readonly isEmbedded?: boolean
+  readonly hasEmbeddedEtcd?: boolean
 }
 
 /** No real cluster has more replicas of the control plane or of etcd. */
@@ -97,15 +97,15 @@ const endpointHealthPattern =
  * Returns the value of each placeholder. An unknown or malformed name becomes a word in capitals. No object
  * can have such a name, so the command changes nothing.
  */
-export function resolveCommandNames(sources: NameSources): CommandNames {
+export function resolvePlaceholderValues(sources: PlaceholderSources): PlaceholderValues {
   const { subject, cluster } = sources
   const releaseInSubject = subject.kind === 'release' ? subject.name : undefined
-  const releaseName = validateCommandWord('name', cluster?.name ?? releaseInSubject) ?? 'NAME'
-  const namespace = validateCommandWord('namespace', sources.namespace) ?? 'NAMESPACE'
+  const releaseName = keepIfValidWord('name', cluster?.name ?? releaseInSubject) ?? 'NAME'
+  const namespace = keepIfValidWord('namespace', sources.namespace) ?? 'NAMESPACE'
   const nodeName = subject.kind === 'node' ? subject.name : subject.node
   const memberPod = findControlPlaneOrEtcdPod(subject, releaseName)
   const statefulSet = getStatefulSetName(memberPod)
-  const etcdStatefulSet = sources.isEmbedded ? releaseName : `${releaseName}-etcd`
+  const etcdStatefulSet = sources.hasEmbeddedEtcd ? releaseName : `${releaseName}-etcd`
   const volumeClaims = listVolumeClaims(statefulSet, sources)
   return {
     NS: namespace,
@@ -116,27 +116,27 @@ export function resolveCommandNames(sources: NameSources): CommandNames {
     ETCD: etcdStatefulSet,
     STS: statefulSet,
     PVC: getClaimName(memberPod),
-    NODE: validateCommandWord('name', nodeName) ?? 'NODE',
-    HOST: validateCommandWord('host', sources.host) ?? 'ADDRESS',
-    OBJECT: findMentionedObject(sources.line ?? '') ?? 'KIND/OBJECT',
-    SIZE: validateCommandWord('size', sources.value) ?? 'SIZE',
+    NODE: keepIfValidWord('name', nodeName) ?? 'NODE',
+    HOST: keepIfValidWord('host', sources.unresolvedHostname) ?? 'ADDRESS',
+    OBJECT: findMentionedObject(sources.errorLine ?? '') ?? 'KIND/OBJECT',
+    SIZE: keepIfValidWord('size', sources.settingValue) ?? 'SIZE',
     VERSION: findChartVersion(sources) ?? 'VERSION',
     SETTING: sources.setting ?? 'a setting',
-    podOwner: findPodComponent(sources),
-    claims: volumeClaims,
-    members: findEtcdPodsByHealth(etcdStatefulSet, memberPod, sources),
+    podComponent: findPodComponent(sources),
+    volumeClaims,
+    etcdPods: findEtcdPodsByHealth(etcdStatefulSet, memberPod, sources),
   }
 }
 
 /** Replaces placeholders such as `$NS` in a text. */
-export const fillNamePlaceholders = (text: string, values: CommandNames): string =>
+export const fillNamePlaceholders = (text: string, values: PlaceholderValues): string =>
   text.replaceAll(placeholderPattern, (_, name: PlaceholderName) => values[name])
 
 /**
  * Replaces the placeholders in a regular expression. Their values, which may contain dots, are matched
  * literally.
  */
-export function fillNamesInPattern(pattern: string, values: CommandNames): RegExp {
+export function fillPlaceholdersInPattern(pattern: string, values: PlaceholderValues): RegExp {
   const source = pattern.replaceAll(placeholderPattern, (_, name: PlaceholderName) =>
     escapeForRegExp(values[name]),
   )
@@ -167,17 +167,17 @@ function formatEtcdUrls(statefulSet: string, namespace: string, memberCount: num
 function findMentionedObject(line: string): string | undefined {
   const mention = objectMentionPattern.exec(line)?.groups
   if (!mention) return undefined
-  return validateCommandWord('object', `${mention['kind']}/${mention['name']}`)
+  return keepIfValidWord('object', `${mention['kind']}/${mention['name']}`)
 }
 
 /**
  * Returns the chart version that the user gave, or else the one in the output, if all mentions there agree.
  */
-function findChartVersion({ chartVersion, evidence }: NameSources): string | undefined {
-  const givenVersion = validateCommandWord('version', chartVersion)
+function findChartVersion({ chartVersion, evidence }: PlaceholderSources): string | undefined {
+  const givenVersion = keepIfValidWord('version', chartVersion)
   if (givenVersion !== undefined) return givenVersion
   const versions = new Set<string | undefined>()
-  for (const line of evidence?.rawLines ?? []) {
+  for (const line of evidence?.allLines ?? []) {
     for (const match of line.matchAll(chartVersionPattern)) versions.add(match.groups?.['version'])
   }
   return versions.size === 1 ? [...versions][0] : undefined
@@ -187,9 +187,9 @@ function findChartVersion({ chartVersion, evidence }: NameSources): string | und
  * Lists the volume claims of a StatefulSet: one for each replica, and any others whose claim or pod the
  * output shows.
  */
-function listVolumeClaims(statefulSet: string, sources: NameSources): readonly string[] {
+function listVolumeClaims(statefulSet: string, sources: PlaceholderSources): readonly string[] {
   const replicaCount = findReplicaCount(statefulSet, sources)
-  const isInOutput = (name: string): boolean => (sources.evidence?.findByName(name).length ?? 0) > 0
+  const isInOutput = (name: string): boolean => (sources.evidence?.findObjectsByName(name).length ?? 0) > 0
   const claimNames: string[] = []
   for (let ordinal = 0; ordinal < maxReplicas; ordinal++) {
     const podName = `${statefulSet}-${ordinal}`
@@ -203,12 +203,12 @@ function listVolumeClaims(statefulSet: string, sources: NameSources): readonly s
 /** Returns the replicas of a StatefulSet according to the output, or else according to the values. */
 function findReplicaCount(
   statefulSet: string,
-  { evidence, values, subject, isEmbedded }: NameSources,
+  { evidence, values, subject, hasEmbeddedEtcd }: PlaceholderSources,
 ): number {
-  const latestObject = evidence?.findByName(statefulSet).findLast(({ replicas }) => replicas)
+  const latestObject = evidence?.findObjectsByName(statefulSet).findLast(({ replicas }) => replicas)
   const countInOutput = latestObject?.replicas?.desired
-  const component = subject.role === 'etcd' && !isEmbedded ? 'etcd' : 'control-plane'
-  return countInOutput ?? Number(get(values ?? {}, replicaSettings[component]) ?? 1)
+  const component = subject.role === 'etcd' && !hasEmbeddedEtcd ? 'etcd' : 'control-plane'
+  return countInOutput ?? Number(getAtPath(values ?? {}, replicaCountPaths[component]) ?? 1)
 }
 
 /**
@@ -218,9 +218,9 @@ function findReplicaCount(
 function findEtcdPodsByHealth(
   etcdStatefulSet: string,
   memberPod: string,
-  { evidence, subject }: NameSources,
-): CommandNames['members'] {
-  const healthByPod = readEndpointHealth(evidence?.rawLines ?? [], etcdStatefulSet)
+  { evidence, subject }: PlaceholderSources,
+): PlaceholderValues['etcdPods'] {
+  const healthByPod = readEndpointHealth(evidence?.allLines ?? [], etcdStatefulSet)
   const pods = [...healthByPod.keys()]
   const healthyPod = pods.find((pod) => healthByPod.get(pod) === 'healthy')
   const unhealthyPods = pods.filter((pod) => healthByPod.get(pod) === 'unhealthy')
@@ -245,9 +245,12 @@ function readEndpointHealth(lines: readonly string[], etcdStatefulSet: string): 
   return healthByPod
 }
 
-function findPodComponent({ subject: { role }, isUnproven = false }: NameSources): PodOwner | null {
+function findPodComponent({
+  subject: { role },
+  isUnrelatedToVcluster = false,
+}: PlaceholderSources): FaultyComponent | null {
   const isOutsideVcluster = role === 'other'
-  if (isUnproven || isOutsideVcluster) return null
+  if (isUnrelatedToVcluster || isOutsideVcluster) return null
   // If nothing proves the role of the pod, it is taken for the control plane.
   return role === 'unknown' ? 'control-plane' : role
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { commandFaults } from '../core/text/shell/call-faults.fixture.ts'
-import { readEvidence } from './evidence/evidence.ts'
-import { diagnoseInput, type DiagnosisInput, loadErrorFacts } from './index.ts'
+import { parsePastedOutput } from './evidence/evidence.ts'
+import { diagnoseInput, type DiagnosisInput, loadDiagnosisReferenceData } from './index.ts'
 import { containsCommandOutput } from './known-output.ts'
-import { resolveCommandNames } from './names.ts'
+import { resolvePlaceholderValues } from './names.ts'
 
-const facts = await loadErrorFacts()
+const facts = await loadDiagnosisReferenceData()
 const release = { name: 'shop', namespace: 'team' }
 const oneLine = (text: string): string => text.replaceAll(/ \\\n +/g, ' ')
 
@@ -18,7 +18,7 @@ function nextFor(text: string, more: Partial<DiagnosisInput> = {}): string {
 function stepsFor(text: string, more: Partial<DiagnosisInput> = {}): readonly string[] {
   const diagnosis = diagnoseInput({ text, values: null, ...more }, facts)
   if (diagnosis.kind !== 'cause') throw new Error(`the answer is ${diagnosis.kind}`)
-  return diagnosis.finding.answers[0].steps.flatMap(({ commands }) => commands).map(oneLine)
+  return diagnosis.recognizedMessage.answers[0].steps.flatMap(({ commands }) => commands).map(oneLine)
 }
 
 test.each([
@@ -64,17 +64,17 @@ test.each([
   ['REVISION\tUPDATED\tSTATUS\tCHART', 'helm history shop --namespace=team', true],
   ['Error from server (NotFound): pods "shop-0" not found', 'kubectl describe pod/shop-0', true],
 ])('%s has the output of %s: %s', (text, command, has) => {
-  expect(containsCommandOutput(command, readEvidence([text]))).toBe(has)
+  expect(containsCommandOutput(command, parsePastedOutput([text]))).toBe(has)
 })
 
 test('malformed words become placeholders', () => {
-  const names = resolveCommandNames({
-    subject: { name: '--all', kind: 'pod', role: 'other', isTenant: false, node: '<none>' },
+  const names = resolvePlaceholderValues({
+    subject: { name: '--all', kind: 'pod', role: 'other', isInsideVirtualCluster: false, node: '<none>' },
     cluster: { name: 'a,b', namespace: undefined },
     namespace: 'team"',
     chartVersion: '>=0.30 <1',
-    host: '-x',
-    evidence: readEvidence(['system:serviceaccount:vcluster-07:vc-a']),
+    unresolvedHostname: '-x',
+    evidence: parsePastedOutput(['system:serviceaccount:vcluster-07:vc-a']),
   })
   expect(names).toMatchObject({
     VC: 'NAME',

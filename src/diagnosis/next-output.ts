@@ -1,17 +1,17 @@
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
-import type { DiagnosisContext } from './causes/problems.ts'
+import type { OutputWithClusters } from './causes/problems.ts'
 import { fillCommandTemplate } from './command-context.ts'
-import { connectedContextPattern } from './evidence/clusters.ts'
-import type { Evidence } from './evidence/evidence.ts'
+import { vclusterConnectContextPattern } from './evidence/clusters.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
 import { identifyLogSource } from './evidence/log-sources.ts'
-import type { LineSubject } from './evidence/subject.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
 import { findDockerClusterName } from './evidence/deployment-mode.ts'
 import { containsCommandOutput } from './known-output.ts'
-import { type CommandNames, resolveCommandNames } from './names.ts'
+import { type PlaceholderValues, resolvePlaceholderValues } from './names.ts'
 import { describeReleaseTemplate } from './selectors.ts'
 import type { LogSource } from './symptoms/symptom.ts'
 import { isHostlessWorkload } from './without-host.ts'
-import { validateCommandWord } from './command-words.ts'
+import { keepIfValidWord } from './command-words.ts'
 
 // If the pasted text does not prove a cause, the diagnosis asks for the output of one more command. This file
 // chooses that command. `$VC`, `$NS` and `$POD` are placeholders for the release, its namespace and a pod. A
@@ -107,15 +107,15 @@ const commandsByLogSource: Readonly<Partial<Record<LogSource, string>>> = {
   syncer: controlPlaneLog,
 }
 
-function suggestForMessage(line: number, evidence: Evidence): readonly string[] {
-  const text = evidence.lines[line] ?? ''
+function suggestForMessage(line: number, evidence: ParsedOutput): readonly string[] {
+  const text = evidence.faultCandidateLines[line] ?? ''
   const section = evidence.findSection(line)
   // An event or a status is explained by its object, which `suggestForObject` covers.
-  if (section.object || evidence.rows.has(line)) return []
+  if (section.object || evidence.rowObjectsByLine.has(line)) return []
   // The stack of a crash names the program.
   if (
     text.startsWith('panic: ') &&
-    evidence.lines.some((otherLine) => otherLine.includes('github.com/loft-sh/loft/'))
+    evidence.faultCandidateLines.some((otherLine) => otherLine.includes('github.com/loft-sh/loft/'))
   )
     return [platformLog]
   const logSource = identifyLogSource(text, section)
@@ -136,29 +136,29 @@ function suggestForMessage(line: number, evidence: Evidence): readonly string[] 
  * Returns commands for the log of a pod, unless the text shows that it never ran. The previous log exists
  * only after a restart.
  */
-function suggestLogCommands({ POD }: CommandNames, { objects }: Evidence): readonly string[] {
+function suggestLogCommands({ POD }: PlaceholderValues, { objects }: ParsedOutput): readonly string[] {
   const pods = objects.filter(({ kind, name }) => kind === 'pod' && (POD === 'POD' || name === POD))
   const isWaiting = ({ status = '' }: (typeof pods)[number]): boolean =>
     /Pending|Creat|Image|Terminating|Unknown/.test(status)
   if (pods.length > 0 && pods.every(isWaiting)) return []
   const currentLog = 'kubectl logs $POD --all-containers --tail=50 --namespace=$NS'
   const previousLog = 'kubectl logs $POD --all-containers --previous --tail=50 --namespace=$NS'
-  const hasRestarted = pods.some(({ status = '', row: { RESTARTS: count } }) =>
+  const hasRestarted = pods.some(({ status = '', cellsByColumn: { RESTARTS: count } }) =>
     count === undefined ? /Crash|Error|OOM/.test(status) : /^[1-9]/.test(count),
   )
   return hasRestarted ? [previousLog, currentLog] : [currentLog]
 }
 
 function suggestForObject(
-  { kind, role, isTenant }: LineSubject,
-  names: CommandNames,
-  evidence: Evidence,
+  { kind, role, isInsideVirtualCluster }: ObjectOfLine,
+  names: PlaceholderValues,
+  evidence: ParsedOutput,
 ): readonly string[] {
   const hasPod = names.POD !== 'POD'
   const isOfCluster = names.VC !== 'NAME'
   if (kind === 'node') return ['kubectl describe node $NODE']
   if (kind === 'release') return [showHelmHistory, describeReleaseTemplate]
-  if (isTenant) return [listEvents, controlPlaneLog]
+  if (isInsideVirtualCluster) return [listEvents, controlPlaneLog]
   if (kind === 'service') return [listServices]
   if (hasPod && (!isOfCluster || (role !== 'control-plane' && role !== 'etcd')))
     return [describePod, ...suggestLogCommands(names, evidence), listEvents]
@@ -170,10 +170,10 @@ function suggestForObject(
 }
 
 /** Returns the namespace that the commands in the text have looked into, if it is only one. */
-function findOnlyNamespace({ sections, rawLines }: Evidence): string | undefined {
+function findOnlyNamespace({ sections, allLines }: ParsedOutput): string | undefined {
   const namespaces = new Set([
     ...sections.flatMap(({ command }) => command?.namespace ?? []),
-    ...rawLines.flatMap((line) => /^No resources found in (\S+) namespace/.exec(line)?.[1] ?? []),
+    ...allLines.flatMap((line) => /^No resources found in (\S+) namespace/.exec(line)?.[1] ?? []),
   ])
   return namespaces.size === 1 ? [...namespaces][0] : undefined
 }
@@ -192,38 +192,39 @@ const lastResorts = [
  * the first one whose output is not in the text yet wins.
  */
 export function suggestNextCommand(
-  { evidence, clusters, deploymentMode }: DiagnosisContext,
-  knownSubject: Partial<LineSubject> = {},
+  { evidence, knownClusters, deploymentMode }: OutputWithClusters,
+  knownSubject: Partial<ObjectOfLine> = {},
   line?: number,
 ): string {
-  const subject: LineSubject = { kind: '', role: 'unknown', isTenant: false, ...knownSubject }
-  const { name, role, isTenant } = subject
+  const subject: ObjectOfLine = { kind: '', role: 'unknown', isInsideVirtualCluster: false, ...knownSubject }
+  const { name, role, isInsideVirtualCluster } = subject
   // If the text has only one virtual cluster, a subject without one is taken to belong to it.
-  const mayBeOnly = clusters.size === 1 && role !== 'other'
-  const cluster = subject.cluster ?? (mayBeOnly ? [...clusters.values()][0] : undefined) ?? null
+  const mayBeOnly = knownClusters.size === 1 && role !== 'other'
+  const cluster = subject.cluster ?? (mayBeOnly ? [...knownClusters.values()][0] : undefined) ?? null
   if (deploymentMode && !isHostlessWorkload(subject))
     return formatHostlessLogCommand(
       deploymentMode,
-      validateCommandWord('name', cluster?.name ?? findDockerClusterName(evidence)) ?? 'NAME',
+      keepIfValidWord('name', cluster?.name ?? findDockerClusterName(evidence)) ?? 'NAME',
     )
-  const namespace = isTenant ? cluster?.namespace : subject.namespace
-  const subjectNames = resolveCommandNames({ subject, cluster, namespace })
+  const namespace = isInsideVirtualCluster ? cluster?.namespace : subject.namespace
+  const subjectNames = resolvePlaceholderValues({ subject, cluster, namespace })
   // A pod of unknown origin need not be in the namespace of the cluster.
   const isUnknownPod = name === subjectNames.POD && !subject.cluster
   const owningCluster = isUnknownPod ? null : cluster
   const guessedNamespace =
-    namespace ?? (isTenant ? undefined : (owningCluster?.namespace ?? findOnlyNamespace(evidence)))
-  const names = resolveCommandNames({ subject, cluster: owningCluster, namespace: guessedNamespace })
+    namespace ??
+    (isInsideVirtualCluster ? undefined : (owningCluster?.namespace ?? findOnlyNamespace(evidence)))
+  const names = resolvePlaceholderValues({ subject, cluster: owningCluster, namespace: guessedNamespace })
   // The command keeps the kubectl context of the pasted one, unless that is a virtual cluster and the check
   // is for the host.
-  const { context } = evidence.findSection(line ?? 0).command ?? {}
+  const { kubeContext } = evidence.findSection(line ?? 0).command ?? {}
   const isForHost = (check: string): boolean =>
-    check !== showKubeconfig && connectedContextPattern.test(context ?? '')
+    check !== showKubeconfig && vclusterConnectContextPattern.test(kubeContext ?? '')
   const commands = [
     ...(line === undefined || deploymentMode ? [] : suggestForMessage(line, evidence)),
     ...suggestForObject(subject, names, evidence),
     ...(deploymentMode ? [listEvents] : lastResorts),
-  ].map((check) => fillCommandTemplate(check, names, isForHost(check) ? undefined : context).text)
+  ].map((check) => fillCommandTemplate(check, names, isForHost(check) ? undefined : kubeContext).text)
   return (
     commands.find((command) => !containsCommandOutput(command, evidence)) ??
     fillCommandTemplate(listEvents, names).text

@@ -1,33 +1,36 @@
 import { t } from '../i18n/index.ts'
 import type { JsonObject } from '../core/text/json.ts'
-import { formatCommand } from '../core/text/shell/command.ts'
-import { get } from '../core/text/values/tree.ts'
-import { isInNamespace, type VirtualCluster } from './evidence/clusters.ts'
-import type { Evidence, SeenObject } from './evidence/evidence.ts'
+import { formatCommandText } from '../core/text/shell/command.ts'
+import { getAtPath } from '../core/text/values/tree.ts'
+import { mayBeInNamespace, type VirtualCluster } from './evidence/clusters.ts'
+import type { ParsedOutput, PastedObject } from './evidence/evidence.ts'
 import type { PrintedRepairStep } from './steps.ts'
-import { replicaSettings } from './adapt-setting.ts'
+import { replicaCountPaths } from './adapt-setting.ts'
 
 // Recognises in pasted output that a highly available virtual cluster has lost a node or a member (a pod of
 // its control plane or etcd).
 
 /** Lists the pods of a control plane and its etcd, as far as the text shows them. */
-const findMemberPods = ({ objects }: Evidence, { name, namespace }: VirtualCluster): readonly SeenObject[] =>
+const findMemberPods = (
+  { objects }: ParsedOutput,
+  { name, namespace }: VirtualCluster,
+): readonly PastedObject[] =>
   objects.filter(
     (object) =>
       object.kind === 'pod' &&
       object.name.startsWith(name) &&
       // The rest of the name is `-0` or `-etcd-0`.
       /^(?:-etcd)?-\d+$/.test(object.name.slice(name.length)) &&
-      isInNamespace(object, namespace),
+      mayBeInNamespace(object, namespace),
   )
 
 /**
  * Checks whether the control plane or its etcd has several pods, by the values or, without them, by the pods
  * in the text.
  */
-const isHighlyAvailable = (members: readonly SeenObject[], values: JsonObject | null): boolean =>
+const isHighlyAvailable = (members: readonly PastedObject[], values: JsonObject | null): boolean =>
   values
-    ? Object.values(replicaSettings).some((path) => Number(get(values, path) ?? 1) > 1)
+    ? Object.values(replicaCountPaths).some((path) => Number(getAtPath(values, path) ?? 1) > 1)
     : members.some(({ name }) => !name.endsWith('-0'))
 
 /**
@@ -35,7 +38,7 @@ const isHighlyAvailable = (members: readonly SeenObject[], values: JsonObject | 
  * restart the others.
  */
 export function isMemberMissing(
-  evidence: Evidence,
+  evidence: ParsedOutput,
   cluster: VirtualCluster,
   values: JsonObject | null,
 ): boolean {
@@ -51,7 +54,7 @@ export interface FailedNode {
 
 /** Returns the failed node of a highly available cluster; null for all other faults. */
 export function findFailedNode(
-  evidence: Evidence,
+  evidence: ParsedOutput,
   cluster: VirtualCluster,
   values: JsonObject | null,
 ): FailedNode | null {
@@ -72,7 +75,7 @@ export const buildWhatIfStep = ({ simulated }: FailedNode, files: readonly strin
   text: t`See what still works without this node, and what to do now.`,
   changes: false,
   commands: [
-    formatCommand('vcluster-wizard whatif', ...files.map((file) => ['--file', file] as const), [
+    formatCommandText('vcluster-wizard whatif', ...files.map((file) => ['--file', file] as const), [
       '--node-off',
       simulated,
     ]),

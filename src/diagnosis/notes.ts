@@ -2,11 +2,11 @@ import { t } from '../i18n/index.ts'
 import { defects } from '../core/chart/facts/defects.ts'
 import type { Cause } from './symptoms/symptom.ts'
 import { formatInlineCommand } from '../core/text/shell/command.ts'
-import type { DiagnosisCase, ProofStatus } from './case.ts'
+import type { ProblemInvestigation, ProofGaps } from './case.ts'
 import { containsCommandOutput } from './known-output.ts'
-import type { CommandNames } from './names.ts'
+import type { PlaceholderValues } from './names.ts'
 import type { DiagnosisInput } from './question.ts'
-import { findKeyPaths } from './setting.ts'
+import { findCurrentPathsOfKey } from './setting.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 
 // Writes the remarks that accompany a diagnosis, such as which cluster answered, or which output would prove
@@ -41,22 +41,29 @@ export const explainPolicyTimeouts = ({ text, derived }: DiagnosisInput): readon
  */
 export function listAnswerNotes(
   cause: Cause,
-  proof: ProofStatus,
-  names: CommandNames,
-  diagnosisCase: DiagnosisCase,
+  proof: ProofGaps,
+  names: PlaceholderValues,
+  diagnosisCase: ProblemInvestigation,
 ): readonly string[] {
-  const { question, details, target, context } = diagnosisCase
-  const { problem, setting, otherVersions } = details
-  const { subject, because: proofNote } = problem
-  const { isOther, isConflict, cluster } = target
-  const { deploymentMode } = context
+  const { input, problemDetails, diagnosedCluster, parsedOutput } = diagnosisCase
+  const { problem, settingPath, settingVersionRemark } = problemDetails
+  const { subject, proofNote } = problem
+  const { isOther, isConflict, cluster } = diagnosedCluster
+  const { deploymentMode } = parsedOutput
   const answeringClusterNote = deploymentMode ? null : describeAnsweringCluster(diagnosisCase)
   const isOwnerUnclear =
     !deploymentMode && cluster === null && !isOther && subject.name !== undefined && subject.kind !== 'node'
-  const waitsForCheck = proof.isWithheld && !isConflict && !isOwnerUnclear && !isOther && !proof.isAssumed
-  const fixedIn = cause.defect ? defects[cause.defect].fixedIn : cause.fixedIn
+  const waitsForCheck =
+    proof.hasWithheldRepairSteps &&
+    !isConflict &&
+    !isOwnerUnclear &&
+    !isOther &&
+    !proof.isVirtualClusterAssumed
+  const fixedIn = cause.requiredChartDefect
+    ? defects[cause.requiredChartDefect].fixedIn
+    : cause.fixedInVersions
   // The cause of a consequence is not known, so nothing is said about its repair.
-  const isCause = !['consequence', 'waiting'].includes(problem.symptom.stage)
+  const isCause = !['consequence', 'waiting'].includes(problem.symptom.precedenceGroup)
   const showLabelsCommand = formatShowLabelsCommand(names, diagnosisCase)
   const showAllLabelsCommand = formatInlineCommand(
     'kubectl get',
@@ -64,21 +71,22 @@ export function listAnswerNotes(
     ['--show-labels'],
     ['--all-namespaces'],
   )
-  const lacksOutput = (command: string): boolean => !containsCommandOutput(command, context.evidence)
+  const lacksOutput = (command: string): boolean => !containsCommandOutput(command, parsedOutput.evidence)
   // `cause.of` lists the roles of the objects to which the cause applies.
-  const ownerMatters = proof.isWithheld || proof.isAssumed || cause.of !== undefined
+  const ownerMatters =
+    proof.hasWithheldRepairSteps || proof.isVirtualClusterAssumed || cause.appliesToRoles !== undefined
 
   const notes: string[] = []
   if (proofNote !== undefined) notes.push(proofNote)
   if (isOther && subject.name !== undefined) notes.push(t`${subject.name} does not belong to vCluster.`)
-  if (isConflict) notes.push(describeConflict(cluster?.name ?? subject.name ?? '', question))
+  if (isConflict) notes.push(describeConflict(cluster?.name ?? subject.name ?? '', input))
   if (answeringClusterNote !== null) notes.push(answeringClusterNote)
   if (isOwnerUnclear && subject.kind !== 'release' && ownerMatters && lacksOutput(showLabelsCommand))
     notes.push(
       t`The text does not say whether ${subject.name ?? ''} belongs to a virtual cluster. Add the output of: ${showLabelsCommand}`,
     )
   if (
-    proof.isAssumed &&
+    proof.isVirtualClusterAssumed &&
     subject.name === undefined &&
     answeringClusterNote === null &&
     !isFromClientTool(diagnosisCase) &&
@@ -89,10 +97,11 @@ export function listAnswerNotes(
     )
   if (isCause && waitsForCheck)
     notes.push(t`Add the output of the check: the next steps appear once it confirms this cause.`)
-  if (otherVersions !== null && setting) notes.push(t`${setting.join('.')} exists ${otherVersions}.`)
-  const keyPlace = cause.rule === 'value-key-unknown' ? suggestKeyPlace(diagnosisCase) : null
+  if (settingVersionRemark !== null && settingPath)
+    notes.push(t`${settingPath.join('.')} exists ${settingVersionRemark}.`)
+  const keyPlace = cause.lintRuleId === 'value-key-unknown' ? suggestKeyPlace(diagnosisCase) : null
   if (keyPlace !== null) notes.push(keyPlace)
-  if (deploymentMode && cause.check !== 'log')
+  if (deploymentMode && cause.checkCommand !== 'log')
     notes.push(t`The log of the control plane: ${formatHostlessLogCommand(deploymentMode, names.VC)}`)
   if (isCause && fixedIn) notes.push(t`Fixed in ${fixedIn.join(', ')}.`)
   return notes
@@ -101,23 +110,30 @@ export function listAnswerNotes(
 /**
  * For a key that no chart version has at its place, says where it belongs, if there is only one such place.
  */
-function suggestKeyPlace({ details: { setting }, facts }: DiagnosisCase): string | null {
-  const key = setting && !facts.lifetimeOf(setting) ? setting.at(-1) : undefined
-  const [place, ...otherPlaces] = key === undefined ? [] : findKeyPaths(key, facts.lifetimes)
+function suggestKeyPlace({
+  problemDetails: { settingPath },
+  referenceData,
+}: ProblemInvestigation): string | null {
+  const key = settingPath && !referenceData.findSettingVersions(settingPath) ? settingPath.at(-1) : undefined
+  const [place, ...otherPlaces] =
+    key === undefined ? [] : findCurrentPathsOfKey(key, referenceData.settingVersionTree)
   return place && otherPlaces.length === 0 ? t`The chart has this key at ${place.join('.')}.` : null
 }
 
 /** Users run these tools themselves, so they know which cluster the message is about. */
-const isFromClientTool = ({ details }: DiagnosisCase): boolean =>
-  (['kubectl', 'cli', 'helm'] as const).some((tool) => details.problem.logSources.has(tool))
+const isFromClientTool = ({ problemDetails }: ProblemInvestigation): boolean =>
+  (['kubectl', 'cli', 'helm'] as const).some((tool) => problemDetails.problem.logSources.has(tool))
 
 /**
  * Returns the command that shows whose object it is. The subject of an event may be gone or was never
  * created, so its neighbours are listed instead.
  */
-function formatShowLabelsCommand({ NS, POD }: CommandNames, { context, details }: DiagnosisCase): string {
-  const isListed = context.evidence.findByName(POD).some(({ kind }) => kind === 'pod')
-  const isNamed = POD !== 'POD' && (isListed || details.problem.subject.kind !== 'event')
+function formatShowLabelsCommand(
+  { NS, POD }: PlaceholderValues,
+  { parsedOutput, problemDetails }: ProblemInvestigation,
+): string {
+  const isListed = parsedOutput.evidence.findObjectsByName(POD).some(({ kind }) => kind === 'pod')
+  const isNamed = POD !== 'POD' && (isListed || problemDetails.problem.subject.kind !== 'event')
   const objects = isNamed ? `pod/${POD}` : 'pods,statefulsets,deployments'
   return formatInlineCommand('kubectl get', objects, ['--show-labels'], ['--namespace', NS])
 }
@@ -126,11 +142,15 @@ function formatShowLabelsCommand({ NS, POD }: CommandNames, { context, details }
  * Says whether the host cluster or the virtual cluster answered. vCluster itself usually writes to the host
  * cluster, while kubectl and others can use either.
  */
-function describeAnsweringCluster({ details, target, context }: DiagnosisCase): string | null {
-  const { problem, isOurs } = details
+function describeAnsweringCluster({
+  problemDetails,
+  diagnosedCluster,
+  parsedOutput,
+}: ProblemInvestigation): string | null {
+  const { problem, involvesVirtualCluster } = problemDetails
   const { symptom, logSources, subject } = problem
-  if (!symptom.isFromApiServer) return null
-  const line = context.evidence.lines[problem.line] ?? ''
+  if (!symptom.mayComeFromEitherApiServer) return null
+  const line = parsedOutput.evidence.faultCandidateLines[problem.lineIndex] ?? ''
   // On the host cluster, a synced Service has another name.
   if (logSources.has('syncer') && /Service \\?"kubernetes\\?"/.test(line))
     return t`The virtual cluster answered.`
@@ -140,8 +160,11 @@ function describeAnsweringCluster({ details, target, context }: DiagnosisCase): 
   if (logSources.has('syncer'))
     return t`vCluster usually writes to the host cluster here, so look there first.`
   const isKnown =
-    isOurs || target.cluster !== null || target.isOther || !['unknown', 'coredns'].includes(subject.role)
-  if (isKnown || target.context !== undefined || logSources.has('etcd')) return null
+    involvesVirtualCluster ||
+    diagnosedCluster.cluster !== null ||
+    diagnosedCluster.isOther ||
+    !['unknown', 'coredns'].includes(subject.role)
+  if (isKnown || diagnosedCluster.context !== undefined || logSources.has('etcd')) return null
   const unknownCluster = t`The text does not say which cluster answered, the host cluster or a virtual one.`
   return logSources.has('kubectl')
     ? `${unknownCluster} ${t`This shows it: ${formatInlineCommand('kubectl config current-context')}`}`

@@ -2,10 +2,10 @@ import { describe, expect, test } from 'vitest'
 import { cases } from '../core/cluster/changes/cases.fixture.ts'
 import { nestedValues } from '../core/cluster/changes/state.fixture.ts'
 import { defaultConfig } from '../core/config.ts'
-import { toolIds } from '../core/index.ts'
+import { installerIds } from '../core/index.ts'
 import { type Call, callFaults } from '../core/text/shell/call-faults.fixture.ts'
 import { runGroups } from '../core/text/shell/run-commands.setup.ts'
-import { resolveCommandNames } from './names.ts'
+import { resolvePlaceholderValues } from './names.ts'
 import { changingCommand } from './recorded-cases.setup.ts'
 import { buildRepairSteps } from './steps.ts'
 import { symptoms } from './symptoms/index.ts'
@@ -18,7 +18,7 @@ import { sampleOf } from '../testing/test-depth.setup.ts'
 
 // Checks that all plans, runbooks and repair steps keep the user's files and data safe.
 
-const tools = toolIds.filter((tool) => tool !== 'standalone' && tool !== 'docker')
+const tools = installerIds.filter((tool) => tool !== 'standalone' && tool !== 'docker')
 const release = { name: 'a', namespace: 'b', isUpgrade: true }
 
 /**
@@ -54,7 +54,7 @@ const changes = cases.map(
 const plans = await Promise.all(
   tools.flatMap((tool, index) =>
     [moving, ...sampleOf(long, 2, index), ...sampleOf(changes, tools.length, index)].map(([from, to]) =>
-      planBetween(from, to, tool, release, { tool, ...release }, { files: { all: inputs } }),
+      planBetween(from, to, tool, release, { tool, ...release }, { files: { allFileNames: inputs } }),
     ),
   ),
 )
@@ -72,14 +72,14 @@ const ofEtcd = runbooks[Object.keys(sampleValues).indexOf('deployed etcd')]?.sec
 const repairs = [false, true].flatMap((isEmbedded) =>
   symptoms
     .flatMap(({ causes = [] }) => causes)
-    .filter(({ deploymentModes }) => !deploymentModes)
+    .filter(({ onlyInDeploymentModes }) => !onlyInDeploymentModes)
     .map(({ steps = [] }) =>
       buildRepairSteps(steps, {
         installer: { tool: 'helm', ...release },
         isInstallerKnown: true,
         files: ['values.yaml'],
-        names: resolveCommandNames({
-          subject: { name: 'a-etcd-1', kind: 'pod', role: 'etcd', isTenant: false },
+        names: resolvePlaceholderValues({
+          subject: { name: 'a-etcd-1', kind: 'pod', role: 'etcd', isInsideVirtualCluster: false },
           cluster: release,
           namespace: 'b',
         }),
@@ -91,7 +91,7 @@ const repairs = [false, true].flatMap((isEmbedded) =>
 )
 
 const sections = [
-  ...plans.flatMap(({ steps, shownSteps }) => [...steps, ...shownSteps]),
+  ...plans.flatMap(({ steps, stepsForDisplay }) => [...steps, ...stepsForDisplay]),
   ...runbooks.flatMap((runbook) => runbook.sections),
 ]
 const commandsOf = (blocks: readonly RunbookBlock[]) => blocks.filter((block) => block.kind === 'command')
@@ -128,7 +128,7 @@ describe('files', () => {
     expect(plans.flatMap(({ files }) => files).length).toBeGreaterThan(0)
     const written = plans.flatMap(({ steps, files }) => [
       ...files.map(({ name }) => name),
-      ...steps.flatMap((step) => listProgramCalls(step.blocks)).flatMap(({ writes }) => writes),
+      ...steps.flatMap((step) => listProgramCalls(step.blocks)).flatMap(({ writtenFiles }) => writtenFiles),
     ])
     expect(written.filter((name) => taken.includes(name))).toEqual([])
   })
@@ -137,10 +137,10 @@ describe('files', () => {
     const backups = sections
       .filter(({ id }) => /^(?:back-up|snapshot|restore)/.test(id))
       .flatMap((section) => commandsOf(section.blocks))
-    const written = backups.flatMap(({ text, calls }) =>
-      calls
+    const written = backups.flatMap(({ text, programCalls }) =>
+      programCalls
         .filter(({ program }) => program !== 'terraform')
-        .flatMap(({ writes }) => writes.map((name) => ({ name, text }))),
+        .flatMap(({ writtenFiles }) => writtenFiles.map((name) => ({ name, text }))),
     )
     expect(written.length).toBeGreaterThan(100)
     expect(written.filter(({ name, text }) => !isNew(name, text) && !name.startsWith('/etc/'))).toEqual([])
@@ -150,9 +150,9 @@ describe('files', () => {
     const undeclared = sections
       .filter(({ id }) => id !== 'install')
       .flatMap((section) =>
-        commandsOf(section.blocks).flatMap(({ text, calls }) =>
+        commandsOf(section.blocks).flatMap(({ text, programCalls }) =>
           [...text.matchAll(/ > "?([^\s"]+)/g)].filter(
-            ([, name = '']) => !calls.some(({ writes }) => writes.includes(name)),
+            ([, name = '']) => !programCalls.some(({ writtenFiles }) => writtenFiles.includes(name)),
           ),
         ),
       )
@@ -239,7 +239,7 @@ const isUpgrade = (id: string): boolean => /^(?:to-|upgrade$|kubernetes-)/.test(
 
 test('no plan upgrades before it has taken a backup', () => {
   const unsaved = plans.flatMap(({ steps, upgrades }) =>
-    upgrades.flatMap(({ id, back }, index) => {
+    upgrades.flatMap(({ id, undoMethod }, index) => {
       const before = steps
         .slice(
           0,
@@ -247,7 +247,7 @@ test('no plan upgrades before it has taken a backup', () => {
         )
         .map((step) => step.id)
       const since = before.slice(before.findLastIndex(isUpgrade) + 1)
-      return (index === 0 || back.kind !== 'roll-back') &&
+      return (index === 0 || undoMethod.kind !== 'roll-back') &&
         !since.some((text) => /^(?:back-up|snapshot)/.test(text))
         ? [id]
         : []

@@ -1,4 +1,4 @@
-import type { Installer, Release } from '../core/config.ts'
+import type { InstallerDetails, Release } from '../core/config.ts'
 import type { Manifest } from '../core/chart/render/chart.ts'
 import type { JsonObject, Path } from '../core/text/json.ts'
 import type { Runbook } from '../core/operate/runbook/runbook.ts'
@@ -32,7 +32,7 @@ export interface DiagnosisInput {
   /** The running version, if the user has stated it. Commands use it only if it includes the patch number. */
   readonly chartVersion?: string | undefined
   /** The tool that installed the release; without it, the text decides. */
-  readonly installer?: (Pick<Installer, 'tool'> & Partial<Installer>) | null
+  readonly installer?: (Pick<InstallerDetails, 'tool'> & Partial<InstallerDetails>) | null
   /** The symptom that was chosen before its output was pasted. */
   readonly choice?: string
   /**
@@ -41,7 +41,7 @@ export interface DiagnosisInput {
    */
   readonly runbookFor?: (
     release: Pick<Release, 'name' | 'namespace'>,
-    installer: Installer,
+    installer: InstallerDetails,
     context?: string,
   ) => Runbook
 }

@@ -1,4 +1,4 @@
-import type { CommandNames, PodOwner } from './names.ts'
+import type { PlaceholderValues, FaultyComponent } from './names.ts'
 
 // Rewrites the command templates of the symptom tables to use label selectors where an object's name is
 // unknown. In a template, `$VC` is the release name, `$NS` its namespace, and `$POD` the pod with the fault.
@@ -12,7 +12,7 @@ export const describeReleaseTemplate =
   'kubectl describe pods,statefulsets,deployments,replicasets,pvc --selector=release=$VC --namespace=$NS'
 
 /** The labels of the chart, and those that vCluster gives to synced pods. */
-const selectors: Readonly<Record<PodOwner, string>> = {
+const selectors: Readonly<Record<FaultyComponent, string>> = {
   'control-plane': '--selector=app=vcluster,release=$VC',
   etcd: '--selector=app=vcluster-etcd,release=$VC',
   coredns: '--selector=k8s-app=vcluster-kube-dns',
@@ -28,15 +28,15 @@ const podCommand = /^kubectl (logs|describe|get|exec) (?:pod\/)?(\$POD|\$VC-0|\$
 /**
  * Makes a command about one pod use the pod that the text names, or else a selector for the pod's component.
  */
-function adaptPodReference(text: string, names: CommandNames): string {
+function adaptPodReference(text: string, names: PlaceholderValues): string {
   const [prefix, verb, pod] = podCommand.exec(text) ?? []
   if (prefix === undefined) return text
   const rest = text.slice(prefix.length)
   const isOfEtcd = pod === '$ETCD-0' && names.ETCD !== names.VC
   const fixedOwner = isOfEtcd ? 'etcd' : 'control-plane'
-  const owner = pod === '$POD' ? names.podOwner : fixedOwner
+  const owner = pod === '$POD' ? names.podComponent : fixedOwner
   const isNamed =
-    names.POD !== 'POD' && owner === names.podOwner && (pod === '$POD' || names.POD === names.MEMBER)
+    names.POD !== 'POD' && owner === names.podComponent && (pod === '$POD' || names.POD === names.MEMBER)
   // `$$POD` is the escaped form of `$POD` in a replacement.
   if (isNamed || owner === null) return text.replace(pod ?? '', '$$POD')
   // kubectl exec has no selector, but finds a pod of a Service. etcd always is a StatefulSet.
@@ -58,7 +58,7 @@ const workloadCommand =
  * does not name, and the StatefulSet, which may be a Deployment. A command that only reads needs no release
  * name, because a namespace holds one virtual cluster.
  */
-export function generalizeCommandTemplate(text: string, names: CommandNames): string {
+export function generalizeCommandTemplate(text: string, names: PlaceholderValues): string {
   const generalText = adaptPodReference(text, names).replace(
     workloadCommand,
     (_, prefix: string) => `${prefix} statefulsets,deployments ${selectors['control-plane']}`,

@@ -1,8 +1,8 @@
 import { t } from '../i18n/index.ts'
-import type { Lifetime, Lifetimes } from '../core/chart/catalog/lifetimes.ts'
+import type { Lifetime, KnownSettingsTree } from '../core/chart/catalog/lifetimes.ts'
 import type { Json, JsonObject, Path } from '../core/text/json.ts'
-import { isSecretName } from '../core/cluster/secrets/names.ts'
-import { get } from '../core/text/values/tree.ts'
+import { doesNameSuggestSecret } from '../core/cluster/secrets/names.ts'
+import { getAtPath } from '../core/text/values/tree.ts'
 import { walkSettingKeys } from '../core/text/values/walk-keys.ts'
 import { maskSecrets, secretMask } from './excerpt.ts'
 
@@ -10,7 +10,7 @@ import { maskSecrets, secretMask } from './excerpt.ts'
 // versions that have it.
 
 /** A setting behind a fault. */
-export interface Setting {
+export interface SettingAtFault {
   readonly path: Path
   /** Its value, without secrets; null if the values do not set it, it is a section, or no file is open. */
   readonly value: string | null
@@ -19,7 +19,7 @@ export interface Setting {
 }
 
 /** Returns the chart versions in which a setting was added and removed; null if no chart version has it. */
-export type LifetimeLookup = (path: Path) => Lifetime | null
+export type SettingVersionsLookup = (path: Path) => Lifetime | null
 
 /** The first chart version that we have facts about. */
 const oldestChartMinor = '0.20'
@@ -28,7 +28,10 @@ const oldestChartMinor = '0.20'
  * Says in which chart versions a setting exists, such as "from 0.24 on". Returns null if all have it, or
  * none.
  */
-export function describeVersionsWithSetting(path: Path, findSettingVersions: LifetimeLookup): string | null {
+export function describeVersionsWithSetting(
+  path: Path,
+  findSettingVersions: SettingVersionsLookup,
+): string | null {
   const lifetime = findSettingVersions(path)
   if (!lifetime) return null
   // `last` is null if the newest chart still has the setting.
@@ -59,7 +62,7 @@ const maxExaminedMentions = 100
 const maxSettingDepth = 15
 
 /** Finds the setting that a message names. One that Helm's schema check reports comes first. */
-export function findSettingInMessage(text: string, findSettingVersions: LifetimeLookup): Path | null {
+export function findSettingInMessage(text: string, findSettingVersions: SettingVersionsLookup): Path | null {
   return (
     findAdditionalProperty(text) ??
     findWronglyTypedSetting(text) ??
@@ -83,7 +86,7 @@ function findWronglyTypedSetting(text: string): Path | null {
  * Finds the first dotted path that starts with a known setting, and cuts off its unknown end. If none is
  * known, the result is the first path as it is written.
  */
-function findMentionedPath(text: string, findSettingVersions: LifetimeLookup): Path | null {
+function findMentionedPath(text: string, findSettingVersions: SettingVersionsLookup): Path | null {
   const mentions = (text.match(settingPathPattern) ?? []).slice(0, maxExaminedMentions)
   const paths = mentions
     .filter((mention) => !nonSettingPattern.test(mention))
@@ -102,10 +105,10 @@ function findMentionedPath(text: string, findSettingVersions: LifetimeLookup): P
  * Finds the path in the values for Go's `unknown field "KEY"`, which names only the key. It prefers a path
  * that no chart version has, else the only one with that key.
  */
-export function findUnknownField(
+export function findPathOfUnknownField(
   message: string,
   values: JsonObject | null,
-  settingTree: Lifetimes,
+  settingTree: KnownSettingsTree,
 ): Path | null {
   const key = unknownFieldPattern.exec(message)?.groups?.['key']
   const matchingKeys = [...walkSettingKeys(values, settingTree)].filter(({ path }) => path.at(-1) === key)
@@ -115,30 +118,30 @@ export function findUnknownField(
 }
 
 /** Lists the paths at which the newest chart version has a key. */
-export function findKeyPaths(key: string, settingTree: Lifetimes): readonly Path[] {
+export function findCurrentPathsOfKey(key: string, settingTree: KnownSettingsTree): readonly Path[] {
   const paths: Path[] = []
-  for (const [segment, child] of settingTree.below) {
-    const isInNewestChart = child.value?.last === null
+  for (const [segment, child] of settingTree.children) {
+    const isInNewestChart = child.data?.last === null
     if (segment === key && isInNewestChart) paths.push([segment])
-    for (const pathInChild of findKeyPaths(key, child)) paths.push([segment, ...pathInChild])
+    for (const pathInChild of findCurrentPathsOfKey(key, child)) paths.push([segment, ...pathInChild])
   }
   return paths
 }
 
 /** Returns a setting with its value in the open file. */
-export function describeSetting(
+export function buildSettingAtFault(
   path: Path,
   values: JsonObject | null,
-  findSettingVersions: LifetimeLookup,
-): Setting {
+  findSettingVersions: SettingVersionsLookup,
+): SettingAtFault {
   return {
     path,
-    value: formatValue(path.at(-1) ?? '', values ? get(values, path) : undefined),
+    value: formatValue(path.at(-1) ?? '', values ? getAtPath(values, path) : undefined),
     versions: describeVersionsWithSetting(path, findSettingVersions),
   }
 }
 
 function formatValue(key: string, value: Json | undefined): string | null {
   if (value === undefined || typeof value === 'object') return null
-  return isSecretName(key) ? secretMask : maskSecrets(String(value))
+  return doesNameSuggestSecret(key) ? secretMask : maskSecrets(String(value))
 }

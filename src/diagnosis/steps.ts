@@ -1,7 +1,7 @@
 import { getInstallerOperations } from '../core/exchange/installers/index.ts'
 import { standaloneDataFolder } from '../core/exchange/installers/standalone/commands.ts'
 import { isGitOps } from '../core/exchange/installers/tools.ts'
-import { isUndoneByGitOps, type ToolStep } from '../core/exchange/installers/shared/operations.ts'
+import { isUndoneByGitOps, type InstallerStep } from '../core/exchange/installers/shared/operations.ts'
 import { addHostGuardsToBlocks } from '../core/operate/runbook/host-guard.ts'
 import { t, translate } from '../i18n/index.ts'
 import type { RepairStep } from './symptoms/symptom.ts'
@@ -30,12 +30,12 @@ export interface PrintedRepairStep {
 }
 
 /** A `PrintedRepairStep` whose commands are not yet printed as text. */
-type Step = Pick<ToolStep, 'text' | 'commands'> & Pick<RepairStep, 'runbook'>
+type Step = Pick<InstallerStep, 'text' | 'commands'> & Pick<RepairStep, 'runbook'>
 
 const endSentence = (text: string): string => (/[.:]$/.test(text) ? text : `${text}.`)
 
 /** Converts a step of the installing tool, and appends its note to its text. */
-const convertToolStep = ({ text, commands, note }: ToolStep): Step => ({
+const convertToolStep = ({ text, commands, note }: InstallerStep): Step => ({
   text: note === undefined ? text : `${endSentence(text)} ${note}`,
   commands,
 })
@@ -59,22 +59,22 @@ function convertRunbookBlocks(lead: string, blocks: readonly RunbookBlock[]): re
  * cluster's values and they are unknown.
  */
 function findProcedure(
-  { runbook, members }: RepairStep,
+  { runbook, etcdMemberProcedure }: RepairStep,
   commandContext: CommandContext,
 ): readonly RunbookBlock[] {
   const { names, installer, isEmbedded, sectionOf } = commandContext
   const etcd = getDiagnosedEtcdAccess(commandContext)
-  const { healthy } = names.members
+  const { healthy } = names.etcdPods
   // `runbook` names a section of the runbook, and `members` a procedure for single etcd members.
   // Back up from the member that is known to be healthy: a damaged member may still be ready, and could be
   // picked otherwise.
   if (runbook === 'back-up' && healthy !== null && !isEmbedded)
     return buildEtcdBackupBlocks(etcd, `pod/${healthy}`)
-  if (members === 'back-up-one') return buildMemberBackupBlocks(etcd)
-  if (members === 'replace-one')
-    return addGitOpsPause(buildReplaceMemberBlocks(etcd, names.members.broken, healthy), installer)
+  if (etcdMemberProcedure === 'back-up-one') return buildMemberBackupBlocks(etcd)
+  if (etcdMemberProcedure === 'replace-one')
+    return addGitOpsPause(buildReplaceMemberBlocks(etcd, names.etcdPods.broken, healthy), installer)
   // For a rejoin, neither the broken nor a healthy pod is named, so the reader chooses.
-  if (members === 'rejoin' && isEmbedded) return buildReplaceMemberBlocks(etcd, null, null)
+  if (etcdMemberProcedure === 'rejoin' && isEmbedded) return buildReplaceMemberBlocks(etcd, null, null)
   // The runbook's failure steps are never inlined: only a person can tell whether a machine is really off.
   return runbook === undefined || runbook === 'failures' ? [] : sectionOf(runbook)
 }
@@ -85,7 +85,7 @@ function findProcedure(
  */
 const forEachClaim = (text: string, { names }: CommandContext): readonly string[] =>
   text.startsWith('kubectl patch pvc/$PVC ')
-    ? names.claims.map((claim) => text.replace('$PVC', claim))
+    ? names.volumeClaims.map((claim) => text.replace('$PVC', claim))
     : [text]
 
 /**
@@ -130,8 +130,8 @@ function expandStep(
  */
 function insertVersionLookup(steps: readonly Step[], commandContext: CommandContext): readonly Step[] {
   const upgradeIndex = steps.findIndex(({ commands }) =>
-    commands.some(({ calls }) =>
-      calls.some((call) => matchesProgramCall(call, 'helm upgrade', 'vcluster create')),
+    commands.some(({ programCalls }) =>
+      programCalls.some((call) => matchesProgramCall(call, 'helm upgrade', 'vcluster create')),
     ),
   )
   const isVersionKnown = commandContext.names.VERSION !== 'VERSION'
@@ -158,7 +158,7 @@ function buildApplySteps(
   needsPause: boolean,
 ): readonly Step[] {
   const { installer, names, isInstallerKnown, deploymentMode } = commandContext
-  const hasPauseStep = needsPause && operations.gitOps !== null
+  const hasPauseStep = needsPause && operations.pauseAndResume !== null
   // If the Flux or Argo CD object is unknown, commands for it could hit another one. Both tools follow Git,
   // so a commit is enough.
   if (!deploymentMode && isGitOps(installer) && !isInstallerKnown && !hasPauseStep)
@@ -166,7 +166,14 @@ function buildApplySteps(
   const [file, ...laterFiles] = commandContext.files
   const release = { name: names.VC, namespace: names.NS }
   return operations
-    .apply({ installer, release, chart: names.VERSION, file, laterFiles, isPaused: needsPause })
+    .apply({
+      installer,
+      release,
+      chart: names.VERSION,
+      file,
+      overridingValuesFiles: laterFiles,
+      isPaused: needsPause,
+    })
     .map(convertToolStep)
 }
 
@@ -192,7 +199,7 @@ export function buildRepairSteps(
   const expandedSteps = steps.map((step) => expandStep(step, commandContext, applySteps))
 
   // If a step edits the values and none applies them, the steps that do so are inserted.
-  const lastEditIndex = steps.findLastIndex(({ edits = false }) => edits)
+  const lastEditIndex = steps.findLastIndex(({ changesValues = false }) => changesValues)
   const editsValues = lastEditIndex >= 0
   const hasApplyCommand = templates.includes('apply')
   if (editsValues && !hasApplyCommand && mayChange) {
@@ -204,10 +211,11 @@ export function buildRepairSteps(
   }
 
   const allSteps = [...insertVersionLookup(expandedSteps.flat(), commandContext)]
-  if (needsPause && operations.gitOps) {
-    allSteps.unshift(convertToolStep(operations.gitOps.pause(installer)))
+  if (needsPause && operations.pauseAndResume) {
+    allSteps.unshift(convertToolStep(operations.pauseAndResume.pause(installer)))
     // Applying the values resumes the tool as well.
-    if (!hasApplyCommand && !editsValues) allSteps.push(convertToolStep(operations.gitOps.resume(installer)))
+    if (!hasApplyCommand && !editsValues)
+      allSteps.push(convertToolStep(operations.pauseAndResume.resume(installer)))
   }
   return allSteps.map(printStep)
 }

@@ -1,6 +1,6 @@
-import { validateCommandWord } from './command-words.ts'
+import { keepIfValidWord } from './command-words.ts'
 import { syncedNamePattern } from './evidence/clusters.ts'
-import type { LineSubject } from './evidence/subject.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
 
 // Works out which pod a printed command should name. The "subject" is the object that an error line is about.
 // Its `kind` is empty if unknown, and `event` if the line is a Kubernetes event. Its `role` is `other` if it
@@ -22,7 +22,7 @@ const maxNameLength = 63
  * Returns the name of the subject if it is a pod. The name alone does not tell: a virtual cluster ("pr-412")
  * or a volume claim can look like a pod.
  */
-export function findSubjectPodName(subject: LineSubject, releaseName: string): string | undefined {
+export function findSubjectPodName(subject: ObjectOfLine, releaseName: string): string | undefined {
   const { name = '', kind } = subject
   const isVolumeClaim = kind !== 'pod' && claimNamePattern.test(name)
   if (name === releaseName || isVolumeClaim) return undefined
@@ -32,7 +32,7 @@ export function findSubjectPodName(subject: LineSubject, releaseName: string): s
     const mayBeGone = kind === 'event' && !statefulSetPodSuffixPattern.test(name)
     if (mayBeGone) return undefined
   }
-  return isLikelyPod(subject) ? validateCommandWord('name', name) : undefined
+  return isLikelyPod(subject) ? keepIfValidWord('name', name) : undefined
 }
 
 /**
@@ -45,7 +45,7 @@ function isOtherObjectOfRelease(name: string, releaseName: string): boolean {
   return !releasePodSuffixPattern.test(name.slice(releaseName.length))
 }
 
-function isLikelyPod({ name = '', kind, role }: LineSubject): boolean {
+function isLikelyPod({ name = '', kind, role }: ObjectOfLine): boolean {
   if (kind === 'pod') return true
   const isKindUnknown = kind === '' || kind === 'event'
   if (!isKindUnknown) return false
@@ -56,7 +56,7 @@ function isLikelyPod({ name = '', kind, role }: LineSubject): boolean {
  * Returns the pod of the control plane or of etcd that the subject is, or whose volume claim it is. If the
  * subject names none, the result is the first pod, such as `team-a-0`.
  */
-export function findControlPlaneOrEtcdPod(subject: LineSubject, releaseName: string): string {
+export function findControlPlaneOrEtcdPod(subject: ObjectOfLine, releaseName: string): string {
   const { name = '', role } = subject
   const firstPod = role === 'etcd' ? `${releaseName}-etcd-0` : `${releaseName}-0`
   if (!isControlPlaneOrEtcd(subject)) return firstPod
@@ -64,9 +64,9 @@ export function findControlPlaneOrEtcdPod(subject: LineSubject, releaseName: str
   const podOrWorkload = isVolumeClaim ? name.slice(claimPrefix.length) : name
   const isWorkload = podOrWorkload === releaseName || podOrWorkload === `${releaseName}-etcd`
   if (isWorkload || !podSuffixPattern.test(podOrWorkload)) return firstPod
-  return validateCommandWord('name', podOrWorkload) ?? firstPod
+  return keepIfValidWord('name', podOrWorkload) ?? firstPod
 }
 
-function isControlPlaneOrEtcd({ role }: LineSubject): boolean {
+function isControlPlaneOrEtcd({ role }: ObjectOfLine): boolean {
   return role === 'control-plane' || role === 'etcd'
 }

@@ -1,13 +1,13 @@
-import type { Installer } from '../core/config.ts'
-import { toolNames } from '../core/tool-names.ts'
-import type { ToolId } from '../core/index.ts'
-import { get, splitDottedPath } from '../core/text/values/tree.ts'
+import type { InstallerDetails } from '../core/config.ts'
+import { installerTraitsById } from '../core/tool-names.ts'
+import type { InstallerId } from '../core/index.ts'
+import { getAtPath, splitDottedPath } from '../core/text/values/tree.ts'
 import type { ProblemDetails } from './causes/problem-details.ts'
-import { connectedContextPattern, type VirtualCluster } from './evidence/clusters.ts'
-import type { Evidence } from './evidence/evidence.ts'
-import type { DiagnosisContext } from './causes/problems.ts'
+import { vclusterConnectContextPattern, type VirtualCluster } from './evidence/clusters.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
+import type { OutputWithClusters } from './causes/problems.ts'
 import type { DiagnosisInput } from './question.ts'
-import { validateCommandWord } from './command-words.ts'
+import { keepIfValidWord } from './command-words.ts'
 
 /**
  * Which virtual cluster a problem belongs to, and whether the user's file and options refer to the same one.
@@ -29,7 +29,7 @@ export interface DiagnosedCluster {
   readonly isEmbedded: boolean
   /** The kubectl context of the command whose output shows the problem, if the pasted text has one. */
   readonly context: string | undefined
-  readonly installer: Installer
+  readonly installer: InstallerDetails
 }
 
 const embeddedEtcd = splitDottedPath('controlPlane.backingStore.etcd.embedded.enabled')
@@ -42,8 +42,8 @@ const appliedObjectPattern = /(?:for|applying) object ([a-z\d-]+)\//
  * installed.
  */
 export function identifyDiagnosedCluster(
-  { problem, text }: ProblemDetails,
-  { evidence, clusters, clustersInText }: DiagnosisContext,
+  { problem, nearbyText }: ProblemDetails,
+  { evidence, knownClusters, clustersNamedInText }: OutputWithClusters,
   question: DiagnosisInput,
 ): DiagnosedCluster {
   const { subject, logSources } = problem
@@ -52,11 +52,12 @@ export function identifyDiagnosedCluster(
   // `release` has the names from the user's file or options. The other names come from the pasted text, in
   // which `subject` is the object that the error is about.
   const isOther = subject.role === 'other'
-  const onlyCluster = clusters.size === 1 ? [...clusters.values()][0] : undefined
-  const mayAssumeOnlyCluster = subject.name === undefined || subject.isTenant || subject.kind === 'node'
+  const onlyCluster = knownClusters.size === 1 ? [...knownClusters.values()][0] : undefined
+  const mayAssumeOnlyCluster =
+    subject.name === undefined || subject.isInsideVirtualCluster || subject.kind === 'node'
   const namedCluster =
     subject.cluster ??
-    clustersInText.get(subject.name ?? '') ??
+    clustersNamedInText.get(subject.name ?? '') ??
     (mayAssumeOnlyCluster ? onlyCluster : undefined)
   const cluster = isOther ? null : (namedCluster ?? null)
   // Find its namespace on the host cluster. A tenant's object is in a namespace of the virtual cluster
@@ -64,8 +65,10 @@ export function identifyDiagnosedCluster(
   const isClusterOfFile = release.name !== undefined && cluster?.name === release.name
   const namespaceOfFile = isClusterOfFile || release.name === undefined ? release.namespace : undefined
   const mentionedNamespace =
-    subject.namespace ?? appliedObjectPattern.exec(evidence.lines[problem.line] ?? '')?.[1]
-  const namespace = subject.isTenant ? cluster?.namespace : (mentionedNamespace ?? cluster?.namespace)
+    subject.namespace ?? appliedObjectPattern.exec(evidence.faultCandidateLines[problem.lineIndex] ?? '')?.[1]
+  const namespace = subject.isInsideVirtualCluster
+    ? cluster?.namespace
+    : (mentionedNamespace ?? cluster?.namespace)
   // Compare it with the cluster of the user's file.
   const isInOtherNamespace =
     cluster?.namespace !== undefined &&
@@ -84,10 +87,10 @@ export function identifyDiagnosedCluster(
     isConflict: !isOther && release.name !== undefined && differsFromFile,
     isNamed: cluster !== null || namesNoObject,
     isEmbedded: values
-      ? get(values, embeddedEtcd) === true
+      ? getAtPath(values, embeddedEtcd) === true
       : subject.role === 'control-plane' && logSources.has('etcd'),
-    context: evidence.findSection(problem.line).command?.context,
-    installer: identifyInstaller(question, evidence, text, {
+    context: evidence.findSection(problem.lineIndex).command?.kubeContext,
+    installer: identifyInstaller(question, evidence, nearbyText, {
       name: cluster?.name ?? 'NAME',
       namespace: namespace ?? namespaceOfFile ?? 'NAMESPACE',
     }),
@@ -95,7 +98,7 @@ export function identifyDiagnosedCluster(
 }
 
 /** Guesses the installing tool from the pasted output; Helm unless it mentions Flux or Argo CD. */
-function guessTool(text: string): ToolId {
+function guessTool(text: string): InstallerId {
   if (/HelmRelease|helm-controller|Helm (?:install|upgrade) failed for release|\bflux /.test(text))
     return 'flux'
   return /argocd app |argoproj\.io|SYNC STATUS|ComparisonError|Manifest generation error/.test(text)
@@ -103,7 +106,7 @@ function guessTool(text: string): ToolId {
     : 'helm'
 }
 
-const objectKinds: Partial<Record<ToolId, string>> = {
+const objectKinds: Partial<Record<InstallerId, string>> = {
   flux: 'helmrelease',
   'argo-cd': 'application',
 }
@@ -114,28 +117,29 @@ const objectKinds: Partial<Record<ToolId, string>> = {
  */
 function identifyInstaller(
   { installer }: DiagnosisInput,
-  { objects }: Evidence,
+  { objects }: ParsedOutput,
   text: string,
-  release: Pick<Installer, 'name' | 'namespace'>,
-): Installer {
+  release: Pick<InstallerDetails, 'name' | 'namespace'>,
+): InstallerDetails {
   // `installs` is the release that an Argo CD Application in the text installs.
-  const applications = objects.filter(({ installs }) => installs?.name === release.name)
+  const applications = objects.filter(({ installedRelease }) => installedRelease?.name === release.name)
   const tool = installer?.tool ?? (applications.length > 0 ? 'argo-cd' : guessTool(text))
   const matchingObjects = objects.filter(
-    ({ kind, name, installs }) =>
-      kind === objectKinds[tool] && (installs ? installs.name === release.name : name.includes(release.name)),
+    ({ kind, name, installedRelease }) =>
+      kind === objectKinds[tool] &&
+      (installedRelease ? installedRelease.name === release.name : name.includes(release.name)),
   )
   const installerObject = matchingObjects.length === 1 ? matchingObjects[0] : undefined
   // If only the pasted output mentions the tool, even its usual namespace, such as `argocd`, would be a
   // guess, so a placeholder is used.
-  const { objectNamespace } = toolNames[tool]
+  const { objectNamespace } = installerTraitsById[tool]
   const toolNamespace = installer ? objectNamespace : objectNamespace && 'NAMESPACE'
   const namespace = toolNamespace ?? release.namespace
   return {
     tool,
-    name: validateCommandWord('name', installer?.name ?? installerObject?.name ?? release.name) ?? 'NAME',
+    name: keepIfValidWord('name', installer?.name ?? installerObject?.name ?? release.name) ?? 'NAME',
     namespace:
-      validateCommandWord('namespace', installer?.namespace ?? installerObject?.namespace ?? namespace) ??
+      keepIfValidWord('namespace', installer?.namespace ?? installerObject?.namespace ?? namespace) ??
       'NAMESPACE',
     ...(installer?.isRendered && { isRendered: true }),
     ...(installer?.areInputsKnown !== undefined && { areInputsKnown: installer.areInputsKnown }),
@@ -143,13 +147,13 @@ function identifyInstaller(
     ...(installer?.owners && {
       owners: installer.owners.map((owner) => ({
         kind: owner.kind,
-        name: validateCommandWord('name', owner.name) ?? 'NAME',
-        namespace: validateCommandWord('namespace', owner.namespace) ?? 'NAMESPACE',
+        name: keepIfValidWord('name', owner.name) ?? 'NAME',
+        namespace: keepIfValidWord('namespace', owner.namespace) ?? 'NAMESPACE',
       })),
     }),
     ...(installer?.wrapper !== undefined && { wrapper: installer.wrapper }),
     ...(installer?.storageNamespace !== undefined && {
-      storageNamespace: validateCommandWord('namespace', installer.storageNamespace) ?? 'NAMESPACE',
+      storageNamespace: keepIfValidWord('namespace', installer.storageNamespace) ?? 'NAMESPACE',
     }),
   }
 }
@@ -159,4 +163,4 @@ function identifyInstaller(
  * context.
  */
 export const isOutputOfVirtualCluster = ({ context }: DiagnosedCluster): boolean =>
-  connectedContextPattern.test(context ?? '')
+  vclusterConnectContextPattern.test(context ?? '')

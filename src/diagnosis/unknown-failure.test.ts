@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../core/text/json.ts'
 import { diagnoseInput } from './diagnose.ts'
-import { loadErrorFacts } from './error-facts.ts'
+import { loadDiagnosisReferenceData } from './error-facts.ts'
 
-const facts = await loadErrorFacts()
+const facts = await loadDiagnosisReferenceData()
 const diagnose = (text: string, values: JsonObject | null = null) =>
   diagnoseInput({ text, values, release: { name: 'team-a' } }, facts)
 
@@ -61,6 +61,6 @@ test('lists a harmless line once', () => {
 
 test('a duration in days is no fault of the values', () => {
   expect(diagnose('fatal invalid duration: time: unknown unit "d" in duration "1d"')).toMatchObject({
-    finding: { symptom: 'duration-unit' },
+    recognizedMessage: { symptom: 'duration-unit' },
   })
 })

@@ -1,9 +1,9 @@
 import { t } from '../i18n/index.ts'
-import type { DiagnosisContext } from './causes/problems.ts'
-import type { Evidence } from './evidence/evidence.ts'
+import type { OutputWithClusters } from './causes/problems.ts'
+import type { ParsedOutput } from './evidence/evidence.ts'
 import type { DiagnosisInput } from './question.ts'
 import type { LogSource } from './symptoms/symptom.ts'
-import type { DiagnosisRun } from './case.ts'
+import type { ParsedDiagnosisInput } from './case.ts'
 import { findDescribedSymptoms } from './choices.ts'
 import { summariseClusterState } from './cluster-state.ts'
 import type { SeenSymptom, InconclusiveDiagnosis } from './diagnosis.ts'
@@ -13,9 +13,9 @@ import { describeOrigin, findVclusterMessage, type KnownMessage } from './causes
 import { suggestNextCommand } from './next-output.ts'
 import { describeConflict } from './notes.ts'
 import { findMentionedSetting } from './mentioned-setting.ts'
-import { describeSetting, type Setting, findSettingInMessage } from './setting.ts'
+import { buildSettingAtFault, type SettingAtFault, findSettingInMessage } from './setting.ts'
 import { identifyLogSource } from './evidence/log-sources.ts'
-import { findLineSubject } from './evidence/subject.ts'
+import { findObjectOfLine } from './evidence/subject.ts'
 
 // The diagnosis for pasted text in which no known symptom explains the failure, or which shows no failure at
 // all.
@@ -29,16 +29,25 @@ export interface UnknownFailure {
 }
 
 /** Returns the failure in a line, or else the first object that is not ready; null if there is none. */
-export function readFailure(line: number | null, { context, facts }: DiagnosisRun): UnknownFailure | null {
-  const { lines, objects } = context.evidence
+export function readFailure(
+  line: number | null,
+  { parsedOutput, referenceData }: ParsedDiagnosisInput,
+): UnknownFailure | null {
+  const { faultCandidateLines, objects } = parsedOutput.evidence
   if (line !== null) {
-    const message = extractInnermostMessage(maskEscapedYaml(lines[line] ?? ''))
+    const message = extractInnermostMessage(maskEscapedYaml(faultCandidateLines[line] ?? ''))
     // Velero's S3 plugin has the same messages as vCluster, but sends them through gRPC.
     const isOfVelero = /desc = error (?:get|put)ting object /.test(message)
-    return { line, message, known: isOfVelero ? null : findVclusterMessage(message, facts.messages) }
+    return {
+      line,
+      message,
+      known: isOfVelero ? null : findVclusterMessage(message, referenceData.knownMessages),
+    }
   }
   const object = objects.find((candidate) => candidate.isReady === false)
-  return object ? { line: object.line, message: (lines[object.line] ?? '').trim(), known: null } : null
+  return object
+    ? { line: object.lineIndex, message: (faultCandidateLines[object.lineIndex] ?? '').trim(), known: null }
+    : null
 }
 
 const logSourceNames: Readonly<Partial<Record<LogSource, string>>> = {
@@ -61,30 +70,31 @@ const logSourceNames: Readonly<Partial<Record<LogSource, string>>> = {
 export function describeUnknownFailure(
   { line, message, known: knownMessage }: UnknownFailure,
   otherSymptoms: readonly SeenSymptom[],
-  { question, context, facts }: DiagnosisRun,
+  { input, parsedOutput, referenceData }: ParsedDiagnosisInput,
 ): InconclusiveDiagnosis {
-  const { evidence } = context
-  if (!knownMessage && isProse(evidence)) return buildInconclusiveDiagnosis({ question, context, facts })
-  const subject = findLineSubject(line, evidence, context.clusters)
+  const { evidence } = parsedOutput
+  if (!knownMessage && isProse(evidence))
+    return buildInconclusiveDiagnosis({ input, parsedOutput, referenceData })
+  const subject = findObjectOfLine(line, evidence, parsedOutput.knownClusters)
   const { name } = subject.cluster ?? {}
-  const requestedName = question.release?.name
+  const requestedName = input.release?.name
   const isOther = name !== undefined && requestedName !== undefined && requestedName !== name
-  const logSource = identifyLogSource(evidence.lines[line] ?? '', evidence.findSection(line))
+  const logSource = identifyLogSource(evidence.faultCandidateLines[line] ?? '', evidence.findSection(line))
   return {
     kind: 'unknown',
-    finding: null,
+    recognizedMessage: null,
     message: {
       text: maskSecrets(message),
-      line: (evidence.origins[line] ?? 0) + 1,
+      line: (evidence.originalLineIndexes[line] ?? 0) + 1,
       from: knownMessage ? describeOrigin(knownMessage) : (logSourceNames[logSource] ?? null),
     },
-    setting: findRelatedSetting(message, knownMessage, isOther, { question, context, facts }),
+    setting: findRelatedSetting(message, knownMessage, isOther, { input, parsedOutput, referenceData }),
     reason: null,
-    next: suggestNextCommand(context, subject, line),
-    choices: suggestChoices(question, context),
-    state: summariseClusterState(context),
+    next: suggestNextCommand(parsedOutput, subject, line),
+    choices: suggestChoices(input, parsedOutput),
+    state: summariseClusterState(parsedOutput),
     also: otherSymptoms,
-    conflict: isOther ? describeConflict(name, question) : null,
+    otherClusterNote: isOther ? describeConflict(name, input) : null,
   }
 }
 
@@ -96,37 +106,44 @@ function findRelatedSetting(
   message: string,
   knownMessage: KnownMessage | null,
   isOtherCluster: boolean,
-  { question: { values, release }, facts }: DiagnosisRun,
-): Setting | null {
-  const namedPath = findSettingInMessage(message, facts.lifetimeOf)
+  { input: { values, release }, referenceData }: ParsedDiagnosisInput,
+): SettingAtFault | null {
+  const namedPath = findSettingInMessage(message, referenceData.findSettingVersions)
   const mentionedSetting =
-    values && !isOtherCluster && !(namedPath && facts.lifetimeOf(namedPath))
+    values && !isOtherCluster && !(namedPath && referenceData.findSettingVersions(namedPath))
       ? findMentionedSetting(message, values, [release?.name, release?.namespace])
       : null
   const path = namedPath ?? knownMessage?.setting?.split('.')
-  return mentionedSetting ?? (path ? describeSetting(path, values, facts.lifetimeOf) : null)
+  return (
+    mentionedSetting ?? (path ? buildSettingAtFault(path, values, referenceData.findSettingVersions) : null)
+  )
 }
 
 /** Returns the answer to a text that proves nothing. */
-export function buildInconclusiveDiagnosis({ question, context }: DiagnosisRun): InconclusiveDiagnosis {
+export function buildInconclusiveDiagnosis({
+  input,
+  parsedOutput,
+}: ParsedDiagnosisInput): InconclusiveDiagnosis {
   return {
     kind: 'unknown',
-    finding: null,
+    recognizedMessage: null,
     message: null,
     setting: null,
-    reason: isProse(context.evidence)
+    reason: isProse(parsedOutput.evidence)
       ? t`This text describes or asks. It contains no output that could prove a cause.`
       : t`This text shows neither a failure nor a healthy state.`,
-    next: suggestNextCommand(context),
-    choices: suggestChoices(question, context),
+    next: suggestNextCommand(parsedOutput),
+    choices: suggestChoices(input, parsedOutput),
     state: [],
     also: [],
-    conflict: null,
+    otherClusterNote: null,
   }
 }
 
-const suggestChoices = ({ release }: DiagnosisInput, { evidence, deploymentMode }: DiagnosisContext) =>
-  isPlainText(evidence) ? findDescribedSymptoms(evidence.lines.join(' '), release, deploymentMode) : []
+const suggestChoices = ({ release }: DiagnosisInput, { evidence, deploymentMode }: OutputWithClusters) =>
+  isPlainText(evidence)
+    ? findDescribedSymptoms(evidence.faultCandidateLines.join(' '), release, deploymentMode)
+    : []
 
 /** Matches a line that starts with a letter, and has no characters of code, tables or JSON. */
 const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u
@@ -134,15 +151,17 @@ const sentencePattern = /^["'(]?\p{L}[^=|{}<>\t"]*$/u
 const outputPattern = /: .*: |\S\/\S+\/|\.go\b/
 
 /** Checks whether the text has only words, and nothing that is typical of a program's output. */
-const isPlainText = ({ lines, rows, objects }: Evidence): boolean =>
-  rows.size === 0 &&
+const isPlainText = ({ faultCandidateLines, rowObjectsByLine, objects }: ParsedOutput): boolean =>
+  rowObjectsByLine.size === 0 &&
   objects.length === 0 &&
-  lines.every((line) => line.trim() === '' || (sentencePattern.test(line) && !outputPattern.test(line)))
+  faultCandidateLines.every(
+    (line) => line.trim() === '' || (sentencePattern.test(line) && !outputPattern.test(line)),
+  )
 
 /** Checks whether somebody describes a problem or asks a question, in English or German. */
-const isProse = (evidence: Evidence): boolean =>
+const isProse = (evidence: ParsedOutput): boolean =>
   isPlainText(evidence) &&
-  evidence.lines.some((line) =>
+  evidence.faultCandidateLines.some((line) =>
     /\?\s*$|(?<![\w-])(?:I|my|we|our|how|why|what|ich|meine?r?|wir|unsere?|wie|warum|woran)(?![\w-])/i.test(
       line,
     ),

@@ -21,9 +21,12 @@ export const assumesVcluster = (text: string): boolean =>
  * Checks whether a cause speaks of a virtual cluster (`$VC` is its release name), or its steps change the
  * values.
  */
-export const isAboutVcluster = ({ title, settings = [], check, steps = [] }: Cause): boolean =>
-  /\$VC\b/.test(check) ||
-  steps.some(({ edits = false, commands = [] }) => edits || commands.includes('apply')) ||
-  [title, check, ...settings, ...steps.flatMap(({ text, commands = [] }) => [text, ...commands])].some(
-    assumesVcluster,
-  )
+export const isAboutVcluster = ({ title, relatedSettings = [], checkCommand, steps = [] }: Cause): boolean =>
+  /\$VC\b/.test(checkCommand) ||
+  steps.some(({ changesValues = false, commands = [] }) => changesValues || commands.includes('apply')) ||
+  [
+    title,
+    checkCommand,
+    ...relatedSettings,
+    ...steps.flatMap(({ text, commands = [] }) => [text, ...commands]),
+  ].some(assumesVcluster)

@@ -1,8 +1,8 @@
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import type { Cause, RepairStep } from './symptoms/symptom.ts'
 import { type LikelyCause, createFallbackCause } from './causes/likely-causes.ts'
-import type { ObjectSymptom } from './causes/problems.ts'
-import type { LineSubject } from './evidence/subject.ts'
+import type { ObservedProblem } from './causes/problems.ts'
+import type { ObjectOfLine } from './evidence/subject.ts'
 
 // The symptom tables assume a host cluster. This file adapts their causes and commands to the deployment
 // modes that have none: Standalone and the Docker driver. In commands, `$VC` and `$NS` are the release and
@@ -12,7 +12,7 @@ import type { LineSubject } from './evidence/subject.ts'
  * Checks whether an error is about a pod. Without a host cluster, that must be a workload, because the
  * control plane has no pod.
  */
-export const isHostlessWorkload = ({ name, kind }: Partial<LineSubject>): boolean =>
+export const isHostlessWorkload = ({ name, kind }: Partial<ObjectOfLine>): boolean =>
   name !== undefined && kind === 'pod'
 
 /**
@@ -58,23 +58,26 @@ export function adaptCommandToHostless(
 export function selectCausesForMode(
   deploymentMode: DeploymentMode | null,
   likelyCauses: readonly LikelyCause[],
-  problem: ObjectSymptom,
+  problem: ObservedProblem,
 ): readonly LikelyCause[] {
-  const generalCauses = likelyCauses.filter(({ cause }) => !cause.deploymentModes)
+  const generalCauses = likelyCauses.filter(({ cause }) => !cause.onlyInDeploymentModes)
   const { symptom, subject } = problem
-  if (deploymentMode === null || symptom.deploymentMode) return generalCauses
+  if (deploymentMode === null || symptom.onlyInDeploymentMode) return generalCauses
   const hasPod = isHostlessWorkload(subject)
   // `also` has patterns that confirm a cause, which then must be shown. `of` lists the roles of the objects
   // to which it applies.
   const causes = [
     ...likelyCauses.filter(
-      ({ cause, isShown }) => cause.deploymentModes?.includes(deploymentMode) && (isShown || !cause.also),
+      ({ cause, isShown }) =>
+        cause.onlyInDeploymentModes?.includes(deploymentMode) && (isShown || !cause.supportingPatterns),
     ),
     ...generalCauses
       .filter(({ cause }) => !assumesHostCluster(cause.title, hasPod))
       .filter(
-        ({ cause: { of } }) =>
-          !hasPod || !of || of.some((role) => role !== 'control-plane' && role !== 'etcd'),
+        ({ cause: { appliesToRoles } }) =>
+          !hasPod ||
+          !appliesToRoles ||
+          appliesToRoles.some((role) => role !== 'control-plane' && role !== 'etcd'),
       )
       .map((likelyCause) => ({
         ...likelyCause,
@@ -85,20 +88,29 @@ export function selectCausesForMode(
 }
 
 /**
- * Returns a cause without the check, texts, conditions (`when`, `likelyIf`) and steps that need a host
- * cluster.
+ * Returns a cause without the check, texts, conditions (`when`, `supportingValues`) and steps that need a
+ * host cluster.
  */
 function adaptCause(cause: Cause, deploymentMode: DeploymentMode, hasPod: boolean): Cause {
-  const { check, expected, never, settings = [], when, likelyIf, steps = [], ...rest } = cause
+  const {
+    checkCommand,
+    outputIfConfirmed,
+    warningText,
+    relatedSettings = [],
+    requiredValues,
+    supportingValues,
+    steps = [],
+    ...rest
+  } = cause
   const appliesWithoutHost = (text: string | undefined): text is string =>
     text !== undefined && !assumesHostCluster(text, hasPod)
-  const adaptedCheck = adaptCommandToHostless(check, deploymentMode, hasPod)
+  const adaptedCheck = adaptCommandToHostless(checkCommand, deploymentMode, hasPod)
   const adaptedSteps = steps.map((step): RepairStep | null => {
     const commands = (step.commands ?? []).map((template) =>
       adaptCommandToHostless(template, deploymentMode, hasPod),
     )
     return appliesWithoutHost(step.text) &&
-      step.members === undefined &&
+      step.etcdMemberProcedure === undefined &&
       commands.every((command) => command !== null)
       ? { ...step, commands }
       : null
@@ -106,15 +118,15 @@ function adaptCause(cause: Cause, deploymentMode: DeploymentMode, hasPod: boolea
   // Later steps need the earlier ones, so the steps end before the first one that needs a host cluster. If
   // the warning `never` does not apply, all steps go, because none is safe without it.
   const firstUnfitIndex = adaptedSteps.includes(null) ? adaptedSteps.indexOf(null) : adaptedSteps.length
-  const end = never === undefined || appliesWithoutHost(never) ? firstUnfitIndex : 0
+  const end = warningText === undefined || appliesWithoutHost(warningText) ? firstUnfitIndex : 0
   return {
     ...rest,
-    check: adaptedCheck ?? 'log',
-    ...(adaptedCheck !== null && appliesWithoutHost(expected) && { expected }),
-    ...(appliesWithoutHost(never) && { never }),
-    ...(when?.every(([path]) => appliesWithoutHost(path)) && { when }),
-    ...(likelyIf?.every(([path]) => appliesWithoutHost(path)) && { likelyIf }),
-    settings: settings.filter(appliesWithoutHost),
+    checkCommand: adaptedCheck ?? 'log',
+    ...(adaptedCheck !== null && appliesWithoutHost(outputIfConfirmed) && { outputIfConfirmed }),
+    ...(appliesWithoutHost(warningText) && { warningText }),
+    ...(requiredValues?.every(([path]) => appliesWithoutHost(path)) && { requiredValues }),
+    ...(supportingValues?.every(([path]) => appliesWithoutHost(path)) && { supportingValues }),
+    relatedSettings: relatedSettings.filter(appliesWithoutHost),
     steps: adaptedSteps.slice(0, end).filter((step) => step !== null),
   }
 }

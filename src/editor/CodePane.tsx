@@ -28,7 +28,7 @@ export interface LineRequest {
    * If set, only scrolls the line to the top, or to the middle if it is out of view. If unset, also selects
    * it and focuses the editor.
    */
-  readonly place?: 'top' | 'middle'
+  readonly scrollOnlyAlignment?: 'top' | 'middle'
 }
 
 export interface CodePaneProps {
@@ -43,30 +43,30 @@ export interface CodePaneProps {
    * Underlines for a text that the user may have edited since. They are kept apart from `markers`, so that
    * new findings do not reset them, and Monaco can move them with the edits.
    */
-  readonly problems?: readonly EditorMarker[]
+  readonly draftMarkers?: readonly EditorMarker[]
   /** Highlighted lines, starting at 1. */
-  readonly markedLines?: readonly number[]
+  readonly highlightedLines?: readonly number[]
   /** Lines with a divider below them, where other lines were removed. */
-  readonly gapLines?: readonly number[]
+  readonly linesAboveRemovals?: readonly number[]
   /** Lines with a bar in the margin. */
-  readonly barredLines?: readonly number[]
+  readonly marginBarLines?: readonly number[]
   /**
    * The number to show for each line, if the text omits lines; null for a line that replaces omitted ones.
    */
   readonly lineNumbers?: readonly (number | null)[]
   /** Called when the user moves the cursor to a line. */
-  readonly onCursor?: (line: number, isClick: boolean) => void
+  readonly onCursorMove?: (line: number, isClick: boolean) => void
   /**
    * Matches the start of blocks that stay folded until the user opens them. The fold begins on the last line
    * of a match, and group 1 identifies the block.
    */
-  readonly foldedBlocks?: RegExp
+  readonly autoFoldPattern?: RegExp
   readonly theme: 'light' | 'dark'
-  readonly reveal?: LineRequest | null
+  readonly lineRequest?: LineRequest | null
   /** The callbacks for edits. Without them, the text is read-only. */
-  readonly writing?: EditorCallbacks | undefined
+  readonly editCallbacks?: EditorCallbacks | undefined
   /** Provides completion and hover help. */
-  readonly service?: LanguageService
+  readonly languageService?: LanguageService
 }
 
 const noMarkers: readonly EditorMarker[] = []
@@ -98,15 +98,15 @@ function useMonacoEditor(props: CodePaneProps) {
   /** Set while the page updates the editor, so that its own edits are not reported as user input. */
   const isUpdating = useRef(false)
   const [editor, setEditor] = useState<Editor | null>(null)
-  const canWrite = props.writing !== undefined
+  const canWrite = props.editCallbacks !== undefined
   const handleTyping = useEffectEvent((text: string) => {
-    if (!isUpdating.current) props.writing?.onEdit(restoreFileFormat(text, props.text))
+    if (!isUpdating.current) props.editCallbacks?.onEdit(restoreFileFormat(text, props.text))
   })
   const handleCursorMove = useEffectEvent((line: number, { isClick }: { readonly isClick: boolean }) =>
-    props.onCursor?.(line, isClick),
+    props.onCursorMove?.(line, isClick),
   )
-  const undo = useEffectEvent(() => props.writing?.onUndo())
-  const redo = useEffectEvent(() => props.writing?.onRedo())
+  const undo = useEffectEvent(() => props.editCallbacks?.onUndo())
+  const redo = useEffectEvent(() => props.editCallbacks?.onRedo())
 
   useEffect(() => {
     if (!container.current) return undefined
@@ -135,25 +135,31 @@ function useMonacoEditor(props: CodePaneProps) {
 
   useEffect(() => {
     isUpdating.current = true
-    if (editor) showText(editor, toEditorText(props.text), props.foldedBlocks)
+    if (editor) showText(editor, toEditorText(props.text), props.autoFoldPattern)
     isUpdating.current = false
-  }, [editor, props.text, props.foldedBlocks])
+  }, [editor, props.text, props.autoFoldPattern])
   return { container, editor }
 }
 
 /** Keeps the editor's syntax, underlines, position, line marks and theme in step with the props. */
 function useDisplayProps(editor: Editor | null, props: CodePaneProps): void {
-  const { service, markers = noMarkers, problems = noMarkers } = props
+  const { languageService, markers = noMarkers, draftMarkers = noMarkers } = props
   useEffect(() => showSyntax(editor, props.syntax ?? 'yaml'), [editor, props.syntax])
   useEffect(() => showMarkers(editor, 'findings', markers), [editor, markers])
-  useEffect(() => showMarkers(editor, 'problems', problems), [editor, problems])
-  useEffect(() => (editor && service ? registerLanguage(editor, service) : undefined), [editor, service])
+  useEffect(() => showMarkers(editor, 'problems', draftMarkers), [editor, draftMarkers])
+  useEffect(
+    () => (editor && languageService ? registerLanguage(editor, languageService) : undefined),
+    [editor, languageService],
+  )
   useEffect(() => {
-    if (editor && props.reveal) showLine(editor, props.reveal, props.foldedBlocks)
-  }, [editor, props.reveal, props.foldedBlocks])
-  useEffect(() => markLines(editor, highlightStyle, props.markedLines), [editor, props.markedLines])
-  useEffect(() => markLines(editor, removedBelowStyle, props.gapLines), [editor, props.gapLines])
-  useEffect(() => markLines(editor, marginBarStyle, props.barredLines), [editor, props.barredLines])
+    if (editor && props.lineRequest) showLine(editor, props.lineRequest, props.autoFoldPattern)
+  }, [editor, props.lineRequest, props.autoFoldPattern])
+  useEffect(() => markLines(editor, highlightStyle, props.highlightedLines), [editor, props.highlightedLines])
+  useEffect(
+    () => markLines(editor, removedBelowStyle, props.linesAboveRemovals),
+    [editor, props.linesAboveRemovals],
+  )
+  useEffect(() => markLines(editor, marginBarStyle, props.marginBarLines), [editor, props.marginBarLines])
   useEffect(() => showLineNumbers(editor, props.lineNumbers), [editor, props.lineNumbers])
   useEffect(() => monaco.editor.setTheme(`wizard-${props.theme}`), [props.theme])
 }
@@ -205,7 +211,7 @@ function scrollToLines(editor: Editor, line: number, lastLine: number): void {
 
 /** Selects the requested line, or only scrolls to it. */
 function showLine(editor: Editor, request: LineRequest, autoFoldPattern: RegExp | undefined): void {
-  const { line, lastLine = line, place: alignment } = request
+  const { line, lastLine = line, scrollOnlyAlignment: alignment } = request
   const model = editor.getModel()
   if (!model || line > model.getLineCount()) return
   if (alignment === undefined) {

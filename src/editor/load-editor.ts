@@ -1,4 +1,4 @@
-import { languageId, type LanguageId } from '../i18n/index.ts'
+import { getLanguageId, type LanguageId } from '../i18n/index.ts'
 
 /** Translations of Monaco's own texts, such as menus and the find widget. English is built in. */
 const translations: Partial<Record<LanguageId, () => Promise<unknown>>> = {
@@ -10,6 +10,6 @@ const translations: Partial<Record<LanguageId, () => Promise<unknown>>> = {
  * it loads.
  */
 export async function loadEditor<T>(load: () => Promise<T>): Promise<T> {
-  await translations[languageId()]?.()
+  await translations[getLanguageId()]?.()
   return load()
 }

@@ -1,12 +1,12 @@
 import { afterEach, expect, test } from 'vitest'
-import { languageId, setLanguage, t, translate } from './index.ts'
+import { getLanguageId, setLanguage, t, translate } from './index.ts'
 
 afterEach(() => setLanguage({ id: 'en', translations: {} }))
 
 const members = (n: number): string => t`Use ${n} etcd members in ${'team-a'}`
 
 test('without a translation a message is its English text', () => {
-  expect(languageId()).toBe('en')
+  expect(getLanguageId()).toBe('en')
   expect(members(3)).toBe('Use 3 etcd members in team-a')
   expect(translate('Backing store')).toBe('Backing store')
 })
@@ -19,7 +19,7 @@ test('an empty translation falls back to English', () => {
 test('a translation puts the values where its language wants them', () => {
   setLanguage({ id: 'de', translations: { 'Use {0} etcd members in {1}': 'In {1} {0} etcd-Mitglieder' } })
   expect(members(3)).toBe('In team-a 3 etcd-Mitglieder')
-  expect(languageId()).toBe('de')
+  expect(getLanguageId()).toBe('de')
 })
 
 test('a function decides by the values', () => {

@@ -12,13 +12,13 @@
 export type LanguageId = 'en' | 'de'
 
 /** A value that is inserted into a message: a name, a path or a number. */
-export type Value = string | number
+export type MessageArgument = string | number
 
 /**
  * A message in another language. It is a text with `{0}`, `{1}` for the values, or a function if the wording
  * depends on them.
  */
-export type Translation = string | ((...values: readonly Value[]) => string)
+export type Translation = string | ((...values: readonly MessageArgument[]) => string)
 
 /** Translations by the English message, in which `{0}`, `{1}` stand for its values. */
 export type Translations = Readonly<Record<string, Translation>>
@@ -44,7 +44,7 @@ export function addTranslations(extraTranslations: Translations): void {
 }
 
 /** Returns the language of messages, for `Intl`. */
-export const languageId = (): LanguageId => language.id
+export const getLanguageId = (): LanguageId => language.id
 
 /** Returns the translation of an English message, or undefined if there is none. */
 const findTranslation = (message: string): Translations[string] | undefined =>
@@ -54,7 +54,7 @@ const findTranslation = (message: string): Translations[string] | undefined =>
  * Translates a message into the page's language: t`Use ${3} members`. Without a translation, it returns the
  * English text. Call it only inside functions, because modules are evaluated before the language is known.
  */
-export function t(literalParts: TemplateStringsArray, ...values: readonly Value[]): string {
+export function t(literalParts: TemplateStringsArray, ...values: readonly MessageArgument[]): string {
   const translation = findTranslation(buildMessageKey(literalParts))
   if (typeof translation === 'function') return translation(...values)
   if (translation !== undefined && translation !== '') return fillPlaceholders(translation, values)
@@ -69,7 +69,7 @@ export const buildMessageKey = (literalParts: readonly string[]): string =>
  * Joins the literal parts of a template, with `getInsert(0)` after the first, `getInsert(1)` after the
  * second, and so on.
  */
-function joinParts(parts: readonly string[], getInsert: (index: number) => Value): string {
+function joinParts(parts: readonly string[], getInsert: (index: number) => MessageArgument): string {
   const lastIndex = parts.length - 1
   return parts.map((part, index) => (index === lastIndex ? part : `${part}${getInsert(index)}`)).join('')
 }
@@ -81,7 +81,7 @@ function joinParts(parts: readonly string[], getInsert: (index: number) => Value
 export const formatLocalNumber = (value: number): string =>
   language.id === 'de' ? String(value).replace('.', ',') : String(value)
 
-const fillPlaceholders = (text: string, values: readonly Value[]): string =>
+const fillPlaceholders = (text: string, values: readonly MessageArgument[]): string =>
   text.replaceAll(/\{(\d+)\}/g, (_, index: string) => {
     const value = values[Number(index)] ?? ''
     return typeof value === 'number' ? formatLocalNumber(value) : value

@@ -1,4 +1,4 @@
-import { addTranslations, languageId, setLanguage, type LanguageId, type Translations } from './index.ts'
+import { addTranslations, getLanguageId, setLanguage, type LanguageId, type Translations } from './index.ts'
 
 // Lists the languages of the page and loads their translations on demand.
 
@@ -46,7 +46,7 @@ export const waitForLocale = (): Promise<void> => remainingMessagesLoaded
 /** Loads the translations of a diagnosis, before its first message. */
 export async function loadDiagnosisMessages(): Promise<void> {
   await remainingMessagesLoaded
-  const { diagnosis } = await loaders[languageId()]()
+  const { diagnosis } = await loaders[getLanguageId()]()
   addTranslations(await diagnosis())
 }
 

@@ -1,11 +1,11 @@
 // Entry point for repositories, and for the upgrades of the virtual clusters in them; loaded on demand.
-export { type Blocker, type NextStep } from './upgrades/next-step.ts'
+export { type Blocker, type NextUpgrade } from './upgrades/next-step.ts'
 export { type ValuesSource, listValuesSources, listSourceFiles } from './upgrades/values-sources.ts'
 export { importIfAboutVcluster, type NamedFile } from './upgrades/identify.ts'
 export { type AssessedCluster, type ClustersAssessment, assessClusters } from './upgrades/assess-clusters.ts'
-export type { Fault } from './upgrades/faults.ts'
+export type { ImportProblem } from './upgrades/faults.ts'
 export { listClusterFiles, type ImportedCluster } from './upgrades/imported-cluster.ts'
-export { importClusters } from './upgrades/import-clusters.ts'
+export { importClustersInBatches } from './upgrades/import-clusters.ts'
 export { countFileOutcomes, type FileOutcome } from './upgrades/file-outcomes.ts'
 export {
   type ClusterDifference,
@@ -27,14 +27,19 @@ export { isPlaceholder } from '../core/text/values/placeholders.ts'
 export { exposesSecret } from './edit/exposes-secret.ts'
 export { listManualInstructions } from './edit/describe-edits.ts'
 export { findValueBlock, type ValueBlock, listValueBlocks } from './edit/places.ts'
-export { importAllClusters, writeBack, type WriteBackResult } from './edit/write-back.ts'
+export { listClustersInFiles, computeEditedFiles, type EditedFilesResult } from './edit/write-back.ts'
 export {
   compareWithRunningClusters,
   printReleaseSecretsCommand,
   describeRunningState,
 } from './upgrades/compare-running.ts'
 export { createStepFile, type StepFile } from './upgrades/step-file.ts'
-export { belongsToTool, type FolderEntry, isRelevantFileName, readEntries } from './upgrades/read-entries.ts'
+export {
+  isInIgnoredFolder,
+  type FolderEntry,
+  isRelevantFileName,
+  readRelevantEntries,
+} from './upgrades/read-entries.ts'
 export type { UnreadReason } from './upgrades/unread.ts'
 export { isZip, unzip } from './upgrades/unzip.ts'
 export { describeVersionSupport } from '../core/checks/rules/distro/support.ts'
@@ -76,11 +81,11 @@ export {
   addInstallerEffects,
   describeInstallerChange,
   describeUncheckedField,
-  findInstallerTitle,
-  formatChange,
+  findInstallerHeadline,
+  formatFieldChange,
   formatLocation,
-  getNotCheckedTitle,
+  getUncheckedFieldsTitle,
   type InstallerReport,
   isHarmful,
-  listEffects,
+  listInstallerFieldEffects,
 } from './fields/installer-report.ts'

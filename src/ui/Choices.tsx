@@ -26,7 +26,7 @@ interface SegmentedControlProps {
 }
 
 /** Shows a few options as one control, based on native radio buttons. */
-export function Segments(props: SegmentedControlProps): React.JSX.Element {
+export function SegmentedControl(props: SegmentedControlProps): React.JSX.Element {
   const { name, options, value, onChange, onBlur, labelledBy, label, describedBy, isDefault, className } =
     props
   return (

@@ -47,7 +47,7 @@ export const CommandBlock = ({ text, note }: CommandBox): React.JSX.Element => (
   <div className={styles['command']}>
     {renderCode(text)}
     <div className={styles['copy']}>
-      <CopyButton text={() => text} what={copyNames.command(getFirstLine(text))} />
+      <CopyButton getText={() => text} contentName={copyNames.command(getFirstLine(text))} />
     </div>
     {renderNote(note)}
   </div>
@@ -71,7 +71,7 @@ const FoldedScript = ({ title, text, changingLines, note }: NamedScript): React.
       {renderCode(text)}
     </details>
     <div className={styles['copy']}>
-      <CopyButton text={() => text} what={copyNames.command(title)} />
+      <CopyButton getText={() => text} contentName={copyNames.command(title)} />
     </div>
     {changingLines.length > 0 && (
       <figure className={styles['excerpt']}>

@@ -11,9 +11,9 @@ import { stopClickPropagation, writeClipboard } from './write-clipboard.ts'
 
 interface CopyButtonProps {
   /** Called after a click, once nothing is loading. */
-  readonly text: () => string | Promise<string>
+  readonly getText: () => string | Promise<string>
   /** The name of the content, which screen readers read after the word "Copy": `values.yaml`. */
-  readonly what?: string
+  readonly contentName?: string
   /** Without a variant, the button looks like a link. Set one to make it match other buttons. */
   readonly variant?: 'plain' | 'primary'
   readonly size?: 'medium' | 'small'
@@ -23,7 +23,7 @@ interface CopyButtonProps {
 }
 
 /** Provides a callback that runs after a button below it has copied or saved a text. */
-export const ExportListener = createContext((): void => {})
+export const OnExportContext = createContext((): void => {})
 
 type Outcome = 'idle' | 'copied' | 'failed'
 
@@ -50,10 +50,10 @@ function useLoadedProps<Props>(props: Props): () => Promise<Props> {
 
 /** Copies a text and confirms it for a moment. */
 export function CopyButton(props: CopyButtonProps): React.JSX.Element {
-  const { text, what, variant, size = 'small', label = copyText.idle(), disabled } = props
+  const { getText, contentName, variant, size = 'small', label = copyText.idle(), disabled } = props
   const [outcome, setOutcome] = useState<Outcome>('idle')
   const waitForProps = useLoadedProps(props)
-  const onExport = use(ExportListener)
+  const onExport = use(OnExportContext)
   useEffect(() => {
     if (outcome === 'idle') return undefined
     const timer = setTimeout(() => setOutcome('idle'), confirmationMs)
@@ -61,7 +61,7 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
   }, [outcome])
   const copy = (event: React.MouseEvent): void => {
     stopClickPropagation(event)
-    const textToCopy = isLoading() ? waitForProps().then((loadedProps) => loadedProps.text()) : text()
+    const textToCopy = isLoading() ? waitForProps().then((loadedProps) => loadedProps.getText()) : getText()
     // The write starts during the click, even if its text comes later.
     writeClipboard(textToCopy).then(
       () => {
@@ -79,7 +79,7 @@ export function CopyButton(props: CopyButtonProps): React.JSX.Element {
         size={size}
         onClick={copy}
         disabled={disabled}
-        aria-label={what && copyNames[outcome](what)}
+        aria-label={contentName && copyNames[outcome](contentName)}
         className={linkClassName}
       >
         {/* The style sheet reserves the width of both data attributes, so that nothing moves. */}
@@ -108,13 +108,13 @@ export function downloadFile(name: string, data: BlobPart, type = 'application/y
 interface DownloadButtonProps extends Omit<ButtonProps, 'onClick'> {
   readonly fileName: string
   /** Called after a click, once nothing is loading. */
-  readonly text: () => string
+  readonly getText: () => string
 }
 
 /** Saves a text as a file without a server. */
-export function DownloadButton({ fileName, text, ...rest }: DownloadButtonProps): React.JSX.Element {
-  const waitForProps = useLoadedProps({ fileName, text })
-  const onExport = use(ExportListener)
+export function DownloadButton({ fileName, getText, ...rest }: DownloadButtonProps): React.JSX.Element {
+  const waitForProps = useLoadedProps({ fileName, text: getText })
+  const onExport = use(OnExportContext)
   const save = async (): Promise<void> => {
     // The page reports a failed load itself.
     const loadedProps = await waitForProps().catch(() => null)

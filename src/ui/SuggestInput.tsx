@@ -10,7 +10,7 @@ interface SuggestedValue {
   /** When to use it, in a few words. */
   readonly note: string
   /** Marks a value that is not recommended. Its note then says why. */
-  readonly isPoor?: boolean
+  readonly isDiscouraged?: boolean
 }
 
 interface SuggestInputProps extends Omit<TextInputProps, 'value' | 'onChange' | 'onSelect' | 'unit'> {
@@ -29,14 +29,14 @@ export function SuggestInput({ suggestions, ...input }: SuggestInputProps): Reac
       value.toLowerCase().includes(filter) &&
       suggestions.findIndex((suggestion) => suggestion.value === value) === index,
   )
-  const options = matches.map(({ value, note, isPoor }) => ({
+  const options = matches.map(({ value, note, isDiscouraged }) => ({
     id: value,
     isSelected: value === input.value,
     content: (
       <>
         <span className={styles['value']}>{value}</span>{' '}
         <span className={styles['note']}>
-          {isPoor ? <VerdictLine tone="warning">{note}</VerdictLine> : note}
+          {isDiscouraged ? <VerdictLine tone="warning">{note}</VerdictLine> : note}
         </span>
       </>
     ),

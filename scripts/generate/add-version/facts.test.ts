@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest'
 import { packedFiles, small } from '../../../src/core/chart/package/charts.fixture.ts'
-import { openPackage } from '../../../src/core/chart/package/open-package.ts'
+import { openChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import { compareVersions, extendLifetimes, factsOf } from './facts.ts'
 
 const release = { minor: '1.2', chartVersion: '1.2.3', kubernetesVersionSupport: {} }
@@ -25,7 +25,7 @@ const schema = {
     },
   },
 }
-const { catalog } = await openPackage(
+const { catalog } = await openChartPackage(
   packedFiles(
     small({
       'values.yaml': 'sleep: {"on": true}\nsync: {}\ncontrolPlane: {}',

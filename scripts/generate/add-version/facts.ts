@@ -1,8 +1,8 @@
 import type { Catalog } from '../../../src/core/chart/catalog/catalog.ts'
-import { formatGenericPath } from '../../../src/core/chart/catalog/schema.ts'
+import { formatWildcardPath } from '../../../src/core/chart/catalog/schema.ts'
 import { isObject, type Json, type JsonObject } from '../../../src/core/text/json.ts'
 import { compactSchema } from './compact-schema.ts'
-import { listFields, compareSettings } from '../../../src/core/chart/catalog/list-settings.ts'
+import { listChartSettings, compareSettings } from '../../../src/core/chart/catalog/list-settings.ts'
 
 /**
  * The facts of a minor version as they are stored: those of a package, without descriptions and in a stable
@@ -68,7 +68,7 @@ export type Lifetimes = Readonly<Record<string, readonly [first: string, last?: 
  * settings begin.
  */
 export function extendLifetimes(lifetimes: Lifetimes, newest: Catalog, before: string): Lifetimes {
-  const paths = new Set(listFields(newest).flatMap(({ path }) => lineage(path)))
+  const paths = new Set(listChartSettings(newest).flatMap(({ path }) => lineage(path)))
   const extended = new Map(Object.entries(lifetimes))
   for (const [path, [first, last]] of extended)
     if (paths.has(path)) extended.set(path, [first])
@@ -78,4 +78,4 @@ export function extendLifetimes(lifetimes: Lifetimes, newest: Catalog, before: s
 }
 
 const lineage = (path: readonly string[]): string[] =>
-  path.map((_, index) => formatGenericPath(path.slice(0, index + 1)))
+  path.map((_, index) => formatWildcardPath(path.slice(0, index + 1)))

@@ -2,13 +2,13 @@ import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { minors } from '../../../src/core/chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../../src/core/chart/catalog/catalog.ts'
 import { makeDefault, markCandidate, register } from './register.ts'
 
 test('a new minor version is added to the sources', () => {
   const core = mkdtempSync(join(tmpdir(), 'core-'))
   const read = (file: string): string => readFileSync(join(core, file), 'utf8')
-  const [newest = '', second = ''] = minors
+  const [newest = '', second = ''] = chartMinorsNewestFirst
   try {
     for (const file of [
       'chart/catalog/catalog.ts',

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Catalog } from '../../../src/core/chart/catalog/catalog.ts'
-import { adviseVersion, type ReleaseFacts } from '../../../src/core/chart/facts/support.ts'
+import { adviseVersion, type ChartMinorFacts } from '../../../src/core/chart/facts/support.ts'
 import { compareMinors } from '../../../src/core/text/formats/minor.ts'
 
 type Images = Catalog['kubernetesVersionSupport']
@@ -28,7 +28,7 @@ export function readImages(text: string): Images {
   )
 }
 
-type Dates = Pick<ReleaseFacts, 'released' | 'endOfSupport' | 'endOfLife'>
+type Dates = Pick<ChartMinorFacts, 'released' | 'endOfSupport' | 'endOfLife'>
 
 const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec']
 
@@ -55,7 +55,7 @@ export function readSupportDates(text: string): ReadonlyMap<string, Dates> {
 
 interface SupportFacts {
   readonly asOf: string
-  readonly releases: Readonly<Record<string, ReleaseFacts>>
+  readonly releases: Readonly<Record<string, ChartMinorFacts>>
 }
 
 /** Adds new dates. A new minor version is expected to work with the Kubernetes versions of the one before. */

@@ -2,10 +2,10 @@ import { createHash } from 'node:crypto'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { loadVersion } from '../../../src/core/chart/load-version.ts'
-import type { PackedFile, PackageVersion } from '../../../src/core/chart/package/open-package.ts'
+import type { PackedFile, OpenedChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import type { Manifest, RenderResult } from '../../../src/core/chart/render/chart.ts'
 import type { Json } from '../../../src/core/text/json.ts'
-import { equals } from '../../../src/core/text/values/tree.ts'
+import { isSameJson } from '../../../src/core/text/values/tree.ts'
 import { readValues } from '../../../src/core/text/values/yaml.ts'
 import type { Input } from '../../test/helm-check/renderings.ts'
 
@@ -44,7 +44,7 @@ export const listChangedFiles = (before: TemplateDigests, after: TemplateDigests
 
 /** Lists the templates whose objects differ from ours for the same values, and failures of only one side. */
 export async function listChangedOutputs(
-  { chart }: PackageVersion,
+  { chart }: OpenedChartPackage,
   minor: string,
   inputs: readonly Input[],
 ): Promise<string[]> {
@@ -53,8 +53,8 @@ export async function listChangedOutputs(
   const changedFiles = inputs.flatMap(({ values: text, release, kubeVersion }) => {
     const parsed = readValues(text)
     if (!parsed.ok) return []
-    const values = chart.effective(parsed.values)
-    if (chart.rejections(values).length > 0) return []
+    const values = chart.mergeWithDefaults(parsed.values)
+    if (chart.validate(values).length > 0) return []
     const input = { values, release, kubeVersion, chartVersion: builtIn.catalog.chartVersion }
     return compareResults(builtIn.chart.render(input), chart.render(input))
   })
@@ -66,7 +66,7 @@ function compareResults(before: RenderResult, after: RenderResult): string[] {
   if (!after.ok) return [`only the new templates fail: ${after.message}`]
   const files = new Set([...before.manifests, ...after.manifests].map(({ source }) => source))
   return [...files].filter(
-    (file) => !equals(listObjects(before.manifests, file), listObjects(after.manifests, file)),
+    (file) => !isSameJson(listObjects(before.manifests, file), listObjects(after.manifests, file)),
   )
 }
 

@@ -1,11 +1,11 @@
 import { createHash } from 'node:crypto'
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { loadCatalog, minors } from '../../../src/core/chart/catalog/catalog.ts'
+import { loadCatalog, chartMinorsNewestFirst } from '../../../src/core/chart/catalog/catalog.ts'
 import { fromYaml } from '../../../src/core/text/go/read-yaml.ts'
 import { compareVersions, parseVersion } from '../../../src/core/text/go/semver.ts'
 import { isObject, type Json } from '../../../src/core/text/json.ts'
-import { openPackage } from '../../../src/core/chart/package/open-package.ts'
+import { openChartPackage } from '../../../src/core/chart/package/open-package.ts'
 import { download, downloadChart } from './download.ts'
 
 /** A package stored with the site, as `index.json` lists it for the page. */
@@ -55,7 +55,7 @@ const minorOfVersion = (version: string): string => version.replace(/\.\d+$/, ''
 async function isNews({ version }: Release): Promise<boolean> {
   const minor = minorOfVersion(version)
   const known = await loadCatalog(minor)
-  const oldest = parseVersion(`${minors.at(-1)}.0`)
+  const oldest = parseVersion(`${chartMinorsNewestFirst.at(-1)}.0`)
   const than = known ? parseVersion(known.chartVersion) : oldest
   return compareVersions(parseVersion(version), than) > 0
 }
@@ -98,7 +98,7 @@ async function storeOne(
   const found = createHash('sha256').update(data).digest('hex')
   const wrong = [digest, promised].find((item) => item && item !== found)
   if (wrong) throw new Error(`the digest is ${found}, but the repository lists ${wrong}`)
-  const opened = await openPackage(data, 0)
+  const opened = await openChartPackage(data, 0)
   if (opened.version !== version) throw new Error(`the package has version ${opened.version}`)
   const file = `vcluster-${version}.tgz`
   writeFileSync(join(folder, file), data)

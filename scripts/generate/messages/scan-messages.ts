@@ -11,8 +11,8 @@ import { distros, intents, licences, platforms } from '../../../src/wizard/form/
 import { syncedTableTitles } from '../../../src/wizard/steps/workloads/synced-kinds.ts'
 import { helpTables } from '../../../src/wizard/help/index.ts'
 import { steps } from '../../../src/wizard/steps/index.ts'
-import { listStepFields, formSteps } from '../../../src/wizard/steps/pages.ts'
-import { allPresets, presetOptions } from '../../../src/wizard/steps/start/presets.ts'
+import { listStepFields, valueEditingSteps } from '../../../src/wizard/steps/pages.ts'
+import { allPresets, availablePresetOptions } from '../../../src/wizard/steps/start/presets.ts'
 import { backingStores } from '../../../src/wizard/steps/backing-store/stores.ts'
 import { isNode, type Node } from '../../build/syntax-tree.ts'
 
@@ -121,9 +121,11 @@ const looksLikeProse = (text: string): boolean =>
  */
 const optionsWithNames = [
   ...new Set(
-    formSteps
+    valueEditingSteps
       .flatMap(listStepFields)
-      .flatMap((field) => ('names' in field && field.names ? Object.keys(field.names) : [])),
+      .flatMap((field) =>
+        'optionLabels' in field && field.optionLabels ? Object.keys(field.optionLabels) : [],
+      ),
   ),
 ]
 
@@ -144,10 +146,10 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
   { file: 'src/wizard/help', data: helpTables, keys: ['title', 'help'] },
   {
     file: 'src/wizard/steps',
-    data: [steps, formSteps],
+    data: [steps, valueEditingSteps],
     keys: ['title', 'help', 'needs', 'unit', 'note', 'rowTitle', ...optionsWithNames],
   },
-  { file: 'src/wizard/steps/start', data: [allPresets, presetOptions], keys: ['title', 'summary'] },
+  { file: 'src/wizard/steps/start', data: [allPresets, availablePresetOptions], keys: ['title', 'summary'] },
   { file: 'src/wizard/steps/workloads', data: syncedTableTitles, keys: ['title', 'rowTitle'] },
   {
     file: 'src/wizard/steps/backing-store',

@@ -1,14 +1,14 @@
 import { existsSync } from 'node:fs'
 import { join } from 'node:path'
-import { type Catalog, minors } from '../../../src/core/chart/catalog/catalog.ts'
+import { type Catalog, chartMinorsNewestFirst } from '../../../src/core/chart/catalog/catalog.ts'
 import { parseMinorNumber } from '../../../src/core/text/formats/minor.ts'
 import type { Json, JsonObject } from '../../../src/core/text/json.ts'
-import type { PackageVersion } from '../../../src/core/chart/package/open-package.ts'
-import { set } from '../../../src/core/text/values/tree.ts'
+import type { OpenedChartPackage } from '../../../src/core/chart/package/open-package.ts'
+import { setAtPath } from '../../../src/core/text/values/tree.ts'
 import { dumpYaml } from '../../../src/core/text/values/write-yaml.ts'
 import { readCases } from '../read-cases.ts'
 import type { Input } from './renderings.ts'
-import { listFields } from '../../../src/core/chart/catalog/list-settings.ts'
+import { listChartSettings } from '../../../src/core/chart/catalog/list-settings.ts'
 
 const samples: Readonly<Record<string, readonly Json[]>> = {
   boolean: [true, false],
@@ -33,13 +33,13 @@ function* anyValues(catalog: Catalog, seed: number): Generator<JsonObject, never
     if (item === undefined) throw new Error('nothing to pick from')
     return item
   }
-  const fields = listFields(catalog).filter(({ path }) => !path.includes('*') && !path.includes('[]'))
+  const fields = listChartSettings(catalog).filter(({ path }) => !path.includes('*') && !path.includes('[]'))
   const switches = fields.filter(({ type }) => type === 'boolean' || type === 'string|boolean')
   for (;;) {
     let values: JsonObject = {}
     for (let left = random(12); left >= 0 && fields.length > 0; left--) {
       const { path, type } = pick(left % 2 === 0 && switches.length > 0 ? switches : fields)
-      values = set(values, path, pick(samples[type] ?? []))
+      values = setAtPath(values, path, pick(samples[type] ?? []))
     }
     yield values
   }
@@ -48,10 +48,14 @@ function* anyValues(catalog: Catalog, seed: number): Generator<JsonObject, never
 const release = { name: 'my-release', namespace: 'team', isUpgrade: false }
 
 /** Generated values for a chart; the first ones are empty. */
-export function generated({ catalog, below }: PackageVersion, count: number, seed: number): Input[] {
+export function generated(
+  { catalog, valuesPrefix }: OpenedChartPackage,
+  count: number,
+  seed: number,
+): Input[] {
   const more = anyValues(catalog, seed)
   return Array.from({ length: count }, (_, i) => {
-    const values = below.reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), more.next().value)
+    const values = valuesPrefix.reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), more.next().value)
     return { id: `any-${seed}-${i}`, release, kubeVersion: '1.35.0', values: i === 0 ? '' : dumpYaml(values) }
   })
 }
@@ -60,9 +64,11 @@ const cases = (minor: string): string =>
   join(import.meta.dirname, `../../../src/core/chart/corpus/cases/${minor}.jsonl.gz`)
 
 /** Inputs of recorded cases: from a file, or the project's own for the most similar version. */
-export function recorded({ catalog }: PackageVersion, file?: string): Input[] {
+export function recorded({ catalog }: OpenedChartPackage, file?: string): Input[] {
   const own =
-    [`0.${parseMinorNumber(catalog.minor)}`, ...minors].map(cases).find((text) => existsSync(text)) ?? ''
+    [`0.${parseMinorNumber(catalog.minor)}`, ...chartMinorsNewestFirst]
+      .map(cases)
+      .find((text) => existsSync(text)) ?? ''
   return (
     readCases(file ?? own)
       .filter((testCase) => !testCase.chart && testCase.expect.errorKind !== 'values')

@@ -6,8 +6,8 @@ import type { CorpusCase } from '../../../src/core/chart/corpus/compare-case.ts'
 import { decodeBase64 } from '../../../src/core/text/go/encodings.ts'
 import { fromYaml } from '../../../src/core/text/go/read-yaml.ts'
 import { isObject, type JsonObject } from '../../../src/core/text/json.ts'
-import type { PackageVersion } from '../../../src/core/chart/package/open-package.ts'
-import { get, set } from '../../../src/core/text/values/tree.ts'
+import type { OpenedChartPackage } from '../../../src/core/chart/package/open-package.ts'
+import { getAtPath, setAtPath } from '../../../src/core/text/values/tree.ts'
 import { readValues } from '../../../src/core/text/values/yaml.ts'
 
 /** The input of a run: a recorded case without its result. */
@@ -28,13 +28,13 @@ export type Rendering =
   | { readonly ok: false; readonly kind: NonNullable<Expected['errorKind']>; readonly error: string }
 
 /** Renders a chart with this project's engine. */
-export function renderHere(opened: PackageVersion, { values: text, ...input }: Input): Rendering {
+export function renderHere(opened: OpenedChartPackage, { values: text, ...input }: Input): Rendering {
   const read = readValues(text)
   if (!read.ok) return { ok: false, kind: 'values', error: read.message }
-  const isWhole = opened.below.length === 0
-  const { chart } = isWhole ? opened : opened.with(read.values)
-  const values = chart.effective(isWhole ? read.values : {})
-  const [rejection] = chart.rejections(values)
+  const isWhole = opened.valuesPrefix.length === 0
+  const { chart } = isWhole ? opened : opened.withWrapperValues(read.values)
+  const values = chart.mergeWithDefaults(isWhole ? read.values : {})
+  const [rejection] = chart.validate(values)
   if (rejection) return { ok: false, kind: rejection.kind, error: rejection.message }
   const result = chart.render({ ...input, values })
   return result.ok
@@ -61,7 +61,11 @@ const kinds: readonly (readonly [RegExp, NonNullable<Expected['errorKind']>])[] 
 ]
 
 /** Renders a chart with `helm template`. */
-export function renderWithHelm(path: string, { below, name }: PackageVersion, input: Input): Rendering {
+export function renderWithHelm(
+  path: string,
+  { valuesPrefix, name }: OpenedChartPackage,
+  input: Input,
+): Rendering {
   writeFileSync(file, input.values)
   const { release, kubeVersion } = input
   const target = ['template', release.name, path, '--namespace', release.namespace, '--values', file]
@@ -71,7 +75,7 @@ export function renderWithHelm(path: string, { below, name }: PackageVersion, in
     const error = stderr.trim().replace(/^Error: /, '')
     return { ok: false, kind: kinds.find(([pattern]) => pattern.test(error))?.[1] ?? 'render', error }
   }
-  const prefix = `${[name, ...below].join('/charts/')}/`
+  const prefix = `${[name, ...valuesPrefix].join('/charts/')}/`
   const docs = stdout
     .split(/^---\n# Source: /m)
     .slice(1)
@@ -90,13 +94,13 @@ export function recordOf(input: Input, rendering: Rendering, chartVersion: strin
   if (!rendering.ok) return { ...given, expect: { error: rendering.error, errorKind: rendering.kind } }
   let [config, configHash] = ['', null as string | null]
   const docs = rendering.docs.map(({ source, object }) => {
-    const hash = get(object, ['spec', 'template', 'metadata', 'annotations', 'vClusterConfigHash'])
+    const hash = getAtPath(object, ['spec', 'template', 'metadata', 'annotations', 'vClusterConfigHash'])
     if (source === 'templates/statefulset.yaml' && typeof hash === 'string') configHash = hash
-    const encoded = get(object, ['data', 'config.yaml'])
+    const encoded = getAtPath(object, ['data', 'config.yaml'])
     if (source !== 'templates/config-secret.yaml' || typeof encoded !== 'string' || !isObject(object))
       return { source, object }
     config = decodeBase64(encoded) ?? ''
-    return { source, object: set(object, ['data', 'config.yaml'], '@config') }
+    return { source, object: setAtPath(object, ['data', 'config.yaml'], '@config') }
   })
   return { ...given, expect: { docs, config, configHash } }
 }

@@ -14,7 +14,7 @@ import { setUserFiles } from '../base/state/own-files.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { readPickedFiles } from '../import/many-files.ts'
 import styles from './UpgradePane.module.css'
-import type { PreviousRelease } from '../../core/config.ts'
+import type { RunningReleaseState } from '../../core/config.ts'
 
 // To offer a patch for a running virtual cluster, the page needs the files that install it. This panel asks
 // for them. `previous` describes the running release; its `label` is set if it was opened from a folder.
@@ -29,9 +29,9 @@ async function adoptUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   const { config } = getWizardState()
   const { previous } = config.cluster
   if (!cluster || !previous) return false
-  const { input, label } = cluster
+  const { importedRelease, uniqueLabel } = cluster
   const { installer, values } = buildPreviousRelease(
-    input,
+    importedRelease,
     previous.chart,
     config.release,
     resolveInstaller(config).tool,
@@ -41,13 +41,13 @@ async function adoptUserFiles(files: readonly NamedFile[]): Promise<boolean> {
   setUserFiles(files)
   dispatch({
     type: 'verbatim',
-    patch: { overrides, cluster: { previous: { ...previous, installer, values, label } } },
+    patch: { overrides, cluster: { previous: { ...previous, installer, values, label: uniqueLabel } } },
   })
   return true
 }
 
 /** After a reload or from a link, the page has only the values, and not the files. */
-export function AskForFiles({ previous }: { readonly previous: PreviousRelease }): React.JSX.Element {
+export function AskForFiles({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
   const [hasWrongFiles, setHasWrongFiles] = useState(false)
   const choose = async (pickedFiles: readonly File[]): Promise<void> => {
     const files = await readPickedFiles(pickedFiles)

@@ -2,8 +2,8 @@ import { listChangeEffects, summariseEffect } from '../../core/cluster/changes/i
 import { groupItems } from '../../core/index.ts'
 import type { Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
-import type { FileChange } from '../../repositories/edit/file-change.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel, PanelRow } from '../../ui/Panel.tsx'
 import { useUserFiles } from '../base/state/own-files.ts'
@@ -26,12 +26,12 @@ function describeUnchanged(labels: readonly string[]): string {
 }
 
 interface ChangeScopeProps {
-  readonly change: FileChange | null | undefined
+  readonly change: FileChangePlan | null | undefined
 }
 
 /** The rows in a panel of their own, for Apply. */
 export function ChangeScope({ change }: ChangeScopeProps): React.JSX.Element | null {
-  if (!change || change.members.length === 0 || change.relatives.length === 0) return null
+  if (!change || change.clusterPlans.length === 0 || change.relativeLabels.length === 0) return null
   return (
     <Panel>
       <ChangeScopeRows change={change} />
@@ -42,9 +42,9 @@ export function ChangeScope({ change }: ChangeScopeProps): React.JSX.Element | n
 /** Also lists what the change does to the other virtual clusters, grouped by effect. */
 export function ChangeScopeRows({ change }: ChangeScopeProps): React.JSX.Element | null {
   const { isForAll } = useUserFiles()
-  const [selectedMember, ...otherMembers] = change?.members ?? []
-  if (!change || !selectedMember || change.relatives.length === 0) return null
-  const { relatives, reasonAgainstChangingAll } = change
+  const [selectedMember, ...otherMembers] = change?.clusterPlans ?? []
+  if (!change || !selectedMember || change.relativeLabels.length === 0) return null
+  const { relativeLabels, reasonAgainstChangingAll } = change
   const membersByEffect = groupItems(otherMembers, ({ input, plan }) => describeEffects(input, plan))
   return (
     <>
@@ -52,17 +52,17 @@ export function ChangeScopeRows({ change }: ChangeScopeProps): React.JSX.Element
         title={t`Applies to`}
         note={
           reasonAgainstChangingAll ??
-          (isForAll ? t`Each keeps the settings of its own file.` : describeUnchanged(relatives))
+          (isForAll ? t`Each keeps the settings of its own file.` : describeUnchanged(relativeLabels))
         }
       >
-        <Segments
+        <SegmentedControl
           name="scope"
           label={t`Applies to`}
           options={[
-            { value: 'one', label: t`Only ${selectedMember.cluster.label}` },
+            { value: 'one', label: t`Only ${selectedMember.cluster.uniqueLabel}` },
             {
               value: 'all',
-              label: t`All ${relatives.length + 1}`,
+              label: t`All ${relativeLabels.length + 1}`,
               disabled: reasonAgainstChangingAll !== null,
             },
           ]}
@@ -73,9 +73,9 @@ export function ChangeScopeRows({ change }: ChangeScopeProps): React.JSX.Element
       {[...membersByEffect].map(([effect, members]) => (
         <PanelRow key={effect}>
           <p>
-            <b>{formatNameList(members.map(({ cluster }) => cluster.label))}</b>:{' '}
+            <b>{formatNameList(members.map(({ cluster }) => cluster.uniqueLabel))}</b>:{' '}
             {effect === describeEffects(selectedMember.input, selectedMember.plan)
-              ? t`The same effects as for ${selectedMember.cluster.label}.`
+              ? t`The same effects as for ${selectedMember.cluster.uniqueLabel}.`
               : effect}
           </p>
         </PanelRow>
@@ -84,11 +84,14 @@ export function ChangeScopeRows({ change }: ChangeScopeProps): React.JSX.Element
   )
 }
 
-function describeEffects({ from, to }: PlanInput, { steps, upgrades, findings }: Plan): string {
+function describeEffects(
+  { runningRelease, newRelease }: PlanInput,
+  { steps, upgrades, findings }: Plan,
+): string {
   if (steps.length === 0) return t`No changes to the running cluster`
   const sentences = [
     ...(upgrades.length === 0 ? [t`This virtual cluster cannot be changed in this way.`] : []),
-    ...listChangeEffects(from, to).map(({ effect }) => summariseEffect(effect)),
+    ...listChangeEffects(runningRelease, newRelease).map(({ name }) => summariseEffect(name)),
     ...[...findings.errors, ...findings.warnings].map(({ message }) => message),
   ]
   return [...new Set(sentences)].join(' ')

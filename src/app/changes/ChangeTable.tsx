@@ -15,10 +15,10 @@ export function ChangeTable({ children }: { readonly children: React.ReactNode }
       <thead>
         <tr>
           <th scope="col">
-            <VisuallyHidden>{messages.setting()}</VisuallyHidden>
+            <VisuallyHidden>{messages.settingColumn()}</VisuallyHidden>
           </th>
-          <th scope="col">{messages.change()}</th>
-          <th scope="col">{messages.effect()}</th>
+          <th scope="col">{messages.oldAndNewColumn()}</th>
+          <th scope="col">{messages.effectColumn()}</th>
         </tr>
       </thead>
       {children}
@@ -70,7 +70,7 @@ export function WideRow({ children }: { readonly children: React.ReactNode }): R
 
 /** The name of a setting, linked to its field. A null path stands for the vCluster version. */
 export function SettingLink({ path }: { readonly path: Path | null }): React.JSX.Element {
-  if (!path) return <>{messages.itself()}</>
+  if (!path) return <>{messages.vclusterVersionRow()}</>
   return (
     <button type="button" className={styles['name']} title={path.join('.')} onClick={() => openField(path)}>
       <Breakable text={findSettingTitle(path)} />

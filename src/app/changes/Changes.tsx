@@ -1,7 +1,7 @@
 import { Suspense, useState } from 'react'
 import { buildChangeRows } from '../../core/cluster/changes/index.ts'
-import { confirmFacts, toolNames } from '../../core/index.ts'
-import { emptyReport } from '../../repositories/fields/installer-report.ts'
+import { confirmFacts, installerTraitsById } from '../../core/index.ts'
+import { emptyInstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
@@ -22,25 +22,25 @@ import { UnknownEffect } from './UnknownEffect.tsx'
 import { useFileChange } from './use-file-change.ts'
 import { useInstallerReport } from './use-installer-report.ts'
 import { WhatChanges } from './WhatChanges.tsx'
-import type { PreviousRelease } from '../../core/config.ts'
+import type { RunningReleaseState } from '../../core/config.ts'
 
 // The first step when the user edits a running virtual cluster. It compares the running release (`previous`)
 // with the current configuration, and lists each change with its effect, and then what was not checked.
 
 export default function Changes(): React.JSX.Element {
   const release = useWizard((state) => state.config.release)
-  const heading = useStepTitle('start', messages.changesTo(release.name))
+  const heading = useStepTitle('start', messages.pageTitle(release.name))
   // Compares the running values (`from`) with the edited ones (`to`); null while the charts load.
-  const changes = useWizard(({ view }) => view.changes)
+  const changes = useWizard(({ view }) => view.runningChanges)
   const previous = useWizard(({ config }) => config.cluster.previous)
   const fileChange = useFileChange()
   const report = useInstallerReport()
-  const rows = changes ? buildChangeRows(changes.from, changes.to, changes.effects) : []
-  const loadingNote = <p aria-busy="true">{messages.loading()}</p>
+  const rows = changes ? buildChangeRows(changes.runningRelease, changes.newRelease, changes.effects) : []
+  const loadingNote = <p aria-busy="true">{messages.calculatingChanges()}</p>
   return (
     <div className={styles['changes']}>
       <h1 ref={heading} tabIndex={-1}>
-        {messages.changesTo(release.name)}
+        {messages.pageTitle(release.name)}
       </h1>
       {previous && (
         <>
@@ -51,9 +51,13 @@ export default function Changes(): React.JSX.Element {
           </Panel>
         </>
       )}
-      {changes?.isUnknown && <UnknownEffect />}
-      {changes ? <WhatChanges changes={changes} rows={rows} report={report ?? emptyReport} /> : loadingNote}
-      {previous && rows.length > 0 && changes?.to.rejections.length === 0 && (
+      {changes?.hasMissingValues && <UnknownEffect />}
+      {changes ? (
+        <WhatChanges changes={changes} rows={rows} report={report ?? emptyInstallerReport} />
+      ) : (
+        loadingNote
+      )}
+      {previous && rows.length > 0 && changes?.newRelease.helmRejections.length === 0 && (
         <Suspense fallback={loadingNote}>
           <NewFindings previous={previous} />
         </Suspense>
@@ -65,13 +69,13 @@ export default function Changes(): React.JSX.Element {
 }
 
 /** Says which version runs, and which tool installed it. */
-function RunningRelease({ previous }: { readonly previous: PreviousRelease }): React.JSX.Element {
+function RunningRelease({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
   const { installer, version = previous.chart } = previous
   return (
     <p className={styles['running']}>
-      {messages.runs(version, toolNames[installer?.tool ?? 'helm'].title)}
+      {messages.runningVersionAndInstaller(version, installerTraitsById[installer?.tool ?? 'helm'].title)}
       <Button variant="link" onClick={() => navigate('runs-now')}>
-        {messages.openAnother()}
+        {messages.openAnotherCluster()}
       </Button>
     </p>
   )
@@ -87,8 +91,8 @@ function ReleaseSection(): React.JSX.Element {
   return (
     <Panel>
       <Fold
-        title={messages.release()}
-        value={isNameConfirmed ? `${namespace}/${name}` : messages.unnamed()}
+        title={messages.releaseSectionTitle()}
+        value={isNameConfirmed ? `${namespace}/${name}` : messages.nameNotConfirmed()}
         open={isOpen}
         onToggle={() => {
           setAskingForName(false)
@@ -104,7 +108,7 @@ function ReleaseSection(): React.JSX.Element {
             >
               {messages.confirmNames()}
             </Button>
-            {messages.whyNames()}
+            {messages.confirmNamesHelp()}
           </p>
         )}
       </Fold>

@@ -1,6 +1,6 @@
 import {
   type ChangedValueRow,
-  type Changes,
+  type ChangeAnalysis,
   type EffectGroup,
   formatEffectGroupNote,
   formatEffectGroupTitle,
@@ -45,7 +45,7 @@ function keepFirstErrorPerSetting(findings: readonly Finding[]): readonly Findin
 }
 
 interface EffectRowsProps {
-  readonly changes: Changes
+  readonly changes: ChangeAnalysis
   readonly group: EffectGroup
   readonly rows: readonly ChangedValueRow[]
 }
@@ -54,10 +54,10 @@ export function EffectRows({ changes, group, rows }: EffectRowsProps): React.JSX
   const findings = useWizard(({ view }) => view.findings)
   if (rows.length === 0) return null
   const title = formatEffectGroupTitle(group, changes.effects)
-  const note = changes.isUnknown ? '' : formatEffectGroupNote(group, changes.effects)
+  const note = changes.hasMissingValues ? '' : formatEffectGroupNote(group, changes.effects)
   // If Helm rejects the values, show the findings instead of the rows, because they explain why and offer
   // fixes.
-  const isRejected = group === 'refused' && changes.to.rejections.length > 0
+  const isRejected = group === 'refused' && changes.newRelease.helmRejections.length > 0
   const errors = isRejected ? keepFirstErrorPerSetting(findings) : []
   if (errors.length > 0)
     return (
@@ -83,10 +83,10 @@ export function EffectRows({ changes, group, rows }: EffectRowsProps): React.JSX
             row={row}
             groupTitle={title}
             note={row === rowWithNote ? note : ''}
-            isUnknown={changes.isUnknown || changes.to.rejections.length > 0}
+            isUnknown={changes.hasMissingValues || changes.newRelease.helmRejections.length > 0}
           />
         )
-        return row.isMoved ? (
+        return row.isMigratedSetting ? (
           <WideRow key={`moved ${key}`}>{effect}</WideRow>
         ) : (
           <ChangeRow key={key} name={<SettingLink path={row.path} />} before={row.before} after={row.after}>
@@ -111,17 +111,17 @@ interface EffectProps {
 
 /** The effect of a setting that has no sentence of its own. */
 function describePlainEffect(group: EffectGroup, isUnknown: boolean): string {
-  if (isUnknown) return messages.notKnown()
+  if (isUnknown) return messages.unknownEffectCell()
   return group === 'at-once' ? messages.appliesImmediately() : messages.appliesWithRestart()
 }
 
 function Effect({ row, groupTitle, note, isUnknown }: EffectProps): React.JSX.Element {
   // `more` has further sentences, `keep` is an action that keeps the old value, and `forward` leads to the
   // steps for a change that needs them.
-  const { group, explanation, more, keep, forward } = row
+  const { group, explanation, furtherExplanations, keepOldValueFix, upgradeWorkaround } = row
   const isProblem = group === 'take-back' || group === 'refused'
   // The explanation of manual steps already says what the title of their group would.
-  const isExplanationTitle = group === 'refused' && forward === 'steps'
+  const isExplanationTitle = group === 'refused' && upgradeWorkaround === 'steps'
   const ownText = isExplanationTitle ? note : `${explanation} ${note}`.trim()
   const text = ownText === '' && !isProblem ? describePlainEffect(group, isUnknown) : ownText
   return (
@@ -129,25 +129,25 @@ function Effect({ row, groupTitle, note, isUnknown }: EffectProps): React.JSX.El
       {isProblem && (
         <VerdictLine tone={groupTones[group]}>{isExplanationTitle ? explanation : groupTitle}</VerdictLine>
       )}
-      {text !== '' && <p>{row.isMoved ? <Breakable text={text} /> : text}</p>}
-      {more.length > 0 && (
+      {text !== '' && <p>{row.isMigratedSetting ? <Breakable text={text} /> : text}</p>}
+      {furtherExplanations.length > 0 && (
         <details>
-          <summary>{messages.more()}</summary>
-          {more.map((sentence) => (
+          <summary>{messages.showMore()}</summary>
+          {furtherExplanations.map((sentence) => (
             <p key={sentence}>{sentence}</p>
           ))}
         </details>
       )}
-      {(keep || forward) && (
+      {(keepOldValueFix || upgradeWorkaround) && (
         <div className={styles['actions']}>
-          {keep && (
-            <Button size="small" onClick={() => dispatchEdit({ edits: keep.edits })}>
-              {keep.title}
+          {keepOldValueFix && (
+            <Button size="small" onClick={() => dispatchEdit({ edits: keepOldValueFix.edits })}>
+              {keepOldValueFix.title}
             </Button>
           )}
-          {forward && (
+          {upgradeWorkaround && (
             <Button variant="link" onClick={() => navigate('install')}>
-              {formatWayForwardTitle(forward)}
+              {formatWayForwardTitle(upgradeWorkaround)}
             </Button>
           )}
         </div>

@@ -1,8 +1,8 @@
-import { resolveInstaller, type ToolId, toolNames } from '../../core/index.ts'
+import { resolveInstaller, type InstallerId, installerTraitsById } from '../../core/index.ts'
 import {
   formatUncheckedField,
   formatLocation,
-  getNotCheckedTitle,
+  getUncheckedFieldsTitle,
   type InstallerChange,
   type InstallerReport,
   isHarmful,
@@ -66,19 +66,21 @@ export function InstallerEffects({ report }: ReportProps): React.JSX.Element | n
   )
 }
 
-const toolsWithFields: readonly ToolId[] = ['flux', 'argo-cd', 'terraform']
+const toolsWithFields: readonly InstallerId[] = ['flux', 'argo-cd', 'terraform']
 
 /** Lists the installer's fields whose effect is not known. */
 export function UncheckedInstallerFields({ report }: ReportProps): React.JSX.Element | null {
   const tool = useWizard(({ config }) => resolveInstaller(config).tool)
   const areFilesMissing = report === null && toolsWithFields.includes(tool)
-  const hasUncheckedFields = Boolean(report?.notChecked.length)
+  const hasUncheckedFields = Boolean(report?.uncheckedFields.length)
   if (!areFilesMissing && !hasUncheckedFields) return null
   return (
-    <Group title={getNotCheckedTitle()}>
+    <Group title={getUncheckedFieldsTitle()}>
       <Panel>
-        {areFilesMissing && <PanelRow>{messages.installerClosed(toolNames[tool].title)}</PanelRow>}
-        {report?.notChecked.map((field) => (
+        {areFilesMissing && (
+          <PanelRow>{messages.installerFilesNotOpen(installerTraitsById[tool].title)}</PanelRow>
+        )}
+        {report?.uncheckedFields.map((field) => (
           <PanelRow key={`${field.object} ${formatUncheckedField(field)}`} className={styles['field']}>
             <code>
               <Breakable text={formatUncheckedField(field)} />

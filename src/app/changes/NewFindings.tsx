@@ -1,14 +1,14 @@
 import { use, useMemo } from 'react'
 import { migrateRunningOverrides } from '../../core/cluster/changes/index.ts'
 import { type DefectWarning, findTriggeredDefects, derive, runningClusterRuleIds } from '../../core/derive.ts'
-import { coalesceValues, compareMinors, type Finding, minors } from '../../core/index.ts'
+import { coalesceValues, compareMinors, type Finding, chartMinorsNewestFirst } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Group } from '../../ui/Group.tsx'
 import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
 import { buildPageEnvironment, useWizard } from '../base/state/store.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
-import type { PreviousRelease, Config } from '../../core/config.ts'
+import type { RunningReleaseState, Config } from '../../core/config.ts'
 import { loadCachedChart } from '../compare/render-sides.ts'
 
 // Shows the errors and warnings that a change would add to a running virtual cluster (`previous`), and the
@@ -18,11 +18,11 @@ import { loadCachedChart } from '../compare/render-sides.ts'
  * Returns the findings of the running release. If its chart cannot be loaded, there are none, so that every
  * current finding counts as new.
  */
-function useRunningFindings(config: Config, { chart, values }: PreviousRelease): readonly Finding[] {
+function useRunningFindings(config: Config, { chart, values }: RunningReleaseState): readonly Finding[] {
   const loaded = use(loadCachedChart(chart))
   return useMemo(() => {
     const running = { ...config, chart, overrides: values, text: '' }
-    return loaded.ok ? derive(running, loaded.version, buildPageEnvironment()).findings : []
+    return loaded.ok ? derive(running, loaded.chart, buildPageEnvironment()).findings : []
   }, [config, chart, values, loaded])
 }
 
@@ -32,9 +32,9 @@ function useRunningFindings(config: Config, { chart, values }: PreviousRelease):
  */
 function useDefectsInBetween(
   { chart, cluster, release }: Config,
-  previous: PreviousRelease,
+  previous: RunningReleaseState,
 ): ReadonlyMap<DefectWarning, string> {
-  const versions = minors.filter(
+  const versions = chartMinorsNewestFirst.filter(
     (minor) => compareMinors(minor, previous.chart) >= 0 && compareMinors(minor, chart) <= 0,
   )
   const environment = { kubeVersion: cluster.kubeVersion, namespace: release.namespace }
@@ -43,7 +43,7 @@ function useDefectsInBetween(
   const defects = versions.map(loadCachedChart).flatMap((chartPromise) => {
     const loaded = use(chartPromise)
     if (!loaded.ok) return []
-    const { catalog } = loaded.version
+    const { catalog } = loaded.chart
     const values = coalesceValues(catalog.defaults, migrateRunningOverrides(previous.values, catalog).values)
     return findTriggeredDefects(catalog.chartVersion, values, environment).map(
       ({ warning }) => [warning, catalog.minor] as const,
@@ -72,7 +72,11 @@ function isNewFinding(
 }
 
 /** Findings about the effects of the change are left out, because they have rows of their own. */
-export function NewFindings({ previous }: { readonly previous: PreviousRelease }): React.JSX.Element | null {
+export function NewFindings({
+  previous,
+}: {
+  readonly previous: RunningReleaseState
+}): React.JSX.Element | null {
   const config = useWizard((state) => state.config)
   const currentFindings = useWizard(({ view }) => view.findings)
   const runningFindings = useRunningFindings(config, previous)
@@ -94,7 +98,7 @@ export function NewFindings({ previous }: { readonly previous: PreviousRelease }
           <FindingNote
             key={title}
             severity="warning"
-            title={messages.inBetween(minor, translate(title))}
+            title={messages.intermediateVersionDefect(minor, translate(title))}
             message={translate(workaround)}
           />
         ))}

@@ -1,4 +1,4 @@
-import type { Changes } from '../../core/cluster/changes/index.ts'
+import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import type { Plan } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
@@ -8,7 +8,7 @@ import { CorrectionButton } from './RequiredFixes.tsx'
 import styles from './Changes.module.css'
 
 interface NotInPlaceProps {
-  readonly changes: Changes
+  readonly changes: ChangeAnalysis
   readonly plan: Plan
 }
 
@@ -17,7 +17,7 @@ interface NotInPlaceProps {
  * to revert the change, or to start a new virtual cluster.
  */
 export function NotInPlace({ changes, plan }: NotInPlaceProps): React.JSX.Element {
-  const { title: verdict, detail } = changes.headline()
+  const { title: verdict, detail } = changes.describeWorstEffect()
   // A step with edits reverts one setting.
   const revertingSteps = plan.steps.filter(({ edits }) => edits)
   return (

@@ -26,7 +26,8 @@ const maxHeadNoteLength = 60
 
 function isLongScript(block: RunbookBlock | undefined): block is RunbookCommandBlock {
   if (block?.kind !== 'command') return false
-  const isCheck = block.calls.length > 0 && block.calls.every(({ changes }) => changes === 'nothing')
+  const isCheck =
+    block.programCalls.length > 0 && block.programCalls.every(({ changeScope }) => changeScope === 'nothing')
   return block.text.split('\n').length > (isCheck ? maxUnfoldedCheckLines : maxUnfoldedLines)
 }
 
@@ -34,7 +35,7 @@ function isLongScript(block: RunbookBlock | undefined): block is RunbookCommandB
 function findNamingLead(blocks: readonly RunbookBlock[], scriptIndex: number): string | undefined {
   const [lead, script] = [blocks[scriptIndex - 1], blocks[scriptIndex]]
   if (!isLongScript(script) || script.title !== undefined) return undefined
-  return lead?.kind === 'text' && lead.isLead ? lead.text.replace(/[:.]$/, '') : undefined
+  return lead?.kind === 'text' && lead.introducesNextBlock ? lead.text.replace(/[:.]$/, '') : undefined
 }
 
 /** Returns the note of a step's only command, if it is short enough to stand beside the title. */
@@ -64,7 +65,7 @@ function toCommandStep({ id, title, blocks, edits }: PlanStep): CommandStep {
   const [firstEdit] = edits ?? []
   return {
     title: firstEdit ? `${title}: ${findSettingTitle(firstEdit.path)}` : title,
-    parts: edits ? [...parts, messages.onTheLeft()] : parts,
+    parts: edits ? [...parts, messages.laterStepsDependOnEdit()] : parts,
     aside: hasPatch ? (
       <Button variant="link" onClick={() => void downloadFileChange('files')}>
         {t`Download the files instead`}

@@ -43,12 +43,12 @@ export function RequiredFixes({
   const listsErrors = steps.some(({ id }) => errorStepIds.has(id))
   // A finding with `forward` is about the upgrade itself, and would only lead back to this page.
   const errors = listsErrors
-    ? findings.filter(({ severity, forward }) => severity === 'error' && !forward)
+    ? findings.filter(({ severity, upgradeWorkaround }) => severity === 'error' && !upgradeWorkaround)
     : []
   const corrections = steps.filter(({ edits }) => edits)
   const isStopped = upgrades.length === 0
   // The step for an effect that no setting avoids has the ID of that effect.
-  const needsNewCluster = isStopped && effects.some(({ effect }) => steps.some(({ id }) => id === effect))
+  const needsNewCluster = isStopped && effects.some(({ name }) => steps.some(({ id }) => id === name))
   const hasButtons = isStopped || corrections.length > 0
   if (errors.length === 0 && !hasButtons) return null
   return (

@@ -6,30 +6,34 @@ import {
   getLatestPatchCatalog,
   isLaterPatch,
   isPackageId,
-  minors,
+  chartMinorsNewestFirst,
 } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
-import { dispatch, usePendingAnswer } from '../base/state/dispatch.ts'
+import { dispatch, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
-import { describeChartSupport, describeUpgradeAdvice, recommendChart } from '../base/state/version-advice.ts'
+import {
+  describeChartSupport,
+  describeUpgradeAdvice,
+  recommendChartMinor,
+} from '../base/state/version-advice.ts'
 import styles from './Changes.module.css'
 import { messages } from './messages.ts'
-import type { PreviousRelease, Config } from '../../core/config.ts'
+import type { RunningReleaseState, Config } from '../../core/config.ts'
 
 // The row of Changes that chooses the vCluster version to upgrade to, and says which one is recommended.
 
 /** Option for the latest patch release of the running minor version. */
 const latestPatch = 'patch'
 
-export function TargetVersion({ previous }: { readonly previous: PreviousRelease }): React.JSX.Element {
+export function TargetVersion({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
   const id = useId()
   const config = useWizard((state) => state.config)
-  const chart = usePendingAnswer('chart') ?? config.chart
+  const chart = useQueuedAnswer('chart') ?? config.chart
   const catalog = useWizard((state) => state.catalog)
   const packageOptions = isPackageId(chart) ? [{ value: chart, label: formatChartTitle(chart) }] : []
-  const recommendedChart = recommendChart(config)
+  const recommendedChart = recommendChartMinor(config)
   const isUpgradeRecommended = !isPackageId(chart) && compareMinors(recommendedChart, chart) > 0
   // The latest patch is no chart of its own: it is the running minor version with `isPatched` set.
   const choose = (value: string): void => {
@@ -39,7 +43,7 @@ export function TargetVersion({ previous }: { readonly previous: PreviousRelease
         { type: 'edit', patch: { cluster: { previous: { ...previous, isPatched } } } },
         { type: 'answer', control: 'chart', answer: isPatched ? previous.chart : value },
       ],
-      { control: 'chart' },
+      { controlId: 'chart' },
     )
   }
   const chooseRecommended = (): void => {
@@ -49,7 +53,7 @@ export function TargetVersion({ previous }: { readonly previous: PreviousRelease
   }
   return (
     <LabelledRow
-      title={messages.goesTo()}
+      title={messages.targetVersion()}
       htmlFor={id}
       note={
         <>
@@ -79,7 +83,7 @@ export function TargetVersion({ previous }: { readonly previous: PreviousRelease
  * already installed.
  */
 function listTargetVersions(
-  { chart, version }: PreviousRelease,
+  { chart, version }: RunningReleaseState,
   catalog: Catalog,
   config: Config,
 ): readonly { readonly value: string; readonly label: string }[] {
@@ -89,7 +93,7 @@ function listTargetVersions(
     version !== undefined &&
     version !== chartVersion &&
     !isLaterPatch(version, chartVersion)
-  return minors.flatMap((minor) => {
+  return chartMinorsNewestFirst.flatMap((minor) => {
     const label = (text: string): string =>
       [text, describeChartSupport(minor, config)].filter(Boolean).join(', ')
     if (!hasPatch || minor !== chart) return [{ value: minor, label: label(minor) }]

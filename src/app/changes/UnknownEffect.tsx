@@ -11,9 +11,9 @@ import { messages } from './messages.ts'
 export function UnknownEffect(): React.JSX.Element {
   return (
     <Panel className={styles['same']}>
-      <VerdictLine tone="warning">{messages.unknown()}</VerdictLine>
+      <VerdictLine tone="warning">{messages.unknownEffectTitle()}</VerdictLine>
       <p>
-        {messages.unknownHelp()}{' '}
+        {messages.omittedValuesWarning()}{' '}
         <Button variant="link" onClick={() => navigate('runs-now')}>
           {messages.pasteRunning()}
         </Button>

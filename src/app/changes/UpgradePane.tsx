@@ -1,14 +1,14 @@
 import { useEffect, useId, useMemo } from 'react'
 import { useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { type Changes, findWayForward } from '../../core/cluster/changes/index.ts'
+import { type ChangeAnalysis, findUpgradeWorkaround } from '../../core/cluster/changes/index.ts'
 import { parseKubeVersion } from '../../core/index.ts'
 import { type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
 import { t } from '../../i18n/index.ts'
 import { planManualUpgrade } from '../../repositories/edit/describe-edits.ts'
-import type { FileChange } from '../../repositories/edit/file-change.ts'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
@@ -44,7 +44,7 @@ interface UpgradePaneProps {
 
 /** Shows corrections first, then commands with the real names. */
 export default function UpgradePane({ secrets }: UpgradePaneProps): React.JSX.Element {
-  const changes = useWizard(({ view }) => view.changes)
+  const changes = useWizard(({ view }) => view.runningChanges)
   const config = useWizard((state) => state.config)
   const change = useFileChange()
   const report = useInstallerReport()
@@ -53,12 +53,14 @@ export default function UpgradePane({ secrets }: UpgradePaneProps): React.JSX.El
   // A virtual cluster that was opened from files (it has a `label`) gets no steps until they are open again.
   const hasSteps = change !== undefined && (change !== null || previous?.label === undefined)
   const plan = useMemo(
-    () => (changes && !changes.isUnknown && hasSteps ? planUpgradeSteps(changes, config, change) : null),
+    () =>
+      changes && !changes.hasMissingValues && hasSteps ? planUpgradeSteps(changes, config, change) : null,
     [changes, config, change, hasSteps],
   )
   // `change` is undefined while it is computed, and null if no files are open.
-  if (!changes || !previous || change === undefined) return <p aria-busy="true">{messages.loading()}</p>
-  if (changes.isUnknown) return <UnknownEffect />
+  if (!changes || !previous || change === undefined)
+    return <p aria-busy="true">{messages.calculatingChanges()}</p>
+  if (changes.hasMissingValues) return <UnknownEffect />
   return (
     <div className={styles['pane']}>
       {plan && !isPlanBlocked(changes, plan) && <PlanSummary plan={plan} change={change} />}
@@ -83,9 +85,9 @@ function useYourFilesTab(hasFiles: boolean): void {
 }
 
 interface UpgradePathProps {
-  readonly changes: Changes
+  readonly changes: ChangeAnalysis
   readonly config: Config
-  readonly change: FileChange | null
+  readonly change: FileChangePlan | null
   readonly plan: Plan
 }
 
@@ -93,21 +95,21 @@ interface UpgradePathProps {
  * Uses the plan for the user's files if they are open. `members` are the virtual clusters that the edit
  * affects, the selected one first.
  */
-function planUpgradeSteps(changes: Changes, config: Config, change: FileChange | null): Plan {
-  const [firstMember] = change?.members ?? []
-  if (change && firstMember) return { ...firstMember.plan, shownSteps: change.steps }
+function planUpgradeSteps(changes: ChangeAnalysis, config: Config, change: FileChangePlan | null): Plan {
+  const [firstMember] = change?.clusterPlans ?? []
+  if (change && firstMember) return { ...firstMember.plan, stepsForDisplay: change.steps }
   const input = buildPagePlanInput(changes, config)
   return readsValuesFile(config) ? buildPlan(input) : planManualUpgrade(input)
 }
 
 /** Whether the change needs a new cluster, and the plan has no upgrade or asks to edit settings first. */
-const isPlanBlocked = ({ effects }: Changes, plan: Plan): boolean =>
-  effects.some((effect) => findWayForward(effect) === 'new-cluster') &&
+const isPlanBlocked = ({ effects }: ChangeAnalysis, plan: Plan): boolean =>
+  effects.some((effect) => findUpgradeWorkaround(effect) === 'new-cluster') &&
   (plan.upgrades.length === 0 || plan.steps.some(({ edits }) => edits))
 
 /** Says what changes and what restarts. */
 function PlanSummary({ plan, change }: Pick<UpgradePathProps, 'plan' | 'change'>): React.JSX.Element | null {
-  const otherPlans = change?.members.slice(1).map((member) => member.plan)
+  const otherPlans = change?.clusterPlans.slice(1).map((member) => member.plan)
   const summary = describePlan(plan, otherPlans)
   if (summary === '') return null
   return (
@@ -118,7 +120,7 @@ function PlanSummary({ plan, change }: Pick<UpgradePathProps, 'plan' | 'change'>
 }
 
 function UpgradePath({ changes, config, change, plan }: UpgradePathProps): React.JSX.Element {
-  const needsInstallVersion = changes.effects.some(({ effect }) => effect === 'store-perhaps-unchecked')
+  const needsInstallVersion = changes.effects.some(({ name }) => name === 'store-perhaps-unchecked')
   const isBlocked = isPlanBlocked(changes, plan)
   function renderSteps(): React.JSX.Element {
     if (isBlocked) return <NotInPlace changes={changes} plan={plan} />
@@ -127,13 +129,13 @@ function UpgradePath({ changes, config, change, plan }: UpgradePathProps): React
       <>
         {/* The fixes stand next to the steps that ask for them, which come first in a long plan. */}
         {plan.upgrades.length > 0 && <RequiredFixes plan={plan} />}
-        <PlanSteps steps={plan.shownSteps} />
+        <PlanSteps steps={plan.stepsForDisplay} />
         {plan.upgrades.length === 0 && <RequiredFixes plan={plan} />}
         <div>
           <CopyButton
             variant="plain"
-            label={messages.copyRequest()}
-            text={() => buildPullRequestText(changes, plan, change)}
+            label={messages.copyForPullRequest()}
+            getText={() => buildPullRequestText(changes, plan, change)}
           />
         </div>
       </>
@@ -143,7 +145,7 @@ function UpgradePath({ changes, config, change, plan }: UpgradePathProps): React
     <>
       {needsInstallVersion && <InstallVersionQuestion config={config} />}
       {plan.dependsOnHostVersion && <HostVersionQuestion />}
-      {!isBlocked && plan.intermediate.length > 0 && <UpgradeStops changes={changes} plan={plan} />}
+      {!isBlocked && plan.intermediateUpgrades.length > 0 && <UpgradeStops changes={changes} plan={plan} />}
       {renderSteps()}
     </>
   )
@@ -156,7 +158,7 @@ function UpgradePath({ changes, config, change, plan }: UpgradePathProps): React
 function ReleaseNotes({ plan }: { readonly plan: Plan }): React.JSX.Element | null {
   const versions = plan.upgrades.flatMap(({ from: { catalog: from }, to: { catalog: to } }) => {
     // A chart that the user supplied (`own`) has no release notes on GitHub.
-    if (to.own || from.chartVersion === to.chartVersion) return []
+    if (to.userChart || from.chartVersion === to.chartVersion) return []
     return from.minor === to.minor ? [to.chartVersion] : [`${to.minor}.0`, to.chartVersion]
   })
   if (versions.length === 0) return null
@@ -178,23 +180,25 @@ function ReleaseNotes({ plan }: { readonly plan: Plan }): React.JSX.Element | nu
 }
 
 interface StopsProps {
-  readonly changes: Changes
+  readonly changes: ChangeAnalysis
   readonly plan: Plan
 }
 
 /** The upgrade path on one line, with the files that the commands use. */
 function UpgradeStops({ changes, plan }: StopsProps): React.JSX.Element {
   const versionNames = [
-    changes.from.catalog.chartVersion,
-    ...plan.upgrades.filter(({ isOptional }) => !isOptional).map(({ name }) => name),
+    changes.runningRelease.catalog.chartVersion,
+    ...plan.upgrades
+      .filter(({ isOptional }) => !isOptional)
+      .map(({ targetVersionLabel }) => targetVersionLabel),
   ].filter(Boolean)
   return (
-    <section className={styles['stops']} aria-label={messages.stops()}>
+    <section className={styles['stops']} aria-label={messages.intermediateVersions()}>
       <div>
         <b>{versionNames.join(' → ')}</b>
         {plan.files.length > 0 && (
           <Button size="small" icon="download" onClick={() => void downloadUpgradeValues(plan)}>
-            {messages.theirValues()}
+            {messages.downloadChangedValues()}
           </Button>
         )}
       </div>
@@ -220,8 +224,8 @@ function HostVersionQuestion(): React.JSX.Element {
   const submit = handleSubmit((cluster) => dispatchEdit({ cluster }))
   return (
     <div className={styles['question']}>
-      <label htmlFor={id}>{messages.whichHost()}</label>
-      <p>{messages.whyHost()}</p>
+      <label htmlFor={id}>{messages.hostVersionQuestion()}</label>
+      <p>{messages.hostVersionHelp()}</p>
       <TextInput
         id={id}
         mono
@@ -247,9 +251,9 @@ function InstallVersionQuestion({ config }: { readonly config: Config }): React.
     })
   return (
     <div className={styles['question']}>
-      <b id={id}>{messages.installedBefore()}</b>
-      <p>{messages.whyInstalled()}</p>
-      <Segments
+      <b id={id}>{messages.installedBeforeQuestion()}</b>
+      <p>{messages.installedBeforeHelp()}</p>
+      <SegmentedControl
         name="created"
         labelledBy={id}
         options={[

@@ -1,12 +1,12 @@
 import { useState } from 'react'
 import {
   type ChangedValueRow,
-  type Changes,
+  type ChangeAnalysis,
   type EffectGroup,
   effectGroups,
   listChangedDefaults,
 } from '../../core/cluster/changes/index.ts'
-import { findInstallerTitle, type InstallerReport } from '../../repositories/fields/installer-report.ts'
+import { findInstallerHeadline, type InstallerReport } from '../../repositories/fields/installer-report.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold, Group } from '../../ui/Group.tsx'
 import { Panel, PanelRow, VerdictLine } from '../../ui/Panel.tsx'
@@ -22,7 +22,7 @@ import { messages } from './messages.ts'
 // changed settings, the most severe first.
 
 interface WhatChangesProps {
-  readonly changes: Changes
+  readonly changes: ChangeAnalysis
   readonly rows: readonly ChangedValueRow[]
   readonly report: InstallerReport
 }
@@ -30,7 +30,7 @@ interface WhatChangesProps {
 export function WhatChanges({ changes, rows, report }: WhatChangesProps): React.JSX.Element | null {
   const [worstRow] = rows
   const hasTable = worstRow !== undefined || report.changes.length > 0
-  if (!hasTable && changes.isUnknown) return null
+  if (!hasTable && changes.hasMissingValues) return null
   const yamlLink = worstRow && (
     <Button variant="link" onClick={() => openOutputTab('compare')}>
       {messages.showAsYaml()}
@@ -39,7 +39,7 @@ export function WhatChanges({ changes, rows, report }: WhatChangesProps): React.
   return (
     <Group title={messages.whatChanges()} aside={yamlLink}>
       <Panel>
-        {!changes.isUnknown &&
+        {!changes.hasMissingValues &&
           (worstRow ? <Verdict changes={changes} worst={worstRow.group} report={report} /> : <NoChanges />)}
         {hasTable && (
           <ChangeTable>
@@ -61,7 +61,7 @@ export function WhatChanges({ changes, rows, report }: WhatChangesProps): React.
 }
 
 interface VerdictProps {
-  readonly changes: Changes
+  readonly changes: ChangeAnalysis
   readonly worst: EffectGroup
   readonly report: InstallerReport
 }
@@ -69,12 +69,12 @@ interface VerdictProps {
 /** The headline, which states the worst effect of the changed values or installer fields. */
 function Verdict({ changes, worst, report }: VerdictProps): React.JSX.Element {
   // Null unless a field of the installer, such as Flux, decides the headline.
-  const title = findInstallerTitle(report, worst === 'take-back' || worst === 'refused')
+  const title = findInstallerHeadline(report, worst === 'take-back' || worst === 'refused')
   const [cause] = report.changes
   return (
     <PanelRow>
       <VerdictLine tone={title !== null && cause ? chooseInstallerTone(cause) : groupTones[worst]}>
-        {title ?? changes.headline().title}
+        {title ?? changes.describeWorstEffect().title}
       </VerdictLine>
     </PanelRow>
   )
@@ -83,31 +83,35 @@ function Verdict({ changes, worst, report }: VerdictProps): React.JSX.Element {
 function NoChanges(): React.JSX.Element {
   return (
     <div className={styles['same']}>
-      <VerdictLine tone="ok">{messages.same()}</VerdictLine>
-      <p>{messages.sameHelp()}</p>
+      <VerdictLine tone="ok">{messages.noChanges()}</VerdictLine>
+      <p>{messages.noChangesHelp()}</p>
     </div>
   )
 }
 
 /** Defaults that change with the chart version. */
-function ChangedDefaults({ changes: { from, to } }: { readonly changes: Changes }): React.JSX.Element | null {
+function ChangedDefaults({
+  changes: { runningRelease, newRelease },
+}: {
+  readonly changes: ChangeAnalysis
+}): React.JSX.Element | null {
   const [isOpen, setOpen] = useState(false)
-  const defaults = listChangedDefaults(from, to)
+  const defaults = listChangedDefaults(runningRelease, newRelease)
   if (defaults.length === 0) return null
   return (
     <Fold
-      title={messages.otherDefaults(to.catalog.minor)}
+      title={messages.otherChangedDefaults(newRelease.catalog.minor)}
       value={defaults.length}
       open={isOpen}
       onToggle={() => setOpen(!isOpen)}
     >
       <ChangeTable>
         <tbody>
-          {defaults.map(({ path, before, after, keep }) => (
+          {defaults.map(({ path, before, after, keepOldValueFix }) => (
             <ChangeRow key={path.join('.')} name={<SettingLink path={path} />} before={before} after={after}>
-              {keep && (
-                <Button size="small" onClick={() => dispatchEdit({ edits: keep.edits })}>
-                  {keep.title}
+              {keepOldValueFix && (
+                <Button size="small" onClick={() => dispatchEdit({ edits: keepOldValueFix.edits })}>
+                  {keepOldValueFix.title}
                 </Button>
               )}
             </ChangeRow>

@@ -1,7 +1,7 @@
 import { useMemo } from 'react'
 import { isPrivateFile } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { FileChange } from '../../repositories/edit/file-change.ts'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import { useCopyableText } from '../output/FileActions.tsx'
 import { FileDiffs, Instructions } from '../base/components/FileDiffs.tsx'
 import { downloadFileChange } from './upgrade-files.ts'
@@ -29,7 +29,7 @@ export default function YourFilesPane(): React.JSX.Element {
   if (change.instructions.length > 0) return <Instructions sentences={change.instructions} />
   if (change.files.length === 0) {
     // The plan has steps but no upgrade, so the values cannot be applied as they are.
-    const cannotBeApplied = change.steps.length > 0 && change.members[0]?.plan.upgrades.length === 0
+    const cannotBeApplied = change.steps.length > 0 && change.clusterPlans[0]?.plan.upgrades.length === 0
     return (
       <p className={styles['empty']}>
         {cannotBeApplied
@@ -49,7 +49,7 @@ export default function YourFilesPane(): React.JSX.Element {
 }
 
 /** Returns the note below the diff, which says what the files will contain once the patches are applied. */
-function describeResult({ steps, patches, files }: FileChange): string {
+function describeResult({ steps, patches, files }: FileChangePlan): string {
   const hasCorrections = steps.some(({ edits }) => edits)
   return [
     hasCorrections

@@ -1,7 +1,7 @@
 import { screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { apply, defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
 import { buildStartingValues } from '../../wizard/steps/start/write.ts'
 import { dispatchEdit, undo } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
@@ -41,7 +41,7 @@ test(
 
     await user.click(within(damage).getByRole('button', { name: 'Keep 3' }))
     await waitFor(() => expect(screen.queryByRole('rowgroup', { name: 'Revert' })).toBeNull())
-    expect(get(config().overrides, etcd)).toBe(3)
+    expect(getAtPath(config().overrides, etcd)).toBe(3)
     await step(/^Apply/)
     await screen.findByText(/^Replace the text that you pasted with helmrelease-2-0.38.yaml/)
     await user.click(screen.getByRole('button', { name: 'Copy for the pull request' }))
@@ -211,7 +211,7 @@ test('more etcd members lead to a second cluster, and to no command', { timeout:
   expect(screen.getByRole('main').textContent).not.toContain('helm upgrade')
   await user.click(start)
   expect(config()).toMatchObject({ release: { name: 'my-vcluster-2' }, cluster: { previous: null } })
-  expect(get(config().overrides, etcd)).toBe(5)
+  expect(getAtPath(config().overrides, etcd)).toBe(5)
   expect(JSON.stringify(config().overrides)).not.toContain('"my-vcluster"')
 })
 
@@ -237,5 +237,7 @@ test('Apply offers to remove a setting that the new chart rejects', { timeout: 6
   await step(/^Apply/)
   await screen.findByText('Fix the values that Helm rejects')
   await user.click(within(screen.getByRole('main')).getByRole('button', { name: /^Remove/ }))
-  await waitFor(() => expect(get(config().overrides, ['controlPlane', 'distro', 'k3s'])).toBeUndefined())
+  await waitFor(() =>
+    expect(getAtPath(config().overrides, ['controlPlane', 'distro', 'k3s'])).toBeUndefined(),
+  )
 })

@@ -36,7 +36,7 @@ const joinPhrases = (phrases: readonly string[]): string =>
 function describeChangedValues(rows: readonly ChangedValueRow[]): string {
   // The row without a path is the version, which comes first. An effect can cause it without a new version.
   const versionRows = rows.filter(({ path, before, after }) => !path && before !== after)
-  const settingRows = rows.filter(({ path, isMoved }) => path && !isMoved)
+  const settingRows = rows.filter(({ path, isMigratedSetting }) => path && !isMigratedSetting)
   const phrases = [...versionRows, ...settingRows].map(
     ({ path, before, after }) =>
       t`${path ? `"${findSettingTitle(path)}"` : 'vCluster'} from ${before} to ${after}`,

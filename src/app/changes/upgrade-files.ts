@@ -1,8 +1,8 @@
-import type { Changes, RenderedRelease } from '../../core/cluster/changes/index.ts'
+import type { ChangeAnalysis, RenderedRelease } from '../../core/cluster/changes/index.ts'
 import { isPrivateFile } from '../../core/exchange/installers/index.ts'
 import type { Plan } from '../../core/operate/plan/plan.ts'
-import type { FileChange } from '../../repositories/edit/file-change.ts'
-import { emptyReport } from '../../repositories/fields/installer-report.ts'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
+import { emptyInstallerReport } from '../../repositories/fields/installer-report.ts'
 import { downloadFile } from '../../ui/CopyButton.tsx'
 import { waitUntilReady } from '../base/state/store.ts'
 import { getWizardState } from '../base/state/store.ts'
@@ -65,23 +65,32 @@ export async function downloadFileChange(format: 'patches' | 'files'): Promise<v
 
 /** Describes the change in Markdown: its effects, the changed lines and the plan, without secrets. */
 export async function buildPullRequestText(
-  { from, to, effects }: Changes,
+  { runningRelease, newRelease, effects }: ChangeAnalysis,
   plan: Plan,
-  change: FileChange | null,
+  change: FileChangePlan | null,
 ): Promise<string> {
   const { formatChangeMarkdown } = await import('../../repositories/upgrades/markdown.ts')
   // `members` are the virtual clusters that the change affects. Without the user's files, values files are
   // compared.
   const hasValuesFromSecret =
-    change?.members.some(({ cluster }) => cluster.input.hasValuesFromSecret) || undefined
+    change?.clusterPlans.some(({ cluster }) => cluster.importedRelease.hasValuesFromSecret) || undefined
   const files = change
     ? change.files
         .filter(({ name }) => !isPrivateFile(name))
         .map((file) => ({ ...file, hasValuesFromSecret }))
-    : [{ name: 'values.yaml', before: await buildValuesFile(from), after: await buildValuesFile(to) }]
+    : [
+        {
+          name: 'values.yaml',
+          before: await buildValuesFile(runningRelease),
+          after: await buildValuesFile(newRelease),
+        },
+      ]
   const name =
-    change?.members.map(({ input }) => input.config.release.name).join(', ') ??
+    change?.clusterPlans.map(({ input }) => input.config.release.name).join(', ') ??
     getWizardState().config.release.name
-  const installer = (await checkInstaller()) ?? emptyReport
-  return formatChangeMarkdown({ name, from, to, effects, plan, missing: [], installer }, files)
+  const installer = (await checkInstaller()) ?? emptyInstallerReport
+  return formatChangeMarkdown(
+    { name, from: runningRelease, to: newRelease, effects, plan, missing: [], installer },
+    files,
+  )
 }

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import type { Changes } from '../../core/cluster/changes/index.ts'
+import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import { resolveInstaller } from '../../core/index.ts'
 import { type PlanInput, commandTakesValuesFile } from '../../core/operate/plan/plan.ts'
 import { trackLoad } from '../../ui/pending-loads.ts'
@@ -9,9 +9,9 @@ import { useWizard } from '../base/state/store.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { messages } from './messages.ts'
 import { shallow } from 'zustand/shallow'
-import type { FileChange } from '../../repositories/edit/file-change.ts'
+import type { FileChangePlan } from '../../repositories/edit/file-change.ts'
 import type { Config } from '../../core/config.ts'
-import { yieldToMain } from '../base/loading/scheduling.ts'
+import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // Turns the edits that the user made to a running virtual cluster into a "file change": patches for the
 // user's own files, with the upgrade plan.
@@ -20,50 +20,62 @@ import { yieldToMain } from '../base/loading/scheduling.ts'
  * Builds the input of the upgrade planner. Until the user confirms name and namespace, commands have
  * placeholders for them.
  */
-export const buildPagePlanInput = ({ from, to, chart }: Changes, config: Config): PlanInput => ({
+export const buildPagePlanInput = (
+  { runningRelease, newRelease, chart }: ChangeAnalysis,
+  config: Config,
+): PlanInput => ({
   config,
-  from,
-  to,
+  runningRelease,
+  newRelease,
   chart,
-  saveFiles: (files) => [
-    { kind: 'text', text: messages.saveFiles(files.map(({ name }) => name).join(', ')) },
+  buildSaveFilesBlocks: (files) => [
+    { kind: 'text', text: messages.unpackFilesInstruction(files.map(({ name }) => name).join(', ')) },
   ],
   installer: resolveInstaller(config),
-  unknown: config.cluster.confirmed?.includes('name') ? [] : ['name', 'namespace'],
+  assumedReleaseFields: config.cluster.confirmed?.includes('name') ? [] : ['name', 'namespace'],
 })
 
 interface FileChangeRequest extends UserFiles {
   readonly config: Config
-  readonly changes: Changes | null
+  readonly changes: ChangeAnalysis | null
 }
 
 /**
  * Caches the last result, which the Apply step, its footer, the Changes step and the tab "Your files" share.
  */
-let latest: { readonly request: FileChangeRequest; readonly result: Promise<FileChange | null> } | null = null
+let latest: { readonly request: FileChangeRequest; readonly result: Promise<FileChangePlan | null> } | null =
+  null
 
 /** Ends a computation that a newer request has replaced. */
 class OutdatedError extends Error {}
 
-async function computeFileChange(request: FileChangeRequest): Promise<FileChange | null> {
+async function computeFileChange(request: FileChangeRequest): Promise<FileChangePlan | null> {
   const { config, changes, files, isForAll } = request
-  if (!changes || changes.isUnknown || !mayEditFiles(config, files)) return null
+  if (!changes || changes.hasMissingValues || !mayEditFiles(config, files)) return null
   const { findFilesToEdit, planFileChange } = await import('../../repositories/edit/file-change.ts')
   const pause = async (): Promise<void> => {
-    await yieldToMain()
+    await yieldToEventLoop()
     if (latest?.request !== request) throw new OutdatedError()
   }
   const source = await findFilesToEdit(files, config)
-  return source && planFileChange({ ...source, isForAll, pause, input: buildPagePlanInput(changes, config) })
+  return (
+    source &&
+    planFileChange({
+      ...source,
+      includesRelatives: isForAll,
+      yieldToPage: pause,
+      planInput: buildPagePlanInput(changes, config),
+    })
+  )
 }
 
 /**
  * The current change as an edit of the user's files; null if they are not loaded. Copy and Download await
  * this promise.
  */
-export function getCurrentFileChange(): Promise<FileChange | null> {
+export function getCurrentFileChange(): Promise<FileChangePlan | null> {
   const { config, view } = getWizardState()
-  const request = { config, changes: view.changes, ...useUserFiles.getState() }
+  const request = { config, changes: view.runningChanges, ...useUserFiles.getState() }
   if (latest && shallow(latest.request, request)) return latest.result
   const result = computeFileChange(request).catch((error: unknown) => {
     if (error instanceof OutdatedError) return getCurrentFileChange()
@@ -78,11 +90,11 @@ export function getCurrentFileChange(): Promise<FileChange | null> {
  * `getCurrentFileChange` as a hook; undefined until the first result. Returns the previous result while the
  * next is computed.
  */
-export function useFileChange(): FileChange | null | undefined {
+export function useFileChange(): FileChangePlan | null | undefined {
   const config = useWizard((state) => state.config)
-  const changes = useWizard(({ view }) => view.changes)
+  const changes = useWizard(({ view }) => view.runningChanges)
   const userFiles = useUserFiles()
-  const [change, setChange] = useState<FileChange | null>()
+  const [change, setChange] = useState<FileChangePlan | null>()
   useEffect(() => {
     let isCurrent = true
     if (changes && mayEditFiles(config, userFiles.files))

@@ -11,9 +11,9 @@ import { getWizardState, useWizard } from '../base/state/store.ts'
  */
 export async function checkInstaller(files = useUserFiles.getState().files): Promise<InstallerReport | null> {
   const { config, view } = getWizardState()
-  if (!view.changes || !mayEditFiles(config, files)) return null
+  if (!view.runningChanges || !mayEditFiles(config, files)) return null
   const { checkRunningInstaller } = await import('../../repositories/fields/check-running.ts')
-  return checkRunningInstaller(files, config, view.changes)
+  return checkRunningInstaller(files, config, view.runningChanges)
 }
 
 /**
@@ -21,7 +21,7 @@ export async function checkInstaller(files = useUserFiles.getState().files): Pro
  * computed.
  */
 export function useInstallerReport(): InstallerReport | null | undefined {
-  const changes = useWizard(({ view }) => view.changes)
+  const changes = useWizard(({ view }) => view.runningChanges)
   const files = useUserFiles((state) => state.files)
   const [report, setReport] = useState<InstallerReport | null>()
   useEffect(() => {

@@ -4,12 +4,12 @@ import {
   writeNextUpgrade,
   formatUpgradeMarkdown,
   describeUncheckedField,
-  getNotCheckedTitle,
+  getUncheckedFieldsTitle,
   listManualInstructions,
   isUpgradable,
   type AssessedCluster,
   type UpgradableCluster,
-  type WriteBackResult,
+  type EditedFilesResult,
 } from '../../repositories/index.ts'
 import { Button, ButtonLink } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
@@ -41,28 +41,28 @@ function chooseIcon(severity: string, effect: string): IconName {
  */
 function listRemarks({
   blockers,
-  next: nextUpgrade,
-  ahead: laterWarningTexts,
-  installer,
+  nextUpgrade,
+  laterUpgradeNotes: laterWarningTexts,
+  installerReport,
 }: AssessedCluster): readonly Remark[] {
-  const blockerRemarks = blockers.map(({ text, isOpen }): Remark => ({
-    icon: isOpen ? 'warning' : 'check',
+  const blockerRemarks = blockers.map(({ text, needsDecision }): Remark => ({
+    icon: needsDecision ? 'warning' : 'check',
     text,
   }))
-  const effects = (nextUpgrade?.plan.effects ?? []).map(({ effect, severity }): Remark => ({
-    icon: chooseIcon(severity, effect),
-    text: summariseEffect(effect),
+  const effects = (nextUpgrade?.plan.effects ?? []).map(({ name, severity }): Remark => ({
+    icon: chooseIcon(severity, name),
+    text: summariseEffect(name),
   }))
   const laterWarnings = laterWarningTexts.map((text): Remark => ({ icon: 'warning', text }))
-  const notChecked = installer.notChecked.map((field): Remark => ({
+  const notChecked = installerReport.uncheckedFields.map((field): Remark => ({
     icon: 'info',
-    text: `${getNotCheckedTitle()}: ${describeUncheckedField(field)}`,
+    text: `${getUncheckedFieldsTitle()}: ${describeUncheckedField(field)}`,
   }))
   const remarks = [...blockerRemarks, ...effects, ...laterWarnings, ...notChecked]
   return remarks.filter(({ text }, index) => remarks.findIndex((remark) => remark.text === text) === index)
 }
 
-function computeNextFileChange(cluster: UpgradableCluster): Promise<WriteBackResult> {
+function computeNextFileChange(cluster: UpgradableCluster): Promise<EditedFilesResult> {
   const { files, fleet } = useClusters.getState()
   return writeNextUpgrade(files, fleet.clusters, cluster)
 }
@@ -82,13 +82,15 @@ export function ClusterDetail({ cluster }: { readonly cluster: AssessedCluster }
           ))}
         </ul>
         <div className={styles['actions']}>
-          {cluster.health?.state === 'down' && <ButtonLink href="#broken">{messages.toRepair()}</ButtonLink>}
+          {cluster.runningHealth?.state === 'down' && (
+            <ButtonLink href="#broken">{messages.toRepair()}</ButtonLink>
+          )}
           {hasFile && isUpgradable(cluster) && (
             <CopyButton
               size="medium"
               variant="plain"
               label={messages.copyRequest()}
-              text={async () => formatUpgradeMarkdown(cluster, await computeNextFileChange(cluster))}
+              getText={async () => formatUpgradeMarkdown(cluster, await computeNextFileChange(cluster))}
             />
           )}
           <Button
@@ -107,7 +109,7 @@ export function ClusterDetail({ cluster }: { readonly cluster: AssessedCluster }
 }
 
 function NextFileChange({ cluster }: { readonly cluster: UpgradableCluster }): React.JSX.Element | null {
-  const [change, setChange] = useState<WriteBackResult | null>(null)
+  const [change, setChange] = useState<EditedFilesResult | null>(null)
   useEffect(() => {
     let isCurrent = true
     void computeNextFileChange(cluster).then((fileChange) => {
@@ -118,11 +120,11 @@ function NextFileChange({ cluster }: { readonly cluster: UpgradableCluster }): R
     }
   }, [cluster])
   if (!change) return <div aria-busy="true" />
-  const sentences = [...new Set(change.blockedTasks.flatMap(listManualInstructions))]
-  if (change.changed.length === 0 && sentences.length === 0) return null
+  const sentences = [...new Set(change.blockedClusterEdits.flatMap(listManualInstructions))]
+  if (change.changedFiles.length === 0 && sentences.length === 0) return null
   return (
     <div className={styles['files']}>
-      <FileDiffs files={change.changed} />
+      <FileDiffs files={change.changedFiles} />
       {sentences.length > 0 && <Instructions sentences={sentences} />}
     </div>
   )

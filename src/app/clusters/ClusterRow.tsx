@@ -1,8 +1,8 @@
 import { describeHeaderVersion } from '../../core/exchange/import/index.ts'
-import { toolNames } from '../../core/index.ts'
+import { installerTraitsById } from '../../core/index.ts'
 import {
   type AssessedCluster,
-  type Fault,
+  type ImportProblem,
   describeUncertainInstallation,
   describeRunningState,
   formatNextStep,
@@ -25,9 +25,9 @@ const supportTones = {
 } as const satisfies Record<NonNullable<AssessedCluster['support']>['state'], Tone>
 
 /** A cluster is `ok` only if it works and what runs has no `difference` from its files. */
-function chooseHealthTone({ health, difference }: AssessedCluster): Tone {
-  if (health?.state === 'down') return 'error'
-  return health?.state === 'works' && difference === null ? 'ok' : 'warning'
+function chooseHealthTone({ runningHealth, driftDescription }: AssessedCluster): Tone {
+  if (runningHealth?.state === 'down') return 'error'
+  return runningHealth?.state === 'works' && driftDescription === null ? 'ok' : 'warning'
 }
 
 interface ClusterRowProps {
@@ -38,7 +38,7 @@ interface ClusterRowProps {
 
 /** The table row of a virtual cluster. It expands to show the details of the next upgrade step. */
 export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): React.JSX.Element {
-  const { label, tool, version, headerVersion, support, blockers } = cluster
+  const { uniqueLabel, installerTool, version, versionFromComment, support, blockers } = cluster
   const [nextStep, nextStepDetail] = formatNextStep(cluster)
   const blockerTitles = [...new Set(blockers.map(({ title }) => title))]
   const hasNoBlockers = blockerTitles.length === 0
@@ -56,11 +56,11 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
         <th scope="row">
           <button type="button" aria-expanded={isOpen} onClick={onToggle}>
             <Icon name={isOpen ? 'chevron-down' : 'chevron-right'} size={14} />
-            <bdi>{label}</bdi>
+            <bdi>{uniqueLabel}</bdi>
           </button>
           {installedLabel && <small className={styles['running']}>{installedLabel}</small>}
-          {headerVersion && (
-            <small className={styles['running']}>{describeHeaderVersion(headerVersion)}</small>
+          {versionFromComment && (
+            <small className={styles['running']}>{describeHeaderVersion(versionFromComment)}</small>
           )}
           {runningLabel && (
             <small className={styles['running']}>
@@ -68,7 +68,7 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
             </small>
           )}
         </th>
-        <td data-part="tool">{tool ? toolNames[tool].title : '–'}</td>
+        <td data-part="tool">{installerTool ? installerTraitsById[installerTool].title : '–'}</td>
         <td data-part="chart">{version ?? '–'}</td>
         <td data-part="support">{renderSupport()}</td>
         <td data-part="blockers" data-none={hasNoBlockers}>
@@ -79,7 +79,7 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
           )}
         </td>
         <td data-part="next">
-          {cluster.next ? <b>{nextStep}</b> : nextStep} {nextStepDetail}
+          {cluster.nextUpgrade ? <b>{nextStep}</b> : nextStep} {nextStepDetail}
         </td>
       </tr>
       {isOpen && (
@@ -95,9 +95,9 @@ export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): Reac
 
 /** A file that cannot be read, with the line of the fault. */
 export function FaultRow({
-  fault: { file, message, isUninstalled, mayBeCorrect },
+  fault: { file, message, hidesNoCluster, isPossiblyValid },
 }: {
-  readonly fault: Fault
+  readonly fault: ImportProblem
 }): React.JSX.Element {
   return (
     <tbody>
@@ -106,10 +106,10 @@ export function FaultRow({
           <bdi>{file.name}</bdi>
         </th>
         <td colSpan={5}>
-          {isUninstalled ? (
+          {hidesNoCluster ? (
             message
           ) : (
-            <VerdictLine tone={mayBeCorrect ? 'warning' : 'error'}>{message}</VerdictLine>
+            <VerdictLine tone={isPossiblyValid ? 'warning' : 'error'}>{message}</VerdictLine>
           )}
         </td>
       </tr>

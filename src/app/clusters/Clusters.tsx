@@ -1,19 +1,19 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { adviseVersion, isForNewOnly, minors } from '../../core/index.ts'
+import { adviseVersion, isOnlyForNewClusters, chartMinorsNewestFirst } from '../../core/index.ts'
 import {
   formatFileCounts,
   writeReadyUpgrades,
   type AssessedCluster,
-  type Fault,
+  type ImportProblem,
 } from '../../repositories/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { Kbd } from '../../ui/Text.tsx'
 import { useClusters } from '../base/state/clusters.ts'
 import { notify } from '../base/state/notices.ts'
-import { formatUpgradeAdvice, getToday } from '../base/state/version-advice.ts'
+import { formatRecommendedMinor, getTodayIsoDate } from '../base/state/version-advice.ts'
 import { isSlashShortcut } from '../base/components/shortcut-keys.ts'
 import { saveZip } from '../export/save-zip.ts'
 import styles from './Clusters.module.css'
@@ -26,7 +26,7 @@ import { useComparedClusters } from './use-compared.ts'
 // blocks each upgrade, and the next safe step. A `Fault` is a file that cannot be read. A cluster's `next` is
 // its next upgrade, if it has one.
 
-type Filter = 'all' | AssessedCluster['state']
+type Filter = 'all' | AssessedCluster['upgradeState']
 
 const filters = ['all', 'blocked', 'ready', 'latest'] as const satisfies readonly Filter[]
 
@@ -36,12 +36,14 @@ const matchesSearch = (searchText: string, ...texts: readonly string[]): boolean
 export default function Clusters(): React.JSX.Element {
   const { files, read: readCount, fleet: survey } = useClusters()
   const clusters = useComparedClusters(files.length > 0 ? survey.clusters : null)
-  const { faults, others: otherFileCount } = survey
+  const { importProblems, unrelatedFileCount: otherFileCount } = survey
   const fileCountsText = formatFileCounts(survey)
   const [searchText, setSearchText] = useState('')
-  const hasRows = clusters.length + faults.length > 0
+  const hasRows = clusters.length + importProblems.length > 0
   const isReading = readCount < files.length
-  const title = isReading ? messages.reading(readCount, files.length) : formatHeading(clusters, faults)
+  const title = isReading
+    ? messages.reading(readCount, files.length)
+    : formatHeading(clusters, importProblems)
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => heading.current?.focus(), [])
   useEffect(() => {
@@ -57,7 +59,7 @@ export default function Clusters(): React.JSX.Element {
         <DownloadButton clusters={clusters} isReading={isReading} />
       </div>
       {clusters.length > 0 && <VersionAdvice />}
-      {hasRows && <Table clusters={clusters} faults={faults} words={searchText} />}
+      {hasRows && <Table clusters={clusters} faults={importProblems} words={searchText} />}
       {fileCountsText !== null && <p className={styles['others']}>{fileCountsText}</p>}
       {otherFileCount > 0 && <p className={styles['others']}>{messages.others(otherFileCount)}</p>}
       <ClusterSources />
@@ -65,12 +67,12 @@ export default function Clusters(): React.JSX.Element {
   )
 }
 
-function formatHeading(clusters: readonly AssessedCluster[], faults: readonly Fault[]): string {
-  const down = clusters.filter(({ health }) => health?.state === 'down')
-  if (down.length > 0) return messages.down(down.length, down[0]?.label ?? '')
-  const upgradableCount = clusters.filter(({ next }) => next).length
+function formatHeading(clusters: readonly AssessedCluster[], faults: readonly ImportProblem[]): string {
+  const down = clusters.filter(({ runningHealth }) => runningHealth?.state === 'down')
+  if (down.length > 0) return messages.down(down.length, down[0]?.uniqueLabel ?? '')
+  const upgradableCount = clusters.filter(({ nextUpgrade }) => nextUpgrade).length
   if (upgradableCount > 0) return messages.upgrade(upgradableCount, clusters.length)
-  const blocked = clusters.filter(({ state }) => state === 'blocked').length
+  const blocked = clusters.filter(({ upgradeState }) => upgradeState === 'blocked').length
   if (blocked > 0) return messages.blockedOnly(blocked)
   // The recommended version can itself be near or past the end of its support.
   if (clusters.some(({ support }) => support && support.state !== 'supported')) return messages.noUpgradeYet()
@@ -81,11 +83,11 @@ function formatHeading(clusters: readonly AssessedCluster[], faults: readonly Fa
 /** Names the version at which upgrades end, and says why if there is a newer one. */
 function VersionAdvice(): React.JSX.Element {
   const isNewCluster = false
-  const { minor } = adviseVersion({ today: getToday() }, { isNewCluster })
-  const newOnlyMinor = minors.find(isForNewOnly)
+  const { minor } = adviseVersion({ today: getTodayIsoDate() }, { isNewCluster })
+  const newOnlyMinor = chartMinorsNewestFirst.find(isOnlyForNewClusters)
   return (
     <p className={styles['advice']}>
-      {formatUpgradeAdvice(minor)} {newOnlyMinor !== undefined && messages.forNewOnly(newOnlyMinor)}
+      {formatRecommendedMinor(minor)} {newOnlyMinor !== undefined && messages.forNewOnly(newOnlyMinor)}
     </p>
   )
 }
@@ -135,7 +137,9 @@ interface DownloadProps {
 /** Saves the files with the next step of each cluster that needs no decision. */
 function DownloadButton({ clusters, isReading }: DownloadProps): React.JSX.Element | null {
   const clustersWithFile = clusters.filter(({ file }) => file.name !== '')
-  const count = clustersWithFile.filter(({ next, needsDecision }) => next && !needsDecision).length
+  const count = clustersWithFile.filter(
+    ({ nextUpgrade, needsDecision }) => nextUpgrade && !needsDecision,
+  ).length
   if (count === 0 || isReading) return null
   const save = async (): Promise<void> => {
     const { files, leftOut } = await writeReadyUpgrades(useClusters.getState().files, clustersWithFile)
@@ -164,7 +168,7 @@ const sanitisePath = (path: string): string =>
 
 interface TableProps {
   readonly clusters: readonly AssessedCluster[]
-  readonly faults: readonly Fault[]
+  readonly faults: readonly ImportProblem[]
   readonly words: string
 }
 
@@ -173,11 +177,11 @@ function Table({ clusters, faults, words: searchText }: TableProps): React.JSX.E
   const [expandedId, setExpandedId] = useState<string | null>(null)
   const name = useId()
   const counts = { blocked: 0, ready: 0, latest: 0 }
-  for (const { state } of clusters) counts[state]++
+  for (const { upgradeState } of clusters) counts[upgradeState]++
   const shownClusters = clusters.filter(
     (cluster) =>
-      (filter === 'all' || cluster.state === filter) &&
-      matchesSearch(searchText, cluster.label, cluster.file.name),
+      (filter === 'all' || cluster.upgradeState === filter) &&
+      matchesSearch(searchText, cluster.uniqueLabel, cluster.file.name),
   )
   const shownFaults = faults.filter(({ file }) => filter === 'all' && matchesSearch(searchText, file.name))
   const { columns } = messages
@@ -191,7 +195,7 @@ function Table({ clusters, faults, words: searchText }: TableProps): React.JSX.E
     <>
       <div className={styles['head']}>
         <UrgentProblems clusters={clusters} faults={faults} />
-        <Segments
+        <SegmentedControl
           name={name}
           label={messages.show()}
           options={options}
@@ -213,7 +217,7 @@ function Table({ clusters, faults, words: searchText }: TableProps): React.JSX.E
           <FaultRow key={`${fault.file.name} ${fault.message}`} fault={fault} />
         ))}
         {shownClusters.map((cluster) => {
-          const id = `${cluster.file.name} ${cluster.namespace}/${cluster.label}`
+          const id = `${cluster.file.name} ${cluster.namespace}/${cluster.uniqueLabel}`
           return (
             <ClusterRow
               key={id}
@@ -234,8 +238,8 @@ function Table({ clusters, faults, words: searchText }: TableProps): React.JSX.E
  */
 function UrgentProblems({ clusters, faults }: Omit<TableProps, 'words'>): React.JSX.Element {
   const ended = clusters.filter(({ support }) => support?.state === 'ended').length
-  const blocked = clusters.filter(({ state }) => state === 'blocked').length
-  const unreadableCount = faults.filter(({ isUninstalled }) => !isUninstalled).length
+  const blocked = clusters.filter(({ upgradeState }) => upgradeState === 'blocked').length
+  const unreadableCount = faults.filter(({ hidesNoCluster }) => !hidesNoCluster).length
   const parts = [
     ended > 0 && messages.ended(ended),
     blocked > 0 && messages.needChange(blocked),

@@ -2,16 +2,16 @@ import { useEffect, useState } from 'react'
 import { type AssessedCluster, compareWithRunningClusters } from '../../repositories/index.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { useWizard } from '../base/state/store.ts'
-import { getToday } from '../base/state/version-advice.ts'
+import { getTodayIsoDate } from '../base/state/version-advice.ts'
 
 // Provides the rows of the table of virtual clusters. It merges those found in the user's files with those
 // that run on the host cluster.
 
 /** A lower rank comes first. Clusters of the same rank keep the order of their upgrades. */
-function rankByUrgency({ health, difference }: AssessedCluster): number {
-  if (health?.state === 'down') return 0
-  if (health?.state === 'partly') return 1
-  const differsFromGit = difference !== null
+function rankByUrgency({ runningHealth, driftDescription }: AssessedCluster): number {
+  if (runningHealth?.state === 'down') return 0
+  if (runningHealth?.state === 'partly') return 1
+  const differsFromGit = driftDescription !== null
   return differsFromGit ? 2 : 3
 }
 
@@ -24,10 +24,12 @@ function restoreLabel(
   clustersInFiles: readonly AssessedCluster[],
 ): AssessedCluster {
   const original = clustersInFiles.find(
-    ({ file, release, traced }) =>
-      file === cluster.file && release === cluster.release && traced === cluster.traced,
+    ({ file, releaseIdInFile, tracedCluster }) =>
+      file === cluster.file &&
+      releaseIdInFile === cluster.releaseIdInFile &&
+      tracedCluster === cluster.tracedCluster,
   )
-  return original ? { ...cluster, label: original.label } : cluster
+  return original ? { ...cluster, uniqueLabel: original.uniqueLabel } : cluster
 }
 
 /** `clustersInFiles` is null if no files are open. The most urgent cluster comes first. */
@@ -39,8 +41,8 @@ export function useComparedClusters(
   useEffect(() => {
     let isLatest = true
     compareWithRunningClusters(clustersInFiles, host, {
-      today: getToday(),
-      running: host?.virtualClusters ?? [],
+      today: getTodayIsoDate(),
+      runningClusters: host?.virtualClusters ?? [],
     })
       .then((clusters) => {
         if (!isLatest) return

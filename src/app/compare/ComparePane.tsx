@@ -1,7 +1,7 @@
 import { useId, Suspense, useDeferredValue, useMemo } from 'react'
-import { minors } from '../../core/index.ts'
+import { chartMinorsNewestFirst } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { RichText, type WordsProps, EmptyState } from '../../ui/Text.tsx'
 import { loadFailure, reloadPage } from '../base/loading/load-failure.ts'
@@ -12,16 +12,16 @@ import styles from './ComparePane.module.css'
 import { ManifestsDiff, ValuesDiff } from './Differences.tsx'
 import { messages } from './messages.ts'
 import {
-  chooseComparison,
+  updateComparison,
   useComparison,
   type Baseline,
-  chooseOtherMinor,
+  resolveOtherMinor,
   type LinkBaselines,
   type ComparedPart,
   type ComparisonSides,
   buildComparisonSides,
 } from './sides.ts'
-import { type ChartLoadResult, useDerivedSides } from './render-sides.ts'
+import { type ChartLoadResult, useRenderedSides } from './render-sides.ts'
 
 // The output tab "Compare". It compares the current values or manifests with a baseline (`against`): the
 // running release (`previous`), the chart defaults, another chart version (`other`), a shared link or the
@@ -32,8 +32,8 @@ const isNamedBaseline = (value: string): value is Exclude<Baseline, 'version'> =
 
 /** The value of an option is either the name of a baseline or a minor version, such as `0.36`. */
 function onSelect(value: string): void {
-  if (isNamedBaseline(value)) chooseComparison({ against: value })
-  else chooseComparison({ against: 'version', other: value, isReversed: false })
+  if (isNamedBaseline(value)) updateComparison({ baseline: value })
+  else updateComparison({ baseline: 'version', otherMinor: value, isReversed: false })
 }
 
 /**
@@ -44,7 +44,11 @@ function useLinkBaselines(): LinkBaselines {
   const link = useReceivedLink()
   const isShared = useWizard(({ config }) => link?.config === config)
   return useMemo(
-    () => ({ yours: link?.yours ?? null, link: isShared ? null : (link?.config ?? null), isShared }),
+    () => ({
+      draftConfig: link?.yours ?? null,
+      linkConfig: isShared ? null : (link?.config ?? null),
+      isShowingLink: isShared,
+    }),
     [link, isShared],
   )
 }
@@ -54,8 +58,8 @@ function BaselineSelect({ against }: { readonly against: Baseline }): React.JSX.
   const id = useId()
   const chart = useWizard((state) => state.config.chart)
   const previous = useWizard((state) => state.config.cluster.previous)
-  const other = chooseOtherMinor(useComparison(), chart)
-  const { yours, link } = useLinkBaselines()
+  const other = resolveOtherMinor(useComparison(), chart)
+  const { draftConfig, linkConfig } = useLinkBaselines()
   return (
     <div className={compareBarStyles['against']}>
       <label htmlFor={id}>{messages.compareWith()}</label>
@@ -63,11 +67,11 @@ function BaselineSelect({ against }: { readonly against: Baseline }): React.JSX.
         id={id}
         value={against === 'version' ? other : against}
         options={[
-          ...(yours ? [{ value: 'yours', label: messages.yours() }] : []),
-          ...(link ? [{ value: 'link', label: messages.link() }] : []),
+          ...(draftConfig ? [{ value: 'yours', label: messages.yours() }] : []),
+          ...(linkConfig ? [{ value: 'link', label: messages.link() }] : []),
           { value: 'defaults', label: messages.chartDefaults() },
           ...(previous ? [{ value: 'previous', label: messages.runs(previous.chart) }] : []),
-          ...minors
+          ...chartMinorsNewestFirst
             .filter((minor) => minor !== chart)
             .map((minor) => ({ value: minor, label: messages.chart(minor) })),
         ]}
@@ -95,24 +99,24 @@ interface CompareBarProps {
 /** Shows both sides and selects which part to compare. */
 function CompareBar({ ends, part }: CompareBarProps): React.JSX.Element {
   const { isReversed } = useComparison()
-  const { against } = ends
+  const { baseline } = ends
   return (
     <div className={compareBarStyles['bar']}>
-      <BaselineSelect against={against} />
-      <Segments
+      <BaselineSelect against={baseline} />
+      <SegmentedControl
         name="compare-part"
         label={messages.part()}
         className={compareBarStyles['parts'] ?? ''}
         options={parts.map((option) => ({ value: option, label: messages[option]() }))}
         value={part}
-        onChange={(value) => isPart(value) && chooseComparison({ part: value })}
+        onChange={(value) => isPart(value) && updateComparison({ part: value })}
       />
       <p className={compareBarStyles['direction']}>
         <span>
           <RichText text={messages.direction()} marks={buildTitleMarks(ends)} />
         </span>
-        {against === 'version' && (
-          <Button size="small" onClick={() => chooseComparison({ isReversed: !isReversed })}>
+        {baseline === 'version' && (
+          <Button size="small" onClick={() => updateComparison({ isReversed: !isReversed })}>
             {messages.swap()}
           </Button>
         )}
@@ -155,22 +159,22 @@ interface ComparisonProps {
 
 /** Derives both sides and shows the selected part. */
 function Comparison({ ends, part, state }: ComparisonProps): React.JSX.Element {
-  const loaded = useDerivedSides(ends, state)
+  const loaded = useRenderedSides(ends, state)
   if (!loaded.ok) return <MissingChart chart={loaded.chart} reason={loaded.reason} />
-  const { pair } = loaded
-  if (part === 'manifests') return <ManifestsDiff pair={pair} />
-  return <ValuesDiff pair={pair} />
+  const { sides } = loaded
+  if (part === 'manifests') return <ManifestsDiff pair={sides} />
+  return <ValuesDiff pair={sides} />
 }
 
 export default function ComparePane(): React.JSX.Element {
-  const { against, other, isReversed, part } = useComparison()
+  const { baseline, otherMinor, isReversed, part } = useComparison()
   // Deferred so that typing stays responsive: a comparison derives up to two more configurations.
   const state = useDeferredValue(useWizard((wizardState) => wizardState))
-  const { config, ready } = state
+  const { config, areRulesLoaded } = state
   const linkBaselines = useLinkBaselines()
   const ends = useMemo(
-    () => buildComparisonSides({ against, other, isReversed }, config, linkBaselines),
-    [against, other, isReversed, config, linkBaselines],
+    () => buildComparisonSides({ baseline, otherMinor, isReversed }, config, linkBaselines),
+    [baseline, otherMinor, isReversed, config, linkBaselines],
   )
   const loadingNote = (
     <p className={styles['waiting']} aria-busy="true">
@@ -182,7 +186,7 @@ export default function ComparePane(): React.JSX.Element {
       <CompareBar ends={ends} part={part} />
       <div className={styles['body']} data-part={part}>
         <Suspense fallback={loadingNote}>
-          {ready ? <Comparison ends={ends} part={part} state={state} /> : loadingNote}
+          {areRulesLoaded ? <Comparison ends={ends} part={part} state={state} /> : loadingNote}
         </Suspense>
       </div>
     </>

@@ -18,7 +18,7 @@ import {
 import styles from './Differences.module.css'
 import { messages } from './messages.ts'
 import { comparePair, SummaryChanges } from './SummaryChanges.tsx'
-import type { DerivedSides, DerivedSide } from './render-sides.ts'
+import type { RenderedSides, RenderedSide } from './render-sides.ts'
 
 // The two bodies of the tab "Compare": `ManifestsDiff` for the Kubernetes objects, and `ValuesDiff` for the
 // settings.
@@ -121,7 +121,7 @@ function Row({ entry: { kind, title, words }, checked, onChoose }: RowProps): Re
 }
 
 /** Shows why each chart rejects the values. */
-function RejectionNotice({ ends }: { readonly ends: readonly DerivedSide[] }): React.JSX.Element {
+function RejectionNotice({ ends }: { readonly ends: readonly RenderedSide[] }): React.JSX.Element {
   return (
     <section className={comparePaneStyles['refused']} aria-label={messages.whyNoManifests()}>
       {ends.map(({ title, view }) => (
@@ -129,7 +129,7 @@ function RejectionNotice({ ends }: { readonly ends: readonly DerivedSide[] }): R
           <h2>{messages.helmRejects(title)}</h2>
           <p>{messages.nothingToCompare()}</p>
           <ul>
-            {view.rejections.map(({ kind, message, path }) => (
+            {view.helmRejections.map(({ kind, message, path }) => (
               <li key={`${kind} ${path?.join('.')} ${message}`}>
                 {path && path.length > 0 && <code>{formatPath(path)}</code>} {message}
               </li>
@@ -142,7 +142,7 @@ function RejectionNotice({ ends }: { readonly ends: readonly DerivedSide[] }): R
 }
 
 /** Shows which objects differ, and how. */
-export function ManifestsDiff({ pair }: { readonly pair: DerivedSides }): React.JSX.Element {
+export function ManifestsDiff({ pair }: { readonly pair: RenderedSides }): React.JSX.Element {
   const { from, to } = pair
   const [selectedKey, setSelectedKey] = useState<string | null>(null)
   const changes = useMemo(
@@ -156,7 +156,7 @@ export function ManifestsDiff({ pair }: { readonly pair: DerivedSides }): React.
     [selectedEntry, entries],
   )
   const texts = useMemo(() => buildManifestDiffTexts(shownEntries, pair), [shownEntries, pair])
-  const rejectedSides = [from, to].filter(({ view }) => view.rejections.length > 0)
+  const rejectedSides = [from, to].filter(({ view }) => view.helmRejections.length > 0)
   if (rejectedSides.length > 0) return <RejectionNotice ends={rejectedSides} />
   return (
     <>
@@ -181,7 +181,7 @@ export function ManifestsDiff({ pair }: { readonly pair: DerivedSides }): React.
 }
 
 /** Compares the summaries of both sides. */
-export function ValuesDiff({ pair }: { readonly pair: DerivedSides }): React.JSX.Element {
+export function ValuesDiff({ pair }: { readonly pair: RenderedSides }): React.JSX.Element {
   const compared = useMemo(() => comparePair(pair), [pair])
   return (
     <div className={comparePaneStyles['message']} data-testid="compare-summary">

@@ -8,7 +8,7 @@ import { Panel } from '../../ui/Panel.tsx'
 import { listChangedSecrets, compareSummaries, type RowChange } from '../../wizard/summary/differences.ts'
 import { type ConfigSummary, summariseConfig, groupSummaryRows } from '../../wizard/summary/summarise.ts'
 import { buildFindingKey } from '../base/components/FindingCard.tsx'
-import { filterListedFindings } from '../base/state/readiness.ts'
+import { listActionableFindings } from '../base/state/readiness.ts'
 import { messages } from '../summary/messages.ts'
 import styles from '../summary/Summary.module.css'
 import {
@@ -19,12 +19,12 @@ import {
   SummaryRows,
 } from '../summary/Summary.tsx'
 import { formatTotalFootprint } from '../summary/totals.ts'
-import type { DerivedSides, DerivedSide } from './render-sides.ts'
+import type { RenderedSides, RenderedSide } from './render-sides.ts'
 
 // Compares two configurations by their summaries, which describe each group of settings in one row of plain
 // words.
 
-interface Side extends DerivedSide {
+interface Side extends RenderedSide {
   readonly summary: ConfigSummary
 }
 
@@ -34,20 +34,20 @@ interface SummaryComparison {
   readonly changes: readonly RowChange[]
 }
 
-function summariseSide(side: DerivedSide): Side {
+function summariseSide(side: RenderedSide): Side {
   const summary = summariseConfig(side.config, {
-    catalogOf: () => side.version.catalog,
+    getCatalog: () => side.chart.catalog,
     // A chart from a package renders asynchronously in a worker, so its current manifests are used instead.
-    manifestsOf: (config) =>
-      isPackageId(config.chart) ? side.view.manifests : deriveManifests(config, side.version),
+    renderManifests: (config) =>
+      isPackageId(config.chart) ? side.view.manifests : deriveManifests(config, side.chart),
   })
   return { ...side, summary }
 }
 
-export function comparePair(pair: DerivedSides): SummaryComparison {
+export function comparePair(pair: RenderedSides): SummaryComparison {
   const [from, to] = [summariseSide(pair.from), summariseSide(pair.to)]
   // `minimal` has the values that differ from the chart defaults.
-  const secrets = listChangedSecrets(from.view.minimal, to.view.minimal)
+  const secrets = listChangedSecrets(from.view.minimalOverrides, to.view.minimalOverrides)
   return { from, to, changes: [...compareSummaries(from.summary, to.summary), ...secrets] }
 }
 
@@ -61,8 +61,8 @@ const formatFiguresNotShared = (figures: readonly string[], otherFigures: readon
 
 /** Returns a text such as `It needs 5 nodes instead of 3 nodes. No new warnings.` */
 function describeConsequences({ from, to }: SummaryComparison): string {
-  const earlierFindingKeys = new Set(filterListedFindings(from.view).map(buildFindingKey))
-  const titles = filterListedFindings(to.view)
+  const earlierFindingKeys = new Set(listActionableFindings(from.view).map(buildFindingKey))
+  const titles = listActionableFindings(to.view)
     .filter((finding) => finding.severity !== 'info' && !earlierFindingKeys.has(buildFindingKey(finding)))
     .map(({ title }) => title)
   const findings =
@@ -75,9 +75,9 @@ function describeConsequences({ from, to }: SummaryComparison): string {
 }
 
 const formatChangeLine = ({ before, after }: RowChange): string =>
-  `${after.title}: ${before.words} → ${after.words}`
+  `${after.title}: ${before.valueText} → ${after.valueText}`
 
-const hasTwoCharts = ({ from, to }: DerivedSides): boolean => from.config.chart !== to.config.chart
+const hasTwoCharts = ({ from, to }: RenderedSides): boolean => from.config.chart !== to.config.chart
 
 /**
  * The diff of the values. Both sides have the same order of keys, so that only values differ. Two chart
@@ -85,10 +85,7 @@ const hasTwoCharts = ({ from, to }: DerivedSides): boolean => from.config.chart 
  */
 function ChangedLines(pair: SummaryComparison): React.JSX.Element {
   const formatValues = ({ view, summary }: Side): string =>
-    dumpValuesYaml(
-      pair.to.version.catalog,
-      hasTwoCharts(pair) ? redact(view.effective).values : summary.values,
-    )
+    dumpValuesYaml(pair.to.chart.catalog, hasTwoCharts(pair) ? redact(view.effective).values : summary.values)
   return (
     <div className={styles['inset']}>
       <DiffLines
@@ -124,7 +121,7 @@ export function SummaryChanges(compared: SummaryComparison): React.JSX.Element {
                 {after.title}
               </Button>
             }
-            note={before.note === after.note && after.note}
+            note={before.secondaryText === after.secondaryText && after.secondaryText}
             cells={{ before: renderCell(before, after), after: renderCell(after, before) }}
           />
         ))}
@@ -150,5 +147,5 @@ export function SummaryChanges(compared: SummaryComparison): React.JSX.Element {
 
 /** A note that both sides share is shown once, below the title. */
 const renderCell = (row: RowChange['after'], other: RowChange['after']): React.JSX.Element => (
-  <SummaryRowValue row={row.note === other.note ? { ...row, note: '' } : row} />
+  <SummaryRowValue row={row.secondaryText === other.secondaryText ? { ...row, secondaryText: '' } : row} />
 )

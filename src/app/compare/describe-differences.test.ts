@@ -4,27 +4,27 @@ import { derive } from '../../core/derive.ts'
 import { defaultConfig, type JsonObject } from '../../core/index.ts'
 import { describeChangedObjects, listObjectEntries, buildManifestDiffTexts } from './describe-differences.ts'
 import type { Config } from '../../core/config.ts'
-import type { DerivedSides, DerivedSide } from './render-sides.ts'
+import type { RenderedSides, RenderedSide } from './render-sides.ts'
 import { decodeSecretManifest } from './decode-secret.ts'
 import { loadCachedChart } from './render-sides.ts'
 
-async function end(changes: Partial<Config>): Promise<DerivedSide> {
+async function end(changes: Partial<Config>): Promise<RenderedSide> {
   const config = { ...defaultConfig, chart: '0.36', ...changes }
   const loaded = await loadCachedChart(config.chart)
   if (!loaded.ok) throw new Error(loaded.reason)
   return {
     title: config.chart,
     config,
-    version: loaded.version,
-    view: derive(config, loaded.version),
+    chart: loaded.chart,
+    view: derive(config, loaded.chart),
   }
 }
 
-const pairOf = async (from: Partial<Config>, to: Partial<Config>): Promise<DerivedSides> => ({
+const pairOf = async (from: Partial<Config>, to: Partial<Config>): Promise<RenderedSides> => ({
   from: await end(from),
   to: await end(to),
 })
-const changesOf = ({ from, to }: DerivedSides): ReturnType<typeof compareManifests> =>
+const changesOf = ({ from, to }: RenderedSides): ReturnType<typeof compareManifests> =>
   compareManifests(from.view.manifests, to.view.manifests)
 const backingStore = { etcd: { deploy: { enabled: true } } }
 const kinds = (text: string): string[] => [...text.matchAll(/^kind: (\w+)$/gm)].map(([, kind = '']) => kind)

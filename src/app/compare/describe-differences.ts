@@ -4,9 +4,9 @@ import {
   type ObjectRef,
   countObjectChanges,
 } from '../../core/cluster/changes/index.ts'
-import { get, type Json, type Manifest, dumpManifests } from '../../core/index.ts'
+import { getAtPath, type Json, type Manifest, dumpManifests } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { DerivedSides } from './render-sides.ts'
+import type { RenderedSides } from './render-sides.ts'
 import { decodeSecretManifest } from './decode-secret.ts'
 
 // Describes how the Kubernetes objects of two configurations differ, for the tab "Compare": as one sentence,
@@ -93,8 +93,8 @@ const toNameString = (value: Json | undefined): string | null =>
 function isManifestOfObject({ object }: Manifest, { kind, namespace, name }: ObjectRef): boolean {
   if (object?.['kind'] !== kind) return false
   return (
-    (toNameString(get(object, ['metadata', 'name'])) ?? '') === name &&
-    toNameString(get(object, ['metadata', 'namespace'])) === namespace
+    (toNameString(getAtPath(object, ['metadata', 'name'])) ?? '') === name &&
+    toNameString(getAtPath(object, ['metadata', 'namespace'])) === namespace
   )
 }
 
@@ -117,7 +117,7 @@ function formatManifests(manifests: readonly Manifest[], refs: readonly (ObjectR
  */
 export function buildManifestDiffTexts(
   entries: readonly ObjectEntry[],
-  { from, to }: DerivedSides,
+  { from, to }: RenderedSides,
 ): TextPair {
   return {
     before: formatManifests(

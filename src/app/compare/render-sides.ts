@@ -1,6 +1,6 @@
 import { use, useMemo } from 'react'
 import { derive } from '../../core/derive.ts'
-import type { LoadedChart, View } from '../../core/index.ts'
+import type { LoadedChart, DerivedView } from '../../core/index.ts'
 import { loadAnyChart } from '../base/loading/chart-version.ts'
 import { buildPageEnvironment, type WizardState } from '../base/state/store.ts'
 import type { ComparisonSide, ComparisonSides } from './sides.ts'
@@ -8,19 +8,19 @@ import type { ComparisonSide, ComparisonSides } from './sides.ts'
 // Loads the charts of the two configurations that the tab "Compare" compares, and derives the values file,
 // findings and manifests (the `view`) of each.
 
-export interface DerivedSide extends ComparisonSide {
-  readonly version: LoadedChart
-  readonly view: View
+export interface RenderedSide extends ComparisonSide {
+  readonly chart: LoadedChart
+  readonly view: DerivedView
 }
 
-export interface DerivedSides {
-  readonly from: DerivedSide
-  readonly to: DerivedSide
+export interface RenderedSides {
+  readonly from: RenderedSide
+  readonly to: RenderedSide
 }
 
 interface LoadedChartResult {
   readonly ok: true
-  readonly version: LoadedChart
+  readonly chart: LoadedChart
 }
 
 interface ChartLoadFailure {
@@ -33,7 +33,7 @@ export type ChartLoadResult = LoadedChartResult | ChartLoadFailure
 
 interface LoadedSides {
   readonly ok: true
-  readonly pair: DerivedSides
+  readonly sides: RenderedSides
 }
 
 /** Both sides, or the chart version that could not be loaded. */
@@ -42,7 +42,7 @@ type SidesResult = LoadedSides | (ChartLoadFailure & { readonly chart: string })
 const chartLoadsByMinor = new Map<string, Promise<ChartLoadResult>>()
 
 /** Suspends until both charts are loaded. A side that is the current config reuses the view of the page. */
-export function useDerivedSides({ from, to }: ComparisonSides, { config, view }: WizardState): SidesResult {
+export function useRenderedSides({ from, to }: ComparisonSides, { config, view }: WizardState): SidesResult {
   // Both loads start before the first `use` suspends.
   const fromLoad = loadCachedChart(from.config.chart)
   const toLoad = loadCachedChart(to.config.chart)
@@ -51,14 +51,14 @@ export function useDerivedSides({ from, to }: ComparisonSides, { config, view }:
   return useMemo((): SidesResult => {
     if (!fromResult.ok) return { ...fromResult, chart: from.config.chart }
     if (!toResult.ok) return { ...toResult, chart: to.config.chart }
-    const renderSide = (side: ComparisonSide, chart: LoadedChart): DerivedSide => ({
+    const renderSide = (side: ComparisonSide, chart: LoadedChart): RenderedSide => ({
       ...side,
-      version: chart,
+      chart,
       view: side.config === config ? view : derive(side.config, chart, buildPageEnvironment()),
     })
     return {
       ok: true,
-      pair: { from: renderSide(from, fromResult.version), to: renderSide(to, toResult.version) },
+      sides: { from: renderSide(from, fromResult.chart), to: renderSide(to, toResult.chart) },
     }
   }, [from, to, fromResult, toResult, config, view])
 }
@@ -76,7 +76,7 @@ export function loadCachedChart(minor: string): Promise<ChartLoadResult> {
 async function loadChart(minor: string): Promise<ChartLoadResult> {
   try {
     const chart = await loadAnyChart(minor)
-    return chart ? { ok: true, version: chart } : { ok: false, reason: 'unknown' }
+    return chart ? { ok: true, chart } : { ok: false, reason: 'unknown' }
   } catch {
     // There is no retry, because browsers do not request a failed script again until the page is reloaded.
     return { ok: false, reason: 'unreachable' }

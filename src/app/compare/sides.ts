@@ -1,6 +1,6 @@
 import { create } from 'zustand'
-import type { PreviousRelease, Config } from '../../core/config.ts'
-import { minorsWithCandidatesLast, minors } from '../../core/index.ts'
+import type { RunningReleaseState, Config } from '../../core/config.ts'
+import { chartMinorsNewestStableFirst, chartMinorsNewestFirst } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 
 // The model of the tab "Compare". It holds the selected baseline, and builds the two configurations that are
@@ -15,9 +15,9 @@ export type ComparedPart = 'values' | 'manifests'
 
 export interface ComparisonSelection {
   /** Null until selected. */
-  readonly against: Baseline | null
+  readonly baseline: Baseline | null
   /** The other minor version; null for the suggested one. */
-  readonly other: string | null
+  readonly otherMinor: string | null
   /** Compares from the newer version to the older one. */
   readonly isReversed: boolean
 }
@@ -28,25 +28,25 @@ interface ComparisonState extends ComparisonSelection {
 }
 
 export const useComparison = create<ComparisonState>()(() => ({
-  against: null,
-  other: null,
+  baseline: null,
+  otherMinor: null,
   isReversed: false,
   part: 'values',
 }))
 
 /** Updates the selection, which is kept when the pane is closed. */
-export const chooseComparison = (changes: Partial<ComparisonState>): void => useComparison.setState(changes)
+export const updateComparison = (changes: Partial<ComparisonState>): void => useComparison.setState(changes)
 
 /**
  * The minor version to compare with: the selected one, or else the latest one that differs from the current
  * one.
  */
-export function chooseOtherMinor(
-  { other }: Pick<ComparisonSelection, 'other'>,
+export function resolveOtherMinor(
+  { otherMinor }: Pick<ComparisonSelection, 'otherMinor'>,
   currentMinor: string,
 ): string {
-  if (other !== null && other !== currentMinor) return other
-  return minorsWithCandidatesLast.find((minor) => minor !== currentMinor) ?? currentMinor
+  if (otherMinor !== null && otherMinor !== currentMinor) return otherMinor
+  return chartMinorsNewestStableFirst.find((minor) => minor !== currentMinor) ?? currentMinor
 }
 
 /** One side of a comparison before its chart is loaded. */
@@ -57,7 +57,7 @@ export interface ComparisonSide {
 }
 
 export interface ComparisonSides {
-  readonly against: Baseline
+  readonly baseline: Baseline
   readonly from: ComparisonSide
   readonly to: ComparisonSide
 }
@@ -65,20 +65,20 @@ export interface ComparisonSides {
 /** The additional baselines that exist once a share link was opened. */
 export interface LinkBaselines {
   /** The user's own draft of the same virtual cluster. */
-  readonly yours: Config | null
+  readonly draftConfig: Config | null
   /** The configuration of the link; null while the page shows it. */
-  readonly link: Config | null
+  readonly linkConfig: Config | null
   /** Whether the page shows the link. */
-  readonly isShared: boolean
+  readonly isShowingLink: boolean
 }
 
-const noLinkBaselines: LinkBaselines = { yours: null, link: null, isShared: false }
+const noLinkBaselines: LinkBaselines = { draftConfig: null, linkConfig: null, isShowingLink: false }
 
 /**
  * Returns a config with the same release and host, but another chart and other values. The texts of the
  * values file are cleared, because they belong to the old values.
  */
-export const buildRunningConfig = (config: Config, { chart, values }: PreviousRelease): Config => ({
+export const withChartAndValues = (config: Config, { chart, values }: RunningReleaseState): Config => ({
   ...config,
   chart,
   overrides: values,
@@ -93,9 +93,9 @@ export const buildRunningConfig = (config: Config, { chart, values }: PreviousRe
 export function buildComparisonSides(
   selection: ComparisonSelection,
   config: Config,
-  { yours: draftConfig, link: linkConfig, isShared: isShowingLink }: LinkBaselines = noLinkBaselines,
+  { draftConfig, linkConfig, isShowingLink }: LinkBaselines = noLinkBaselines,
 ): ComparisonSides {
-  const { against: baseline } = selection
+  const { baseline } = selection
   if (baseline === 'version') return buildVersionSides(selection, config)
   const title = isShowingLink ? t`the shared version (${config.chart})` : t`your values (${config.chart})`
   const to: ComparisonSide = { title, config }
@@ -105,14 +105,14 @@ export function buildComparisonSides(
   const wantsDraft = baseline === 'yours' || (baseline === null && isShowingLink)
   if (draftConfig && wantsDraft) {
     return {
-      against: 'yours',
+      baseline: 'yours',
       from: { title: t`your version (${draftConfig.chart})`, config: draftConfig },
       to,
     }
   }
   if (linkConfig && baseline === 'link') {
     return {
-      against: baseline,
+      baseline,
       from: { title: t`the shared version (${linkConfig.chart})`, config: linkConfig },
       to,
     }
@@ -120,19 +120,19 @@ export function buildComparisonSides(
   const { previous: runningRelease } = config.cluster
   const wantsRunningRelease = baseline === 'previous' || baseline === null
   if (runningRelease && wantsRunningRelease) {
-    const runningConfig = buildRunningConfig(config, runningRelease)
+    const runningConfig = withChartAndValues(config, runningRelease)
     return {
-      against: 'previous',
+      baseline: 'previous',
       from: { title: t`deployed values (${runningRelease.chart})`, config: runningConfig },
       to,
     }
   }
   const defaultsSide: ComparisonSide = {
     title: t`the defaults of ${config.chart}`,
-    config: buildRunningConfig(config, { chart: config.chart, values: {} }),
+    config: withChartAndValues(config, { chart: config.chart, values: {} }),
   }
   return {
-    against: 'defaults',
+    baseline: 'defaults',
     from: defaultsSide,
     to: isShowingLink ? to : { ...to, title: t`your values` },
   }
@@ -140,15 +140,16 @@ export function buildComparisonSides(
 
 /** Both sides of a comparison with another chart version. */
 function buildVersionSides(selection: ComparisonSelection, config: Config): ComparisonSides {
-  const otherMinor = chooseOtherMinor(selection, config.chart)
+  const otherMinor = resolveOtherMinor(selection, config.chart)
   const currentSide: ComparisonSide = { title: t`${config.chart} (current)`, config }
   const otherSide: ComparisonSide = {
     title: t`${otherMinor} (other)`,
     config: { ...config, chart: otherMinor },
   }
   // The list starts with the latest version.
-  const isOtherOlder = minors.indexOf(otherMinor) > minors.indexOf(config.chart)
+  const isOtherOlder =
+    chartMinorsNewestFirst.indexOf(otherMinor) > chartMinorsNewestFirst.indexOf(config.chart)
   const [olderSide, newerSide] = isOtherOlder ? [otherSide, currentSide] : [currentSide, otherSide]
   const [from, to] = selection.isReversed ? [newerSide, olderSide] : [olderSide, newerSide]
-  return { against: 'version', from, to }
+  return { baseline: 'version', from, to }
 }

@@ -1,16 +1,16 @@
 import { memo, useEffect, useMemo, useRef, useState } from 'react'
 import {
-  withWorstPlacement,
+  switchToWorstPlacement,
   type Failure,
   listFailedNodes,
   type PlannedInstallation,
-  type WorstCase,
-  judgeWorstPlacement,
+  type WorstCaseVerdict,
+  judgeWorstCaseSurvival,
 } from '../../core/cluster/failures/index.ts'
 import { type Footprint, planMachines, type Readiness, assessReadiness } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { describeUnmetFailures, findUnmetFailures } from '../../wizard/steps/high-availability/failures.ts'
-import { memoSelector, useDeferredSelector } from '../base/state/store.ts'
+import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
 import { whatIfAddress, openWhatIf } from '../base/state/what-if.ts'
 import styles from './Diagram.module.css'
 import { listFootprintFigures } from './figures.ts'
@@ -22,18 +22,18 @@ import { messages } from './messages.ts'
 import { DiagramFrame } from './Picture.tsx'
 import { PodGrid } from './PodGrid.tsx'
 import { formatDiskSizes, selectFootprint } from './volume-sizes.ts'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // The diagram above the values file. It draws the pods on the host's nodes in the worst placement that their
 // scheduling rules allow, says which failures the API and DNS survive, and shows the resource footprint.
 // Clicking a node simulates its failure. An "installation" is the planned pods together with the host's
 // nodes.
 
-const FootprintDialog = lazyWithPreload(() => import('./FootprintDialog.tsx'), { fallback: null })
+const FootprintDialog = createLazyComponent(() => import('./FootprintDialog.tsx'), { fallback: null })
 
-const selectMachines = memoSelector(({ config }) => planMachines(config))
+const selectMachines = createDeepEqualSelector(({ config }) => planMachines(config))
 /** Deferred like the pods, so that the headline always describes the pods that are shown. */
-const selectReadiness = memoSelector(({ view, config }) => assessReadiness(view, config))
+const selectReadiness = createDeepEqualSelector(({ view, config }) => assessReadiness(view, config))
 
 /** Without a host cluster, it draws machines instead of pods. */
 export default function Diagram(): React.JSX.Element {
@@ -68,8 +68,8 @@ const PodDiagram = memo(function PodDiagram({
   const worstPlacement = useMemo(
     () =>
       shownInstallation && {
-        installation: withWorstPlacement(shownInstallation),
-        verdict: judgeWorstPlacement(shownInstallation),
+        installation: switchToWorstPlacement(shownInstallation),
+        verdict: judgeWorstCaseSurvival(shownInstallation),
       },
     [shownInstallation],
   )
@@ -121,7 +121,7 @@ const PodDiagram = memo(function PodDiagram({
           failure={failure}
           onFailure={canSimulate ? onClickNode : undefined}
           volumeSizes={formatDiskSizes(lastWorking?.footprint ?? footprint)}
-          crowdedPodNames={worstPlacement.verdict.crowded}
+          crowdedPodNames={worstPlacement.verdict.crowdedPodNames}
         />
       )}
     </DiagramFrame>
@@ -146,10 +146,10 @@ function useLastWorking(
  * Returns a caption if the pods survive fewer failures than their number of replicas suggests; otherwise an
  * empty string.
  */
-function describeWeakness(installation: PlannedInstallation, verdict: WorstCase): string {
+function describeWeakness(installation: PlannedInstallation, verdict: WorstCaseVerdict): string {
   const unmetFailures = verdict.tone === 'error' ? null : findUnmetFailures(installation)
   if (unmetFailures !== null) return messages.unmetFailuresCaption(describeUnmetFailures(unmetFailures))
-  return verdict.crowded.length > 0 ? messages.worstPlacementCaption() : ''
+  return verdict.crowdedPodNames.length > 0 ? messages.worstPlacementCaption() : ''
 }
 
 interface FailureHintProps {

@@ -1,18 +1,18 @@
 import { useId, useState } from 'react'
-import { waitForRuleChunks } from '../base/loading/first-paint.tsx'
-import { useFirstVerdict } from '../base/loading/first-verdict.ts'
-import { useNarrowScreen } from '../base/state/output-view.ts'
+import { waitForRulesAndTemplates } from '../base/loading/first-paint.tsx'
+import { usePrecomputedResults } from '../base/loading/first-verdict.ts'
+import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import styles from './LazyDiagram.module.css'
-import { lazyAfterPaint } from '../base/loading/lazy-component.tsx'
+import { createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // Loads the diagram of the pods after the first paint. Until then, a new visitor sees a copy that the build
 // has drawn, with its buttons disabled.
 
 /** Has the height of the diagram, to avoid a layout shift. */
 const placeholder = <div className={styles['frame']} aria-busy="true" />
-const Diagram = lazyAfterPaint(() => import('./Diagram.tsx'), {
+const Diagram = createComponentLoadedAfterPaint(() => import('./Diagram.tsx'), {
   fallback: placeholder,
-  waitBeforeImport: waitForRuleChunks,
+  waitBeforeImport: waitForRulesAndTemplates,
 })
 export const preloadDiagram = Diagram.preload
 
@@ -23,9 +23,9 @@ const keepPrerenderedChildren = { dangerouslySetInnerHTML: { __html: '' }, suppr
 export function LazyDiagram({ isForPhones = false }: { readonly isForPhones?: boolean }): React.ReactNode {
   const id = useId()
   const [isPrerendered] = useState(() => import.meta.env.SSR || document.getElementById(id) !== null)
-  const isPhone = useNarrowScreen({ isEnabled: isForPhones })
+  const isPhone = useIsNarrowScreen({ isEnabled: isForPhones })
   // While the check results from the build are valid, keep the drawing that the build put into the page.
-  if (useFirstVerdict() && isPrerendered)
+  if (usePrecomputedResults() && isPrerendered)
     return (
       <fieldset
         id={id}

@@ -4,7 +4,7 @@ import {
   summariseMachineResilience,
   formatMachineTitle,
 } from '../../core/cluster/failures/index.ts'
-import type { Machine, Machines, Readiness } from '../../core/index.ts'
+import type { Machine, MachinePlan, Readiness } from '../../core/index.ts'
 import { isUnableToRun } from './headline.ts'
 import { messages } from './messages.ts'
 import { type GridCell, type GridColumn, type GridRow, maxGridColumns, NodeGrid } from './NodeGrid.tsx'
@@ -21,14 +21,14 @@ const buildCells = (machines: readonly Machine[]): readonly GridCell[] => [
 ]
 
 interface MachinesProps {
-  readonly machines: Machines
+  readonly machines: MachinePlan
   readonly readiness: Readiness
   readonly isFileFaulty: boolean
 }
 
 export function MachinesDiagram({ machines, readiness, isFileFaulty }: MachinesProps): React.JSX.Element {
   const [clickedNames, setClickedNames] = useState<readonly string[]>([])
-  const { all: allMachines } = machines
+  const { machines: allMachines } = machines
   // If there are too many machines, the last column stands for the rest.
   const shownMachines =
     allMachines.length > maxGridColumns ? allMachines.slice(0, maxGridColumns - 1) : allMachines

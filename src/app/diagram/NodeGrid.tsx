@@ -1,7 +1,7 @@
-import type { PlacedComponent } from '../../core/cluster/failures/index.ts'
+import type { SimulatedComponent } from '../../core/cluster/failures/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { useFieldInUse } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/field-in-use.ts'
 import { messages } from './messages.ts'
 import styles from './NodeGrid.module.css'
 
@@ -10,7 +10,7 @@ import styles from './NodeGrid.module.css'
 
 export interface GridRow {
   /** Decides the name and colour of the row's chips. */
-  readonly component: PlacedComponent | 'workloads' | 'database'
+  readonly component: SimulatedComponent | 'workloads' | 'database'
   /** The backing store that runs inside these pods, such as `SQLite`. It gets a second line in each chip. */
   readonly embeddedStore?: string | undefined
 }
@@ -157,7 +157,7 @@ interface CellProps {
 function Cell({ row, cell, maxChips }: CellProps): React.JSX.Element {
   const { podCount, state } = cell
   // The chips are highlighted while the user is at a form field of their component.
-  const isHighlighted = useFieldInUse(({ part }) => part === row.component)
+  const isHighlighted = useLastFocusedField(({ podComponent }) => podComponent === row.component)
   const className = classNames(
     styles['chips'],
     styles[state ?? row.component],

@@ -5,10 +5,10 @@ import {
   listFailedNodes,
   predictFailureOutcome,
   placePods,
-  type PlacedComponent,
+  type SimulatedComponent,
   type PlannedInstallation,
   type Pod,
-  listDirectlyFailedPods,
+  listDirectlyFailedPodNames,
   type SchedulableNode,
 } from '../../core/cluster/failures/index.ts'
 import { findLostQuorum } from './headline.ts'
@@ -38,7 +38,7 @@ interface GridContext extends PodGridProps {
   readonly rows: readonly GridRow[]
   readonly pods: readonly Pod[]
   /** The component whose etcd members have lost their quorum in the failure, if any. */
-  readonly componentWithoutQuorum: PlacedComponent | undefined
+  readonly componentWithoutQuorum: SimulatedComponent | undefined
 }
 
 export function PodGrid(props: PodGridProps): React.JSX.Element {
@@ -61,14 +61,14 @@ export function PodGrid(props: PodGridProps): React.JSX.Element {
 /** Builds a column for each node that is shown, and one for all the others. */
 function buildHostColumns(context: GridContext): readonly GridColumn[] {
   const { installation, pods, large } = context
-  const isHostSizeUnknown = installation.assumedCounts.includes('nodes')
-  const hasOnlySingleReplicas = installation.workloads.every(({ count }) => count <= 1)
+  const isHostSizeUnknown = installation.unstatedCountNames.includes('nodes')
+  const hasOnlySingleReplicas = installation.workloads.every(({ replicaCount }) => replicaCount <= 1)
   if (!large && isHostSizeUnknown && hasOnlySingleReplicas)
     return installation.nodes.slice(0, 1).map((node) => buildNodeColumn(node, context))
 
   const shownNodes = chooseShownNodes(installation, pods)
   const nodeColumns = shownNodes.map((node) => buildNodeColumn(node, context))
-  const hiddenNodeCount = installation.nodeCount - shownNodes.length
+  const hiddenNodeCount = installation.totalNodeCount - shownNodes.length
   if (hiddenNodeCount <= 0) return nodeColumns
   const podsOnHiddenNodes = pods.filter(({ node }) => node && !shownNodes.includes(node))
   const cells = buildCells(podsOnHiddenNodes, context)
@@ -125,7 +125,7 @@ function buildCells(
 ): readonly GridCell[] {
   const { installation, failure, volumeSizes, crowdedPodNames = [], large } = context
   return context.rows.map(({ component }): GridCell => {
-    const pods = columnPods.filter(({ workload }) => workload.part === component)
+    const pods = columnPods.filter(({ workload }) => workload.component === component)
     const podCount = pods.length
     const volumeSize = volumeSizes[pods[0]?.workload.name ?? '']
     if (!failure)
@@ -133,7 +133,7 @@ function buildCells(
 
     // A pod fails by itself if it restarts or loses its volume. A failed node is marked as a whole column
     // instead.
-    const hasPodFailed = hasAnyPod(pods, listDirectlyFailedPods(failure))
+    const hasPodFailed = hasAnyPod(pods, listDirectlyFailedPodNames(failure))
     const runsWithoutQuorum = !hasNodeFailed && component === context.componentWithoutQuorum
     const showsRecovery = large && (hasNodeFailed || hasPodFailed)
     return {
@@ -158,7 +158,7 @@ const externalStoreComponents: Partial<Record<PlannedInstallation['store'], Grid
 }
 
 function buildRows({ store, workloads }: PlannedInstallation): readonly GridRow[] {
-  const hasEtcdPods = workloads.some(({ part }) => part === 'etcd')
+  const hasEtcdPods = workloads.some(({ component }) => component === 'etcd')
   const storeComponent = hasEtcdPods ? 'etcd' : externalStoreComponents[store]
   if (storeComponent)
     return [{ component: 'controlPlane' }, { component: storeComponent }, { component: 'coredns' }]
@@ -170,13 +170,13 @@ const minShownNodes = 3
 
 /** Returns all nodes if they fit. Otherwise it prefers those with pods, and leaves a column for the rest. */
 function chooseShownNodes(
-  { nodes, nodeCount, store }: PlannedInstallation,
+  { nodes, totalNodeCount, store }: PlannedInstallation,
   pods: readonly Pod[],
 ): readonly SchedulableNode[] {
   const pendingColumnCount = pods.some(({ node }) => node === null) ? 1 : 0
   const storeColumnCount = store in externalStoreComponents ? 1 : 0
   const freeColumnCount = maxGridColumns - pendingColumnCount - storeColumnCount
-  if (nodeCount <= freeColumnCount) return nodes
+  if (totalNodeCount <= freeColumnCount) return nodes
   const usedNodes = new Set(pods.map(({ node }) => node).filter((node) => node !== null))
   const shownCount = Math.min(freeColumnCount - 1, Math.max(usedNodes.size, minShownNodes))
   const usedNodesFirst = nodes.toSorted((a, b) => Number(usedNodes.has(b)) - Number(usedNodes.has(a)))

@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useRef } from 'react'
 import {
   describeFailureEffects,
-  withWorstPlacement,
+  switchToWorstPlacement,
   type Failure,
   type FailureRow,
   buildFailureTable,
@@ -20,7 +20,7 @@ import { CopyButton } from '../../ui/CopyButton.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
-import { useNarrowScreen } from '../base/state/output-view.ts'
+import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import { useWhatIfState } from '../base/state/what-if.ts'
@@ -51,7 +51,7 @@ export default function WhatIf(): React.JSX.Element {
     if (!probableInstallation || !canSimulate) return null
     // The pods of a running virtual cluster already have their nodes, so the worst case would usually be
     // wrong.
-    return hasRealFailure ? probableInstallation : withWorstPlacement(probableInstallation)
+    return hasRealFailure ? probableInstallation : switchToWorstPlacement(probableInstallation)
   }, [probableInstallation, canSimulate, hasRealFailure])
   const rows = useMemo(() => (installation ? buildFailureTable(installation) : []), [installation])
   // One row of the table may cover several failures.
@@ -118,7 +118,7 @@ interface SimulationProps extends ScenarioProps, TableProps {}
 
 function Simulation({ installation, failure, onFailure, ...table }: SimulationProps): React.JSX.Element {
   const volumeSizes = formatDiskSizes(useWizard(selectFootprint))
-  const isNarrow = useNarrowScreen()
+  const isNarrow = useIsNarrowScreen()
   const topRef = useRef<HTMLDivElement>(null)
   /** On phones, the answer is far above the table. */
   const selectFailure = (next: Failure | null): void => {
@@ -157,11 +157,11 @@ interface ScenarioProps {
 
 /** A switch for each zone, unless the zones are single nodes. */
 function ZoneSwitches({
-  installation: { nodes, zones, nodeCount },
+  installation: { nodes, zones, totalNodeCount },
   failure,
   onFailure,
 }: ScenarioProps & Pick<TableProps, 'onFailure'>): React.JSX.Element | null {
-  const isEachZoneOneNode = zones.length === nodeCount
+  const isEachZoneOneNode = zones.length === totalNodeCount
   if (zones.length < 2 || isEachZoneOneNode) return null
   const failedNodeNames = failure ? listFailedNodes(failure) : []
   return (
@@ -193,7 +193,9 @@ function SchedulingAdvice(): React.JSX.Element | null {
   const unprotectedDomain = installation && findDomainWithoutSpreadRule(installation)
   if (!unprotectedDomain) return null
   const { workloads, nodes } = installation
-  const hasZoneRule = workloads.some(({ rules }) => rules.some((rule) => rule.isStrict && rule.by === 'zone'))
+  const hasZoneRule = workloads.some(({ placementRules }) =>
+    placementRules.some((rule) => rule.isRequired && rule.domainKind === 'zone'),
+  )
   const describeReason = (): string => {
     if (workloads.some((workload) => isBlockedByTaintedNodes(workload, nodes))) return messages.taintedNodes()
     return unprotectedDomain === 'zone' && hasZoneRule
@@ -298,7 +300,7 @@ function RecoverySteps({
               {command && (
                 <span className={styles['command']}>
                   <code>{command}</code>
-                  <CopyButton text={() => command} what={command} />
+                  <CopyButton getText={() => command} contentName={command} />
                 </span>
               )}
             </li>

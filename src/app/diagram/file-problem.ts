@@ -1,8 +1,8 @@
 import { useEffect, useState } from 'react'
 import {
   type Finding,
-  get,
-  filterListedFindings,
+  getAtPath,
+  listActionableFindings,
   createYamlLocator,
   type Path,
   readValues,
@@ -33,10 +33,10 @@ export interface FileProblem {
  */
 function findFirstValuesError({ view }: WizardState): Finding | undefined {
   // For a running cluster (`changes`), only errors with which Helm rejects the values are reported.
-  if (view.changes && view.rejections.length === 0) return undefined
-  return filterListedFindings(view).find(
-    ({ severity, team, paths }) =>
-      severity === 'error' && team === undefined && !paths.some((path) => isShownByDiagram(path, view)),
+  if (view.runningChanges && view.helmRejections.length === 0) return undefined
+  return listActionableFindings(view).find(
+    ({ severity, teamName, paths }) =>
+      severity === 'error' && teamName === undefined && !paths.some((path) => isShownByDiagram(path, view)),
   )
 }
 
@@ -46,15 +46,15 @@ const schedulingKeyPattern = /^(replicas|affinity|topologySpreadConstraints|node
  * Whether the drawing itself shows the fault of a setting: pods without a node (a `shortage` of nodes), or a
  * component without pods.
  */
-function isShownByDiagram(path: Path, { effective, shortage }: WizardState['view']): boolean {
-  if (shortage) return path.some((key) => schedulingKeyPattern.test(key))
-  return path.at(-1) === 'replicas' && get(effective, path) === 0
+function isShownByDiagram(path: Path, { effective, nodeShortage }: WizardState['view']): boolean {
+  if (nodeShortage) return path.some((key) => schedulingKeyPattern.test(key))
+  return path.at(-1) === 'replicas' && getAtPath(effective, path) === 0
 }
 
 /** Whether the text cannot be read, or has values that are rejected or will not start. */
 export const isValuesFileFaulty = (state: WizardState): boolean =>
   state.config.invalidText !== null ||
-  state.view.rejections.length > 0 ||
+  state.view.helmRejections.length > 0 ||
   findFirstValuesError(state) !== undefined
 
 /**

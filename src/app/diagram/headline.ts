@@ -4,10 +4,10 @@ import {
   listFailedNodes,
   predictFailureOutcome,
   placePods,
-  type PlacedComponent,
+  type SimulatedComponent,
   type PlannedInstallation,
   countPodsNeededForApi,
-  type WorstCase,
+  type WorstCaseVerdict,
 } from '../../core/cluster/failures/index.ts'
 import type { Readiness } from '../../core/index.ts'
 import { describeFailedNodes } from './installation.ts'
@@ -29,7 +29,7 @@ export const isUnableToRun = ({ state }: Readiness): boolean =>
  * The headline says what is down, or why the virtual cluster would not run, or else what happens if a node
  * fails. A risk whose warning is muted gets no colour.
  */
-export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCase): PictureHeadline {
+export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCaseVerdict): PictureHeadline {
   if (worstCase.tone === 'error' && readiness.state !== 'refused') return worstCase
   if (isUnableToRun(readiness)) return readiness
   return worstCase.tone === 'warning' && readiness.state !== 'warnings'
@@ -38,7 +38,7 @@ export function chooseDiagramHeadline(readiness: Readiness, worstCase: WorstCase
 }
 
 interface LostQuorum {
-  readonly part: PlacedComponent
+  readonly part: SimulatedComponent
   readonly runningMembers: number
   readonly totalMembers: number
   readonly neededMembers: number
@@ -49,14 +49,14 @@ export function findLostQuorum(
   { nodes, workloads }: PlannedInstallation,
   failure: Failure,
 ): LostQuorum | null {
-  const store = workloads.find(({ holdsData, count }) => holdsData && count > 1)
+  const store = workloads.find(({ storesClusterData, replicaCount }) => storesClusterData && replicaCount > 1)
   if (!store || !('nodes' in failure)) return null
   const runningMembers = placePods(nodes, workloads).filter(
     ({ workload, node }) => workload === store && node && !listFailedNodes(failure).includes(node.name),
   ).length
   const neededMembers = countPodsNeededForApi(store)
   return runningMembers < neededMembers
-    ? { part: store.part, runningMembers, totalMembers: store.count, neededMembers }
+    ? { part: store.component, runningMembers, totalMembers: store.replicaCount, neededMembers }
     : null
 }
 

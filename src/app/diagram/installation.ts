@@ -4,18 +4,18 @@ import {
   listFailedNodes,
   predictFailureOutcome,
   type PlannedInstallation,
-  listDirectlyFailedPods,
+  listDirectlyFailedPodNames,
 } from '../../core/cluster/failures/index.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { navigate, useView } from '../base/routing/route.ts'
-import { memoSelector, useDeferredSelector } from '../base/state/store.ts'
+import { createDeepEqualSelector, useDeferredSelector } from '../base/state/store.ts'
 import { whatIfAddress, useWhatIfState } from '../base/state/what-if.ts'
 import { isNumberedNode, messages } from './messages.ts'
 
 // Hooks and helpers that the diagram and the "What if" page (the full view) share. An "installation" is the
 // planned pods together with the nodes of the host cluster.
 
-const selectInstallation = memoSelector(({ config, view }) => modelInstallation(config, view))
+const selectInstallation = createDeepEqualSelector(({ config, view }) => modelInstallation(config, view))
 
 /** The planned pods on the host cluster; null while templates are loading and if Helm rejects the values. */
 export const useInstallation = (): PlannedInstallation | null => useDeferredSelector(selectInstallation)
@@ -50,12 +50,12 @@ export function useFailure(
 
 function isFailurePossible(failure: Failure, { nodes, workloads }: PlannedInstallation): boolean {
   const hasPod = (pod: string): boolean =>
-    workloads.some(({ name, count }) =>
-      Array.from({ length: count }, (_, index) => `${name}-${index}`).includes(pod),
+    workloads.some(({ name, replicaCount }) =>
+      Array.from({ length: replicaCount }, (_, index) => `${name}-${index}`).includes(pod),
     )
   return (
     listFailedNodes(failure).every((name) => nodes.some((node) => node.name === name)) &&
-    listDirectlyFailedPods(failure).every(hasPod)
+    listDirectlyFailedPodNames(failure).every(hasPod)
   )
 }
 

@@ -1,11 +1,13 @@
 import { computeFootprint, type Footprint } from '../../core/index.ts'
-import { memoSelector } from '../base/state/store.ts'
+import { createDeepEqualSelector } from '../base/state/store.ts'
 import { formatShortBytes } from './figures.ts'
 
 // Reads the sizes of the volumes that the diagram shows. They are part of the "footprint": the resources that
 // a virtual cluster needs from the host cluster.
 
-export const selectFootprint = memoSelector(({ view }) => computeFootprint(view.manifests, view.effective))
+export const selectFootprint = createDeepEqualSelector(({ view }) =>
+  computeFootprint(view.manifests, view.effective),
+)
 
 /** Returns the volume size per pod, by workload name. */
 export const formatDiskSizes = ({ workloads }: Footprint): Readonly<Record<string, string>> =>

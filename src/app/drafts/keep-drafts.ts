@@ -18,7 +18,7 @@ import { saveTabState } from '../base/state/tab-state.ts'
 import { createUniqueId } from '../base/components/unique-id.ts'
 import { saveAfterEdits } from './keep-saving.ts'
 import type { Config } from '../../core/config.ts'
-import { yieldToMain } from '../base/loading/scheduling.ts'
+import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // Saves the user's work automatically as a draft in local storage. Each browser tab has its own draft, and
 // uses a Web Lock to notice that it was duplicated.
@@ -57,8 +57,8 @@ export function startSavingDrafts(id: string, isNewerThanDraft: boolean, signal:
   // Null until the code that writes drafts has loaded.
   let save: ((id: string, config: Config) => DraftResult) | null = null
   // Wait until the page is ready, but not after the first change: the user may leave right after it.
-  void waitForState(({ ready, config }) => ready || config !== savedConfig)
-    .then(yieldToMain)
+  void waitForState(({ areRulesLoaded, config }) => areRulesLoaded || config !== savedConfig)
+    .then(yieldToEventLoop)
     .then(() => import('../base/state/drafts.ts'))
     .then(({ saveDraft }) => {
       save = saveDraft

@@ -1,5 +1,5 @@
 import { useEffect, useId, useRef, useState } from 'react'
-import { equals, formatPath } from '../../core/index.ts'
+import { isSameJson, formatPath } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
@@ -101,7 +101,7 @@ const SecretLocations = ({ inValues, isInText, redacted }: Delivery['found']): R
     ))}
     {inValues.length > maxListedItems && <li>{messages.morePlaces(inValues.length - maxListedItems)}</li>}
     {redacted.notSecret
-      ?.filter(({ path }) => !inValues.some((secret) => equals(secret.path, path)))
+      ?.filter(({ path }) => !inValues.some((secret) => isSameJson(secret.path, path)))
       .map(({ path }) => (
         <li key={formatPath(path)}>
           <code>{formatPath(path)}</code> <NotASecret path={path} />

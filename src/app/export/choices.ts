@@ -1,5 +1,5 @@
 import { create } from 'zustand'
-import { resolveDeploymentMode, resolveInstaller, isToolId } from '../../core/index.ts'
+import { resolveDeploymentMode, resolveInstaller, isInstallerId } from '../../core/index.ts'
 import {
   type Shell,
   type OperatingSystem,
@@ -8,7 +8,7 @@ import {
 } from '../../core/exchange/installers/index.ts'
 import { readLocalStorage, writeLocalStorage as writeToStorage } from '../base/state/storage.ts'
 import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
-import { exportOptionsKey } from '../base/state/initial-config.ts'
+import { exportOptionsStorageKey } from '../base/state/initial-config.ts'
 
 // Holds the export options, such as the target tool and the shell, and saves them in the browser.
 
@@ -23,7 +23,7 @@ interface ExportChoices {
 }
 
 /**
- * The options as stored. `target` is spelled as `toStoredTargetId` returns it, and is null until the user
+ * The options as stored. `target` is spelled as `toLegacyInstallerId` returns it, and is null until the user
  * chooses one.
  */
 type StoredChoices = Omit<ExportChoices, 'target'> & { readonly target: string | null }
@@ -53,7 +53,7 @@ interface StoredEntry {
 function readChoices(): StoredChoices {
   const defaults = buildDefaultChoices()
   try {
-    const { state } = JSON.parse(readLocalStorage(exportOptionsKey) ?? '{}') as Partial<StoredEntry>
+    const { state } = JSON.parse(readLocalStorage(exportOptionsStorageKey) ?? '{}') as Partial<StoredEntry>
     const { target, shell, isLinked, ociChart } = { ...defaults, ...state }
     return {
       target: typeof target === 'string' ? target : null,
@@ -71,7 +71,7 @@ const store = create<StoredChoices>()(readChoices)
 
 export function setExportChoices(change: Partial<StoredChoices>): void {
   store.setState(change)
-  writeToStorage(exportOptionsKey, JSON.stringify({ state: store.getState() } satisfies StoredEntry))
+  writeToStorage(exportOptionsStorageKey, JSON.stringify({ state: store.getState() } satisfies StoredEntry))
 }
 
 /**
@@ -85,7 +85,7 @@ function resolveTarget(state: WizardState, storedTarget: string | null): TargetI
   const { previous, tool } = config.cluster
   const isToolUndecided = previous === null && tool === undefined && resolveDeploymentMode(config) === null
   const targetWithoutTool = isToolUndecided
-    ? targetIds.find((id) => id === storedTarget && !isToolId(id))
+    ? targetIds.find((id) => id === storedTarget && !isInstallerId(id))
     : undefined
   return targetWithoutTool ?? resolveInstaller(config).tool
 }

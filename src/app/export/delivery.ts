@@ -1,11 +1,11 @@
 import { create } from 'zustand'
 import { shallow } from 'zustand/shallow'
-import { defaultConfig, encodeAddress, memoizePerObject } from '../../core/index.ts'
+import { defaultConfig, encodeAddressBarFragment, memoizePerObject } from '../../core/index.ts'
 import { deliver, type Delivery } from '../../wizard/delivery/deliver.ts'
 import type { BoundChart, DeliveryRequest, DeliveryKind } from '../../wizard/delivery/request.ts'
 import type { SecretChoice } from '../../wizard/delivery/secrets.ts'
-import { tryAction } from '../base/state/dispatch.ts'
-import { getShownClusterState } from '../base/state/shown-cluster.ts'
+import { computeConfigAfterAction } from '../base/state/dispatch.ts'
+import { getShownMemberState } from '../base/state/shown-cluster.ts'
 import { getWizardState, useWizard, deriveConfigView } from '../base/state/store.ts'
 import { getExportChoices, useExportChoices } from './choices.ts'
 import type { Config } from '../../core/config.ts'
@@ -27,14 +27,14 @@ export const chooseSecrets = ({ question }: Delivery, choice: SecretChoice): voi
  * ones.
  */
 const buildEmbeddedLink = memoizePerObject((config: Config): string | null => {
-  const fragment = encodeAddress(config, defaultConfig)
+  const fragment = encodeAddressBarFragment(config, defaultConfig)
   return fragment !== null ? `${location.origin}${location.pathname}#${fragment}` : null
 })
 
 /** Lets the export code derive and edit configs with the chart that the page has loaded. */
 const boundChart: BoundChart = {
   derive: deriveConfigView,
-  perform: (config, action) => tryAction(action, config),
+  perform: (config, action) => computeConfigAfterAction(action, config),
 }
 
 export interface PageDelivery extends Delivery {
@@ -49,7 +49,7 @@ export function getCurrentDelivery(parcel: DeliveryKind): PageDelivery {
   // shows.
   const coversFleet = parcel === 'tool' || parcel === 'everything'
   const defaultFleetView = parcel === 'text' ? 'shared-values' : 'first-member'
-  const { config, catalog, view } = coversFleet ? getWizardState() : getShownClusterState(defaultFleetView)
+  const { config, catalog, view } = coversFleet ? getWizardState() : getShownMemberState(defaultFleetView)
   const { isLinked, ...options } = getExportChoices()
   const link = isLinked ? buildEmbeddedLink(getWizardState().config) : null
   const request = { ...options, config, catalog, view, parcel, link, answers: useSecretAnswers.getState() }

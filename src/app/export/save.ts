@@ -10,7 +10,7 @@ import { getWizardState, waitUntilReady } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
 import { chooseSecrets, getCurrentDelivery } from './delivery.ts'
 import { saveZip } from './save-zip.ts'
-import { toStoredTargetId } from '../base/state/initial-config.ts'
+import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
 // Handles the download buttons. A "parcel" names what to download: the values text, the manifests, the files
 // for the tool, or everything.
@@ -55,7 +55,7 @@ function buildBaseName(request: DeliveryRequest): string {
   const { config, parcel, target } = request
   if ((parcel === 'tool' || parcel === 'everything') && getActiveFleet(config.cluster)) return 'vclusters'
   const suffixes = {
-    tool: `-${toStoredTargetId(target)}`,
+    tool: `-${toLegacyInstallerId(target)}`,
     text: '-values',
     manifests: '-manifests',
     everything: '',

@@ -9,7 +9,7 @@ import { TextInput } from '../../ui/Field.tsx'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState } from '../base/state/store.ts'
-import { getToday } from '../base/state/version-advice.ts'
+import { getTodayIsoDate } from '../base/state/version-advice.ts'
 import { enableAcceptComments } from '../base/state/take-team.ts'
 import { acceptMessages as messages } from './messages.ts'
 import styles from './AcceptDialog.module.css'
@@ -56,7 +56,7 @@ export default function AcceptDialog({ finding, onClose }: AcceptDialogProps): R
         <label htmlFor={id}>{messages.reason()}</label>
         <TextInput id={id} maxLength={maxReasonLength} {...register('reason')} />
         <label htmlFor={`${id}-until`}>{messages.until()}</label>
-        <TextInput id={`${id}-until`} type="date" min={getToday()} {...register('until')} />
+        <TextInput id={`${id}-until`} type="date" min={getTodayIsoDate()} {...register('until')} />
       </form>
     </Dialog>
   )

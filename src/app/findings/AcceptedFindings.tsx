@@ -1,4 +1,4 @@
-import { type Finding, doesRuleIdMatchFinding, setNodeCount, type View } from '../../core/index.ts'
+import { type Finding, doesRuleIdMatchFinding, setNodeCount, type DerivedView } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
@@ -7,7 +7,7 @@ import { describeShortageRisk, describeWaitingPods } from '../base/text/shortage
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './Findings.module.css'
 import { acceptMessages as words } from './messages.ts'
-import type { Mutes } from '../../core/config.ts'
+import type { MuteReasonsByRuleId } from '../../core/config.ts'
 
 // Lists the findings that the user or their team decided to keep, each with its reason and a button that
 // reports it again.
@@ -34,7 +34,10 @@ const removeComment = (line: number): void =>
   )
 
 /** Rules muted by older drafts and links. */
-const listMutedEntries = (mutes: Mutes, mutedFindings: readonly Finding[]): readonly AcceptedEntry[] =>
+const listMutedEntries = (
+  mutes: MuteReasonsByRuleId,
+  mutedFindings: readonly Finding[],
+): readonly AcceptedEntry[] =>
   Object.entries(mutes).map(([rule, reason]) => {
     const findings = mutedFindings.filter((finding) => doesRuleIdMatchFinding(rule, finding))
     const messages = findings.map(({ message }) => message)
@@ -45,7 +48,7 @@ const listMutedEntries = (mutes: Mutes, mutedFindings: readonly Finding[]): read
  * `line` is the line of the accepting comment in the values file; null if the team's file accepts the
  * finding.
  */
-const listAcceptedEntries = (accepted: View['accepted']): readonly AcceptedEntry[] =>
+const listAcceptedEntries = (accepted: DerivedView['acceptedFindings']): readonly AcceptedEntry[] =>
   accepted.map(({ finding, reason, until, line }) => ({
     title: finding.title,
     reason,
@@ -55,7 +58,7 @@ const listAcceptedEntries = (accepted: View['accepted']): readonly AcceptedEntry
   }))
 
 /** The decision to start with fewer nodes than all pods need. */
-const listNodeShortageEntries = (shortage: View['shortage']): readonly AcceptedEntry[] =>
+const listNodeShortageEntries = (shortage: DerivedView['nodeShortage']): readonly AcceptedEntry[] =>
   shortage?.isAccepted
     ? [
         {
@@ -71,9 +74,9 @@ const listNodeShortageEntries = (shortage: View['shortage']): readonly AcceptedE
 
 export function AcceptedFindings(): React.JSX.Element | null {
   const mutes = useWizard((state) => state.config.mutes)
-  const muted = useWizard((state) => state.view.muted)
-  const accepted = useWizard((state) => state.view.accepted)
-  const shortage = useWizard((state) => state.view.shortage)
+  const muted = useWizard((state) => state.view.mutedFindings)
+  const accepted = useWizard((state) => state.view.acceptedFindings)
+  const shortage = useWizard((state) => state.view.nodeShortage)
   const entries = [
     ...listNodeShortageEntries(shortage),
     ...listAcceptedEntries(accepted),

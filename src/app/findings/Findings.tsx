@@ -5,7 +5,7 @@ import { Button } from '../../ui/Button.tsx'
 import { Group } from '../../ui/Group.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { steps } from '../../wizard/steps/index.ts'
-import { findFirstFieldPlace } from '../../wizard/steps/pages.ts'
+import { findFirstFormLocation } from '../../wizard/steps/pages.ts'
 import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
 import { FixDialog } from '../base/components/FixDialog.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
@@ -14,34 +14,34 @@ import { openFactInput } from '../base/routing/open-fact.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
 import { locateFinding, revealLine } from '../base/routing/place-finding.ts'
-import { filterListedFindings, useReadiness } from '../base/state/readiness.ts'
+import { listActionableFindings, useReadiness } from '../base/state/readiness.ts'
 import { navigate } from '../base/routing/route.ts'
 import { findStepForFinding } from '../base/routing/step-of-finding.ts'
-import { dispatch, tryAction } from '../base/state/dispatch.ts'
+import { dispatch, computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard, deriveConfigView } from '../base/state/store.ts'
 import { useTeamFile } from '../base/state/team.ts'
 import { AcceptedFindings } from './AcceptedFindings.tsx'
 import styles from './Findings.module.css'
 import { combineSafeFixes } from './fix-several.ts'
 import { acceptMessages, panelMessages as messages } from './messages.ts'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // The Findings page. It lists all violated rules with their fixes, most severe first.
 
-const AcceptDialog = lazyWithPreload(() => import('./AcceptDialog.tsx'), { fallback: null })
+const AcceptDialog = createLazyComponent(() => import('./AcceptDialog.tsx'), { fallback: null })
 
 export default function Findings(): React.JSX.Element {
   const view = useWizard((state) => state.view)
   const chart = useWizard((state) => state.config.chart)
   const teamResult = useTeamFile()?.read
-  const { state, tone, title, warnings: warningCount } = useReadiness()
+  const { state, tone, title, warningCount } = useReadiness()
   const locate = useMemo(() => createYamlLocator(view.valuesYaml), [view.valuesYaml])
   const heading = useRef<HTMLHeadingElement>(null)
   useEffect(() => {
     document.title = messages.pageTitle()
     heading.current?.focus()
   }, [])
-  const findings = filterListedFindings(view)
+  const findings = listActionableFindings(view)
   const [errors, warnings, notes] = severities.map((severity) => {
     const rows = findings.filter((finding) => finding.severity === severity)
     return (
@@ -62,10 +62,11 @@ export default function Findings(): React.JSX.Element {
   })
   // The overall status is left out if it would only repeat the heading of a group below.
   const isStatusRedundant =
-    (state === 'unfilled' && !view.changes?.isUnknown) || title === messages.warning(warningCount)
+    (state === 'unfilled' && !view.runningChanges?.hasMissingValues) ||
+    title === messages.warning(warningCount)
   const teamRuleCount = teamResult?.ok ? (teamResult.team.rules?.length ?? 0) : 0
   // `answers` are the results of checking what the values need from the host cluster.
-  const hasHostChecks = view.answers.length > 0
+  const hasHostChecks = view.hostCheckResults.length > 0
   return (
     <div className={styles['page']}>
       <div className={styles['head']}>
@@ -107,14 +108,14 @@ function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
   const [isAccepting, setAccepting] = useState(false)
   const isReadable = useWizard((state) => state.config.invalidText === null)
   const hasField =
-    finding.paths.length === 0 || finding.paths.some((path) => findFirstFieldPlace(path) !== null)
+    finding.paths.length === 0 || finding.paths.some((path) => findFirstFormLocation(path) !== null)
   const step = steps.find(({ id }) => hasField && id === findStepForFinding(finding, getWizardState()))
   const isRunning = useWizard((state) => state.config.cluster.previous !== null)
   const runningStepTitle = step && isRunning ? messages.stepsOfRunning[step.id]?.() : undefined
   const stepTitle = step && (runningStepTitle ?? translate(step.title))
   // Accepting writes a comment at the setting, which needs a readable file. Binding findings cannot be
   // accepted, nor can those about a line (`place`) instead of a setting.
-  const canBeAccepted = isReadable && !finding.isBinding && !finding.place
+  const canBeAccepted = isReadable && !finding.isEnforcedByTeam && !finding.filePosition
   const links = [
     {
       title: messages.goTo(stepTitle ?? messages.allSettings()),
@@ -133,14 +134,15 @@ function FindingRow({ finding, line }: FindingRowProps): React.JSX.Element {
 
 /** Opens the field of a finding, in its step or under "All settings", and focuses it. */
 function openFindingField(finding: Finding): void {
-  const path = finding.paths.find((candidate) => findFirstFieldPlace(candidate) !== null) ?? finding.paths[0]
+  const path =
+    finding.paths.find((candidate) => findFirstFormLocation(candidate) !== null) ?? finding.paths[0]
   if (path) openField(path)
   else if (!openFactInput(finding)) navigate(findStepForFinding(finding, getWizardState()))
 }
 
 /** Lists the required values that only the user can supply. */
 function ValuesToFillIn(): React.JSX.Element | null {
-  const values = useWizard((state) => state.view.openValues)
+  const values = useWizard((state) => state.view.valuesToFill)
   if (values.length === 0) return null
   return (
     <Group title={messages.toFill(values.length)}>
@@ -167,7 +169,7 @@ function FixSeveralButton(): React.JSX.Element | null {
   const combinedFix = useMemo(
     () =>
       combineSafeFixes(getWizardState().config, view, deriveConfigView, (config, patch) =>
-        tryAction({ type: 'fix', patch }, config),
+        computeConfigAfterAction({ type: 'fix', patch }, config),
       ),
     [view],
   )

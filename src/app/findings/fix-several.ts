@@ -1,11 +1,16 @@
-import { type Finding, applyAllSafeFixes, filterListedFindings, type View } from '../../core/index.ts'
-import type { Patch, Config } from '../../core/config.ts'
+import {
+  type Finding,
+  applyAllSafeFixes,
+  listActionableFindings,
+  type DerivedView,
+} from '../../core/index.ts'
+import type { ConfigPatch, Config } from '../../core/config.ts'
 
 // Combines the safe fixes of several findings into one patch, for the button "Fix 3 of 5" on the Findings
 // page.
 
 interface SeveralFixes {
-  readonly patch: Patch
+  readonly patch: ConfigPatch
   /** How many errors and warnings it removes, and how many there are. */
   readonly fixedCount: number
   readonly totalCount: number
@@ -13,8 +18,8 @@ interface SeveralFixes {
   readonly titles: readonly string[]
 }
 
-const listProblems = (view: View): readonly Finding[] =>
-  filterListedFindings(view).filter(({ severity }) => severity !== 'info')
+const listProblems = (view: DerivedView): readonly Finding[] =>
+  listActionableFindings(view).filter(({ severity }) => severity !== 'info')
 
 const buildProblemKey = ({ rule, paths }: Finding): string => JSON.stringify([rule, paths])
 
@@ -27,9 +32,9 @@ const toError = (finding: Finding): Finding => ({ ...finding, severity: 'error' 
  */
 export function combineSafeFixes(
   initialConfig: Config,
-  view: View,
-  deriveView: (config: Config) => View,
-  applyFix?: (config: Config, patch: Patch) => Config,
+  view: DerivedView,
+  deriveView: (config: Config) => DerivedView,
+  applyFix?: (config: Config, patch: ConfigPatch) => Config,
 ): SeveralFixes | null {
   const problems = listProblems(view)
   if (problems.length < 2) return null

@@ -8,20 +8,20 @@ import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { accessMethods, accessQuestion, type AccessMethod } from '../../wizard/steps/access/methods.ts'
 import { hasQuota } from '../../wizard/steps/isolation/policies.ts'
-import type { FieldGroup, TextEntry } from '../../wizard/form/step.ts'
+import type { FieldGroup, MultiSettingTextInput } from '../../wizard/form/step.ts'
 import {
   addressInput,
   fixedIpInput,
   gatewayInput,
   sourceRangesInput,
 } from '../../wizard/steps/access/set-up.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
 import { buildInputProps } from '../base/components/LabelledInput.tsx'
 import { findTextField, type TextFieldName } from '../base/form/text-fields.ts'
 import { useTextField } from '../base/form/use-field.ts'
-import { dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
-import { markFieldInUse } from '../base/state/field-in-use.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { setLastFocusedField } from '../base/state/field-in-use.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 import { Entries } from './Entries.tsx'
 import { FieldFindings } from './FieldFindings.tsx'
@@ -56,7 +56,7 @@ const messages = {
 const customFieldPattern = /\.(?:server|host|parentRefs|loadBalancerSourceRanges|loadBalancerIP)$/
 
 const chooseMethod = (id: string): void => {
-  markFieldInUse(accessQuestion.paths[0]?.split('.') ?? null, accessQuestion.choice)
+  setLastFocusedField(accessQuestion.paths[0]?.split('.') ?? null, accessQuestion.questionId)
   dispatchAnswer(accessQuestion, id)
 }
 
@@ -66,14 +66,14 @@ const chooseMethod = (id: string): void => {
  */
 export function AccessMethods({ group }: { readonly group: FieldGroup }): React.JSX.Element {
   const chosenId = useWizard((state) => accessQuestion.read(state))
-  const pendingId = usePendingAnswer(accessQuestion)
-  const offeredIds = useDeepSelector((state) => accessQuestion.answers(state).map(({ value }) => value))
+  const pendingId = useQueuedAnswer(accessQuestion)
+  const offeredIds = useDeepEqualSelector((state) => accessQuestion.answers(state).map(({ value }) => value))
   const methods = accessMethods.filter(({ id }) => offeredIds.includes(id))
   const method = methods.find(({ id }) => id === chosenId)
   return (
     <RadioRows
       label={messages.label()}
-      anchor={accessQuestion.choice}
+      anchor={accessQuestion.questionId}
       rows={[
         { id: 'host', title: messages.internal(), help: messages.internalHelp() },
         ...methods.map(({ id, title, help }) => ({ id, title: title(), help: help() })),
@@ -81,7 +81,7 @@ export function AccessMethods({ group }: { readonly group: FieldGroup }): React.
       chosen={pendingId ?? chosenId}
       onChoose={chooseMethod}
     >
-      <ChoiceNote control={accessQuestion.choice} step="access" />
+      <AlsoChangedSettingsNote controlId={accessQuestion.questionId} stepId="access" />
       {method && <MethodFields method={method} group={group} />}
     </RadioRows>
   )
@@ -99,13 +99,13 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
   const genericEntries = useMemo(
     () =>
       (group.rows ?? [])
-        .flatMap(({ more = [] }) => more)
+        .flatMap(({ followUpEntries = [] }) => followUpEntries)
         .filter((entry) => 'path' in entry && !customFieldPattern.test(entry.path)),
     [group],
   )
   return (
     <>
-      <FieldFindings anchors={[accessQuestion.choice]} />
+      <FieldFindings anchors={[accessQuestion.questionId]} />
       <Panel>
         {method.id === 'load-balancer' && <LoadBalancerScheme />}
         <ConditionalTextField
@@ -127,15 +127,15 @@ function MethodFields({ method, group }: MethodFieldsProps): React.JSX.Element {
 }
 
 interface TextEntryFieldProps {
-  readonly entry: TextEntry
+  readonly entry: MultiSettingTextInput
   readonly name: TextFieldName
   readonly help: (value: string) => string
   readonly below?: React.ReactNode
 }
 
 /**
- * The field for a `TextEntry`, such as the address of the API. Hidden while the entry's condition does not
- * hold.
+ * The field for a `MultiSettingTextInput`, such as the address of the API. Hidden while the entry's condition
+ * does not hold.
  */
 function ConditionalTextField(props: TextEntryFieldProps): React.ReactNode {
   const isShown = useWizard(({ config, view }) => props.entry.when?.(config, view) !== false)
@@ -148,7 +148,7 @@ function TextEntryField({ entry, name: id, help, below }: TextEntryFieldProps): 
   const value = useWizard(entry.read) ?? ''
   // `openValues` are the required values that the user has yet to fill in.
   const isRequired = useWizard(({ view }) =>
-    view.openValues.some((openValue) => openValue.path.join('.') === path),
+    view.valuesToFill.some((openValue) => openValue.path.join('.') === path),
   )
   const input = useTextField(findTextField(id))
   const { content, error } = input

@@ -3,10 +3,10 @@ import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { getEntryAnchor } from '../../wizard/steps/pages.ts'
+import { getEntryElementId } from '../../wizard/steps/pages.ts'
 import type { FieldGroup } from '../../wizard/form/step.ts'
 import { getManualBackupAdvice } from '../../wizard/steps/persistence/backups.ts'
-import { openChapter } from '../base/state/output-view.ts'
+import { openRunbookChapter } from '../base/state/output-view.ts'
 import { useWizard } from '../base/state/store.ts'
 import { HasLicenceTag } from './LicenceTag.tsx'
 import { FieldSetRows } from './Questions.tsx'
@@ -30,14 +30,14 @@ export function Backups({ group }: { readonly group: FieldGroup }): React.JSX.El
       <Panel className={styles['panel']}>
         {group.rows?.map((question) => (
           <HasLicenceTag
-            key={question.entries.map(getEntryAnchor).join(' ')}
+            key={question.entries.map(getEntryElementId).join(' ')}
             value={question.entries.every((entry) => 'path' in entry)}
           >
             <FieldSetRows question={question} />
           </HasLicenceTag>
         ))}
         <LabelledRow title={messages.title()} titleId={id} note={advice} noteId={`${id}-help`}>
-          <Button aria-describedby={`${id} ${id}-help`} onClick={() => openChapter('back-up')}>
+          <Button aria-describedby={`${id} ${id}-help`} onClick={() => openRunbookChapter('back-up')}>
             {messages.open()}
           </Button>
         </LabelledRow>

@@ -1,17 +1,26 @@
 import { useEffect, useId, useRef } from 'react'
-import { type Catalog, candidates, confirmFacts, minors } from '../../core/index.ts'
+import {
+  type Catalog,
+  releaseCandidateMinors,
+  confirmFacts,
+  chartMinorsNewestFirst,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { waitForFirstPaint } from '../base/loading/first-paint.tsx'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
+import { waitForFormChunks } from '../base/loading/first-paint.tsx'
 import { messages as packageMessages, useOfferedCharts } from '../base/loading/offered-charts.ts'
-import { dispatchAnswer, dispatchEdit, usePendingAnswer } from '../base/state/dispatch.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
-import { recommendChart, describeChartSupport, describeUpgradeAdvice } from '../base/state/version-advice.ts'
+import { dispatchAnswer, dispatchEdit, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
+import {
+  recommendChartMinor,
+  describeChartSupport,
+  describeUpgradeAdvice,
+} from '../base/state/version-advice.ts'
 import { FindingCards } from './FieldFindings.tsx'
-import type { PreviousRelease, Config } from '../../core/config.ts'
+import type { RunningReleaseState, Config } from '../../core/config.ts'
 
 // The form rows that select the vCluster version, or open the user's own chart package.
 
@@ -53,24 +62,24 @@ export function OpenChart(): React.JSX.Element {
 /** Title of a minor version. The patch release is known only for the loaded version. */
 function formatVersionTitle(minor: string, loadedCatalog: Catalog, config: Config): string {
   const version = minor === loadedCatalog.minor ? loadedCatalog.chartVersion : minor
-  if (candidates.includes(minor)) return messages.candidate(version)
+  if (releaseCandidateMinors.includes(minor)) return messages.candidate(version)
   return [version, describeChartSupport(minor, config)].filter(Boolean).join(', ')
 }
 
 function VersionToInstall(): React.JSX.Element {
   const id = useId()
-  const pendingChart = usePendingAnswer('chart')
+  const pendingChart = useQueuedAnswer('chart')
   const loadedCatalog = useWizard((state) => state.catalog)
   const config = useWizard((state) => state.config)
   const extraCharts = useOfferedCharts()
-  const recommendedChart = recommendChart(config)
+  const recommendedChart = recommendChartMinor(config)
   const newClusterAdvice = recommendedChart === config.chart ? '' : messages.advised(recommendedChart)
-  const findings = useDeepSelector(({ view }) =>
+  const findings = useDeepEqualSelector(({ view }) =>
     view.findings.filter(({ rule, severity }) => rule === 'version-eol' && severity !== 'info'),
   )
   // Loading the site's charts adds them to `extraCharts`.
   useEffect(() => {
-    void waitForFirstPaint()
+    void waitForFormChunks()
       .then(() => import('../base/loading/packages.ts'))
       .then(({ listSiteCharts }) => listSiteCharts())
   }, [])
@@ -83,7 +92,7 @@ function VersionToInstall(): React.JSX.Element {
       data-finding={findings[0]?.severity}
       below={
         <>
-          <ChoiceNote control="chart" step="distro" />
+          <AlsoChangedSettingsNote controlId="chart" stepId="distro" />
           <FindingCards id={`${id}-findings`} findings={findings} />
         </>
       }
@@ -95,7 +104,7 @@ function VersionToInstall(): React.JSX.Element {
         aria-busy={pendingChart !== null}
         options={[
           ...extraCharts.map(({ id: value, title }) => ({ value, label: title })),
-          ...minors.map((minor) => ({
+          ...chartMinorsNewestFirst.map((minor) => ({
             value: minor,
             label: formatVersionTitle(minor, loadedCatalog, config),
           })),
@@ -108,13 +117,13 @@ function VersionToInstall(): React.JSX.Element {
 }
 
 /** Lets the user state the running version, in case its file does not. */
-function RunningVersion({ previous }: { readonly previous: PreviousRelease }): React.JSX.Element {
+function RunningVersion({ previous }: { readonly previous: RunningReleaseState }): React.JSX.Element {
   const id = useId()
   return (
     <LabelledRow title={messages.runs()} htmlFor={id} note={messages.runsHelp()}>
       <SelectInput
         id={id}
-        options={minors.map((minor) => ({
+        options={chartMinorsNewestFirst.map((minor) => ({
           value: minor,
           label: minor === previous.chart ? (previous.version ?? minor) : minor,
         }))}

@@ -3,7 +3,7 @@ import { useController } from 'react-hook-form'
 import * as z from 'zod/mini'
 import { create } from 'zustand'
 import { t } from '../../i18n/index.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
@@ -16,7 +16,7 @@ import {
 import { LabelledText } from '../base/components/LabelledInput.tsx'
 import { buildValidationRules } from '../base/form/field.ts'
 import { pageForm } from '../base/form/form.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import styles from './CloudIdentity.module.css'
 
 // Helps to give a service account of the virtual cluster a cloud identity. The user enters its name, and gets
@@ -72,12 +72,12 @@ function Binding({ onHost, inside }: BindingProps): React.JSX.Element {
       <LabelledRow title={messages.onHost()} note={messages.inNamespace(onHost.namespace)}>
         <span className={styles['name']}>
           <code>{onHost.name}</code>
-          <CopyButton text={() => onHost.name} what={messages.hostName()} />
+          <CopyButton getText={() => onHost.name} contentName={messages.hostName()} />
         </span>
       </LabelledRow>
       <LabelledRow title={messages.method()} below={steps}>
         {methods.length > 1 && (
-          <Segments
+          <SegmentedControl
             name="cloud-identity-method"
             label={messages.method()}
             options={methods.map(({ title }) => ({ value: title, label: title }))}
@@ -99,7 +99,7 @@ export default function CloudIdentity(): React.JSX.Element {
   })
   const text = field.value as string
   const virtualAccount = parseServiceAccount(text)
-  const hostAccount = useDeepSelector(
+  const hostAccount = useDeepEqualSelector(
     ({ config, view }) =>
       virtualAccount && findHostServiceAccount(virtualAccount, view.effective, config.release),
   )

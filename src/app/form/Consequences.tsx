@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'react'
-import { diffValues, isPackageId, listHostPermissions, type View } from '../../core/index.ts'
+import { diffValues, isPackageId, listHostPermissions, type DerivedView } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { loadAnyChart } from '../base/loading/chart-version.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
@@ -11,18 +11,18 @@ import { runAfterNextFrame } from '../base/loading/scheduling.ts'
 // The note below a setting that is in use. It says what the setting needs from the host cluster, and which
 // RBAC permissions it adds. The permissions are found by rendering the chart again with the setting off.
 
-const rolesKeyCache = new WeakMap<View, string>()
+const rolesKeyCache = new WeakMap<DerivedView, string>()
 
 /**
  * Returns a cache key that changes with the roles or any switch, but not with other input. Returns null while
  * the permissions cannot be computed.
  */
-function buildRolesKey({ config, view, ready }: WizardState): string | null {
+function buildRolesKey({ config, view, areRulesLoaded }: WizardState): string | null {
   // A chart from a package renders in a worker, and answers with earlier manifests until it is done.
-  if (!ready || isPackageId(config.chart) || view.manifests.length === 0) return null
+  if (!areRulesLoaded || isPackageId(config.chart) || view.manifests.length === 0) return null
   let key = rolesKeyCache.get(view)
   if (key === undefined) {
-    const switches = diffValues({}, view.minimal).filter(({ after }) => typeof after === 'boolean')
+    const switches = diffValues({}, view.minimalOverrides).filter(({ after }) => typeof after === 'boolean')
     key = JSON.stringify([config.chart, switches, listHostPermissions(view.manifests)])
     rolesKeyCache.set(view, key)
   }

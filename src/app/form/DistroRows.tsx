@@ -1,12 +1,12 @@
-import { type Catalog, describeField } from '../../core/index.ts'
+import { type Catalog, findChartSetting } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { distros } from '../../wizard/form/conditions.ts'
 import { distributionQuestion, findOlderChartObstacle } from '../../wizard/steps/distro/distribution.ts'
-import { markFieldInUse } from '../base/state/field-in-use.ts'
+import { setLastFocusedField } from '../base/state/field-in-use.ts'
 import { FindingCard, buildFindingKey, FindingNote } from '../base/components/FindingCard.tsx'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
+import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useFieldFindings } from './FieldFindings.tsx'
 import { RadioRows } from './RadioRows.tsx'
@@ -25,14 +25,16 @@ const messages = {
   back: (last: string) => t`Back to ${last}`,
 }
 
-const anchors = [distributionQuestion.choice]
+const anchors = [distributionQuestion.questionId]
 
 /** Returns the last chart that has a distribution, if the current chart lacks it. */
 const findLastSupportingChart = (id: string | null, catalog: Catalog): string | undefined =>
-  distros.find((distro) => distro.id === id && describeField(catalog, distro.path.split('.')) === null)?.to
+  distros.find(
+    (distro) => distro.id === id && findChartSetting(catalog, distro.settingsPath.split('.')) === null,
+  )?.lastChartMinor
 
 function chooseDistro(id: string): void {
-  markFieldInUse(['controlPlane', 'distro', id, 'enabled'], distributionQuestion.choice)
+  setLastFocusedField(['controlPlane', 'distro', id, 'enabled'], distributionQuestion.questionId)
   dispatchAnswer('distro', id)
 }
 
@@ -40,7 +42,7 @@ export function DistroRows(): React.JSX.Element {
   const state = useWizard((wizardState) => wizardState)
   const { config, catalog } = state
   const chosenId = distributionQuestion.read(state)
-  const pendingId = usePendingAnswer('distro')
+  const pendingId = useQueuedAnswer('distro')
   const findings = useFieldFindings(anchors)
   const lastChart = findLastSupportingChart(chosenId, catalog)
   // If the current chart lacks the chosen distribution, offer k8s or a return to the last chart that has it.
@@ -54,13 +56,13 @@ export function DistroRows(): React.JSX.Element {
         },
       ]
     : null
-  const rows = distros.map(({ id, to }) => {
-    if (to === undefined) return { id, title: id, help: messages.upstream() }
+  const rows = distros.map(({ id, lastChartMinor }) => {
+    if (lastChartMinor === undefined) return { id, title: id, help: messages.upstream() }
     const obstacle =
       id !== chosenId && findLastSupportingChart(id, catalog) !== undefined
-        ? findOlderChartObstacle(to, config)
+        ? findOlderChartObstacle(lastChartMinor, config)
         : null
-    const versionNote = messages.upTo(to)
+    const versionNote = messages.upTo(lastChartMinor)
     return {
       id,
       title: id,
@@ -72,7 +74,7 @@ export function DistroRows(): React.JSX.Element {
   return (
     <RadioRows
       label={translate(distributionQuestion.title)}
-      anchor={distributionQuestion.choice}
+      anchor={distributionQuestion.questionId}
       rows={rows}
       chosen={pendingId ?? chosenId}
       onChoose={chooseDistro}
@@ -90,7 +92,7 @@ export function DistroRows(): React.JSX.Element {
           <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
         ),
       )}
-      <ChoiceNote control="distro" step="distro" />
+      <AlsoChangedSettingsNote controlId="distro" stepId="distro" />
     </RadioRows>
   )
 }

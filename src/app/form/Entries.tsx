@@ -1,22 +1,22 @@
 import { use, useId, useMemo } from 'react'
 import { translate } from '../../i18n/index.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { buildFieldIds, SelectInput } from '../../ui/Field.tsx'
 import { Switch } from '../../ui/ListInput.tsx'
-import { listOfferedAnswers, toQuestion } from '../../wizard/actions/question-input.ts'
-import { getEntryAnchor } from '../../wizard/steps/pages.ts'
+import { listOfferedAnswers, buildQuestionFromEntry } from '../../wizard/actions/question-input.ts'
+import { getEntryElementId } from '../../wizard/steps/pages.ts'
 import type { QuestionEntry, StepEntry } from '../../wizard/form/step.ts'
-import { useFieldInUse } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/field-in-use.ts'
 import { describeRunningValue } from '../base/state/running-values.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
+import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { summariseEntry } from './codecs.ts'
 import { StepContext, translateEntry } from './FieldFindings.tsx'
 import { FieldFrame } from './FieldFrame.tsx'
 import { FieldRow } from './FieldRow.tsx'
 import { findDefaultAnswer, listShownEntryIndexes } from './shown.ts'
-import { FormFrame } from './field-layout.ts'
+import { FieldLayoutContext } from './field-layout.ts'
 
 // Renders the entries of a step. An entry is either a field for one setting, or a question with a few answers
 // that each set several values.
@@ -25,25 +25,27 @@ function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.El
   const id = useId()
   const ids = buildFieldIds(id)
   // `cell` is null unless the field is in a table or beside other fields (`isInline`).
-  const { cell } = use(FormFrame)
+  const { tableCell } = use(FieldLayoutContext)
   const step = use(StepContext)
   // `obstacle` says why the control cannot be used. `inUse` has what a switch that is on needs from the host,
   // and the edits that turn it off. `was` is the value of the running cluster, if it differs.
-  const { answers, currentAnswer, chartDefaultAnswer, was, inUse, obstacle } = useDeepSelector((state) => ({
-    obstacle: entry.obstacle?.(state.config, state.view) ?? null,
-    answers: listOfferedAnswers(entry, state),
-    currentAnswer: toQuestion(entry).read(state),
-    inUse:
-      entry.isSwitch && entry.read(state) === 'on'
-        ? { needs: entry.needs, off: entry.write(state, 'off') }
-        : null,
-    chartDefaultAnswer: findDefaultAnswer(entry, state),
-    was: describeRunningValue(state, (snapshot) => summariseEntry(entry, snapshot)),
-  }))
+  const { answers, currentAnswer, chartDefaultAnswer, was, inUse, obstacle } = useDeepEqualSelector(
+    (state) => ({
+      obstacle: entry.explainUnavailable?.(state.config, state.view) ?? null,
+      answers: listOfferedAnswers(entry, state),
+      currentAnswer: buildQuestionFromEntry(entry).read(state),
+      inUse:
+        entry.isSwitch && entry.read(state) === 'on'
+          ? { needs: entry.hostRequirementText, off: entry.applyAnswer(state, 'off') }
+          : null,
+      chartDefaultAnswer: findDefaultAnswer(entry, state),
+      was: describeRunningValue(state, (snapshot) => summariseEntry(entry, snapshot)),
+    }),
+  )
   // Until the chart has loaded, nothing is known about the obstacle.
-  const isReady = useWizard(({ ready }) => ready)
-  const answer = usePendingAnswer(entry) ?? currentAnswer
-  const isSelect = cell !== null && !cell.isInline
+  const isReady = useWizard(({ areRulesLoaded }) => areRulesLoaded)
+  const answer = useQueuedAnswer(entry) ?? currentAnswer
+  const isSelect = tableCell !== null && !tableCell.isInline
   // No answer is labelled as the default, because the chart default is often the one that causes a warning.
   const options = answers.map(({ value, title }) => ({ value, label: title }))
   const choose = (value: string): void => dispatchAnswer(entry, value)
@@ -70,7 +72,7 @@ function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.El
         />
       )
     return (
-      <Segments
+      <SegmentedControl
         name={id}
         labelledBy={ids.title}
         describedBy={ids.describedBy(false)}
@@ -84,13 +86,13 @@ function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.El
   return (
     <FieldFrame
       id={id}
-      anchors={[entry.choice]}
+      anchors={[entry.questionId]}
       path={entry.paths[0]?.split('.') ?? []}
       title={translate(entry.title)}
       help={(isReady && obstacle) || translate(entry.help)}
       was={was}
       inUse={inUse}
-      below={<ChoiceNote control={entry.choice} step={step} />}
+      below={<AlsoChangedSettingsNote controlId={entry.questionId} stepId={step} />}
       group={!isSelect && !entry.isSwitch}
     >
       {renderControl()}
@@ -104,13 +106,14 @@ interface EntryFieldProps {
 }
 
 function EntryField({ entry, note }: EntryFieldProps): React.JSX.Element {
-  const outer = use(FormFrame)
+  const outer = use(FieldLayoutContext)
   const frame = useMemo(() => ({ ...outer, note }), [outer, note])
   const field = useMemo(
-    () => ('choice' in entry ? <ChoiceField entry={entry} /> : <FieldRow entry={translateEntry(entry)} />),
+    () =>
+      'questionId' in entry ? <ChoiceField entry={entry} /> : <FieldRow entry={translateEntry(entry)} />,
     [entry],
   )
-  return <FormFrame value={frame}>{field}</FormFrame>
+  return <FieldLayoutContext value={frame}>{field}</FieldLayoutContext>
 }
 
 interface EntriesProps {
@@ -121,17 +124,17 @@ interface EntriesProps {
 
 /** The fields of a list that apply to the configuration. */
 export function Entries({ entries, note = null }: EntriesProps): React.JSX.Element {
-  const shownIndexes = useDeepSelector((state) => listShownEntryIndexes({ entries }, state))
+  const shownIndexes = useDeepEqualSelector((state) => listShownEntryIndexes({ entries }, state))
   // A rare field is shown only while it is set, but must not vanish when the user empties it.
-  const focusedRareIndex = useFieldInUse(({ anchor }) =>
-    entries.findIndex((entry) => 'rare' in entry && getEntryAnchor(entry) === anchor),
+  const focusedRareIndex = useLastFocusedField(({ rowAnchor }) =>
+    entries.findIndex((entry) => 'isHiddenUnlessSet' in entry && getEntryElementId(entry) === rowAnchor),
   )
   return (
     <>
       {entries
         .filter((_, index) => shownIndexes.includes(index) || index === focusedRareIndex)
         .map((entry, index) => (
-          <EntryField key={getEntryAnchor(entry)} entry={entry} note={index === 0 ? note : null} />
+          <EntryField key={getEntryElementId(entry)} entry={entry} note={index === 0 ? note : null} />
         ))}
     </>
   )

@@ -1,11 +1,11 @@
 import { useId } from 'react'
 import { modelInstallation } from '../../core/cluster/failures/index.ts'
-import { derivePartialView } from '../../core/index.ts'
+import { deriveValuesOnly } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import styles from '../../ui/Cards.module.css'
 import { Icon } from '../../ui/Icon.tsx'
-import { buildQuestionInput } from '../../wizard/actions/question-input.ts'
+import { buildFormState } from '../../wizard/actions/question-input.ts'
 import { countComponentReplicas } from '../../wizard/form/components.ts'
 import { hasEtcdPods } from '../../wizard/form/conditions.ts'
 import { readStoreId } from '../../wizard/steps/backing-store/stores.ts'
@@ -16,10 +16,15 @@ import {
   isAnswerUnmet,
 } from '../../wizard/steps/high-availability/failures.ts'
 import { runsDnsPods } from '../../wizard/steps/high-availability/step.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { dispatchAnswer, pageCharts, previewAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
 import {
-  memoSelector,
+  dispatchAnswer,
+  loadedChartAccess,
+  computeConfigAfterAnswer,
+  useQueuedAnswer,
+} from '../base/state/dispatch.ts'
+import {
+  createDeepEqualSelector,
   useDeferredSelector,
   useWizard,
   deriveConfigView,
@@ -48,7 +53,7 @@ const messages = {
 }
 
 function countPodsByComponent(config: Config, state: WizardState): readonly number[] {
-  const view = config === state.config ? state.view : derivePartialView(config, state.catalog)
+  const view = config === state.config ? state.view : deriveValuesOnly(config, state.catalog)
   return [
     countComponentReplicas(view.effective, 'controlPlane'),
     hasEtcdPods(config, view) ? countComponentReplicas(view.effective, 'etcd') : 0,
@@ -56,10 +61,10 @@ function countPodsByComponent(config: Config, state: WizardState): readonly numb
   ]
 }
 
-const listErrorEffects = ({ changes }: WizardState['view']): readonly string[] =>
-  (changes?.effects ?? []).flatMap(({ effect, severity }) => (severity === 'error' ? effect : []))
+const listErrorEffects = ({ runningChanges }: WizardState['view']): readonly string[] =>
+  (runningChanges?.effects ?? []).flatMap(({ name, severity }) => (severity === 'error' ? name : []))
 
-const selectCurrentAnswer = memoSelector(readFailuresAnswer)
+const selectCurrentAnswer = createDeepEqualSelector(readFailuresAnswer)
 
 /**
  * Checks whether the current answer is not guaranteed. Unlike the other cards, it is also checked against the
@@ -86,7 +91,7 @@ interface AnswerPreview {
 let previewCache: { readonly key: string; readonly offers: readonly AnswerPreview[] } | undefined
 
 /** Previews every answer. The result is cached, because typing in a field seldom changes it. */
-const selectPreviews = memoSelector((state) => {
+const selectPreviews = createDeepEqualSelector((state) => {
   const { config, view } = state
   const chosen = selectCurrentAnswer(state)
   const currentErrors = listErrorEffects(view)
@@ -101,13 +106,13 @@ const selectPreviews = memoSelector((state) => {
     readStoreId(view.effective),
   ])
   const buildPreview = (answer: string): AnswerPreview => {
-    const nextConfig = answer === chosen ? config : previewAnswer('failures', answer, config)
+    const nextConfig = answer === chosen ? config : computeConfigAfterAnswer('failures', answer, config)
     const isRefused =
-      view.changes !== null &&
+      view.runningChanges !== null &&
       listErrorEffects(deriveConfigView(nextConfig)).some((name) => !currentErrors.includes(name))
     return {
       pods: countPodsByComponent(nextConfig, state),
-      isUnmet: isAnswerUnmet(buildQuestionInput(nextConfig, pageCharts)),
+      isUnmet: isAnswerUnmet(buildFormState(nextConfig, loadedChartAccess)),
       isRefused,
     }
   }
@@ -134,9 +139,9 @@ function CardFoot({ offer }: { readonly offer: AnswerPreview | undefined }): Rea
 export function FailureCards(): React.JSX.Element {
   const name = useId()
   const currentAnswer = useWizard(selectCurrentAnswer)
-  const chosen = usePendingAnswer('failures') ?? currentAnswer
+  const chosen = useQueuedAnswer('failures') ?? currentAnswer
   const previews = useDeferredSelector(selectPreviews)
-  const isReady = useWizard(({ ready }) => ready)
+  const isReady = useWizard(({ areRulesLoaded }) => areRulesLoaded)
   const isCurrentUnmet = useWizard(isChosenUnmet)
   return (
     <div className={page['cards']}>
@@ -168,7 +173,7 @@ export function FailureCards(): React.JSX.Element {
           )
         })}
       </div>
-      <ChoiceNote control="failures" step="high-availability" />
+      <AlsoChangedSettingsNote controlId="failures" stepId="high-availability" />
     </div>
   )
 }

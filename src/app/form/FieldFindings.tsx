@@ -3,7 +3,7 @@ import type { Finding } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './FieldFindings.module.css'
 import { listFieldFindings } from './findings-at.ts'
 
@@ -16,7 +16,7 @@ export const StepContext = createContext('')
 /** Findings for some fields of the current step. */
 export function useFieldFindings(anchors: readonly string[]): readonly Finding[] {
   const step = use(StepContext)
-  return useDeepSelector((state) => listFieldFindings(state, anchors, step))
+  return useDeepEqualSelector((state) => listFieldFindings(state, anchors, step))
 }
 
 interface FindingCardsProps {

@@ -8,14 +8,14 @@ import { Icon } from '../../ui/Icon.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
 import { type Path, findEnabledProFeature } from '../../core/index.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
-import { markFieldInUse, useFieldInUse } from '../base/state/field-in-use.ts'
+import { setLastFocusedField, useLastFocusedField } from '../base/state/field-in-use.ts'
 import { useWizard } from '../base/state/store.ts'
 import { Consequences, type SettingInUse } from './Consequences.tsx'
 import { FindingCards, StepContext, useFieldFindings } from './FieldFindings.tsx'
 import styles from './FieldFrame.module.css'
 import { holdPlaceHandlers } from '../base/components/hold-place.ts'
 import { HasLicenceTag, LicenceTag, describeTier } from './LicenceTag.tsx'
-import { FormFrame } from './field-layout.ts'
+import { FieldLayoutContext } from './field-layout.ts'
 
 // The frame around every form control: its label, help, licence tag, error and findings. An "anchor" is the
 // ID of a field's row, usually the dotted path of its setting.
@@ -66,7 +66,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   const ids = buildFieldIds(id)
   // `cell` is null outside a table. `cell.below` and `cell.helpLine` are the elements that take the messages
   // and the help.
-  const { cell, note } = use(FormFrame)
+  const { tableCell, note } = use(FieldLayoutContext)
   const isOnSettingsPage = use(StepContext) === 'settings'
   const findings = useFieldFindings(anchors)
   const tier = useWizard(({ catalog }) => findEnabledProFeature(path, catalog.minor)?.tier)
@@ -81,8 +81,8 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
   // Track the focus, for the buttons and for the output that follows this field.
   const [hasFocus, setFocus] = useState(false)
   // A button that is removed while it has the focus causes no blur event.
-  const isInUse = useFieldInUse(({ anchor }) => anchor === anchors[0]) && hasFocus
-  const markAsInUse = (): void => markFieldInUse(path, anchors[0])
+  const isInUse = useLastFocusedField(({ rowAnchor }) => rowAnchor === anchors[0]) && hasFocus
+  const markAsInUse = (): void => setLastFocusedField(path, anchors[0])
   const frameProps = {
     'data-path': anchors[0],
     'data-finding': findings[0]?.severity,
@@ -114,7 +114,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
         <div className={styles['problem']}>
           <p id={ids.error} role="alert" className={styles['error']}>
             <Icon name="error" size={14} />
-            <span>{cell ? `${title}: ${error}` : error}</span>
+            <span>{tableCell ? `${title}: ${error}` : error}</span>
           </p>
           {correction && (
             <Button size="small" onClick={() => runKeepingFocus(correction.apply)}>
@@ -128,35 +128,37 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
     </>
   )
   // The layout in a table cell.
-  if (cell) {
-    const isBelowRow = props.isBox && !cell.isInline
+  if (tableCell) {
+    const isBelowRow = props.isBox && !tableCell.isInline
     const label = (
       <label id={ids.title} htmlFor={group ? undefined : id} className={styles['label']}>
-        {cell.isInline || isBelowRow || title.includes(cell.row) ? title : `${cell.row}, ${title}`}
+        {tableCell.isInline || isBelowRow || title.includes(tableCell.rowTitle)
+          ? title
+          : `${tableCell.rowTitle}, ${title}`}
       </label>
     )
     const field = (
       <div {...frameProps} className={styles['cell']}>
-        {cell.isInline || isBelowRow ? label : <VisuallyHidden>{label}</VisuallyHidden>}
+        {tableCell.isInline || isBelowRow ? label : <VisuallyHidden>{label}</VisuallyHidden>}
         {children}
         {licence}
         {was && <small>{t`was ${was}`}</small>}
-        <span id={ids.help} hidden={!cell.isInline || help === ''} className={styles['label']}>
+        <span id={ids.help} hidden={!tableCell.isInline || help === ''} className={styles['label']}>
           {help}
         </span>
         {isInUse &&
-          cell.helpLine &&
+          tableCell.helpLine &&
           createPortal(
             <>
               {help}
               {buttons}
             </>,
-            cell.helpLine,
+            tableCell.helpLine,
           )}
         {isBelowRow ? (
           <div className={styles['messages']}>{below}</div>
         ) : (
-          cell.below && createPortal(below, cell.below)
+          tableCell.findingsContainer && createPortal(below, tableCell.findingsContainer)
         )}
       </div>
     )
@@ -164,7 +166,7 @@ export function FieldFrame(props: FieldFrameProps): React.JSX.Element {
     return (
       <>
         <small>{t`see below`}</small>
-        {cell.below && createPortal(field, cell.below)}
+        {tableCell.findingsContainer && createPortal(field, tableCell.findingsContainer)}
       </>
     )
   }

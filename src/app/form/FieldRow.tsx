@@ -1,7 +1,7 @@
 import { lazy, memo, Suspense, useId, useMemo } from 'react'
-import { type Field, get } from '../../core/index.ts'
+import { type ChartSetting, getAtPath } from '../../core/index.ts'
 import { buildFieldIds } from '../../ui/Field.tsx'
-import { getEntryAnchor } from '../../wizard/steps/pages.ts'
+import { getEntryElementId } from '../../wizard/steps/pages.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { lookUpDottedSetting } from '../base/text/setting-facts.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -39,7 +39,7 @@ const controlsByKind: Readonly<Record<ControlKind, React.ComponentType<ControlPr
 export interface FieldRowProps {
   readonly entry: FieldEntry
   /** Needed for paths whose keys contain dots, which a dotted path cannot express. */
-  readonly facts?: Field
+  readonly facts?: ChartSetting
 }
 
 /** Renders nothing if the selected chart lacks the setting. */
@@ -52,19 +52,25 @@ export const FieldRow = memo(function FieldRow({
   // Inside a free-form map, the schema has no types, so only the example tells a list from text.
   const isList = schemaFacts?.type === 'any' && entry.example?.startsWith('- ')
   const facts = useMemo(
-    (): Field | null => (isList ? { ...schemaFacts, type: 'array' } : schemaFacts),
+    (): ChartSetting | null => (isList ? { ...schemaFacts, type: 'array' } : schemaFacts),
     [isList, schemaFacts],
   )
-  return facts && <Row key={getEntryAnchor(entry)} entry={entry} facts={facts} />
+  return facts && <Row key={getEntryElementId(entry)} entry={entry} facts={facts} />
 })
 
-function Row({ entry, facts }: { readonly entry: FieldEntry; readonly facts: Field }): React.JSX.Element {
+function Row({
+  entry,
+  facts,
+}: {
+  readonly entry: FieldEntry
+  readonly facts: ChartSetting
+}): React.JSX.Element {
   const id = useId()
   const defaultKind = chooseControlKind(facts, entry)
   // A field with a lens edits only a part of the value, and always keeps its control. `minimal` has the
   // user's values.
   const neededBox = useWizard(({ view }) =>
-    entry.lens ? null : chooseFallbackBox(defaultKind, facts, get(view.minimal, facts.path)),
+    entry.lens ? null : chooseFallbackBox(defaultKind, facts, getAtPath(view.minimalOverrides, facts.path)),
   )
   const kind = useFallbackBox(neededBox, id) ?? defaultKind
   const ids = useMemo(() => buildFieldIds(id), [id])

@@ -4,7 +4,7 @@ import { Button } from '../../ui/Button.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { isHardened } from '../../wizard/steps/isolation/hardening.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
 import { useWizard, waitForState } from '../base/state/store.ts'
 import styles from './StepPage.module.css'
@@ -51,7 +51,7 @@ export function Hardening(): React.JSX.Element {
             <p className={styles['remark']}>
               <RichText text={messages.boundary()} marks={marks} /> {messages.guide()}
             </p>
-            <ChoiceNote control={controlId} step="isolation" />
+            <AlsoChangedSettingsNote controlId={controlId} stepId="isolation" />
           </>
         }
       >
@@ -59,7 +59,7 @@ export function Hardening(): React.JSX.Element {
         <Button
           aria-describedby={`${id} ${id}-help`}
           onClick={() =>
-            void waitForState(({ ready }) => ready).then(() =>
+            void waitForState(({ areRulesLoaded }) => areRulesLoaded).then(() =>
               dispatchAnswer(controlId, isApplied ? 'off' : 'on'),
             )
           }

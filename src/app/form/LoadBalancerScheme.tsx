@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import { t } from '../../i18n/index.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { buildFieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { platforms } from '../../wizard/form/conditions.ts'
@@ -11,8 +11,8 @@ import {
   readEffectiveScheme,
   serviceAnnotationsPath,
 } from '../../wizard/steps/access/load-balancer.ts'
-import { dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
-import { markFieldInUse } from '../base/state/field-in-use.ts'
+import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { setLastFocusedField } from '../base/state/field-in-use.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 import type { Platform } from '../../core/chart/facts/platform.ts'
@@ -38,7 +38,7 @@ const findPlatformTitle = (platform: Platform): string =>
   platforms.find(({ id }) => id === platform)?.title ?? platform
 
 function chooseScheme(value: string): void {
-  markFieldInUse(serviceAnnotationsPath)
+  setLastFocusedField(serviceAnnotationsPath)
   dispatchAnswer(schemeQuestionEntry, value)
 }
 
@@ -47,7 +47,7 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
   const ids = buildFieldIds(id)
   const platform = useWizard(({ config }) => config.cluster.platform)
   const scheme = useWizard(({ view }) => readEffectiveScheme(view.effective, platform))
-  const pendingScheme = usePendingAnswer(schemeQuestionEntry)
+  const pendingScheme = useQueuedAnswer(schemeQuestionEntry)
   // Set if the annotations make an internal load balancer on another cloud than the chosen one.
   const annotatedPlatform = useWizard(({ view }) => findOtherInternalPlatform(view.effective, platform))
   if (platform === null)
@@ -67,7 +67,7 @@ export function LoadBalancerScheme(): React.JSX.Element | null {
         )
       }
     >
-      <Segments
+      <SegmentedControl
         name={id}
         labelledBy={ids.title}
         describedBy={ids.help}

@@ -12,7 +12,7 @@ import { Icon } from '../../ui/Icon.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepEqualSelector } from '../base/state/store.ts'
 import { nodeMessages as messages } from './messages.ts'
 import styles from './NodesRow.module.css'
 
@@ -25,10 +25,12 @@ const resetNodeCount = (nodeCount: number | null): void =>
 /** The row stays on the page once it has been shown, so that an answer does not move the form. */
 export function NodesRow(): React.JSX.Element | null {
   // `needed` is null if no number of nodes would be enough.
-  const shortage = useDeepSelector(({ view }) => (view.shortage?.needed == null ? null : view.shortage))
+  const shortage = useDeepEqualSelector(({ view }) =>
+    view.nodeShortage?.needed == null ? null : view.nodeShortage,
+  )
   // Set if the user said that they will add nodes. `from` is the number before that.
-  const plannedGrowth = useDeepSelector(({ config }) => readPlannedNodeGrowth(config))
-  const statedNodes = useDeepSelector(({ config }) => config.cluster.nodes)
+  const plannedGrowth = useDeepEqualSelector(({ config }) => readPlannedNodeGrowth(config))
+  const statedNodes = useDeepEqualSelector(({ config }) => config.cluster.nodes)
   const isAsked = shortage !== null || plannedGrowth !== null
   const [isShown, setShown] = useState(isAsked)
   if (isAsked && !isShown) setShown(true)

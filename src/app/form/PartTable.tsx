@@ -1,22 +1,22 @@
 import { useMemo, useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { PartsRow, PartsTable, type PartsColumn } from '../../ui/DataTable.tsx'
-import type { ComponentRow, ComponentTable } from '../../wizard/form/step.ts'
-import { useDeepSelector, type WizardState } from '../base/state/store.ts'
+import type { FormTableRow, FormTable } from '../../wizard/form/step.ts'
+import { useDeepEqualSelector, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import styles from './PartTable.module.css'
 import { isCellShown } from './shown.ts'
-import { FormFrame } from './field-layout.ts'
+import { FieldLayoutContext } from './field-layout.ts'
 
 // A table of form controls, with a row for each component (such as the control plane or etcd) and a column
 // for each setting.
 
-const isRowShown = (row: ComponentRow, { config, view }: WizardState): boolean =>
+const isRowShown = (row: FormTableRow, { config, view }: WizardState): boolean =>
   row.when?.(config, view) !== false
 
 interface PartTableProps {
   readonly caption: string
-  readonly table: ComponentTable
+  readonly table: FormTable
 }
 
 /**
@@ -24,7 +24,7 @@ interface PartTableProps {
  * shown in a line below the table.
  */
 export function PartTable({ caption, table }: PartTableProps): React.JSX.Element {
-  const visible = useDeepSelector((state) => {
+  const visible = useDeepEqualSelector((state) => {
     const rows = table.rows.filter((row) => isRowShown(row, state))
     const columns = table.columns.filter(({ id }) => rows.some(({ cells }) => isCellShown(cells[id], state)))
     return { rows: rows.map(({ id }) => id), columns }
@@ -50,20 +50,20 @@ export function PartTable({ caption, table }: PartTableProps): React.JSX.Element
 }
 
 interface PartRowProps {
-  readonly row: ComponentRow
+  readonly row: FormTableRow
   readonly columns: readonly PartsColumn[]
   readonly helpLine: HTMLElement | null
 }
 
 /** A component. Its fields put their errors and findings into the full-width row below. */
 function PartRow({ row, columns, helpLine }: PartRowProps): React.JSX.Element {
-  const shownColumnIds = useDeepSelector((state) =>
+  const shownColumnIds = useDeepEqualSelector((state) =>
     Object.keys(row.cells).filter((id) => isCellShown(row.cells[id], state)),
   )
   const [below, setBelow] = useState<HTMLElement | null>(null)
   const title = translate(row.title)
   const frame = useMemo(
-    () => ({ cell: { row: title, below, helpLine }, note: null }),
+    () => ({ tableCell: { rowTitle: title, findingsContainer: below, helpLine }, note: null }),
     [title, below, helpLine],
   )
   const cells = columns.flatMap(({ id }) => {
@@ -73,7 +73,7 @@ function PartRow({ row, columns, helpLine }: PartRowProps): React.JSX.Element {
       : []
   })
   return (
-    <FormFrame value={frame}>
+    <FieldLayoutContext value={frame}>
       <PartsRow
         id={row.id}
         columns={columns}
@@ -81,6 +81,6 @@ function PartRow({ row, columns, helpLine }: PartRowProps): React.JSX.Element {
         cells={Object.fromEntries(cells)}
         belowRef={setBelow}
       />
-    </FormFrame>
+    </FieldLayoutContext>
   )
 }

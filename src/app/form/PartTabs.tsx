@@ -1,18 +1,18 @@
 import { useEffect, useId, useMemo } from 'react'
-import { equals } from '../../core/index.ts'
+import { isSameJson } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { Fold, LabelledRow } from '../../ui/Group.tsx'
 import { PanelRow } from '../../ui/Panel.tsx'
 import { getDottedValue } from '../../wizard/form/conditions.ts'
-import { getEntryAnchor, buildFieldSetId } from '../../wizard/steps/pages.ts'
+import { getEntryElementId, buildFieldSetId } from '../../wizard/steps/pages.ts'
 import type { ComponentTab, FieldEntry, FieldGroup } from '../../wizard/form/step.ts'
 import { openPartTab, setFoldOpen, useOpenFormSections } from '../base/routing/open-field.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'
 import { FieldFindings, FindingCards, useFieldFindings } from './FieldFindings.tsx'
 import { formMessages as messages } from './messages.ts'
-import { isEntrySet, isEntryShown } from './shown.ts'
+import { isEntryChanged, isEntryShown } from './shown.ts'
 
 // A collapsible section with the same scheduling fields for each component (such as the control plane or
 // etcd), on one tab each. The tab "All" writes to every component.
@@ -24,7 +24,7 @@ import { isEntrySet, isEntryShown } from './shown.ts'
 function buildSharedEntries([first, ...others]: readonly ComponentTab[]): readonly FieldEntry[] {
   return (first?.entries ?? []).map((entry) => ({
     ...entry,
-    mirrors: (config, view) =>
+    listMirroredPaths: (config, view) =>
       others
         .filter(({ when }) => when?.(config, view) !== false)
         .flatMap(({ entries }) => entries.filter(({ title }) => title === entry.title))
@@ -43,9 +43,10 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
   const ids = tabs.map(({ title }) => buildFieldSetId(group, title))
   const [firstId = ''] = ids
   const entries = useMemo(() => tabs.flatMap((tab) => tab.entries), [tabs])
-  const anchors = useMemo(() => entries.map(getEntryAnchor), [entries])
+  const anchors = useMemo(() => entries.map(getEntryElementId), [entries])
   const changedCount = useWizard(
-    (state) => new Set(entries.filter((entry) => isEntrySet(entry, state)).map(({ title }) => title)).size,
+    (state) =>
+      new Set(entries.filter((entry) => isEntryChanged(entry, state)).map(({ title }) => title)).size,
   )
   const open = useOpenFormSections(({ folds }) => ids.some((id) => folds.has(id)))
   const hasFindings = useFieldFindings(anchors).length > 0
@@ -71,16 +72,16 @@ export function PartTabs({ group, tabs }: PartTabsProps): React.JSX.Element {
 function TabbedFields({ group, tabs }: PartTabsProps): React.JSX.Element {
   const name = useId()
   const sharedEntries = useMemo(() => buildSharedEntries(tabs), [tabs])
-  const componentOptions = useDeepSelector((state) =>
+  const componentOptions = useDeepEqualSelector((state) =>
     tabs
       .filter(({ when }) => when?.(state.config, state.view) !== false)
       .map(({ title }) => ({ value: buildFieldSetId(group, title), label: translate(title) })),
   )
   const areAllEqual = useWizard((state) => {
     const { config, view } = state
-    const isSame = ({ path, mirrors }: FieldEntry): boolean =>
-      (mirrors?.(config, view) ?? []).every((other) =>
-        equals(getDottedValue(view.minimal, other), getDottedValue(view.minimal, path)),
+    const isSame = ({ path, listMirroredPaths }: FieldEntry): boolean =>
+      (listMirroredPaths?.(config, view) ?? []).every((other) =>
+        isSameJson(getDottedValue(view.minimalOverrides, other), getDottedValue(view.minimalOverrides, path)),
       )
     return sharedEntries.every((entry) => !isEntryShown(entry, state) || isSame(entry))
   })
@@ -102,13 +103,13 @@ function TabbedFields({ group, tabs }: PartTabsProps): React.JSX.Element {
   // Undefined while "All" is selected.
   const tab = tabs.find(({ title }) => buildFieldSetId(group, title) === selectedTab)
   const otherTabFindings = useFieldFindings(
-    tabs.flatMap((other) => (tab && other !== tab ? other.entries.map(getEntryAnchor) : [])),
+    tabs.flatMap((other) => (tab && other !== tab ? other.entries.map(getEntryElementId) : [])),
   )
   return (
     <>
       {options.length > 1 && (
         <LabelledRow title={messages.component()}>
-          <Segments
+          <SegmentedControl
             name={name}
             label={messages.component()}
             options={options}

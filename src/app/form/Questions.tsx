@@ -3,8 +3,8 @@ import { type Path, findRelatedProFeature } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
-import { getEntryAnchor, listTableCells, buildFieldSetId } from '../../wizard/steps/pages.ts'
-import type { FieldGroup, FieldSet, FoldSet, StepEntry } from '../../wizard/form/step.ts'
+import { getEntryElementId, listTableCells, buildFieldSetId } from '../../wizard/steps/pages.ts'
+import type { FieldGroup, FormRow, CollapsibleSection, StepEntry } from '../../wizard/form/step.ts'
 import { differsFromStart } from '../../wizard/steps/start/origin.ts'
 import { setFoldOpen, useOpenFormSections } from '../base/routing/open-field.ts'
 import { appendRunningValue } from '../base/state/running-values.ts'
@@ -15,45 +15,48 @@ import { HasLicenceTag, LicenceTag } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
 import { PartTable } from './PartTable.tsx'
 import styles from './Questions.module.css'
-import { isFieldSetShown, isEntrySet, isEntryShown } from './shown.ts'
-import { FormFrame } from './field-layout.ts'
+import { isFieldSetShown, isEntryChanged, isEntryShown } from './shown.ts'
+import { FieldLayoutContext } from './field-layout.ts'
 
 // Renders the field sets of a step: as plain rows, or as a collapsible section (a "fold").
 
 /** Fields side by side. Their errors and findings follow at full width. */
-function InlineFields({ title, entries }: FieldSet): React.JSX.Element {
+function InlineFields({ title, entries }: FormRow): React.JSX.Element {
   const [below, setBelow] = useState<HTMLElement | null>(null)
   const row = translate(title)
-  const frame = useMemo(() => ({ cell: { row, below, isInline: true as const }, note: null }), [row, below])
+  const frame = useMemo(
+    () => ({ tableCell: { rowTitle: row, findingsContainer: below, isInline: true as const }, note: null }),
+    [row, below],
+  )
   return (
-    <FormFrame value={frame}>
+    <FieldLayoutContext value={frame}>
       <fieldset aria-label={row} className={styles['inline']}>
         <Entries entries={entries} />
       </fieldset>
       <div ref={setBelow} className={styles['below']} />
-    </FormFrame>
+    </FieldLayoutContext>
   )
 }
 
 /** A field set that is not collapsible, with a row for each of its fields. */
-export function FieldSetRows({ question }: { readonly question: FieldSet }): React.JSX.Element | null {
+export function FieldSetRows({ question }: { readonly question: FormRow }): React.JSX.Element | null {
   const isVisible = useWizard((state) => isFieldSetShown(question, state))
   const note = useWizard((state) => question.note?.(state.config, state.view) ?? null)
   // `more` has further fields, which are side by side if `isInline` is set.
-  const { title, entries, more = [], isInline } = question
+  const { title, entries, followUpEntries = [], hasInlineFollowUps } = question
   if (!isVisible) return null
-  if (!isInline) return <Entries entries={[...entries, ...more]} note={note} />
+  if (!hasInlineFollowUps) return <Entries entries={[...entries, ...followUpEntries]} note={note} />
   return (
     <div className={styles['question']}>
       <Entries entries={entries} note={note} />
-      <InlineFields title={title} entries={more} />
+      <InlineFields title={title} entries={followUpEntries} />
     </div>
   )
 }
 
 /** An entry is a multiple-choice question (`choice`) with several paths, or a field with one. */
 const listEntryPaths = (entry: StepEntry): readonly Path[] =>
-  ('choice' in entry ? entry.paths : [entry.path]).map((path) => path.split('.'))
+  ('questionId' in entry ? entry.paths : [entry.path]).map((path) => path.split('.'))
 
 const visitedFolds = new Set<string>()
 
@@ -71,7 +74,7 @@ function useOpenOnFirstVisit(id: string, entries: readonly StepEntry[], isSet: b
 }
 
 const countChangedEntries = (entries: readonly StepEntry[], state: WizardState): number =>
-  entries.filter((entry) => isEntrySet(entry, state) && isEntryShown(entry, state)).length
+  entries.filter((entry) => isEntryChanged(entry, state) && isEntryShown(entry, state)).length
 
 /** The kind of licence that all visible fields need; null if they differ, or need none. */
 function findCommonLicence(entries: readonly StepEntry[], state: WizardState): 'free' | 'paid' | null {
@@ -90,7 +93,7 @@ function findCommonLicence(entries: readonly StepEntry[], state: WizardState): '
 
 interface FoldRowProps {
   readonly group: FieldGroup
-  readonly fold: FoldSet
+  readonly fold: CollapsibleSection
   readonly opensIfSet?: boolean
   /** The class name for the fold's table. */
   readonly className?: string | undefined
@@ -108,7 +111,7 @@ export function FoldRow({
     () => [...listTableCells(fold.table), fold].flatMap((fieldSet) => fieldSet.entries),
     [fold],
   )
-  const anchors = useMemo(() => entries.map(getEntryAnchor), [entries])
+  const anchors = useMemo(() => entries.map(getEntryElementId), [entries])
   const isVisible = useWizard((state) => isFieldSetShown({ ...fold, entries }, state))
   const isSet = useWizard((state) => countChangedEntries(entries, state) > 0)
   const value = useWizard((state) =>

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { equals } from '../../core/index.ts'
+import { isSameJson } from '../../core/index.ts'
 import { RowsInput } from '../../ui/RowsInput.tsx'
 import type { RowShape } from '../../wizard/form/row-shape.ts'
 import { findRowShape } from '../../wizard/form/rows.ts'
@@ -22,7 +22,16 @@ const firstItemPattern = /^- (?:name: )?(.+)$/m
 function buildColumns({ columns }: RowShape, example: string | undefined) {
   const firstExampleItem = columns.length === 1 ? example?.match(firstItemPattern)?.[1] : undefined
   return columns.map((column) => {
-    const { title, sign, word, isWide, hint, options, names: optionLabels, none: emptyLabel } = column
+    const {
+      title,
+      separator,
+      prefixWord,
+      isWide,
+      getRowPlaceholder,
+      options,
+      optionLabels,
+      emptyOptionLabel: emptyLabel,
+    } = column
     const shownExample = column.example ?? firstExampleItem
     const toOption = (value: string) => {
       const formatLabel = value === '' ? emptyLabel : optionLabels?.[value]
@@ -31,10 +40,10 @@ function buildColumns({ columns }: RowShape, example: string | undefined) {
     return {
       title: title(),
       placeholder: shownExample ? messages.example(shownExample) : title(),
-      hint,
-      sign,
+      hint: getRowPlaceholder,
+      sign: separator,
       isWide,
-      word: word?.(),
+      word: prefixWord?.(),
       // The first option stands for no value.
       options: options && ['', ...options].map(toOption),
     }
@@ -43,7 +52,7 @@ function buildColumns({ columns }: RowShape, example: string | undefined) {
 
 export function RowsField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const { lens } = entry
-  const shape = lens ? lens.rows : findRowShape(facts)
+  const shape = lens ? lens.rowShape : findRowShape(facts)
   if (!shape) throw new Error(`${entry.path} has no rows`)
   const codec = useMemo(
     () => createRowsCodec(shape, lens ? lens.defaultValue : facts.default),
@@ -54,7 +63,7 @@ export function RowsField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
   // When a cell is left, text that was typed for several columns is distributed over them.
   const handleBlur = (hasLeftField: boolean): void => {
     const rows = content.map((row) => splitTypedCells(shape, row))
-    if (!equals(listCells(rows), listCells(content))) change(rows)
+    if (!isSameJson(listCells(rows), listCells(content))) change(rows)
     if (hasLeftField) onBlur()
   }
   return (
@@ -68,10 +77,10 @@ export function RowsField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
       wide={content.length > 0}
     >
       <RowsInput
-        item={shape.item()}
+        item={shape.rowNoun()}
         columns={buildColumns(shape, entry.example)}
         rows={content}
-        isDefault={equals(listCells(content), listCells(codec.write(undefined)))}
+        isDefault={isSameJson(listCells(content), listCells(codec.write(undefined)))}
         invalid={error === null ? null : findInvalidCell(shape, content)}
         labelledBy={ids.title}
         describedBy={ids.describedBy(error !== null)}

@@ -4,8 +4,8 @@ import { Group } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { StatusRegion } from '../../ui/Text.tsx'
 import { steps } from '../../wizard/steps/index.ts'
-import { getEntryAnchor, formSteps } from '../../wizard/steps/pages.ts'
-import type { BlockName, FieldGroup, Step } from '../../wizard/form/step.ts'
+import { getEntryElementId, valueEditingSteps } from '../../wizard/steps/pages.ts'
+import type { CustomComponentName, FieldGroup, Step } from '../../wizard/form/step.ts'
 import { identitySwitch } from '../../wizard/steps/workloads/features.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { useStepTitle } from '../base/text/step-title.ts'
@@ -29,16 +29,16 @@ import styles from './StepPage.module.css'
 import { StoreTable } from './StoreTable.tsx'
 import { SyncTable } from './SyncTable.tsx'
 import { Hardening } from './Hardening.tsx'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // Renders a step of the wizard from its definition in `src/wizard`. A step consists of groups of fields. A
 // group may also have a "block": a custom component.
 
-const CloudIdentity = lazyWithPreload(() => import('./CloudIdentity.tsx'), { fallback: null })
+const CloudIdentity = createLazyComponent(() => import('./CloudIdentity.tsx'), { fallback: null })
 
 function CloudIdentityIfEnabled(): React.JSX.Element {
   const isOn = useWizard(({ config, view }) => identitySwitch.isActive(config, view))
-  return <LazyPart quiet>{isOn && <CloudIdentity />}</LazyPart>
+  return <LazyPart shouldHideInlineError>{isOn && <CloudIdentity />}</LazyPart>
 }
 
 interface Block {
@@ -51,7 +51,7 @@ interface Block {
 }
 
 /** Components for the parts of a step that are more than a list of fields. */
-const blocks: Readonly<Record<BlockName, Block>> = {
+const blocks: Readonly<Record<CustomComponentName, Block>> = {
   'chart-version': { View: ChartVersion, place: 'first' },
   'own-chart': { View: OpenChart, place: 'last' },
   distro: { View: DistroRows, place: 'rows' },
@@ -71,28 +71,28 @@ const GroupView = memo(function GroupView({
 }: {
   readonly group: FieldGroup
 }): React.JSX.Element | null {
-  const { title, block, rows = [], table, tabs, folds = [], isPlain } = group
+  const { title, customComponent, rows = [], table, tabs, collapsibleSections = [], isTitleHidden } = group
   const isShown = useWizard((state) => isGroupShown(group, state))
   const hasPanel = useWizard((state) => hasShownRows(group, state))
   const note = useWizard(({ config, view }) => group.note?.(config, view))
   if (!isShown) return null
-  const { View, place } = (block && blocks[block]) ?? {}
+  const { View, place } = (customComponent && blocks[customComponent]) ?? {}
   const blockElement = View && <View group={group} />
   if (blockElement && place === 'group') return blockElement
   const isInPanel = place === 'first' || place === 'last'
   // A block that replaces the rows also replaces their panel.
   const showsPanel = isInPanel || (hasPanel && place !== 'rows')
   return (
-    <Group title={translate(title)} hideTitle={isPlain} note={note}>
+    <Group title={translate(title)} hideTitle={isTitleHidden} note={note}>
       {!isInPanel && blockElement}
       {showsPanel && (
         <Panel className={styles['panel']}>
           {place === 'first' && blockElement}
           {rows.map((question) => (
-            <FieldSetRows key={question.entries.map(getEntryAnchor).join(' ')} question={question} />
+            <FieldSetRows key={question.entries.map(getEntryElementId).join(' ')} question={question} />
           ))}
           {tabs && <PartTabs group={group} tabs={tabs} />}
-          {folds.map((fold) => (
+          {collapsibleSections.map((fold) => (
             <FoldRow key={fold.title} group={group} fold={fold} />
           ))}
           {place === 'last' && blockElement}
@@ -134,7 +134,7 @@ const StepForm = memo(function StepForm({ step, title }: StepFormProps): React.J
 })
 
 export default function StepPage({ id }: { readonly id: string }): React.JSX.Element | null {
-  const step = formSteps.find((page) => page.id === id)
+  const step = valueEditingSteps.find((page) => page.id === id)
   const title = translate(steps.find((candidate) => candidate.id === id)?.title ?? '')
   const heading = useStepTitle(id)
   if (!step) return null

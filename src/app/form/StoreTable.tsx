@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import {
   chooseBackupMethod,
-  describeField,
+  findChartSetting,
   parseMinorNumber,
   findEnabledProFeature,
   deriveTopology,
@@ -9,11 +9,11 @@ import {
 import { t, translate } from '../../i18n/index.ts'
 import { PartsRow, PartsTable } from '../../ui/DataTable.tsx'
 import { backingStores, type StoreInfo } from '../../wizard/steps/backing-store/stores.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
-import { markFieldInUse } from '../base/state/field-in-use.ts'
-import { useDeepSelector, useWizard, type WizardState } from '../base/state/store.ts'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
+import { setLastFocusedField } from '../base/state/field-in-use.ts'
+import { useDeepEqualSelector, useWizard, type WizardState } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
-import { dispatchAnswer, previewAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
+import { dispatchAnswer, computeConfigAfterAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { FindingCards, useFieldFindings } from './FieldFindings.tsx'
 import { LicenceTag, describeTier } from './LicenceTag.tsx'
 import styles from './StoreTable.module.css'
@@ -68,11 +68,14 @@ function computeStoreSizes({ config, view }: WizardState): readonly StoreSize[] 
     config.aside,
   ])
   const computeSize = ({ id }: StoreInfo): StoreSize => {
-    const { replicas, etcdReplicas } = deriveTopology(
-      previewAnswer('store', id, config).overrides,
+    const { controlPlaneReplicas, etcdReplicas } = deriveTopology(
+      computeConfigAfterAnswer('store', id, config).overrides,
       config.chart,
     )
-    return { replicas, members: id === 'deployed-etcd' ? etcdReplicas : replicas }
+    return {
+      replicas: controlPlaneReplicas,
+      members: id === 'deployed-etcd' ? etcdReplicas : controlPlaneReplicas,
+    }
   }
   if (sizeCache?.key !== key) sizeCache = { key, sizes: backingStores.map(computeSize) }
   return sizeCache.sizes
@@ -81,7 +84,7 @@ function computeStoreSizes({ config, view }: WizardState): readonly StoreSize[] 
 export function StoreTable(): React.JSX.Element {
   const name = useId()
   const chosenId = useWizard(({ view, catalog }) => deriveTopology(view.effective, catalog.minor).store)
-  const pendingId = usePendingAnswer('store')
+  const pendingId = useQueuedAnswer('store')
   // `enabled` is the dotted path of the switch that selects the store.
   const { help = '', enabled = '' } = backingStores.find(({ id }) => id === chosenId) ?? {}
   const tier = useWizard(({ catalog }) => findEnabledProFeature(enabled.split('.'), catalog.minor)?.tier)
@@ -104,7 +107,7 @@ export function StoreTable(): React.JSX.Element {
       </PartsTable>
       <div className={styles['below']}>
         <FindingCards findings={findings} />
-        <ChoiceNote control="store" step="backing-store" />
+        <AlsoChangedSettingsNote controlId="store" stepId="backing-store" />
         <p id={name}>
           {findings.length === 0 && translate(help)} {tier && describeTier(tier)}{' '}
           {messages.immutable(hasHost)}
@@ -124,19 +127,19 @@ interface StoreRowProps {
 function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
   // `mayFail` says whether the store survives a failed node, `enabled` is the path of its switch, and `from`
   // is the first chart that has it.
-  const { title, description, mayFail, needs, licence, enabled, from } = store
+  const { title, description, mayFail, needs, licence, enabled, minChartMinor } = store
   const { replicas = 1, members = 1 } =
-    useDeepSelector((state) => computeStoreSizes(state)[backingStores.indexOf(store)]) ?? {}
+    useDeepEqualSelector((state) => computeStoreSizes(state)[backingStores.indexOf(store)]) ?? {}
   const hasHost = useDeploymentMode() === null
   // Surviving a failed node takes two control plane replicas, and three members for etcd's quorum.
   const isTooSmall = !hasHost || replicas < 2 || (mayFail === 'yes' && members < 3)
   const path = enabled.split('.')
-  const isMissing = useWizard(({ catalog }) => describeField(catalog, path) === null)
+  const isMissing = useWizard(({ catalog }) => findChartSetting(catalog, path) === null)
   const backup = useWizard(({ view, catalog }) =>
     chooseBackupMethod(store.id, view.effective, parseMinorNumber(catalog.minor) ?? 0),
   )
   function renderNeeds(): React.ReactNode {
-    if (isMissing && from) return messages.from(from)
+    if (isMissing && minChartMinor) return messages.from(minChartMinor)
     if (store.id === 'deployed-etcd') return messages.pods(members)
     if (needs === undefined) return <LicenceTag isFree={licence === 'free'} />
     return translate(needs)
@@ -154,9 +157,9 @@ function StoreRow({ store, name, isChosen }: StoreRowProps): React.JSX.Element {
             checked={isChosen}
             disabled={isMissing}
             aria-describedby={isChosen ? name : undefined}
-            onFocus={() => markFieldInUse(path, anchor)}
+            onFocus={() => setLastFocusedField(path, anchor)}
             onChange={() => {
-              markFieldInUse(path, anchor)
+              setLastFocusedField(path, anchor)
               dispatchAnswer('store', store.id)
             }}
           />

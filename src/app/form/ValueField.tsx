@@ -1,14 +1,20 @@
 import { use, useState } from 'react'
-import { get, findEnabledProFeature, type Field, type Finding, type View } from '../../core/index.ts'
+import {
+  getAtPath,
+  findEnabledProFeature,
+  type ChartSetting,
+  type Finding,
+  type DerivedView,
+} from '../../core/index.ts'
 import { IconButton } from '../../ui/Button.tsx'
 import { Tag } from '../../ui/Text.tsx'
 import { writeField } from '../../wizard/form/field-value.ts'
-import { getEntryAnchor } from '../../wizard/steps/pages.ts'
+import { getEntryElementId } from '../../wizard/steps/pages.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
-import { tryAction } from '../base/state/dispatch.ts'
+import { computeConfigAfterAction } from '../base/state/dispatch.ts'
 import { describeRunningValue } from '../base/state/running-values.ts'
-import { useDeepSelector, useWizard, deriveConfigView } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard, deriveConfigView } from '../base/state/store.ts'
 import { summariseEntry } from './codecs.ts'
 import type { SettingInUse } from './Consequences.tsx'
 import { StepContext, useFieldFindings } from './FieldFindings.tsx'
@@ -16,24 +22,26 @@ import { type SuggestedValue, FieldFrame } from './FieldFrame.tsx'
 import { buildStableFindingKey } from './findings-at.ts'
 import { describeTier } from './LicenceTag.tsx'
 import { formMessages as messages } from './messages.ts'
-import { isEntrySet } from './shown.ts'
+import { isEntryChanged } from './shown.ts'
 import styles from './ValueField.module.css'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
-import { FormFrame } from './field-layout.ts'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { FieldLayoutContext } from './field-layout.ts'
 
 // Wraps the control of one setting with its label, help, reset button, error and findings. `entry` is the
 // field's definition, and `facts` is what the chart's schema says about the setting. A field with a "lens"
 // edits only a part of the value.
 
-const LongHelp = lazyWithPreload(() => import('./LongHelp.tsx'), { fallback: null })
+const LongHelp = createLazyComponent(() => import('./LongHelp.tsx'), { fallback: null })
 
 /** The licence that a setting needs, and whether it is deprecated. */
-function FieldTags({ facts }: { readonly facts: Field }): React.JSX.Element {
+function FieldTags({ facts }: { readonly facts: ChartSetting }): React.JSX.Element {
   const tier = useWizard(({ catalog }) => findEnabledProFeature(facts.path, catalog.minor)?.tier)
   return (
     <>
-      {(tier !== undefined || facts.pro) && <p>{tier ? describeTier(tier) : messages.needsPlatform()}</p>}
-      {facts.deprecated && (
+      {(tier !== undefined || facts.needsLicence) && (
+        <p>{tier ? describeTier(tier) : messages.needsPlatform()}</p>
+      )}
+      {facts.isDeprecated && (
         <span className={styles['tags']}>
           <Tag tone="deprecated">{messages.deprecated()}</Tag>
         </span>
@@ -46,7 +54,7 @@ interface ValueFieldProps {
   /** Id of the control. */
   readonly id: string
   readonly entry: FieldEntry
-  readonly facts: Field
+  readonly facts: ChartSetting
   readonly error: string | null
   readonly correction?: SuggestedValue | undefined
   readonly onReset: () => void
@@ -60,23 +68,29 @@ interface ValueFieldProps {
  * Returns what a setting needs from the host and the edits that turn it `off`; null if it is not in use. A
  * switch is in use if it is on, any other field if it is set. Only switches, lists and maps add permissions.
  */
-function describeUsage({ needs, lens }: FieldEntry, { path, type }: Field, view: View): SettingInUse | null {
+function describeUsage(
+  { hostRequirementText, lens }: FieldEntry,
+  { path, type }: ChartSetting,
+  view: DerivedView,
+): SettingInUse | null {
   if (lens) return null
   if (type === 'boolean' || type === 'string|boolean') {
-    const value = get(view.effective, path)
-    return value === true || value === 'true' ? { needs, off: [{ op: 'set', path, value: false }] } : null
+    const value = getAtPath(view.effective, path)
+    return value === true || value === 'true'
+      ? { needs: hostRequirementText, off: [{ op: 'set', path, value: false }] }
+      : null
   }
-  const value = get(view.minimal, path)
+  const value = getAtPath(view.minimalOverrides, path)
   if (value === undefined) return null
-  return { needs, off: typeof value === 'object' ? [{ op: 'unset', path }] : [] }
+  return { needs: hostRequirementText, off: typeof value === 'object' ? [{ op: 'unset', path }] : [] }
 }
 
 const listProblemKeys = (findings: readonly Finding[]): readonly string[] =>
   findings.flatMap((finding) => (finding.severity === 'info' ? [] : buildStableFindingKey(finding)))
 
 /** The errors and warnings that the configuration would have without the value of a field. */
-function listProblemsAfterReset(entry: FieldEntry, facts: Field): readonly string[] {
-  const resetConfig = tryAction({
+function listProblemsAfterReset(entry: FieldEntry, facts: ChartSetting): readonly string[] {
+  const resetConfig = computeConfigAfterAction({
     type: 'field',
     edits: (input) => writeField(entry, facts, input, undefined),
   })
@@ -95,7 +109,7 @@ function ResetButton({ entry, facts, onReset }: ValueFieldProps): React.JSX.Elem
   const isHarmless = useWizard(({ view }) =>
     problemsAfterReset.every((key) => listProblemKeys(view.findings).includes(key)),
   )
-  const hasFix = useFieldFindings([getEntryAnchor(entry)]).some(({ fix }) => fix)
+  const hasFix = useFieldFindings([getEntryElementId(entry)]).some(({ fix }) => fix)
   if (!isHarmless || (hasFix && !isAlwaysShown)) return null
   return (
     <IconButton
@@ -110,14 +124,19 @@ function ResetButton({ entry, facts, onReset }: ValueFieldProps): React.JSX.Elem
 
 export function ValueField(props: ValueFieldProps): React.JSX.Element {
   const { id, entry, facts, error, correction, group, wide, isBox, children } = props
-  const { cell } = use(FormFrame)
+  const { tableCell } = use(FieldLayoutContext)
   const [showsLongHelp, setShowsLongHelp] = useState(false)
   // `mirrors` are the other settings that the field writes too. `was` is the running value, if it differs.
-  const { anchors, isSet, isTemplated, was, inUse } = useDeepSelector((state) => ({
-    anchors: [getEntryAnchor(entry), ...((!entry.lens && entry.mirrors?.(state.config, state.view)) || [])],
-    isSet: entry.lens ? isEntrySet(entry, state) : get(state.view.minimal, facts.path) !== undefined,
+  const { anchors, isSet, isTemplated, was, inUse } = useDeepEqualSelector((state) => ({
+    anchors: [
+      getEntryElementId(entry),
+      ...((!entry.lens && entry.listMirroredPaths?.(state.config, state.view)) || []),
+    ],
+    isSet: entry.lens
+      ? isEntryChanged(entry, state)
+      : getAtPath(state.view.minimalOverrides, facts.path) !== undefined,
     inUse: describeUsage(entry, facts, state.view),
-    isTemplated: entry.templated?.(state.config, state.view) ?? false,
+    isTemplated: entry.isTemplateWhen?.(state.config, state.view) ?? false,
     was: entry.lens ? null : describeRunningValue(state, (snapshot) => summariseEntry(entry, snapshot)),
   }))
   return (
@@ -129,7 +148,7 @@ export function ValueField(props: ValueFieldProps): React.JSX.Element {
       help={entry.help}
       actions={
         <>
-          {!cell && (
+          {!tableCell && (
             <IconButton
               icon="info"
               tabIndex={-1}

@@ -1,6 +1,6 @@
 import { screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
 import type { Platform } from '../../core/chart/facts/platform.ts'
@@ -68,8 +68,9 @@ test('reads an older annotation, and replaces that of another cloud', async () =
   expect(values()).not.toContain('google')
 })
 
-const service = () => get(getWizardState().view.minimal, ['controlPlane', 'service'])
-const tls = () => get(getWizardState().view.minimal, ['controlPlane', 'ingress', 'spec', 'tls'])
+const service = () => getAtPath(getWizardState().view.minimalOverrides, ['controlPlane', 'service'])
+const tls = () =>
+  getAtPath(getWizardState().view.minimalOverrides, ['controlPlane', 'ingress', 'spec', 'tls'])
 
 test('EKS is not offered a fixed IP address', async () => {
   await openBalancer('eks')

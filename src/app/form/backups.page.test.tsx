@@ -2,18 +2,18 @@ import { screen } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { defaultConfig, type JsonObject, buildBackupJobManifest, defaultBackupJob } from '../../core/index.ts'
 import { firstVisit } from '../../wizard/actions/wander.fixture.ts'
-import { findFirstFieldPlace } from '../../wizard/steps/pages.ts'
+import { findFirstFormLocation } from '../../wizard/steps/pages.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { openPage } from '../page.fixture.tsx'
 import type { Config } from '../../core/config.ts'
 
 const open = (config: Partial<Config> = {}, at = 'persistence') =>
   openPage({ at, config: { ...defaultConfig, ...config } })
-const written = (): JsonObject => getWizardState().view.minimal
+const written = (): JsonObject => getWizardState().view.minimalOverrides
 const answer = (name: string): HTMLElement => screen.getByRole('radio', { name })
 const faults = (): readonly string[] =>
   getWizardState()
-    .view.findings.filter(({ rule, isOpen }) => rule.startsWith('snapshots-') && !isOpen)
+    .view.findings.filter(({ rule, isValueToFill }) => rule.startsWith('snapshots-') && !isValueToFill)
     .map(({ rule }) => rule)
 
 const usual = { schedule: '0 3 * * *', retention: { period: 30, maxSnapshots: 14 } }
@@ -23,10 +23,10 @@ const deployedEtcd = { backingStore: { etcd: { deploy: { enabled: true } } } }
 test('asks only for the bucket, and Install creates its Secret', async () => {
   const { user, step } = await open()
   await user.click(answer('S3'))
-  expect([faults(), getWizardState().view.openValues.length]).toEqual([[], 1])
+  expect([faults(), getWizardState().view.valuesToFill.length]).toEqual([[], 1])
   await user.type(screen.getByLabelText('Bucket URL'), 's3://backups/shop')
   expect(written()).toEqual({ snapshots: { auto: inBucket } })
-  expect([faults(), getWizardState().view.openValues]).toEqual([[], []])
+  expect([faults(), getWizardState().view.valuesToFill]).toEqual([[], []])
   await user.type(screen.getByLabelText('Credentials Secret'), 'aws')
   await step(/^Install/)
   await expect
@@ -75,7 +75,7 @@ test('the missing bucket of etcd backups is counted on Persistence', async () =>
   const { user } = await open({ overrides: { controlPlane: deployedEtcd } })
   screen.getByText('Take one with etcdctl, for example before an upgrade.')
   await user.click(answer('S3'))
-  expect(getWizardState().view.openValues.map(({ path }) => findFirstFieldPlace(path)?.step)).toEqual([
+  expect(getWizardState().view.valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId)).toEqual([
     'persistence',
   ])
 })

@@ -1,11 +1,11 @@
 import * as z from 'zod/mini'
 import {
   type Json,
-  type Field,
+  type ChartSetting,
   fitsPattern,
   formatValidators,
   type FormatName,
-  get,
+  getAtPath,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import type { StepEntry, FieldEntry } from '../../wizard/form/step.ts'
@@ -30,12 +30,12 @@ export function formatInputText(value: Json | undefined): string {
 export const createChoiceCodec = ({
   type,
   default: fallback,
-}: Pick<Field, 'type' | 'default'>): ControlCodec<string> => ({
+}: Pick<ChartSetting, 'type' | 'default'>): ControlCodec<string> => ({
   write: (value) => formatInputText(value === undefined ? fallback : value),
   schema: z.transform((text: string) => parseChoice(text, type)),
 })
 
-function parseChoice(text: string, type: Field['type']): Json {
+function parseChoice(text: string, type: ChartSetting['type']): Json {
   const takesBoolean = type === 'boolean' || type === 'string|boolean'
   return takesBoolean && (text === 'true' || text === 'false') ? text === 'true' : text
 }
@@ -61,15 +61,15 @@ export const createSwitchCodec = (fallback: Json | undefined): ControlCodec<bool
   schema: z.boolean(),
 })
 
-interface Constraints extends Pick<Field, 'type' | 'pattern' | 'minLength'> {
+interface Constraints extends Pick<ChartSetting, 'type' | 'pattern' | 'minLength'> {
   /** The setting, or the name of its part. */
-  readonly path?: Field['path']
-  readonly name?: string
+  readonly path?: ChartSetting['path']
+  readonly partName?: string
   /**
    * Custom validation for a field that edits a part of a value and has no format. Returns the error message,
    * or null.
    */
-  readonly rejection?: (text: string) => string | null
+  readonly findValidationError?: (text: string) => string | null
 }
 
 /** Turns a function that returns an error message, or null, into a zod check. */
@@ -78,7 +78,7 @@ const createCheck = (rejection: (text: string) => string | null) =>
 
 /** Yields the checks that our format and the chart's JSON Schema require of a text. */
 function* listChecks(constraints: Constraints, format: FormatName | undefined) {
-  const { minLength, pattern, rejection } = constraints
+  const { minLength, pattern, findValidationError } = constraints
   if (format === 'quantity') yield checkQuantity(constraints)
   else if (format)
     yield createCheck((text) => {
@@ -89,14 +89,14 @@ function* listChecks(constraints: Constraints, format: FormatName | undefined) {
     yield z.minLength(minLength, { error: () => t`This must have at least ${minLength} characters.` })
   if (pattern)
     yield createCheck((text) => (fitsPattern(pattern, text) ? null : t`This must match ${pattern}.`))
-  if (rejection) yield createCheck(rejection)
+  if (findValidationError) yield createCheck(findValidationError)
 }
 
 /** Rejects an invalid quantity with an example that fits the field: cores, memory or a disk. */
-const checkQuantity = ({ name, path }: Constraints) =>
+const checkQuantity = ({ partName, path }: Constraints) =>
   z.check<string>(({ value: input, issues }) => {
     if (formatValidators.quantity(input).ok) return
-    const key = String(name ?? path?.at(-1))
+    const key = String(partName ?? path?.at(-1))
     const isCpu = key.endsWith('cpu')
     const hint = isCpu
       ? t`Enter cores or millicores, such as 2 or 500m.`
@@ -158,7 +158,7 @@ const optionLabels: Readonly<Record<string, () => string>> = {
   false: messages.off,
 }
 
-export function formatOptionLabel(option: string, { names }: FieldEntry): string {
+export function formatOptionLabel(option: string, { optionLabels: names }: FieldEntry): string {
   const name = names?.[option]
   if (name !== undefined) return translate(name)
   if (optionLabels[option]) return optionLabels[option]()
@@ -168,11 +168,11 @@ export function formatOptionLabel(option: string, { names }: FieldEntry): string
 /** The value of an entry in a few words; empty if it is hidden. */
 export function summariseEntry(entry: StepEntry, state: WizardState): string {
   if (!isEntryShown(entry, state)) return ''
-  if ('choice' in entry) {
+  if ('questionId' in entry) {
     const answer = entry.read(state)
     return entry.answers(state).find(({ value }) => value === answer)?.title ?? t`custom rules`
   }
-  const value = get(state.view.effective, entry.path.split('.'))
+  const value = getAtPath(state.view.effective, entry.path.split('.'))
   if (typeof value === 'object' && value !== null) return describeEntryCount(value)
   if (entry.options) return formatOptionLabel(String(value ?? ''), entry)
   if (typeof value === 'boolean') return value ? t`yes` : t`no`

@@ -1,6 +1,6 @@
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { get, type Json } from '../../core/index.ts'
+import { getAtPath, type Json } from '../../core/index.ts'
 import { openField, setFoldOpen } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
@@ -55,7 +55,7 @@ test('a key without a value is an empty field, and emptying that removes the key
   const field = screen.getByRole<HTMLInputElement>('textbox', { name: 'Lease duration' })
   expect([field.value, field.placeholder]).toEqual(['', ''])
   await user.type(field, '7{Backspace}')
-  expect(get(config().overrides, lease.split('.'))).toBeUndefined()
+  expect(getAtPath(config().overrides, lease.split('.'))).toBeUndefined()
 })
 
 test('F1 opens the long help, whose button is no stop for Tab', async () => {

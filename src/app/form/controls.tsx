@@ -1,8 +1,8 @@
 import { use, useMemo, useState } from 'react'
-import { type Field, get } from '../../core/index.ts'
+import { type ChartSetting, getAtPath } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { SelectInput, NumberInput, TextInput, type FieldIds } from '../../ui/Field.tsx'
 import { keepIndentation } from '../../ui/keep-indentation.ts'
 import { CheckList, Switch, YamlInput } from '../../ui/ListInput.tsx'
@@ -12,7 +12,7 @@ import { ToFillIn } from '../../ui/ToFillIn.tsx'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { findFirstIssue } from '../base/form/field.ts'
 import { runAfterMouseRelease } from '../base/loading/when-released.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import {
   type ControlCodec,
   createListCodec,
@@ -24,7 +24,7 @@ import {
 import { formMessages, messages } from './messages.ts'
 import { useValueField, formatDefaultValue } from './use-setting.ts'
 import { ValueField } from './ValueField.tsx'
-import { FormFrame } from './field-layout.ts'
+import { FieldLayoutContext } from './field-layout.ts'
 
 // The form controls for chart settings: checkboxes, options, steppers, switches and text. Each gets `facts`
 // (what the chart's schema says about the setting) and `entry` (the definition of its field).
@@ -77,8 +77,8 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
   const { content, error, change, onBlur, reset } = useValueField(facts, codec, entry)
   const fallback = codec.write(undefined)
   const standardOptions = buildOptions(entry, fallback, fallback)
-  const { cell } = use(FormFrame)
-  const usesSegments = !cell && standardOptions.length <= maxSegments
+  const { tableCell } = use(FieldLayoutContext)
+  const usesSegments = !tableCell && standardOptions.length <= maxSegments
   // Segmented buttons need no option for an empty value: they show it by having nothing selected.
   const options = usesSegments && content === '' ? standardOptions : buildOptions(entry, fallback, content)
   // Several values can share a label, so select the option with the label of the content.
@@ -94,7 +94,7 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
       group={usesSegments}
     >
       {usesSegments ? (
-        <Segments
+        <SegmentedControl
           name={ids.control}
           options={options}
           value={value}
@@ -125,7 +125,7 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
 const formatExample = ({ example }: FieldEntry): string | undefined => example && t`e.g. ${example}`
 
 /** Placeholder: the default if there is one, otherwise an example or "not set". */
-function choosePlaceholder(facts: Field, entry: FieldEntry): string {
+function choosePlaceholder(facts: ChartSetting, entry: FieldEntry): string {
   const fallback = entry.lens ? entry.lens.defaultValue : facts.default
   const defaultText = fallback === undefined || fallback === '' ? undefined : formatDefaultValue(fallback)
   if (defaultText !== undefined) return defaultText
@@ -136,7 +136,8 @@ function choosePlaceholder(facts: Field, entry: FieldEntry): string {
  * Whether the setting is null in the values. Null deletes the chart default, so the placeholder must not show
  * that default.
  */
-const useIsNull = ({ path }: Field): boolean => useWizard(({ view }) => get(view.minimal, path) === null)
+const useIsNull = ({ path }: ChartSetting): boolean =>
+  useWizard(({ view }) => getAtPath(view.minimalOverrides, path) === null)
 
 /** A small number with plus and minus. */
 export function StepperField({ facts, entry, ids }: ControlProps): React.JSX.Element {
@@ -185,12 +186,14 @@ const maxNarrowChars = 26
 export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Element {
   const codec = useMemo(() => createTextCodec(entry.lens ?? facts, entry.format), [facts, entry])
   const { content, error, correction, change, onFocus, onBlur, reset } = useValueField(facts, codec, entry)
-  const suggestions = useDeepSelector(({ config, catalog }) => entry.suggestions?.(config, catalog) ?? [])
+  const suggestions = useDeepEqualSelector(
+    ({ config, catalog }) => entry.suggestions?.(config, catalog) ?? [],
+  )
   // `openValues` are the required values that the user has yet to fill in. A lens edits one key below the
   // path.
   const mustBeFilledIn = useWizard(({ view }) =>
-    view.openValues.some(({ path }) =>
-      [facts.path.join('.'), `${entry.path}.${entry.lens?.name}`].includes(path.join('.')),
+    view.valuesToFill.some(({ path }) =>
+      [facts.path.join('.'), `${entry.path}.${entry.lens?.partName}`].includes(path.join('.')),
     ),
   )
   const { type } = entry.lens ?? facts
@@ -219,7 +222,9 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
       onBlur()
     },
   }
-  const advice = suggestions.find(({ value, isAdvice }) => isAdvice && value === content)?.note
+  const advice = suggestions.find(
+    ({ value, replacesHelpText }) => replacesHelpText && value === content,
+  )?.note
   return (
     <ValueField
       id={ids.control}
@@ -290,7 +295,7 @@ export function BoxField({ facts, entry, ids, codec }: BoxFieldProps): React.JSX
 
 /** Props that every field control receives. */
 export interface ControlProps {
-  readonly facts: Field
+  readonly facts: ChartSetting
   readonly entry: FieldEntry
   readonly ids: FieldIds
 }

@@ -1,6 +1,6 @@
 import { act, screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, loadLifetimes } from '../../core/index.ts'
+import { defaultConfig, loadLifetimeLookup } from '../../core/index.ts'
 import { distros } from '../../wizard/form/conditions.ts'
 import { undo } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
@@ -10,9 +10,15 @@ const slow = { timeout: 20_000 }
 const radio = (name: RegExp) => screen.getByRole<HTMLInputElement>('radio', { name })
 const form = () => within(screen.getByRole('form'))
 
-test.each(distros)('the last version with $id is that of the charts', async ({ path, to }) => {
-  expect((await loadLifetimes())(path.split('.'))).toMatchObject({ first: '0.20', last: to ?? null })
-})
+test.each(distros)(
+  'the last version with $id is that of the charts',
+  async ({ settingsPath, lastChartMinor }) => {
+    expect((await loadLifetimeLookup())(settingsPath.split('.'))).toMatchObject({
+      first: '0.20',
+      last: lastChartMinor ?? null,
+    })
+  },
+)
 
 test.each([
   ['k3s', '0.32'],

@@ -1,6 +1,6 @@
 import { act, fireEvent, screen, waitFor, within } from '@testing-library/react'
 import { describe, expect, test } from 'vitest'
-import { defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
 import { mergeValues } from '../../core/text/values/coalesce.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { writeStartingPoint } from '../../wizard/steps/start/write.ts'
@@ -214,7 +214,7 @@ test('shows a string with line breaks in a text area, and writes its exact text'
   const box = await screen.findByDisplayValue<Input>(/b: 2/)
   expect([box.tagName, box.value]).toEqual(['TEXTAREA', text])
   type(box, `${text}c`)
-  expect(get(getWizardState().config.overrides, workingDir)).toBe(`${text}c`)
+  expect(getAtPath(getWizardState().config.overrides, workingDir)).toBe(`${text}c`)
   act(() => box.focus())
   type(box, 'one line')
   expect(box.isConnected).toBe(true)

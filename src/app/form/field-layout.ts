@@ -4,9 +4,9 @@ import { createContext } from 'react'
 
 /** The place of a field in a table, or side by side with other fields. */
 interface FieldCell {
-  readonly row: string
+  readonly rowTitle: string
   /** The element below the row in which the field shows its errors and findings. */
-  readonly below: HTMLElement | null
+  readonly findingsContainer: HTMLElement | null
   /** The line below a table, for the help of the field that had the focus last. */
   readonly helpLine?: HTMLElement | null
   /** Set if the field stands beside others outside a table. It then shows its own title. */
@@ -15,9 +15,9 @@ interface FieldCell {
 
 interface FieldLayout {
   /** Null if the field has a row of its own. */
-  readonly cell: FieldCell | null
+  readonly tableCell: FieldCell | null
   /** Shown after the field's help. */
   readonly note: string | null
 }
 
-export const FormFrame = createContext<FieldLayout>({ cell: null, note: null })
+export const FieldLayoutContext = createContext<FieldLayout>({ tableCell: null, note: null })

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { act, screen, waitFor } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { defaultConfig, get, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, getAtPath, type JsonObject } from '../../core/index.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { openPage } from '../page.fixture.tsx'
@@ -155,7 +155,7 @@ test('writes the values behind an answer, and warns about missing anti-affinity 
 
 const priorities = ({ overrides }: Config): readonly unknown[] =>
   ['statefulSet.scheduling', 'backingStore.etcd.deploy.statefulSet.scheduling', 'coredns'].map((part) =>
-    get(overrides, `controlPlane.${part}.priorityClassName`.split('.')),
+    getAtPath(overrides, `controlPlane.${part}.priorityClassName`.split('.')),
   )
 const isChosen = (name: string): boolean => screen.getByRole<HTMLInputElement>('radio', { name }).checked
 

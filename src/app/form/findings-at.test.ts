@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadCatalog } from '../../core/chart/catalog/catalog.ts'
-import { defaultConfig, type Finding, type JsonObject, derivePartialView } from '../../core/index.ts'
+import { defaultConfig, type Finding, type JsonObject, deriveValuesOnly } from '../../core/index.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { listFieldFindings, placeFindings, endOfStepAnchor } from './findings-at.ts'
 
@@ -20,7 +20,7 @@ function stateOf(paths: readonly string[], overrides = withEtcd): WizardState {
     message: 'It is so',
     paths: paths.map((path) => path.split('.')),
   }
-  const view: WizardState['view'] = { ...derivePartialView(config, catalog), findings: [finding] }
+  const view: WizardState['view'] = { ...deriveValuesOnly(config, catalog), findings: [finding] }
   return { config, catalog, view } as WizardState
 }
 

@@ -1,6 +1,6 @@
 import { missingNodesRuleId, type Finding } from '../../core/index.ts'
 import { findVisibleFields, findStepForFinding } from '../base/routing/step-of-finding.ts'
-import { useFieldInUse } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/field-in-use.ts'
 import type { WizardState } from '../base/state/store.ts'
 
 // Decides at which form field each finding is shown. An "anchor" is the ID of a field's row, usually the
@@ -38,15 +38,15 @@ export function placeFindings(
   anchorInUse: string | null,
   previousPlacement: readonly PlacedFinding[] = [],
 ): readonly PlacedFinding[] {
-  const { findings, shortage } = state.view
+  const { findings, nodeShortage } = state.view
   return findings.flatMap((finding) => {
     // An open finding means that a value must be filled in, for which the field shows its own hint.
-    if (!isShownAtField(finding) || finding.isOpen) return []
+    if (!isShownAtField(finding) || finding.isValueToFill) return []
     // If more nodes would help (`needed` is set), the row "Available nodes" shows the finding.
-    const hasNodesRow = step === 'high-availability' && shortage?.needed != null
+    const hasNodesRow = step === 'high-availability' && nodeShortage?.needed != null
     if (hasNodesRow && finding.rule === missingNodesRuleId) return []
     const anchors = findVisibleFields(finding, state)
-      .filter((field) => field.step === step)
+      .filter((field) => field.stepId === step)
       .map((field) => field.anchor)
     const preferredAnchor =
       previousPlacement.find(
@@ -67,7 +67,7 @@ let cache: { view: WizardState['view']; step: string; placed: readonly PlacedFin
 export function getStepFindings(state: WizardState, step: string): readonly PlacedFinding[] {
   if (cache?.view !== state.view || cache.step !== step) {
     const previousPlacement = cache?.step === step ? cache.placed : []
-    const placed = placeFindings(state, step, useFieldInUse.getState().anchor, previousPlacement)
+    const placed = placeFindings(state, step, useLastFocusedField.getState().rowAnchor, previousPlacement)
     cache = { view: state.view, step, placed }
   }
   return cache.placed

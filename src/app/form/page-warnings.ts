@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'react'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepEqualSelector } from '../base/state/store.ts'
 import { buildStableFindingKey, getStepFindings } from './findings-at.ts'
 
 /**
@@ -7,7 +7,7 @@ import { buildStableFindingKey, getStepFindings } from './findings-at.ts'
  * once.
  */
 export function useNewWarningsText(step: string): string {
-  const warnings = useDeepSelector((state) =>
+  const warnings = useDeepEqualSelector((state) =>
     getStepFindings(state, step).map(({ finding }) => ({
       key: buildStableFindingKey(finding),
       text: `${finding.title}. ${finding.message}`,

@@ -1,6 +1,13 @@
 import { expect, test } from 'vitest'
 import { loadVersion } from '../../core/chart/load-version.ts'
-import { defaultConfig, type Json, type JsonObject, type LoadedChart, minors, set } from '../../core/index.ts'
+import {
+  defaultConfig,
+  type Json,
+  type JsonObject,
+  type LoadedChart,
+  chartMinorsNewestFirst,
+  setAtPath,
+} from '../../core/index.ts'
 import { describeAddedPermissions } from './permissions-of.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 
@@ -11,7 +18,7 @@ async function sentence(
   others: JsonObject = {},
 ): Promise<string> {
   const path = dotted.split('.')
-  const config = { ...defaultConfig, chart, overrides: set(others, path, value) }
+  const config = { ...defaultConfig, chart, overrides: setAtPath(others, path, value) }
   return describeAddedPermissions(config, (await loadVersion(chart)) as LoadedChart, [{ op: 'unset', path }])
 }
 
@@ -57,7 +64,7 @@ test.each<[string, string, Json?]>([
   expect(await sentence('0.36', path, value)).toBe(`Lets vCluster ${words}.`)
 })
 
-test.each(endsOf(minors))('finds the Role of %s', async (minor) => {
+test.each(endsOf(chartMinorsNewestFirst))('finds the Role of %s', async (minor) => {
   expect(await sentence(minor, 'sync.toHost.ingresses.enabled')).toBe(
     `Lets vCluster write Ingresses ${here}.`,
   )

@@ -11,8 +11,8 @@ export function describeAddedPermissions(
   version: LoadedChart,
   editsToTurnOff: readonly Edit[],
 ): string {
-  const before = renderConfig(apply(config, { edits: editsToTurnOff }), version).result
-  const after = renderConfig(config, version).result
+  const before = renderConfig(apply(config, { edits: editsToTurnOff }), version).renderResult
+  const after = renderConfig(config, version).renderResult
   if (!before?.ok || !after?.ok) return ''
   return describePermissions(listAddedPermissions(before.manifests, after.manifests), version.catalog)
 }

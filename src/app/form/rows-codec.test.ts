@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
-import type { Field, Json } from '../../core/index.ts'
+import type { ChartSetting, Json } from '../../core/index.ts'
 import type { RowShape } from '../../wizard/form/row-shape.ts'
 import { findRowShape } from '../../wizard/form/rows.ts'
 import { fitsRows, type EditableRow, createRowsCodec } from './rows-codec.ts'
 
-function shape(key: string, type: Field['type'], of: Field['type'] = 'any'): RowShape {
-  const found = findRowShape({ path: ['a', key], type, of })
+function shape(key: string, type: ChartSetting['type'], of: ChartSetting['type'] = 'any'): RowShape {
+  const found = findRowShape({ path: ['a', key], type, itemType: of })
   if (!found) throw new Error(`${key} has no rows`)
   return found
 }

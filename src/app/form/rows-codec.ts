@@ -1,6 +1,6 @@
 import * as z from 'zod/mini'
 import {
-  equals,
+  isSameJson,
   formatValidators,
   isObject,
   type Json,
@@ -32,23 +32,23 @@ const isSingleLine = (value: Json): boolean => typeof value !== 'object' && !Str
  * Checks whether a row can show a list item completely. `implied` properties have no column and are added
  * when the item is written. `nested` converts an item with nested keys to flat properties, and back.
  */
-function fitsItem({ columns, implied, nested }: RowShape, item: Json): boolean {
+function fitsItem({ columns, derivedProperties, itemConverter }: RowShape, item: Json): boolean {
   if (!columns[0]?.property) return isSingleLine(item)
   const fits = ([key, part]: [string, Json]): boolean => {
     const column = columns.find(({ property }) => property === key)
-    if (!column) return implied?.properties.includes(key) ?? false
+    if (!column) return derivedProperties?.properties.includes(key) ?? false
     return isSingleLine(part) && (part === '' || (column.options?.includes(formatInputText(part)) ?? true))
   }
-  const properties = nested && isObject(item) ? nested.read(item) : item
+  const properties = itemConverter && isObject(item) ? itemConverter.read(item) : item
   return isObject(properties) && Object.entries(properties).every(fits)
 }
 
 /** Checks whether rows can show a value completely. In a map, null removes an entry of the default. */
 export function fitsRows(shape: RowShape, value: Json, chartDefault: Json | undefined): boolean {
   // If the rows stand for a whole `section` of the values, it is first converted to a map or list.
-  const { section, ...plainShape } = shape
-  if (section) {
-    const rows = isObject(value) ? section.read(value) : undefined
+  const { sectionConverter, ...plainShape } = shape
+  if (sectionConverter) {
+    const rows = isObject(value) ? sectionConverter.read(value) : undefined
     return rows !== undefined && fitsRows(plainShape, rows, undefined)
   }
   if (shape.type === 'array')
@@ -64,15 +64,15 @@ export function fitsRows(shape: RowShape, value: Json, chartDefault: Json | unde
  */
 export function splitTypedCells({ columns }: RowShape, row: EditableRow): EditableRow {
   const cells = [...row.cells]
-  for (const [targetIndex, { sign, options }] of columns.entries()) {
-    if (!sign) continue
+  for (const [targetIndex, { separator, options }] of columns.entries()) {
+    if (!separator) continue
     // Look for the separator in an earlier cell that the user has changed.
     const sourceIndex = cells.findIndex(
-      (cell, index) => index < targetIndex && cell !== row.given?.cells[index] && cell.includes(sign),
+      (cell, index) => index < targetIndex && cell !== row.given?.cells[index] && cell.includes(separator),
     )
     if (sourceIndex < 0) continue
-    const [head = '', ...tail] = (cells[sourceIndex] ?? '').split(sign)
-    const movedText = tail.join(sign).trim()
+    const [head = '', ...tail] = (cells[sourceIndex] ?? '').split(separator)
+    const movedText = tail.join(separator).trim()
     if (options && !options.includes(movedText)) continue
     cells[sourceIndex] = head.trim()
     cells[targetIndex] = movedText
@@ -149,7 +149,7 @@ function readItem(shape: RowShape, row: EditableRow): Json {
       [property, readCellValue(shape, row, index, originalItem[property])] as const,
   )
   const item = Object.fromEntries(parts.filter(([, part]) => part !== ''))
-  return shape.nested?.write(item) ?? shape.implied?.add(item) ?? item
+  return shape.itemConverter?.write(item) ?? shape.derivedProperties?.add(item) ?? item
 }
 
 /** Helm merges a map with its default, so the value has only what differs, and null for a removed entry. */
@@ -184,16 +184,18 @@ export function createRowsCodec(
   shape: RowShape,
   chartDefault: Json | undefined,
 ): ControlCodec<readonly EditableRow[]> {
-  const { section, ...plainShape } = shape
-  if (section) {
+  const { sectionConverter, ...plainShape } = shape
+  if (sectionConverter) {
     const { schema, write } = createRowsCodec(plainShape, undefined)
-    const wrap = z.transform((rows: Json | undefined) => (rows === undefined ? rows : section.write(rows)))
-    return { write: (value) => write(section.read(asMap(value))), schema: z.pipe(schema, wrap) }
+    const wrap = z.transform((rows: Json | undefined) =>
+      rows === undefined ? rows : sectionConverter.write(rows),
+    )
+    return { write: (value) => write(sectionConverter.read(asMap(value))), schema: z.pipe(schema, wrap) }
   }
   const isMap = shape.type === 'object'
   const listColumnValues = (item: Json) =>
     shape.columns.map(({ property }) =>
-      property ? (shape.nested?.read(asMap(item)) ?? asMap(item))[property] : item,
+      property ? (shape.itemConverter?.read(asMap(item)) ?? asMap(item))[property] : item,
     )
   return {
     write: (value) =>
@@ -208,11 +210,11 @@ export function createRowsCodec(
           reason: typedRows.length > 1 ? t`Row ${fault.row + 1}: ${fault.message}` : fault.message,
         }
       const rows = typedRows.map((row) => splitTypedCells(shape, row)).filter((row) => !isBlank(row))
-      const { arrange = (items) => items } = shape
+      const { sortItems = (items) => items } = shape
       const value = isMap
         ? readMap(shape, rows, asMap(chartDefault))
-        : arrange(rows.map((row) => readItem(shape, row)))
-      return { ok: true, value: equals(value, isMap ? {} : asList(chartDefault)) ? undefined : value }
+        : sortItems(rows.map((row) => readItem(shape, row)))
+      return { ok: true, value: isSameJson(value, isMap ? {} : asList(chartDefault)) ? undefined : value }
     }),
   }
 }

@@ -1,7 +1,7 @@
-import { equals } from '../../core/index.ts'
+import { isSameJson } from '../../core/index.ts'
 import { getDottedValue } from '../../wizard/form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../wizard/form/field.ts'
-import type { CellEntry, QuestionEntry, StepEntry, FieldGroup, FieldSet } from '../../wizard/form/step.ts'
+import type { FormTableCell, QuestionEntry, StepEntry, FieldGroup, FormRow } from '../../wizard/form/step.ts'
 import type { WizardState } from '../base/state/store.ts'
 import { isEntryShown } from '../base/state/visible-entries.ts'
 
@@ -11,7 +11,7 @@ import { isEntryShown } from '../base/state/visible-entries.ts'
 
 export { isEntryShown, isPlaceShown } from '../base/state/visible-entries.ts'
 
-type ConditionalEntries = Pick<FieldSet, 'entries' | 'when'>
+type ConditionalEntries = Pick<FormRow, 'entries' | 'when'>
 
 /** The indexes of the entries of a field set that are shown; empty if its own condition fails. */
 export function listShownEntryIndexes(fieldSet: ConditionalEntries, state: WizardState): readonly number[] {
@@ -31,19 +31,21 @@ function failsCondition(part: ConditionalEntries | FieldGroup, { config, view }:
 export const isFieldSetShown = (fieldSet: ConditionalEntries, state: WizardState): boolean =>
   listShownEntryIndexes(fieldSet, state).length > 0
 
-export const isCellShown = (cell: CellEntry | undefined, state: WizardState): boolean =>
+export const isCellShown = (cell: FormTableCell | undefined, state: WizardState): boolean =>
   cell !== undefined && isFieldSetShown(cell, state)
 
 /** Whether any row or fold of a group is shown. */
-export const hasShownRows = ({ rows = [], folds = [] }: FieldGroup, state: WizardState): boolean =>
-  [...rows, ...folds].some((fieldSet) => isFieldSetShown(fieldSet, state))
+export const hasShownRows = (
+  { rows = [], collapsibleSections = [] }: FieldGroup,
+  state: WizardState,
+): boolean => [...rows, ...collapsibleSections].some((fieldSet) => isFieldSetShown(fieldSet, state))
 
 export function isGroupShown(group: FieldGroup, state: WizardState): boolean {
   if (failsCondition(group, state)) return false
-  const isSyncedKindsTable = group.block === 'synced'
+  const isSyncedKindsTable = group.customComponent === 'synced'
   if (isSyncedKindsTable) return syncsWorkloadsToHost(state.config, state.view) || hasShownRows(group, state)
   // A `block` is a custom component.
-  const hasOtherContent = (group.block ?? group.table ?? group.tabs) !== undefined
+  const hasOtherContent = (group.customComponent ?? group.table ?? group.tabs) !== undefined
   return hasOtherContent || hasShownRows(group, state)
 }
 
@@ -52,18 +54,18 @@ export function findDefaultAnswer(question: QuestionEntry, state: WizardState): 
   const viewWithoutOverrides: WizardState['view'] = {
     ...state.view,
     effective: state.catalog.defaults,
-    minimal: {},
+    minimalOverrides: {},
   }
   return question.read({ ...state, view: viewWithoutOverrides })
 }
 
 /** Whether an entry differs from the chart default. */
-export function isEntrySet(entry: StepEntry, state: WizardState): boolean {
-  const isQuestion = 'choice' in entry
+export function isEntryChanged(entry: StepEntry, state: WizardState): boolean {
+  const isQuestion = 'questionId' in entry
   if (isQuestion) return entry.read(state) !== findDefaultAnswer(entry, state)
-  const overriddenValue = getDottedValue(state.view.minimal, entry.path)
+  const overriddenValue = getDottedValue(state.view.minimalOverrides, entry.path)
   if (!entry.lens) return overriddenValue !== undefined
   // A field with a lens edits only a part of the setting, so only that part is compared.
   const defaultValue = getDottedValue(state.catalog.defaults, entry.path)
-  return !equals(entry.lens.read(overriddenValue), entry.lens.read(defaultValue))
+  return !isSameJson(entry.lens.read(overriddenValue), entry.lens.read(defaultValue))
 }

@@ -1,5 +1,12 @@
 import { use, useMemo, useRef } from 'react'
-import { resolveDeploymentMode, equals, type Field, type Json, type Path, get } from '../../core/index.ts'
+import {
+  resolveDeploymentMode,
+  isSameJson,
+  type ChartSetting,
+  type Json,
+  type Path,
+  getAtPath,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
 import { readField, writeField } from '../../wizard/form/field-value.ts'
@@ -32,12 +39,12 @@ export function formatDefaultValue(value: Json | undefined): string | undefined 
 }
 
 const buildFieldName = (path: Path, { lens }: FieldEntry): string =>
-  toFormFieldName(lens ? [...path, lens.name] : path)
+  toFormFieldName(lens ? [...path, lens.partName] : path)
 
 /** The fields of all steps, without the multiple-choice questions. */
-const allFields = allFieldSets.flatMap(({ step, entries, when }) =>
+const allFields = allFieldSets.flatMap(({ step, entries, conditions }) =>
   entries.flatMap((entry) =>
-    'path' in entry ? { step, name: buildFieldName(entry.path.split('.'), entry), entry, when } : [],
+    'path' in entry ? { step, name: buildFieldName(entry.path.split('.'), entry), entry, conditions } : [],
   ),
 )
 
@@ -75,18 +82,18 @@ const rejectLockedValue = () =>
   ({ ok: false, reason: t`The form cannot change this as it is written. Use the editor.` }) as const
 
 /** Returns the content, error and event handlers for the control of a setting. */
-export function useValueField<Content>(facts: Field, codec: ControlCodec<Content>, entry: FieldEntry) {
+export function useValueField<Content>(facts: ChartSetting, codec: ControlCodec<Content>, entry: FieldEntry) {
   const { path } = facts
   const { lens } = entry
   // A lens is locked if the value is written in a way that it cannot edit. All input is then rejected.
-  const isLocked = useWizard(({ config }) => lens?.isLocked?.(get(config.overrides, path)) ?? false)
+  const isLocked = useWizard(({ config }) => lens?.isLocked?.(getAtPath(config.overrides, path)) ?? false)
   const schema = useMemo(
     (): typeof codec.schema => (isLocked ? createParserSchema(rejectLockedValue) : codec.schema),
     [isLocked, codec.schema],
   )
   // A flag or variable has its own path, ending in its name, so that links lead to its field and not to the
   // whole list.
-  const linkPath = lens && flagOrVariablePattern.test(lens.name) ? [...path, lens.name] : path
+  const linkPath = lens && flagOrVariablePattern.test(lens.partName) ? [...path, lens.partName] : path
   const read = (state: WizardState): Json | undefined => readField(entry, facts, state)
   const valueAtFocus = useRef(read(getWizardState()))
   const buildSetAction = (value: Json | undefined): Action => ({
@@ -94,7 +101,7 @@ export function useValueField<Content>(facts: Field, codec: ControlCodec<Content
     edits: (input) => writeField(entry, facts, input, value),
   })
   const buildActionIfChanged = (value: Json | undefined) =>
-    hasPendingActions() || !equals(value, read(getWizardState())) ? buildSetAction(value) : null
+    hasPendingActions() || !isSameJson(value, read(getWizardState())) ? buildSetAction(value) : null
   // Define how the form reads and writes the setting.
   const field: FormField<Content> = {
     ...createSettingSource(buildFieldName(path, entry), linkPath, use(StepContext)),
@@ -106,7 +113,7 @@ export function useValueField<Content>(facts: Field, codec: ControlCodec<Content
       // Null only looks like an empty field, so emptying it still resets it.
       const parsedOriginal = schema.safeParse(codec.write(valueAtFocus.current))
       const isSameAsBefore =
-        parsedOriginal.success && valueAtFocus.current !== null && equals(parsedOriginal.data, value)
+        parsedOriginal.success && valueAtFocus.current !== null && isSameJson(parsedOriginal.data, value)
       return buildActionIfChanged(isSameAsBefore ? valueAtFocus.current : value)
     },
     revert: () => buildActionIfChanged(valueAtFocus.current),

@@ -6,7 +6,7 @@ import { openPage } from '../page.fixture.tsx'
 
 const open = (overrides: JsonObject = {}) =>
   openPage({ at: 'workloads', config: { ...defaultConfig, overrides } })
-const written = (): JsonObject => getWizardState().view.minimal
+const written = (): JsonObject => getWizardState().view.minimalOverrides
 
 test('real nodes hide their images, and switching off removes all of it', async () => {
   const { user } = await open()

@@ -1,5 +1,5 @@
 import * as z from 'zod/mini'
-import { type Field, dumpYamlFragment, isObject, type Json, parseYaml } from '../../core/index.ts'
+import { type ChartSetting, dumpYamlFragment, isObject, type Json, parseYaml } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { createParserSchema } from '../base/form/field.ts'
 import type { ControlCodec } from './codecs.ts'
@@ -7,7 +7,7 @@ import type { ControlCodec } from './codecs.ts'
 // Converts between the value of a setting and the YAML text in its text area, and checks that the value has
 // the expected type.
 
-const typeSchemas: Readonly<Partial<Record<Field['type'], z.ZodMiniType<Json, Json>>>> = {
+const typeSchemas: Readonly<Partial<Record<ChartSetting['type'], z.ZodMiniType<Json, Json>>>> = {
   array: z.array(z.any(), { error: () => t`Line 1: this must be a list. Start each entry with "- ".` }),
   object: z.custom<Json>(isObject, {
     error: () => t`Line 1: this must be a map of settings: "key: value".`,
@@ -27,7 +27,7 @@ const yamlSchema = createParserSchema<Json | undefined>((text) => {
 })
 
 /** Empty text, or only comments, unsets the value; `null` deletes a default, as in Helm. */
-export const createYamlCodec = ({ type }: Pick<Field, 'type'>): ControlCodec<string> => ({
+export const createYamlCodec = ({ type }: Pick<ChartSetting, 'type'>): ControlCodec<string> => ({
   write: (value) => (value === undefined ? '' : dumpYamlFragment(value)),
   schema: typeSchemas[type] ? z.pipe(yamlSchema, z.nullish(typeSchemas[type])) : yamlSchema,
 })

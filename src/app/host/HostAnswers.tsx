@@ -21,16 +21,16 @@ import { dispatchEdit } from '../base/state/dispatch.ts'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
 import { parseHostVersion } from './host-version.ts'
 import { setCheckConfirmed } from './HostNeeds.tsx'
-import { answerMessages as messages } from './reading-messages.ts'
-import type { Licence, Fact } from '../../core/config.ts'
+import { manualFactMessages as messages } from './reading-messages.ts'
+import type { Licence, OptionalFactId } from '../../core/config.ts'
 
 // The fields in which the user states facts about the host cluster that rules need: its platform, nodes,
 // zones, Kubernetes version and the licence.
 
-const buildInputId = (fact: Fact): string => `host-${fact}`
+const buildInputId = (fact: OptionalFactId): string => `host-${fact}`
 
 interface FactRowProps {
-  readonly fact: Fact
+  readonly fact: OptionalFactId
   readonly error?: string | null
   readonly children: React.ReactNode
 }
@@ -40,7 +40,7 @@ interface FactRowProps {
  * notes.
  */
 function FactRow({ fact, error = null, children }: FactRowProps): React.JSX.Element {
-  const question = useWizard(({ view }) => view.questions.find((candidate) => candidate.fact === fact))
+  const question = useWizard(({ view }) => view.openQuestions.find((candidate) => candidate.fact === fact))
   const { title, help } = messages.facts[fact]()
   return (
     <LabelledInput
@@ -123,12 +123,12 @@ function HostVersion(): React.JSX.Element {
   const versions = Object.keys(support['k8s'] ?? support['k8sApiServer'] ?? {})
     .filter((version) => isTestedKubernetesVersion(minor, version))
     .toSorted((a, b) => parseKubeMinor(b) - parseKubeMinor(a))
-    .map((version) => ({ value: version, note: messages.sameInside() }))
+    .map((version) => ({ value: version, note: messages.virtualClusterCanMatchVersion() }))
   return (
     <FactRow fact="kubeVersion" error={input.error}>
       <SuggestInput
         {...buildInputProps(buildInputId('kubeVersion'), input)}
-        placeholder={messages.assumed(defaultKubeVersion)}
+        placeholder={messages.assumedKubeVersion(defaultKubeVersion)}
         suggestions={versions}
         onChange={input.change}
       />

@@ -18,7 +18,7 @@ import styles from './HostDialog.module.css'
 import { HostNeeds } from './HostNeeds.tsx'
 import HostSummary from './HostSummary.tsx'
 import { parseHostOutput } from './read-output.ts'
-import { answerMessages, readingMessages as messages } from './reading-messages.ts'
+import { manualFactMessages, hostCheckMessages as messages } from './reading-messages.ts'
 import { buildStoreFactsPatch } from './take-facts.ts'
 
 // The dialog "Host cluster". It lists what the configuration needs from the host, reads facts from pasted
@@ -33,7 +33,7 @@ function ReadingCommand({ text }: { readonly text: string }): React.JSX.Element 
         <CommandBlock text={text} />
       </div>
       <Button variant="link" aria-expanded={isExpanded} onClick={() => setExpanded(!isExpanded)}>
-        {isExpanded ? messages.showLess() : messages.showAll()}
+        {isExpanded ? messages.showLess() : messages.showWholeCommand()}
       </Button>
     </>
   )
@@ -72,13 +72,13 @@ function OutputReader({ isForClusters = false, onRead }: OutputReaderProps): Rea
   })
   return (
     <div className={styles['steps']}>
-      <h3>{messages.run()}</h3>
-      <p>{isForClusters ? messages.leadOfTwo() : messages.lead()}</p>
+      <h3>{messages.runCommand()}</h3>
+      <p>{isForClusters ? messages.commandsAreReadOnly() : messages.commandIsReadOnly()}</p>
       <ReadingCommand
         text={isForClusters ? `${hostCommand.text}\n${clustersCommand.text}` : hostCommand.text}
       />
       <h3>
-        <label htmlFor={id}>{messages.paste()}</label>
+        <label htmlFor={id}>{messages.pasteOutput()}</label>
       </h3>
       <textarea
         id={id}
@@ -106,13 +106,14 @@ function OutputReader({ isForClusters = false, onRead }: OutputReaderProps): Rea
         </p>
       )}
       {field.value.trim() !== '' && problem === null && (
-        <Button onClick={() => void submit()}>{messages.readText()}</Button>
+        <Button onClick={() => void submit()}>{messages.checkButton()}</Button>
       )}
       <output>
         <HostSummary />
       </output>
       <p id={`${id}-help`}>
-        {messages.stays()} {isForClusters ? messages.readsRunning() : messages.reads()}
+        {messages.outputStaysInBrowser()}{' '}
+        {isForClusters ? messages.commandScopeForRunningCluster() : messages.commandScope()}
       </p>
     </div>
   )
@@ -126,12 +127,12 @@ interface HostDialogProps extends Pick<OutputReaderProps, 'isForClusters'> {
 export default function HostDialog({ onClose, isForClusters }: HostDialogProps): React.JSX.Element {
   const hasHost = useDeploymentMode() === null
   const onRead = (facts: HostFacts): void => {
-    notify({ tone: 'info', text: messages.wasRead(describeHost(facts)) })
+    notify({ tone: 'info', text: messages.checkedCluster(describeHost(facts)) })
     onClose()
   }
   if (isForClusters)
     return (
-      <Dialog title={messages.titleOfRunning()} onClose={onClose} wide>
+      <Dialog title={messages.titleForRunningCluster()} onClose={onClose} wide>
         <OutputReader isForClusters onRead={onRead} />
       </Dialog>
     )
@@ -144,7 +145,7 @@ export default function HostDialog({ onClose, isForClusters }: HostDialogProps):
     <Dialog title={messages.title()} onClose={onClose} actions={doneButton} wide>
       {hasHost && <HostNeeds />}
       {hasHost && <OutputReader />}
-      <Group title={answerMessages.title()} hideTitle={!hasHost}>
+      <Group title={manualFactMessages.title()} hideTitle={!hasHost}>
         <HostAnswers />
       </Group>
     </Dialog>

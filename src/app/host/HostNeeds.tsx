@@ -1,5 +1,5 @@
 import { useState } from 'react'
-import type { View } from '../../core/index.ts'
+import type { DerivedView } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
@@ -9,7 +9,7 @@ import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './HostDialog.module.css'
 import { countRequiredNodes } from '../base/state/host-needs.ts'
-import { needMessages as messages } from './reading-messages.ts'
+import { hostRequirementMessages as messages } from './reading-messages.ts'
 
 // Lists what the host cluster must have for this configuration, and whether it is known to have it.
 
@@ -28,13 +28,19 @@ function NodesRequirement({ needed }: { readonly needed: number }): React.JSX.El
   if (nodes !== null) tone = nodes < needed ? 'warning' : 'ok'
   return (
     <LabelledRow title={messages.nodesOrMore(needed)}>
-      <VerdictLine tone={tone}>{nodes === null ? messages.notChecked() : messages.has(nodes)}</VerdictLine>
+      <VerdictLine tone={tone}>
+        {nodes === null ? messages.notChecked() : messages.hostNodeCount(nodes)}
+      </VerdictLine>
     </LabelledRow>
   )
 }
 
 /** If the kubectl output does not show whether a requirement is met, the user can confirm it. */
-function Requirement({ check }: { readonly check: View['answers'][number] }): React.JSX.Element {
+function Requirement({
+  check,
+}: {
+  readonly check: DerivedView['hostCheckResults'][number]
+}): React.JSX.Element {
   // `isMet` is null if it is not known. `help` is a command that adds what is missing, and `help.other` is
   // the same for another kind of host cluster.
   const { id, title, command, help, isMet } = check
@@ -50,7 +56,7 @@ function Requirement({ check }: { readonly check: View['answers'][number] }): Re
     <div className={styles['help']}>
       <CommandBlock text={command} />
       {help && <p>{messages.ifMissing()}</p>}
-      {[help, help?.other].map(
+      {[help, help?.otherHostVariant].map(
         (helpCommand) =>
           helpCommand && (
             <CommandBlock key={helpCommand.label} text={helpCommand.text} note={helpCommand.label} />
@@ -80,7 +86,7 @@ function Requirement({ check }: { readonly check: View['answers'][number] }): Re
 }
 
 export function HostNeeds(): React.JSX.Element | null {
-  const checks = useWizard(({ view }) => view.answers)
+  const checks = useWizard(({ view }) => view.hostCheckResults)
   const nodes = useWizard(({ view }) => countRequiredNodes(view.effective))
   if (checks.length === 0 && nodes === 1) return null
   return (

@@ -11,7 +11,7 @@ import {
   useAge,
 } from './describe-host.ts'
 import styles from './HostSummary.module.css'
-import { readingMessages as messages } from './reading-messages.ts'
+import { hostCheckMessages as messages } from './reading-messages.ts'
 import { buildForgetFactsPatch } from './take-facts.ts'
 
 /**
@@ -41,8 +41,8 @@ export default function HostSummary(): React.JSX.Element | null {
           {messages.forget()}
         </Button>
       </div>
-      {differingAnswers && <p>{messages.ownAnswers(differingAnswers)}</p>}
-      {unreadFacts && <p>{messages.notKnown(unreadFacts)}</p>}
+      {differingAnswers && <p>{messages.overriddenByAnswers(differingAnswers)}</p>}
+      {unreadFacts && <p>{messages.unknownFacts(unreadFacts)}</p>}
     </div>
   )
 }

@@ -1,9 +1,9 @@
 import { useEffect, useState } from 'react'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
-import { languageId, translate } from '../../i18n/index.ts'
+import { getLanguageId, translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
-import { readingMessages as messages } from './reading-messages.ts'
-import type { Cluster } from '../../core/config.ts'
+import { hostCheckMessages as messages } from './reading-messages.ts'
+import type { StatedClusterFacts } from '../../core/config.ts'
 
 // Describes the facts that were read from the host cluster with kubectl, and how old they are.
 
@@ -22,7 +22,7 @@ function describeAnswers(
   return [
     title && translate(title),
     kubeVersion && messages.kubernetes(kubeVersion),
-    size && nodes !== null && zones ? messages.inZones(size, zones) : size,
+    size && nodes !== null && zones ? messages.nodesInZones(size, zones) : size,
   ]
     .filter(Boolean)
     .join(', ')
@@ -34,7 +34,7 @@ export function describeHost(facts: HostFacts): string {
   const areAllNodesUsable = answers.nodes === facts.nodes?.length
   return (
     describeAnswers(answers, areAllNodesUsable ? messages.nodes : messages.usableNodes) ||
-    messages.someCluster()
+    messages.unnamedCluster()
   )
 }
 
@@ -42,9 +42,9 @@ export function describeHost(facts: HostFacts): string {
 const parseMinor = (version: string | null): string | undefined => /\d+\.\d+/.exec(version ?? '')?.[0]
 
 /** Answers of the user that differ from the cluster, in the same words; empty if there are none. */
-export function describeDifferingAnswers(cluster: Cluster, facts: HostFacts): string {
+export function describeDifferingAnswers(cluster: StatedClusterFacts, facts: HostFacts): string {
   const readFacts = summariseHostCluster(facts)
-  const pickIfDifferent = <Id extends keyof HostAnswers>(id: Id): Cluster[Id] | null =>
+  const pickIfDifferent = <Id extends keyof HostAnswers>(id: Id): StatedClusterFacts[Id] | null =>
     readFacts[id] === null || cluster[id] === readFacts[id] ? null : cluster[id]
   const isSameMinor = parseMinor(cluster.kubeVersion) === parseMinor(readFacts.kubeVersion)
   return describeAnswers({
@@ -58,11 +58,11 @@ export function describeDifferingAnswers(cluster: Cluster, facts: HostFacts): st
 /** Describes the facts that the output lacks; empty if it is complete. */
 export function describeUnreadFacts(facts: HostFacts): string {
   const withZones = { ...facts, zones: facts.nodes && summariseHostCluster(facts).zones }
-  const ids = Object.keys(messages.unknown) as (keyof typeof messages.unknown)[]
+  const ids = Object.keys(messages.factNames) as (keyof typeof messages.factNames)[]
   // If the nodes are unknown, the zones are not named as well.
   return ids
     .filter((id) => withZones[id] === null && !(id === 'zones' && facts.nodes === null))
-    .map((id) => messages.unknown[id]())
+    .map((id) => messages.factNames[id]())
     .join(', ')
 }
 
@@ -77,9 +77,9 @@ const units = [
 export function describeAge(ageMs: number): string {
   // Use the largest unit that fits. A negative number means the past.
   const [unit, lengthMs] = units.find(([, unitMs]) => ageMs >= unitMs) ?? []
-  if (!unit) return messages.justNow()
-  const formatter = new Intl.RelativeTimeFormat(languageId())
-  return messages.read(formatter.format(-Math.floor(ageMs / lengthMs), unit))
+  if (!unit) return messages.checkedJustNow()
+  const formatter = new Intl.RelativeTimeFormat(getLanguageId())
+  return messages.checkedAgo(formatter.format(-Math.floor(ageMs / lengthMs), unit))
 }
 
 /** Nodes come and go, so older facts are marked. */

@@ -1,6 +1,6 @@
 import { type HostFacts, readHost } from '../../core/cluster/host/index.ts'
 import type { Parsed } from '../../core/index.ts'
-import { readingMessages as messages } from './reading-messages.ts'
+import { hostCheckMessages as messages } from './reading-messages.ts'
 
 // Parses the kubectl output that the user pastes into the dialog "Host cluster".
 
@@ -16,13 +16,13 @@ export function parseHostOutput(text: string, isForClusters: boolean): Parsed<Ho
   const result = readHost(text)
   if (!result.ok) return { ok: false, reason: result.message }
   const { facts } = result
-  if (facts.isVirtual) return { ok: false, reason: messages.isVirtual() }
+  if (facts.isVirtual) return { ok: false, reason: messages.virtualClusterOutputError() }
   const { virtualClusters, ...hostFacts } = facts
   // A fact is null if the text does not have it.
   const expectedFacts = isForClusters ? [virtualClusters] : Object.values(hostFacts)
   if (expectedFacts.some((fact) => fact !== null)) return { ok: true, value: facts }
   return {
     ok: false,
-    reason: kubectlErrorPattern.test(text) ? messages.noConnection() : messages.unreadable(),
+    reason: kubectlErrorPattern.test(text) ? messages.noConnectionError() : messages.unreadableOutputError(),
   }
 }

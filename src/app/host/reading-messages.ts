@@ -1,45 +1,45 @@
 import { t } from '../../i18n/index.ts'
-import type { Fact } from '../../core/config.ts'
+import type { OptionalFactId } from '../../core/config.ts'
 
 // The texts of the dialog "Host cluster": for the check with kubectl, for facts that the user enters by hand,
 // and for the list of requirements.
 
 /** For checking the host cluster with pasted kubectl output. */
-export const readingMessages = {
+export const hostCheckMessages = {
   title: () => t`Host cluster`,
-  titleOfRunning: () => t`Check the host cluster`,
+  titleForRunningCluster: () => t`Check the host cluster`,
   done: () => t`Done`,
-  lead: () => t`This command is read-only.`,
-  leadOfTwo: () => t`These commands are read-only.`,
-  readsRunning: () =>
+  commandIsReadOnly: () => t`This command is read-only.`,
+  commandsAreReadOnly: () => t`These commands are read-only.`,
+  commandScopeForRunningCluster: () =>
     t`The commands read nodes, classes and namespaces, and the pods and volume claims of virtual clusters. No Secrets.`,
-  run: () => t`Run this against the host cluster`,
-  showAll: () => t`Show the whole command`,
+  runCommand: () => t`Run this against the host cluster`,
+  showWholeCommand: () => t`Show the whole command`,
   showLess: () => t`Show less`,
-  paste: () => t`Paste the output`,
-  stays: () => t`The output stays in your browser.`,
-  reads: () =>
+  pasteOutput: () => t`Paste the output`,
+  outputStaysInBrowser: () => t`The output stays in your browser.`,
+  commandScope: () =>
     t`The command reads nodes, storage, priority, ingress and runtime classes, disk drivers, and namespaces with their quotas and limits. No Secrets, no pods.`,
-  readText: () => t`Check the host cluster`,
-  isVirtual: () =>
+  checkButton: () => t`Check the host cluster`,
+  virtualClusterOutputError: () =>
     t`These are the nodes of a virtual cluster, not those of its host. Run "vcluster disconnect", then run the command again.`,
-  noConnection: () =>
+  noConnectionError: () =>
     t`kubectl could not read the cluster. Run the command where "kubectl get nodes" works, and paste its output.`,
-  unreadable: () =>
+  unreadableOutputError: () =>
     t`This is not the output of the command, or a part of it is missing. Run the command again, and paste everything that it prints.`,
-  wasRead: (cluster: string) => t`Checked: ${cluster}`,
+  checkedCluster: (cluster: string) => t`Checked: ${cluster}`,
 
   kubernetes: (version: string) => `Kubernetes ${version}`,
   nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
   usableNodes: (count: number) => (count === 1 ? t`1 usable node` : t`${count} usable nodes`),
-  inZones: (nodes: string, zones: number) =>
+  nodesInZones: (nodes: string, zones: number) =>
     zones === 1 ? t`${nodes} in 1 zone` : t`${nodes} in ${zones} zones`,
   zones: (count: number) => (count === 1 ? t`1 zone` : t`${count} zones`),
-  someCluster: () => t`Host cluster`,
-  justNow: () => t`checked just now`,
-  read: (when: string) => t`checked ${when}`,
-  notKnown: (facts: string) => t`Not known: ${facts}.`,
-  unknown: {
+  unnamedCluster: () => t`Host cluster`,
+  checkedJustNow: () => t`checked just now`,
+  checkedAgo: (when: string) => t`checked ${when}`,
+  unknownFacts: (facts: string) => t`Not known: ${facts}.`,
+  factNames: {
     platform: () => t`host platform`,
     nodes: () => t`nodes`,
     zones: () => t`zones`,
@@ -52,13 +52,13 @@ export const readingMessages = {
     quotas: () => t`quotas`,
     limitRanges: () => t`limit ranges`,
   },
-  ownAnswers: (answers: string) => t`Your own answers are used instead: ${answers}.`,
+  overriddenByAnswers: (answers: string) => t`Your own answers are used instead: ${answers}.`,
   forget: () => t`Forget`,
   forgetAll: () => t`Forget the result of the check`,
 }
 
 /** For the fields in which the user states facts by hand. */
-export const answerMessages = {
+export const manualFactMessages = {
   title: () => t`Or enter the details yourself`,
   notSure: () => t`Not sure`,
   notKnown: () => t`Not known`,
@@ -68,16 +68,16 @@ export const answerMessages = {
     zones: () => ({ title: t`Zones`, help: t`Only zones in the label topology.kubernetes.io/zone count.` }),
     kubeVersion: () => ({ title: t`Kubernetes version`, help: t`"kubectl version" shows it.` }),
     licence: () => ({ title: t`Licence`, help: t`Your vCluster Platform plan.` }),
-  } satisfies Record<Fact, () => { readonly title: string; readonly help: string }>,
-  assumed: (version: string) => t`${version}, assumed`,
-  sameInside: () => t`The virtual cluster can run the same version.`,
+  } satisfies Record<OptionalFactId, () => { readonly title: string; readonly help: string }>,
+  assumedKubeVersion: (version: string) => t`${version}, assumed`,
+  virtualClusterCanMatchVersion: () => t`The virtual cluster can run the same version.`,
 }
 
 /** For the list of what the host cluster must have. */
-export const needMessages = {
+export const hostRequirementMessages = {
   title: () => t`Requirements`,
   nodesOrMore: (count: number) => t`${count} nodes or more`,
-  has: (count: number) => (count === 1 ? t`It has 1 node` : t`It has ${count} nodes`),
+  hostNodeCount: (count: number) => (count === 1 ? t`It has 1 node` : t`It has ${count} nodes`),
   notChecked: () => t`Not checked`,
   confirmed: () => t`Confirmed by you`,
   found: () => t`Found`,

@@ -9,7 +9,7 @@ export default function DropHint(): React.JSX.Element {
       <div className={styles['words']}>
         <Icon name="import" size={28} />
         <b>{messages.dropHere()}</b>
-        <span>{messages.dropLead()}</span>
+        <span>{messages.dropHelp()}</span>
       </div>
     </div>
   )

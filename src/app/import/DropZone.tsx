@@ -3,11 +3,11 @@ import { LazyPart } from '../base/components/LazyPart.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { waitForLocale } from '../../i18n/languages.ts'
 import { shouldHandleTransfer } from '../base/state/dropped.ts'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // Imports a file or text that is dropped or pasted anywhere on the page.
 
-const DropHint = lazyWithPreload(() => import('./DropHint.tsx'), { fallback: null })
+const DropHint = createLazyComponent(() => import('./DropHint.tsx'), { fallback: null })
 
 /**
  * Copies the content first, because the browser empties `data` after the event, which may be before the
@@ -80,7 +80,7 @@ export function DropZone(): React.JSX.Element | null {
     return () => cleanup.abort()
   }, [])
   return isOver ? (
-    <LazyPart quiet>
+    <LazyPart shouldHideInlineError>
       <DropHint />
     </LazyPart>
   ) : null

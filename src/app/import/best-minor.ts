@@ -4,11 +4,11 @@ import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 // keys, latest first, and `target` is the version that the import chose.
 
 /** Checks whether the import had all values including the defaults, which reveal their chart version. */
-function hasCompleteValues({ kind, text, notes }: ImportedRelease): boolean {
+function hasCompleteValues({ kind, valuesFileText, notes }: ImportedRelease): boolean {
   const isFromCluster = kind === 'config-secret' || kind === 'config-text' || kind === 'helm-output'
   // A note without a path says that the values as a whole were changed. No text is kept for such values.
   const wasChangedAsWhole = notes.some((note) => note.kind === 'changed' && note.path.length === 0)
-  return text === null && isFromCluster && wasChangedAsWhole
+  return valuesFileText === null && isFromCluster && wasChangedAsWhole
 }
 
 /**
@@ -17,10 +17,10 @@ function hasCompleteValues({ kind, text, notes }: ImportedRelease): boolean {
  * were converted from the old format for `target`.
  */
 export function suggestImportMinor(imported: ImportedRelease, currentMinor: string): string {
-  const { chart, fits, target } = imported
-  if (chart) return chart.minor
-  if (hasCompleteValues(imported)) return target
-  if (fits.includes(currentMinor)) return currentMinor
-  const wasConverted = imported.converted !== null
-  return fits[0] ?? (wasConverted ? target : currentMinor)
+  const { declaredChart, compatibleMinors, targetMinor } = imported
+  if (declaredChart) return declaredChart.minor
+  if (hasCompleteValues(imported)) return targetMinor
+  if (compatibleMinors.includes(currentMinor)) return currentMinor
+  const wasConverted = imported.convertedFromDistro !== null
+  return compatibleMinors[0] ?? (wasConverted ? targetMinor : currentMinor)
 }

@@ -26,16 +26,16 @@ interface ParseState {
   /** The file from which the text was read, with its original line endings; null for pasted text. */
   readonly file: NamedFile | null
   /** The error message if there is no text to parse. */
-  readonly rejection: string | null
-  readonly failure: ImportFailure | null
-  readonly found: ParsedSource | null
+  readonly readError: string | null
+  readonly parseFailure: ImportFailure | null
+  readonly parsedRelease: ParsedSource | null
 }
 
 /** A text and its parsed content, which is not part of the configuration yet. */
 interface ImportState extends ImportAnswers, ParseState {
   readonly text: string
   /** The virtual clusters of the last `helm list` that was pasted. */
-  readonly listed: readonly ListedRelease[]
+  readonly helmListReleases: readonly ListedRelease[]
 }
 
 /** A text to import, or an error message. */
@@ -44,7 +44,7 @@ export type ImportSource =
   | { readonly ok: false; readonly message: string }
 
 const noAnswers: ImportAnswers = { chart: null, distro: null, release: null }
-const noResult: ParseState = { file: null, rejection: null, failure: null, found: null }
+const noResult: ParseState = { file: null, readError: null, parseFailure: null, parsedRelease: null }
 
 /** Matches the line `kind: HelmRelease` of Flux, or `kind: Application` of Argo CD. */
 const gitOpsKindPattern = /^kind: (?:HelmRelease|Application)$/m
@@ -52,18 +52,18 @@ const gitOpsKindPattern = /^kind: (?:HelmRelease|Application)$/m
 /** The text being imported. It is kept while the user looks at other views. */
 export const useImportState = create<ImportState>()(() => ({
   text: '',
-  listed: [],
+  helmListReleases: [],
   ...noAnswers,
   ...noResult,
 }))
 
 /** Replaces the text while the user types, and parses it without opening the release. */
-export function setImportText(text: string): void {
+export function setTypedImportText(text: string): void {
   useImportState.setState({ text, ...noAnswers, ...noResult })
   if (text.trim() !== '') void parseAgain()
 }
 
-export function answerImport(answers: Partial<ImportAnswers>): void {
+export function setImportAnswers(answers: Partial<ImportAnswers>): void {
   useImportState.setState(answers)
   void parseAgain()
 }
@@ -72,9 +72,9 @@ export function answerImport(answers: Partial<ImportAnswers>): void {
  * Opens the text of a file, drop or paste, or shows why there is none. After an error, the current text is
  * kept.
  */
-export function readImportSource(source: ImportSource): void {
+export function openImportSource(source: ImportSource): void {
   if (source.ok) return openImportText(source.text, source.file)
-  useImportState.setState({ rejection: source.message })
+  useImportState.setState({ readError: source.message })
   navigate('open')
 }
 
@@ -85,7 +85,7 @@ export function openImportText(text: string, file: NamedFile | null = null): voi
   navigate('open')
   if (helmListReleases.length > 0) {
     // The text area is emptied, so that the user can paste the output of the next commands.
-    useImportState.setState({ text: '', listed: helmListReleases })
+    useImportState.setState({ text: '', helmListReleases })
   } else if (text.trim() !== '') {
     void parseAgain({ shouldOpen: true })
   }
@@ -97,23 +97,23 @@ export function openImportText(text: string, file: NamedFile | null = null): voi
  */
 export function openFromFiles(
   files: readonly NamedFile[],
-  { input: imported, label }: ImportedCluster,
+  { importedRelease: imported, uniqueLabel }: ImportedCluster,
 ): void {
   const minor = suggestImportMinor(imported, getWizardState().config.chart)
   useImportState.setState({
-    text: imported.text ?? dumpYamlFragment(imported.values),
+    text: imported.valuesFileText ?? dumpYamlFragment(imported.values),
     ...noAnswers,
     ...noResult,
-    found: { imported, minor, files, label },
+    parsedRelease: { imported, minor, files, label: uniqueLabel },
   })
   if (!canOpenWithoutQuestions(imported)) navigate('open')
   void parseAgain({ shouldOpen: true })
 }
 
 /** The running minor version, if the text states it. A range of versions or a header comment does not. */
-export function findRunningMinor({ chart, version }: ImportedRelease): string | null {
-  if (!chart || chart.isFromHeader || version === null) return null
-  return chart.minor
+export function findStatedMinor({ declaredChart, exactChartVersion }: ImportedRelease): string | null {
+  if (!declaredChart || declaredChart.isFromHeader || exactChartVersion === null) return null
+  return declaredChart.minor
 }
 
 /**
@@ -125,15 +125,15 @@ async function parseAgain({ shouldOpen = false } = {}): Promise<void> {
   // The parser and `open-release.ts` are loaded over the network on first use, which may fail.
   const results = await Promise.all([parseText(stateAtStart), import('./open-release.ts')]).catch(() => null)
   if (!hasSameInput(useImportState.getState(), stateAtStart)) return
-  if (!results) return useImportState.setState({ ...noResult, rejection: messages.readerMissing() })
+  if (!results) return useImportState.setState({ ...noResult, readError: messages.importCodeNotLoaded() })
 
   const [outcome, { openRunningRelease }] = results
-  if (shouldOpen && outcome.found && canOpenWithoutQuestions(outcome.found.imported)) {
+  if (shouldOpen && outcome.parsedRelease && canOpenWithoutQuestions(outcome.parsedRelease.imported)) {
     clearImport()
-    openRunningRelease(outcome.found)
+    openRunningRelease(outcome.parsedRelease)
     return
   }
-  const hasSeveralReleases = outcome.failure?.reason === 'several'
+  const hasSeveralReleases = outcome.parseFailure?.reason === 'several'
   if (shouldOpen && hasSeveralReleases && gitOpsKindPattern.test(stateAtStart.text)) {
     clearImport()
     await openClusterTable(stateAtStart)
@@ -143,22 +143,23 @@ async function parseAgain({ shouldOpen = false } = {}): Promise<void> {
 }
 
 async function parseText(state: ImportState): Promise<Partial<ParseState>> {
-  const { text, file, found: lastRelease, chart: answeredMinor } = state
+  const { text, file, parsedRelease: lastRelease, chart: answeredMinor } = state
   // Only a release from the table of virtual clusters has a label. It is already parsed.
   const isFromClusterTable = lastRelease?.label !== undefined
-  if (isFromClusterTable) return { found: { ...lastRelease, minor: answeredMinor ?? lastRelease.minor } }
+  if (isFromClusterTable)
+    return { parsedRelease: { ...lastRelease, minor: answeredMinor ?? lastRelease.minor } }
 
   const { importText } = await import('../../core/exchange/import/import-text.ts')
   const options = toImportOptions(state)
   // The first attempt shows which chart version fits. If that is another one, the text is parsed again for
   // it.
   const firstAttempt = await importText(text, options)
-  if (!firstAttempt.ok) return { failure: firstAttempt, found: null }
+  if (!firstAttempt.ok) return { parseFailure: firstAttempt, parsedRelease: null }
   const minor = answeredMinor ?? suggestImportMinor(firstAttempt, getWizardState().config.chart)
-  const isParsedForMinor = minor === firstAttempt.target
+  const isParsedForMinor = minor === firstAttempt.targetMinor
   const imported = isParsedForMinor ? firstAttempt : await importText(text, { ...options, chart: minor })
-  if (!imported.ok) return { failure: imported, found: null }
-  return { failure: null, found: { imported, minor, files: file ? [file] : [] } }
+  if (!imported.ok) return { parseFailure: imported, parsedRelease: null }
+  return { parseFailure: null, parsedRelease: { imported, minor, files: file ? [file] : [] } }
 }
 
 /** Leaves out what the user has not answered. */
@@ -175,7 +176,7 @@ function hasSameInput(a: ImportState, b: ImportState): boolean {
 }
 
 function canOpenWithoutQuestions(imported: ImportedRelease): boolean {
-  const hasVersion = findRunningMinor(imported) !== null
+  const hasVersion = findStatedMinor(imported) !== null
   const hasNames = Boolean(imported.release.name && imported.release.namespace)
   // Notes about unknown settings need not be shown first, because they become findings.
   const hasOnlyUnknownSettingNotes = imported.notes.every(({ kind }) => kind === 'unknown')
@@ -183,7 +184,7 @@ function canOpenWithoutQuestions(imported: ImportedRelease): boolean {
 }
 
 function clearImport(): void {
-  setImportText('')
+  setTypedImportText('')
 }
 
 /** Shows the table of virtual clusters for a text with several GitOps objects. */

@@ -2,7 +2,7 @@ import { screen, waitFor, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
 import { defaultConfig } from '../../core/index.ts'
 import { openPage, type TestPage } from '../page.fixture.tsx'
-import { setImportText, useImportState } from './import-session.ts'
+import { setTypedImportText, useImportState } from './import-session.ts'
 import { caseText } from './imported.fixture.ts'
 import type { Config } from '../../core/config.ts'
 
@@ -20,7 +20,7 @@ const press = async ({ user }: TestPage, name: RegExp): Promise<void> =>
   user.click(await main().findByRole('button', { name }))
 
 async function openReader(config = defaultConfig): Promise<TestPage> {
-  setImportText('')
+  setTypedImportText('')
   const page = await openPage({ config })
   await page.user.click(screen.getByRole('link', { name: 'Open existing' }))
   await screen.findByRole('textbox', { name: 'Running configuration' })
@@ -199,7 +199,7 @@ telemetry: { enabled: false }
 # - controlPlane.statefulSet.env
 `)
   await expectText('Some settings are in a second file')
-  await waitFor(() => expect(useImportState.getState().found?.minor).toBe('0.36'))
+  await waitFor(() => expect(useImportState.getState().parsedRelease?.minor).toBe('0.36'))
   await press(page, /^Open$/)
   await expectText('Effect unknown')
   expect(page.config()).toMatchObject({

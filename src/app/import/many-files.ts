@@ -42,16 +42,16 @@ async function createEntryFactory(): Promise<(name: string, getFile: () => Promi
   let totalBytes = 0
   return (name, getFile) => ({
     name,
-    read: async (limit) => {
+    readerOrUnreadReason: async (limit) => {
       const file = await getFile().catch(() => null)
       if (!file) return 'forbidden'
       if (file.size > limit) return 'too-large'
       totalBytes += Math.min(file.size, zipLimits.file)
       if (totalBytes > zipLimits.unpacked)
-        throw new ImportRejection(messages.tooMany(toMebibytes(zipLimits.unpacked)))
+        throw new ImportRejection(messages.tooManyFiles(toMebibytes(zipLimits.unpacked)))
       fileCount++
       if (fileCount > zipLimits.entries)
-        throw new ImportRejection(messages.tooMany(toMebibytes(zipLimits.unpacked)))
+        throw new ImportRejection(messages.tooManyFiles(toMebibytes(zipLimits.unpacked)))
       const content = await file.arrayBuffer().catch(() => null)
       return content ? new Uint8Array(content) : 'forbidden'
     },
@@ -61,36 +61,36 @@ async function createEntryFactory(): Promise<(name: string, getFile: () => Promi
 async function readDroppedFolders(
   folders: readonly FileSystemDirectoryEntry[],
 ): Promise<readonly NamedFile[]> {
-  const { belongsToTool, readEntries, zipLimits } = await loadReaders()
+  const { isInIgnoredFolder, readRelevantEntries, zipLimits } = await loadReaders()
   const createEntry = await createEntryFactory()
   const entries: FolderEntry[] = []
   // `path` ends in a slash, or is empty for the top folder. A folder that cannot be listed is recorded as
   // forbidden.
   const addFolder = async (folder: FileSystemDirectoryEntry, path: string): Promise<void> => {
     if (path.split('/').length > zipLimits.folders)
-      throw new ImportRejection(messages.tooDeep(zipLimits.folders))
+      throw new ImportRejection(messages.folderTooDeep(zipLimits.folders))
     const children = await listFolderEntries(folder).catch(() => null)
-    if (!children) entries.push({ name: path.slice(0, -1) || folder.name, read: 'forbidden' })
+    if (!children) entries.push({ name: path.slice(0, -1) || folder.name, readerOrUnreadReason: 'forbidden' })
     for (const child of children ?? []) {
       const name = `${path}${child.name}`
-      if (belongsToTool(child.name)) continue
+      if (isInIgnoredFolder(child.name)) continue
       if (child.isDirectory) await addFolder(child as FileSystemDirectoryEntry, `${name}/`)
       else entries.push(createEntry(name, () => readFileEntry(child as FileSystemFileEntry)))
     }
   }
   for (const folder of folders) await addFolder(folder, folders.length > 1 ? `${folder.name}/` : '')
-  return readEntries(entries)
+  return readRelevantEntries(entries)
 }
 
 /** The names of the returned files are relative to the folder. */
 async function readChosenFolder(files: readonly File[]): Promise<readonly NamedFile[]> {
-  const { belongsToTool, readEntries } = await loadReaders()
+  const { isInIgnoredFolder, readRelevantEntries } = await loadReaders()
   const createEntry = await createEntryFactory()
   // A relative path starts with the name of the chosen folder, which is removed.
   const entries = files.map((file) =>
     createEntry(file.webkitRelativePath.replace(/^[^/]*\//, ''), async () => file),
   )
-  return readEntries(entries.filter(({ name }) => !belongsToTool(name)))
+  return readRelevantEntries(entries.filter(({ name }) => !isInIgnoredFolder(name)))
 }
 
 /** Files that were chosen one by one are read whatever their names are. */
@@ -112,7 +112,7 @@ async function readChosenFiles(chosenFiles: readonly File[]): Promise<readonly N
       chosenFiles.length === 1 ? stripArchiveFolder(unzipped.files, bytes, file.name) : unzipped.files
     for (const entry of zipEntries) files.push(entry)
     if (files.length > zipLimits.entries)
-      throw new ImportRejection(messages.tooMany(toMebibytes(zipLimits.unpacked)))
+      throw new ImportRejection(messages.tooManyFiles(toMebibytes(zipLimits.unpacked)))
   }
   return files
 }
@@ -135,7 +135,7 @@ function stripArchiveFolder(
   return files.map((file) => ({
     ...file,
     name: file.name.slice(topFolder.length),
-    target: file.target?.slice(topFolder.length),
+    symlinkTarget: file.symlinkTarget?.slice(topFolder.length),
   }))
 }
 
@@ -157,8 +157,8 @@ async function openFiles(source: string, reading: Promise<readonly NamedFile[]>)
   if (!files) return
   // `unread` says why a file was not read. Files of another kind, which cannot install vCluster, do not
   // count.
-  const [firstFile, ...otherFiles] = files.filter(({ unread }) => unread !== 'other-kind')
-  if (!firstFile || firstFile.unread || otherFiles.length > 0)
+  const [firstFile, ...otherFiles] = files.filter(({ unreadReason }) => unreadReason !== 'other-kind')
+  if (!firstFile || firstFile.unreadReason || otherFiles.length > 0)
     await showClusters(source, files).catch(reportLoadFailure)
   else openImportText(firstFile.text.replaceAll(/\r\n?/g, '\n'), firstFile)
 }

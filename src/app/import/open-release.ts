@@ -1,4 +1,4 @@
-import { partialRunningValuesId, buildPreviousRelease } from '../../core/cluster/changes/index.ts'
+import { incompletePreviousValuesMarker, buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
   convertPrivateSettingsToTodos,
@@ -6,7 +6,7 @@ import {
   renameToMatchSelectors,
   renameRelease,
   readPrivateSettingPaths,
-  type ToolId,
+  type InstallerId,
 } from '../../core/index.ts'
 import type { NamedFile } from '../../repositories/index.ts'
 import type { Action } from '../../wizard/actions/action.ts'
@@ -18,7 +18,7 @@ import { dispatch } from '../base/state/dispatch.ts'
 import { setUserFiles } from '../base/state/own-files.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { beginDraft } from '../drafts/keep-drafts.ts'
-import type { Release, Patch, FactId } from '../../core/config.ts'
+import type { Release, ConfigPatch, AssumedFactId } from '../../core/config.ts'
 
 // Replaces the configuration on the page with imported values: either as a running release that the user
 // wants to change, or as a new virtual cluster.
@@ -29,14 +29,14 @@ export interface StatedRelease {
   readonly namespace?: string | undefined
   /** With its patch number: `0.36.1`. */
   readonly version?: string | undefined
-  readonly tool?: ToolId | undefined
+  readonly tool?: InstallerId | undefined
 }
 
 /**
  * Opens another configuration at the first step, and then runs the follow-up actions. The current one is kept
  * as a draft.
  */
-export function openConfiguration(patch: Patch, ...followUpActions: readonly Action[]): void {
+export function openConfiguration(patch: ConfigPatch, ...followUpActions: readonly Action[]): void {
   beginDraft()
   setReceivedLink(null)
   setUserFiles([])
@@ -67,8 +67,8 @@ export function openRunningRelease(
   // Facts from the text take priority over those that the user stated.
   const { name = stated.name, namespace = stated.namespace } = imported.release
   const release = { ...buildRelease(imported, name, namespace), isUpgrade: true }
-  const version = stated.version ?? imported.version
-  const confirmed: readonly FactId[] = [
+  const version = stated.version ?? imported.exactChartVersion
+  const confirmed: readonly AssumedFactId[] = [
     ...(name && namespace ? (['name'] as const) : []),
     ...(imported.installer || stated.tool ? (['installer'] as const) : []),
     'chart',
@@ -76,17 +76,17 @@ export function openRunningRelease(
   // `previous` records what runs now. A release from the table has its label instead of a file.
   const file = label === undefined ? imported.file : null
   const previous = {
-    ...buildPreviousRelease({ ...imported, version, file }, minor, release, stated.tool),
+    ...buildPreviousRelease({ ...imported, exactChartVersion: version, file }, minor, release, stated.tool),
     ...(label !== undefined && { label }),
   }
   // The text says that some settings, such as secrets, are in a second file. An upgrade with this file alone
   // would drop them.
-  const isPartial = readPrivateSettingPaths(imported.text ?? '', imported.values).length > 0
+  const isPartial = readPrivateSettingPaths(imported.valuesFileText ?? '', imported.values).length > 0
   openValues(imported, {
     chart: minor,
     release,
     cluster: { previous, confirmed },
-    confirmedChecks: isPartial ? [partialRunningValuesId] : [],
+    confirmedChecks: isPartial ? [incompletePreviousValuesMarker] : [],
   })
   setUserFiles(files)
 }
@@ -104,7 +104,7 @@ export function openAsNew(imported: ImportedRelease, minor: string, stated: Stat
   const tool = installer?.tool ?? stated.tool
   openValues(imported, {
     chart: minor,
-    text: convertPrivateSettingsToTodos(imported.text ?? '', imported.values),
+    text: convertPrivateSettingsToTodos(imported.valuesFileText ?? '', imported.values),
     release,
     cluster: { previous: null, tool, confirmed: tool ? ['installer'] : [] },
   })
@@ -125,8 +125,14 @@ export function openReplacementCluster(): void {
 /**
  * Replaces the current configuration with imported values. Only the facts about the host cluster are kept.
  */
-function openValues({ values, text }: ImportedRelease, patch: Patch): void {
-  const file = { overrides: values, text: text ?? '', invalidText: null, mutes: {}, confirmedChecks: [] }
+function openValues({ values, valuesFileText }: ImportedRelease, patch: ConfigPatch): void {
+  const file = {
+    overrides: values,
+    text: valuesFileText ?? '',
+    invalidText: null,
+    mutes: {},
+    confirmedChecks: [],
+  }
   const cluster = { intent: defaultConfig.cluster.intent, fleet: undefined, ...patch.cluster }
   openConfiguration(openFile(getWizardState().config, { ...file, ...patch, cluster }))
 }

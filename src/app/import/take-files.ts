@@ -1,10 +1,10 @@
 import { decodeFile } from '../../core/index.ts'
-import { languageId } from '../../i18n/index.ts'
+import { getLanguageId } from '../../i18n/index.ts'
 import { type DroppedContent, getDropReader } from '../base/state/dropped.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { isChartDirectoryEntry, isPackageFile, openUserChart } from '../base/loading/take-package.ts'
 import { messages } from './file-messages.ts'
-import { readImportSource, type ImportSource } from './import-session.ts'
+import { openImportSource, type ImportSource } from './import-session.ts'
 import { isMultiFileImport, importFiles, openFolders } from './many-files.ts'
 
 // Decides what a dropped, pasted or chosen file or text is (a chart, a team's rules, several virtual
@@ -25,7 +25,7 @@ const reject = (message: string): ImportSource => ({ ok: false, message })
 /** Reads a selected or dropped file. Returns an error message if it is too large, not text or unreadable. */
 export async function readFile(file: File): Promise<ImportSource> {
   if (file.size > maxBytes) {
-    const size = (file.size / bytesPerMebibyte).toLocaleString(languageId(), oneDecimalFormat)
+    const size = (file.size / bytesPerMebibyte).toLocaleString(getLanguageId(), oneDecimalFormat)
     return reject(messages.fileTooLarge(file.name, size))
   }
   try {
@@ -62,7 +62,7 @@ export async function openChosenFiles(files: readonly File[]): Promise<void> {
   if (isMultiFileImport(files)) return importFiles(files)
   const [file] = files
   if (!file) return
-  return isTeamFile(file) ? openTeamFile(file) : readImportSource(await readFile(file))
+  return isTeamFile(file) ? openTeamFile(file) : openImportSource(await readFile(file))
 }
 
 /** Opens what was dropped or pasted, unless the current view reads it itself. */
@@ -77,5 +77,5 @@ export async function openDroppedContent(dropped: DroppedContent): Promise<void>
   if (viewReader && !files.some(isPackageFile)) return viewReader(dropped)
   if (files.length > 0) return openChosenFiles(files)
   const source = toImportSource(text)
-  if (source) readImportSource(source)
+  if (source) openImportSource(source)
 }

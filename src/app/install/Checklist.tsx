@@ -27,7 +27,7 @@ function findCheckStatus(
 ): keyof typeof statusTexts {
   if (isForEach) return 'each'
   // `view.answers` has the result of each check, as far as the pasted kubectl output shows it.
-  if (view.answers.some((answer) => answer.id === id && answer.isMet === false)) return 'missing'
+  if (view.hostCheckResults.some((answer) => answer.id === id && answer.isMet === false)) return 'missing'
   return config.confirmedChecks.includes(id) ? 'confirmed' : 'open'
 }
 

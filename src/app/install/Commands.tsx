@@ -29,7 +29,7 @@ export function Commands({ script, isWhole = false }: CommandsProps): React.JSX.
   return (
     <div className={styles['commands']}>
       <div className={styles['copy']}>
-        <CopyButton text={() => joinScriptParts(script)} what={firstLine} />
+        <CopyButton getText={() => joinScriptParts(script)} contentName={firstLine} />
       </div>
       <pre>
         <Lines text={before} />

@@ -2,7 +2,7 @@ import { useId } from 'react'
 import { useController, useForm } from 'react-hook-form'
 import * as z from 'zod/mini'
 import {
-  getHostlessInstall,
+  findHostlessInstaller,
   buildTargetFiles,
   type TargetId,
   getTarget,
@@ -46,7 +46,7 @@ export function GuideOptions({ target, notes }: GuideOptionsProps): React.JSX.El
         <LinkSwitch />
         <div className={styles['others']}>
           {/* Standalone and Docker run without a host cluster, so they have no manifests. */}
-          {!getHostlessInstall(getTarget(target)) && (
+          {!findHostlessInstaller(getTarget(target)) && (
             <Button size="small" icon="download" onClick={() => void downloadParcel('manifests')}>
               {messages.manifests()}
             </Button>

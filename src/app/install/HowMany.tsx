@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { buildFleetPatch } from '../base/form/text-fields.ts'
 import { TextRow } from '../base/form/TextRow.tsx'
@@ -59,7 +59,7 @@ export function HowMany(): React.JSX.Element {
   return (
     <>
       <LabelledRow title={messages.howMany()} titleId={id} below={suggestion}>
-        <Segments
+        <SegmentedControl
           name="fleet"
           labelledBy={id}
           options={messages.kinds()}

@@ -1,15 +1,21 @@
 import { useId } from 'react'
-import { diffValues, type Finding, getActiveFleet, buildInstallerPatch, isToolId } from '../../core/index.ts'
+import {
+  diffValues,
+  type Finding,
+  getActiveFleet,
+  buildInstallerPatch,
+  isInstallerId,
+} from '../../core/index.ts'
 import {
   getFleetSupport,
-  getHostlessInstall,
+  findHostlessInstaller,
   listHostRemedies,
   type TargetId,
   targetIds,
   getTarget,
 } from '../../core/exchange/installers/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'
@@ -18,9 +24,9 @@ import { openField } from '../base/routing/open-field.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
-import { filterListedFindings, useReadiness } from '../base/state/readiness.ts'
+import { listActionableFindings, useReadiness } from '../base/state/readiness.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
-import { getWizardState, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { getWizardState, useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { setExportChoices, useExportChoices } from '../export/choices.ts'
 import { SecretsChoice } from '../export/SaveDialog.tsx'
 import { useDelivery } from '../export/delivery.ts'
@@ -34,17 +40,17 @@ import { messages } from './messages.ts'
 import { MissingPrograms } from './MissingPrograms.tsx'
 import { NoBackups } from './NoBackups.tsx'
 import { SeeAlso } from './SeeAlso.tsx'
-import { lazyWithPreload, busyPlaceholder } from '../base/loading/lazy-component.tsx'
-import { toStoredTargetId } from '../base/state/initial-config.ts'
+import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-component.tsx'
+import { toLegacyInstallerId } from '../base/state/initial-config.ts'
 
 // The last step of the wizard. For a new virtual cluster, it is "Install" and shows the commands for the
 // selected tool (the `target`). For a running one, it is "Apply" and shows the commands that change it.
 
-const UpgradePane = lazyWithPreload(() => import('../changes/UpgradePane.tsx'))
+const UpgradePane = createLazyComponent(() => import('../changes/UpgradePane.tsx'))
 
 export default function Install(): React.JSX.Element {
   const isRunning = useWizard((state) => state.config.cluster.previous !== null)
-  const isReady = useWizard((state) => state.ready)
+  const isReady = useWizard((state) => state.areRulesLoaded)
   const { target } = useExportChoices()
   const title = isRunning ? messages.apply() : messages.install()
   const heading = useStepTitle('install', isRunning ? title : undefined)
@@ -77,8 +83,8 @@ export default function Install(): React.JSX.Element {
  */
 function RemainingFindings(): React.JSX.Element | null {
   const { state, tone, title, detail, isInstallable } = useReadiness()
-  const findings = useDeepSelector(({ view }) =>
-    filterListedFindings(view).filter(({ severity }) => severity !== 'info'),
+  const findings = useDeepEqualSelector(({ view }) =>
+    listActionableFindings(view).filter(({ severity }) => severity !== 'info'),
   )
   // Values that are still to be filled in (`unfilled`) have their own panel.
   const isBlocked = !isInstallable && state !== 'loading' && state !== 'unfilled'
@@ -99,7 +105,7 @@ const buildSettingLinks = ({ paths: [path] }: Finding) =>
 
 /** Values that only the user knows, each with a link to its field. */
 function ValuesToFillIn(): React.JSX.Element | null {
-  const values = useWizard(({ view }) => view.openValues)
+  const values = useWizard(({ view }) => view.valuesToFill)
   if (values.length === 0) return null
   return (
     <Panel className={styles['notice']}>
@@ -121,14 +127,16 @@ function ValuesToFillIn(): React.JSX.Element | null {
  * virtual cluster: a new one has these commands in its first install step.
  */
 function ClassesToCreate(): React.JSX.Element | null {
-  const checks = useWizard(({ view }) => view.checks)
+  const checks = useWizard(({ view }) => view.manualHostChecks)
   const runningValues = useWizard(({ config }) => config.cluster.previous?.values)
   const { shell } = useExportChoices()
   // A class is in use if its name is one of the running values. A diff against nothing lists those values.
   const isInUse = (name: string): boolean =>
     diffValues(runningValues ?? {}, {}).some(({ before: runningValue }) => runningValue === name)
   const remedies = checks.flatMap((check) =>
-    check.help?.kind === 'manifest' && !isInUse(check.needs.name) ? listHostRemedies(check, shell) : [],
+    check.help?.kind === 'manifest' && !isInUse(check.requiredObject.name)
+      ? listHostRemedies(check, shell)
+      : [],
   )
   if (remedies.length === 0) return null
   return (
@@ -157,12 +165,14 @@ function InstallInstructions({ target }: { readonly target: TargetId }): React.J
   const isFleet = useWizard(({ config }) => getActiveFleet(config.cluster) !== null)
   const isKind = useWizard(({ config }) => config.cluster.platform === 'kind')
   // Set for Standalone and Docker, which need no host cluster. Standalone runs on other machines
-  // (`saveOnServer`).
-  const hostless = getHostlessInstall(getTarget(target))
+  // (`saveValuesOnServerCommand`).
+  const hostless = findHostlessInstaller(getTarget(target))
   // For a local installation, the programs and the host cluster may not exist yet, so their instructions come
   // first.
-  const isLocal = hostless ? !hostless.saveOnServer : isKind
-  const programs = !hostless?.saveOnServer && <MissingPrograms target={target} isLocal={isLocal} />
+  const isLocal = hostless ? !hostless.saveValuesOnServerCommand : isKind
+  const programs = !hostless?.saveValuesOnServerCommand && (
+    <MissingPrograms target={target} isLocal={isLocal} />
+  )
   function renderStepsOrProblem(): React.JSX.Element {
     if (problem === null) return <InstallSteps guide={delivery} target={target} />
     if (isFleet) return <p className={styles['lead']}>{problem}</p>
@@ -182,7 +192,7 @@ function InstallInstructions({ target }: { readonly target: TargetId }): React.J
         <SummaryFold />
         {!hostless && <ToolChoice chosen={target} isFleet={isFleet} />}
         {commonTargets.includes(target) && <HowMany />}
-        {isFleet && getFleetSupport(target)?.needsRepository && <FleetRepository />}
+        {isFleet && getFleetSupport(target)?.needsRepositoryUrl && <FleetRepository />}
         <NoBackups />
       </Panel>
       <SecretsChoice delivery={delivery} isBrief />
@@ -202,7 +212,7 @@ function InstallInstructions({ target }: { readonly target: TargetId }): React.J
  */
 const commonTargets = targetIds.filter((id) => getFleetSupport(id))
 const otherTargets = targetIds.filter(
-  (id) => !commonTargets.includes(id) && id !== 'values' && !getHostlessInstall(getTarget(id)),
+  (id) => !commonTargets.includes(id) && id !== 'values' && !findHostlessInstaller(getTarget(id)),
 )
 
 const toOption = (value: TargetId): { readonly value: string; readonly label: string } => ({
@@ -216,9 +226,11 @@ const toOption = (value: TargetId): { readonly value: string; readonly label: st
  */
 function chooseTool(value: string): void {
   dispatchEdit(
-    isToolId(value) ? buildInstallerPatch(getWizardState().config, value) : { cluster: { tool: undefined } },
+    isInstallerId(value)
+      ? buildInstallerPatch(getWizardState().config, value)
+      : { cluster: { tool: undefined } },
   )
-  setExportChoices({ target: toStoredTargetId(value) })
+  setExportChoices({ target: toLegacyInstallerId(value) })
 }
 
 function ToolChoice({
@@ -233,7 +245,7 @@ function ToolChoice({
   return (
     <>
       <LabelledRow title={messages.installWith()} data-tools>
-        <Segments
+        <SegmentedControl
           name="tool"
           label={messages.installWith()}
           options={[

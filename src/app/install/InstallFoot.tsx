@@ -9,9 +9,9 @@ import { messages as exportMessages } from '../export/messages.ts'
 import { downloadParcel } from '../export/save.ts'
 import { findMainInstallStep } from './InstallSteps.tsx'
 import { messages } from './messages.ts'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
-const ApplyFoot = lazyWithPreload(() => import('../changes/ApplyFoot.tsx'), { fallback: null })
+const ApplyFoot = createLazyComponent(() => import('../changes/ApplyFoot.tsx'), { fallback: null })
 
 /**
  * The footer button of the last step, which is "Install" for a new virtual cluster and "Apply" for a running
@@ -50,7 +50,7 @@ function InstallAction(): React.JSX.Element {
     .map((part) => joinScriptParts(part.script))
   return (
     <CopyButton
-      text={() => scriptsToCopy.join('\n')}
+      getText={() => scriptsToCopy.join('\n')}
       variant={variant}
       label={canCopyTogether || !step ? messages.copyCommand() : t`Copy step ${steps.indexOf(step) + 1}`}
       disabled={!step}

@@ -1,14 +1,14 @@
 import {
-  getHostlessInstall,
+  findHostlessInstaller,
   type InstallStep,
   isPrivateFile,
   type TargetFile,
   type TargetId,
   getTarget,
 } from '../../core/exchange/installers/index.ts'
-import { languageId } from '../../i18n/index.ts'
+import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { openDialog } from '../base/state/open-dialog.ts'
@@ -45,9 +45,10 @@ export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.El
     )
   const mainStep = findMainInstallStep(guide)
   const { shell } = useExportChoices()
-  const hasHost = !getHostlessInstall(getTarget(target))
-  // Standalone's commands run on other machines (`saveOnServer`), so the visitor's shell does not matter.
-  const isLinux = getHostlessInstall(getTarget(target))?.saveOnServer !== undefined
+  const hasHost = !findHostlessInstaller(getTarget(target))
+  // Standalone's commands run on other machines (`saveValuesOnServerCommand`), so the visitor's shell does
+  // not matter.
+  const isLinux = findHostlessInstaller(getTarget(target))?.saveValuesOnServerCommand !== undefined
   return (
     <ol className={styles['steps']}>
       {steps.map((step) => (
@@ -82,7 +83,7 @@ export function InstallSteps({ guide, target }: InstallStepsProps): React.JSX.El
 function ShellChoice(): React.JSX.Element {
   const { shell } = useExportChoices()
   return (
-    <Segments
+    <SegmentedControl
       name="shell"
       label={messages.shell()}
       options={Object.entries(shellNames).map(([value, label]) => ({ value, label }))}
@@ -123,7 +124,7 @@ const maxListedKinds = 4
 function formatKinds({ text, language }: TargetFile): string {
   const kinds = language === 'yaml' ? [...text.matchAll(/^kind: (\w+)$/gm)].map(([, kind = '']) => kind) : []
   const names = [...new Set(kinds)]
-  return names.length > maxListedKinds ? '' : new Intl.ListFormat(languageId()).format(names)
+  return names.length > maxListedKinds ? '' : new Intl.ListFormat(getLanguageId()).format(names)
 }
 
 /** A file that can be viewed, copied and saved. */
@@ -136,8 +137,8 @@ function FilePreview({ file }: { readonly file: TargetFile }): React.JSX.Element
         <code>{name}</code> {formatKinds(file)}
       </summary>
       <div>
-        <CopyButton text={() => text} what={fileName} variant="plain" />
-        <DownloadButton fileName={fileName} text={() => text} size="small">
+        <CopyButton getText={() => text} contentName={fileName} variant="plain" />
+        <DownloadButton fileName={fileName} getText={() => text} size="small">
           {messages.download(fileName)}
         </DownloadButton>
       </div>

@@ -2,7 +2,7 @@ import { useState } from 'react'
 import {
   createLocalCluster,
   formatProgramInstallScript,
-  getHostlessInstall,
+  findHostlessInstaller,
   listRequiredPrograms,
   formatProgramTitles,
   buildShellScript,
@@ -10,7 +10,7 @@ import {
   type TargetId,
   getTarget,
 } from '../../core/exchange/installers/index.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { detectOperatingSystem } from '../export/choices.ts'
@@ -37,7 +37,7 @@ export function MissingPrograms({ target, isLocal }: MissingProgramsProps): Reac
   const [system, setSystem] = useState(detectOperatingSystem)
   const [isOpen, setOpen] = useState(isLocal)
   // The Docker driver is local too, but needs no host cluster.
-  const needsKind = isLocal && !getHostlessInstall(getTarget(target))
+  const needsKind = isLocal && !findHostlessInstaller(getTarget(target))
   const programs = listRequiredPrograms(getTarget(target), needsKind)
   return (
     <Fold
@@ -49,7 +49,7 @@ export function MissingPrograms({ target, isLocal }: MissingProgramsProps): Reac
       <section className={styles['programs']} aria-label={messages.getTools()}>
         <div className={styles['head']}>
           <h2>{formatProgramTitles(programs)}</h2>
-          <Segments
+          <SegmentedControl
             name="system"
             label={messages.system()}
             options={systems.map((value) => ({ value, label: systemNames[value] }))}

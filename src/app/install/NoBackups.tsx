@@ -1,12 +1,12 @@
 import { useState } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { findBackupQuestion, lacksBackups } from '../../wizard/steps/persistence/backups.ts'
 import { dispatch } from '../base/state/dispatch.ts'
-import { openChapter } from '../base/state/output-view.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { openRunbookChapter } from '../base/state/output-view.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 
 const messages = {
   title: () => t`Scheduled backups`,
@@ -25,7 +25,7 @@ export function NoBackups(): React.JSX.Element | null {
   const [wasMissing] = useState(isMissing)
   // Undefined if this configuration cannot have scheduled backups. The row then links to the manual backup.
   const backupQuestion = useWizard(({ config, view }) => findBackupQuestion(config, view))
-  const answers = useDeepSelector((state) => backupQuestion?.answers(state) ?? [])
+  const answers = useDeepEqualSelector((state) => backupQuestion?.answers(state) ?? [])
   const answerValue = useWizard((state) => backupQuestion?.read(state) ?? '')
   if (!isMissing && !wasMissing) return null
   // These two answers keep the backups on a volume in the host cluster.
@@ -36,7 +36,7 @@ export function NoBackups(): React.JSX.Element | null {
   return (
     <LabelledRow title={messages.title()} note={note()}>
       {backupQuestion ? (
-        <Segments
+        <SegmentedControl
           name="install-backups"
           label={messages.title()}
           options={answers.map(({ value, title }) => ({ value, label: title }))}
@@ -44,7 +44,7 @@ export function NoBackups(): React.JSX.Element | null {
           onChange={(answer) => dispatch({ type: 'answer', control: backupQuestion, answer })}
         />
       ) : (
-        <Button onClick={() => openChapter('back-up')}>{messages.manual()}</Button>
+        <Button onClick={() => openRunbookChapter('back-up')}>{messages.manual()}</Button>
       )}
     </LabelledRow>
   )

@@ -3,7 +3,7 @@ import { Group } from '../../ui/Group.tsx'
 import { Panel, PanelRow } from '../../ui/Panel.tsx'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
 import { useSteps } from '../base/state/deployment-mode.ts'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './Install.module.css'
 import { messages } from './messages.ts'
 
@@ -12,7 +12,7 @@ import { messages } from './messages.ts'
 /** Links to the optional steps of the wizard, each with a summary of its current settings. */
 function OptionalSteps(): React.JSX.Element {
   const steps = useSteps('install').filter(({ isOptional }) => isOptional)
-  const summaries = useDeepSelector(({ view, config }) =>
+  const summaries = useDeepEqualSelector(({ view, config }) =>
     steps.map(({ id }) => summariseStep(id, view, config)),
   )
   return (

@@ -9,7 +9,7 @@ import { messages } from './messages.ts'
  * unless every such feature has a replacement.
  */
 export function WithoutLicence(): React.JSX.Element | null {
-  const licenceFindings = useWizard(({ view }) => view.unlicensed)
+  const licenceFindings = useWizard(({ view }) => view.licenceFindings)
   const fixes = licenceFindings.flatMap(({ fix }) => fix ?? [])
   if (fixes.length === 0 || fixes.length < licenceFindings.length) return null
   return (

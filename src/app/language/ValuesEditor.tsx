@@ -21,7 +21,7 @@ import {
   omitExplainedProblems,
 } from './known-problems.ts'
 import { askLanguage } from './ask-language.ts'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // The code editor for the values file, with completion, help, underlines and quick fixes. It underlines
 // "problems", which a worker finds in the text, and "findings", which the rules find in the values.
@@ -87,13 +87,13 @@ function toQuickFix(offered: OfferedFix, isFirst: boolean, onPreview: (fix: Fix)
   }
 }
 
-const FixDialog = lazyWithPreload(
+const FixDialog = createLazyComponent(
   async () => ({ default: (await import('../base/components/FixDialog.tsx')).FixDialog }),
   { fallback: null },
 )
 
 export default function ValuesEditor(
-  props: Omit<CodePaneProps, 'markers' | 'problems' | 'service'>,
+  props: Omit<CodePaneProps, 'markers' | 'draftMarkers' | 'languageService'>,
 ): React.JSX.Element {
   const [previewedFix, setPreviewedFix] = useState<Fix | null>(null)
   const service = useMemo(() => createLanguageService(setPreviewedFix), [])
@@ -113,7 +113,7 @@ export default function ValuesEditor(
   const problems = useMemo(() => buildProblemMarkers(knownProblems), [knownProblems])
   return (
     <>
-      <CodePane {...props} markers={markers} problems={problems} service={service} />
+      <CodePane {...props} markers={markers} draftMarkers={problems} languageService={service} />
       {previewedFix && (
         <FixDialog
           fix={previewedFix}

@@ -1,4 +1,4 @@
-import { createPortStarter } from '../base/loading/worker-client.ts'
+import { createWorkerConnector } from '../base/loading/worker-client.ts'
 import { type AskLanguageWorker, createLanguageClient } from './language-client.ts'
 // Vite resolves this URL at build time, so the linter cannot find it.
 // oxlint-disable-next-line import/default
@@ -6,5 +6,9 @@ import languageWorkerUrl from './language.worker.ts?worker&url'
 
 /** Asks the page's only language worker for the completions, hover help or problems of a values text. */
 export const askLanguage: AskLanguageWorker = createLanguageClient(
-  createPortStarter({ policyName: 'wizard-language', scriptUrl: languageWorkerUrl, workerName: 'language' }),
+  createWorkerConnector({
+    policyName: 'wizard-language',
+    scriptUrl: languageWorkerUrl,
+    workerName: 'language',
+  }),
 )

@@ -1,6 +1,6 @@
 import type { Catalog } from '../../core/index.ts'
-import { languageId } from '../../i18n/index.ts'
-import { type StartWorker, WorkerClient } from '../base/loading/worker-client.ts'
+import { getLanguageId } from '../../i18n/index.ts'
+import { type WorkerConnector, WorkerClient } from '../base/loading/worker-client.ts'
 import type { LanguageAnswer, LanguageQuestion, LanguageReply, LanguageRequest } from './serve-questions.ts'
 
 // The main-thread side of the language worker, which computes completions, hover help and problems for the
@@ -17,7 +17,9 @@ export type AskLanguageWorker = (
 const maxStarts = 3
 
 /** Starts a worker with the first question and restarts it a few times after failures. */
-export function createLanguageClient(start: StartWorker<LanguageRequest, LanguageReply>): AskLanguageWorker {
+export function createLanguageClient(
+  start: WorkerConnector<LanguageRequest, LanguageReply>,
+): AskLanguageWorker {
   let openedCatalog: Catalog | null = null
   let startCount = 0
   const onReply = ({ id, answer }: LanguageReply): void => {
@@ -33,11 +35,11 @@ export function createLanguageClient(start: StartWorker<LanguageRequest, Languag
       worker.start()
     }
     if (!worker.isRunning || signal.aborted) return Promise.resolve(null)
-    if (openedCatalog !== catalog) worker.post({ kind: 'open', catalog, language: languageId() })
+    if (openedCatalog !== catalog) worker.post({ kind: 'open', catalog, language: getLanguageId() })
     openedCatalog = catalog
-    return worker.request((id) => worker.post({ kind: 'ask', id, question }), {
+    return worker.sendAndAwaitResult((id) => worker.post({ kind: 'ask', id, question }), {
       signal,
-      message: (id) => ({ kind: 'drop', id }),
+      buildCancelMessage: (id) => ({ kind: 'drop', id }),
     })
   }
 }

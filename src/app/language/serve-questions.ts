@@ -1,4 +1,4 @@
-import { loadLifetimeTree, loadLifetimes, type Catalog } from '../../core/index.ts'
+import { loadKnownSettingsTree, loadLifetimeLookup, type Catalog } from '../../core/index.ts'
 import {
   listCompletions,
   findHover,
@@ -11,7 +11,7 @@ import {
 import type { LanguageId } from '../../i18n/index.ts'
 import { loadLocale } from '../../i18n/languages.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
-import { yieldToMain } from '../base/loading/scheduling.ts'
+import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // The logic of the language worker, and the messages that it exchanges with the page. A "question" asks for
 // the completions, hover help or problems of a values text. `LanguageData` is what the answers need to know
@@ -27,7 +27,11 @@ function answerQuestion(question: LanguageQuestion, language: LanguageData): Lan
 /** Loads everything needed to answer questions about a chart version. Rejects if a part cannot be loaded. */
 export async function loadLanguage(catalog: Catalog, language: LanguageId): Promise<LanguageData> {
   // "Lifetimes" say in which chart versions each setting exists.
-  const [lifetimes, settings] = await Promise.all([loadLifetimes(), loadLifetimeTree(), loadLocale(language)])
+  const [lifetimes, settings] = await Promise.all([
+    loadLifetimeLookup(),
+    loadKnownSettingsTree(),
+    loadLocale(language),
+  ])
   return { catalog, lifetimes, settings, help: findHelpText }
 }
 
@@ -82,7 +86,7 @@ export function serveQuestions(
     const { id, question } = request
     pendingIds.add(id)
     const loadedLanguage = await languagePromise
-    await yieldToMain()
+    await yieldToEventLoop()
     const wasCancelled = !pendingIds.has(id)
     if (wasCancelled) return
     pendingIds.delete(id)

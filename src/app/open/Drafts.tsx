@@ -1,5 +1,5 @@
 import { useRef, useState } from 'react'
-import { languageId } from '../../i18n/index.ts'
+import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Panel } from '../../ui/Panel.tsx'
 import { describeConfig, isSameConfig } from '../base/text/describe-config.ts'
@@ -20,7 +20,7 @@ function openDraft({ config }: Draft): void {
 
 /** Formats times for the page language and the user's region. */
 function createTimeFormat(): Intl.DateTimeFormat {
-  const language = languageId()
+  const language = getLanguageId()
   const regionalLanguages = navigator.languages.filter((tag) => tag.startsWith(language))
   return new Intl.DateTimeFormat([...regionalLanguages, language], {
     dateStyle: 'medium',

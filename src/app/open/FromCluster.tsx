@@ -22,7 +22,7 @@ function openClusterList(): void {
 
 /** If the user has pasted the output of `helm list`, its names are filled into the commands. */
 export function FromCluster(): React.JSX.Element {
-  const releases = useImportState((state) => state.listed)
+  const releases = useImportState((state) => state.helmListReleases)
   const [chosenId, setChosenId] = useState('')
   const ids = releases.map((release) => `${release.namespace}/${release.name}`)
   // A single release is selected automatically. Without a selection, the commands have placeholders.

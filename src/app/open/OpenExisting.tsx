@@ -7,7 +7,12 @@ import { useClusters } from '../base/state/clusters.ts'
 import { diagnoseText } from '../base/state/dropped.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { openChosenFiles } from '../import/take-files.ts'
-import { answerImport, openImportText, setImportText, useImportState } from '../import/import-session.ts'
+import {
+  setImportAnswers,
+  openImportText,
+  setTypedImportText,
+  useImportState,
+} from '../import/import-session.ts'
 import { importFolder } from '../import/many-files.ts'
 import { Drafts } from './Drafts.tsx'
 import { FromCluster } from './FromCluster.tsx'
@@ -20,7 +25,7 @@ export default function OpenExisting(): React.JSX.Element {
   const heading = useStepTitle('start', messages.title())
   // `rejection` says why a file could not be read, `failure` why the text could not be parsed, and `found` is
   // the release in it.
-  const { text, rejection, failure, found } = useImportState()
+  const { text, readError, parseFailure, parsedRelease } = useImportState()
   const clusterCount = useClusters(({ fleet }) => fleet.clusters.length)
   const textArea = useRef<HTMLTextAreaElement>(null)
   // Text that is being typed is not complete, so it does not open by itself.
@@ -37,7 +42,7 @@ export default function OpenExisting(): React.JSX.Element {
         <textarea
           ref={textArea}
           aria-label={messages.text()}
-          aria-invalid={failure ? true : undefined}
+          aria-invalid={parseFailure ? true : undefined}
           placeholder={messages.paste()}
           autoComplete="off"
           autoCapitalize="off"
@@ -48,7 +53,7 @@ export default function OpenExisting(): React.JSX.Element {
           onKeyUp={() => (isTyping.current = false)}
           onPaste={() => (isTyping.current = false)}
           onChange={({ target }) => {
-            if (isTyping.current) setImportText(target.value)
+            if (isTyping.current) setTypedImportText(target.value)
             else openImportText(target.value)
           }}
         />
@@ -59,16 +64,19 @@ export default function OpenExisting(): React.JSX.Element {
         </div>
       </Panel>
       <div role="alert">
-        {(rejection ?? failure) && (
+        {(readError ?? parseFailure) && (
           <Panel className={styles['found']}>
-            <VerdictLine tone="error">{rejection ?? failure?.message}</VerdictLine>
-            {failure && (
-              <OfferedFix failure={failure} onShow={() => showLine(textArea.current, failure.line)} />
+            <VerdictLine tone="error">{readError ?? parseFailure?.message}</VerdictLine>
+            {parseFailure && (
+              <OfferedFix
+                failure={parseFailure}
+                onShow={() => showLine(textArea.current, parseFailure.line)}
+              />
             )}
           </Panel>
         )}
       </div>
-      {found ? <Questions found={found} /> : <FromCluster />}
+      {parsedRelease ? <Questions found={parsedRelease} /> : <FromCluster />}
       <Drafts />
     </div>
   )
@@ -120,7 +128,7 @@ function OfferedFix({ failure, onShow }: OfferedFixProps): React.JSX.Element {
           onClick={() => {
             // `find` returns the same option, but with the type of a distribution.
             const distro = reason === 'ambiguous' && options.find((candidate) => candidate === option)
-            answerImport(distro ? { distro } : { release: option })
+            setImportAnswers(distro ? { distro } : { release: option })
           }}
         >
           {option}

@@ -1,7 +1,13 @@
 import { useEffect, useId, useMemo } from 'react'
 import { useForm, type UseFormRegisterReturn, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { toolIds, minors, parseDnsLabel, readPrivateSettingPaths, toolNames } from '../../core/index.ts'
+import {
+  installerIds,
+  chartMinorsNewestFirst,
+  parseDnsLabel,
+  readPrivateSettingPaths,
+  installerTraitsById,
+} from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { SelectInput, TextInput } from '../../ui/Field.tsx'
@@ -10,7 +16,7 @@ import { readDownloadFacts } from '../../wizard/steps/start/open-file.ts'
 import { findFirstIssue, createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { formatSettingCount } from '../base/text/describe-config.ts'
-import { answerImport, setImportText, findRunningMinor } from '../import/import-session.ts'
+import { setImportAnswers, setTypedImportText, findStatedMinor } from '../import/import-session.ts'
 import { openAsNew, openRunningRelease, type ParsedSource } from '../import/open-release.ts'
 import { helmListCommand } from './helm-commands.ts'
 import { messages } from './messages.ts'
@@ -26,7 +32,7 @@ const versionPattern = /^(?:vcluster-|v)?(\d+\.\d+)(\.\d{1,4}(?:-[\w.]{1,40})?)?
 /** Reads `0.36`, `v0.36.1` or `vcluster-0.36.1`. Null unless the minor version is a known one. */
 function parseVersion(text: string): { readonly minor: string; readonly exact: string | undefined } | null {
   const [, minor = '', patch] = versionPattern.exec(text.trim()) ?? []
-  return minors.includes(minor) ? { minor, exact: patch && minor + patch } : null
+  return chartMinorsNewestFirst.includes(minor) ? { minor, exact: patch && minor + patch } : null
 }
 
 type QuestionName = 'version' | 'name' | 'namespace'
@@ -44,7 +50,7 @@ const createAnswersSchema = (isVersionStated: boolean) =>
       .check(
         z.refine(
           (text) => isVersionStated || parseVersion(text) !== null,
-          messages.badVersion(minors.at(-1) ?? '', minors[0] ?? ''),
+          messages.badVersion(chartMinorsNewestFirst.at(-1) ?? '', chartMinorsNewestFirst[0] ?? ''),
         ),
       ),
     name: optionalNameSchema,
@@ -54,11 +60,11 @@ const createAnswersSchema = (isVersionStated: boolean) =>
 
 export function Questions({ found }: { readonly found: ParsedSource }): React.JSX.Element {
   const { imported, minor } = found
-  const statedMinor = findRunningMinor(imported)
+  const statedMinor = findStatedMinor(imported)
   // Prefill the form with what the comments in a file from this wizard say.
   const suggestedAnswers = useMemo(() => {
-    if (imported.chart?.isFromHeader) return { version: imported.version ?? '' }
-    return statedMinor ? null : readDownloadFacts(imported.text ?? '')
+    if (imported.declaredChart?.isFromHeader) return { version: imported.exactChartVersion ?? '' }
+    return statedMinor ? null : readDownloadFacts(imported.valuesFileText ?? '')
   }, [statedMinor, imported])
   const schema = createAnswersSchema(Boolean(statedMinor))
   const { control, register, handleSubmit, formState } = useForm({
@@ -72,17 +78,17 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
   const enteredVersion = parseVersion(typedAnswers.version)
   const chart = enteredVersion?.minor ?? minor
   useEffect(() => {
-    if (chart !== minor) answerImport({ chart })
+    if (chart !== minor) setImportAnswers({ chart })
   }, [chart, minor])
   // Values that had to be converted are from before 0.20, unless the text names its chart.
-  const isTooOld = imported.converted !== null && !imported.chart
+  const isTooOld = imported.convertedFromDistro !== null && !imported.declaredChart
   const { name, namespace } = imported.release
   const hasBothNames = Boolean((name ?? typedAnswers.name) && (namespace ?? typedAnswers.namespace))
   const statedRelease = {
     name: typedAnswers.name.trim(),
     namespace: typedAnswers.namespace.trim(),
     version: enteredVersion?.exact,
-    tool: toolIds.find((id) => id === typedAnswers.tool),
+    tool: installerIds.find((id) => id === typedAnswers.tool),
   }
   // Validate directly instead of reading the form's errors: a new text changes the answers and the schema
   // without triggering validation.
@@ -101,19 +107,19 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
   const openAsRunning = handleSubmit(() => {
     if (!isReady) return
     openRunningRelease(found, statedRelease)
-    setImportText('')
+    setTypedImportText('')
   })
   const openAsNewCluster = (): void => {
     if (!isReady) return
     openAsNew(imported, minor, statedRelease)
-    setImportText('')
+    setTypedImportText('')
   }
   return (
     <form onSubmit={(event) => void openAsRunning(event)}>
       <Panel className={styles['found']}>
         <VerdictLine tone="ok">
           {name && statedMinor
-            ? messages.found(name, imported.version ?? statedMinor)
+            ? messages.found(name, imported.exactChartVersion ?? statedMinor)
             : messages.read(imported.title, formatSettingCount(imported.values))}
         </VerdictLine>
         {isTooOld ? (
@@ -131,7 +137,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
                     id={toolId}
                     options={[
                       { value: '', label: '' },
-                      ...toolIds.map((value) => ({ value, label: toolNames[value].title })),
+                      ...installerIds.map((value) => ({ value, label: installerTraitsById[value].title })),
                     ]}
                     {...register('tool')}
                   />
@@ -148,7 +154,7 @@ export function Questions({ found }: { readonly found: ParsedSource }): React.JS
             )}
           </>
         )}
-        {readPrivateSettingPaths(imported.text ?? '', imported.values).length > 0 && (
+        {readPrivateSettingPaths(imported.valuesFileText ?? '', imported.values).length > 0 && (
           <VerdictLine tone="warning">{messages.secondFile()}</VerdictLine>
         )}
         <Notes found={found} />

@@ -43,7 +43,7 @@ export function FileActions({ name, parcel }: FileActionsProps): React.JSX.Eleme
     void import('../export/save.ts').then((module) => module.downloadParcel(parcel), reportLoadFailure)
   return (
     <>
-      <CopyButton text={() => text?.() ?? ''} what={name} variant="plain" disabled={!text} />
+      <CopyButton getText={() => text?.() ?? ''} contentName={name} variant="plain" disabled={!text} />
       <Button
         size="small"
         aria-label={messages.downloadNamed(name)}

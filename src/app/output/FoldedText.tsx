@@ -6,17 +6,17 @@ import styles from './FoldedText.module.css'
 import { PlainText, type PlainTextProps } from './PlainText.tsx'
 
 interface FoldedTextProps extends PlainTextProps {
-  readonly foldedBlocks?: RegExp | undefined
+  readonly autoFoldPattern?: RegExp | undefined
 }
 
 /**
  * Read-only text in which the blocks that match `foldedBlocks` are collapsed, as in the editor. A "line" is a
  * position in the full text, and a "row" is one in the displayed text.
  */
-export function FoldedText({ foldedBlocks, ...props }: FoldedTextProps): React.JSX.Element {
+export function FoldedText({ autoFoldPattern, ...props }: FoldedTextProps): React.JSX.Element {
   const [openedNames, setOpenedNames] = useState<readonly string[]>([])
   const text = toEditorText(props.text)
-  const blocks = findBlocks(text, foldedBlocks)
+  const blocks = findBlocks(text, autoFoldPattern)
   const closedBlocks = blocks.filter(({ name }) => !openedNames.includes(name))
   const lines = text.split('\n')
   const visibleLineNumbers = lines
@@ -28,11 +28,11 @@ export function FoldedText({ foldedBlocks, ...props }: FoldedTextProps): React.J
   // A request to scroll to a line is converted to a row only once, because opening a block would otherwise
   // repeat it.
   const convertRequest = () => ({
-    asked: props.reveal,
-    reveal: props.reveal && { ...props.reveal, line: findRow(props.reveal.line) },
+    asked: props.lineRequest,
+    reveal: props.lineRequest && { ...props.lineRequest, line: findRow(props.lineRequest.line) },
   })
   const [{ asked: originalRequest, reveal }, setRequest] = useState(convertRequest)
-  if (originalRequest !== props.reveal) setRequest(convertRequest())
+  if (originalRequest !== props.lineRequest) setRequest(convertRequest())
   if (blocks.length === 0) return <PlainText {...props} />
   const renderToggle = (row: number): React.ReactNode => {
     const name = blocks.find(({ line }) => line === visibleLineNumbers[row - 1])?.name
@@ -55,10 +55,10 @@ export function FoldedText({ foldedBlocks, ...props }: FoldedTextProps): React.J
       label={props.label}
       text={visibleLineNumbers.map((line) => lines[line - 1]).join('\n')}
       lineNumbers={visibleLineNumbers}
-      markedLines={props.markedLines?.map(findRow)}
-      gapLines={props.gapLines?.map(findRow) ?? []}
+      highlightedLines={props.highlightedLines?.map(findRow)}
+      linesAboveRemovals={props.linesAboveRemovals?.map(findRow) ?? []}
       markers={props.markers?.map((marker) => ({ ...marker, startLine: findRow(marker.startLine) }))}
-      reveal={reveal}
+      lineRequest={reveal}
       renderEnd={renderToggle}
     />
   )

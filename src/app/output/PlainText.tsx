@@ -10,13 +10,13 @@ import styles from './PlainText.module.css'
  */
 export interface PlainTextProps extends Pick<
   CodePaneProps,
-  'barredLines' | 'gapLines' | 'lineNumbers' | 'onCursor'
+  'marginBarLines' | 'linesAboveRemovals' | 'lineNumbers' | 'onCursorMove'
 > {
   readonly label: string
   readonly text: string
   readonly markers?: readonly EditorMarker[] | undefined
-  readonly markedLines?: readonly number[] | undefined
-  readonly reveal?: LineRequest | null | undefined
+  readonly highlightedLines?: readonly number[] | undefined
+  readonly lineRequest?: LineRequest | null | undefined
   /** Shown at the end of a line. */
   readonly renderEnd?: (line: number) => React.ReactNode
 }
@@ -26,13 +26,14 @@ export interface PlainTextProps extends Pick<
  * for it.
  */
 export function PlainText(props: PlainTextProps): React.JSX.Element {
-  const { label, text, markers, markedLines, barredLines, lineNumbers, reveal, onCursor } = props
+  const { label, text, markers, highlightedLines, marginBarLines, lineNumbers, lineRequest, onCursorMove } =
+    props
   const frame = useRef<HTMLElement>(null)
   useEffect(() => {
-    if (frame.current && reveal) scrollToLine(frame.current, reveal)
-  }, [reveal])
-  const marked = new Set(markedLines)
-  const barred = new Set(barredLines)
+    if (frame.current && lineRequest) scrollToLine(frame.current, lineRequest)
+  }, [lineRequest])
+  const marked = new Set(highlightedLines)
+  const barred = new Set(marginBarLines)
   // If a line has both a warning and an error, the error wins.
   const severityByLine = new Map<number, 'error' | 'warning'>()
   for (const { severity, startLine } of markers ?? []) {
@@ -40,21 +41,21 @@ export function PlainText(props: PlainTextProps): React.JSX.Element {
     if (severity === 'warning' && !severityByLine.has(startLine)) severityByLine.set(startLine, severity)
   }
   const lines = text.replace(/\r?\n$/, '').split(/\r?\n/)
-  const cursorHandlers = onCursor && {
+  const cursorHandlers = onCursorMove && {
     onClick({ target }: React.MouseEvent) {
       const line = (target as Element).closest<HTMLElement>('[data-line]')?.dataset['line']
       const isClick = true
-      if (line) onCursor(Number(line), isClick)
+      if (line) onCursorMove(Number(line), isClick)
     },
     onKeyDown(event: React.KeyboardEvent<HTMLElement>) {
       let step = 0
       if (event.key === 'ArrowDown') step = 1
       if (event.key === 'ArrowUp') step = -1
-      const line = (markedLines?.[0] ?? 0) + step
+      const line = (highlightedLines?.[0] ?? 0) + step
       if (step === 0 || line < 1 || line > lines.length) return
       event.preventDefault()
       const isClick = false
-      onCursor(line, isClick)
+      onCursorMove(line, isClick)
       scrollToLine(event.currentTarget, { line })
     },
   }
@@ -73,7 +74,7 @@ export function PlainText(props: PlainTextProps): React.JSX.Element {
             shownNumber={lineNumbers && (lineNumbers[index] ?? '')}
             isBarred={barred.has(index + 1)}
             isMarked={marked.has(index + 1)}
-            hasGap={props.gapLines?.includes(index + 1)}
+            hasGap={props.linesAboveRemovals?.includes(index + 1)}
             end={props.renderEnd?.(index + 1)}
             severity={severityByLine.get(index + 1)}
           />
@@ -87,13 +88,13 @@ export function PlainText(props: PlainTextProps): React.JSX.Element {
  * Scrolls only the frame: `scrollIntoView` would also move the page, and the start of the keyboard's tab
  * order.
  */
-function scrollToLine(frame: HTMLElement, { line, place }: LineRequest): void {
+function scrollToLine(frame: HTMLElement, { line, scrollOnlyAlignment }: LineRequest): void {
   const row = frame.querySelector<HTMLElement>(`[data-line="${line}"]`)
   if (!row) return
   const margin = 2 * row.offsetHeight
   // Unless it is wanted at the top, the line is centred only if it is near an edge or outside the frame.
   const top = row.offsetTop - frame.scrollTop
-  if (place === 'top') frame.scrollTop = row.offsetTop - margin
+  if (scrollOnlyAlignment === 'top') frame.scrollTop = row.offsetTop - margin
   else if (top < margin || top > frame.clientHeight - 2 * margin)
     frame.scrollTop = row.offsetTop - frame.clientHeight / 2
 }

@@ -59,7 +59,7 @@ function EditOnDemand({ children, ...editor }: EditOnDemandProps): React.JSX.Ele
   )
 }
 
-interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'problems' | 'service'> {
+interface TextPaneProps extends Omit<CodePaneProps, 'theme' | 'draftMarkers' | 'languageService'> {
   /** Editor with language support. Pass a lazily loaded component. */
   readonly editor?: React.ComponentType<CodePaneProps>
 }
@@ -80,7 +80,7 @@ const idleFallbackMs = 200
  */
 function useShouldLoadEditor(): boolean {
   const [shouldLoad, setShouldLoad] = useState(false)
-  const ready = useWizard((state) => state.ready)
+  const ready = useWizard((state) => state.areRulesLoaded)
   useEffect(() => {
     if (isNarrowScreen()) return undefined
     const whenIdle =
@@ -99,10 +99,10 @@ export function TextPane(props: TextPaneProps): React.JSX.Element {
   const theme = useShownTheme()
   const { editor: Editor = CodePane, ...paneProps } = props
   // `writing` has the handlers for edits; without it, the text is read-only.
-  const { label, text, writing } = paneProps
+  const { label, text, editCallbacks } = paneProps
   const readOnly = <FoldedText {...paneProps} />
-  const editable = writing ? (
-    <EditOnDemand label={label} text={text} onEdit={writing.onEdit}>
+  const editable = editCallbacks ? (
+    <EditOnDemand label={label} text={text} onEdit={editCallbacks.onEdit}>
       {readOnly}
     </EditOnDemand>
   ) : (
@@ -112,7 +112,7 @@ export function TextPane(props: TextPaneProps): React.JSX.Element {
   return (
     <div className={styles['pane']}>
       {shouldLoad ? (
-        <LazyPart quiet fallback={placeholder} instead={editable}>
+        <LazyPart shouldHideInlineError loadingFallback={placeholder} errorFallback={editable}>
           <Editor {...paneProps} theme={theme} />
         </LazyPart>
       ) : (

@@ -4,7 +4,7 @@ import { loadEditor } from '../../editor/load-editor.ts'
 import { toEditorText } from '../../editor/text.ts'
 import { Kbd, RichText } from '../../ui/Text.tsx'
 import { editValues, flushEditorText, getEditorText } from '../base/state/edit-values.ts'
-import { useNarrowScreen } from '../base/state/output-view.ts'
+import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import { type FindingMarker, findMarkers } from '../base/routing/place-finding.ts'
 import { redo, undo } from '../base/state/dispatch.ts'
 import { getWizardState, useValuesText, useWizard, selectValuesText } from '../base/state/store.ts'
@@ -14,7 +14,7 @@ import { generatedManifestPattern } from './long-blocks.ts'
 import { messages } from './messages.ts'
 import { TextPane } from './TextPane.tsx'
 import styles from './ValuesPane.module.css'
-import { listFleetNames, useShownCluster, useShownName } from '../base/state/shown-cluster.ts'
+import { listFleetNames, useShownMemberState, useShownMemberName } from '../base/state/shown-cluster.ts'
 import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
 
 // The output tab "values.yaml". It shows the values file in an editor, which scrolls to the field that is in
@@ -37,7 +37,7 @@ const writing = { onEdit: typeValues, onUndo: withFlushedText(undo), onRedo: wit
 
 /** The findings to underline on phones. The editor finds its own, together with the problems of the text. */
 function usePhoneMarkers(text: string): readonly FindingMarker[] {
-  const isPhone = useNarrowScreen()
+  const isPhone = useIsNarrowScreen()
   const findings = useWizard(({ config, view }) =>
     isPhone && config.invalidText === null ? view.findings : null,
   )
@@ -58,13 +58,15 @@ function usePhoneMarkers(text: string): readonly FindingMarker[] {
  * key (`below`).
  */
 const buildWholeFile = (): string =>
-  nestValuesText(getEditorText(), getWizardState().catalog.own?.below ?? [])
+  nestValuesText(getEditorText(), getWizardState().catalog.userChart?.valuesPrefix ?? [])
 
 /** Shows below which key a wrapping chart expects these values. */
 function NestingNote(): React.JSX.Element | null {
-  const packageInfo = useWizard((state) => state.catalog.own)
-  if (!packageInfo || packageInfo.below.length === 0) return null
-  return <p className={styles['note']}>{messages.below(packageInfo.below.join('.'), packageInfo.name)}</p>
+  const packageInfo = useWizard((state) => state.catalog.userChart)
+  if (!packageInfo || packageInfo.valuesPrefix.length === 0) return null
+  return (
+    <p className={styles['note']}>{messages.below(packageInfo.valuesPrefix.join('.'), packageInfo.name)}</p>
+  )
 }
 
 const marks = { key: (words: string) => <Kbd>{words}</Kbd> }
@@ -98,7 +100,7 @@ function Foot({ caption, removed }: FootProps): React.JSX.Element {
 function EditedValues(): React.JSX.Element {
   const text = useValuesText()
   // Until the page is ready, the text of a link has not been computed, so it cannot be copied.
-  const ready = useWizard((state) => state.ready)
+  const ready = useWizard((state) => state.areRulesLoaded)
   const { caption, removed, ...highlight } = useEditorHighlight()
   const markers = usePhoneMarkers(text)
   useCopyableText(ready ? buildWholeFile : null)
@@ -109,9 +111,9 @@ function EditedValues(): React.JSX.Element {
           label="values.yaml"
           text={text}
           {...highlight}
-          foldedBlocks={generatedManifestPattern}
+          autoFoldPattern={generatedManifestPattern}
           markers={markers}
-          writing={writing}
+          editCallbacks={writing}
           editor={ValuesEditor}
         />
       </div>
@@ -124,7 +126,7 @@ function EditedValues(): React.JSX.Element {
 
 /** Shows the merged values of one of several virtual clusters, read-only. */
 function MemberValues(): React.JSX.Element {
-  const text = useShownCluster('shared-values', selectValuesText)
+  const text = useShownMemberState('shared-values', selectValuesText)
   useCopyableText(useMemo(() => () => text, [text]))
   return <TextPane label="values.yaml" text={text} />
 }
@@ -132,7 +134,7 @@ function MemberValues(): React.JSX.Element {
 /** The values that the user edits, or those of one of several virtual clusters. */
 export default function ValuesPane(): React.JSX.Element {
   const hasSeveral = useWizard(({ config }) => listFleetNames(config).length > 0)
-  const isMember = useShownName('shared-values') !== ''
+  const isMember = useShownMemberName('shared-values') !== ''
   return (
     <div className={styles['body']}>
       {isMember ? <MemberValues /> : <EditedValues />}

@@ -1,18 +1,18 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
-import { equals, formatPath, isPathPrefix, createYamlLocator, type Path } from '../../core/index.ts'
+import { isSameJson, formatPath, isPathPrefix, createYamlLocator, type Path } from '../../core/index.ts'
 import { findBlocks, hidesLine } from '../../editor/blocks.ts'
 import type { LineRequest } from '../../editor/CodePane.tsx'
 import { toEditorText } from '../../editor/text.ts'
 import { steps } from '../../wizard/steps/index.ts'
-import { findFieldPlaces, listStepFields, formSteps } from '../../wizard/steps/pages.ts'
+import { findFormLocations, listStepFields, valueEditingSteps } from '../../wizard/steps/pages.ts'
 import { useRevealRequest } from '../base/routing/place-finding.ts'
 import { readView, useView } from '../base/routing/route.ts'
-import { useFieldInUse } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/field-in-use.ts'
 import { notify } from '../base/state/notices.ts'
 import {
   getWizardState,
-  subscribeAtOnce,
+  subscribeBeforePaint,
   useWizard,
   selectValuesText,
   type WizardState,
@@ -27,13 +27,13 @@ import type { Config } from '../../core/config.ts'
 // step, the field in use, or the last change.
 
 interface EditorHighlight {
-  readonly markedLines: readonly number[]
+  readonly highlightedLines: readonly number[]
   /** The lines below which settings were removed. */
-  readonly gapLines: readonly number[]
+  readonly linesAboveRemovals: readonly number[]
   /**
    * A request to scroll. With a `place`, it only scrolls; without one, it also moves the focus to the line.
    */
-  readonly reveal: LineRequest | null
+  readonly lineRequest: LineRequest | null
   /** The path that is shown below the editor. */
   readonly caption: string
   /** Whether the last action removed the setting at that path, or a part of it. */
@@ -42,9 +42,9 @@ interface EditorHighlight {
 
 const noLines: readonly number[] = []
 const noHighlight: EditorHighlight = {
-  markedLines: noLines,
-  gapLines: noLines,
-  reveal: null,
+  highlightedLines: noLines,
+  linesAboveRemovals: noLines,
+  lineRequest: null,
   caption: '',
   removed: null,
 }
@@ -73,7 +73,7 @@ function findLine(path: Path): number | null {
 function findStepLine(id: string): number {
   // The choice of the store is a table, not a field.
   if (id === 'backing-store') return findLine(['controlPlane', 'backingStore']) ?? 1
-  const step = formSteps.find((page) => page.id === id)
+  const step = valueEditingSteps.find((page) => page.id === id)
   const paths = step ? listStepFields(step).map(({ path }) => path.split('.')) : []
   const firstPath = paths.find((path) => findLine(path) !== null)
   return (firstPath && findLine(firstPath.slice(0, -1))) ?? 1
@@ -82,24 +82,30 @@ function findStepLine(id: string): number {
 function showField(path: Path): void {
   const [line, caption] = [findLine(path), formatPath(path)]
   setHighlight(
-    line === null ? { caption } : { caption, markedLines: [line], reveal: { line, place: 'middle' } },
+    line === null
+      ? { caption }
+      : { caption, highlightedLines: [line], lineRequest: { line, scrollOnlyAlignment: 'middle' } },
   )
 }
 
 /** The path of the field in use, as long as it has the focus. */
 const findFocusedPath = (): Path | null =>
-  document.activeElement?.closest('[data-path]') ? useFieldInUse.getState().path : null
+  document.activeElement?.closest('[data-path]') ? useLastFocusedField.getState().path : null
 
 /** Scrolls to what matters in a step or view that has just been opened. */
 function showView(view: string): void {
-  const { reveal } = store.getState()
+  const { lineRequest } = store.getState()
   const path = findFocusedPath()
   // Repeat the last scroll request, as a new object. The text could not scroll while it was hidden: behind
   // another tab, or behind the form on a phone.
-  if (view === markedView || view === 'output') store.setState({ reveal: reveal && { ...reveal } })
+  if (view === markedView || view === 'output')
+    store.setState({ lineRequest: lineRequest && { ...lineRequest } })
   // A field can be used before the file can be written.
   else if (path && findLine(path) !== null) showField(path)
-  else setHighlight(stepIds.includes(view) ? { reveal: { line: findStepLine(view), place: 'top' } } : {})
+  else
+    setHighlight(
+      stepIds.includes(view) ? { lineRequest: { line: findStepLine(view), scrollOnlyAlignment: 'top' } } : {},
+    )
 }
 
 /**
@@ -109,7 +115,7 @@ function listPreferences(): readonly PathTest[] {
   const [field, view] = [findFocusedPath() ?? [], readView(stepIds)]
   return [
     (path) => field.length > 0 && (isPathPrefix(field, path) || isPathPrefix(path, field)),
-    (path) => findFieldPlaces(path).some(({ step }) => step === view),
+    (path) => findFormLocations(path).some(({ stepId }) => stepId === view),
   ]
 }
 
@@ -127,14 +133,14 @@ function showChange(before: string, after: string): void {
   const change = compareFiles(before, after, listPreferences())
   const { lines, gaps, main } = change
   if (!main) return setHighlight({})
-  const { markedLines } = store.getState()
+  const { highlightedLines } = store.getState()
   // The same lists spare the editor a second update while the user types in one line.
-  const isSameLine = lines.length === 1 && gaps.length === 0 && equals(markedLines, lines)
+  const isSameLine = lines.length === 1 && gaps.length === 0 && isSameJson(highlightedLines, lines)
   const removed = main.isRemoved && findLine(main.path) === null ? 'all' : 'part'
   setHighlight({
-    markedLines: isSameLine ? markedLines : lines,
-    gapLines: gaps.length > 0 ? gaps : noLines,
-    reveal: { line: main.line, lastLine: main.lastLine, place: 'middle' },
+    highlightedLines: isSameLine ? highlightedLines : lines,
+    linesAboveRemovals: gaps.length > 0 ? gaps : noLines,
+    lineRequest: { line: main.line, lastLine: main.lastLine, scrollOnlyAlignment: 'middle' },
     caption: main.path.length > 0 ? formatPath(main.path) + quoteFoldedLine(after, change) : '',
     removed: main.isRemoved && main.path.length > 0 ? removed : null,
   })
@@ -146,7 +152,10 @@ const isRenamed = ({ release: before }: Config, { release: after }: Config): boo
 /** Name and namespace are not settings: the first comments of the file state them. */
 function showRenaming(before: string, after: string): void {
   const { lines } = compareFiles(before, after, [])
-  setHighlight({ markedLines: lines, reveal: { line: lines[0] ?? 1, place: 'middle' } })
+  setHighlight({
+    highlightedLines: lines,
+    lineRequest: { line: lines[0] ?? 1, scrollOnlyAlignment: 'middle' },
+  })
 }
 
 /**
@@ -155,7 +164,7 @@ function showRenaming(before: string, after: string): void {
 const isHiddenByInvalidText = (before: Config, after: Config): boolean =>
   after.invalidText !== null &&
   after.invalidText === before.invalidText &&
-  !equals(after.overrides, before.overrides)
+  !isSameJson(after.overrides, before.overrides)
 
 let isNextChangeTyped = false
 
@@ -172,9 +181,9 @@ function followAction(before: WizardState, after: WizardState): void {
     notify({ tone: 'info', text: messages.waitsForRepair() })
   const wasTyped = isNextChangeTyped
   isNextChangeTyped = false
-  if (!before.ready) return
+  if (!before.areRulesLoaded) return
   // An empty undo history means that the whole config was replaced.
-  const isOtherConfig = after.past.length === 0 && after.future.length === 0
+  const isOtherConfig = after.undoStack.length === 0 && after.redoStack.length === 0
   const focusedPath = findFocusedPath()
   if (wasTyped || isOtherConfig) setHighlight({})
   else if (isRenamed(before.config, after.config)) showRenaming(readText(before), readText(after))
@@ -190,7 +199,7 @@ function startFollowing(): void {
   if (isFollowing) return
   isFollowing = true
   let previousState = getWizardState()
-  subscribeAtOnce((state) => {
+  subscribeBeforePaint((state) => {
     const before = previousState
     previousState = state
     followAction(before, state)
@@ -206,7 +215,7 @@ let handledRequest: unknown = null
 /** Follows the step, the field in use, the last change, and requests for a line. */
 export function useEditorHighlight(): EditorHighlight {
   const view = useView(stepIds)
-  const ready = useWizard((state) => state.ready)
+  const ready = useWizard((state) => state.areRulesLoaded)
   const request = useRevealRequest()
   useEffect(startFollowing, [])
   useEffect(() => (ready ? showView(view) : undefined), [view, ready])
@@ -216,7 +225,7 @@ export function useEditorHighlight(): EditorHighlight {
     const { target } = request
     const line = typeof target === 'number' ? target : locate(target)?.startLine
     const caption = typeof target === 'number' ? '' : formatPath(target)
-    if (line !== undefined) setHighlight({ markedLines: [line], reveal: { line }, caption })
+    if (line !== undefined) setHighlight({ highlightedLines: [line], lineRequest: { line }, caption })
   }, [request])
   // The returned function runs when the pane is closed.
   useEffect(() => forgetFocusRequest, [])
@@ -225,5 +234,7 @@ export function useEditorHighlight(): EditorHighlight {
 
 /** A request that has moved the focus to a line only scrolls there when the pane is shown again. */
 function forgetFocusRequest(): void {
-  store.setState(({ reveal }) => ({ reveal: reveal && { place: 'middle', ...reveal } }))
+  store.setState(({ lineRequest }) => ({
+    lineRequest: lineRequest && { scrollOnlyAlignment: 'middle', ...lineRequest },
+  }))
 }

@@ -1,6 +1,6 @@
 import type { Path } from '../../core/index.ts'
-import { useFieldInUse } from '../base/state/field-in-use.ts'
-import { getWizardState, subscribeAtOnce } from '../base/state/store.ts'
+import { useLastFocusedField } from '../base/state/field-in-use.ts'
+import { getWizardState, subscribeBeforePaint } from '../base/state/store.ts'
 
 const inputEvents = ['pointerdown', 'keydown']
 
@@ -16,11 +16,11 @@ export function subscribeToFieldChoice(listener: (path: Path) => void): () => vo
     isAfterAction = false
   }
   for (const event of inputEvents) document.addEventListener(event, onUserInput, { capture: true })
-  const stopActions = subscribeAtOnce((state) => {
+  const stopActions = subscribeBeforePaint((state) => {
     if (state.config !== config) isAfterAction = true
     config = state.config
   })
-  const stopFields = useFieldInUse.subscribe(({ path }) => {
+  const stopFields = useLastFocusedField.subscribe(({ path }) => {
     if (path && path.length > 0 && !isAfterAction) listener(path)
   })
   return () => {

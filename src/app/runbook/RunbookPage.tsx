@@ -18,7 +18,7 @@ import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
 import { messages, explainMissingRunbook, buildRunbookFileName, buildPageRunbook } from './runbook-files.ts'
 import styles from './RunbookPage.module.css'
-import { useShownCluster } from '../base/state/shown-cluster.ts'
+import { useShownMemberState } from '../base/state/shown-cluster.ts'
 import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
 import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
@@ -120,7 +120,7 @@ const marks = { link: (words: string) => <a href="#findings">{words}</a> }
 
 /** Explains why there is no runbook and links to the findings. */
 function NoRunbook({ reason }: { readonly reason: string }): React.JSX.Element {
-  const isRejected = useWizard((state) => state.view.rejections.length > 0)
+  const isRejected = useWizard((state) => state.view.helmRejections.length > 0)
   return (
     <section className={styles['none']} aria-label={messages.whyNone()}>
       <h2>{messages.none()}</h2>
@@ -137,13 +137,13 @@ function NoRunbook({ reason }: { readonly reason: string }): React.JSX.Element {
 export default function RunbookPage(): React.JSX.Element {
   // Deferred so that typing stays responsive: a runbook is long.
   // If the config describes several virtual clusters, the `first` is shown until the user selects one.
-  const { ready, config, catalog, view } = useDeferredOutput(
-    useShownCluster('first-member', (state) => state),
+  const { areRulesLoaded, config, catalog, view } = useDeferredOutput(
+    useShownMemberState('first-member', (state) => state),
   )
   // Names are known only after the templates are loaded.
   const runbook = useMemo(
-    () => (ready ? buildPageRunbook({ config, catalog, view }) : null),
-    [ready, config, catalog, view],
+    () => (areRulesLoaded ? buildPageRunbook({ config, catalog, view }) : null),
+    [areRulesLoaded, config, catalog, view],
   )
   const reason = runbook && explainMissingRunbook(runbook)
   const heading = useStepTitle('runbook', messages.runbook())
@@ -194,8 +194,8 @@ function Actions({ book: runbook }: { readonly book: Runbook }): React.JSX.Eleme
   return (
     <div className={styles['actions']}>
       <ClusterChoice until="first-member" />
-      <CopyButton text={markdown} label={copyNames.idle(messages.copiedMarkdown())} variant="plain" />
-      <DownloadButton fileName={buildRunbookFileName()} text={markdown} size="small">
+      <CopyButton getText={markdown} label={copyNames.idle(messages.copiedMarkdown())} variant="plain" />
+      <DownloadButton fileName={buildRunbookFileName()} getText={markdown} size="small">
         {messages.download()}
       </DownloadButton>
       <Button size="small" onClick={() => window.print()}>

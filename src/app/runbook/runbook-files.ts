@@ -2,11 +2,11 @@ import { deriveTopology } from '../../core/index.ts'
 import { type Runbook, buildRunbook, formatRunbookMarkdown } from '../../core/operate/runbook/runbook.ts'
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { QuestionInput } from '../../wizard/form/step.ts'
+import type { FormState } from '../../wizard/form/step.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
-import { buildMemberState, getShownClusterState } from '../base/state/shown-cluster.ts'
-import { yieldToMain } from '../base/loading/scheduling.ts'
+import { buildMemberState, getShownMemberState } from '../base/state/shown-cluster.ts'
+import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // Builds the runbook (the maintenance commands for one virtual cluster) and its Markdown files for download.
 
@@ -37,12 +37,12 @@ export function explainMissingRunbook({ sections }: Runbook): string | null {
  * The runbook of the current configuration. Call it only once `ready` is true, because it needs the
  * manifests.
  */
-export function buildPageRunbook({ config, catalog, view }: QuestionInput): Runbook {
+export function buildPageRunbook({ config, catalog, view }: FormState): Runbook {
   return buildRunbook({ config, catalog, view, topology: deriveTopology(view.effective, catalog.minor) })
 }
 
 /** `RUNBOOK.md` for a bundle; empty if there is no runbook. It never contains passwords. */
-export function buildRunbookFiles(state: QuestionInput, name = 'RUNBOOK.md'): readonly TargetFile[] {
+export function buildRunbookFiles(state: FormState, name = 'RUNBOOK.md'): readonly TargetFile[] {
   const book = buildPageRunbook(state)
   return explainMissingRunbook(book) === null
     ? [{ name, text: formatRunbookMarkdown(book), language: 'markdown' }]
@@ -54,7 +54,7 @@ export async function buildFleetRunbooks(names: readonly string[]): Promise<read
   const state = getWizardState()
   const files: TargetFile[] = []
   for (const name of names) {
-    await yieldToMain()
+    await yieldToEventLoop()
     files.push(...buildRunbookFiles(buildMemberState(state, name), `runbooks/${name}.md`))
   }
   return files
@@ -62,4 +62,4 @@ export async function buildFleetRunbooks(names: readonly string[]): Promise<read
 
 /** File name of the saved runbook. */
 export const buildRunbookFileName = (): string =>
-  `${buildDownloadBaseName(getShownClusterState('first-member'))}-runbook.md`
+  `${buildDownloadBaseName(getShownMemberState('first-member'))}-runbook.md`

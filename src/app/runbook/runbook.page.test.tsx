@@ -2,7 +2,7 @@ import { act, screen, waitFor, within } from '@testing-library/react'
 import { strFromU8, unzipSync } from 'fflate'
 import { expect, test } from 'vitest'
 import { defaultConfig, type JsonObject } from '../../core/index.ts'
-import { openChapter } from '../base/state/output-view.ts'
+import { openRunbookChapter } from '../base/state/output-view.ts'
 import { openPage, savedBy, type TestPage } from '../page.fixture.tsx'
 import type { Config } from '../../core/config.ts'
 
@@ -83,7 +83,7 @@ test('has the DNS record right before Connect', async () => {
 
 test('another view opens it at a chapter', async () => {
   await openPage({ config: named, at: 'install' })
-  act(() => openChapter('restore'))
+  act(() => openRunbookChapter('restore'))
   const heading = await screen.findByRole('heading', { level: 2, name: 'Restore' })
   await waitFor(() => expect(document.activeElement).toBe(heading))
 })

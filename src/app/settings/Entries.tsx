@@ -1,7 +1,7 @@
 import { useId, useMemo } from 'react'
 import { useForm, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
-import { type Field, get, type Path } from '../../core/index.ts'
+import { type ChartSetting, getAtPath, type Path } from '../../core/index.ts'
 import { Button, IconButton } from '../../ui/Button.tsx'
 import { TextInput } from '../../ui/Field.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -15,7 +15,7 @@ import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { openSetting, formatSettingsAddress } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
-import { getWizardState, useDeepSelector, useWizard } from '../base/state/store.ts'
+import { getWizardState, useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { translateEntry } from '../form/FieldFindings.tsx'
 import { FieldRow } from '../form/FieldRow.tsx'
 import { buildAddItemPatch, buildAddKeyPatch, listEntryKeys, buildRemoveEntryPatch } from './edit-entries.ts'
@@ -28,23 +28,23 @@ import { listRowFindings, isWildcardKey, formatRowLabel } from './tree.ts'
 
 /** Tags for licensed, deprecated and rejected settings. */
 export function SettingMarks({
-  pro,
-  deprecated,
-  rejected,
-}: Partial<Pick<Field, 'pro' | 'deprecated' | 'rejected'>>): React.JSX.Element {
+  needsLicence,
+  isDeprecated,
+  isRejectedByChart,
+}: Partial<Pick<ChartSetting, 'needsLicence' | 'isDeprecated' | 'isRejectedByChart'>>): React.JSX.Element {
   return (
     <>
-      {pro && (
+      {needsLicence && (
         <Tag tone="pro" title={messages.proHint()}>
           {messages.pro()}
         </Tag>
       )}
-      {rejected ? (
+      {isRejectedByChart ? (
         <Tag tone="error" title={messages.rejectedHint()}>
           {messages.rejected()}
         </Tag>
       ) : (
-        deprecated && <Tag tone="deprecated">{messages.deprecated()}</Tag>
+        isDeprecated && <Tag tone="deprecated">{messages.deprecated()}</Tag>
       )}
     </>
   )
@@ -99,8 +99,8 @@ function AddKey({ taken, onAdd }: AddKeyProps): React.JSX.Element {
 /** Links to a section or entry and summarises it. */
 function SettingLink({ path }: { readonly path: Path }): React.JSX.Element {
   const facts = useWizard(({ catalog }) => lookUpSetting(catalog, path))
-  const isChanged = useWizard(({ view }) => get(view.minimal, path) !== undefined)
-  const value = useWizard(({ view }) => get(view.effective, path))
+  const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
+  const value = useWizard(({ view }) => getAtPath(view.effective, path))
   const findings = useWizard(({ view }) => view.findings)
   const isExpanded = false
   const { error, warning } = countFindings(listRowFindings(findings, path, isExpanded))
@@ -133,7 +133,7 @@ interface EntriesProps {
 
 /** Entries of a list or map of objects, each with its own page, and controls to add and remove them. */
 export function SettingEntries({ path, inside, isList }: EntriesProps): React.JSX.Element {
-  const keys = useDeepSelector(({ view }) => listEntryKeys(view.effective, path))
+  const keys = useDeepEqualSelector(({ view }) => listEntryKeys(view.effective, path))
   const defaults = useWizard(({ catalog }) => catalog.defaults)
   const name = path.at(-1) ?? ''
   const add = (key: string): void => {
@@ -172,7 +172,7 @@ export function SettingEntries({ path, inside, isList }: EntriesProps): React.JS
 }
 
 /** A setting at any path, including keys with dots and list items, displayed as in the steps. */
-export function SettingRow({ facts }: { readonly facts: Field }): React.JSX.Element {
+export function SettingRow({ facts }: { readonly facts: ChartSetting }): React.JSX.Element {
   const stepEntry = useWizard((state) => findWizardField(facts.path, state))
   const entry = useMemo(
     // Outside its step, a field has room for the long help.
@@ -202,7 +202,9 @@ export function SectionChildren({ path, node, editable }: SectionChildrenProps):
     isPlain: childNode.children.size === 0,
   }))
   // A setting without children gets its control here. Subsections and rejected settings get a link.
-  const rows = editable ? children.filter(({ facts, isPlain }) => isPlain && facts && !facts.rejected) : []
+  const rows = editable
+    ? children.filter(({ facts, isPlain }) => isPlain && facts && !facts.isRejectedByChart)
+    : []
   const links = children.filter((child) => !rows.includes(child))
   return (
     <>

@@ -1,10 +1,10 @@
 import { useMemo, useState } from 'react'
-import { formatPath, get, isObject, type Json, type JsonObject } from '../../core/index.ts'
+import { formatPath, getAtPath, isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Breakable, EmptyState, Kbd } from '../../ui/Text.tsx'
-import { findQuestionByPath, lensFieldsByAnchor } from '../../wizard/steps/pages.ts'
+import { findQuestionByPath, lensFieldsByElementId } from '../../wizard/steps/pages.ts'
 import { describeSettingVersions } from '../../wizard/help/setting-words.ts'
-import type { SettingDoc } from '../../wizard/search/setting-docs.ts'
+import type { SearchEntry } from '../../wizard/search/setting-docs.ts'
 import { splitQueryWords } from '../../wizard/search/query.ts'
 import {
   type FoundSetting,
@@ -67,7 +67,7 @@ const maxResultCount = 100
 /** Search indexes for the chart's settings, those of other versions, and the user's own keys and items. */
 function useIndexes(): readonly SearchIndex[] {
   const catalog = useWizard((state) => state.catalog)
-  const minimal = useWizard((state) => state.view.minimal)
+  const minimal = useWizard((state) => state.view.minimalOverrides)
   const chartIndex = buildSearchIndex(catalog, useLifetimes().all, listSearchGuides)
   return useMemo(
     () => [chartIndex, buildUserPathIndex(catalog, minimal, chartIndex)],
@@ -76,21 +76,24 @@ function useIndexes(): readonly SearchIndex[] {
 }
 
 function passesFilter(
-  { path, pro, deprecated }: SettingDoc,
+  { path, needsLicence, isDeprecated }: SearchEntry,
   filter: FilterName,
   minimal: JsonObject,
 ): boolean {
-  if (filter === 'changed') return get(minimal, path) !== undefined
-  return filter === 'all' || (filter === 'pro' ? pro : deprecated)
+  if (filter === 'changed') return getAtPath(minimal, path) !== undefined
+  return filter === 'all' || (filter === 'pro' ? needsLicence : isDeprecated)
 }
 
 /** A result is in the first group that it fits. */
 const groups = [
   { id: 'answers', has: ({ isAnswer }: FoundSetting) => isAnswer === true },
-  { id: 'steps', has: ({ step, guide }: SettingDoc) => step !== null && !guide },
-  { id: 'guides', has: ({ guide }: SettingDoc) => guide !== undefined },
-  { id: 'others', has: ({ step, elsewhere }: SettingDoc) => step === null && !elsewhere },
-  { id: 'elsewhere', has: ({ elsewhere }: SettingDoc) => elsewhere !== null },
+  { id: 'steps', has: ({ stepTitle, guide }: SearchEntry) => stepTitle !== null && !guide },
+  { id: 'guides', has: ({ guide }: SearchEntry) => guide !== undefined },
+  {
+    id: 'others',
+    has: ({ stepTitle, onlyInOtherVersions }: SearchEntry) => stepTitle === null && !onlyInOtherVersions,
+  },
+  { id: 'elsewhere', has: ({ onlyInOtherVersions }: SearchEntry) => onlyInOtherVersions !== null },
 ] as const
 
 const filterByGroup = (docs: readonly FoundSetting[], id: string): readonly FoundSetting[] =>
@@ -108,7 +111,7 @@ interface ResultsProps {
  */
 export function Results({ filter, children }: ResultsProps): React.JSX.Element {
   const { text, selectedIndex } = useSearchQuery()
-  const minimal = useWizard((state) => state.view.minimal)
+  const minimal = useWizard((state) => state.view.minimalOverrides)
   const indexes = useIndexes()
   const [expandedQuery, setExpandedQuery] = useState('')
   const isExpanded = expandedQuery === text
@@ -119,9 +122,9 @@ export function Results({ filter, children }: ResultsProps): React.JSX.Element {
   const results = useMemo(
     () =>
       searchSettings(indexes, text, (doc) => passesFilter(doc, filter, minimal)).map((doc) => {
-        const isStepField = doc.step !== null && !doc.guide
+        const isStepField = doc.stepTitle !== null && !doc.guide
         const isHidden = isStepField && !findSearchResultTarget(doc, { config, view, catalog }).place
-        return isHidden ? { ...doc, step: null } : doc
+        return isHidden ? { ...doc, stepTitle: null } : doc
       }),
     [indexes, text, filter, minimal, config, view, catalog],
   )
@@ -143,7 +146,7 @@ export function Results({ filter, children }: ResultsProps): React.JSX.Element {
                 <p aria-hidden="true">{messages[id]()}</p>
                 {groupResults.map((doc) => (
                   <Result
-                    key={doc.text}
+                    key={doc.pathText}
                     doc={doc}
                     words={words}
                     index={orderedResults.indexOf(doc)}
@@ -184,16 +187,28 @@ export function SearchKeys(): React.JSX.Element {
 }
 
 interface ResultProps {
-  readonly doc: SettingDoc
+  readonly doc: SearchEntry
   readonly words: readonly string[]
   readonly index: number
   readonly isChosen: boolean
 }
 
 function Result({ doc, words, index, isChosen }: ResultProps): React.JSX.Element {
-  const { path, field, text, title, step, pro, deprecated, elsewhere, guide } = doc
-  const value = useWizard((state) => findAnswerTitle(field.join('.'), state) ?? readSettingValue(doc, state))
-  const isChanged = useWizard(({ view }) => get(view.minimal, path) !== undefined)
+  const {
+    path,
+    editedPath,
+    pathText,
+    title,
+    stepTitle,
+    needsLicence,
+    isDeprecated,
+    onlyInOtherVersions,
+    guide,
+  } = doc
+  const value = useWizard(
+    (state) => findAnswerTitle(editedPath.join('.'), state) ?? readSettingValue(doc, state),
+  )
+  const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
   const open = (): void => {
     endSearch()
     if (guide) return guide.open()
@@ -217,14 +232,14 @@ function Result({ doc, words, index, isChosen }: ResultProps): React.JSX.Element
         <b>
           <Highlighted text={title || formatPath(path.slice(-1))} words={words} />
         </b>{' '}
-        {step} <SettingMarks pro={pro} deprecated={deprecated} />
+        {stepTitle} <SettingMarks needsLicence={needsLicence} isDeprecated={isDeprecated} />
       </span>
       <span className={classNames(styles['path'], guide && styles['words'])}>
         {/* The text of a field for part of a value is `<path>/<part>`. */}
-        <Highlighted text={guide?.help ?? text.replace('/', ' ')} words={words} />
+        <Highlighted text={guide?.help ?? pathText.replace('/', ' ')} words={words} />
       </span>
       <span className={classNames(styles['value'], isChanged && styles['own'])}>
-        {elsewhere ? describeSettingVersions(elsewhere) : !guide && formatValue(value)}
+        {onlyInOtherVersions ? describeSettingVersions(onlyInOtherVersions) : !guide && formatValue(value)}
       </span>
     </div>
   )
@@ -240,10 +255,10 @@ function findAnswerTitle(path: string, state: WizardState): string | undefined {
 }
 
 /** A field with a lens edits a part of a value, such as one flag, and shows only that part. */
-function readSettingValue({ field, text }: SettingDoc, { view }: WizardState): Json | undefined {
-  const part = lensFieldsByAnchor.get(text)?.entry
-  if (!part?.lens) return get(view.effective, field)
-  return part.lens.read(get(view.effective, part.path.split('.'))) ?? part.lens.defaultValue
+function readSettingValue({ editedPath, pathText }: SearchEntry, { view }: WizardState): Json | undefined {
+  const part = lensFieldsByElementId.get(pathText)?.entry
+  if (!part?.lens) return getAtPath(view.effective, editedPath)
+  return part.lens.read(getAtPath(view.effective, part.path.split('.'))) ?? part.lens.defaultValue
 }
 
 /** Counts items and keys, but not the empty sections that a chart has as placeholders. */

@@ -1,5 +1,5 @@
 import { useMemo } from 'react'
-import { equals, type Field, get, findNearestKey, type Path } from '../../core/index.ts'
+import { isSameJson, type ChartSetting, getAtPath, findSimilarName, type Path } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/CopyButton.tsx'
@@ -7,7 +7,7 @@ import { PathCode, RichText } from '../../ui/Text.tsx'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../../wizard/help/setting-title.ts'
 import { steps } from '../../wizard/steps/index.ts'
-import { findFirstFieldPlace } from '../../wizard/steps/pages.ts'
+import { findFirstFormLocation } from '../../wizard/steps/pages.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree } from '../../wizard/search/catalog-tree.ts'
 import {
@@ -22,7 +22,7 @@ import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx
 import { formatSettingsAddress } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { FieldFindings } from '../form/FieldFindings.tsx'
 import { SettingEntries, SectionChildren, SettingMarks, SettingRow } from './Entries.tsx'
 import { absentMessages as messages, factMessages, messages as settingsMessages } from './messages.ts'
@@ -44,14 +44,14 @@ const buildLinkMark = (path: Path) => ({
  */
 function AbsentSetting({ path }: { readonly path: Path }): React.JSX.Element {
   const catalog = useWizard((state) => state.catalog)
-  const isSet = useWizard(({ config }) => get(config.overrides, path) !== undefined)
+  const isSet = useWizard(({ config }) => getAtPath(config.overrides, path) !== undefined)
   // The chart versions that have the setting; null if none has it.
   const lifetime = useLifetimes().of(path)
   const help = findHelpText(path)
   const parentNode = findTreeNode(buildCatalogTree(catalog), path.slice(0, -1))
   const similarKey = lifetime
     ? null
-    : findNearestKey(path.at(-1) ?? '', [...(parentNode?.children.keys() ?? [])])
+    : findSimilarName(path.at(-1) ?? '', [...(parentNode?.children.keys() ?? [])])
   return (
     <div className={styles['absent']}>
       {help && (
@@ -103,8 +103,8 @@ function Breadcrumbs({ path }: { readonly path: Path }): React.JSX.Element {
 
 /** Findings about the section itself. Those of its settings are shown there. */
 function SectionFindings({ path }: { readonly path: Path }): React.JSX.Element | null {
-  const findings = useDeepSelector(({ view }) =>
-    view.findings.filter(({ paths }) => paths.some((findingPath) => equals([...findingPath], [...path]))),
+  const findings = useDeepEqualSelector(({ view }) =>
+    view.findings.filter(({ paths }) => paths.some((findingPath) => isSameJson([...findingPath], [...path]))),
   )
   if (findings.length === 0) return null
   return (
@@ -117,7 +117,7 @@ function SectionFindings({ path }: { readonly path: Path }): React.JSX.Element |
 }
 
 interface SettingFactsProps {
-  readonly facts: Field
+  readonly facts: ChartSetting
   /** Plain sections have no type or default. */
   readonly isField: boolean
 }
@@ -130,7 +130,7 @@ function SettingFacts({ facts, isField }: SettingFactsProps): React.JSX.Element 
     [stepEntry, facts],
   )
   const lifetime = useLifetimes().of(facts.path)
-  const step = stepEntry && steps.find(({ id }) => id === findFirstFieldPlace(facts.path)?.step)
+  const step = stepEntry && steps.find(({ id }) => id === findFirstFormLocation(facts.path)?.stepId)
   const defaultText = describeDefaultValue(facts.default)
   return (
     <dl className={styles['facts']}>
@@ -138,7 +138,9 @@ function SettingFacts({ facts, isField }: SettingFactsProps): React.JSX.Element 
         <>
           <dt>{factMessages.type()}</dt>
           <dd>
-            {facts.required ? factMessages.required(describeSettingType(facts)) : describeSettingType(facts)}{' '}
+            {facts.isRequired
+              ? factMessages.required(describeSettingType(facts))
+              : describeSettingType(facts)}{' '}
             <SettingMarks {...facts} />
           </dd>
           <dt>{factMessages.fallback()}</dt>
@@ -181,7 +183,7 @@ export function SettingDetail({ path }: { readonly path: Path }): React.JSX.Elem
         <h2 id="setting-name" tabIndex={-1}>
           <PathCode path={formatHeading(path)} />
         </h2>
-        <CopyButton what={settingsMessages.thePath()} text={() => text} />
+        <CopyButton contentName={settingsMessages.thePath()} getText={() => text} />
       </header>
       {facts ? <ExistingSetting key={text} facts={facts} /> : <AbsentSetting key={text} path={path} />}
     </article>
@@ -197,7 +199,7 @@ function formatHeading(path: Path): string {
   return formatFullPath(path.slice(-keyCount))
 }
 
-function ExistingSetting({ facts }: { readonly facts: Field }): React.JSX.Element {
+function ExistingSetting({ facts }: { readonly facts: ChartSetting }): React.JSX.Element {
   const { path } = facts
   const catalog = useWizard((state) => state.catalog)
   // The position in the path of a list item or map entry that does not exist yet; null if the path can be
@@ -211,7 +213,9 @@ function ExistingSetting({ facts }: { readonly facts: Field }): React.JSX.Elemen
   return (
     <>
       {(!isField || !editable) && <SectionDescription facts={facts} />}
-      {facts.rejected && <p className={styles['refused']}>{settingsMessages.rejected(catalog.minor)}</p>}
+      {facts.isRejectedByChart && (
+        <p className={styles['refused']}>{settingsMessages.rejected(catalog.minor)}</p>
+      )}
       {missingIndex !== null && <EntryPatternNote path={path} missing={missingIndex} />}
       {editable && hasEntries && <SettingEntries path={path} inside={[]} isList={facts.type === 'array'} />}
       {editable && isField && <SettingRow facts={facts} />}
@@ -222,7 +226,7 @@ function ExistingSetting({ facts }: { readonly facts: Field }): React.JSX.Elemen
 }
 
 /** Description of a section. Fields show theirs in their own row. */
-function SectionDescription({ facts }: { readonly facts: Field }): React.JSX.Element {
+function SectionDescription({ facts }: { readonly facts: ChartSetting }): React.JSX.Element {
   const help = findHelpText(facts.path)
   return (
     <>

@@ -1,5 +1,5 @@
 import { memo, useCallback, useMemo, useRef, useState } from 'react'
-import { get, type Path } from '../../core/index.ts'
+import { getAtPath, type Path } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Count, VisuallyHidden } from '../../ui/Text.tsx'
@@ -119,7 +119,7 @@ function TreeItemLabel(props: TreeItemProps): React.JSX.Element {
             <VisuallyHidden>{messages.andChanged()}</VisuallyHidden>
           </span>
         )}
-        <SettingMarks pro={pro} deprecated={deprecated} />
+        <SettingMarks needsLicence={pro} isDeprecated={deprecated} />
         <Count severity="error" count={errors} />
         <Count severity="warning" count={warnings} />
       </span>
@@ -136,7 +136,7 @@ interface SettingsTreeProps {
 function useRows({ selected, filter }: SettingsTreeProps): OpenSections & { rows: readonly TreeRow[] } {
   const catalog = useWizard((state) => state.catalog)
   const values = useWizard((state) => state.view.effective)
-  const minimal = useWizard((state) => state.view.minimal)
+  const minimal = useWizard((state) => state.view.minimalOverrides)
   const ancestors = useMemo(
     () => new Set(selected.slice(0, -1).map((_, index) => formatFullPath(selected.slice(0, index + 1)))),
     [selected],
@@ -213,7 +213,7 @@ interface RowProps extends Pick<TreeItemProps, 'selected' | 'reachable' | 'onTog
 function ConnectedTreeItem({ row, ...rest }: RowProps): React.JSX.Element {
   const { path, text, level, position, size, open, value } = row
   const facts = useWizard(({ catalog }) => lookUpSetting(catalog, path))
-  const changed = useWizard(({ view }) => get(view.minimal, path) !== undefined)
+  const changed = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
   const findings = useWizard(({ view }) => view.findings)
   const { error, warning } = countFindings(listRowFindings(findings, path, open === true))
   return (
@@ -227,8 +227,8 @@ function ConnectedTreeItem({ row, ...rest }: RowProps): React.JSX.Element {
       size={size}
       open={open}
       changed={changed}
-      pro={facts?.pro ?? false}
-      deprecated={facts?.deprecated ?? false}
+      pro={facts?.needsLicence ?? false}
+      deprecated={facts?.isDeprecated ?? false}
       errors={error}
       warnings={warning}
     />

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Path } from '../../core/index.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { EmptyState } from '../../ui/Text.tsx'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { StepContext } from '../form/FieldFindings.tsx'
@@ -84,7 +84,7 @@ export default function SettingsView(): React.JSX.Element {
   const query = useSearchQuery(({ text }) => text.trim())
   useTitleAndFocus(addressed, heading)
   const filterControl = (
-    <Segments
+    <SegmentedControl
       name="settings-filter"
       label={messages.show()}
       options={filters.map((name) => ({ value: name, label: filterNames[name]() }))}
@@ -126,7 +126,7 @@ export default function SettingsView(): React.JSX.Element {
 function EmptyFilter({ filter }: { readonly filter: FilterName }): React.JSX.Element | null {
   const isEmpty = useWizard(
     ({ view, catalog }) =>
-      (filter === 'changed' && Object.keys(view.minimal).length === 0) ||
+      (filter === 'changed' && Object.keys(view.minimalOverrides).length === 0) ||
       (filter === 'deprecated' && catalog.deprecated.length + catalog.rejected.length === 0),
   )
   if (!isEmpty) return null

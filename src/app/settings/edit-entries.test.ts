@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { defaultConfig, loadCatalog, derivePartialView, parseValuesPath } from '../../core/index.ts'
+import { defaultConfig, loadCatalog, deriveValuesOnly, parseValuesPath } from '../../core/index.ts'
 import {
   buildAddItemPatch,
   buildAddKeyPatch,
@@ -27,7 +27,7 @@ test.each([
     findMissingSegment(parseValuesPath(text) ?? [], {
       catalog,
       config,
-      view: derivePartialView(config, catalog),
+      view: deriveValuesOnly(config, catalog),
     }),
   ).toBe(expected)
 })

@@ -1,28 +1,28 @@
-import { asMap, describeField, get, type JsonObject, asList, type Path } from '../../core/index.ts'
-import type { QuestionInput } from '../../wizard/form/step.ts'
-import type { Patch } from '../../core/config.ts'
+import { asMap, findChartSetting, getAtPath, type JsonObject, asList, type Path } from '../../core/index.ts'
+import type { FormState } from '../../wizard/form/step.ts'
+import type { ConfigPatch } from '../../core/config.ts'
 
 // Builds the config patches that add and remove entries of lists and maps in the view "All settings".
 
 /** Keys of a map or indices of a list; empty for other values. */
 export function listEntryKeys(values: JsonObject, path: Path): readonly string[] {
-  const value = get(values, path)
+  const value = getAtPath(values, path)
   return Object.keys(Array.isArray(value) ? value : asMap(value))
 }
 
 /** Appends an item to a list. Sets the whole list, because Helm replaces lists. */
-export function buildAddItemPatch(values: JsonObject, path: Path): Patch {
-  return { edits: [{ op: 'set', path, value: [...asList(get(values, path)), {}] }] }
+export function buildAddItemPatch(values: JsonObject, path: Path): ConfigPatch {
+  return { edits: [{ op: 'set', path, value: [...asList(getAtPath(values, path)), {}] }] }
 }
 
 /** Adds an empty entry to a map. */
-export const buildAddKeyPatch = (path: Path, key: string): Patch => ({
+export const buildAddKeyPatch = (path: Path, key: string): ConfigPatch => ({
   edits: [{ op: 'set', path: [...path, key], value: {} }],
 })
 
 /** Removes an entry. One from the chart defaults is deleted with null, as in Helm. */
-export function buildRemoveEntryPatch(defaults: JsonObject, path: Path): Patch {
-  const hasDefault = get(defaults, path) !== undefined
+export function buildRemoveEntryPatch(defaults: JsonObject, path: Path): ConfigPatch {
+  const hasDefault = getAtPath(defaults, path) !== undefined
   return { edits: [hasDefault ? { op: 'set', path, value: null } : { op: 'unset', path }] }
 }
 
@@ -31,14 +31,14 @@ export function buildRemoveEntryPatch(defaults: JsonObject, path: Path): Patch {
  * item missing from the overrides. Null if the path can be set. (Items of default lists cannot be set
  * individually, because Helm replaces the whole list.)
  */
-export function findMissingSegment(path: Path, { catalog, config, view }: QuestionInput): number | null {
+export function findMissingSegment(path: Path, { catalog, config, view }: FormState): number | null {
   for (const [index, key] of path.entries()) {
     const parentPath = path.slice(0, index)
     const segmentPath = path.slice(0, index + 1)
     if (key === '[]') return index
-    if (key === '*' && get(view.effective, segmentPath) === undefined) return index
-    const isItem = /^\d+$/.test(key) && describeField(catalog, parentPath)?.type === 'array'
-    if (isItem && get(config.overrides, segmentPath) === undefined) return index
+    if (key === '*' && getAtPath(view.effective, segmentPath) === undefined) return index
+    const isItem = /^\d+$/.test(key) && findChartSetting(catalog, parentPath)?.type === 'array'
+    if (isItem && getAtPath(config.overrides, segmentPath) === undefined) return index
   }
   return null
 }

@@ -2,8 +2,8 @@ import { t, translate } from '../../i18n/index.ts'
 import { questions } from '../../wizard/questions/index.ts'
 import type { Guide } from '../../wizard/search/setting-docs.ts'
 import { steps } from '../../wizard/steps/index.ts'
-import { allFieldSets, getEntryAnchor, findQuestionByPath } from '../../wizard/steps/pages.ts'
-import { openChapter } from '../base/state/output-view.ts'
+import { allFieldSets, getEntryElementId, findQuestionByPath } from '../../wizard/steps/pages.ts'
+import { openRunbookChapter } from '../base/state/output-view.ts'
 import { openField, openRow, restrictionsFold } from '../base/routing/open-field.ts'
 import { navigate } from '../base/routing/route.ts'
 
@@ -14,10 +14,10 @@ import { navigate } from '../base/routing/route.ts'
 const createChapterGuide = (id: string, title: string, help: string, words: string): Guide => ({
   id: `runbook/${id}`,
   title,
-  place: t`Runbook`,
+  locationTitle: t`Runbook`,
   help,
-  words: `runbook ${words}`,
-  open: () => openChapter(id),
+  keywords: `runbook ${words}`,
+  open: () => openRunbookChapter(id),
 })
 
 const apiFlags = ['controlPlane', 'distro', 'k8s', 'apiServer', 'extraArgs']
@@ -32,9 +32,9 @@ const createSetUpGuide = (
 ): Guide => ({
   id: `set-up/${id}`,
   title,
-  place,
+  locationTitle: place,
   help,
-  words: '',
+  keywords: '',
   open,
 })
 
@@ -89,7 +89,7 @@ const listQuestionGuides = (): readonly Guide[] =>
     )
     .map(({ id, title, step, help = '' }) => {
       const fieldSet = allFieldSets.find(({ entries }) =>
-        entries.some((entry) => getEntryAnchor(entry) === id),
+        entries.some((entry) => getEntryElementId(entry) === id),
       )
       // The options of the starting points, such as `option.offline`, are in the section for restrictions.
       const fold = fieldSet?.id ?? (id.startsWith('option.') ? restrictionsFold : null)
@@ -152,33 +152,33 @@ export const listSearchGuides = (): readonly Guide[] => [
   {
     id: 'distro',
     title: t`Distro`,
-    place: t`Views`,
+    locationTitle: t`Views`,
     help: t`Choose k8s, k3s or k0s, and the versions`,
-    words: 'distro distribution k3s k0s',
+    keywords: 'distro distribution k3s k0s',
     open: () => navigate('distro'),
   },
   {
     id: 'runs-now',
     title: t`Change a running cluster`,
-    place: t`Views`,
+    locationTitle: t`Views`,
     help: t`Shows every step of an upgrade or change`,
-    words: 'upgrade update migrate running cluster aktualisieren',
+    keywords: 'upgrade update migrate running cluster aktualisieren',
     open: () => navigate('open'),
   },
   {
     id: 'what-if',
     title: t`What if…`,
-    place: t`Views`,
+    locationTitle: t`Views`,
     help: t`What still works after a node or zone failure`,
-    words: 'simulate node failure drain outage availability zone down maintenance ausfall wartung',
+    keywords: 'simulate node failure drain outage availability zone down maintenance ausfall wartung',
     open: () => navigate('what-if'),
   },
   {
     id: 'broken',
     title: t`Troubleshoot`,
-    place: t`Views`,
+    locationTitle: t`Views`,
     help: t`Finds the cause of an error message`,
-    words: 'error broken crash crashloopbackoff pending debug problem fehler kaputt absturz',
+    keywords: 'error broken crash crashloopbackoff pending debug problem fehler kaputt absturz',
     open: () => navigate('broken'),
   },
 ]

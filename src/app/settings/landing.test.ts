@@ -1,8 +1,13 @@
 import { describe as suite, expect, test } from 'vitest'
-import { describeField, listLifetimes, loadCatalog, minors } from '../../core/index.ts'
+import {
+  findChartSetting,
+  loadSettingLifetimes,
+  loadCatalog,
+  chartMinorsNewestFirst,
+} from '../../core/index.ts'
 import { clicked, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { buildSearchIndex, searchSettings } from '../../wizard/search/search.ts'
-import { getEntryAnchor, formSteps, listFieldSets } from '../../wizard/steps/pages.ts'
+import { getEntryElementId, valueEditingSteps, listFieldSets } from '../../wizard/steps/pages.ts'
 import { isEntryShown } from '../form/shown.ts'
 import { listSearchGuides } from './guides.ts'
 import { findSearchResultTarget } from './landing.ts'
@@ -13,31 +18,38 @@ async function searchIn(config: Config) {
   if (!catalog) throw new Error(`No facts of ${config.chart}`)
   return {
     input: { config, catalog, view: viewOf(config) },
-    index: buildSearchIndex(catalog, await listLifetimes(), listSearchGuides),
+    index: buildSearchIndex(catalog, await loadSettingLifetimes(), listSearchGuides),
   }
 }
 
-suite.each([minors[0], minors.at(-1)])('in chart %s', (minor) => {
+suite.each([chartMinorsNewestFirst[0], chartMinorsNewestFirst.at(-1)])('in chart %s', (minor) => {
   test.each(['sqlite', 'deployed-etcd'])('every result lands on a control, with %s', async (store) => {
     const { input, index } = await searchIn(clicked(firstVisit(), `chart: ${minor}`, `store: ${store}`))
     const shown = new Set(
-      formSteps
+      valueEditingSteps
         .flatMap(({ groups }) => groups.flatMap((group) => [...listFieldSets(group)]))
-        .filter(({ when }) => when.every((holds) => holds?.(input.config, input.view) !== false))
-        .flatMap(({ entries }) => entries.filter((entry) => isEntryShown(entry, input)).map(getEntryAnchor)),
+        .filter(({ conditions }) => conditions.every((holds) => holds?.(input.config, input.view) !== false))
+        .flatMap(({ entries }) =>
+          entries.filter((entry) => isEntryShown(entry, input)).map(getEntryElementId),
+        ),
     )
-    const docs = [...index.docs.values()].filter(({ guide, elsewhere }) => !guide && !elsewhere)
+    const docs = [...index.docs.values()].filter(
+      ({ guide, onlyInOtherVersions }) => !guide && !onlyInOtherVersions,
+    )
     const lost = docs.filter((doc) => {
       const { place, path } = findSearchResultTarget(doc, input)
-      if (!place) return shown.has(doc.text) || describeField(input.catalog, path) === null
+      if (!place) return shown.has(doc.pathText) || findChartSetting(input.catalog, path) === null
       // The tables of backing stores and synced kinds are not form entries, so `shown` does not contain their
       // anchors.
       if (place.anchor === 'stores' || place.anchor.startsWith('sync')) return false
-      const isItsChoice = place.entry && 'choice' in place.entry && place.entry.paths.includes(doc.text)
-      return shown.has(doc.text) && !isItsChoice ? place.anchor !== doc.text : !shown.has(place.anchor)
+      const isItsChoice =
+        place.entry && 'questionId' in place.entry && place.entry.paths.includes(doc.pathText)
+      return shown.has(doc.pathText) && !isItsChoice
+        ? place.anchor !== doc.pathText
+        : !shown.has(place.anchor)
     })
     expect(docs.length).toBeGreaterThan(500)
-    expect(lost.map(({ text }) => text)).toEqual([])
+    expect(lost.map(({ pathText }) => pathText)).toEqual([])
   })
 })
 

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { type Catalog, listLifetimes, loadCatalog, minors } from '../../core/index.ts'
+import { type Catalog, loadSettingLifetimes, loadCatalog, chartMinorsNewestFirst } from '../../core/index.ts'
 import { type LoadedLifetimes } from '../../wizard/search/setting-docs.ts'
 import { buildSearchIndex, buildUserPathIndex, searchSettings } from '../../wizard/search/search.ts'
 import { listSearchGuides } from './guides.ts'
@@ -8,13 +8,15 @@ import { endsOf } from '../../testing/test-depth.setup.ts'
 let catalog: Catalog
 let lifetimes: LoadedLifetimes
 beforeAll(async () => {
-  lifetimes = await listLifetimes()
+  lifetimes = await loadSettingLifetimes()
   const loaded = await loadCatalog('0.36')
   if (!loaded) throw new Error('No facts of 0.36')
   catalog = loaded
 })
 const texts = (query: string): string[] =>
-  searchSettings([buildSearchIndex(catalog, lifetimes, listSearchGuides)], query).map(({ text }) => text)
+  searchSettings([buildSearchIndex(catalog, lifetimes, listSearchGuides)], query).map(
+    ({ pathText }) => pathText,
+  )
 
 describe('the best result', () => {
   test.each([
@@ -117,8 +119,8 @@ test.each([
 
 test('ranks removed and deprecated settings last', () => {
   const found = searchSettings([buildSearchIndex(catalog, lifetimes, listSearchGuides)], 'k3s')
-  const gone = found.findIndex(({ elsewhere }) => elsewhere !== null)
-  expect(found.slice(gone).every(({ elsewhere }) => elsewhere !== null)).toBe(true)
+  const gone = found.findIndex(({ onlyInOtherVersions }) => onlyInOtherVersions !== null)
+  expect(found.slice(gone).every(({ onlyInOtherVersions }) => onlyInOtherVersions !== null)).toBe(true)
 })
 
 test('searches titles and help texts, and falls back to partial matches', () => {
@@ -145,16 +147,16 @@ test('shows which versions have a setting that this one lacks', () => {
     [buildSearchIndex(catalog, lifetimes, listSearchGuides)],
     'controlPlane.distro.k0s.enabled',
   )
-  expect(hit?.elsewhere).toEqual({ first: '0.20', last: '0.25' })
+  expect(hit?.onlyInOtherVersions).toEqual({ first: '0.20', last: '0.25' })
 })
 
-test.each(endsOf(minors))('finds every path by its own text in chart %s', async (minor) => {
+test.each(endsOf(chartMinorsNewestFirst))('finds every path by its own text in chart %s', async (minor) => {
   const facts = await loadCatalog(minor)
   if (!facts) throw new Error(`No facts of ${minor}`)
   const index = buildSearchIndex(facts, lifetimes, listSearchGuides)
   expect(lifetimes.filter(([text]) => !index.docs.has(text))).toEqual([])
   for (const text of [...index.docs.keys()].filter((_, at) => at % 197 === 0))
-    expect(searchSettings([index], text)[0]?.text).toBe(text)
+    expect(searchSettings([index], text)[0]?.pathText).toBe(text)
 })
 
 test('finds keys and items of the user, including keys with dots', () => {
@@ -178,12 +180,14 @@ test('partial matches among the own values do not outrank a complete match', () 
     { controlPlane: { backingStore: { etcd: { deploy: { statefulSet: { labels: { a: 'b' } } } } } } },
     known,
   )
-  expect(searchSettings([known, own], '/etc/hosts')[0]?.text).toBe('sync.toHost.pods.rewriteHosts')
+  expect(searchSettings([known, own], '/etc/hosts')[0]?.pathText).toBe('sync.toHost.pods.rewriteHosts')
 })
 
 test('every key of the chart finds a setting with that key first', () => {
   const index = buildSearchIndex(catalog, lifetimes, listSearchGuides)
-  const settings = [...index.docs.values()].filter(({ text, elsewhere }) => !elsewhere && !text.includes('/'))
+  const settings = [...index.docs.values()].filter(
+    ({ pathText, onlyInOtherVersions }) => !onlyInOtherVersions && !pathText.includes('/'),
+  )
   const keys = new Set(settings.flatMap(({ path }) => path.slice(-1)).filter((key) => /^[a-z]/i.test(key)))
   expect(keys.size).toBeGreaterThan(400)
   const isFirst = (key: string) =>

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import {
   type Catalog,
   defaultConfig,
-  describeField as describePath,
+  findChartSetting as describePath,
   type JsonObject,
-  listFields,
+  listChartSettings,
   loadCatalog,
-  minors,
-  derivePartialView,
+  chartMinorsNewestFirst,
+  deriveValuesOnly,
   type Path,
   parseValuesPath,
 } from '../../core/index.ts'
@@ -32,16 +32,16 @@ const catalog = await factsOf('0.36')
 
 function stateOf(facts: Catalog, overrides: JsonObject = {}): WizardState {
   const config = { ...defaultConfig, chart: facts.minor, overrides }
-  const view = derivePartialView(config, facts)
+  const view = deriveValuesOnly(config, facts)
   return {
     config,
     catalog: facts,
     view,
-    ready: false,
-    before: null,
-    complete: null,
-    past: [],
-    future: [],
+    areRulesLoaded: false,
+    viewBeforeEdit: null,
+    stateBeforePendingEdit: null,
+    undoStack: [],
+    redoStack: [],
   }
 }
 
@@ -53,30 +53,36 @@ const factsAt = (text: string, facts = catalog) => {
 }
 
 describe('every listed path', () => {
-  test.each(endsOf(minors))('in %s has a title, a control, a type and a readable default', async (minor) => {
-    const facts = await factsOf(minor)
-    const state = stateOf(facts)
-    const speechless = listFields(facts).filter((field) => {
-      const entry = findWizardField(field.path, state) ?? buildGenericField(field)
-      const words = [
-        entry.title,
-        chooseControlKind(field, entry),
-        describeSettingType(field),
-        describeDefaultValue(field.default),
-      ]
-      return words.some((word) => word === '' || word.includes('undefined'))
-    })
-    expect(speechless).toEqual([])
-  })
+  test.each(endsOf(chartMinorsNewestFirst))(
+    'in %s has a title, a control, a type and a readable default',
+    async (minor) => {
+      const facts = await factsOf(minor)
+      const state = stateOf(facts)
+      const speechless = listChartSettings(facts).filter((field) => {
+        const entry = findWizardField(field.path, state) ?? buildGenericField(field)
+        const words = [
+          entry.title,
+          chooseControlKind(field, entry),
+          describeSettingType(field),
+          describeDefaultValue(field.default),
+        ]
+        return words.some((word) => word === '' || word.includes('undefined'))
+      })
+      expect(speechless).toEqual([])
+    },
+  )
 
-  test.each(endsOf(minors))('in %s includes its default among known options', async (minor) => {
-    const facts = await factsOf(minor)
-    const strangers = listFields(facts).filter((field) => {
-      const { options } = buildGenericField(field)
-      return options && typeof field.default === 'string' && !['', ...options].includes(field.default)
-    })
-    expect(strangers).toEqual([])
-  })
+  test.each(endsOf(chartMinorsNewestFirst))(
+    'in %s includes its default among known options',
+    async (minor) => {
+      const facts = await factsOf(minor)
+      const strangers = listChartSettings(facts).filter((field) => {
+        const { options } = buildGenericField(field)
+        return options && typeof field.default === 'string' && !['', ...options].includes(field.default)
+      })
+      expect(strangers).toEqual([])
+    },
+  )
 })
 
 test.each([
@@ -124,10 +130,10 @@ test.each([
   [{ first: '0.20', last: null }, 'in all versions, 0.20 to 0.36'],
   [{ first: '0.26', last: null }, 'in versions 0.26 to 0.36'],
   [{ first: '0.20', last: '0.32' }, 'in versions 0.20 to 0.32'],
-  [{ first: minors[0] ?? '', last: null }, 'in version 0.36 only'],
+  [{ first: chartMinorsNewestFirst[0] ?? '', last: null }, 'in version 0.36 only'],
 ])('describes %j as %s', (lifetime, text) => {
   // The latest minor version changes; the expected texts use 0.36.
-  expect(describeSettingVersions(lifetime).replaceAll(minors[0] ?? '', '0.36')).toBe(text)
+  expect(describeSettingVersions(lifetime).replaceAll(chartMinorsNewestFirst[0] ?? '', '0.36')).toBe(text)
 })
 
 test.each([

@@ -1,5 +1,11 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { listFields, loadCatalog, minors, type Catalog, type JsonObject } from '../../core/index.ts'
+import {
+  listChartSettings,
+  loadCatalog,
+  chartMinorsNewestFirst,
+  type Catalog,
+  type JsonObject,
+} from '../../core/index.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree, type TreeNode } from '../../wizard/search/catalog-tree.ts'
 import {
@@ -42,7 +48,7 @@ function* nodesOf(node: TreeNode): Generator<TreeNode> {
 }
 
 describe('the tree', () => {
-  test.each(endsOf(minors))('contains every setting of %s', async (minor) => {
+  test.each(endsOf(chartMinorsNewestFirst))('contains every setting of %s', async (minor) => {
     const facts = await loadCatalog(minor)
     if (!facts) throw new Error(`No facts of ${minor}`)
     const fields = new Set(
@@ -50,7 +56,7 @@ describe('the tree', () => {
         .filter(({ isField }) => isField)
         .map(({ path }) => formatFullPath(path)),
     )
-    expect(listFields(facts).filter(({ path }) => !fields.has(formatFullPath(path)))).toEqual([])
+    expect(listChartSettings(facts).filter(({ path }) => !fields.has(formatFullPath(path)))).toEqual([])
   })
 
   test('starts with the top-level sections collapsed', () => {

@@ -2,7 +2,7 @@ import { useCallback, useState } from 'react'
 import {
   type Catalog,
   type Finding,
-  get,
+  getAtPath,
   isObject,
   isPathPrefix,
   type Json,
@@ -66,7 +66,7 @@ function listFreeKeys({ node, value }: Branch): readonly string[] {
  */
 function listChildren(branch: Branch): readonly Branch[] {
   const { path, node, value } = branch
-  const readChildValue = (key: string): Json | undefined => get(value ?? null, [key])
+  const readChildValue = (key: string): Json | undefined => getAtPath(value ?? null, [key])
   const namedChildren = [...node.children].filter(([key]) => !isWildcardKey(key))
   const [patternKey, patternNode] = [...node.children].find(([key]) => isWildcardKey(key)) ?? []
   const freeKeys = listFreeKeys(branch).slice(0, maxFreeKeys)
@@ -173,7 +173,7 @@ function listAncestors(text: string): string[] {
 export function createTreeFilter(name: FilterName, catalog: Catalog, minimal: JsonObject): TreeFilter {
   if (name === 'pro') return createPathFilter(catalog.pro)
   if (name === 'deprecated') return createPathFilter([...catalog.deprecated, ...catalog.rejected])
-  if (name === 'changed') return ({ path }) => (get(minimal, path) === undefined ? 'hidden' : 'open')
+  if (name === 'changed') return ({ path }) => (getAtPath(minimal, path) === undefined ? 'hidden' : 'open')
   return () => 'closed'
 }
 

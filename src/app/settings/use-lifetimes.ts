@@ -1,5 +1,5 @@
 import { use } from 'react'
-import { type Lifetime, listLifetimes, loadLifetimes, type Path } from '../../core/index.ts'
+import { type Lifetime, loadSettingLifetimes, loadLifetimeLookup, type Path } from '../../core/index.ts'
 import type { LoadedLifetimes } from '../../wizard/search/setting-docs.ts'
 
 // Loads the "lifetime" of every setting: the first and the last chart version that has it.
@@ -12,7 +12,10 @@ interface Lifetimes {
 }
 
 // Loading starts as soon as this module is imported, while the view renders.
-const lifetimesPromise = Promise.all([listLifetimes(), loadLifetimes()]).then(([all, of]) => ({ all, of }))
+const lifetimesPromise = Promise.all([loadSettingLifetimes(), loadLifetimeLookup()]).then(([all, of]) => ({
+  all,
+  of,
+}))
 
 /** Suspends until the data is loaded. */
 export const useLifetimes = (): Lifetimes => use(lifetimesPromise)

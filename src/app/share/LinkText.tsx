@@ -31,9 +31,9 @@ export function MarkedText({ text }: { readonly text: string }): React.JSX.Eleme
 
 export function LinkText({
   freeText,
-  omitted,
-}: Pick<LinkPreview, 'freeText' | 'omitted'>): React.JSX.Element {
-  const reasons = new Map(omitted.map(({ path, reason }) => [formatPath(path), reason]))
+  replacedSecrets,
+}: Pick<LinkPreview, 'freeText' | 'replacedSecrets'>): React.JSX.Element {
+  const reasons = new Map(replacedSecrets.map(({ path, reason }) => [formatPath(path), reason]))
   const config = useWizard((state) => state.config)
   const notSecretMarks = listCurrentMarks(config)
   const markedPaths = new Set(notSecretMarks.map(({ path }) => formatPath(path)))
@@ -45,7 +45,7 @@ export function LinkText({
     freeTextPaths.has(formatPath([...path.slice(0, -1), 'value']))
   // Secrets and values marked as "not a secret" get a row too, even if they have no free text.
   const secretsByPath = new Map(
-    [...omitted, ...notSecretMarks].map((secret) => [formatPath(secret.path), secret]),
+    [...replacedSecrets, ...notSecretMarks].map((secret) => [formatPath(secret.path), secret]),
   )
   const secretRows = [...secretsByPath.values()]
     .filter(({ path }) => !freeTextPaths.has(formatPath(path)))

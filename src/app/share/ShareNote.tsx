@@ -77,7 +77,7 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
   )
   // `obstacle` says why there can be no link, `omitted` lists the secrets that were replaced, and `note` is
   // the note as the link has it.
-  const { fragment, obstacle, omitted, freeText, note } = link
+  const { fragment, limitErrorMessage, replacedSecrets, freeText, note } = link
   // What the shorter link in the address bar leaves out.
   const { missing } = useMemo(() => reduceToAddress(config), [config])
   const [initialLink] = useState(link)
@@ -99,7 +99,7 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
   const copyResult = attempt?.fragment === fragment ? attempt.isCopied : null
   let outcome: string | null = null
   if (copyResult !== null) outcome = copyResult ? messages.copied() : messages.notCopied()
-  const status = obstacle === null ? outcome : messages.tooLarge()
+  const status = limitErrorMessage === null ? outcome : messages.tooLarge()
   return (
     <dialog
       ref={frame}
@@ -118,11 +118,11 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
         text={status !== null && inputs.length > 0 ? messages.lacksInput(status) : (status ?? '')}
       />
       <InputNotes inputs={inputs} onLeave={onClose} isForLink />
-      {obstacle === null ? (
+      {limitErrorMessage === null ? (
         <>
           <p id={leadId}>{hasText ? messages.readable() : messages.lead()}</p>
-          {(hasText || omitted.length + listCurrentMarks(config).length > 0) && (
-            <LinkText freeText={freeText} omitted={omitted} />
+          {(hasText || replacedSecrets.length + listCurrentMarks(config).length > 0) && (
+            <LinkText freeText={freeText} replacedSecrets={replacedSecrets} />
           )}
           {config.invalidText !== null && <p>{messages.unreadText()}</p>}
           {missing && <p>{messages.notInAddress(formatMissingContent(missing))}</p>}
@@ -157,7 +157,7 @@ export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.
         </>
       ) : (
         <p id={leadId}>
-          {obstacle} {messages.passFileOn()}
+          {limitErrorMessage} {messages.passFileOn()}
         </p>
       )}
     </dialog>

@@ -1,6 +1,6 @@
 import { screen, within } from '@testing-library/react'
 import { expect, test } from 'vitest'
-import { defaultConfig, encodeAddress, type JsonObject } from '../../core/index.ts'
+import { defaultConfig, encodeAddressBarFragment, type JsonObject } from '../../core/index.ts'
 import { visitPage } from '../page.fixture.tsx'
 
 const withEnv = { controlPlane: { statefulSet: { env: [{ name: 'A', value: 'b' }] } } }
@@ -8,7 +8,7 @@ const withEnv = { controlPlane: { statefulSet: { env: [{ name: 'A', value: 'b' }
 function addressOf(values: JsonObject, overrides: JsonObject): string {
   const cluster = { ...defaultConfig.cluster, previous: { chart: defaultConfig.chart, values } }
   const release = { ...defaultConfig.release, isUpgrade: true }
-  return encodeAddress({ ...defaultConfig, release, cluster, overrides }, defaultConfig) ?? ''
+  return encodeAddressBarFragment({ ...defaultConfig, release, cluster, overrides }, defaultConfig) ?? ''
 }
 
 test.each([

@@ -2,7 +2,7 @@ import { defaultConfig, memoizeRecent } from '../../core/index.ts'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import { isSameConfig } from '../base/text/describe-config.ts'
 import { isLinkFragment } from '../base/routing/link-fragment.ts'
-import { subscribeToOutputTab, getOutputTab } from '../base/state/output-view.ts'
+import { subscribeToOutputSelection, getOutputTab } from '../base/state/output-view.ts'
 import { findUneditedLink } from '../base/routing/received-link.ts'
 import {
   readCurrentAddress,
@@ -12,7 +12,7 @@ import {
 } from '../base/routing/route.ts'
 import { getWizardState, subscribe } from '../base/state/store.ts'
 import type { Config } from '../../core/config.ts'
-import { newConfig } from '../base/state/initial-config.ts'
+import { initialConfig } from '../base/state/initial-config.ts'
 
 // Keeps the current configuration encoded in the URL of the address bar, so that a bookmark restores it.
 
@@ -36,8 +36,8 @@ const loadCodec = memoizeRecent(() => import('../../core/exchange/share/index.ts
 async function buildAddressLink(config: Config): Promise<string | null> {
   const receivedLink = findUneditedLink(config)
   if (receivedLink) return receivedLink.fragment
-  if (isSameConfig(config, newConfig)) return null
-  return (await loadCodec())?.encodeAddress(config, defaultConfig) ?? null
+  if (isSameConfig(config, initialConfig)) return null
+  return (await loadCodec())?.encodeAddressBarFragment(config, defaultConfig) ?? null
 }
 
 /**
@@ -96,7 +96,7 @@ export function startUpdatingAddress(signal: AbortSignal): void {
   window.addEventListener('beforeunload', markAsLeaving, { signal })
   const unsubscribers = [
     subscribe(scheduleWrite),
-    subscribeToOutputTab(scheduleWrite),
+    subscribeToOutputSelection(scheduleWrite),
     subscribeToNavigation(scheduleWrite),
   ]
   signal.addEventListener('abort', () => unsubscribers.forEach((stop) => stop()))

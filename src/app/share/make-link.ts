@@ -14,7 +14,7 @@ import type { Config } from '../../core/config.ts'
 
 interface LinkSource {
   readonly config: Config
-  readonly view: Pick<WizardState['view'], 'accepted' | 'valuesYaml'>
+  readonly view: Pick<WizardState['view'], 'acceptedFindings' | 'valuesYaml'>
 }
 
 /** The sender's options for the link. */
@@ -36,7 +36,7 @@ export const countUserComments = ({ text, start }: Config): number =>
  */
 function addAcceptedAsMutes({ config, view }: LinkSource): Config {
   // A finding that the team accepts has no line in the values file.
-  const acceptedInFile = view.accepted.filter(({ line }) => line !== null)
+  const acceptedInFile = view.acceptedFindings.filter(({ line }) => line !== null)
   if (acceptedInFile.length === 0) return config
   const mutes = Object.fromEntries(acceptedInFile.map(({ finding, reason }) => [finding.rule, reason]))
   return { ...config, mutes: { ...mutes, ...config.mutes } }
@@ -63,14 +63,14 @@ export interface LinkPreview extends EncodedLink, LinkContents {}
 
 export function previewLink(state: LinkSource, choices = defaultLinkChoices): LinkPreview {
   const link = makeLink(state, choices)
-  const omitted = link.omitted.filter(({ path }) => path.length > 1 || path[0] !== 'note')
+  const omitted = link.replacedSecrets.filter(({ path }) => path.length > 1 || path[0] !== 'note')
   const { note, freeText } = findLinkContents(link.fragment, state.config)
   // The values file also has comments from the wizard, such as what to fill in. They need no review unless
   // the user wrote some too.
   const hasOwnComments = countUserComments(state.config) > 0
   return {
     ...link,
-    omitted,
+    replacedSecrets: omitted,
     note,
     freeText: freeText.filter(({ path }) => hasOwnComments || path[0] !== 'comments'),
   }
@@ -81,8 +81,8 @@ export function previewLink(state: LinkSource, choices = defaultLinkChoices): Li
  * @throws Error if it is too large for a link, or contains free text
  */
 export function buildOneClickLink(): string {
-  const { fragment, obstacle, freeText } = previewLink(getWizardState())
-  if (obstacle !== null) throw new Error(obstacle)
+  const { fragment, limitErrorMessage, freeText } = previewLink(getWizardState())
+  if (limitErrorMessage !== null) throw new Error(limitErrorMessage)
   if (freeText.length > 0) throw new Error('The link contains free text')
   return buildLinkUrl(fragment)
 }

@@ -97,7 +97,10 @@ test('leaves comments out if the sender wants it, and shows what is replaced in 
   expect(note.getByText('In the link:').textContent).toContain('Try mysql://u:REPLACE-ME@h/d')
   await page.user.keyboard('{Enter}')
   await screen.findByRole('dialog', { name: /^Link copied/ })
-  expect(open(await copied())).toMatchObject({ note: 'Try mysql://u:REPLACE-ME@h/d', config: { text: '' } })
+  expect(open(await copied())).toMatchObject({
+    senderNote: 'Try mysql://u:REPLACE-ME@h/d',
+    config: { text: '' },
+  })
   await page.user.keyboard(' now')
   expect(screen.queryByRole('dialog', { name: /^Link copied/ })).toBeNull()
 })

@@ -1,6 +1,6 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'react'
 import { loadDiagnosisMessages } from '../../i18n/languages.ts'
-import { ExportListener } from '../../ui/CopyButton.tsx'
+import { OnExportContext } from '../../ui/CopyButton.tsx'
 import { Splitter } from '../../ui/Splitter.tsx'
 import { StatusRegion, VisuallyHidden } from '../../ui/Text.tsx'
 import { steps } from '../../wizard/steps/index.ts'
@@ -9,7 +9,7 @@ import { FormStep } from '../form/form-engine.ts'
 import { DropZone } from '../import/DropZone.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { useClusters } from '../base/state/clusters.ts'
-import { useNarrowScreen, outputLimits, useOutputSize } from '../base/state/output-view.ts'
+import { useIsNarrowScreen, outputWidthLimits, useOutputPaneLayout } from '../base/state/output-view.ts'
 import { OutputPane } from './OutputPane.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useView } from '../base/routing/route.ts'
@@ -17,7 +17,7 @@ import { useReceivedLink } from '../base/routing/received-link.ts'
 import { openSearch } from '../base/routing/setting-address.ts'
 import { hasOwnUndo, isSlashShortcut } from '../base/components/shortcut-keys.ts'
 import { StartStep } from '../start/StartStep.tsx'
-import { useDeepSelector, useWizard } from '../base/state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import styles from './App.module.css'
 import { Dialogs } from './Dialogs.tsx'
@@ -28,7 +28,7 @@ import { redo, undo } from '../base/state/dispatch.ts'
 import { PhoneBar, StepFoot } from './StepFoot.tsx'
 import { StepList } from './Steps.tsx'
 import { type Task, TopBar } from './TopBar.tsx'
-import { lazyWithPreload, busyPlaceholder } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent, busyPlaceholder } from '../base/loading/lazy-component.tsx'
 
 // The root component. It shows the top bar and one of three tasks: Configure (steps, form and output), Open
 // existing, or Troubleshoot. The URL selects the view, and most views are loaded on demand.
@@ -43,7 +43,7 @@ const maxAnnouncedProblems = 2
 /** Announces changes of the configuration's status to screen readers, with the new problems. */
 function StatusAnnouncer(): React.JSX.Element {
   const { title, state } = useReadiness()
-  const problems = useDeepSelector(({ view }) =>
+  const problems = useDeepEqualSelector(({ view }) =>
     view.findings.filter(({ severity }) => severity !== 'info').map(({ message }) => message),
   )
   const [announcement, setAnnouncement] = useState('')
@@ -95,17 +95,17 @@ function useShortcuts(): void {
   }, [])
 }
 
-const Clusters = lazyWithPreload(() => import('../clusters/Clusters.tsx'))
-const Findings = lazyWithPreload(() => import('../findings/Findings.tsx'))
-const Install = lazyWithPreload(() => import('../install/Install.tsx'))
-const SettingsView = lazyWithPreload(() => import('../settings/SettingsView.tsx'))
-const Changes = lazyWithPreload(() => import('../changes/Changes.tsx'))
-const RunbookPage = lazyWithPreload(() => import('../runbook/RunbookPage.tsx'))
-const OpenExisting = lazyWithPreload(() => import('../open/OpenExisting.tsx'))
-const SharedSummary = lazyWithPreload(() => import('../share/summary/SharedSummary.tsx'))
-const WhatIf = lazyWithPreload(() => import('../diagram/WhatIf.tsx'))
+const Clusters = createLazyComponent(() => import('../clusters/Clusters.tsx'))
+const Findings = createLazyComponent(() => import('../findings/Findings.tsx'))
+const Install = createLazyComponent(() => import('../install/Install.tsx'))
+const SettingsView = createLazyComponent(() => import('../settings/SettingsView.tsx'))
+const Changes = createLazyComponent(() => import('../changes/Changes.tsx'))
+const RunbookPage = createLazyComponent(() => import('../runbook/RunbookPage.tsx'))
+const OpenExisting = createLazyComponent(() => import('../open/OpenExisting.tsx'))
+const SharedSummary = createLazyComponent(() => import('../share/summary/SharedSummary.tsx'))
+const WhatIf = createLazyComponent(() => import('../diagram/WhatIf.tsx'))
 
-const Troubleshoot = lazyWithPreload(async () => {
+const Troubleshoot = createLazyComponent(async () => {
   // Without the translations, a diagnosis is in English.
   const translations = loadDiagnosisMessages().catch(() => {})
   const module = await import('../troubleshoot/Troubleshoot.tsx')
@@ -170,7 +170,7 @@ export function App({ onShown }: AppProps): React.JSX.Element {
         <Configure asked={view} step={step} />
       ) : (
         <main className={styles['form']} id="main" tabIndex={-1}>
-          <LazyPart key={task} fallback={busyPlaceholder}>
+          <LazyPart key={task} loadingFallback={busyPlaceholder}>
             <Page>
               <TaskView view={view} />
             </Page>
@@ -206,20 +206,20 @@ function Configure({ asked: requestedView, step }: ConfigureProps): React.JSX.El
   // The browser history may still have the address of a view that no longer applies.
   const isGone = (requestedView === 'shared' && !isShared) || (requestedView === 'what-if' && !hasHost)
   const view = isGone ? 'start' : requestedView
-  const size = useOutputSize()
+  const size = useOutputPaneLayout()
   useShortcuts()
   const isOutputRequested = view === 'output'
-  const isWide = size.state === 'maximised' && view !== 'what-if'
+  const isWide = size.mode === 'maximised' && view !== 'what-if'
   // If only the output is visible, it is the main region. The width of the screen matters only in these two
   // cases.
-  const isNarrow = useNarrowScreen({ isEnabled: isOutputRequested || isWide })
+  const isNarrow = useIsNarrowScreen({ isEnabled: isOutputRequested || isWide })
   const isOutputAlone = isNarrow ? isOutputRequested : isWide
   return (
-    <ExportListener value={reportInvalidInputs}>
-      <div className={styles['columns']} style={size.style} data-shown={view} data-wide={isWide}>
+    <OnExportContext value={reportInvalidInputs}>
+      <div className={styles['columns']} style={size.gridStyle} data-shown={view} data-wide={isWide}>
         <StepList view={view} />
         <main className={styles['form']} id={isOutputAlone ? undefined : 'main'} tabIndex={-1}>
-          <LazyPart key={view} fallback={view === 'settings' && busyPlaceholder}>
+          <LazyPart key={view} loadingFallback={view === 'settings' && busyPlaceholder}>
             <View view={isOutputRequested ? step : view} step={step} />
           </LazyPart>
         </main>
@@ -229,13 +229,13 @@ function Configure({ asked: requestedView, step }: ConfigureProps): React.JSX.El
           {...(isOutputAlone && { role: 'main', id: 'main', tabIndex: -1 })}
         >
           {isOutputAlone && <VisuallyHidden as="h1">{messages.output()}</VisuallyHidden>}
-          {size.state === 'side' && (
+          {size.mode === 'side' && (
             <Splitter
               label={messages.outputWidth()}
-              value={size.percent}
-              min={outputLimits.least}
-              max={outputLimits.most}
-              onChange={size.setPercent}
+              value={size.widthPercent}
+              min={outputWidthLimits.minPercent}
+              max={outputWidthLimits.maxPercent}
+              onChange={size.setWidthPercent}
             />
           )}
           <LazyPart>
@@ -245,7 +245,7 @@ function Configure({ asked: requestedView, step }: ConfigureProps): React.JSX.El
       </div>
       <PhoneBar view={view} step={step} />
       <StatusAnnouncer />
-    </ExportListener>
+    </OnExportContext>
   )
 }
 

@@ -1,21 +1,21 @@
 import { openDialog, useDialog } from '../base/state/open-dialog.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // `null` means that nothing is shown while a dialog loads.
-const AboutDialog = lazyWithPreload(
+const AboutDialog = createLazyComponent(
   async () => ({ default: (await import('./HelpDialogs.tsx')).AboutDialog }),
   { fallback: null },
 )
-const ChartDialog = lazyWithPreload(() => import('../packages/ChartDialog.tsx'), { fallback: null })
-const HostDialog = lazyWithPreload(() => import('../host/HostDialog.tsx'), { fallback: null })
-const SaveDialog = lazyWithPreload(() => import('../export/SaveDialog.tsx'), { fallback: null })
-const ShareNote = lazyWithPreload(() => import('../share/ShareNote.tsx'), { fallback: null })
-const ShortcutsDialog = lazyWithPreload(
+const ChartDialog = createLazyComponent(() => import('../packages/ChartDialog.tsx'), { fallback: null })
+const HostDialog = createLazyComponent(() => import('../host/HostDialog.tsx'), { fallback: null })
+const SaveDialog = createLazyComponent(() => import('../export/SaveDialog.tsx'), { fallback: null })
+const ShareNote = createLazyComponent(() => import('../share/ShareNote.tsx'), { fallback: null })
+const ShortcutsDialog = createLazyComponent(
   async () => ({ default: (await import('./HelpDialogs.tsx')).ShortcutsDialog }),
   { fallback: null },
 )
-const TeamDialog = lazyWithPreload(() => import('../team/TeamDialog.tsx'), { fallback: null })
+const TeamDialog = createLazyComponent(() => import('../team/TeamDialog.tsx'), { fallback: null })
 
 const close = (): void => openDialog(null)
 
@@ -23,7 +23,7 @@ const close = (): void => openDialog(null)
 export function Dialogs(): React.JSX.Element {
   const dialog = useDialog()
   return (
-    <LazyPart quiet>
+    <LazyPart shouldHideInlineError>
       {dialog?.name === 'about' && <AboutDialog onClose={close} />}
       {dialog?.name === 'chart' && <ChartDialog differences={dialog.differences} onClose={close} />}
       {dialog?.name === 'host' && <HostDialog onClose={close} />}

@@ -1,5 +1,5 @@
 import { version } from '../../../package.json'
-import { minors } from '../../core/index.ts'
+import { chartMinorsNewestFirst } from '../../core/index.ts'
 import { Dialog } from '../../ui/Dialog.tsx'
 import { RichText, Kbd } from '../../ui/Text.tsx'
 import styles from './HelpDialogs.module.css'
@@ -19,8 +19,8 @@ const marks = {
 
 /** Shows purpose, supported versions and licences. */
 export function AboutDialog({ onClose }: { readonly onClose: () => void }): React.JSX.Element {
-  const oldestMinor = minors.at(-1) ?? ''
-  const newestMinor = minors[0] ?? ''
+  const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
+  const newestMinor = chartMinorsNewestFirst[0] ?? ''
   return (
     <Dialog title={messages.title()} onClose={onClose}>
       <div className={styles['words']}>

@@ -2,11 +2,16 @@ import { Suspense } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Menu } from '../../ui/Menu.tsx'
 import { TabPanel, Tabs } from '../../ui/Tabs.tsx'
-import { useFirstVerdict } from '../base/loading/first-verdict.ts'
+import { usePrecomputedResults } from '../base/loading/first-verdict.ts'
 import { mayEditFiles, useUserFiles } from '../base/state/own-files.ts'
 import { LazyDiagram } from '../diagram/LazyDiagram.tsx'
 import { useWizard } from '../base/state/store.ts'
-import { isNarrowScreen, type OutputSize, openOutputTab, useOutputTab } from '../base/state/output-view.ts'
+import {
+  isNarrowScreen,
+  type OutputPaneLayout,
+  openOutputTab,
+  useOutputTab,
+} from '../base/state/output-view.ts'
 import { findToolFileName } from '../base/text/tool-file-name.ts'
 import { useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { outputMessages as messages } from './messages.ts'
@@ -14,25 +19,31 @@ import styles from './OutputPane.module.css'
 import { FileActions } from '../output/FileActions.tsx'
 import { actionMessages } from '../output/messages.ts'
 import { FirstValues } from '../output/FirstValues.tsx'
-import { lazyWithPreload, busyPlaceholder, lazyAfterPaint } from '../base/loading/lazy-component.tsx'
+import {
+  createLazyComponent,
+  busyPlaceholder,
+  createComponentLoadedAfterPaint,
+} from '../base/loading/lazy-component.tsx'
 
 // The pane beside the form, with a tab for each output (the values file, the file for the tool, the manifests
 // and the comparison), and Copy and Download buttons.
 
-const ValuesPane = lazyAfterPaint(() => import('../output/ValuesPane.tsx'), { fallback: <FirstValues /> })
-const ManifestsPane = lazyWithPreload(() => import('../output/manifests/ManifestsPane.tsx'))
-const ToolPane = lazyWithPreload(() => import('../output/ToolPane.tsx'))
-const YourFilesPane = lazyWithPreload(() => import('../changes/YourFilesPane.tsx'))
-const ComparePane = lazyWithPreload(() => import('../compare/ComparePane.tsx'))
+const ValuesPane = createComponentLoadedAfterPaint(() => import('../output/ValuesPane.tsx'), {
+  fallback: <FirstValues />,
+})
+const ManifestsPane = createLazyComponent(() => import('../output/manifests/ManifestsPane.tsx'))
+const ToolPane = createLazyComponent(() => import('../output/ToolPane.tsx'))
+const YourFilesPane = createLazyComponent(() => import('../changes/YourFilesPane.tsx'))
+const ComparePane = createLazyComponent(() => import('../compare/ComparePane.tsx'))
 
-export function OutputPane({ size }: { readonly size: OutputSize }): React.JSX.Element {
+export function OutputPane({ size }: { readonly size: OutputPaneLayout }): React.JSX.Element {
   const requestedTab = useOutputTab()
   // Standalone and Docker, which have a deployment mode, render no manifests.
   const hasManifests = useDeploymentMode() === null
   // Until the templates have loaded, a new visitor sees the count that was computed at build time.
-  const firstVerdict = useFirstVerdict()
-  const objectCount = useWizard(({ ready, view }) =>
-    ready ? view.manifests.length : (firstVerdict?.manifests ?? null),
+  const firstVerdict = usePrecomputedResults()
+  const objectCount = useWizard(({ areRulesLoaded, view }) =>
+    areRulesLoaded ? view.manifests.length : (firstVerdict?.manifests ?? null),
   )
   const toolFile = useWizard(({ config }) => findToolFileName(config))
   const { files } = useUserFiles()
@@ -52,7 +63,7 @@ export function OutputPane({ size }: { readonly size: OutputSize }): React.JSX.E
   ]
   // A link may name a tab of another version.
   const { id: tab, title, Content } = tabs.find(({ id }) => id === requestedTab) ?? valuesTab
-  const widthLabel = size.state === 'maximised' ? messages.showForm() : messages.maximise()
+  const widthLabel = size.mode === 'maximised' ? messages.showForm() : messages.maximise()
   return (
     <div className={styles['pane']}>
       <div className={styles['head']}>
@@ -68,7 +79,7 @@ export function OutputPane({ size }: { readonly size: OutputSize }): React.JSX.E
             label={actionMessages.more()}
             items={() => [
               { title: messages.compare(), onSelect: () => openOutputTab('compare') },
-              ...(isNarrowScreen() ? [] : [{ title: widthLabel, onSelect: size.toggle }]),
+              ...(isNarrowScreen() ? [] : [{ title: widthLabel, onSelect: size.toggleMaximised }]),
             ]}
           />
         </div>

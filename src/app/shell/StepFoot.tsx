@@ -1,26 +1,26 @@
 import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
-import { useFirstVerdict } from '../base/loading/first-verdict.ts'
+import { usePrecomputedResults } from '../base/loading/first-verdict.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { messages } from './messages.ts'
 import styles from './StepFoot.module.css'
 import { useTitledSteps } from './Steps.tsx'
-import { lazyWithPreload } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent } from '../base/loading/lazy-component.tsx'
 
 // The bar at the bottom of each step, with the overall status and the Back and Next buttons, and its variant
 // for phones.
 
-const InstallFoot = lazyWithPreload(() => import('../install/InstallFoot.tsx'), { fallback: null })
-const SharedFoot = lazyWithPreload(() => import('../share/summary/SharedFoot.tsx'), { fallback: null })
+const InstallFoot = createLazyComponent(() => import('../install/InstallFoot.tsx'), { fallback: null })
+const SharedFoot = createLazyComponent(() => import('../share/summary/SharedFoot.tsx'), { fallback: null })
 
 /**
  * Returns the overall status. Until the rules have loaded, it is the one computed at build time, and `mark`
  * has the attribute that flags it as such.
  */
 function useStatus() {
-  const firstVerdict = useFirstVerdict()
+  const firstVerdict = usePrecomputedResults()
   const readiness = useReadiness()
   return { ...(firstVerdict?.status ?? readiness), mark: firstVerdict && { 'data-first-verdict': true } }
 }
@@ -104,7 +104,7 @@ export function StepFoot({ view, step }: FootProps): React.JSX.Element {
 
 /** Bottom bar on phones: the output with the status, or a button to leave it, and the neighbouring steps. */
 export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
-  const { short, tone, mark } = useStatus()
+  const { shortTitle, tone, mark } = useStatus()
   const { back, next } = useNeighbours({ view, step })
   return (
     <nav aria-label={messages.views()} className={styles['bar']}>
@@ -116,7 +116,7 @@ export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
       ) : (
         <ButtonLink href="#output" className={styles['result']}>
           <VerdictLine tone={tone}>
-            {messages.result()} <small {...mark}>{short}</small>
+            {messages.result()} <small {...mark}>{shortTitle}</small>
           </VerdictLine>
         </ButtonLink>
       )}
@@ -127,7 +127,7 @@ export function PhoneBar({ view, step }: FootProps): React.JSX.Element {
       )}
       {view === 'output' && (tone === 'warning' || tone === 'error') ? (
         <ButtonLink href="#findings">
-          <VerdictLine tone={tone}>{short}</VerdictLine>
+          <VerdictLine tone={tone}>{shortTitle}</VerdictLine>
         </ButtonLink>
       ) : (
         <NextButton view={view} next={next} />

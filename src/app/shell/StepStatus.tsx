@@ -4,13 +4,18 @@ import { Icon } from '../../ui/Icon.tsx'
 import { VisuallyHidden } from '../../ui/Text.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useRecentAnswers } from '../base/state/recent-answers.ts'
-import { memoSelector, useDeepSelector, useDeferredSelector, useWizard } from '../base/state/store.ts'
+import {
+  createDeepEqualSelector,
+  useDeepEqualSelector,
+  useDeferredSelector,
+  useWizard,
+} from '../base/state/store.ts'
 import { useValuesToCorrect } from '../base/state/invalid-inputs.ts'
 import { useExportChoices } from '../export/choices.ts'
 import { programByTarget, listCausedSeverities, computeStepStatuses } from './step-status.ts'
 import styles from './Steps.module.css'
 
-const selectStepStatuses = memoSelector(computeStepStatuses)
+const selectStepStatuses = createDeepEqualSelector(computeStepStatuses)
 
 interface StepStatusProps {
   readonly id: string
@@ -31,7 +36,7 @@ export default function StepStatus({ id, isCurrent }: StepStatusProps): React.JS
     stepIds.filter((step) => step === id).length
   // The current step also counts the findings that its latest answers have caused on other steps.
   const answers = useRecentAnswers()
-  const causedSeverities = useDeepSelector((state) =>
+  const causedSeverities = useDeepEqualSelector((state) =>
     isCurrent ? listCausedSeverities(answers, id, state) : [],
   )
   const errors =

@@ -2,26 +2,28 @@ import { useEffect, useRef, useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { LazyPart } from '../base/components/LazyPart.tsx'
-import { waitForRuleChunks } from '../base/loading/first-paint.tsx'
-import { useFirstVerdict } from '../base/loading/first-verdict.ts'
+import { waitForRulesAndTemplates } from '../base/loading/first-paint.tsx'
+import { usePrecomputedResults } from '../base/loading/first-verdict.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useSteps, useDeploymentMode } from '../base/state/deployment-mode.ts'
 import { messages } from './messages.ts'
 import styles from './Steps.module.css'
-import { lazyWithPreload, lazyAfterPaint } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // The navigation on the left: the list of steps with their status, and links to the other views. On narrow
 // screens, a button opens it.
 
-const HostCorner = lazyWithPreload(() => import('../host/HostCorner.tsx'), { fallback: null })
-const StepStatus = lazyAfterPaint(() => import('./StepStatus.tsx'), { waitBeforeImport: waitForRuleChunks })
+const HostCorner = createLazyComponent(() => import('../host/HostCorner.tsx'), { fallback: null })
+const StepStatus = createComponentLoadedAfterPaint(() => import('./StepStatus.tsx'), {
+  waitBeforeImport: waitForRulesAndTemplates,
+})
 export const preloadStepStatus = StepStatus.preload
 
 /** Until the rules have loaded, a new visitor sees the summaries that were computed at build time. */
 function Summary({ id, isCurrent }: React.ComponentProps<typeof StepStatus>): React.ReactNode {
-  const summaries = useFirstVerdict()?.summaries
+  const summaries = usePrecomputedResults()?.summaries
   if (!summaries) return <StepStatus id={id} isCurrent={isCurrent} />
   return (
     summaries[id] && (
@@ -69,7 +71,7 @@ export function StepList({ view }: { readonly view: string }): React.JSX.Element
     <li key={entry.id}>
       <a href={`#${entry.id}`} aria-current={entry === currentEntry ? chooseCurrentKind(entry) : undefined}>
         <span className={styles['title']}>{entry.title}</span>{' '}
-        <LazyPart quiet>
+        <LazyPart shouldHideInlineError>
           <Summary id={entry.id} isCurrent={entry === currentEntry} />
         </LazyPart>
       </a>

@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { languageId, type LanguageId } from '../../i18n/index.ts'
+import { getLanguageId, type LanguageId } from '../../i18n/index.ts'
 import { languages } from '../../i18n/languages.ts'
 import { Button, IconButton } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
@@ -167,7 +167,7 @@ function SearchBox(): React.JSX.Element {
 
 /** Changing the language requires a reload, which must not lose work. */
 function switchLanguage(id: LanguageId): void {
-  if (id === languageId()) return
+  if (id === getLanguageId()) return
   reloadPage(() => {
     if (rememberLanguage(id)) location.reload()
     else notify({ tone: 'error', text: moreMessages.languageBlocked() })
@@ -210,10 +210,10 @@ const listTasks = (step: string) =>
 
 /** Returns the menu items that do not fit into the bar of a phone. */
 function listPhoneMenuGroups({ task, step }: TopBarProps): readonly (readonly MenuItem[])[] {
-  const { past, future } = getWizardState()
+  const { undoStack, redoStack } = getWizardState()
   const history: readonly MenuItem[] = [
-    { title: messages.undo(), icon: 'undo', disabled: past.length === 0, onSelect: undo },
-    { title: messages.redo(), icon: 'redo', disabled: future.length === 0, onSelect: redo },
+    { title: messages.undo(), icon: 'undo', disabled: undoStack.length === 0, onSelect: undo },
+    { title: messages.redo(), icon: 'redo', disabled: redoStack.length === 0, onSelect: redo },
   ]
   return [
     listTasks(step).map(({ view, title }) => ({ title, onSelect: () => navigate(view) })),
@@ -243,7 +243,7 @@ function MoreMenu(props: TopBarProps): React.JSX.Element {
     languages.map(({ id, name }) => ({
       title: name,
       icon: 'language',
-      checked: languageId() === id,
+      checked: getLanguageId() === id,
       onSelect: () => switchLanguage(id),
     })),
     [
@@ -262,8 +262,8 @@ function MoreMenu(props: TopBarProps): React.JSX.Element {
 
 /** Search, undo and sharing, which need a configuration. */
 function ConfigActions(): React.JSX.Element {
-  const canUndo = useWizard((state) => state.past.length > 0)
-  const canRedo = useWizard((state) => state.future.length > 0)
+  const canUndo = useWizard((state) => state.undoStack.length > 0)
+  const canRedo = useWizard((state) => state.redoStack.length > 0)
   return (
     <>
       <SearchBox />

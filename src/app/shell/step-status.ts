@@ -1,12 +1,12 @@
 import { buildChangeRows } from '../../core/cluster/changes/index.ts'
-import { type Finding, resolveInstaller, toolNames } from '../../core/index.ts'
+import { type Finding, resolveInstaller, installerTraitsById } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { steps } from '../../wizard/steps/index.ts'
-import { findFirstFieldPlace } from '../../wizard/steps/pages.ts'
+import { findFirstFormLocation } from '../../wizard/steps/pages.ts'
 import { isStartingPointEdited } from '../../wizard/steps/start/follow.ts'
 import { readStartAnswer } from '../../wizard/steps/start/promises.ts'
 import { summariseStep } from '../../wizard/steps/summaries.ts'
-import { filterListedFindings } from '../base/state/readiness.ts'
+import { listActionableFindings } from '../base/state/readiness.ts'
 import { summariseStepChanges } from '../base/state/running-values.ts'
 import { findCausedFindings, listStepsShowing, findStepForFinding } from '../base/routing/step-of-finding.ts'
 import { isAnswerInEffect, type RecentAnswer } from '../base/state/recent-answers.ts'
@@ -24,19 +24,21 @@ interface StepStatuses extends Readonly<
 
 /** The summary of each step. For a running cluster, it is what the step changes. */
 function summariseSteps({ view, config, catalog }: WizardState): Readonly<Record<string, string>> {
-  const { changes } = view
+  const { runningChanges } = view
   const { release, chart, cluster } = config
-  const rows = changes ? buildChangeRows(changes.from, changes.to, changes.effects) : []
+  const rows = runningChanges
+    ? buildChangeRows(runningChanges.runningRelease, runningChanges.newRelease, runningChanges.effects)
+    : []
   const getStepSummary = (id: string): string => {
-    if (id === 'install') return toolNames[resolveInstaller(config).tool].title
+    if (id === 'install') return installerTraitsById[resolveInstaller(config).tool].title
     if (id === 'start' && cluster.previous) {
       const from = cluster.previous.chart
       return from === chart ? t`${release.name}, ${from}` : t`${release.name}, ${from} to ${chart}`
     }
-    const changedRows = rows.filter(({ path }) => path && findFirstFieldPlace(path)?.step === id)
+    const changedRows = rows.filter(({ path }) => path && findFirstFormLocation(path)?.stepId === id)
     const text =
-      changes && changedRows.length > 0
-        ? summariseStepChanges(changes, changedRows)
+      runningChanges && changedRows.length > 0
+        ? summariseStepChanges(runningChanges, changedRows)
         : summariseStep(id, view, config)
     const isEditedStart =
       id === 'start' &&
@@ -52,18 +54,18 @@ function summariseSteps({ view, config, catalog }: WizardState): Readonly<Record
 }
 
 export function computeStepStatuses(state: WizardState): StepStatuses {
-  const { openValues, unlicensed } = state.view
+  const { valuesToFill, licenceFindings } = state.view
   const listStepsBySeverity = (severity: Finding['severity']): readonly string[] =>
-    filterListedFindings(state.view)
+    listActionableFindings(state.view)
       .filter((finding) => finding.severity === severity)
       // The entry "Findings" of the list counts all of them.
       .flatMap((finding) => ['findings', ...listStepsShowing(finding, state)])
   return {
     summaries: summariseSteps(state),
     errors: listStepsBySeverity('error'),
-    toFill: openValues.map(({ path }) => findFirstFieldPlace(path)?.step ?? 'install'),
+    toFill: valuesToFill.map(({ path }) => findFirstFormLocation(path)?.stepId ?? 'install'),
     warnings: listStepsBySeverity('warning'),
-    unlicensed: unlicensed.map((finding) => findStepForFinding(finding, state)),
+    unlicensed: licenceFindings.map((finding) => findStepForFinding(finding, state)),
   }
 }
 

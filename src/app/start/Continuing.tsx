@@ -32,7 +32,7 @@ export function Continuing({ saved: savedTime }: { readonly saved: number | null
   return (
     <p className={styles['continuing']}>
       <span>
-        <RichText text={messages.continuing(name, describeDay(savedTime))} marks={marks} />
+        <RichText text={messages.continuingDraft(name, describeDay(savedTime))} marks={marks} />
       </span>
       <Button size="small" onClick={() => runKeepingFocus(startOver)}>
         {messages.startOver()}

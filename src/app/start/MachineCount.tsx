@@ -1,5 +1,5 @@
 import { planMachines } from '../../core/index.ts'
-import { Segments } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/Choices.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'
@@ -14,21 +14,25 @@ const offeredCounts = [1, 2, 3, 4, 5]
 export default function MachineCount({ config }: { readonly config: Config }): React.JSX.Element | null {
   const machines = planMachines(config)
   if (!machines) return null
-  const { all: allMachines, controlPlanes, workers, store } = machines
+  const { machines: allMachines, controlPlaneCount, workerCount, store } = machines
   const counts = [...new Set([...offeredCounts, allMachines.length])].map(String)
   // Any store but SQLite could run several control planes, if there were enough machines.
-  const hasTooFewMachines = store !== 'sqlite' && controlPlanes === 1
+  const hasTooFewMachines = store !== 'sqlite' && controlPlaneCount === 1
   return (
     <div className={styles['count']}>
-      <b aria-hidden="true">{messages.howMany()}</b>
-      <Segments
+      <b aria-hidden="true">{messages.machineCountQuestion()}</b>
+      <SegmentedControl
         name="start-machines"
-        label={messages.howMany()}
+        label={messages.machineCountQuestion()}
         options={counts.map((value) => ({ value, label: value }))}
         value={String(allMachines.length)}
         onChange={(value) => dispatchEdit({ cluster: { nodes: Number(value) } })}
       />
-      <small>{hasTooFewMachines ? messages.needsThree() : messages.roles(controlPlanes, workers)}</small>
+      <small>
+        {hasTooFewMachines
+          ? messages.fewerThanThreeMachines()
+          : messages.machineRoles(controlPlaneCount, workerCount)}
+      </small>
     </div>
   )
 }

@@ -15,9 +15,9 @@ export default function MoreStarts(): React.JSX.Element {
   const chart = useWizard((state) => state.config.chart)
   const { chosen, isEdited } = useStartingPoint()
   const chosenPreset = specialPresets.find(({ id }) => id === chosen)
-  const fieldToFill = chosenPreset?.blank
+  const fieldToFill = chosenPreset?.valueToFillIn
   return (
-    <div role="radiogroup" aria-label={messages.others()} className={styles['options']}>
+    <div role="radiogroup" aria-label={messages.moreStartingPoints()} className={styles['options']}>
       {/* `from` is the first chart version that supports a starting point. */}
       {specialPresets.map((preset) => (
         <label key={preset.id}>
@@ -26,11 +26,15 @@ export default function MoreStarts(): React.JSX.Element {
             {translate(preset.title)}{' '}
             <small>
               {isPresetUnavailable(preset, chart)
-                ? messages.from(preset.from ?? '')
+                ? messages.needsChartVersion(preset.minChartMinor ?? '')
                 : translate(preset.summary)}
             </small>
           </span>
-          {isEdited && preset === chosenPreset ? <EditedMark /> : <PresetNeeds of={preset.needs} />}
+          {isEdited && preset === chosenPreset ? (
+            <EditedMark />
+          ) : (
+            <PresetNeeds of={preset.requiredResources} />
+          )}
         </label>
       ))}
       {fieldToFill && (

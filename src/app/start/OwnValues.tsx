@@ -1,7 +1,7 @@
-import { derivePartialView } from '../../core/index.ts'
+import { deriveValuesOnly } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { describeOwnValues } from '../../wizard/steps/summaries.ts'
-import { dispatchAnswer, previewAnswer } from '../base/state/dispatch.ts'
+import { dispatchAnswer, computeConfigAfterAnswer } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './Options.module.css'
 
@@ -18,7 +18,7 @@ interface OwnValuesProps {
 export default function OwnValues({ answer, isChosen }: OwnValuesProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
   const catalog = useWizard((state) => state.catalog)
-  const ownConfig = isChosen ? config : previewAnswer('preset', answer, config)
+  const ownConfig = isChosen ? config : computeConfigAfterAnswer('preset', answer, config)
   return (
     <label className={styles['own']}>
       <input
@@ -30,7 +30,7 @@ export default function OwnValues({ answer, isChosen }: OwnValuesProps): React.J
       />
       <span>
         {t`Your own values`}{' '}
-        <small>{describeOwnValues(derivePartialView(ownConfig, catalog), ownConfig)}</small>
+        <small>{describeOwnValues(deriveValuesOnly(ownConfig, catalog), ownConfig)}</small>
       </span>
     </label>
   )

@@ -1,6 +1,6 @@
 import { isAtLeast, resolveDeploymentMode } from '../../core/index.ts'
-import { hostlessPresets, platformOfMode } from '../../wizard/steps/start/presets.ts'
-import { dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
+import { hostlessPresets, platformByDeploymentMode } from '../../wizard/steps/start/presets.ts'
+import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from '../../ui/Cards.module.css'
 import type { Config } from '../../core/config.ts'
@@ -17,15 +17,17 @@ const findPlatformCard = (platform: Platform | null): Platform | '' =>
 
 export function PlaceQuestion({ config }: { readonly config: Config }): React.JSX.Element {
   const deploymentMode = resolveDeploymentMode(config)
-  const pendingPlatform = usePendingAnswer('platform')
+  const pendingPlatform = useQueuedAnswer('platform')
   // Docker and Standalone imply their card: this computer, or bare metal.
-  const place = deploymentMode ? platformOfMode[deploymentMode] : findPlatformCard(config.cluster.platform)
+  const place = deploymentMode
+    ? platformByDeploymentMode[deploymentMode]
+    : findPlatformCard(config.cluster.platform)
   return (
     <>
       <fieldset className={styles['places']}>
-        <legend>{messages.where()}</legend>
+        <legend>{messages.platformQuestion()}</legend>
         {places.map((id) => {
-          const { title, examples } = messages.places[id]()
+          const { title, examples } = messages.platformAnswers[id]()
           return (
             <label key={id} className={styles['card']}>
               <input
@@ -57,14 +59,15 @@ function DeploymentModes({
   readonly place: 'kind' | 'bare-metal'
 }): React.JSX.Element {
   const hostlessMode = place === 'kind' ? 'docker' : 'standalone'
-  const minChart = hostlessPresets.find(({ deploymentMode }) => deploymentMode === hostlessMode)?.from ?? ''
+  const minChart =
+    hostlessPresets.find(({ deploymentMode }) => deploymentMode === hostlessMode)?.minChartMinor ?? ''
   const isChartTooOld = !isAtLeast(config.chart, minChart)
   return (
     <fieldset className={styles['cards']}>
-      <legend>{messages.how()}</legend>
+      <legend>{messages.deploymentQuestion()}</legend>
       {/* Null is the usual mode, as pods in a host cluster. Its answer is the empty string. */}
       {([null, hostlessMode] as const).map((deploymentMode) => {
-        const { title, note } = messages.deploymentModes[deploymentMode ?? place]()
+        const { title, note } = messages.deploymentAnswers[deploymentMode ?? place]()
         return (
           <label key={deploymentMode} className={styles['card']}>
             <input
@@ -75,7 +78,9 @@ function DeploymentModes({
               onChange={() => dispatchAnswer('mode', deploymentMode ?? '')}
             />
             <b>{title}</b>{' '}
-            <small>{deploymentMode !== null && isChartTooOld ? messages.from(minChart) : note}</small>
+            <small>
+              {deploymentMode !== null && isChartTooOld ? messages.needsChartVersion(minChart) : note}
+            </small>
           </label>
         )
       })}

@@ -3,8 +3,8 @@ import { translate } from '../../i18n/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { type Preset as Point, mainPresets, hostlessPresets } from '../../wizard/steps/start/presets.ts'
-import { actionsModule, dispatchAnswer, usePendingAnswer } from '../base/state/dispatch.ts'
-import { memoSelector, useWizard } from '../base/state/store.ts'
+import { loadedActionsModule, dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
+import { createDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import styles from '../../ui/Cards.module.css'
 import { messages } from './messages.ts'
 import type { Config } from '../../core/config.ts'
@@ -50,7 +50,7 @@ const drawMachines = (count: number): (typeof drawings)[string] => ({
 })
 
 function Drawing({ of }: { readonly of: Point }): React.JSX.Element | null {
-  const drawing = of.deploymentMode ? drawMachines(of.needs.nodes) : drawings[of.id]
+  const drawing = of.deploymentMode ? drawMachines(of.requiredResources.nodeCount) : drawings[of.id]
   if (!drawing) return null
   return (
     <svg
@@ -66,15 +66,19 @@ function Drawing({ of }: { readonly of: Point }): React.JSX.Element | null {
 }
 
 /** Resources that a starting point needs from the host cluster. */
-export function PresetNeeds({ of: { disk, nodes } }: { readonly of: Point['needs'] }): React.JSX.Element {
+export function PresetNeeds({
+  of: { diskGi, nodeCount },
+}: {
+  readonly of: Point['requiredResources']
+}): React.JSX.Element {
   // `disk` is in Gi. If the user has set a volume size, each node has one volume of that size instead.
-  const size = useWizard(({ ready, config }) =>
-    ready && disk > 0 ? actionsModule?.getCustomVolumeSizeGi(config) : null,
+  const size = useWizard(({ areRulesLoaded, config }) =>
+    areRulesLoaded && diskGi > 0 ? loadedActionsModule?.getCustomVolumeSizeGi(config) : null,
   )
   return (
     <span
       className={styles['needs']}
-    >{`${messages.nodes(nodes)} · ${messages.disk(size ? size * nodes : disk)}`}</span>
+    >{`${messages.nodes(nodeCount)} · ${messages.diskSize(size ? size * nodeCount : diskGi)}`}</span>
   )
 }
 
@@ -90,8 +94,8 @@ export interface PresetChoiceProps {
 }
 
 /** Checks whether the chart is older than the first version that a starting point supports. */
-export const isPresetUnavailable = ({ from }: Point, chart: string): boolean =>
-  from !== undefined && !isAtLeast(chart, from)
+export const isPresetUnavailable = ({ minChartMinor }: Point, chart: string): boolean =>
+  minChartMinor !== undefined && !isAtLeast(chart, minChartMinor)
 
 export function PresetRadio({ point, chosen, chart }: PresetChoiceProps): React.JSX.Element {
   return (
@@ -118,7 +122,7 @@ function Preset(props: PresetChoiceProps): React.JSX.Element {
       </span>
       <b>{translate(point.title)}</b>
       <small>{translate(point.summary)}</small>
-      {isEdited ? <EditedMark /> : !point.deploymentMode && <PresetNeeds of={point.needs} />}
+      {isEdited ? <EditedMark /> : !point.deploymentMode && <PresetNeeds of={point.requiredResources} />}
     </label>
   )
 }
@@ -127,17 +131,17 @@ function Preset(props: PresetChoiceProps): React.JSX.Element {
  * Selects the starting point that the values match, and whether they were edited since. Until the page is
  * ready, it is the one last chosen. `own` is the answer that stands for the user's own values, or null.
  */
-const selectStartingPoint = memoSelector((state) =>
-  state.ready && actionsModule
+const selectStartingPoint = createDeepEqualSelector((state) =>
+  state.areRulesLoaded && loadedActionsModule
     ? {
-        ...actionsModule.readStartAnswers(state),
-        isEdited: actionsModule.isStartingPointEdited(state.config, state.catalog),
+        ...loadedActionsModule.readStartAnswers(state),
+        isEdited: loadedActionsModule.isStartingPointEdited(state.config, state.catalog),
       }
     : { chosen: state.config.start.presetId, own: null, isEdited: false },
 )
 
 export function useStartingPoint() {
-  const pendingPreset = usePendingAnswer('preset')
+  const pendingPreset = useQueuedAnswer('preset')
   const start = useWizard(selectStartingPoint)
   return { ...start, chosen: pendingPreset ?? start.chosen }
 }
@@ -153,7 +157,7 @@ export function Presets({ config }: { readonly config: Config }): React.JSX.Elem
     : mainPresets
   return (
     <fieldset className={styles['cards']}>
-      <legend>{messages.need()}</legend>
+      <legend>{messages.startingPointQuestion()}</legend>
       {presets.map((point) => (
         <Preset key={point.id} {...{ point, chosen, chart }} />
       ))}

@@ -1,13 +1,13 @@
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { findStepForFinding } from '../base/routing/step-of-finding.ts'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepEqualSelector } from '../base/state/store.ts'
 
 /**
  * Shows the errors and warnings of the first step that are not about a chart setting, such as those about the
  * release name.
  */
 export default function Problems(): React.JSX.Element[] {
-  const findings = useDeepSelector((state) =>
+  const findings = useDeepEqualSelector((state) =>
     state.view.findings.filter(
       (finding) =>
         finding.paths.length === 0 &&

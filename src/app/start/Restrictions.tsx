@@ -1,8 +1,8 @@
 import { useState } from 'react'
 import { translate } from '../../i18n/index.ts'
 import checkStyles from '../../ui/CheckList.module.css'
-import { presetOptions } from '../../wizard/steps/start/presets.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { availablePresetOptions } from '../../wizard/steps/start/presets.ts'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
 import { TextRow } from '../base/form/TextRow.tsx'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -18,7 +18,7 @@ export default function Restrictions(): React.JSX.Element {
   const config = useWizard((state) => state.config)
   // The step Isolation replaces this checkbox. Links and drafts that have it can still clear it.
   const [hadUntrusted] = useState(config.start.presetOptions.includes('untrusted'))
-  const options = presetOptions.filter(({ id }) => id !== 'untrusted' || hadUntrusted)
+  const options = availablePresetOptions.filter(({ id }) => id !== 'untrusted' || hadUntrusted)
   return (
     <>
       <div className={styles['options']}>
@@ -31,12 +31,12 @@ export default function Restrictions(): React.JSX.Element {
               onChange={(event) => dispatchAnswer(`option.${id}`, event.target.checked ? 'on' : 'off')}
             />
             <span>
-              {translate(title)} <small>{messages.effects[id]()}</small>
+              {translate(title)} <small>{messages.restrictionEffects[id]()}</small>
             </span>
           </label>
         ))}
         {options.map(({ id }) => (
-          <ChoiceNote key={id} control={`option.${id}`} step="start" />
+          <AlsoChangedSettingsNote key={id} controlId={`option.${id}`} stepId="start" />
         ))}
       </div>
       {config.start.presetOptions.includes('offline') && (

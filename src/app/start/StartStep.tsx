@@ -3,8 +3,8 @@ import { translate } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { Panel } from '../../ui/Panel.tsx'
-import { presetOptions, specialPresets } from '../../wizard/steps/start/presets.ts'
-import { ChoiceNote } from '../base/components/ChoiceNote.tsx'
+import { availablePresetOptions, specialPresets } from '../../wizard/steps/start/presets.ts'
+import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
 import { holdPlaceHandlers } from '../base/components/hold-place.ts'
 import { LazyPart } from '../base/components/LazyPart.tsx'
 import { NameField } from '../base/components/NameField.tsx'
@@ -24,29 +24,29 @@ import { Presets, useStartingPoint } from './Presets.tsx'
 import { messages } from './messages.ts'
 import { PlaceQuestion } from './PlaceQuestion.tsx'
 import styles from './StartStep.module.css'
-import { lazyWithPreload, lazyAfterPaint } from '../base/loading/lazy-component.tsx'
+import { createLazyComponent, createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'
 
 // The first step for a new virtual cluster: where it will run, which starting point (ready-made
 // configuration) it uses, and its name. Choices apply immediately.
 
 /** Findings appear only after the first paint. */
-const Problems = lazyAfterPaint(() => import('./Problems.tsx'))
-const TeamStarts = lazyWithPreload(() => import('./TeamStarts.tsx'), { fallback: null })
-const MachineCount = lazyWithPreload(() => import('./MachineCount.tsx'), { fallback: null })
-const OwnValues = lazyWithPreload(() => import('./OwnValues.tsx'), { fallback: null })
-const MoreStarts = lazyWithPreload(() => import('./MoreStarts.tsx'))
-const Restrictions = lazyWithPreload(() => import('./Restrictions.tsx'))
+const Problems = createComponentLoadedAfterPaint(() => import('./Problems.tsx'))
+const TeamStarts = createLazyComponent(() => import('./TeamStarts.tsx'), { fallback: null })
+const MachineCount = createLazyComponent(() => import('./MachineCount.tsx'), { fallback: null })
+const OwnValues = createLazyComponent(() => import('./OwnValues.tsx'), { fallback: null })
+const MoreStarts = createLazyComponent(() => import('./MoreStarts.tsx'))
+const Restrictions = createLazyComponent(() => import('./Restrictions.tsx'))
 
 /** States the nodes and the storage class that the host cluster must have. */
 function HostNeeds(): React.JSX.Element {
   const sentence = useWizard(({ view }) =>
-    messages.needs(countRequiredNodes(view.effective), findRequiredStorageClass(view.effective)),
+    messages.hostRequirements(countRequiredNodes(view.effective), findRequiredStorageClass(view.effective)),
   )
   return (
     <p className={styles['needs']}>
       {sentence}{' '}
       <Button variant="link" onClick={() => openDialog({ name: 'host' })}>
-        {messages.check()}
+        {messages.checkHostCluster()}
       </Button>
     </p>
   )
@@ -64,14 +64,14 @@ function OtherStarts({ hasHost }: { readonly hasHost: boolean }): React.JSX.Elem
   const examples = joinTitles(specialPresets.slice(1, 4))
   return (
     <Panel className={styles['folds']}>
-      <LazyPart quiet>
+      <LazyPart shouldHideInlineError>
         {ownValuesAnswer !== null && (
           <OwnValues answer={ownValuesAnswer} isChosen={ownValuesAnswer === chosen} />
         )}
       </LazyPart>
       {hasHost && (
         <Fold
-          title={messages.others()}
+          title={messages.moreStartingPoints()}
           value={title || `${examples}, …`}
           isSet={title !== ''}
           open={isOpen}
@@ -94,13 +94,13 @@ const hasProxyVariable = (controlPlane: Json = null): boolean =>
 function RestrictionsFold({ optionIds }: { readonly optionIds: readonly string[] }): React.JSX.Element {
   const isOpen = useOpenFormSections(({ folds }) => folds.has(restrictionsFold))
   const hasProxy = useWizard(({ config }) => hasProxyVariable(config.overrides['controlPlane']))
-  const options = joinTitles(presetOptions.filter(({ id }) => optionIds.includes(id)))
+  const options = joinTitles(availablePresetOptions.filter(({ id }) => optionIds.includes(id)))
   const summary = [options, hasProxy && messages.proxy()].filter(Boolean).join(', ')
   return (
     <Panel className={styles['folds']}>
       <Fold
         title={messages.restrictions()}
-        value={summary || messages.none()}
+        value={summary || messages.noRestrictions()}
         isSet={summary !== ''}
         open={isOpen}
         onToggle={() => setFoldOpen(restrictionsFold, !isOpen)}
@@ -130,18 +130,18 @@ export function StartStep(): React.JSX.Element {
       <Presets config={config} />
       <OtherStarts hasHost={deploymentMode === null} />
       <div className={styles['notes']}>
-        <ChoiceNote control={['platform', 'mode', 'preset']} step="start" />
+        <AlsoChangedSettingsNote controlId={['platform', 'mode', 'preset']} stepId="start" />
       </div>
       {deploymentMode === null && <HostNeeds />}
       {deploymentMode === 'standalone' && <MachineCount config={config} />}
       {teamFile && <TeamStarts file={teamFile} />}
       <div className={styles['picture']}>
-        <LazyPart quiet>
+        <LazyPart shouldHideInlineError>
           <LazyDiagram isForPhones />
         </LazyPart>
       </div>
       <fieldset>
-        <legend>{messages.called()}</legend>
+        <legend>{messages.nameQuestion()}</legend>
         <Panel>
           <NameField of="name" />
           {deploymentMode === null && <NameField of="namespace" />}
@@ -149,7 +149,7 @@ export function StartStep(): React.JSX.Element {
         </Panel>
       </fieldset>
       {deploymentMode === null && <RestrictionsFold optionIds={config.start.presetOptions} />}
-      <LazyPart quiet>
+      <LazyPart shouldHideInlineError>
         <Problems />
       </LazyPart>
     </div>

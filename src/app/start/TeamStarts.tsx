@@ -17,7 +17,7 @@ export default function TeamStarts({ file }: { readonly file: SiteTeamFile }): R
       <Button variant="link" icon="shield" onClick={() => openDialog({ name: 'team' })}>
         {formatTeamTitle(file)}
       </Button>
-      <ul aria-label={messages.ofTeam()}>
+      <ul aria-label={messages.teamStartingPoints()}>
         {startingPoints.map((point) => (
           <li key={point.title}>
             <Button size="small" onClick={() => chooseTeamStart(point)}>

@@ -5,12 +5,12 @@ import type { Platform } from '../../core/chart/facts/platform.ts'
 export const messages = {
   title: () => t`Set up a virtual cluster`,
   lead: () => t`Get a values file for vCluster, and see what would break before you install it.`,
-  continuing: (name: string, day: string | null) =>
+  continuingDraft: (name: string, day: string | null) =>
     day === null ? t`You are continuing <b>${name}</b>.` : t`You are continuing <b>${name}</b> from ${day}.`,
   yesterday: () => t`yesterday`,
   startOver: () => t`Start over`,
-  where: () => t`Where will it run?`,
-  places: {
+  platformQuestion: () => t`Where will it run?`,
+  platformAnswers: {
     kind: () => ({ title: t`This computer`, examples: 'kind, minikube' }),
     eks: () => ({ title: 'EKS', examples: 'Amazon' }),
     gke: () => ({ title: 'GKE', examples: 'Google' }),
@@ -21,23 +21,24 @@ export const messages = {
     // The platform is empty while the user has not decided.
     '': () => ({ title: t`Not sure yet`, examples: t`Decide later` }),
   } satisfies Partial<Record<Platform | '', () => { readonly title: string; readonly examples: string }>>,
-  how: () => t`How should it run?`,
+  deploymentQuestion: () => t`How should it run?`,
   /**
    * The key is the platform if the virtual cluster runs on a host cluster, and otherwise the deployment mode.
    */
-  deploymentModes: {
+  deploymentAnswers: {
     kind: () => ({ title: t`In a kind cluster`, note: t`As pods, like in production` }),
     docker: () => ({ title: t`Directly in Docker`, note: t`No cluster needed` }),
     'bare-metal': () => ({ title: t`In a Kubernetes cluster`, note: t`As pods, next to other workloads` }),
     standalone: () => ({ title: t`Directly on the machines`, note: t`Standalone, no cluster needed` }),
   },
-  howMany: () => t`How many machines?`,
-  roles: (controlPlanes: number, workers: number) => t`Control plane: ${controlPlanes}, workers: ${workers}`,
-  needsThree: () => t`With fewer than 3, only one runs the control plane.`,
+  machineCountQuestion: () => t`How many machines?`,
+  machineRoles: (controlPlanes: number, workers: number) =>
+    t`Control plane: ${controlPlanes}, workers: ${workers}`,
+  fewerThanThreeMachines: () => t`With fewer than 3, only one runs the control plane.`,
   edited: () => t`edited`,
-  need: () => t`What do you need?`,
+  startingPointQuestion: () => t`What do you need?`,
   /** `storageClass` is empty for the default class, and null if no volume is needed. */
-  needs: (nodeCount: number, storageClass: string | null) => {
+  hostRequirements: (nodeCount: number, storageClass: string | null) => {
     const needsVolume = storageClass !== null
     if (!needsVolume) {
       return nodeCount === 1
@@ -50,21 +51,21 @@ export const messages = {
       ? t`The host cluster needs ${storageClassText}.`
       : t`The host cluster needs ${nodeCount} nodes or more, and ${storageClassText}.`
   },
-  check: () => t`Check the host cluster`,
-  called: () => t`What is it called?`,
+  checkHostCluster: () => t`Check the host cluster`,
+  nameQuestion: () => t`What is it called?`,
   restrictions: () => t`Restrictions of your cluster`,
-  none: () => t`none`,
-  effects: {
+  noRestrictions: () => t`none`,
+  restrictionEffects: {
     offline: () => t`Pulls images from your registry, and sends no telemetry. It blocks no traffic.`,
     rootless: () => t`Runs the control plane and workloads without root privileges.`,
     untrusted: () =>
       t`Adds a quota, Restricted Pod Security and network policies without internet access. Shared nodes are still not a hard boundary.`,
   },
   proxy: () => t`HTTP proxy`,
-  others: () => t`More starting points`,
-  ofTeam: () => t`Starting points of your team`,
-  from: (minor: string) => t`needs vCluster ${minor} or later`,
-  disk: (sizeGi: number) => (sizeGi === 0 ? t`no disk` : t`${sizeGi} Gi disk`),
+  moreStartingPoints: () => t`More starting points`,
+  teamStartingPoints: () => t`Starting points of your team`,
+  needsChartVersion: (minor: string) => t`needs vCluster ${minor} or later`,
+  diskSize: (sizeGi: number) => (sizeGi === 0 ? t`no disk` : t`${sizeGi} Gi disk`),
   nodes: (count: number) => (count === 1 ? t`1 node` : t`${count} nodes`),
   registryHelp: () => t`All images come from here, and the chart as well.`,
 }

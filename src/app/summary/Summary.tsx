@@ -8,11 +8,11 @@ import { formatSummaryMarkdown } from '../../wizard/summary/markdown.ts'
 import type { SummaryRow } from '../../wizard/summary/row.ts'
 import { type ConfigSummary, summariseConfig, groupSummaryRows } from '../../wizard/summary/summarise.ts'
 import { openField, openRow } from '../base/routing/open-field.ts'
-import { pageCharts } from '../base/state/dispatch.ts'
+import { loadedChartAccess } from '../base/state/dispatch.ts'
 import { openDialog } from '../base/state/open-dialog.ts'
 import { useDeferredSelector, useWizard } from '../base/state/store.ts'
 import { navigate } from '../base/routing/route.ts'
-import { allFieldSets, getEntryAnchor } from '../../wizard/steps/pages.ts'
+import { allFieldSets, getEntryElementId } from '../../wizard/steps/pages.ts'
 import { messages } from './messages.ts'
 import styles from './Summary.module.css'
 import { formatTotalFootprint } from './totals.ts'
@@ -23,12 +23,14 @@ import { formatTotalFootprint } from './totals.ts'
 /**
  * Opens what changes a row: its field or question in a step, its setting, the host dialog, or else its step.
  */
-export function openSummaryRowControl({ id, step, path }: SummaryRow): void {
-  const fieldSet = allFieldSets.find(({ entries }) => entries.some((entry) => getEntryAnchor(entry) === id))
-  if (fieldSet) openRow(step, id, fieldSet.id)
+export function openSummaryRowControl({ id, stepId, path }: SummaryRow): void {
+  const fieldSet = allFieldSets.find(({ entries }) =>
+    entries.some((entry) => getEntryElementId(entry) === id),
+  )
+  if (fieldSet) openRow(stepId, id, fieldSet.id)
   else if (path) openField(path)
-  else if (step === 'host') openDialog({ name: 'host' })
-  else navigate(step)
+  else if (stepId === 'host') openDialog({ name: 'host' })
+  else navigate(stepId)
 }
 
 /** A collapsible section that starts closed and keeps its own state. */
@@ -43,12 +45,12 @@ export function ClosedFold(
 const maxLines = 6
 
 export function SummaryRowValue({
-  row: { words, note, isCode },
+  row: { valueText, secondaryText, isCode },
 }: {
   readonly row: SummaryRow
 }): React.JSX.Element {
-  const lineCount = words.split('\n').length
-  const text = isCode ? <pre>{words}</pre> : <bdi>{words}</bdi>
+  const lineCount = valueText.split('\n').length
+  const text = isCode ? <pre>{valueText}</pre> : <bdi>{valueText}</bdi>
   return (
     <div className={styles['words']}>
       {lineCount > maxLines ? (
@@ -59,7 +61,7 @@ export function SummaryRowValue({
       ) : (
         text
       )}{' '}
-      {note && <small>{note}</small>}
+      {secondaryText && <small>{secondaryText}</small>}
     </div>
   )
 }
@@ -89,27 +91,27 @@ export const CopySummary = (props: {
   readonly summary: ConfigSummary
   readonly remarks?: readonly string[]
 }): React.JSX.Element => (
-  <CopyButton text={() => formatSummaryMarkdown(props.summary, props.remarks)} label={messages.copy()} />
+  <CopyButton getText={() => formatSummaryMarkdown(props.summary, props.remarks)} label={messages.copy()} />
 )
 
 /** The summary of the current configuration. */
 export function CurrentSummary(): React.JSX.Element {
   const { config, view } = useDeferredSelector((state) => state)
-  const summary = useMemo(() => summariseConfig(config, pageCharts), [config])
+  const summary = useMemo(() => summariseConfig(config, loadedChartAccess), [config])
   const figures = formatTotalFootprint(view, summary.count)
   const remarks = [
     ...(figures.length > 0 ? [messages.together(figures.join(' · '))] : []),
-    ...(view.unlicensed.length > 0 ? [messages.needsPlatform()] : []),
+    ...(view.licenceFindings.length > 0 ? [messages.needsPlatform()] : []),
   ]
   return (
     <div className={styles['summary']}>
       {groupSummaryRows(summary).map(({ title, rows }) => {
         // Settings that no step has are collapsed, and summarised by their top-level keys.
-        const rowsWithoutStep = rows.filter(({ step }) => step === 'settings')
+        const rowsWithoutStep = rows.filter(({ stepId }) => stepId === 'settings')
         return (
           <Group key={title} title={title}>
             <Panel>
-              <SummaryRows rows={rows.filter(({ step }) => step !== 'settings')} />
+              <SummaryRows rows={rows.filter(({ stepId }) => stepId !== 'settings')} />
               {rowsWithoutStep.length > 0 && (
                 <ClosedFold
                   title={messages.outside(rowsWithoutStep.length)}

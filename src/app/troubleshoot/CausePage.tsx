@@ -7,7 +7,7 @@ import commandStyles from '../../ui/Commands.module.css'
 import { Panel } from '../../ui/Panel.tsx'
 import { FixDialog } from '../base/components/FixDialog.tsx'
 import { notify } from '../base/state/notices.ts'
-import { openChapter } from '../base/state/output-view.ts'
+import { openRunbookChapter } from '../base/state/output-view.ts'
 import { navigate } from '../base/routing/route.ts'
 import { dispatch, undo } from '../base/state/dispatch.ts'
 import { useWizard } from '../base/state/store.ts'
@@ -41,12 +41,15 @@ interface CausePageProps {
 }
 
 export function CausePage({ found, answer, at: causeIndex }: CausePageProps): React.JSX.Element {
-  const output = useDiagnosisState((state) => state.output)
+  const output = useDiagnosisState((state) => state.typedOutput)
   const id = useId()
   const { title, condition, setting, check, steps, notes } = answer
   // `conflict` is a note that the open values file is about another cluster than the pasted text, or null.
-  const { means: meaning, excerpt, conflict, also: otherSymptoms } = found
-  const remarks = [...notes.filter((note) => note !== conflict), ...(condition ? [condition.text] : [])]
+  const { means: meaning, excerpt, otherClusterNote, also: otherSymptoms } = found
+  const remarks = [
+    ...notes.filter((note) => note !== otherClusterNote),
+    ...(condition ? [condition.text] : []),
+  ]
   return (
     <>
       <AnswerTitle>{title}</AnswerTitle>
@@ -55,13 +58,13 @@ export function CausePage({ found, answer, at: causeIndex }: CausePageProps): Re
         <ExcerptText {...excerpt} />
         <BackButton />
       </div>
-      <ClusterConflictNote text={conflict} />
+      <ClusterConflictNote text={otherClusterNote} />
       {remarks.map((text) => (
         <Remark key={text} text={text} />
       ))}
       <NameFields commands={[check.command, ...steps.flatMap(({ commands }) => commands)]} />
       <Panel>
-        {setting && <FaultySetting setting={setting} isOther={conflict !== null} />}
+        {setting && <FaultySetting setting={setting} isOther={otherClusterNote !== null} />}
         <div className={styles['check']}>
           <p id={id}>
             <b>{messages.confirm()}</b> {check.expected !== null && messages.expected(check.expected)}
@@ -87,7 +90,7 @@ export function CausePage({ found, answer, at: causeIndex }: CausePageProps): Re
           </div>
         </div>
       </Panel>
-      <FixSteps answer={answer} isOther={conflict !== null} />
+      <FixSteps answer={answer} isOther={otherClusterNote !== null} />
       <OtherSymptomsList title={messages.also()} all={otherSymptoms} />
     </>
   )
@@ -143,7 +146,7 @@ function FixSteps({ answer, isOther }: FixStepsProps): React.JSX.Element | null 
               commands.map((command) => <CommandBlock key={command} text={command} />)
             )}
             {runbook !== undefined && !isOther && hasOpenValuesFile() && (
-              <Button variant="link" onClick={() => openChapter(runbook)}>
+              <Button variant="link" onClick={() => openRunbookChapter(runbook)}>
                 {messages.inRunbook()}
               </Button>
             )}

@@ -1,19 +1,19 @@
-import { isPathPrefix, filterListedFindings } from '../../core/index.ts'
-import type { Setting } from '../../diagnosis/index.ts'
+import { isPathPrefix, listActionableFindings } from '../../core/index.ts'
+import type { SettingAtFault } from '../../diagnosis/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { PathCode } from '../../ui/Text.tsx'
-import { findFirstFieldPlace } from '../../wizard/steps/pages.ts'
+import { findFirstFormLocation } from '../../wizard/steps/pages.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { revealLine } from '../base/routing/place-finding.ts'
 import { navigate } from '../base/routing/route.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
-import { useDeepSelector } from '../base/state/store.ts'
+import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './Troubleshoot.module.css'
 import { messages } from './messages.ts'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
 
 interface FaultySettingProps {
-  readonly setting: Setting
+  readonly setting: SettingAtFault
   /** True if the open values file is about another cluster than the pasted text. */
   readonly isOther: boolean
 }
@@ -27,8 +27,8 @@ export function FaultySetting({ setting, isOther }: FaultySettingProps): React.J
   // chart versions.
   const { path, value, versions } = setting
   const hasMatchingFile = hasOpenValuesFile() && !isOther
-  const findings = useDeepSelector(({ view }) =>
-    filterListedFindings(view)
+  const findings = useDeepEqualSelector(({ view }) =>
+    listActionableFindings(view)
       .filter(({ paths }) => paths.some((findingPath) => isPathPrefix(path, findingPath)))
       .map(({ message }) => message),
   )
@@ -37,7 +37,7 @@ export function FaultySetting({ setting, isOther }: FaultySettingProps): React.J
   const hasName = findSettingTitle(path) !== dotted && path.at(-1) !== 'extraArgs'
   const name = hasName ? findSettingTitle(path) : messages.setting()
   const showSetting = (): void => {
-    if (findFirstFieldPlace(path)) return openField(path)
+    if (findFirstFormLocation(path)) return openField(path)
     // Helm rejects unknown names, which have no field.
     revealLine(path)
     navigate('output')
@@ -52,7 +52,7 @@ export function FaultySetting({ setting, isOther }: FaultySettingProps): React.J
           </button>
         )}
       </p>
-      {value === null && hasMatchingFile && findFirstFieldPlace(path) && (
+      {value === null && hasMatchingFile && findFirstFormLocation(path) && (
         <Button size="small" onClick={showSetting}>
           {messages.showSetting()}
         </Button>

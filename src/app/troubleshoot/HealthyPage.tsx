@@ -10,7 +10,7 @@ import { Symptoms } from './Symptoms.tsx'
  * symptoms in case the user sees something else.
  */
 export function HealthyPage({ healthy }: { readonly healthy: HealthyDiagnosis }): React.JSX.Element {
-  const { because: reasons, harmless: harmlessLines } = healthy
+  const { proofSentences: reasons, harmlessSymptoms: harmlessLines } = healthy
   return (
     <>
       <AnswerTitle>

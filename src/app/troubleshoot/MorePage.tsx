@@ -36,15 +36,17 @@ interface OutputRequest {
 }
 
 function useOutputRequest(): OutputRequest {
-  const { text, found, unknown, choice, enteredNames, at: causeIndex } = useDiagnosisState()
-  if (unknown) return { lead: unknown.reason ?? messages.noKnown(), command: unknown.next }
-  const cause = found?.answers[causeIndex]
-  const lastCause = found?.answers.at(-1)
+  const { text, recognisedMessage, inconclusiveResult, choice, enteredNames, causeIndex } =
+    useDiagnosisState()
+  if (inconclusiveResult)
+    return { lead: inconclusiveResult.reason ?? messages.noKnown(), command: inconclusiveResult.next }
+  const cause = recognisedMessage?.answers[causeIndex]
+  const lastCause = recognisedMessage?.answers.at(-1)
   // The message is only a consequence, or this cause is still to be checked.
-  if (found && cause)
+  if (recognisedMessage && cause)
     return {
-      lead: messages.onlyShows(found.means),
-      command: (causeIndex === 0 ? found.next : null) ?? cause.check.command,
+      lead: messages.onlyShows(recognisedMessage.means),
+      command: (causeIndex === 0 ? recognisedMessage.next : null) ?? cause.check.command,
       never: cause.never,
     }
   // All causes were ruled out.
@@ -59,16 +61,16 @@ function useOutputRequest(): OutputRequest {
 }
 
 export function MorePage(): React.JSX.Element {
-  const { output, found, unknown } = useDiagnosisState()
+  const { typedOutput, recognisedMessage, inconclusiveResult } = useDiagnosisState()
   const { title = messages.noneLeft(), lead, command, never = [] } = useOutputRequest()
   const id = useId()
-  const { also = [], conflict = null } = found ?? unknown ?? {}
+  const { also = [], otherClusterNote = null } = recognisedMessage ?? inconclusiveResult ?? {}
   return (
     <>
       <AnswerTitle>{title}</AnswerTitle>
       {lead && <p className={styles['lead']}>{lead}</p>}
       <Quote />
-      <ClusterConflictNote text={conflict} />
+      <ClusterConflictNote text={otherClusterNote} />
       <NameFields commands={command === null ? [] : [command]} />
       <Group title={command === null ? messages.pasteError() : messages.runThis()}>
         {command !== null && (
@@ -79,32 +81,32 @@ export function MorePage(): React.JSX.Element {
         <PasteField
           label={command === null ? messages.pasteError() : messages.output()}
           placeholder={command === null ? '' : messages.output()}
-          value={output}
+          value={typedOutput}
           describedBy={id}
           onRead={addDiagnosisOutput}
         />
       </Group>
-      {unknown?.setting && (
+      {inconclusiveResult?.setting && (
         <Panel className={styles['after']}>
-          <FaultySetting setting={unknown.setting} isOther={conflict !== null} />
+          <FaultySetting setting={inconclusiveResult.setting} isOther={otherClusterNote !== null} />
         </Panel>
       )}
       <div className={styles['after']}>
         <WhatNotToDo texts={never} />
       </div>
       <OtherSymptomsList title={messages.also()} all={also} />
-      <Symptoms title={messages.chooseInstead()} likely={unknown?.choices ?? []} />
+      <Symptoms title={messages.chooseInstead()} likely={inconclusiveResult?.choices ?? []} />
     </>
   )
 }
 
 /** The line that the answer is about. */
 function Quote(): React.JSX.Element {
-  const { found, unknown } = useDiagnosisState()
-  const { message } = unknown ?? {}
+  const { recognisedMessage, inconclusiveResult } = useDiagnosisState()
+  const { message } = inconclusiveResult ?? {}
   return (
     <div className={styles['quote']}>
-      {found && <ExcerptText {...found.excerpt} />}
+      {recognisedMessage && <ExcerptText {...recognisedMessage.excerpt} />}
       {message && (
         <div className={styles['message']}>
           {/* An empty range highlights nothing. */}

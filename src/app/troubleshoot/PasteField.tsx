@@ -1,5 +1,5 @@
 import { useEffect, useRef } from 'react'
-import { languageId } from '../../i18n/index.ts'
+import { getLanguageId } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { diagnoseFile, useDiagnosisState, setTypedDiagnosisText } from './diagnosis-state.ts'
@@ -25,7 +25,7 @@ interface PasteFieldProps {
 /** Pasted text is diagnosed at once, typed text on request. */
 export function PasteField(props: PasteFieldProps): React.JSX.Element {
   const { label, placeholder, value, describedBy, hasFocus = false, rows = 5, onRead } = props
-  const { isReading, problem } = useDiagnosisState()
+  const { isDiagnosing, inputError } = useDiagnosisState()
   const field = useRef<HTMLTextAreaElement>(null)
   const isLong = value.length > maxShownChars
   useEffect(() => {
@@ -42,7 +42,7 @@ export function PasteField(props: PasteFieldProps): React.JSX.Element {
     <>
       {isLong ? (
         <div className={styles['long']}>
-          {messages.longText(value.length.toLocaleString(languageId()))}
+          {messages.longText(value.length.toLocaleString(getLanguageId()))}
           <Button variant="link" onClick={() => setTypedDiagnosisText('')}>
             {messages.remove()}
           </Button>
@@ -70,13 +70,13 @@ export function PasteField(props: PasteFieldProps): React.JSX.Element {
         />
       )}
       <div className={styles['below']}>
-        {value.trim() !== '' && !isReading && !problem && (
+        {value.trim() !== '' && !isDiagnosing && !inputError && (
           <Button onClick={() => onRead(value)}>{messages.find()}</Button>
         )}
         <FileButton />
         <output>
-          {isReading && <span className={styles['reading']}>{messages.reading()}</span>}
-          {problem && <VerdictLine tone="error">{messages.problems[problem]()}</VerdictLine>}
+          {isDiagnosing && <span className={styles['reading']}>{messages.reading()}</span>}
+          {inputError && <VerdictLine tone="error">{messages.problems[inputError]()}</VerdictLine>}
         </output>
       </div>
     </>

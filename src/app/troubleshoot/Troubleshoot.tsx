@@ -7,7 +7,7 @@ import styles from './Troubleshoot.module.css'
 import { HealthyPage } from './HealthyPage.tsx'
 import {
   returnToQuestion,
-  findCause,
+  startDiagnosis,
   refreshDiagnosis,
   diagnoseDropped,
   useDiagnosisState,
@@ -27,7 +27,7 @@ export default function Troubleshoot(): React.JSX.Element {
   useEffect(() => {
     document.title = messages.pageTitle()
     const text = takeTextToDiagnose()
-    if (text !== '') findCause(text)
+    if (text !== '') startDiagnosis(text)
     return registerDropReader(diagnoseDropped)
   }, [])
   useEffect(refreshDiagnosis, [values])
@@ -42,12 +42,12 @@ export default function Troubleshoot(): React.JSX.Element {
 function CurrentStage(): React.JSX.Element {
   // `found` is the recognised message with its possible causes (`answers`). `round` changes with each result,
   // so that its page mounts again and takes the focus.
-  const { stage, found, at: causeIndex, healthy, round } = useDiagnosisState()
-  const answer = found?.answers[causeIndex]
-  if (stage === 'answer' && found && answer)
-    return <CausePage key={round} found={found} answer={answer} at={causeIndex} />
-  if (stage === 'healthy' && healthy) return <HealthyPage key={round} healthy={healthy} />
-  return stage === 'more' ? <MorePage key={round} /> : <AskPage />
+  const { stage, recognisedMessage, causeIndex, healthyResult, resultCount } = useDiagnosisState()
+  const answer = recognisedMessage?.answers[causeIndex]
+  if (stage === 'answer' && recognisedMessage && answer)
+    return <CausePage key={resultCount} found={recognisedMessage} answer={answer} at={causeIndex} />
+  if (stage === 'healthy' && healthyResult) return <HealthyPage key={resultCount} healthy={healthyResult} />
+  return stage === 'more' ? <MorePage key={resultCount} /> : <AskPage />
 }
 
 /** Gives the answer its own address, so that the browser's back button returns from it to the text. */
@@ -85,7 +85,7 @@ function AskPage(): React.JSX.Element {
         value={text}
         describedBy={hint}
         hasFocus
-        onRead={findCause}
+        onRead={startDiagnosis}
       />
       <Symptoms title={messages.orChoose()} />
     </>

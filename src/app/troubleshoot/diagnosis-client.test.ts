@@ -4,7 +4,11 @@ import { createDiagnosisClient } from './diagnosis-client.ts'
 import type { DiagnosisReply, DiagnosisRequest } from './serve-diagnoses.ts'
 
 const question = (text: string): DiagnosisInput => ({ text, values: null })
-const answerTo = (text: string): DiagnosisReply => ({ kind: 'healthy', because: [text], harmless: [] })
+const answerTo = (text: string): DiagnosisReply => ({
+  kind: 'healthy',
+  proofSentences: [text],
+  harmlessSymptoms: [],
+})
 
 /** A client with workers that reply on request. */
 function openClient() {

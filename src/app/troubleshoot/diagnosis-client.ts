@@ -1,6 +1,6 @@
 import type { Diagnosis, DiagnosisInput } from '../../diagnosis/index.ts'
-import { languageId } from '../../i18n/index.ts'
-import { type StartWorker, WorkerClient } from '../base/loading/worker-client.ts'
+import { getLanguageId } from '../../i18n/index.ts'
+import { type WorkerConnector, WorkerClient } from '../base/loading/worker-client.ts'
 import type { DiagnosisReply, DiagnosisRequest } from './serve-diagnoses.ts'
 
 // The main-thread side of the diagnosis worker, which finds the cause of an error in a pasted text.
@@ -14,7 +14,9 @@ type Answer = Diagnosis | { readonly kind: 'failed' }
 export type AskDiagnosis = (question: DiagnosisInput | null) => Promise<Answer | null>
 
 /** Sends one question at a time. A worker that is still reading an older text is terminated. */
-export function createDiagnosisClient(start: StartWorker<DiagnosisRequest, DiagnosisReply>): AskDiagnosis {
+export function createDiagnosisClient(
+  start: WorkerConnector<DiagnosisRequest, DiagnosisReply>,
+): AskDiagnosis {
   let state: 'starting' | 'idle' | 'busy' = 'starting'
   /** The question that waits for the worker to start. */
   let queuedQuestion: DiagnosisInput | null = null
@@ -26,25 +28,25 @@ export function createDiagnosisClient(start: StartWorker<DiagnosisRequest, Diagn
     worker.post({ kind: 'ask', question })
   }
   const onReply = (reply: DiagnosisReply): void => {
-    if (reply.kind === 'failed') return worker.fail()
+    if (reply.kind === 'failed') return worker.stopAndFailRequests()
     state = 'idle'
     if (reply.kind === 'ready') sendQueued()
-    else worker.resolveAll(reply)
+    else worker.resolvePendingRequests(reply)
   }
   const worker = new WorkerClient<DiagnosisRequest, DiagnosisReply, Answer>(start, {
     onReply,
-    failure: { kind: 'failed' },
+    failureResult: { kind: 'failed' },
   })
   return async (question) => {
-    worker.resolveAll(null)
+    worker.resolvePendingRequests(null)
     if (state === 'busy') worker.stop()
     queuedQuestion = question
     if (!question) return null
-    return worker.request(() => {
+    return worker.sendAndAwaitResult(() => {
       if (worker.isRunning) return sendQueued()
       state = 'starting'
       worker.start()
-      worker.post({ kind: 'begin', language: languageId() })
+      worker.post({ kind: 'begin', language: getLanguageId() })
     })
   }
 }

@@ -1,12 +1,12 @@
 import type { DiagnosisInput } from '../../diagnosis/index.ts'
 import {
-  equals,
+  isSameJson,
   isInstallerAssumed,
   pickStatedReleaseFields,
   resolveInstaller,
-  type View,
+  type DerivedView,
 } from '../../core/index.ts'
-import { newConfig } from '../base/state/initial-config.ts'
+import { initialConfig } from '../base/state/initial-config.ts'
 import { getWizardState } from '../base/state/store.ts'
 
 // Builds the input of a diagnosis on the Troubleshoot page: the pasted text, and what the page knows about
@@ -26,13 +26,13 @@ export function buildDiagnosisInput(
   text: string,
   { choice: symptomId, enteredNames }: UserHints,
 ): DiagnosisInput {
-  const { config, view, ready } = getWizardState()
+  const { config, view, areRulesLoaded } = getWizardState()
   const { previous: runningRelease } = config.cluster
   const hasValuesFile = hasOpenValuesFile()
   // During an upgrade, the findings and manifests of the page are those of another chart than the running
   // one.
   const runningMinor = runningRelease?.chart ?? config.chart
-  const canUseView = hasValuesFile && ready && runningMinor === config.chart
+  const canUseView = hasValuesFile && areRulesLoaded && runningMinor === config.chart
   const nonEmptyNames = Object.fromEntries(Object.entries(enteredNames).filter(([, name]) => name !== ''))
   return {
     text,
@@ -53,14 +53,14 @@ export function buildDiagnosisInput(
 export function hasOpenValuesFile(): boolean {
   const { overrides, cluster, start } = getWizardState().config
   const isStartChosenByPage = start.isGiven === true
-  const isUntouched = isStartChosenByPage && equals(overrides, newConfig.overrides)
+  const isUntouched = isStartChosenByPage && isSameJson(overrides, initialConfig.overrides)
   const hasOwnValues = Object.keys(overrides).length > 0 && !isUntouched
   return cluster.previous !== null || hasOwnValues
 }
 
 /** Accepted (muted) findings are included, because they can still be the cause. */
-function pickDerivedData(view: View): NonNullable<DiagnosisInput['derived']> {
-  const allFindings = [...view.findings, ...view.muted]
+function pickDerivedData(view: DerivedView): NonNullable<DiagnosisInput['derived']> {
+  const allFindings = [...view.findings, ...view.mutedFindings]
   return {
     effective: view.effective,
     manifests: view.manifests,

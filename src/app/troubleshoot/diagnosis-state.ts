@@ -21,7 +21,7 @@ export interface ExplainedMessage extends DiagnosedMessage {
   /** Further symptoms in the same text. */
   readonly also: readonly SeenSymptom[]
   /** A note that the open values file is about another cluster; null if it is not. */
-  readonly conflict: string | null
+  readonly otherClusterNote: string | null
   /** The command whose output shows the cause, if the message is only a consequence. */
   readonly next: string | null
 }
@@ -36,19 +36,19 @@ type Result = ExplainedMessage | HealthyDiagnosis | InconclusiveDiagnosis | Inpu
 /** The part of the state that is reset for each new result. */
 interface ResultState {
   /** The next command output, while the user types it. */
-  readonly output: string
-  readonly isReading: boolean
-  readonly problem: InputError['kind'] | null
+  readonly typedOutput: string
+  readonly isDiagnosing: boolean
+  readonly inputError: InputError['kind'] | null
   /** The ID of the symptom that the user chose. */
   readonly choice: string | null
-  readonly found: ExplainedMessage | null
+  readonly recognisedMessage: ExplainedMessage | null
   /** The part of the text in which the message was recognised. */
-  readonly source: string
+  readonly recognisedText: string
   /** The cause that is shown. It equals the number of causes once none is left. */
-  readonly at: number
-  readonly healthy: HealthyDiagnosis | null
+  readonly causeIndex: number
+  readonly healthyResult: HealthyDiagnosis | null
   /** The result for a text without a recognised message. */
-  readonly unknown: InconclusiveDiagnosis | null
+  readonly inconclusiveResult: InconclusiveDiagnosis | null
 }
 
 /** This state exists only in memory, and is never part of the configuration, a draft or a link. */
@@ -59,7 +59,7 @@ interface DiagnosisState extends ResultState {
   readonly text: string
   readonly enteredNames: EnteredNames
   /** Increases with each result that is shown, so that the page can move the focus to it. */
-  readonly round: number
+  readonly resultCount: number
 }
 
 type StateUpdate = Partial<DiagnosisState>
@@ -70,15 +70,15 @@ type DiagnosisTask = () => Promise<StateUpdate | null>
 const maxFileBytes = 20 * 1024 * 1024
 
 const noResult: ResultState = {
-  output: '',
-  isReading: false,
-  problem: null,
+  typedOutput: '',
+  isDiagnosing: false,
+  inputError: null,
   choice: null,
-  found: null,
-  source: '',
-  at: 0,
-  healthy: null,
-  unknown: null,
+  recognisedMessage: null,
+  recognisedText: '',
+  causeIndex: 0,
+  healthyResult: null,
+  inconclusiveResult: null,
 }
 
 export const useDiagnosisState = create<DiagnosisState>()(() => ({
@@ -86,7 +86,7 @@ export const useDiagnosisState = create<DiagnosisState>()(() => ({
   text: '',
   ...noResult,
   enteredNames: {},
-  round: 0,
+  resultCount: 0,
 }))
 
 const { getState, setState } = useDiagnosisState
@@ -95,9 +95,9 @@ const { getState, setState } = useDiagnosisState
 let pendingTask: DiagnosisTask | null = null
 
 /** Diagnoses a text, and shows the result. */
-export function findCause(text: string): void {
+export function startDiagnosis(text: string): void {
   if (text.trim() === '') return setTypedDiagnosisText(text)
-  const startUpdate: StateUpdate = { isReading: true, problem: null }
+  const startUpdate: StateUpdate = { isDiagnosing: true, inputError: null }
   setState(getState().stage === 'ask' ? { ...startUpdate, text } : startUpdate)
   void runTask(async () => {
     const result = await diagnose(text, { symptomId: null })
@@ -108,7 +108,7 @@ export function findCause(text: string): void {
 /** Adds the output of another command to the text, and diagnoses both together. */
 export function addDiagnosisOutput(output: string): void {
   if (output.trim() === '') return setTypedDiagnosisText(output)
-  setState({ isReading: true, problem: null })
+  setState({ isDiagnosing: true, inputError: null })
   void runTask(() => diagnoseWithOutput(output))
 }
 
@@ -118,7 +118,7 @@ export const showCause = (causeIndex: number): void => setState(buildCauseUpdate
 /** Asks for the output that belongs to a symptom. */
 export function chooseSymptom(symptomId: string): void {
   cancelDiagnosis()
-  setState({ ...noResult, stage: 'more', choice: symptomId, round: getState().round + 1 })
+  setState({ ...noResult, stage: 'more', choice: symptomId, resultCount: getState().resultCount + 1 })
 }
 
 /** Returns to the text and the symptoms. */
@@ -129,10 +129,10 @@ export function returnToQuestion(): void {
 
 /** Stores typed text. It is diagnosed only when the user asks for it. */
 export function setTypedDiagnosisText(text: string): void {
-  const { stage, isReading } = getState()
-  if (isReading) cancelDiagnosis()
-  const textUpdate: StateUpdate = stage === 'ask' ? { text } : { output: text }
-  setState({ ...textUpdate, isReading: false, problem: null })
+  const { stage, isDiagnosing } = getState()
+  if (isDiagnosing) cancelDiagnosis()
+  const textUpdate: StateUpdate = stage === 'ask' ? { text } : { typedOutput: text }
+  setState({ ...textUpdate, isDiagnosing: false, inputError: null })
 }
 
 /** Fills in names, which changes all commands. */
@@ -143,9 +143,15 @@ export function setEnteredNames(names: EnteredNames): void {
 
 /** Diagnoses the text again after names or values have changed, and keeps showing the same cause. */
 export function refreshDiagnosis(): void {
-  const { found: message, unknown: inconclusiveResult, text, source, choice: symptomId } = getState()
+  const {
+    recognisedMessage: message,
+    inconclusiveResult,
+    text,
+    recognisedText,
+    choice: symptomId,
+  } = getState()
   if (pendingTask) void runTask(pendingTask)
-  else if (message) void runTask(() => refreshMessage(message, source, symptomId))
+  else if (message) void runTask(() => refreshMessage(message, recognisedText, symptomId))
   else if (inconclusiveResult) void runTask(() => refreshInconclusiveResult(text, symptomId))
 }
 
@@ -157,19 +163,19 @@ export function diagnoseDropped({ files: [file], text }: DroppedContent): void {
 
 /** Diagnoses a file that was dropped or chosen. */
 export async function diagnoseFile(file: File): Promise<void> {
-  if (file.size > maxFileBytes) return setState({ problem: 'too-long' })
+  if (file.size > maxFileBytes) return setState({ inputError: 'too-long' })
   cancelDiagnosis()
-  setState({ isReading: true, problem: null })
+  setState({ isDiagnosing: true, inputError: null })
   // The browser rejects folders.
   const bytes = await file.arrayBuffer().catch(() => null)
   const text = bytes && decodeFile(new Uint8Array(bytes))?.text
   if (typeof text === 'string' && text.trim() !== '') addText(text)
-  else setState({ isReading: false, problem: 'no-text' })
+  else setState({ isDiagnosing: false, inputError: 'no-text' })
 }
 
 /** The first text starts a diagnosis; later ones are added to it. */
 function addText(text: string): void {
-  if (getState().stage === 'ask') findCause(text)
+  if (getState().stage === 'ask') startDiagnosis(text)
   else addDiagnosisOutput(text)
 }
 
@@ -179,7 +185,7 @@ async function runTask(task: DiagnosisTask): Promise<void> {
   // Whatever replaced or cancelled this task has already set `pendingTask`.
   if (!update) return
   pendingTask = null
-  setState({ ...update, isReading: false })
+  setState({ ...update, isDiagnosing: false })
 }
 
 function cancelDiagnosis(): void {
@@ -189,11 +195,11 @@ function cancelDiagnosis(): void {
 }
 
 async function diagnoseWithOutput(output: string): Promise<StateUpdate | null> {
-  const { text, found: shownMessage, choice: symptomId, at: causeIndex, stage } = getState()
+  const { text, recognisedMessage: shownMessage, choice: symptomId, causeIndex, stage } = getState()
   const combinedText = text.trim() === '' ? output : `${text}\n${output}`
   const combinedResult = await diagnose(combinedText, { symptomId })
   if (!combinedResult) return null
-  if (combinedResult.kind === 'too-long' && text !== '') return { problem: 'too-long-together' }
+  if (combinedResult.kind === 'too-long' && text !== '') return { inputError: 'too-long-together' }
 
   const combinedUpdate: StateUpdate = {
     ...buildResultUpdate(combinedResult, combinedText),
@@ -202,7 +208,7 @@ async function diagnoseWithOutput(output: string): Promise<StateUpdate | null> {
   if (!shownMessage || !hasSameFirstCause(combinedResult, shownMessage)) return combinedUpdate
   // While a cause is shown, the output may prove it. The same cause stays on screen, then with more steps.
   if (stage === 'answer')
-    return { ...combinedUpdate, at: findSameCauseIndex(combinedResult, shownMessage, causeIndex) }
+    return { ...combinedUpdate, causeIndex: findSameCauseIndex(combinedResult, shownMessage, causeIndex) }
 
   // The page asked for more, but the old message still wins. The output alone may contain a new one.
   const outputResult = await diagnose(output, { symptomId })
@@ -220,9 +226,12 @@ async function refreshMessage(
   const result = await diagnose(text, { symptomId })
   if (!result) return null
   if (result.kind !== 'found') return {}
-  const { at: causeIndex } = getState()
+  const { causeIndex } = getState()
   const isCauseShown = causeIndex < oldMessage.answers.length
-  return { found: result, at: isCauseShown ? findSameCauseIndex(result, oldMessage, causeIndex) : causeIndex }
+  return {
+    recognisedMessage: result,
+    causeIndex: isCauseShown ? findSameCauseIndex(result, oldMessage, causeIndex) : causeIndex,
+  }
 }
 
 async function refreshInconclusiveResult(
@@ -231,7 +240,7 @@ async function refreshInconclusiveResult(
 ): Promise<StateUpdate | null> {
   const result = await diagnose(text, { symptomId })
   if (!result) return null
-  return result.kind === 'unknown' ? { unknown: result } : {}
+  return result.kind === 'unknown' ? { inconclusiveResult: result } : {}
 }
 
 /** Asks the worker for a diagnosis. Null if a newer text has replaced this one. */
@@ -254,39 +263,39 @@ function toResult(diagnosis: Diagnosis | InputError): Result {
     ...message,
     kind: 'found',
     also: diagnosis.also,
-    conflict: diagnosis.conflict,
+    otherClusterNote: diagnosis.otherClusterNote,
     next: nextCommand,
   })
-  if (diagnosis.kind === 'cause') return explain(diagnosis.finding, null)
-  return diagnosis.finding ? explain(diagnosis.finding, diagnosis.next) : diagnosis
+  if (diagnosis.kind === 'cause') return explain(diagnosis.recognizedMessage, null)
+  return diagnosis.recognizedMessage ? explain(diagnosis.recognizedMessage, diagnosis.next) : diagnosis
 }
 
 /** Returns the update that shows a result. If the text could not be diagnosed, only the error is set. */
 function buildResultUpdate(result: Result, text: string, recognisedText = text): StateUpdate {
-  const reset: StateUpdate = { ...noResult, text, round: getState().round + 1 }
+  const reset: StateUpdate = { ...noResult, text, resultCount: getState().resultCount + 1 }
   if (result.kind === 'found') {
     return {
       ...reset,
       stage: result.next === null ? 'answer' : 'more',
-      found: result,
-      source: recognisedText,
+      recognisedMessage: result,
+      recognisedText,
     }
   }
-  if (result.kind === 'healthy') return { ...reset, stage: 'healthy', healthy: result }
-  if (result.kind === 'unknown') return { ...reset, stage: 'more', unknown: result }
-  return { problem: result.kind }
+  if (result.kind === 'healthy') return { ...reset, stage: 'healthy', healthyResult: result }
+  if (result.kind === 'unknown') return { ...reset, stage: 'more', inconclusiveResult: result }
+  return { inputError: result.kind }
 }
 
 function buildCauseUpdate(causeIndex: number): StateUpdate {
-  const { found: message, round } = getState()
+  const { recognisedMessage: message, resultCount } = getState()
   const causes = message?.answers ?? []
   const canShowCause = causes[causeIndex] !== undefined && message?.next === null
   return {
     stage: canShowCause ? 'answer' : 'more',
-    at: Math.min(causeIndex, causes.length),
-    output: '',
-    problem: null,
-    round: round + 1,
+    causeIndex: Math.min(causeIndex, causes.length),
+    typedOutput: '',
+    inputError: null,
+    resultCount: resultCount + 1,
   }
 }
 

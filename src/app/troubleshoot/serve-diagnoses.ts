@@ -1,8 +1,8 @@
 import {
   type Diagnosis,
   diagnoseInput,
-  type ErrorFacts,
-  loadErrorFacts,
+  type DiagnosisReferenceData,
+  loadDiagnosisReferenceData,
   type DiagnosisInput,
 } from '../../diagnosis/index.ts'
 import type { LanguageId } from '../../i18n/index.ts'
@@ -22,13 +22,13 @@ export type DiagnosisReply = { readonly kind: 'ready' } | { readonly kind: 'fail
 export function serveDiagnoses(
   reply: (reply: DiagnosisReply) => void,
 ): (request: DiagnosisRequest) => Promise<void> {
-  let facts: ErrorFacts | null = null
+  let facts: DiagnosisReferenceData | null = null
   return async (request) => {
     try {
       if (request.kind === 'begin') {
         await loadLocale(request.language)
         await loadDiagnosisMessages()
-        facts = await loadErrorFacts()
+        facts = await loadDiagnosisReferenceData()
         reply({ kind: 'ready' })
       } else if (facts) reply(diagnose(request.question, facts))
     } catch {
@@ -40,8 +40,8 @@ export function serveDiagnoses(
 /**
  * If the text turns out to be about another cluster than the open values, diagnoses it again without them.
  */
-function diagnose(question: DiagnosisInput, facts: ErrorFacts): Diagnosis {
+function diagnose(question: DiagnosisInput, facts: DiagnosisReferenceData): Diagnosis {
   const diagnosis = diagnoseInput(question, facts)
-  const isAboutOther = 'conflict' in diagnosis && diagnosis.conflict !== null
+  const isAboutOther = 'otherClusterNote' in diagnosis && diagnosis.otherClusterNote !== null
   return isAboutOther && question.values ? diagnoseInput({ ...question, values: null }, facts) : diagnosis
 }

@@ -8,7 +8,7 @@ import { createDiagnosisClient } from './diagnosis-client.ts'
 import { returnToQuestion, useDiagnosisState } from './diagnosis-state.ts'
 import { serveDiagnoses } from './serve-diagnoses.ts'
 import type { Config } from '../../core/config.ts'
-import { newConfig, setNewConfig } from '../base/state/initial-config.ts'
+import { initialConfig, setInitialConfig } from '../base/state/initial-config.ts'
 
 // There are no workers here. The browser tests read a log in one.
 vi.mock('./ask-diagnosis.ts', () => ({
@@ -63,7 +63,7 @@ test('a pasted error leads to its cause, the setting behind it and the steps', a
   expect(warning.compareDocumentPosition(firstStep)).toBe(Node.DOCUMENT_POSITION_FOLLOWING)
   expect(screen.getByRole('main').textContent).toContain('kubectl delete statefulset/blue')
 
-  const kept = [location.href, document.title, history.state, getWizardState().past]
+  const kept = [location.href, document.title, history.state, getWizardState().undoStack]
   expect(JSON.stringify([...kept, config()])).not.toMatch(/hunter2|UPGRADE FAILED/)
   expect(document.body.textContent).not.toContain('hunter2')
   expect(config()).toBe(before)
@@ -132,7 +132,7 @@ test('an error message that was opened as a file can be diagnosed', async () => 
 test('typed text is read on request, and harmless lines are explained', async () => {
   const { user } = await openBroken()
   await user.type(screen.getByRole('textbox'), "couldn't retrieve virtual cluster version")
-  expect(useDiagnosisState.getState().unknown).toBeNull()
+  expect(useDiagnosisState.getState().inconclusiveResult).toBeNull()
   await user.click(screen.getByRole('button', { name: 'Find the cause' }))
   await title('The cause is not known yet')
   await user.click(screen.getByRole('button', { name: /^Also seen/ }))
@@ -228,10 +228,10 @@ const needsLicense = "you are trying to use a vCluster pro feature 'embedded-etc
 const pageText = (): string => screen.getByRole('main').textContent
 
 test('a first visit assumes neither the version nor the values of the cluster', async () => {
-  const before = newConfig
-  onTestFinished(() => setNewConfig(before))
+  const before = initialConfig
+  onTestFinished(() => setInitialConfig(before))
   await applyFirstStart()
-  const { user } = await openBroken(newConfig)
+  const { user } = await openBroken(initialConfig)
   expect(screen.queryByText(/^Answers also use/)).toBeNull()
   await user.paste(needsLicense)
   await user.type(await screen.findByRole('textbox', { name: 'Name of the virtual cluster' }), 'data')

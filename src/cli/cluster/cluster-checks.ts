@@ -6,7 +6,7 @@ import { checkValues, readReleaseContext } from '../lint/check-values.ts'
 import { formatColumns } from '../print.ts'
 import { loadRelease } from '../inputs.ts'
 import type { ConfigurationOptions } from '../options/common.ts'
-import { acceptImport } from '../print-remarks.ts'
+import { reportAndUnwrapImport } from '../print-remarks.ts'
 
 /**
  * Checks what a configuration needs from the host cluster against the facts about it. Returns null if the
@@ -18,11 +18,11 @@ export async function checkHost(
   options: ConfigurationOptions,
 ): Promise<readonly AnsweredCheck[] | null> {
   const loaded = await loadRelease(io, options, defaultConfig.release)
-  if (!acceptImport(io, loaded.sources, loaded.imported)) return null
+  if (!reportAndUnwrapImport(io, loaded.inputFiles, loaded.importResult)) return null
   const { answers, config } = checkValues(
-    loaded.imported,
+    loaded.importResult,
     readReleaseContext(options, loaded, facts),
-    loaded.version,
+    loaded.chart,
   )
   if (!config) throw new UsageError('these values cannot be read')
   return answers

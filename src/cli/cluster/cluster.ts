@@ -1,11 +1,11 @@
 import { defaultConfig } from '../../core/index.ts'
 import { hostCommands, type HostFacts, selectContext } from '../../core/cluster/host/index.ts'
-import { type ExitCode, type Io, printExact, type ProgramOutput } from '../command.ts'
+import { type ExitCode, type Io, printUnredacted, type ProgramOutput } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import { describeFacts } from './describe-facts.ts'
 import { checkHost, describeAnswers } from './cluster-checks.ts'
 import { hasFacts, readHostFactFiles, parseHostFacts, virtualClusterAdvice } from '../host-files.ts'
-import { stringifyEscaped, sanitiseLogText } from '../print.ts'
+import { toLogSafeJson, toLogSafeText } from '../print.ts'
 import { defineConfigurationOptions, defineOutputOption } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
 import { readChoice } from '../options/parse.ts'
@@ -37,7 +37,7 @@ const clusterOptions = {
     type: 'string',
     argument: 'NAME',
     help: 'with --run: the context of kubectl to use',
-    fallback: 'the current one',
+    defaultDescription: 'the current one',
   },
   output: defineOutputOption(['text', 'json', 'kubectl']),
   ...defineConfigurationOptions(defaultConfig.release),
@@ -92,11 +92,9 @@ async function printFacts(
   else if (facts.isVirtual) io.err(`${virtualClusterAdvice}\n`)
   const checks = Object.fromEntries(answers.map(({ id, isMet }) => [id, isMet]))
   if (options.output === 'json')
-    await io.out(`${stringifyEscaped(options.file ? { ...facts, checks } : facts, 2)}\n`)
+    await io.out(`${toLogSafeJson(options.file ? { ...facts, checks } : facts, 2)}\n`)
   else if (isUsable)
-    await io.out(
-      sanitiseLogText(describeFacts(facts) + (options.file ? `\n${describeAnswers(answers)}` : '')),
-    )
+    await io.out(toLogSafeText(describeFacts(facts) + (options.file ? `\n${describeAnswers(answers)}` : '')))
   return isUsable ? 0 : 1
 }
 
@@ -122,7 +120,7 @@ async function runCommands(io: Io, options: Options): Promise<ExitCode> {
   const facts = parseHostFacts('kubectl', text)
   if (output !== 'kubectl' || !hasFacts(facts))
     return printFacts(io, facts, options, 'kubectl could not read the cluster.')
-  await printExact(
+  await printUnredacted(
     io,
     `# ${new Date().toISOString()}${contextName === null ? '' : `, context ${contextName}`}\n${text}`,
   )

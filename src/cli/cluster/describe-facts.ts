@@ -1,6 +1,6 @@
 import type { HostFacts, HostNode, RunningVirtualCluster } from '../../core/cluster/host/index.ts'
 import { listUsableHostNodes } from '../../core/cluster/host/index.ts'
-import { formatColumns, toSafeLine } from '../print.ts'
+import { formatColumns, toPrintableLine } from '../print.ts'
 import { pluralSuffix } from '../../i18n/index.ts'
 
 // The text that the command `cluster` prints: what we learned about the host cluster from the output of
@@ -158,7 +158,7 @@ function formatTable(title: string, rows: readonly (readonly string[])[]): strin
 }
 
 const formatNames = (title: string, items: readonly string[] | null): string | null =>
-  items && `${title}: ${items.length === 0 ? 'none' : items.map(toSafeLine).join(', ')}\n`
+  items && `${title}: ${items.length === 0 ? 'none' : items.map(toPrintableLine).join(', ')}\n`
 
 const kindTitles = {
   nodes: 'nodes',

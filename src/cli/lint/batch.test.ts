@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, test, vi } from 'vitest'
 import { z } from 'zod'
 import { buildExampleConfig, rules } from '../../core/derive.ts'
-import { type RuleExample, loadCatalog, minors, dumpValuesYaml } from '../../core/index.ts'
+import { type RuleExample, loadCatalog, chartMinorsNewestFirst, dumpValuesYaml } from '../../core/index.ts'
 import { lintLines } from './batch.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 
@@ -95,7 +95,7 @@ describe('lintLines', () => {
         { id: 'no chart', chart: '9.99' },
         { id: 'proto', chart: '__proto__' },
         { id: 'cluster', chart: '0.36', cluster: { nodes: 'three' } },
-        ...minors.map((chart) => ({ id: chart, chart })),
+        ...chartMinorsNewestFirst.map((chart) => ({ id: chart, chart })),
       ])
       expect(
         answers.map((candidate) =>
@@ -107,7 +107,7 @@ describe('lintLines', () => {
         ['no chart', 'schema'],
         ['proto', 'schema'],
         ['cluster', 'schema'],
-        ...minors,
+        ...chartMinorsNewestFirst,
       ])
     })
 

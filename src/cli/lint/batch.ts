@@ -7,70 +7,73 @@ import {
   parseKubeVersion,
 } from '../../core/index.ts'
 import {
-  chartField,
-  countField,
-  type FieldValue,
-  fieldWithDefault,
-  flagField,
-  formatField,
-  objectField,
-  optionalField,
-  readValuesField,
-  stringField,
-  valuesField,
-  wordField,
+  chartVersionSchema,
+  createCountSchema,
+  type SchemaOutput,
+  withDefaultValue,
+  booleanSchema,
+  createStringFormatSchema,
+  createObjectSchema,
+  withDefaultNull,
+  parseValuesInput,
+  stringSchema,
+  valuesInputSchema,
+  createEnumSchema,
 } from '../../core/text/requests/fields.ts'
 import { findNearestMinor } from '../charts.ts'
 import { answerEach, type LineProblem } from '../lines.ts'
 import { KnownSecrets } from '../secrets/known-secrets.ts'
 import { checkValues, type FindingJson, toFindingsJson, toPurposeFields } from './check-values.ts'
 import { optionValues } from '../options/common.ts'
-import type { PreviousRelease } from '../../core/config.ts'
-import { describeUnknownChart, stripVersionPrefix, findVersion } from '../built-in-charts.ts'
+import type { RunningReleaseState } from '../../core/config.ts'
+import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
 
 // `lint --batch`: each line of JSON describes one configuration, and is answered with its findings.
 
 const maxNodesOrZones = 100_000
 
-const nameField = formatField('a string of at most 253 characters', (input) => input.length <= 253)
-const kubernetesVersionField = formatField(
+const nameField = createStringFormatSchema(
+  'a string of at most 253 characters',
+  (input) => input.length <= 253,
+)
+const kubernetesVersionField = createStringFormatSchema(
   'a Kubernetes version such as 1.35',
   (input) => parseKubeVersion(input) !== null,
 )
-const runningChartField = formatField('a chart version such as 0.24', (input) =>
+const runningChartField = createStringFormatSchema('a chart version such as 0.24', (input) =>
   /^\d{1,3}\.\d{1,4}(\.\d{1,4})?$/.test(stripVersionPrefix(input)),
 )
 
 const defaultRelease = defaultConfig.release
 
 /** A line of `lint --batch`. */
-const lintRequest = objectField({
-  chart: chartField,
-  kubeVersion: optionalField(kubernetesVersionField),
-  values: fieldWithDefault(stringField, ''),
-  release: fieldWithDefault(
-    objectField({
-      name: optionalField(nameField),
-      namespace: fieldWithDefault(nameField, defaultRelease.namespace),
-      isUpgrade: fieldWithDefault(flagField, defaultRelease.isUpgrade),
+const lintRequest = createObjectSchema({
+  chart: chartVersionSchema,
+  kubeVersion: withDefaultNull(kubernetesVersionField),
+  values: withDefaultValue(stringSchema, ''),
+  release: withDefaultValue(
+    createObjectSchema({
+      name: withDefaultNull(nameField),
+      namespace: withDefaultValue(nameField, defaultRelease.namespace),
+      isUpgrade: withDefaultValue(booleanSchema, defaultRelease.isUpgrade),
     }),
     {},
   ),
-  cluster: fieldWithDefault(
-    objectField({
-      intent: optionalField(wordField(optionValues.purpose)),
-      platform: optionalField(wordField(optionValues.platform)),
-      nodes: optionalField(countField(maxNodesOrZones)),
-      zones: optionalField(countField(maxNodesOrZones)),
-      licence: optionalField(wordField(optionValues.licence)),
-      previous: optionalField(
-        objectField({ chart: runningChartField, values: fieldWithDefault(valuesField, {}) }),
+  cluster: withDefaultValue(
+    createObjectSchema({
+      intent: withDefaultNull(createEnumSchema(optionValues.purpose)),
+      platform: withDefaultNull(createEnumSchema(optionValues.platform)),
+      nodes: withDefaultNull(createCountSchema(maxNodesOrZones)),
+      zones: withDefaultNull(createCountSchema(maxNodesOrZones)),
+      licence: withDefaultNull(createEnumSchema(optionValues.licence)),
+      previous: withDefaultNull(
+        createObjectSchema({ chart: runningChartField, values: withDefaultValue(valuesInputSchema, {}) }),
       ),
     }),
     {},
   ),
 })
-type Request = FieldValue<typeof lintRequest>
+type Request = SchemaOutput<typeof lintRequest>
 
 type LintError = Pick<LineProblem, 'kind' | 'message'>
 
@@ -91,10 +94,10 @@ async function lintConfiguration(request: Request): Promise<LintAnswer> {
   const previous = running && readPrevious(running)
   // Only an error has a `kind`.
   if (previous && 'kind' in previous) return { error: previous }
-  const chart = await findVersion(request.chart)
+  const chart = await loadBuiltInChart(request.chart)
   if (!chart) return { error: { kind: 'schema', message: describeUnknownChart(request.chart) } }
   const cluster = { ...facts, ...toPurposeFields(intent), kubeVersion: request.kubeVersion, previous }
-  const version = previous ? { ...chart, running: await findVersion(previous.chart) } : chart
+  const version = previous ? { ...chart, runningChart: await loadBuiltInChart(previous.chart) } : chart
 
   // Import the values. Without a name in the request, use the one that their selectors expect.
   const { values: text, release: requestedRelease } = request
@@ -102,7 +105,7 @@ async function lintConfiguration(request: Request): Promise<LintAnswer> {
   const imported = await readInput(text, {
     release: release.name,
     chart: findNearestMinor(version),
-    asWritten: true,
+    shouldReadLikeHelm: true,
   })
   const releaseContext = {
     chart: version.catalog.minor,
@@ -125,8 +128,10 @@ async function lintConfiguration(request: Request): Promise<LintAnswer> {
 }
 
 /** Reads the running configuration of a request. Returns an error if its values cannot be used. */
-function readPrevious(previous: NonNullable<Request['cluster']['previous']>): PreviousRelease | LintError {
-  const parsed = readValuesField(previous.values)
+function readPrevious(
+  previous: NonNullable<Request['cluster']['previous']>,
+): RunningReleaseState | LintError {
+  const parsed = parseValuesInput(previous.values)
   if (!parsed.ok) return { kind: 'yaml', message: `cluster.previous.values: ${parsed.message}` }
   if (!areValuesWithinLimits(parsed.values))
     return { kind: 'schema', message: 'cluster.previous.values is too large or too deeply nested.' }

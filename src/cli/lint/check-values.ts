@@ -1,13 +1,13 @@
 import {
   allUnsureAnswerIds,
   type AnsweredCheck,
-  getPatchCatalog,
+  getCatalogOfExactVersion,
   getLatestPatchCatalog,
-  type ContextField,
+  type ConfigField,
   defaultConfig,
   type Finding,
   type Fix,
-  get,
+  getAtPath,
   type HostCheck,
   isPathPrefix,
   type LoadedChart,
@@ -19,7 +19,7 @@ import {
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import type { ImportedRelease, ImportResult } from '../../core/exchange/import/index.ts'
 import { type Team, buildTeamCheck } from '../../core/checks/team/index.ts'
-import { createNodeEnvironment } from '../command.ts'
+import { createCliEnvironment } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { type FileRemark, listFileRemarks } from '../remarks.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
@@ -29,7 +29,7 @@ import { type SurroundingFiles, describeSurroundings } from './surroundings.ts'
 import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
 import type { LoadedRelease } from '../inputs.ts'
 import type { HostOptions } from '../options/common.ts'
-import type { Intent, Config, Cluster } from '../../core/config.ts'
+import type { ClusterPurpose, Config, StatedClusterFacts } from '../../core/config.ts'
 
 // The heart of `lint`: runs the rules on the imported values of one release, and adds the findings about the
 // file itself.
@@ -44,7 +44,7 @@ export interface FindingJson {
    */
   readonly path: Path
   /** The subject of the finding, if it is not about values. */
-  readonly field?: ContextField
+  readonly field?: ConfigField
   readonly message: string
   readonly fix: FixJson | null
 }
@@ -61,10 +61,17 @@ const maxFixedCharacters = 16 * 1024 * 1024
  */
 export function toFindingsJson(findings: readonly Finding[], context: FixContext): readonly FindingJson[] {
   let remainingCharacters = maxFixedCharacters
-  return findings.map(({ rule, severity, paths, field, message, fix }) => {
+  return findings.map(({ rule, severity, paths, configField, message, fix }) => {
     const json = fix ? toFixJson(fix, context, remainingCharacters > 0) : null
     remainingCharacters -= json?.values?.length ?? 0
-    return { rule, severity, path: paths[0] ?? [], ...(field && { field }), message, fix: json }
+    return {
+      rule,
+      severity,
+      path: paths[0] ?? [],
+      ...(configField && { field: configField }),
+      message,
+      fix: json,
+    }
   })
 }
 
@@ -88,9 +95,9 @@ export interface AcceptanceSources extends SurroundingFiles {
 
 /** Combines the team's rules with the comments in `files` that accept findings. */
 export const createTeamCheck = (
-  { find }: ImportedRelease,
+  { locateValue }: ImportedRelease,
   { files, team }: AcceptanceSources,
-): ReturnType<typeof buildTeamCheck> => buildTeamCheck(team, { files, find })
+): ReturnType<typeof buildTeamCheck> => buildTeamCheck(team, { files, find: locateValue })
 
 /**
  * Checks the values of a file and returns the findings, errors first. Unreadable text is a finding as well.
@@ -118,23 +125,30 @@ export function checkValues(
       confirmedChecks: allUnsureAnswerIds,
     }
     const surroundings = describeSurroundings(imported, context)
-    const { findings, checks, answers } = deriveWithoutAssumedNames(
+    const { findings, manualHostChecks, hostCheckResults } = deriveWithoutAssumedNames(
       config,
-      selectPatchRelease(version, imported.version),
+      selectPatchRelease(version, imported.exactChartVersion),
       {
-        ...createNodeEnvironment(),
+        ...createCliEnvironment(),
         ...surroundings,
         // How each value is spelled in the file, such as `1.30` or `"1.30"`.
-        written: imported.written,
-        file: imported.text,
-        hasPlatform: imported.kind === 'platform',
-        convertedFrom: imported.converted,
+        findScalarSpelling: imported.findSpelling,
+        valuesFileText: imported.valuesFileText,
+        hasVclusterPlatform: imported.kind === 'platform',
+        convertedFromDistro: imported.convertedFromDistro,
         team: createTeamCheck(imported, context),
       },
       unknownNames,
     )
-    const softened = findings.map((finding) => softenIfUnseen(finding, imported, surroundings.unseen))
-    return { config, findings: addFileFindings(imported, softened, context.team), checks, answers }
+    const softened = findings.map((finding) =>
+      softenIfUnseen(finding, imported, surroundings.unreadablePaths),
+    )
+    return {
+      config,
+      findings: addFileFindings(imported, softened, context.team),
+      checks: manualHostChecks,
+      answers: hostCheckResults,
+    }
   }
   return {
     config: null,
@@ -152,12 +166,12 @@ function softenIfUnseen(finding: Finding, { values }: ImportedRelease, unseen: r
   const {
     severity,
     paths: [path],
-    team,
+    teamName,
     message,
   } = finding
-  const isBuiltInError = severity === 'error' && team === undefined
+  const isBuiltInError = severity === 'error' && teamName === undefined
   if (!isBuiltInError || !path) return finding
-  const isSet = get(values, path) !== undefined
+  const isSet = getAtPath(values, path) !== undefined
   if (isSet) return finding
   if (!unseen.some((place) => isPathPrefix(place, path) || isPathPrefix(path, place))) return finding
   return { ...finding, severity: 'warning', message: `${message} Values that are not checked may set it.` }
@@ -167,10 +181,10 @@ function softenIfUnseen(finding: Finding, { values }: ImportedRelease, unseen: r
  * Whether the release is probably running already: a tool installs it from this text, the text comes from a
  * cluster, or the values belong to a wrapper chart. Any other values file may be for a new release.
  */
-export function isInstalled({ kind, installer, origin }: ImportedRelease): boolean {
+export function isInstalled({ kind, installer, valuesOrigin }: ImportedRelease): boolean {
   const isValuesFile = ['values', 'legacy-values'].includes(kind)
   // `origin.at` is the key below which a wrapper chart has the values.
-  const isInWrapperChart = (origin?.at.length ?? 0) > 0
+  const isInWrapperChart = (valuesOrigin?.valuesPath.length ?? 0) > 0
   return installer !== null || !isValuesFile || isInWrapperChart
 }
 
@@ -183,7 +197,9 @@ function selectPatchRelease(version: LoadedChart, statedVersion: string | null):
   const statedMinor = statedVersion?.replace(/\.\d+$/, '')
   if (statedVersion === null || statedMinor !== version.catalog.minor) return version
   const isLatestPatch = version.catalog === getLatestPatchCatalog(version.catalog)
-  return isLatestPatch ? { ...version, catalog: getPatchCatalog(version.catalog, statedVersion) } : version
+  return isLatestPatch
+    ? { ...version, catalog: getCatalogOfExactVersion(version.catalog, statedVersion) }
+    : version
 }
 
 /**
@@ -201,7 +217,7 @@ export function addFileFindings(
   const fileFindings = applyTeamRules(remarks, team)
   return sortErrorsFirst([
     ...fileFindings,
-    ...(imported.converted === null ? findings : findings.map(softenAfterConversion)),
+    ...(imported.convertedFromDistro === null ? findings : findings.map(softenAfterConversion)),
   ])
 }
 
@@ -220,7 +236,7 @@ const newChartRules = new Set([
 ])
 
 const softenAfterConversion = (finding: Finding): Finding =>
-  finding.severity !== 'error' || !newChartRules.has(finding.rule) || finding.team !== undefined
+  finding.severity !== 'error' || !newChartRules.has(finding.rule) || finding.teamName !== undefined
     ? finding
     : {
         ...finding,
@@ -243,7 +259,15 @@ function toFileFindings({
   if (kind === 'note') return []
   const rule = fileRules[kind]
   const place = { line, column, ...(file !== undefined && { file }) }
-  return [{ ...getRuleFields(rule), severity: rule.severity, paths: path ? [path] : [], message, place }]
+  return [
+    {
+      ...getRuleFields(rule),
+      severity: rule.severity,
+      paths: path ? [path] : [],
+      message,
+      filePosition: place,
+    },
+  ]
 }
 
 type SettingOptions = HostOptions & { readonly upgrade?: boolean | undefined }
@@ -254,7 +278,7 @@ type SettingOptions = HostOptions & { readonly upgrade?: boolean | undefined }
  */
 export function readReleaseContext(
   options: SettingOptions,
-  { version, release }: Pick<LoadedRelease, 'version' | 'release'>,
+  { chart, release }: Pick<LoadedRelease, 'chart' | 'release'>,
   facts: HostFacts | null = null,
 ): ReleaseContext {
   const hostCluster = facts && summariseHostCluster(facts)
@@ -263,7 +287,7 @@ export function readReleaseContext(
   if (kubeVersion !== null && !parseKubeVersion(kubeVersion))
     throw new UsageError(`"${kubeVersion}" is not a valid Kubernetes version`)
   return {
-    chart: version.catalog.minor,
+    chart: chart.catalog.minor,
     release: { ...release, isUpgrade },
     host: facts,
     cluster: {
@@ -282,5 +306,7 @@ export function readReleaseContext(
  * Returns the `Cluster` fields for `--purpose`. If `intent` is null, the purpose stays unconfirmed, and is
  * inferred from the values.
  */
-export const toPurposeFields = (intent: Intent | null): Pick<Cluster, 'intent' | 'confirmed'> =>
+export const toPurposeFields = (
+  intent: ClusterPurpose | null,
+): Pick<StatedClusterFacts, 'intent' | 'confirmed'> =>
   intent === null ? { intent: defaultConfig.cluster.intent } : { intent, confirmed: ['purpose'] }

@@ -1,6 +1,6 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import { defaultConfig } from '../../core/index.ts'
-import type { InputIo } from '../command.ts'
+import type { ReadingIo } from '../command.ts'
 import { listFileRemarks } from '../remarks.ts'
 import { loadTeamFile, addTeamDefaults } from '../team-file.ts'
 import { checkValues, readReleaseContext } from './check-values.ts'
@@ -8,7 +8,13 @@ import type { Fixable } from './repair.ts'
 import type { CheckedConfiguration } from './report.ts'
 import type { LintTarget } from './folder-targets.ts'
 import type { UnknownRelease } from './unknown-namespace.ts'
-import { isInFolder, loadRelease, type LoadedRelease, type ReleaseInput, noFile } from '../inputs.ts'
+import {
+  isFromFolderScan,
+  loadRelease,
+  type LoadedRelease,
+  type ReleaseInput,
+  emptyValuesFile,
+} from '../inputs.ts'
 import type { LintInput } from './options.ts'
 import { printRemarks } from '../print-remarks.ts'
 
@@ -16,7 +22,12 @@ import { printRemarks } from '../print-remarks.ts'
 
 /** The options of `lint` for one configuration, with what its folder tells about it. */
 export interface LintRequest
-  extends LintInput, Pick<ReleaseInput, 'release' | 'holders' | 'evaluated' | 'inFolder' | 'source'> {
+  extends
+    LintInput,
+    Pick<
+      ReleaseInput,
+      'release' | 'valuesSources' | 'releaseFromRepository' | 'releaseFromFolder' | 'alreadyReadFile'
+    > {
   /** The files of a repository that contain its values. */
   readonly sources?: LintTarget['sources']
   /** All files of the folder in which it was found. */
@@ -28,42 +39,46 @@ export interface LintRequest
 }
 
 /** Reads one configuration, and finds its problems with the rules and defaults of its team. */
-export async function checkConfiguration(request: LintRequest, io: InputIo): Promise<CheckedFile> {
+export async function checkConfiguration(request: LintRequest, io: ReadingIo): Promise<CheckedFile> {
   const team = await loadTeamFile(io, request, request.file?.[0])
   const options = addTeamDefaults(request, 'lint', team)
   const loaded = await loadRelease(io, options, defaultConfig.release)
-  const { sources, imported, version } = loaded
+  const { inputFiles, importResult, chart } = loaded
   // Only notes are printed here. Other remarks about the file become findings.
-  if (imported.ok)
+  if (importResult.ok)
     printRemarks(
       io,
-      sources,
-      listFileRemarks(isInFolder(options) ? dropConversionNotes(imported) : imported).filter(
+      inputFiles,
+      listFileRemarks(isFromFolderScan(options) ? dropConversionNotes(importResult) : importResult).filter(
         ({ kind }) => kind === 'note',
       ),
     )
-  const { name } = sources[0] ?? noFile
+  const { name } = inputFiles[0] ?? emptyValuesFile
   // `parts` are the files to which the input refers, such as that of a ConfigMap.
-  const files = [...sources, ...loaded.parts, ...(options.sources ?? []).filter((file) => file.name !== name)]
+  const files = [
+    ...inputFiles,
+    ...loaded.referencedFiles,
+    ...(options.sources ?? []).filter((file) => file.name !== name),
+  ]
   const context = { files, team: team?.team ?? null, isPartial: request.isPartial, folder: request.folder }
   const facts = await options.openFacts(options.cluster, options.file)
   // Host facts are looked up in the assumed namespace, so with facts, findings show that namespace instead of
   // a placeholder.
   const unknownNames = facts ? null : findUnknownNames(loaded)
   const verdict = checkValues(
-    imported,
+    importResult,
     confirmDefaultName(readReleaseContext(options, loaded, facts), loaded),
-    version,
+    chart,
     context,
     unknownNames,
   )
   const { config } = verdict
   const fixable =
-    imported.ok && config
+    importResult.ok && config
       ? {
           ...context,
-          imported,
-          version,
+          importResult,
+          chart,
           unknown: unknownNames,
           failOn: options.failOn,
           verdict: { ...verdict, config },
@@ -74,10 +89,10 @@ export async function checkConfiguration(request: LintRequest, io: InputIo): Pro
     fixable,
     name,
     verdict,
-    chart: version,
-    headerVersion: loaded.headerVersion,
+    chart: chart,
+    headerVersion: loaded.versionFromComment,
     failOn: options.failOn,
-    find: imported.ok ? imported.find : undefined,
+    find: importResult.ok ? importResult.locateValue : undefined,
   }
 }
 
@@ -86,7 +101,7 @@ export async function checkConfiguration(request: LintRequest, io: InputIo): Pro
  * converts the file.
  */
 const dropConversionNotes = (imported: ImportedRelease): ImportedRelease =>
-  imported.converted === null
+  imported.convertedFromDistro === null
     ? imported
     : {
         ...imported,
@@ -99,10 +114,10 @@ const dropConversionNotes = (imported: ImportedRelease): ImportedRelease =>
  */
 function confirmDefaultName(
   releaseContext: ReturnType<typeof readReleaseContext>,
-  { assumed }: LoadedRelease,
+  { defaultedFields }: LoadedRelease,
 ): typeof releaseContext {
   const { cluster } = releaseContext
-  if (assumed.includes('name') || releaseContext.release.name !== defaultConfig.release.name)
+  if (defaultedFields.includes('name') || releaseContext.release.name !== defaultConfig.release.name)
     return releaseContext
   return { ...releaseContext, cluster: { ...cluster, confirmed: [...(cluster.confirmed ?? []), 'name'] } }
 }
@@ -110,9 +125,9 @@ function confirmDefaultName(
 /**
  * `assumed` lists the names that neither an option nor a file gives. Returns null if the namespace is known.
  */
-function findUnknownNames({ assumed }: LoadedRelease): UnknownRelease {
-  if (!assumed.includes('namespace')) return null
-  return assumed.includes('name') ? 'name-and-namespace' : 'namespace'
+function findUnknownNames({ defaultedFields }: LoadedRelease): UnknownRelease {
+  if (!defaultedFields.includes('namespace')) return null
+  return defaultedFields.includes('name') ? 'name-and-namespace' : 'namespace'
 }
 
 /** A configuration of a file with its findings, and what is needed to change the file. */
@@ -126,14 +141,24 @@ export interface CheckedFile extends CheckedConfiguration {
 export async function checkTarget(
   target: LintTarget,
   request: LintRequest,
-  io: InputIo,
+  io: ReadingIo,
 ): Promise<CheckedFile> {
   const { file, release, evaluated, inFolder, source, sources, folder, cluster } = target
   // `isInstalled` is null in a part of the repository that was not evaluated. A plain values file there,
   // without an installer, may be merged with other values files.
-  const isPartial = cluster?.isInstalled === null && inFolder?.installer === null
+  const isPartial = cluster?.isInstallerFound === null && inFolder?.installer === null
   const result = await checkConfiguration(
-    { ...request, file: [file], release, evaluated, inFolder, source, sources, folder, isPartial },
+    {
+      ...request,
+      file: [file],
+      release,
+      releaseFromRepository: evaluated,
+      releaseFromFolder: inFolder,
+      alreadyReadFile: source,
+      sources,
+      folder,
+      isPartial,
+    },
     io,
   )
   return { ...result, cluster }

@@ -1,6 +1,6 @@
 import type { Team } from '../../core/checks/team/index.ts'
 import type { Finding } from '../../core/index.ts'
-import { countFileOutcomes, type Fault, type FileOutcome } from '../../repositories/index.ts'
+import { countFileOutcomes, type ImportProblem, type FileOutcome } from '../../repositories/index.ts'
 import { fileRules, getRuleFields } from '../documented-rules.ts'
 import { applyTeamRules } from '../team-file.ts'
 import { locateFindings, type LocatedFinding } from './locate.ts'
@@ -15,7 +15,7 @@ export interface Coverage {
   /**
    * The gaps that could hide or change a virtual cluster, each with the team's rules that apply to its file.
    */
-  readonly gaps: readonly (Fault & { readonly team?: Team | null })[]
+  readonly gaps: readonly (ImportProblem & { readonly team?: Team | null })[]
   /** The number of gaps that have nothing to do with vCluster. */
   readonly otherGaps: number
   /** No virtual cluster was checked in the whole run. */
@@ -28,10 +28,16 @@ export interface Coverage {
  */
 export function reportGaps(coverage: Coverage | null): readonly LocatedFinding[] {
   const rule = fileRules.unchecked
-  return (coverage?.gaps ?? []).flatMap(({ file, line, column, message, mayBeCorrect, team = null }) => {
+  return (coverage?.gaps ?? []).flatMap(({ file, line, column, message, isPossiblyValid, team = null }) => {
     // `mayBeCorrect` marks a part that is not broken, but that we cannot evaluate.
-    const severity = mayBeCorrect && !coverage?.isEmpty ? 'warning' : rule.severity
-    const finding: Finding = { ...getRuleFields(rule), severity, paths: [], message, place: { line, column } }
+    const severity = isPossiblyValid && !coverage?.isEmpty ? 'warning' : rule.severity
+    const finding: Finding = {
+      ...getRuleFields(rule),
+      severity,
+      paths: [],
+      message,
+      filePosition: { line, column },
+    }
     return locateFindings(file.name, applyTeamRules([finding], team), () => null)
   })
 }

@@ -1,11 +1,11 @@
 import { type ImportResult, readInput } from '../../core/exchange/import/index.ts'
 import { type ValuesSource, importIfAboutVcluster, type NamedFile } from '../../repositories/index.ts'
-import { type InputIo } from '../command.ts'
+import { type ReadingIo } from '../command.ts'
 import { readFolder, readSiblingFile } from '../read-files.ts'
 import type { Coverage } from './coverage.ts'
 import type { LintTarget, LintTargets } from './folder-targets.ts'
-import type { Input, CommandInput } from '../read-input.ts'
-import { readSource } from '../read-input.ts'
+import type { PathOrText, NamedText } from '../read-input.ts'
+import { readPathOrText } from '../read-input.ts'
 
 /**
  * Finds the virtual clusters in the given files and folders. In a folder, files that are not about vCluster
@@ -13,8 +13,8 @@ import { readSource } from '../read-input.ts'
  * @param skipsOthers `--skip-other-files`: also skip individually named files that are not about vCluster
  */
 export async function findTargets(
-  io: InputIo,
-  inputs: readonly Input[],
+  io: ReadingIo,
+  inputs: readonly PathOrText[],
   skipsOthers = false,
 ): Promise<LintTargets> {
   const targets: (readonly LintTarget[])[] = []
@@ -30,11 +30,13 @@ export async function findTargets(
       holders.push(evaluated.holders)
       coverages.push(evaluated.coverage)
     } else {
-      const file = await readSource(io, path)
+      const file = await readPathOrText(io, path)
       const { name } = file
       const input = await importIfAboutVcluster(
         file,
-        skipsOthers ? { chart: await readSiblingFile(io, name, 'Chart.yaml') } : { isChosen: true },
+        skipsOthers
+          ? { chartYamlText: await readSiblingFile(io, name, 'Chart.yaml') }
+          : { isNamedByUser: true },
       )
       if (input) targets.push(await findTargetsInFile(file, input))
       else if (!skipsOthers || (await isBrokenValuesFile(io, file)))
@@ -58,19 +60,19 @@ export async function findTargets(
  * Whether an empty or not yet valid text is meant to be a values file. It tries to import a valid outline
  * with the same top-level keys. A text without keys gets `telemetry`, a key of vCluster.
  */
-export async function isMeantAsValues(io: InputIo, { name, text }: NamedFile): Promise<boolean> {
+export async function isMeantAsValues(io: ReadingIo, { name, text }: NamedFile): Promise<boolean> {
   const keys = new Set(text.match(/^[\w-]+:/gm))
   const outline = [...(keys.size > 0 ? keys : ['telemetry:'])]
     .map((key) => `${key} {enabled: true}\n`)
     .join('')
   const input = await importIfAboutVcluster(
     { name, text: outline },
-    { chart: await readSiblingFile(io, name, 'Chart.yaml') },
+    { chartYamlText: await readSiblingFile(io, name, 'Chart.yaml') },
   )
-  return input?.ok === true && input.isFile
+  return input?.ok === true && input.isValuesFile
 }
 
-async function isBrokenValuesFile(io: InputIo, file: NamedFile): Promise<boolean> {
+async function isBrokenValuesFile(io: ReadingIo, file: NamedFile): Promise<boolean> {
   if (!(await isMeantAsValues(io, file))) return false
   const input = await readInput(file.text, { encoding: file.encoding, path: file.name })
   return !input.ok && input.reason === 'unreadable'
@@ -92,7 +94,7 @@ function hasSeveralVclusterSources(text: string): boolean {
 }
 
 /** Returns one target for each virtual cluster that a file installs. */
-async function findTargetsInFile(file: CommandInput, input: ImportResult): Promise<readonly LintTarget[]> {
+async function findTargetsInFile(file: NamedText, input: ImportResult): Promise<readonly LintTarget[]> {
   // An Argo CD Application may install vCluster from several `sources`. `readInput` reads only one, so
   // evaluate the file like a folder.
   if (hasSeveralVclusterSources(file.text)) {
@@ -111,6 +113,6 @@ async function findTargetsInFile(file: CommandInput, input: ImportResult): Promi
     source: file,
     release,
     // A single file does not tell whether anything installs it.
-    cluster: { label: release, isInstalled: null },
+    cluster: { uniqueLabel: release, isInstallerFound: null },
   }))
 }

@@ -1,6 +1,6 @@
 import {
   apply,
-  equals,
+  isSameJson,
   type Fix,
   isObject,
   type Json,
@@ -63,7 +63,7 @@ export function toFixJson(
     !secrets || secrets.isEmpty() ? fixed : (secrets.hideInJson(redact(fixed).values) as JsonObject)
   const text = dumpValuesYaml(version.catalog, redactedValues)
   const values = secrets?.hide(text) ?? text
-  if (values === text && equals(redactedValues, fixed)) return { ...summary, values }
+  if (values === text && isSameJson(redactedValues, fixed)) return { ...summary, values }
   const edits = listEdits(config.overrides, fixed, redactedValues, [])
   const isComplete = edits.every((edit) => edit !== null)
   return {
@@ -87,6 +87,6 @@ function listEdits(
     return Object.keys({ ...before, ...after }).flatMap((key) =>
       listEdits(before[key], after[key], redactedValues[key], [...path, key]),
     )
-  if (equals(before, after)) return []
-  return [equals(after, redactedValues) ? { path, value: after } : null]
+  if (isSameJson(before, after)) return []
+  return [isSameJson(after, redactedValues) ? { path, value: after } : null]
 }

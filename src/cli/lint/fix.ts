@@ -1,6 +1,6 @@
 import type { NamedFile } from '../../repositories/index.ts'
 import { type ExitCode, type Io } from '../command.ts'
-import { noFile } from '../inputs.ts'
+import { emptyValuesFile } from '../inputs.ts'
 import { findLintTargets, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
 import { checkConfiguration, checkTarget, type LintRequest } from './check.ts'
@@ -45,7 +45,11 @@ export async function fixFiles(input: LintInput, fixOptions: FixOptions, io: Io)
     throw new UsageError('--fix takes one file; --fix --write takes several')
   if (!first) return 0
   const { file, release, inFolder, folder } = first
-  return fixSingleFile({ ...request, file: [file], release, inFolder, folder, holders }, options, io)
+  return fixSingleFile(
+    { ...request, file: [file], release, releaseFromFolder: inFolder, folder, valuesSources: holders },
+    options,
+    io,
+  )
 }
 
 /** Saves the safe fixes of all targets, without a report. Returns 2 if one cannot be written. */
@@ -66,11 +70,11 @@ async function fixAllTargets(
       singleFileTargets.push(target)
       continue
     }
-    const { fixable } = await checkTarget(target, { ...request, holders }, io)
+    const { fixable } = await checkTarget(target, { ...request, valuesSources: holders }, io)
     if (!fixable) continue
     const clusters = repositories.get(repository.files) ?? []
     const { applied } = applySafeFixes(fixable, options)
-    clusters.push({ label: cluster.label, config: fixable.verdict.config, applied })
+    clusters.push({ label: cluster.uniqueLabel, config: fixable.verdict.config, applied })
     repositories.set(repository.files, clusters)
   }
   for (const [files, clusters] of repositories)
@@ -78,7 +82,11 @@ async function fixAllTargets(
   const quietIo = { ...io, out: () => Promise.resolve() }
   for (const { file, release, inFolder, folder } of singleFileTargets)
     codes.push(
-      await fixSingleFile({ ...request, file: [file], release, inFolder, folder, holders }, options, quietIo),
+      await fixSingleFile(
+        { ...request, file: [file], release, releaseFromFolder: inFolder, folder, valuesSources: holders },
+        options,
+        quietIo,
+      ),
     )
   return codes.includes(2) ? 2 : 0
 }
@@ -86,7 +94,7 @@ async function fixAllTargets(
 async function fixSingleFile(request: LintRequest, options: FixOptions, io: Io): Promise<ExitCode> {
   const checked = await checkConfiguration(request, io)
   const { opened, fixable, verdict, failOn } = checked
-  const [source = noFile] = opened.sources
+  const [source = emptyValuesFile] = opened.inputFiles
   const [input] = request.file ?? []
   const file = options.write && input !== undefined ? getInputName(input) : null
   if (fixable) return repairFile({ ...opened, ...fixable, source, options, file }, io)

@@ -1,10 +1,10 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
 import {
-  type Fault,
+  type ImportProblem,
   type FileOutcome,
   importIfAboutVcluster,
   type NamedFile,
-  importClusters,
+  importClustersInBatches,
   type ImportedCluster,
   listValueBlocks,
   type ValuesSource,
@@ -12,7 +12,7 @@ import {
 } from '../../repositories/index.ts'
 import type { Coverage } from './coverage.ts'
 import { type EvaluatedCluster, restoreSourceDetails } from './value-sources.ts'
-import type { CommandInput } from '../read-input.ts'
+import type { NamedText } from '../read-input.ts'
 
 // Turns the files of a folder into the list of virtual clusters that `lint` checks. A gap is a part of the
 // folder that cannot be read or evaluated.
@@ -24,7 +24,7 @@ import type { CommandInput } from '../read-input.ts'
 export interface LintTarget {
   readonly file: string
   /** Its content, so that a file with many virtual clusters is read once. */
-  readonly source?: CommandInput | undefined
+  readonly source?: NamedText | undefined
   /** All files of the folder in which it was found. */
   readonly folder?: readonly NamedFile[] | undefined
   /** Selects the virtual cluster, if the file installs several. */
@@ -40,7 +40,7 @@ export interface LintTarget {
    * and version.
    */
   readonly inFolder?: ImportedRelease
-  readonly cluster?: Pick<ImportedCluster, 'label' | 'isInstalled'> | undefined
+  readonly cluster?: Pick<ImportedCluster, 'uniqueLabel' | 'isInstallerFound'> | undefined
 }
 
 /**
@@ -62,16 +62,16 @@ export async function findFolderTargets(
   files: readonly NamedFile[],
 ): Promise<LintTargets & { readonly coverage: Coverage }> {
   const targets: LintTarget[] = []
-  const gaps: Fault[] = []
+  const gaps: ImportProblem[] = []
   const fileOutcomes: FileOutcome[] = []
   let otherGaps = 0
-  for await (const part of importClusters(files)) {
+  for await (const part of importClustersInBatches(files)) {
     for (const cluster of part.clusters) targets.push(toLintTarget(cluster, files))
     for (const outcome of part.fileOutcomes) fileOutcomes.push(outcome)
-    for (const fault of part.faults)
+    for (const fault of part.importProblems)
       if (await failsAlone(fault)) targets.push({ file: fault.file.name })
       else gaps.push(fault)
-    otherGaps += part.otherGaps
+    otherGaps += part.unrelatedGapCount
   }
 
   // An unchecked file that nothing reports yet becomes a gap, too.
@@ -91,23 +91,23 @@ export async function findFolderTargets(
 }
 
 function toLintTarget(
-  { file, release, traced, input, label, isInstalled }: ImportedCluster,
+  { file, releaseIdInFile, tracedCluster, importedRelease, uniqueLabel, isInstallerFound }: ImportedCluster,
   files: readonly NamedFile[],
 ): LintTarget {
   const target = {
     file: file.name,
     source: file.encoding ? { name: file.name, text: file.text, encoding: file.encoding } : undefined,
-    ...(release !== null && { release }),
-    cluster: { label, isInstalled },
+    ...(releaseIdInFile !== null && { release: releaseIdInFile }),
+    cluster: { uniqueLabel, isInstallerFound },
     folder: files,
   }
-  if (!traced) return { ...target, inFolder: input }
-  const sources = listValueBlocks(traced)
+  if (!tracedCluster) return { ...target, inFolder: importedRelease }
+  const sources = listValueBlocks(tracedCluster)
   return {
     ...target,
-    evaluated: restoreSourceDetails(input, traced, sources),
+    evaluated: restoreSourceDetails(importedRelease, tracedCluster, sources),
     sources: [...new Set(sources.map((source) => source.file))],
-    repository: { traced, files },
+    repository: { traced: tracedCluster, files },
   }
 }
 
@@ -115,8 +115,8 @@ function toLintTarget(
  * Whether the file also fails when it is read on its own. Linting it then reports the fault, so it is not a
  * gap in the coverage.
  */
-async function failsAlone({ file, isUnevaluated }: Fault): Promise<boolean> {
-  if (isUnevaluated || file.unread) return false
-  const input = await importIfAboutVcluster(file, { isChosen: true })
+async function failsAlone({ file, isGap }: ImportProblem): Promise<boolean> {
+  if (isGap || file.unreadReason) return false
+  const input = await importIfAboutVcluster(file, { isNamedByUser: true })
   return input !== null && !input.ok && input.reason !== 'several'
 }

@@ -1,5 +1,5 @@
 import { runBatch } from '../batch.ts'
-import { printExact } from '../command.ts'
+import { printUnredacted } from '../command.ts'
 import { runLint } from '../operations/lint.ts'
 import { defineCommand } from '../options/define-command.ts'
 import { setOptionNames } from '../set-values.ts'
@@ -52,7 +52,7 @@ export const lintCommand = defineCommand({
     // The last line only counts findings. If it is the whole report, nothing is quoted, so the files need no
     // search for secrets.
     const isOnlyCount = output === 'text' && !report.trimEnd().includes('\n')
-    await (isOnlyCount ? printExact(io, report) : io.out(report))
+    await (isOnlyCount ? printUnredacted(io, report) : io.out(report))
     return exitCode
   },
 })

@@ -2,11 +2,11 @@ import {
   type Finding,
   groupItems,
   type HostCheck,
-  isBackgroundNote,
+  isPurelyInformational,
   type TextSpan,
 } from '../../core/index.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
-import { stripPosition } from '../describe-rejection.ts'
+import { stripLineAndColumnPrefix } from '../describe-rejection.ts'
 
 // Finds the line and column at which `lint` reports each finding.
 
@@ -30,7 +30,7 @@ export const locateFindings = (
 ): readonly LocatedFinding[] =>
   findings.map((finding) => {
     const { file = name, ...span } = findSpan(finding, find)
-    const message = finding.place ? stripPosition(finding.message) : finding.message
+    const message = finding.filePosition ? stripLineAndColumnPrefix(finding.message) : finding.message
     return { finding: { ...finding, message }, span, file }
   })
 
@@ -47,18 +47,24 @@ const installNoteRules: ReadonlySet<string> = new Set(['docker-driver', 'standal
 // `find` gives the position of a path, or of its nearest parent in the file. Its `depth` is the number of
 // keys that it found.
 export function isProminent(finding: Finding, checks: readonly HostCheck[], find: ValueLocator): boolean {
-  const { severity, place, paths, fact } = finding
+  const { severity, filePosition, paths, missingFact } = finding
   if (severity !== 'info' || installNoteRules.has(finding.rule)) return true
   // A note that depends on an unknown fact is about the host cluster.
-  if (fact !== undefined || isBackgroundNote(finding, checks)) return false
+  if (missingFact !== undefined || isPurelyInformational(finding, checks)) return false
   const isWrittenInFile = (path: (typeof paths)[number]): boolean =>
     path.length > 0 && find(path)?.depth === path.length
-  return place !== undefined || paths.some(isWrittenInFile)
+  return filePosition !== undefined || paths.some(isWrittenInFile)
 }
 
-function findSpan({ place, paths }: Finding, find: ValueLocator): TextSpan & { readonly file?: string } {
-  if (place)
-    return { ...toPointSpan(place.line, place.column), ...(place.file !== undefined && { file: place.file }) }
+function findSpan(
+  { filePosition, paths }: Finding,
+  find: ValueLocator,
+): TextSpan & { readonly file?: string } {
+  if (filePosition)
+    return {
+      ...toPointSpan(filePosition.line, filePosition.column),
+      ...(filePosition.file !== undefined && { file: filePosition.file }),
+    }
   const places = paths.map((path) => ({ pathDepth: path.length, found: find(path) }))
   const exact = places.find(({ pathDepth, found }) => found?.depth === pathDepth)?.found
   if (exact) {

@@ -1,5 +1,5 @@
 import { defaultConfig, type Finding, type Severity } from '../../core/index.ts'
-import type { Io, OperationOptions } from '../command.ts'
+import type { Io, OptionsWithInlineFiles } from '../command.ts'
 import type { createHostFactsLoader } from '../host-files.ts'
 import {
   batchOption,
@@ -10,7 +10,7 @@ import {
   teamOptions,
 } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
-import type { Input } from '../read-input.ts'
+import type { PathOrText } from '../read-input.ts'
 
 // The options of `lint`, and the exit code that follows from `--fail-on`.
 
@@ -24,9 +24,9 @@ export const lintOptions = {
     type: 'choice',
     argument: 'WORD',
     choices: optionValues.failOn,
-    former: { key: 'maxSeverity', choices: optionValues.severity },
+    formerName: { key: 'maxSeverity', choices: optionValues.severity },
     help: 'least severe finding that makes the command fail',
-    fallback: 'error',
+    defaultDescription: 'error',
   },
   skipOtherFiles: {
     type: 'flag',
@@ -50,12 +50,12 @@ export type FailOn = Severity | 'never'
  * The options of `lint` that decide what is checked. Those about printing and fixing are left out, and each
  * file may be a path or a text.
  */
-export interface LintInput extends OperationOptions<
+export interface LintInput extends OptionsWithInlineFiles<
   Omit<LintOptions, 'verbose' | 'all' | 'fix' | 'write'>,
   'file' | 'cluster'
 > {
   /** Files and folders that are each checked separately. The items of `file`, in contrast, are merged. */
-  readonly paths?: readonly Input[] | undefined
+  readonly paths?: readonly PathOrText[] | undefined
   /** Reuses the host facts of an earlier run, because standard input can be read only once. */
   readonly openFacts?: ReturnType<typeof createHostFactsLoader>
 }

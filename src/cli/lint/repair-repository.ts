@@ -7,11 +7,11 @@ import {
   type Path,
 } from '../../core/index.ts'
 import {
-  importAllClusters,
+  listClustersInFiles,
   listClusterFiles,
   type NamedFile,
-  writeBack,
-  type WriteBackResult,
+  computeEditedFiles,
+  type EditedFilesResult,
 } from '../../repositories/index.ts'
 import type { ExitCode, Io } from '../command.ts'
 import { formatChangedPaths, saveFixed } from './repair.ts'
@@ -36,11 +36,13 @@ const formatFixTitle = ({ rule, fix }: Finding): string => `${rule}: ${fix?.titl
 const overlaps = (a: Path, b: Path): boolean => isPathPrefix(a, b) || isPathPrefix(b, a)
 
 /**
- * Drops the fixes of `cluster` that touch a setting that `writeBack` could not write, or all its fixes if it
- * named no setting.
+ * Drops the fixes of `cluster` that touch a setting that `computeEditedFiles` could not write, or all its
+ * fixes if it named no setting.
  */
-function dropBlockedFixes(cluster: ClusterFixes, { blockedTasks }: WriteBackResult): ClusterFixes {
-  const obstacles = blockedTasks.find((other) => other.cluster.label === cluster.label)?.obstacles
+function dropBlockedFixes(cluster: ClusterFixes, { blockedClusterEdits }: EditedFilesResult): ClusterFixes {
+  const obstacles = blockedClusterEdits.find(
+    (other) => other.cluster.uniqueLabel === cluster.label,
+  )?.obstacles
   if (!obstacles) return cluster
   // The empty path overlaps every setting.
   const allSettings: Path = []
@@ -49,8 +51,8 @@ function dropBlockedFixes(cluster: ClusterFixes, { blockedTasks }: WriteBackResu
   return { ...cluster, applied: cluster.applied.filter(({ fix }) => (fix?.patch.edits ?? []).every(isFree)) }
 }
 
-function explainSkip(label: string, { fix }: Finding, { blockedTasks }: WriteBackResult): string {
-  const obstacles = blockedTasks.find(({ cluster }) => cluster.label === label)?.obstacles ?? []
+function explainSkip(label: string, { fix }: Finding, { blockedClusterEdits }: EditedFilesResult): string {
+  const obstacles = blockedClusterEdits.find(({ cluster }) => cluster.uniqueLabel === label)?.obstacles ?? []
   const isSecret = obstacles.some(
     ({ path, obstacle }) =>
       obstacle === 'secret' && fix?.patch.edits?.some((edit) => overlaps(path ?? [], edit.path)),
@@ -66,8 +68,8 @@ export async function repairRepository(
   requested: readonly ClusterFixes[],
   io: Io,
 ): Promise<ExitCode> {
-  const write = (clusterFixes: readonly ClusterFixes[]): Promise<WriteBackResult> =>
-    writeBack(
+  const write = (clusterFixes: readonly ClusterFixes[]): Promise<EditedFilesResult> =>
+    computeEditedFiles(
       files,
       clusterFixes.map((cluster) => ({ label: cluster.label, values: computeFixedValues(cluster) })),
     )
@@ -75,16 +77,18 @@ export async function repairRepository(
   // Work out the new files. `blockedTasks` are the virtual clusters whose values cannot be written.
   const firstAttempt = await write(requested)
   const possible = requested.map((cluster) => dropBlockedFixes(cluster, firstAttempt))
-  const { changed, blockedTasks } =
-    firstAttempt.blockedTasks.length > 0 ? await write(possible) : firstAttempt
-  for (const { name, before, after } of changed) await saveFixed(io, name, after, before)
+  const { changedFiles, blockedClusterEdits } =
+    firstAttempt.blockedClusterEdits.length > 0 ? await write(possible) : firstAttempt
+  for (const { name, before, after } of changedFiles) await saveFixed(io, name, after, before)
 
   // Report each fix with the files that it changed.
-  const fixed = possible.filter(({ label }) => !blockedTasks.some(({ cluster }) => cluster.label === label))
+  const fixed = possible.filter(
+    ({ label }) => !blockedClusterEdits.some(({ cluster }) => cluster.uniqueLabel === label),
+  )
   const fixedFindings = new Set(fixed.flatMap(({ applied }) => applied))
-  const changedNames = new Set(changed.map(({ name }) => name))
+  const changedNames = new Set(changedFiles.map(({ name }) => name))
   const filesByLabel = new Map(
-    (await importAllClusters(files)).map((cluster) => [cluster.label, listClusterFiles(cluster)]),
+    (await listClustersInFiles(files)).map((cluster) => [cluster.uniqueLabel, listClusterFiles(cluster)]),
   )
   const reports = fixed.flatMap(({ label, config, applied }) => {
     const fileNames = filesByLabel
@@ -108,7 +112,7 @@ export async function repairRepository(
           `${label}: not fixed, because ${explainSkip(label, finding, firstAttempt)}: ${formatFixTitle(finding)}\n`,
       ),
   )
-  const unchanged = [...firstAttempt.blockedTasks, ...blockedTasks]
+  const unchanged = [...firstAttempt.blockedClusterEdits, ...blockedClusterEdits]
     .flatMap(({ cluster }) => listClusterFiles(cluster))
     .filter(({ name }) => !changedNames.has(name))
     .map(({ name }) => `${name} was not changed.\n`)

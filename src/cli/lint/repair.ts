@@ -1,20 +1,20 @@
-import { type DeriveEnvironment, deriveManifests } from '../../core/derive.ts'
+import { type DeriveOptions, deriveManifests } from '../../core/derive.ts'
 import {
   apply,
   diffValues,
-  equals,
+  isSameJson,
   type Finding,
   applyAllSafeFixes,
   formatPath,
-  noPresetStart,
+  emptyStartingPoint,
   type PathChange,
 } from '../../core/index.ts'
-import { type ExitCode, type Io, printExact, createNodeEnvironment } from '../command.ts'
+import { type ExitCode, type Io, printUnredacted, createCliEnvironment } from '../command.ts'
 import { getErrorMessage, UsageError } from '../usage-error.ts'
 import { type ImportedRelease, readInput } from '../../core/exchange/import/index.ts'
 import { perform } from '../../wizard/actions/perform.ts'
 import { type AcceptanceSources, createTeamCheck, type LintVerdict, addFileFindings } from './check-values.ts'
-import { toSafeLine } from '../print.ts'
+import { toPrintableLine } from '../print.ts'
 import { formatLintReport, createFindingFilter, type ListOptions } from './report.ts'
 import { describeSurroundings } from './surroundings.ts'
 import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
@@ -22,13 +22,13 @@ import type { LoadedRelease } from '../inputs.ts'
 import { findNearestMinor } from '../charts.ts'
 import { getLintExitCode, type FailOn, type ReportOptions } from './options.ts'
 import type { Release, Config } from '../../core/config.ts'
-import type { CommandInput } from '../read-input.ts'
+import type { NamedText } from '../read-input.ts'
 
 // `lint --fix` for a single file: applies the safe fixes, and prints or saves the result.
 
 /** A configuration with its findings, and the inputs that are needed to check it again after a fix. */
-export interface Fixable extends AcceptanceSources, Pick<LoadedRelease, 'version'> {
-  readonly imported: ImportedRelease
+export interface Fixable extends AcceptanceSources, Pick<LoadedRelease, 'chart'> {
+  readonly importResult: ImportedRelease
   readonly verdict: LintVerdict & { readonly config: Config }
   /** Which of name and namespace the user did not give. */
   readonly unknown: UnknownRelease
@@ -38,20 +38,21 @@ export interface Fixable extends AcceptanceSources, Pick<LoadedRelease, 'version
 /**
  * `rewrite` puts new values into the text, and `whole` puts that text back into the file of a wrapper chart.
  */
-interface Repair extends Fixable, Pick<LoadedRelease, 'whole' | 'rewrite' | 'headerVersion'> {
-  readonly source: CommandInput
+interface Repair
+  extends Fixable, Pick<LoadedRelease, 'restoreWholeFile' | 'rewriteValuesInFile' | 'versionFromComment'> {
+  readonly source: NamedText
   readonly options: ReportOptions & ListOptions
   /** The file to write; null to print the values. */
   readonly file: string | null
 }
 
-const buildEnvironment = ({ imported, ...sources }: Fixable): DeriveEnvironment => ({
-  ...createNodeEnvironment(),
-  ...describeSurroundings(imported, sources),
-  written: imported.written,
-  hasPlatform: imported.kind === 'platform',
-  convertedFrom: imported.converted,
-  team: createTeamCheck(imported, sources),
+const buildEnvironment = ({ importResult, ...sources }: Fixable): DeriveOptions => ({
+  ...createCliEnvironment(),
+  ...describeSurroundings(importResult, sources),
+  findScalarSpelling: importResult.findSpelling,
+  hasVclusterPlatform: importResult.kind === 'platform',
+  convertedFromDistro: importResult.convertedFromDistro,
+  team: createTeamCheck(importResult, sources),
 })
 
 /**
@@ -66,22 +67,22 @@ const getSubjectKey = ({ rule, paths: [path = []] }: Finding): string =>
  * configuration.
  */
 export function applySafeFixes(request: Fixable, options: ListOptions): ReturnType<typeof applyAllSafeFixes> {
-  const { verdict, version, imported, failOn, unknown } = request
+  const { verdict, chart, importResult, failOn, unknown } = request
   const environment = buildEnvironment(request)
-  const isPrinted = createFindingFilter({ verdict, failOn, find: imported.find }, options)
+  const isPrinted = createFindingFilter({ verdict, failOn, find: importResult.locateValue }, options)
   const printed = new Set(verdict.findings.filter(isPrinted).map(getSubjectKey))
   const charts = {
-    catalogOf: () => version.catalog,
-    manifestsOf: (config: Config) => deriveManifests(config, version),
+    getCatalog: () => chart.catalog,
+    renderManifests: (config: Config) => deriveManifests(config, chart),
   }
   const fixed = applyAllSafeFixes(
     verdict.config,
-    (next) => deriveWithoutAssumedNames(next, version, environment, unknown),
+    (next) => deriveWithoutAssumedNames(next, chart, environment, unknown),
     (finding) => printed.has(getSubjectKey(finding)),
     // `perform` applies a fix as the page does, with its side effects. It also pins an inferred purpose, but
     // the next run will infer that again from the fixed file. So take `cluster` from the plain `apply`.
     (config, patch) => ({
-      ...perform({ ...config, start: noPresetStart }, { type: 'fix', patch }, charts),
+      ...perform({ ...config, start: emptyStartingPoint }, { type: 'fix', patch }, charts),
       cluster: apply(config, patch).cluster,
     }),
   )
@@ -101,7 +102,7 @@ function nameChange({ before, after }: PathChange): string {
  * secret.
  */
 export const formatChangedPaths = (changes: readonly PathChange[]): string =>
-  changes.map((change) => `  ${nameChange(change)} ${toSafeLine(formatPath(change.path))}\n`).join('')
+  changes.map((change) => `  ${nameChange(change)} ${toPrintableLine(formatPath(change.path))}\n`).join('')
 
 /**
  * Applies the safe fixes and lists them on standard error, prints or writes the values file with its
@@ -109,13 +110,14 @@ export const formatChangedPaths = (changes: readonly PathChange[]): string =>
  * as it is.
  */
 export async function repairFile(request: Repair, io: Io): Promise<ExitCode> {
-  const { source, whole, imported, version, options, failOn, file, team, headerVersion } = request
+  const { source, restoreWholeFile, importResult, chart, options, failOn, file, team, versionFromComment } =
+    request
   const { config } = request.verdict
   const fixed = applySafeFixes(request, options)
   // `damage` is text that Helm cannot read, which saving the file repairs.
-  const isChanged = imported.damage.length > 0 || fixed.config.overrides !== config.overrides
+  const isChanged = importResult.syntaxDefects.length > 0 || fixed.config.overrides !== config.overrides
   const replaced = isChanged
-    ? await request.rewrite(imported, fixed.config.overrides)
+    ? await request.rewriteValuesInFile(importResult, fixed.config.overrides)
     : { text: source.text, isExact: true }
   if (!replaced) return reportWithoutFixing(request, io, 'a fix would copy a secret into it')
   const { text, isExact } = replaced
@@ -123,15 +125,15 @@ export async function repairFile(request: Repair, io: Io): Promise<ExitCode> {
   // Import the new text again. It is saved only if it gives exactly the fixed values.
   const reimported = await readInput(text, {
     release: config.release.name,
-    chart: findNearestMinor(version),
-    asWritten: true,
+    chart: findNearestMinor(chart),
+    shouldReadLikeHelm: true,
   })
-  const isLegacyFormat = imported.converted !== null
+  const isLegacyFormat = importResult.convertedFromDistro !== null
   if (isLegacyFormat)
     io.err(
       `${source.name} was not changed: its values have the format before 0.20. "vcluster-wizard convert" prints them in the current one.\n`,
     )
-  const isRoundTripExact = isExact && reimported.ok && equals(reimported.values, fixed.config.overrides)
+  const isRoundTripExact = isExact && reimported.ok && isSameJson(reimported.values, fixed.config.overrides)
   if (file !== null && isLegacyFormat) return reportWithoutFixing(request, io)
   if (file !== null && !isRoundTripExact)
     return reportWithoutFixing(
@@ -139,44 +141,68 @@ export async function repairFile(request: Repair, io: Io): Promise<ExitCode> {
       io,
       'its values cannot be replaced where they are. To print the fixed values, leave out --write',
     )
-  if (file !== null && isChanged) await saveFixed(io, file, whole(text), whole(source.text))
+  if (file !== null && isChanged)
+    await saveFixed(io, file, restoreWholeFile(text), restoreWholeFile(source.text))
 
   // Report what was fixed, and check the result for the findings that remain.
   for (const { rule, fix } of fixed.applied) io.err(`fixed ${rule}: ${fix?.title ?? ''}\n`)
   io.err(formatChangedPaths(diffValues(config.overrides, fixed.config.overrides)))
   io.err(adviseOnRename(config.release, fixed.config.release))
-  const convertedFrom = reimported.ok ? reimported.converted : null
+  const convertedFrom = reimported.ok ? reimported.convertedFromDistro : null
   const view = deriveWithoutAssumedNames(
     fixed.config,
-    version,
+    chart,
     {
       ...buildEnvironment(request),
-      convertedFrom,
+      convertedFromDistro: convertedFrom,
       ...(reimported.ok && { team: createTeamCheck(reimported, { files: [{ ...source, text }], team }) }),
     },
     request.unknown,
   )
   const findings = reimported.ok ? addFileFindings(reimported, view.findings, team) : view.findings
-  const remainingVerdict = { ...fixed, findings, checks: view.checks, answers: view.answers }
-  const find = reimported.ok ? reimported.find : undefined
+  const remainingVerdict = {
+    ...fixed,
+    findings,
+    checks: view.manualHostChecks,
+    answers: view.hostCheckResults,
+  }
+  const find = reimported.ok ? reimported.locateValue : undefined
   const report = formatLintReport(
-    [{ name: source.name, verdict: remainingVerdict, chart: version, headerVersion, failOn, find }],
+    [
+      {
+        name: source.name,
+        verdict: remainingVerdict,
+        chart: chart,
+        headerVersion: versionFromComment,
+        failOn,
+        find,
+      },
+    ],
     options,
   )
   if (file === null) {
     if (!isExact) io.err(`${source.name}: only the values are printed, not the file around them.\n`)
     io.err(report)
-    await printExact(io, whole(text))
+    await printUnredacted(io, restoreWholeFile(text))
   } else await io.out(report)
   return getLintExitCode(findings, failOn)
 }
 
 /** Leaves the file as it is, and reports its findings. */
 async function reportWithoutFixing(request: Repair, io: Io, reason?: string): Promise<ExitCode> {
-  const { source, verdict, version, headerVersion, failOn, imported, options, file } = request
+  const { source, verdict, chart, versionFromComment, failOn, importResult, options, file } = request
   if (reason) io.err(`${source.name} was not changed: ${reason}.\n`)
   const report = formatLintReport(
-    [{ name: source.name, verdict, chart: version, headerVersion, failOn, find: imported.find }],
+    [
+      {
+        name: source.name,
+        verdict,
+        chart: chart,
+        headerVersion: versionFromComment,
+        failOn,
+        find: importResult.locateValue,
+      },
+    ],
     options,
   )
   // Without `--write`, standard output is reserved for the values.

@@ -8,7 +8,7 @@ import {
 } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import { fileRules } from '../documented-rules.ts'
-import { stringifyEscaped, sanitiseLogText, toSafeLine } from '../print.ts'
+import { toLogSafeJson, toLogSafeText, toPrintableLine } from '../print.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
 import { toFindingsJson, type LintVerdict } from './check-values.ts'
 import { type Coverage, describeCoverage, reportGaps } from './coverage.ts'
@@ -16,7 +16,7 @@ import { isProminent, locateFindings, mergeEqualFindings, type LocatedFinding } 
 import { formatSarif } from './sarif.ts'
 import type { LintTarget } from './folder-targets.ts'
 import type { FailOn, ReportOptions } from './options.ts'
-import type { Fact } from '../../core/config.ts'
+import type { OptionalFactId } from '../../core/config.ts'
 
 // Formats the findings of `lint` as text or JSON. `sarif.ts` has the third format.
 
@@ -68,7 +68,7 @@ export function buildJsonReport(
         found.map(({ finding }) => finding),
         { config, version: chart, secrets },
       )
-      const clusterFields = cluster && { cluster: cluster.label, installed: cluster.isInstalled }
+      const clusterFields = cluster && { cluster: cluster.uniqueLabel, installed: cluster.isInstallerFound }
       return json.flatMap((details, index) => {
         const locatedFinding = found[index]
         return locatedFinding
@@ -132,7 +132,7 @@ function formatTextReport(
     ...(coverage ? [describeUninstalled(configurations) + describeCoverage(coverage)] : []),
     `${[formatSummary(found, shown), ...countUncheckedParts(found), ...(hiddenCount > 0 ? hint : [])].join('; ')}\n`,
   ].join('\n')
-  return colours ? addColours(sanitiseLogText(text)) : sanitiseLogText(text)
+  return colours ? addColours(toLogSafeText(text)) : toLogSafeText(text)
 }
 
 /**
@@ -141,7 +141,7 @@ function formatTextReport(
  */
 function mergeLicenceNotes(found: readonly LocatedFinding[]): readonly LocatedFinding[] {
   const licenceNotes = found.filter(
-    ({ finding }) => finding.fact === 'licence' && finding.severity === 'info',
+    ({ finding }) => finding.missingFact === 'licence' && finding.severity === 'info',
   )
   const [first] = licenceNotes
   if (!first) return []
@@ -185,11 +185,11 @@ const addColours = (text: string): string =>
 
 /** Formats a check on the host cluster. Its command is joined into one line. */
 const formatHostCheck = ({ title, command: shown, help }: HostCheck): string =>
-  `  ${toSafeLine(shown.replaceAll(/ \\\n\s*/g, ' '))}\n    ${toSafeLine(title)}\n` +
+  `  ${toPrintableLine(shown.replaceAll(/ \\\n\s*/g, ' '))}\n    ${toPrintableLine(title)}\n` +
   (help?.kind === 'manifest' ? help.text.replaceAll(/^(?=.)/gm, '      ') : '')
 
 /** The option for each fact about the host cluster. */
-const factOptions: Readonly<Record<Fact, string>> = {
+const factOptions: Readonly<Record<OptionalFactId, string>> = {
   platform: '--platform',
   nodes: '--nodes',
   zones: '--zones',
@@ -199,22 +199,22 @@ const factOptions: Readonly<Record<Fact, string>> = {
 
 /** Lists the options, such as `--nodes`, that would turn notes into warnings or remove them. */
 const listMissingOptions = ({ found, verdict: { config } }: LocatedConfiguration): readonly string[] =>
-  found.flatMap(({ finding: { fact } }) =>
-    fact && config?.cluster[fact] === null ? [factOptions[fact]] : [],
+  found.flatMap(({ finding: { missingFact } }) =>
+    missingFact && config?.cluster[missingFact] === null ? [factOptions[missingFact]] : [],
   )
 
 function formatFinding({ finding, span, file }: LocatedFinding, verbose: boolean): string {
   const { severity, rule, message, fix, why } = finding
-  const line = `${toSafeLine(file)}:${span.startLine}:${span.startColumn} ${severity} ${rule} ${toSafeLine(message)}\n`
+  const line = `${toPrintableLine(file)}:${span.startLine}:${span.startColumn} ${severity} ${rule} ${toPrintableLine(message)}\n`
   if (!verbose) return line
-  return `${line}${fix ? `    fix (${fix.kind}): ${toSafeLine(fix.title)}\n` : ''}    why: ${toSafeLine(why)}\n`
+  return `${line}${fix ? `    fix (${fix.kind}): ${toPrintableLine(fix.title)}\n` : ''}    why: ${toPrintableLine(why)}\n`
 }
 
 const describeUninstalled = (configurations: readonly CheckedConfiguration[]): string =>
   configurations
     .map(({ name, cluster }) =>
-      cluster?.isInstalled === false
-        ? `${toSafeLine(name)}: ${toSafeLine(cluster.label)} is checked, but we did not find what installs it\n`
+      cluster?.isInstallerFound === false
+        ? `${toPrintableLine(name)}: ${toPrintableLine(cluster.uniqueLabel)} is checked, but we did not find what installs it\n`
         : '',
     )
     .join('')
@@ -255,7 +255,7 @@ export function formatLintReport(
   coverage: Coverage | null = null,
 ): string {
   if (options.output === 'json')
-    return `${stringifyEscaped(buildJsonReport(checked, options.secrets, coverage), 2)}\n`
+    return `${toLogSafeJson(buildJsonReport(checked, options.secrets, coverage), 2)}\n`
   const configurations = checked.map(locateConfiguration)
   return options.output === 'sarif'
     ? formatSarif(mergeFindings(configurations, coverage))
@@ -270,9 +270,11 @@ function mergeFindings(
   const labelled = configurations.flatMap(({ found, cluster }) => {
     // A single virtual cluster needs no label, unless the label has to say that we did not find what installs
     // it.
-    if (!cluster || (configurations.length === 1 && cluster.isInstalled !== false)) return found
+    if (!cluster || (configurations.length === 1 && cluster.isInstallerFound !== false)) return found
     const clusters = [
-      cluster.isInstalled === false ? `${cluster.label} (we did not find what installs it)` : cluster.label,
+      cluster.isInstallerFound === false
+        ? `${cluster.uniqueLabel} (we did not find what installs it)`
+        : cluster.uniqueLabel,
     ]
     return found.map((finding) => ({ ...finding, clusters }))
   })

@@ -66,7 +66,7 @@ async function sarif(values: string, file = 'v.yaml'): Promise<Run> {
   const setting = { ...defaultConfig, release: { ...defaultConfig.release, name: 'true' } }
   const found = locateFindings(
     file,
-    checkValues(await readInput(values, { asWritten: true }), setting, version).findings,
+    checkValues(await readInput(values, { shouldReadLikeHelm: true }), setting, version).findings,
     createYamlLocator(values),
   )
   return shape.parse(JSON.parse(formatSarif(found))).runs[0]

@@ -1,6 +1,6 @@
 import { version } from '../../../package.json'
 import type { Finding, Severity } from '../../core/index.ts'
-import { stringifyEscaped } from '../print.ts'
+import { toLogSafeJson } from '../print.ts'
 import { describeRuleVersions, documentedRules, formatManualReference } from '../documented-rules.ts'
 import type { LocatedFinding } from './locate.ts'
 
@@ -22,7 +22,7 @@ export function formatSarif(findings: readonly LocatedFinding[]): string {
     version: '2.1.0',
     runs: [{ tool: { driver }, columnKind: 'utf16CodeUnits', results }],
   }
-  return `${stringifyEscaped(log, 2)}\n`
+  return `${toLogSafeJson(log, 2)}\n`
 }
 
 function describeSarifRule(id: string, finding: Finding | undefined): object {

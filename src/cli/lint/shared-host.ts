@@ -1,11 +1,11 @@
 import {
   type Finding,
-  get,
+  getAtPath,
   groupItems,
   parseMinorNumber,
   type Path,
-  isToolId,
-  toolNames,
+  isInstallerId,
+  installerTraitsById,
 } from '../../core/index.ts'
 import { isPlaceholder } from '../../repositories/index.ts'
 import { documentedRules, fileRules, getRuleFields } from '../documented-rules.ts'
@@ -32,7 +32,7 @@ interface Placement {
    * folder.
    */
   readonly likelyHost: string
-  readonly place: NonNullable<Finding['place']>
+  readonly place: NonNullable<Finding['filePosition']>
 }
 
 /**
@@ -40,7 +40,8 @@ interface Placement {
  * installations, or remove the first one.
  */
 const isDeclarative = (tool: string, file: string): boolean =>
-  (isToolId(tool) && toolNames[tool].isGitOps === true) || /(?:^|\/)kustomization\.ya?ml$/.test(file)
+  (isInstallerId(tool) && installerTraitsById[tool].isGitOps === true) ||
+  /(?:^|\/)kustomization\.ya?ml$/.test(file)
 
 /**
  * Adds a finding to each virtual cluster that shares a namespace or a node port with another. `checked` has
@@ -81,20 +82,22 @@ export function addSharedHostFindings(
 
 /** Returns one placement, or none if the files do not tell for certain where the target is installed. */
 function findPlacement({ repository, cluster }: LintTarget, index: number): readonly Placement[] {
-  if (!repository || cluster?.isInstalled !== true) return []
+  if (!repository || cluster?.isInstallerFound !== true) return []
   // `origin` is made of the file in which the installation starts, and the host cluster.
-  const { tool, name, namespace, origin, destination, file, getFile } = repository.traced
-  if (origin === undefined || !isDeclarative(tool, file)) return []
-  if ([name.value, namespace?.value, destination].some((text) => isPlaceholder(text))) return []
-  const { at: position } = namespace ?? name
+  const { tool, name, namespace, comparisonKey, hostCluster, file, getFile } = repository.traced
+  if (comparisonKey === undefined || !isDeclarative(tool, file)) return []
+  if ([name.value, namespace?.value, hostCluster].some((text) => isPlaceholder(text))) return []
+  const { location: position } = namespace ?? name
   const folder = file.slice(0, file.lastIndexOf('/') + 1)
   return [
     {
       index,
       name: name.value,
       namespace: namespace?.value ?? '',
-      host: origin,
-      likelyHost: origin.startsWith(file) ? `${folder}*${origin.slice(file.length)}` : origin,
+      host: comparisonKey,
+      likelyHost: comparisonKey.startsWith(file)
+        ? `${folder}*${comparisonKey.slice(file.length)}`
+        : comparisonKey,
       place: { line: position.line, column: 1, file: getFile(position.file).name },
     },
   ]
@@ -116,8 +119,8 @@ function reportSharedNamespace(
     ...getRuleFields(fileRules.neighbour),
     severity: onSameHost ? 'error' : 'warning',
     paths: [],
-    field: 'release.namespace',
-    place,
+    configField: 'release.namespace',
+    filePosition: place,
     message: onSameHost
       ? `${conflict}, so the control plane of ${name} exits at startup. Give each its own namespace.`
       : `${conflict}. If that is on one host cluster, the control plane of ${name} exits at startup: give each its own namespace.`,
@@ -133,7 +136,7 @@ const toServicePath = (key: string): Path => `controlPlane.service.${key}`.split
 function listNodePorts({ verdict }: CheckedFile): ReadonlyMap<number, Path> {
   const values = verdict.config?.overrides ?? {}
   const [type, listedPorts, enabled] = ['spec.type', 'spec.ports', 'enabled'].map((key) =>
-    get(values, toServicePath(key)),
+    getAtPath(values, toServicePath(key)),
   )
   if ((type !== 'NodePort' && type !== 'LoadBalancer') || enabled === false) return new Map()
   const listedPortKeys = Array.isArray(listedPorts)
@@ -144,7 +147,7 @@ function listNodePorts({ verdict }: CheckedFile): ReadonlyMap<number, Path> {
   )
   return new Map(
     paths.flatMap((path) => {
-      const port = get(values, path)
+      const port = getAtPath(values, path)
       return typeof port === 'number' && port > 0 ? [[port, path] as const] : []
     }),
   )
@@ -180,9 +183,10 @@ function reportSharedPort(
 /** Since chart 0.25, a virtual cluster cannot share its namespace. In 0.24, `reuseNamespace` allows it. */
 function needsOwnNamespace({ verdict, fixable }: CheckedFile): boolean {
   // Values in the format before 0.20 are checked with a newer chart than the one that runs.
-  if (!verdict.config || fixable?.imported.converted !== null) return false
+  if (!verdict.config || fixable?.importResult.convertedFromDistro !== null) return false
   const minor = parseMinorNumber(verdict.config.chart) ?? 0
   return (
-    minor > 24 || (minor === 24 && get(verdict.config.overrides, ['experimental', 'reuseNamespace']) !== true)
+    minor > 24 ||
+    (minor === 24 && getAtPath(verdict.config.overrides, ['experimental', 'reuseNamespace']) !== true)
   )
 }

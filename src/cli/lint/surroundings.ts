@@ -1,17 +1,17 @@
 import { type ImportedRelease, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import {
-  type DeriveEnvironment,
+  type DeriveOptions,
   type JsonObject,
   memoizePerObject,
   listUnreadableSettings,
 } from '../../core/index.ts'
 import { memoize } from '../../repositories/index.ts'
-import type { CommandInput } from '../read-input.ts'
+import type { NamedText } from '../read-input.ts'
 
 // A fix is safe only if it overrides no value that we cannot read, and duplicates no object that the user
 // already has. This module collects both for the rules.
 
-type NamedTexts = readonly Pick<CommandInput, 'name' | 'text'>[]
+type NamedTexts = readonly Pick<NamedText, 'name' | 'text'>[]
 
 export interface SurroundingFiles {
   /** The files with the values. */
@@ -29,10 +29,10 @@ export interface SurroundingFiles {
 export const describeSurroundings = (
   release: ImportedRelease,
   { files, folder = files, isPartial }: SurroundingFiles,
-): Required<Pick<DeriveEnvironment, 'unseen' | 'objectsBeside'>> => ({
+): Required<Pick<DeriveOptions, 'unreadablePaths' | 'findObjectsInFolder'>> => ({
   // The empty path stands for all settings.
-  unseen: isPartial ? [[]] : listUnreadableSettings(release, files),
-  objectsBeside: createObjectLookup(folder),
+  unreadablePaths: isPartial ? [[]] : listUnreadableSettings(release, files),
+  findObjectsInFolder: createObjectLookup(folder),
 })
 
 /**

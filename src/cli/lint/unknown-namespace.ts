@@ -1,5 +1,12 @@
-import { derive, rules, type DeriveEnvironment } from '../../core/derive.ts'
-import { type Finding, type Fix, get, type HostCheck, type LoadedChart, type View } from '../../core/index.ts'
+import { derive, rules, type DeriveOptions } from '../../core/derive.ts'
+import {
+  type Finding,
+  type Fix,
+  getAtPath,
+  type HostCheck,
+  type LoadedChart,
+  type DerivedView,
+} from '../../core/index.ts'
 import type { Config } from '../../core/config.ts'
 
 // A values file does not say in which namespace it is installed, so `lint` renders it with an example. This
@@ -24,9 +31,9 @@ export type UnknownRelease = 'namespace' | 'name-and-namespace' | null
 export function deriveWithoutAssumedNames(
   config: Config,
   version: LoadedChart,
-  environment: DeriveEnvironment,
+  environment: DeriveOptions,
   unknownNames: UnknownRelease,
-): Pick<View, 'findings' | 'checks' | 'answers'> {
+): Pick<DerivedView, 'findings' | 'manualHostChecks' | 'hostCheckResults'> {
   const view = derive(config, version, environment)
   const { namespace } = config.release
   // If the values themselves mention the example namespace, it is left as it is.
@@ -44,13 +51,13 @@ export function deriveWithoutAssumedNames(
     ...(isUsable(fix) && { fix }),
     ...(alternatives && { alternatives: alternatives.filter(isUsable) }),
   }))
-  const checks = view.checks.map(({ help, ...check }): HostCheck => ({
+  const checks = view.manualHostChecks.map(({ help, ...check }): HostCheck => ({
     ...check,
     title: hideNamespace(check.title),
     command: hideNamespace(check.command),
     ...(help && { help: { ...help, text: hideNamespace(help.text) } }),
   }))
-  return { findings, checks, answers: view.answers }
+  return { findings, manualHostChecks: checks, hostCheckResults: view.hostCheckResults }
 }
 
 const getFindingKey = ({ rule, paths }: Finding): string => JSON.stringify([rule, paths[0]])
@@ -64,10 +71,10 @@ function dropNamespaceDependent(
   findings: readonly Finding[],
   config: Config,
   version: LoadedChart,
-  environment: DeriveEnvironment,
+  environment: DeriveOptions,
 ): readonly Finding[] {
   // Guess other namespaces for each finding.
-  const candidateFindings = findings.filter(({ field }) => field !== 'release.namespace')
+  const candidateFindings = findings.filter(({ configField }) => configField !== 'release.namespace')
   const namespacesByFinding = new Map(
     candidateFindings.map((finding) => [finding, guessNamespaces(finding, config)]),
   )
@@ -83,7 +90,9 @@ function dropNamespaceDependent(
       const moved = { ...config, release: { ...config.release, namespace } }
       return [
         namespace,
-        new Set(derive(moved, version, { ...environment, only: rulesToRepeat }).findings.map(getFindingKey)),
+        new Set(
+          derive(moved, version, { ...environment, rulesToRun: rulesToRepeat }).findings.map(getFindingKey),
+        ),
       ]
     }),
   )
@@ -104,7 +113,7 @@ function dropNamespaceDependent(
  */
 function guessNamespaces({ paths: [path = []] }: Finding, { overrides, release }: Config): readonly string[] {
   const key = path.at(-1) ?? ''
-  const value = get(overrides, path)
+  const value = getAtPath(overrides, path)
   const text = typeof value === 'string' ? value : ''
   const afterName = text.split(`${release.name}.`)[1]?.split(/[.:/]/)[0]
   const beforeSlash = [key, text].map((word) => (word.includes('/') ? word.split('/')[0] : undefined))

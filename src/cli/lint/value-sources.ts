@@ -5,10 +5,10 @@ import {
   findValueBlock,
   type ValueBlock,
 } from '../../repositories/index.ts'
-import { equals } from '../../core/index.ts'
+import { isSameJson } from '../../core/index.ts'
 
 /** A virtual cluster that was found by evaluating a repository. */
-export type EvaluatedCluster = NonNullable<ImportedCluster['traced']>
+export type EvaluatedCluster = NonNullable<ImportedCluster['tracedCluster']>
 
 /**
  * Merging values loses two details that rules need: duplicate keys, and how each scalar was written (`1.30`
@@ -22,7 +22,7 @@ export const restoreSourceDetails = (
   ...input,
   notes: [...input.notes, ...sources.flatMap(listRepeatedKeyNotes)],
   // `written` returns the spelling of a value in its source text.
-  written: (path, value) => {
+  findSpelling: (path, value) => {
     const source = findValueBlock(cluster, path)
     return source && source.block.written([...source.valuesPath, ...path], value)
   },
@@ -34,7 +34,7 @@ export const restoreSourceDetails = (
  */
 const listRepeatedKeyNotes = ({ file, block, valuesPath }: ValueBlock): readonly ImportNote[] =>
   listRepeatedBlockKeys(block)
-    .filter(({ path }) => equals(path.slice(0, valuesPath.length), valuesPath.slice(0, path.length)))
+    .filter(({ path }) => isSameJson(path.slice(0, valuesPath.length), valuesPath.slice(0, path.length)))
     .map(({ path, line }) => ({
       kind: 'changed',
       path: path.slice(valuesPath.length),

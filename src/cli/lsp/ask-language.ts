@@ -1,4 +1,4 @@
-import { loadLifetimeTree, loadLifetimes } from '../../core/index.ts'
+import { loadKnownSettingsTree, loadLifetimeLookup } from '../../core/index.ts'
 import {
   type Completion,
   listCompletions,
@@ -8,7 +8,7 @@ import {
 } from '../../core/checks/language/index.ts'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findValuesBlock } from './values-block.ts'
-import { findVersion } from '../built-in-charts.ts'
+import { loadBuiltInChart } from '../built-in-charts.ts'
 
 // Completion and hover for the language server. The core answers for a plain values file, so values inside a
 // HelmRelease or Application are cut out and unindented first, and the answer is shifted back.
@@ -21,9 +21,9 @@ interface Position {
 
 /** Loads the settings and help texts of a chart version. */
 async function loadLanguage(chart: string): Promise<LanguageData | null> {
-  const version = await findVersion(chart)
+  const version = await loadBuiltInChart(chart)
   if (!version) return null
-  const [lifetimes, settings] = await Promise.all([loadLifetimes(), loadLifetimeTree()])
+  const [lifetimes, settings] = await Promise.all([loadLifetimeLookup(), loadKnownSettingsTree()])
   return { catalog: version.catalog, lifetimes, settings, help: findHelpText }
 }
 

@@ -40,8 +40,8 @@ export async function checkText(
       .map((located) => ({ ...located, from: checkedFile }))
   })
   // `opened` is the loaded release. The first one that can be read decides the language.
-  const [language = null] = checked.flatMap(({ opened: { imported }, chart }) =>
-    imported.ok ? [{ chart: chart.catalog.minor, isValues: imported.isFile }] : [],
+  const [language = null] = checked.flatMap(({ opened: { importResult }, chart }) =>
+    importResult.ok ? [{ chart: chart.catalog.minor, isValues: importResult.isValuesFile }] : [],
   )
   return { findings, language }
 }
@@ -53,11 +53,11 @@ export async function checkText(
 export async function applyFixToText({ from }: TextFinding, fix: Fix): Promise<string | null> {
   const { opened, verdict } = from
   const { config } = verdict
-  const { imported } = opened
-  if (!config || !imported.ok) return null
+  const { importResult } = opened
+  if (!config || !importResult.ok) return null
   const { overrides } = apply(config, fix.patch)
   // `damage` is text that Helm cannot read. Rewriting repairs it, even if no value changes.
-  if (overrides === config.overrides && imported.damage.length === 0) return null
-  const replaced = await opened.rewrite(imported, overrides)
-  return replaced?.isExact ? opened.whole(replaced.text) : null
+  if (overrides === config.overrides && importResult.syntaxDefects.length === 0) return null
+  const replaced = await opened.rewriteValuesInFile(importResult, overrides)
+  return replaced?.isExact ? opened.restoreWholeFile(replaced.text) : null
 }

@@ -7,11 +7,16 @@ import {
   type JsonObject,
   deriveTopology,
 } from '../../core/index.ts'
-import { type DiagnosisInput, diagnoseInput, loadErrorFacts, type Setting } from '../../diagnosis/index.ts'
+import {
+  type DiagnosisInput,
+  diagnoseInput,
+  loadDiagnosisReferenceData,
+  type SettingAtFault,
+} from '../../diagnosis/index.ts'
 import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
-import { type InputIo, createNodeEnvironment, type OperationOptions } from '../command.ts'
+import { type ReadingIo, createCliEnvironment, type OptionsWithInlineFiles } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import { type LoadedRelease, loadRelease, chooseInstaller, getStatedRelease } from '../inputs.ts'
+import { type LoadedRelease, loadRelease, chooseInstaller, getExplicitReleaseNames } from '../inputs.ts'
 import { checkValues, readReleaseContext } from '../lint/check-values.ts'
 import { clusterOption, defineInstallerOption, valuesOptions } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
@@ -19,9 +24,9 @@ import { type TeamFile, loadTeamFile, addTeamDefaults } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
 import type { DiagnosisReport, SettingFacts } from '../diagnosis-report.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
-import type { Input } from '../read-input.ts'
-import { readSource, getInputName } from '../read-input.ts'
-import { acceptImport } from '../print-remarks.ts'
+import type { PathOrText } from '../read-input.ts'
+import { readPathOrText, getInputName } from '../read-input.ts'
+import { reportAndUnwrapImport } from '../print-remarks.ts'
 
 // The work behind `diagnose`, shared by the command, the library and the MCP server. It reads the pasted
 // output, and optionally a values file and host facts, which narrow down the cause.
@@ -35,13 +40,13 @@ export const diagnoseOptions = {
     type: 'string',
     argument: 'NAME',
     help: 'release name',
-    fallback: 'from the file, else from the text',
+    defaultDescription: 'from the file, else from the text',
   },
   namespace: {
     type: 'string',
     argument: 'NS',
     help: 'namespace of the release',
-    fallback: 'from the file, else from the text',
+    defaultDescription: 'from the file, else from the text',
   },
   installer: defineInstallerOption('from the file, else from the text'),
   cluster: {
@@ -50,9 +55,12 @@ export const diagnoseOptions = {
   },
 } as const satisfies OptionTable
 
-interface DiagnoseRequest extends OperationOptions<OptionValues<typeof diagnoseOptions>, 'file' | 'cluster'> {
+interface DiagnoseRequest extends OptionsWithInlineFiles<
+  OptionValues<typeof diagnoseOptions>,
+  'file' | 'cluster'
+> {
   /** Pods, events, log lines or the output of a tool. */
-  readonly text: Input
+  readonly text: PathOrText
 }
 
 /** Finds the cause of an error in a text. @throws UsageError */
@@ -61,7 +69,7 @@ export const runDiagnosis = (
   io: OperationIo = {},
 ): Promise<DiagnosisReport & WithNotes> => collectNotes(io, (operationIo) => findCause(operationIo, request))
 
-async function findCause(io: InputIo, request: DiagnoseRequest): Promise<DiagnosisReport> {
+async function findCause(io: ReadingIo, request: DiagnoseRequest): Promise<DiagnosisReport> {
   const { file, cluster } = request
   const team = await loadTeamFile(io, request, file?.[0])
   if (request.text === '-' && file?.includes('-'))
@@ -70,11 +78,11 @@ async function findCause(io: InputIo, request: DiagnoseRequest): Promise<Diagnos
   // commands. The release gets no default name or namespace, because the text may supply them.
   const noDefaultNames = { name: '', namespace: '' }
   const loaded = file ? await loadRelease(io, { ...request, ignoresHeader: true }, noDefaultNames) : null
-  const { name, text, encoding } = await readSource(io, request.text)
+  const { name, text, encoding } = await readPathOrText(io, request.text)
   if (encoding === null) throw new UsageError(`${name} is not a text file`)
   const input = buildDiagnosisInput(io, text, request, loaded)
   const facts = await openHostFacts(io, cluster, [request.text, ...(file ?? [])])
-  const result = diagnoseInput(input, await loadErrorFacts())
+  const result = diagnoseInput(input, await loadDiagnosisReferenceData())
   if (result.kind === 'too-long') throw new UsageError(result.message)
   const podProblems = facts ? describeUnreadyPods(facts, text, input.release) : []
   // The text may be newer than the host facts, so a healthy answer stays, and unready pods only become notes.
@@ -87,13 +95,13 @@ async function findCause(io: InputIo, request: DiagnoseRequest): Promise<Diagnos
 
 /** Combines the pasted text with what the values file reveals. `loaded` is null without a values file. */
 function buildDiagnosisInput(
-  io: InputIo,
+  io: ReadingIo,
   text: string,
   request: DiagnoseRequest,
   loaded: LoadedRelease | null,
 ): DiagnosisInput {
-  const imported = loaded && acceptImport(io, loaded.sources, loaded.imported)
-  const { name, namespace } = loaded ? getStatedRelease(loaded) : request
+  const imported = loaded && reportAndUnwrapImport(io, loaded.inputFiles, loaded.importResult)
+  const { name, namespace } = loaded ? getExplicitReleaseNames(loaded) : request
   const statedInstaller = chooseInstaller(request.installer, imported?.installer ?? null)
   const installer = imported?.hasUnknownInputs
     ? ({ tool: 'helm', ...statedInstaller, areInputsKnown: false } as const)
@@ -101,12 +109,14 @@ function buildDiagnosisInput(
   return {
     text,
     values: imported?.values ?? null,
-    files: loaded?.sources.map((source) => source.name) ?? [],
+    files: loaded?.inputFiles.map((source) => source.name) ?? [],
     release: { ...(name && { name }), ...(namespace && { namespace }) },
-    ...(imported?.version && { chartVersion: imported.version }),
+    ...(imported?.exactChartVersion && { chartVersion: imported.exactChartVersion }),
     // `wrapper` is the key under which a wrapper chart has the values of vCluster.
     installer:
-      imported?.wrapper === undefined ? installer : { tool: 'helm', ...installer, wrapper: imported.wrapper },
+      imported?.wrapperKey === undefined
+        ? installer
+        : { tool: 'helm', ...installer, wrapper: imported.wrapperKey },
     ...(loaded &&
       imported && {
         derived: deriveView(loaded, imported.values),
@@ -117,19 +127,19 @@ function buildDiagnosisInput(
 
 /** Renders the values file as a new installation. The release names do not matter for this. */
 const deriveView = (
-  { version }: LoadedRelease,
+  { chart }: LoadedRelease,
   overrides: JsonObject,
 ): NonNullable<DiagnosisInput['derived']> =>
-  derive({ ...defaultConfig, chart: version.catalog.minor, overrides }, version, createNodeEnvironment())
+  derive({ ...defaultConfig, chart: chart.catalog.minor, overrides }, chart, createCliEnvironment())
 
 /**
  * Returns a function that builds the runbook of the values file, once the diagnosis knows which release the
  * text is about.
  */
 const createRunbookBuilder =
-  ({ version }: LoadedRelease, values: JsonObject): NonNullable<DiagnosisInput['runbookFor']> =>
+  ({ chart }: LoadedRelease, values: JsonObject): NonNullable<DiagnosisInput['runbookFor']> =>
   (release, installer, context) => {
-    const { catalog } = version
+    const { catalog } = chart
     const config = {
       ...defaultConfig,
       chart: catalog.minor,
@@ -137,7 +147,7 @@ const createRunbookBuilder =
       cluster: { ...defaultConfig.cluster, previous: { chart: catalog.minor, values, installer } },
       overrides: values,
     }
-    const view = derive(config, version, createNodeEnvironment())
+    const view = derive(config, chart, createCliEnvironment())
     return buildRunbook({
       config,
       view,
@@ -155,26 +165,26 @@ function createSettingDescriber(
   loaded: LoadedRelease | null,
   team: TeamFile | null,
 ): DiagnosisReport['describeSetting'] {
-  if (!loaded?.imported.ok) return () => ({ place: null, findings: [], fix: null })
-  const { imported, sources, version } = loaded
+  if (!loaded?.importResult.ok) return () => ({ place: null, findings: [], fix: null })
+  const { importResult, inputFiles, chart } = loaded
   let findings: readonly Finding[] | null = null
   const lint = (): readonly Finding[] =>
     checkValues(
-      imported,
+      importResult,
       readReleaseContext(addTeamDefaults({ upgrade: true }, 'diagnose', team), loaded),
-      version,
+      chart,
       {
-        files: sources,
+        files: inputFiles,
         team: team?.team ?? null,
       },
     ).findings
-  return ({ path }: Setting, rule: string | null): SettingFacts => {
-    const location = imported.find(path)
+  return ({ path }: SettingAtFault, rule: string | null): SettingFacts => {
+    const location = importResult.locateValue(path)
     // `find` falls back to the nearest parent of a setting, which has a smaller `depth`.
     const isSetInFile = location?.depth === path.length
     findings ??= lint()
     return {
-      place: isSetInFile ? `${location.file ?? sources[0]?.name}:${location.startLine}` : null,
+      place: isSetInFile ? `${location.file ?? inputFiles[0]?.name}:${location.startLine}` : null,
       fix: findings.find((finding) => finding.rule === rule)?.fix?.title ?? null,
       findings: findings
         .filter((finding) => finding.paths.some((other) => isPathPrefix(path, other)))

@@ -1,4 +1,4 @@
-import { resolveRuleId, defaultConfig, findNearestKey } from '../../core/index.ts'
+import { resolveRuleId, defaultConfig, findSimilarName } from '../../core/index.ts'
 import { type DocumentedRule, documentedRules, formatManualReference } from '../documented-rules.ts'
 import { summariseRule } from '../summarise-rule.ts'
 import { UsageError } from '../usage-error.ts'
@@ -26,7 +26,7 @@ const ruleIds = documentedRules.map((rule) => rule.id)
 
 /** Suggests the closest rule ID, or some that contain the text; empty if nothing is similar. */
 function suggestRuleIds(id: string): string {
-  const nearest = findNearestKey(id, ruleIds)
+  const nearest = findSimilarName(id, ruleIds)
   if (nearest !== null) return `; did you mean "${nearest}"?`
   if (id === '') return ''
   const query = id.toLowerCase()
@@ -44,7 +44,7 @@ function looksLikeRule(text: string): boolean {
   const isEmptyOrHyphenatedWord = /^(?:\w+-[\w-]*)?$/.test(text)
   if (isEmptyOrHyphenatedWord) return true
   const hasSpaceOrDot = /[\s.]/.test(text)
-  return !hasSpaceOrDot && findNearestKey(text, ruleIds) !== null
+  return !hasSpaceOrDot && findSimilarName(text, ruleIds) !== null
 }
 
 const findRule = (id: string): DocumentedRule | undefined =>

@@ -1,6 +1,6 @@
 import type { Json } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
-import { type InputIo } from '../command.ts'
+import { type ReadingIo } from '../command.ts'
 import { createHostFactsLoader } from '../host-files.ts'
 import { type CheckedFile, checkConfiguration, checkTarget, type LintRequest } from '../lint/check.ts'
 import { type Coverage, reportGaps } from '../lint/coverage.ts'
@@ -37,7 +37,7 @@ export interface LintResult {
 export const runLint = (input: LintInput, io: OperationIo = {}): Promise<LintResult & WithNotes> =>
   collectNotes(io, (operationIo) => findProblems(input, operationIo))
 
-async function findProblems(input: LintInput, io: InputIo): Promise<LintResult> {
+async function findProblems(input: LintInput, io: ReadingIo): Promise<LintResult> {
   const { secrets = new KnownSecrets() } = io
   const ioWithSecrets = { ...io, secrets }
   const request = await prepareLint(input, ioWithSecrets)
@@ -59,7 +59,7 @@ async function findProblems(input: LintInput, io: InputIo): Promise<LintResult> 
  * Reads the facts about the host cluster now, so that their faults are reported first. The request gets the
  * same loader (`openFacts`) for later use. @throws UsageError
  */
-export async function prepareLint(input: LintInput, io: InputIo): Promise<LintRequest> {
+export async function prepareLint(input: LintInput, io: ReadingIo): Promise<LintRequest> {
   const { openFacts = createHostFactsLoader(io) } = input
   await openFacts(input.cluster, input.file ?? input.paths)
   return { ...input, openFacts }
@@ -71,7 +71,7 @@ export async function prepareLint(input: LintInput, io: InputIo): Promise<LintRe
  */
 export async function findLintTargets(
   { paths = [], file, skipOtherFiles = false }: LintInput,
-  io: InputIo,
+  io: ReadingIo,
 ): Promise<LintTargets | null> {
   if (paths.length === 0) return null
   if (file)
@@ -92,7 +92,7 @@ export async function findLintTargets(
  * Adds the team's rules to each part that could not be checked, because a team can change the severity of
  * that finding.
  */
-async function addGapTeams(coverage: Coverage, input: LintInput, io: InputIo): Promise<Coverage> {
+async function addGapTeams(coverage: Coverage, input: LintInput, io: ReadingIo): Promise<Coverage> {
   const teams = new Map<string, TeamFile | null>()
   const gaps: Coverage['gaps'][number][] = []
   for (const gap of coverage.gaps) {
@@ -106,12 +106,12 @@ async function addGapTeams(coverage: Coverage, input: LintInput, io: InputIo): P
 async function checkAll(
   { targets, holders }: LintTargets,
   request: LintRequest,
-  io: InputIo,
+  io: ReadingIo,
 ): Promise<readonly CheckedFile[]> {
   const configurations: CheckedFile[] = []
   for (const [index, target] of targets.entries()) {
     io.progress?.(`${index + 1} of ${targets.length} configurations checked`)
-    configurations.push(await checkTarget(target, { ...request, holders }, io))
+    configurations.push(await checkTarget(target, { ...request, valuesSources: holders }, io))
   }
   io.progress?.('') // Clears the progress line.
   return addSharedHostFindings(targets, configurations)

@@ -1,4 +1,4 @@
-import type { InputIo } from '../command.ts'
+import type { ReadingIo } from '../command.ts'
 
 // An operation is the work behind a command, without its printing. It returns data, and collects its notes
 // for whoever called it: the terminal, the library or the MCP server.
@@ -7,7 +7,7 @@ import type { InputIo } from '../command.ts'
  * File access for an operation. Without it, inputs must be texts, not paths. `err` receives each note as soon
  * as it is known.
  */
-export type OperationIo = Partial<InputIo>
+export type OperationIo = Partial<ReadingIo>
 
 export interface WithNotes {
   /**
@@ -23,7 +23,7 @@ export interface WithNotes {
  */
 export async function collectNotes<Result extends object>(
   io: OperationIo,
-  operation: (io: InputIo) => Promise<Result>,
+  operation: (io: ReadingIo) => Promise<Result>,
 ): Promise<Result & WithNotes> {
   const notes: string[] = []
   const err = (text: string): void => {

@@ -16,16 +16,16 @@ import {
   addInstallerEffects,
   type ClusterDifference,
   compareRepositories,
-  findInstallerTitle,
+  findInstallerHeadline,
   getAppliedValues,
   isHarmful,
-  listEffects,
+  listInstallerFieldEffects,
   describeReplacement,
   type RepositoryDifference,
   type RepositoryVersion,
   type UnknownReason,
 } from '../../repositories/index.ts'
-import { type InputIo, nativeCodec, createNodeEnvironment } from '../command.ts'
+import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import {
   findNewFindings,
   type NewWarning,
@@ -35,7 +35,7 @@ import { describeRemoval } from '../plan/removal-title.ts'
 import { formatWarning } from '../plan/report.ts'
 import { formatIdentityChange, adviseKeepingIdentity } from '../plan/replacement.ts'
 import type { AffectedCluster } from '../plan/repositories-report.ts'
-import { findVersion } from '../built-in-charts.ts'
+import { loadBuiltInChart } from '../built-in-charts.ts'
 
 // The work behind `plan --from FOLDER --to FOLDER`, which reviewers run for a pull request: what the change
 // of a repository does to each of its virtual clusters.
@@ -59,16 +59,16 @@ interface RepositoriesPlan {
 /** Finds the virtual clusters that differ between two versions of a repository, with the effects on each. */
 export async function planRepositories(
   { from, to, chart }: Repositories,
-  io: InputIo,
+  io: ReadingIo,
 ): Promise<RepositoriesPlan> {
   const difference = await compareRepositories(from, to, { ignoresHeaders: chart !== undefined })
   const affected: AffectedCluster[] = []
   for (const [index, cluster] of difference.clusters.entries()) {
     io.progress?.(`${index + 1} of ${difference.clusters.length} virtual clusters compared`)
-    for (const side of [cluster.before, cluster.after]) if (side) io.secrets?.add(side.input.values)
+    for (const side of [cluster.before, cluster.after]) if (side) io.secrets?.add(side.importedRelease.values)
     const assessed = await assessCluster(cluster, chart)
     const headerVersions = [cluster.before, cluster.after].flatMap(
-      (side) => (side && getHeaderVersion(side.input)) ?? [],
+      (side) => (side && getHeaderVersion(side.importedRelease)) ?? [],
     )
     affected.push({
       ...assessed,
@@ -96,7 +96,7 @@ function rankBySeverity({
 }: AffectedCluster): number {
   if (change === 'added') return severityRanks.notRunning
   if (change === 'removed') {
-    const removesNothing = state.isInstalled === false && identityChanges.length === 0
+    const removesNothing = state.isInstallerFound === false && identityChanges.length === 0
     return removesNothing ? severityRanks.notRunning : severityRanks.error
   }
   const mildestRank = isUnknown ? severityRanks.unknown : severityRanks.info
@@ -124,7 +124,7 @@ async function assessCluster(
   const baseResult = { ...difference, isUnknown, effects: [], rows: [], notes: [] }
   // Another name or namespace makes it another release.
   if (identity.length > 0) {
-    const running = await renderChange(state.input, state.input, chart)
+    const running = await renderChange(state.importedRelease, state.importedRelease, chart)
     // Renaming a HelmRelease or Application removes the old object, so its deletion protection applies and
     // may keep the release running.
     const isKept =
@@ -136,7 +136,7 @@ async function assessCluster(
         : describeReplacement(
             state.identity.tool,
             identity,
-            running?.from.rejections.length === 0 ? running.from : null,
+            running?.from.helmRejections.length === 0 ? running.from : null,
           )),
       `${adviseKeepingIdentity(identity)} to avoid this.`,
     ]
@@ -147,21 +147,19 @@ async function assessCluster(
   if (!before || !after) {
     if (reasons[0]) return { ...baseResult, change: 'unknown', title: reasons[0] }
     if (!after) return { ...baseResult, change: 'removed', title: describeRemoval(difference) }
-    const title = state.isInstalled ? 'New virtual cluster' : 'New, but we did not find what installs it'
+    const title = state.isInstallerFound ? 'New virtual cluster' : 'New, but we did not find what installs it'
     return { ...baseResult, change: 'added', title }
   }
   // It stays the same release, so compare its installer and its manifests.
-  const installerEffects = listEffects(installer)
-  const change = installerEffects.some(({ effect }) => effect === 'release-uninstalled')
-    ? 'removed'
-    : 'changed'
+  const installerEffects = listInstallerFieldEffects(installer)
+  const change = installerEffects.some(({ name }) => name === 'release-uninstalled') ? 'removed' : 'changed'
   const values = getAppliedValues(
-    { ...before, values: before.input.values },
-    { ...after, values: after.input.values },
+    { ...before, values: before.importedRelease.values },
+    { ...after, values: after.importedRelease.values },
   )
-  const rendered = await renderChange(before.input, { ...after.input, values }, chart)
+  const rendered = await renderChange(before.importedRelease, { ...after.importedRelease, values }, chart)
   if (!rendered) {
-    const title = installer.changes.some(isHarmful) ? findInstallerTitle(installer, true) : null
+    const title = installer.changes.some(isHarmful) ? findInstallerHeadline(installer, true) : null
     return {
       ...baseResult,
       change,
@@ -182,11 +180,11 @@ async function assessCluster(
   const hasDamage = valueEffects.some(({ severity }) => severity === 'error')
   const title =
     (isCertain ? undefined : reasons[0]) ??
-    findInstallerTitle(installer, hasDamage) ??
+    findInstallerHeadline(installer, hasDamage) ??
     buildChangeHeadline(rows, valueEffects).title
   const notes = [
     ...reasons.filter((reason) => reason !== title),
-    ...(state.isInstalled === false
+    ...(state.isInstallerFound === false
       ? ['We did not find what installs it. The effects apply if it runs.']
       : []),
     ...rendered.warnings.map(formatWarning),
@@ -202,7 +200,8 @@ interface RenderedChange {
   readonly warnings: readonly NewWarning[]
 }
 
-const getChartVersion = ({ version, chart }: ImportedRelease): string | undefined => version ?? chart?.minor
+const getChartVersion = ({ exactChartVersion, declaredChart }: ImportedRelease): string | undefined =>
+  exactChartVersion ?? declaredChart?.minor
 
 /**
  * Renders the old and the new values, each with its chart; null if a chart version is not available. A side
@@ -214,18 +213,28 @@ async function renderChange(
   next: ImportedRelease,
   defaultChart: string | undefined,
 ): Promise<RenderedChange | null> {
-  const running = await findVersion(
-    getChartVersion(old) ?? getChartVersion(next) ?? defaultChart ?? old.target,
+  const running = await loadBuiltInChart(
+    getChartVersion(old) ?? getChartVersion(next) ?? defaultChart ?? old.targetMinor,
   )
-  const version = await findVersion(
-    getChartVersion(next) ?? getChartVersion(old) ?? defaultChart ?? old.target,
+  const version = await loadBuiltInChart(
+    getChartVersion(next) ?? getChartVersion(old) ?? defaultChart ?? old.targetMinor,
   )
   if (!running || !version) return null
   const release = { ...defaultConfig.release, ...next.release, isUpgrade: true }
-  const from = renderReleaseWithExactChart({ ...defaultConfig, release }, running, old.values, nativeCodec)
-  const to = renderReleaseWithExactChart({ ...defaultConfig, release }, version, next.values, nativeCodec)
+  const from = renderReleaseWithExactChart(
+    { ...defaultConfig, release },
+    running,
+    old.values,
+    nodeJsEncodings,
+  )
+  const to = renderReleaseWithExactChart({ ...defaultConfig, release }, version, next.values, nodeJsEncodings)
   const { errors, warnings } = findNewFindings(
-    { config: defaultConfig, from, chart: { ...version, running }, environment: createNodeEnvironment },
+    {
+      config: defaultConfig,
+      runningRelease: from,
+      chart: { ...version, runningChart: running },
+      getLintEnvironment: createCliEnvironment,
+    },
     to,
   )
   return {

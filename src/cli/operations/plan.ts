@@ -56,12 +56,14 @@ export const writeUpgradeFile = (
   collectNotes(operationIo, async (io): Promise<PlannedFile> => {
     const change = await loadChange(io, input)
     if (!change) return { ok: false }
-    for (const note of describeHeaderVersions(change.headerVersions)) io.err(`${note}\n`)
+    for (const note of describeHeaderVersions(change.versionsFromComments)) io.err(`${note}\n`)
     const { plan } = await planUpgrade(change)
-    const states = [...plan.intermediate.map(({ to }) => to), plan.to].map(({ catalog, overrides }) => ({
-      catalog,
-      values: overrides,
-    }))
+    const states = [...plan.intermediateUpgrades.map(({ to }) => to), plan.to].map(
+      ({ catalog, overrides }) => ({
+        catalog,
+        values: overrides,
+      }),
+    )
     // `0.36.1` becomes `0.36`.
     const minor = stripVersionPrefix(version).replace(/^(\d+\.\d+)\..*$/, '$1')
     const state = states.find(({ catalog }) => catalog.minor === minor)
@@ -69,7 +71,7 @@ export const writeUpgradeFile = (
     if (!state)
       throw new UsageError(`${minor} is not a version of this upgrade; available: ${availableMinors}`)
     // Without a file and an installer, the result is a plain values file.
-    const { file, installer } = isOnlyValues ? { file: null, installer: null } : change.running
+    const { file, installer } = isOnlyValues ? { file: null, installer: null } : change.runningSide
     const { text, kind, hasVersion } = await createStepFile(file, {
       release: change.config.release.name,
       ...state,
@@ -77,9 +79,9 @@ export const writeUpgradeFile = (
     })
     // An installer's file gets committed, so it may only contain secrets that the `--from` or `--to` file
     // already has.
-    const { written: newSide } = change
+    const { newSideAsWritten: newSide } = change
     const existingTexts = [file, newSide.installer ? newSide.file : null].join('\n')
-    const name = change.running.sources[0]?.name ?? ''
+    const name = change.runningSide.sources[0]?.name ?? ''
     const isInstallerFile = installer !== null && kind === 'file'
     if (
       isInstallerFile &&

@@ -1,20 +1,20 @@
 import type { ExplainedManifest } from '../../core/chart/origins/index.ts'
 import { parseKubeVersion } from '../../core/index.ts'
 import type { Rendered } from '../api.d.ts'
-import { renderDefaults } from '../command.ts'
+import { helmTemplateDefaults } from '../command.ts'
 import { loadRelease, type ReleaseInput } from '../inputs.ts'
 import { hostOptions, defineReleaseOptions } from '../options/common.ts'
 import type { OptionTable } from '../options/table.ts'
 import { UsageError } from '../usage-error.ts'
 import { collectNotes, type OperationIo, type WithNotes } from './notes.ts'
-import { noteUnseenChart } from '../built-in-charts.ts'
+import { warnIfChartUnverified } from '../built-in-charts.ts'
 import { renderRelease } from '../render-release.ts'
 
 // The work behind `render`, shared by the command, the library and the MCP server.
 
 export const renderOptions = {
-  ...defineReleaseOptions(renderDefaults),
-  kubeVersion: { ...hostOptions.kubeVersion, default: renderDefaults.kubeVersion },
+  ...defineReleaseOptions(helmTemplateDefaults),
+  kubeVersion: { ...hostOptions.kubeVersion, default: helmTemplateDefaults.kubeVersion },
 } as const satisfies OptionTable
 
 /**
@@ -53,30 +53,35 @@ export const renderObjects = (
   operationIo: OperationIo = {},
 ): Promise<RenderResult & WithNotes> =>
   collectNotes(operationIo, async (io): Promise<RenderResult> => {
-    const { kubeVersion = renderDefaults.kubeVersion, upgrade: isUpgrade = false } = input
+    const { kubeVersion = helmTemplateDefaults.kubeVersion, upgrade: isUpgrade = false } = input
     if (!parseKubeVersion(kubeVersion))
       throw new UsageError(`"${kubeVersion}" is not a valid Kubernetes version`)
-    const loaded = await loadRelease(io, input, renderDefaults)
+    const loaded = await loadRelease(io, input, helmTemplateDefaults)
     // The version may come from the file, such as a HelmRelease, and not from an option.
-    noteUnseenChart(io, loaded.version)
+    warnIfChartUnverified(io, loaded.chart)
     const rendered = renderRelease(io, loaded, { isUpgrade, kubeVersion })
     if (!rendered) return { ok: false }
     const { manifests: docs, config, configHash } = rendered
-    const { headerVersion } = loaded
-    const output = { docs, config, configHash, ...(headerVersion && { headerVersion }) }
+    const { versionFromComment } = loaded
+    const output = {
+      docs,
+      config,
+      configHash,
+      ...(versionFromComment && { headerVersion: versionFromComment }),
+    }
     if (!input.explain) return { ok: true, output }
 
     // For `--explain`, find the settings behind each line: those that the user has set (`yours`), and the
     // chart defaults.
-    const { originLimits, traceSettings, attachOrigins } = await import('../../core/chart/origins/index.ts')
-    const traces = traceSettings(loaded.version, {
+    const { tracingLimits, traceSettings, attachOrigins } = await import('../../core/chart/origins/index.ts')
+    const traces = traceSettings(loaded.chart, {
       overrides: rendered.values,
       release: { ...loaded.release, isUpgrade },
       kubeVersion,
     })
     if (!traces)
       throw new UsageError(
-        `--explain takes at most ${originLimits.characters} characters of values, and ${originLimits.settings} settings with the defaults`,
+        `--explain takes at most ${tracingLimits.characters} characters of values, and ${tracingLimits.settings} settings with the defaults`,
       )
     return {
       ok: true,

@@ -4,12 +4,12 @@ import {
   defaultConfig,
   defaultKubeVersion,
   planMachines,
-  type Machines,
-  derivePartialView,
+  type MachinePlan,
+  deriveValuesOnly,
 } from '../../core/index.ts'
-import type { InputIo } from '../command.ts'
+import type { ReadingIo } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import { loadRelease, getStatedRelease } from '../inputs.ts'
+import { loadRelease, getExplicitReleaseNames } from '../inputs.ts'
 import { readReleaseContext } from '../lint/check-values.ts'
 import { loadTeamFile, addTeamDefaults } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'
@@ -27,7 +27,7 @@ import { renderRelease } from '../render-release.ts'
 /** `report` is what `whatif --output json` prints, and the library returns. */
 export type WhatifOutcome = { readonly ok: true } & (
   | { readonly kind: 'pods'; readonly report: PodsReport; readonly rows: readonly FailureRow[] }
-  | { readonly kind: 'machines'; readonly report: MachinesReport; readonly machines: Machines }
+  | { readonly kind: 'machines'; readonly report: MachinesReport; readonly machines: MachinePlan }
   /** Only with facts and without values. */
   | { readonly kind: 'running'; readonly report: RunningReport }
 )
@@ -39,7 +39,7 @@ export type WhatifResult = (WhatifOutcome | { readonly ok: false }) & WithNotes
 export const simulateFailure = (input: WhatifInput, io: OperationIo = {}): Promise<WhatifResult> =>
   collectNotes(io, (operationIo) => simulate(operationIo, input))
 
-async function simulate(io: InputIo, input: WhatifInput): Promise<WhatifOutcome | { readonly ok: false }> {
+async function simulate(io: ReadingIo, input: WhatifInput): Promise<WhatifOutcome | { readonly ok: false }> {
   const options = addTeamDefaults(input, 'whatif', await loadTeamFile(io, input, input.file?.[0]))
   const facts = await openHostFacts(io, options.cluster, options.file)
   if (!options.file && facts?.virtualClusters?.length)
@@ -52,9 +52,9 @@ async function simulate(io: InputIo, input: WhatifInput): Promise<WhatifOutcome 
   const config = { ...defaultConfig, ...releaseContext, overrides: rendered.values }
   // Standalone and Docker run on machines. For all others, this is null, and their pods are simulated below.
   const machines = planMachines(config)
-  const { headerVersion } = loaded
+  const { versionFromComment } = loaded
   // The report mentions a chart version that only the header comment of the file gives.
-  const header = headerVersion && { headerVersion }
+  const header = versionFromComment && { headerVersion: versionFromComment }
   if (machines)
     return {
       ok: true,
@@ -62,7 +62,7 @@ async function simulate(io: InputIo, input: WhatifInput): Promise<WhatifOutcome 
       report: { ...buildMachinesReport(machines, options), ...header },
       machines,
     }
-  const { effective } = derivePartialView(config, loaded.version.catalog)
+  const { effective } = deriveValuesOnly(config, loaded.chart.catalog)
   const installation = modelInstallation(
     config,
     { manifests: rendered.manifests, effective },
@@ -71,6 +71,9 @@ async function simulate(io: InputIo, input: WhatifInput): Promise<WhatifOutcome 
   if (!installation) throw new UsageError('these values render no control plane')
   const failure = readNodeFailure(installation.nodes, options)
   const rows = buildFailureTable(installation)
-  const report = { ...buildPodsReport(installation, rows, failure, getStatedRelease(loaded)), ...header }
+  const report = {
+    ...buildPodsReport(installation, rows, failure, getExplicitReleaseNames(loaded)),
+    ...header,
+  }
   return { ok: true, kind: 'pods', report, rows }
 }

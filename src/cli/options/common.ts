@@ -1,6 +1,6 @@
-import { platformIds, severities, type Severity, type ToolId, toolIds } from '../../core/index.ts'
+import { platformIds, severities, type Severity, type InstallerId, installerIds } from '../../core/index.ts'
 import type { OptionTable, OptionValues } from './table.ts'
-import type { Release, Licence, Intent } from '../../core/config.ts'
+import type { Release, Licence, ClusterPurpose } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Options that several commands share. `table.ts` explains the fields of a declaration.
@@ -8,15 +8,15 @@ import type { Platform } from '../../core/chart/facts/platform.ts'
 /** Allowed values of options and requests. */
 export const optionValues = {
   purpose: ['development', 'staging', 'production'],
-  installer: toolIds,
+  installer: installerIds,
   platform: platformIds,
   licence: ['none', 'free', 'paid'],
   severity: severities,
   failOn: [...severities, 'never'],
   output: ['text', 'json', 'sarif'],
 } as const satisfies {
-  purpose: readonly Intent[]
-  installer: readonly ToolId[]
+  purpose: readonly ClusterPurpose[]
+  installer: readonly InstallerId[]
   platform: readonly Platform[]
   licence: readonly Licence[]
   severity: readonly Severity[]
@@ -46,7 +46,7 @@ export const valuesOptions = {
     type: 'string',
     argument: 'CHART',
     help: 'chart version, or your own chart as .tgz or directory',
-    fallback: 'from the file, else the newest with its settings',
+    defaultDescription: 'from the file, else the newest with its settings',
   },
 } as const satisfies OptionTable
 
@@ -54,13 +54,18 @@ export const valuesOptions = {
 export const defineReleaseOptions = ({ name, namespace }: Pick<Release, 'name' | 'namespace'>) =>
   ({
     ...valuesOptions,
-    file: { ...valuesOptions.file, fallback: 'the chart defaults' },
-    name: { type: 'string', argument: 'NAME', help: 'release name', fallback: `from the file, else ${name}` },
+    file: { ...valuesOptions.file, defaultDescription: 'the chart defaults' },
+    name: {
+      type: 'string',
+      argument: 'NAME',
+      help: 'release name',
+      defaultDescription: `from the file, else ${name}`,
+    },
     namespace: {
       type: 'string',
       argument: 'NS',
       help: 'namespace of the release',
-      fallback: `from the file, else ${namespace}`,
+      defaultDescription: `from the file, else ${namespace}`,
     },
     upgrade: { type: 'flag', help: 'treat it as helm upgrade, not helm install' },
   }) as const satisfies OptionTable
@@ -71,9 +76,9 @@ export const hostOptions = {
     type: 'choice',
     argument: 'WORD',
     choices: optionValues.purpose,
-    former: { key: 'intent' },
+    formerName: { key: 'intent' },
     help: 'what the virtual cluster is for',
-    fallback: 'production if anything has several replicas, else development',
+    defaultDescription: 'production if anything has several replicas, else development',
   },
   platform: {
     type: 'choice',
@@ -112,7 +117,7 @@ export const teamOptions = {
     type: 'string',
     argument: 'FILE',
     help: 'rules and defaults of your team',
-    fallback: `the nearest ${teamFileName}, from the first file upwards`,
+    defaultDescription: `the nearest ${teamFileName}, from the first file upwards`,
   },
   printConfig: { type: 'flag', help: 'print which of them apply, and where each one is from' },
 } as const satisfies OptionTable
@@ -123,7 +128,7 @@ export const defineInstallerOption = (fallback: string) =>
     argument: 'WORD',
     choices: optionValues.installer,
     help: 'what installs the release',
-    fallback,
+    defaultDescription: fallback,
   }) as const satisfies OptionTable[string]
 
 /** `--output`. The first format is the default. */
@@ -146,5 +151,5 @@ export const describeUnknownFormat = (text: string): string => `unknown output f
 export const batchOption = {
   type: 'flag',
   help: 'one JSON object per line in, one per line out, in order',
-  alone: 'each line has its own',
+  whyNoOtherArguments: 'each line has its own',
 } as const satisfies OptionTable[string]

@@ -19,10 +19,10 @@ export function formatOptionsHelp(table: OptionTable): string {
 }
 
 function describeOption(option: OptionDeclaration): string {
-  const fallback = option.fallback ?? (option.type === 'flag' ? undefined : option.default)
+  const fallback = option.defaultDescription ?? (option.type === 'flag' ? undefined : option.default)
   const defaultText = fallback === undefined ? '' : ` (${fallback})`
   if (option.type !== 'choice') return option.help + defaultText
-  const former = option.former ? `; formerly ${toFlag(option.former.key)}` : ''
+  const former = option.formerName ? `; formerly ${toFlag(option.formerName.key)}` : ''
   return `${option.help}: ${option.choices.join(', ')}${defaultText}${former}`
 }
 

@@ -16,8 +16,8 @@ function listAcceptedOptions(table: OptionTable): ReadonlyMap<string, AcceptedOp
   const accepted = new Map<string, AcceptedOption>()
   for (const [current, declared] of Object.entries(table)) {
     accepted.set(current, { declared, current })
-    if (declared.type !== 'choice' || !declared.former) continue
-    const { key, choices = declared.choices } = declared.former
+    if (declared.type !== 'choice' || !declared.formerName) continue
+    const { key, choices = declared.choices } = declared.formerName
     accepted.set(key, { declared: { ...declared, choices }, current })
   }
   return accepted
@@ -45,7 +45,7 @@ export function parseOptions<Table extends OptionTable>(
   // An option that is declared `alone`, such as --batch, allows no other argument.
   if (passed.length + positionals.length > 1)
     for (const [key] of passed) {
-      const reason = table[key]?.alone
+      const reason = table[key]?.whyNoOtherArguments
       if (reason !== undefined) throw new UsageError(`${toFlag(key)} takes no other option; ${reason}`)
     }
   return { options: checkOptions(table, Object.fromEntries(passed)), positionals }
@@ -96,7 +96,8 @@ function checkValue(flag: string, declared: OptionDeclaration, value: unknown): 
   const text = texts.at(-1)
   if (text === undefined) return undefined
   if (declared.type === 'choice') {
-    if (declared.invalid && !declared.choices.includes(text)) throw new UsageError(declared.invalid(text))
+    if (declared.describeInvalidValue && !declared.choices.includes(text))
+      throw new UsageError(declared.describeInvalidValue(text))
     return readChoice(flag, text, declared.choices)
   }
   if (declared.type !== 'count') return declared.type === 'list' ? texts : text

@@ -4,11 +4,11 @@ interface CommonFields {
   readonly help: string
   readonly short?: string
   /** For the help: what applies without the option, if that is not a fixed value. */
-  readonly fallback?: string
+  readonly defaultDescription?: string
   /**
    * Set if the option cannot be combined with other arguments. The text is the reason, for the error message.
    */
-  readonly alone?: string
+  readonly whyNoOtherArguments?: string
 }
 
 interface FlagOption extends CommonFields {
@@ -32,9 +32,9 @@ interface ChoiceOption extends CommonFields {
    * An earlier name of the option that still works, with its own choices if they differ. If both names are
    * passed, the current one wins.
    */
-  readonly former?: { readonly key: string; readonly choices?: readonly string[] }
+  readonly formerName?: { readonly key: string; readonly choices?: readonly string[] }
   /** Returns the error message for a value that is not among the choices, in place of the usual one. */
-  readonly invalid?: (text: string) => string
+  readonly describeInvalidValue?: (text: string) => string
 }
 
 export type OptionDeclaration = FlagOption | ValueOption | ChoiceOption

@@ -6,44 +6,44 @@ import {
 import { defaultConfig, type JsonObject, type LoadedChart } from '../../core/index.ts'
 import { findNewFindings, renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import {
-  chartField,
-  type FieldValue,
-  fieldWithDefault,
-  objectField,
-  optionalField,
-  readValuesField,
-  stringField,
-  valuesField,
+  chartVersionSchema,
+  type SchemaOutput,
+  withDefaultValue,
+  createObjectSchema,
+  withDefaultNull,
+  parseValuesInput,
+  stringSchema,
+  valuesInputSchema,
 } from '../../core/text/requests/fields.ts'
-import { nativeCodec, createNodeEnvironment } from '../command.ts'
+import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { answerEach } from '../lines.ts'
 import { toEffectJson } from './json.ts'
-import { describeUnknownChart, stripVersionPrefix, findVersion } from '../built-in-charts.ts'
+import { describeUnknownChart, stripVersionPrefix, loadBuiltInChart } from '../built-in-charts.ts'
 
 // `plan --batch`: each line of JSON describes one change, and is answered with its effects.
 
 /** One side of a change. `created`: the chart version of the first installation. */
-const sideField = objectField({
-  chart: chartField,
-  values: fieldWithDefault(valuesField, ''),
-  created: optionalField(chartField),
-  name: optionalField(stringField),
-  namespace: optionalField(stringField),
-  storageNamespace: optionalField(stringField),
+const sideField = createObjectSchema({
+  chart: chartVersionSchema,
+  values: withDefaultValue(valuesInputSchema, ''),
+  created: withDefaultNull(chartVersionSchema),
+  name: withDefaultNull(stringSchema),
+  namespace: withDefaultNull(stringSchema),
+  storageNamespace: withDefaultNull(stringSchema),
 })
 const identityParts = ['name', 'namespace', 'storageNamespace'] as const
-const changeRequest = objectField({ from: sideField, to: sideField })
+const changeRequest = createObjectSchema({ from: sideField, to: sideField })
 
 /** Answers each line of `plan --batch` with the effects of its change. */
 export const planLines = (lines: readonly string[]): Promise<string> =>
   answerEach(lines, { type: changeRequest, answer: answerChange })
 
-async function answerChange({ from, to }: FieldValue<typeof changeRequest>): Promise<object> {
-  const [oldValues, newValues] = [readValuesField(from.values), readValuesField(to.values)]
+async function answerChange({ from, to }: SchemaOutput<typeof changeRequest>): Promise<object> {
+  const [oldValues, newValues] = [parseValuesInput(from.values), parseValuesInput(to.values)]
   if (!oldValues.ok) return toSchemaError(`from.values: ${oldValues.message}`)
   if (!newValues.ok) return toSchemaError(`to.values: ${newValues.message}`)
-  const runningChart = await findVersion(from.chart)
-  const newChart = await findVersion(to.chart)
+  const runningChart = await loadBuiltInChart(from.chart)
+  const newChart = await loadBuiltInChart(to.chart)
   if (!newChart) return toSchemaError(describeUnknownChart(to.chart))
   if (!runningChart) return toSchemaError(describeUnknownChart(from.chart))
   // Another name or namespace makes it another release. A part that a side omits is null, and does not count.
@@ -53,12 +53,12 @@ async function answerChange({ from, to }: FieldValue<typeof changeRequest>): Pro
   if (isReplaced) return { effects: [toEffectJson(releaseReplacedEffect)] }
   const oldRelease = {
     ...renderState(from.chart, oldValues.values, runningChart),
-    created: from.created && stripVersionPrefix(from.created),
+    firstInstalledMinor: from.created && stripVersionPrefix(from.created),
   }
   const newRelease = renderState(to.chart, newValues.values, newChart)
-  const chart = { ...newChart, running: runningChart }
+  const chart = { ...newChart, runningChart }
   const { errors } = findNewFindings(
-    { config: defaultConfig, from: oldRelease, chart, environment: createNodeEnvironment },
+    { config: defaultConfig, runningRelease: oldRelease, chart, getLintEnvironment: createCliEnvironment },
     newRelease,
   )
   const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
@@ -76,7 +76,7 @@ function renderState(chart: string, values: JsonObject, version: LoadedChart): R
   const key = `${chart} ${JSON.stringify(values)}`
   const cached = stateCache.get(key)
   if (cached) return cached
-  const state = renderReleaseWithExactChart(defaultConfig, version, values, nativeCodec)
+  const state = renderReleaseWithExactChart(defaultConfig, version, values, nodeJsEncodings)
   if (stateCache.size >= maxCacheSize) stateCache.clear()
   stateCache.set(key, state)
   return state

@@ -13,7 +13,7 @@ import {
   type RenderedRelease,
   type ValueChange,
 } from '../../core/cluster/changes/index.ts'
-import { equals, type JsonObject } from '../../core/index.ts'
+import { isSameJson, type JsonObject } from '../../core/index.ts'
 import { type InputFiles, type NewWarning, type Plan, buildPlan } from '../../core/operate/plan/plan.ts'
 import {
   type ChangedFile,
@@ -22,17 +22,17 @@ import {
   getAppliedValues,
   type InstallerReport,
   isHarmful,
-  listEffects,
+  listInstallerFieldEffects,
   type PlannedChange,
   type ReleaseVersion,
   listPrunableNamespaces,
 } from '../../repositories/index.ts'
-import { nativeCodec, createNodeEnvironment } from '../command.ts'
+import { nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { createTeamCheck } from '../lint/check-values.ts'
 import type { LoadedChange } from './load-change.ts'
 import { describeSavingFiles } from './save-files.ts'
-import type { Installer } from '../../core/config.ts'
-import type { Input } from '../read-input.ts'
+import type { InstallerDetails } from '../../core/config.ts'
+import type { PathOrText } from '../read-input.ts'
 import { getInputName } from '../read-input.ts'
 
 // Plans one change for `plan --from FILE --to FILE`: asks the core for its effects and steps.
@@ -53,14 +53,23 @@ interface PlannedState {
  * values file for Helm, or the tool's own file, such as a HelmRelease for Flux.
  */
 function findUsableFile(
-  inputs: readonly Input[] = [],
-  { installer, isFile, wrapper, converted, damage }: LoadedChange['written'],
-  { tool, isRendered }: Installer,
+  inputs: readonly PathOrText[] = [],
+  {
+    installer,
+    isValuesFile,
+    wrapperKey,
+    convertedFromDistro,
+    syntaxDefects,
+  }: LoadedChange['newSideAsWritten'],
+  { tool, isRendered }: InstallerDetails,
 ): string | undefined {
   const [input] = inputs
   // Helm cannot take a file with the format before 0.20 (`converted`), or one with defects (`damage`).
   const isValues =
-    (isFile || wrapper !== undefined) && !installer && converted === null && damage.length === 0
+    (isValuesFile || wrapperKey !== undefined) &&
+    !installer &&
+    convertedFromDistro === null &&
+    syntaxDefects.length === 0
   const suitsInstaller = getInstallerOperations({ tool, isRendered }).takesValuesFile
     ? isValues
     : installer !== null
@@ -80,27 +89,30 @@ function findPrivateFile({ options: { to = [] }, installer }: LoadedChange): str
 }
 
 function listInputFiles(change: LoadedChange): InputFiles {
-  const { options, running, written, wanted, installer } = change
+  const { options, runningSide, newSideAsWritten, newSideWithSetFlags, installer } = change
   const all = [options.from, options.to, options.cluster, options.config].flat()
   // If `--set` changes the values, the `--to` file is incomplete, and the commands cannot use it.
   const isNewFileComplete =
-    !getInstallerOperations(installer).takesValuesFile || equals(written.values, wanted.values)
+    !getInstallerOperations(installer).takesValuesFile ||
+    isSameJson(newSideAsWritten.values, newSideWithSetFlags.values)
   const [first] = options.to ?? []
   const secrets = findPrivateFile(change)
   const isPair = secrets !== undefined && typeof first === 'string' && first !== '-'
-  const newFile = isPair ? first : findUsableFile(options.to, written, installer)
+  const newFile = isPair ? first : findUsableFile(options.to, newSideAsWritten, installer)
   return {
-    secrets,
-    all: all.filter((input) => typeof input === 'string'),
-    running: findUsableFile(options.from, running, installer),
-    wanted: isNewFileComplete ? newFile : undefined,
+    secretValuesFile: secrets,
+    allFileNames: all.filter((input) => typeof input === 'string'),
+    runningStateFile: findUsableFile(options.from, runningSide, installer),
+    newStateFile: isNewFileComplete ? newFile : undefined,
   }
 }
 
 /** Returns the folder of a wrapper chart, if all values files are beside the same Chart.yaml. */
-function findChartFolder({ running, written }: LoadedChange): string | undefined {
+function findChartFolder({ runningSide, newSideAsWritten }: LoadedChange): string | undefined {
   // `chart.why` names the place from which the chart version was read.
-  const wrapperSides = [running, written].filter(({ chart }) => chart?.why === 'Chart.yaml')
+  const wrapperSides = [runningSide, newSideAsWritten].filter(
+    ({ declaredChart }) => declaredChart?.versionSource === 'Chart.yaml',
+  )
   const folders = [...new Set(wrapperSides.map(({ sources }) => dirname(sources.at(-1)?.name ?? '')))]
   return folders.length === 1 ? folders[0] : undefined
 }
@@ -109,9 +121,9 @@ function findChartFolder({ running, written }: LoadedChange): string | undefined
  * Reports `namespacePrunedEffect` if the running Flux files have a prunable Namespace for the release, and
  * the new files do not have it.
  */
-function findNamespaceLoss({ running, written, config }: LoadedChange): readonly ChangeEffect[] {
-  if (running.kind !== 'flux' || written.kind !== 'flux') return []
-  const [before, after] = [running, written].map(({ sources }) =>
+function findNamespaceLoss({ runningSide, newSideAsWritten, config }: LoadedChange): readonly ChangeEffect[] {
+  if (runningSide.kind !== 'flux' || newSideAsWritten.kind !== 'flux') return []
+  const [before, after] = [runningSide, newSideAsWritten].map(({ sources }) =>
     listPrunableNamespaces(sources.map(({ text }) => text)).get(config.release.namespace),
   )
   // The lookup gives undefined if the files do not have the Namespace.
@@ -123,24 +135,27 @@ function findNamespaceLoss({ running, written, config }: LoadedChange): readonly
  * an installer that could set it.
  */
 function describeSides({
-  running,
-  written,
-  wanted,
+  runningSide,
+  newSideAsWritten,
+  newSideWithSetFlags,
   charts,
 }: LoadedChange): readonly [ReleaseVersion, ReleaseVersion] {
-  const definition = findImportedDefinition(written, written.sources)
+  const definition = findImportedDefinition(newSideAsWritten, newSideAsWritten.sources)
   const isVersionMissing =
-    definition !== null && written.version === null && written.chart === null && running.version !== null
+    definition !== null &&
+    newSideAsWritten.exactChartVersion === null &&
+    newSideAsWritten.declaredChart === null &&
+    runningSide.exactChartVersion !== null
   return [
     {
-      definition: findImportedDefinition(running, running.sources),
-      version: charts.now.catalog.chartVersion,
-      values: running.values,
+      definition: findImportedDefinition(runningSide, runningSide.sources),
+      version: charts.runningChart.catalog.chartVersion,
+      values: runningSide.values,
     },
     {
       definition,
-      version: isVersionMissing ? null : charts.next.catalog.chartVersion,
-      values: wanted.values,
+      version: isVersionMissing ? null : charts.newChart.catalog.chartVersion,
+      values: newSideWithSetFlags.values,
     },
   ]
 }
@@ -149,47 +164,56 @@ const defaultTimeoutMinutes = 10
 
 /** Plans the steps from the running state to the new one, through all chart versions between them. */
 export async function planUpgrade(change: LoadedChange): Promise<PlannedState> {
-  const { running, written, wanted, config, installer, from, team } = change
-  const { now, next } = change.charts
+  const { runningSide, newSideAsWritten, newSideWithSetFlags, config, installer, renderedRunningSide, team } =
+    change
+  const { runningChart, newChart } = change.charts
   const sides = describeSides(change)
   const report = compareInstallers(...sides)
   const { to, moved } = renderNewValues(change, getAppliedValues(...sides))
-  const between = await loadIntermediateVersions(now.catalog.minor, next.catalog.minor)
+  const between = await loadIntermediateVersions(runningChart.catalog.minor, newChart.catalog.minor)
   const teams = {
-    running: createTeamCheck(running, { files: running.sources, team }),
-    wanted: createTeamCheck(wanted, { files: written.sources, team }),
+    running: createTeamCheck(runningSide, { files: runningSide.sources, team }),
+    wanted: createTeamCheck(newSideWithSetFlags, { files: newSideAsWritten.sources, team }),
   }
   const plan = buildPlan({
     config,
-    from,
-    to,
-    chart: now.catalog.minor === next.catalog.minor ? next : { ...next, running: now, between },
-    codec: nativeCodec,
-    environment: (state) => ({
-      ...createNodeEnvironment(),
-      team: state !== from && state.catalog.minor === to.catalog.minor ? teams.wanted : teams.running,
+    runningRelease: renderedRunningSide,
+    newRelease: to,
+    chart:
+      runningChart.catalog.minor === newChart.catalog.minor
+        ? newChart
+        : { ...newChart, runningChart: runningChart, intermediateCharts: between },
+    codec: nodeJsEncodings,
+    getLintEnvironment: (state) => ({
+      ...createCliEnvironment(),
+      team:
+        state !== renderedRunningSide && state.catalog.minor === to.catalog.minor
+          ? teams.wanted
+          : teams.running,
     }),
     installer: {
       ...installer,
       chartFolder: findChartFolder(change),
-      isAutomatic: installer.isAutomatic ?? written.installer?.isAutomatic,
+      isAutomatic: installer.isAutomatic ?? newSideAsWritten.installer?.isAutomatic,
       timeoutMinutes: Math.max(
         installer.timeoutMinutes ?? defaultTimeoutMinutes,
-        written.installer?.timeoutMinutes ?? defaultTimeoutMinutes,
+        newSideAsWritten.installer?.timeoutMinutes ?? defaultTimeoutMinutes,
       ),
-      ...(written.hasUnknownInputs && { areInputsKnown: false }),
+      ...(newSideAsWritten.hasUnknownInputs && { areInputsKnown: false }),
       // A supported minor version (`chart`) without an exact `version` means that the file has a range.
-      ...(written.installer && written.chart && written.version === null && { hasVersionRange: true }),
+      ...(newSideAsWritten.installer &&
+        newSideAsWritten.declaredChart &&
+        newSideAsWritten.exactChartVersion === null && { hasVersionRange: true }),
     },
     files: listInputFiles(change),
-    unknown: change.assumed.filter((part) => part !== 'version'),
-    isOld: change.isOld,
-    hasOwnFile: running.installer !== null && running.file !== null,
-    migrated: moved.map(({ words }) => words),
-    saveFiles: describeSavingFiles,
-    effectsOfFiles: [
+    assumedReleaseFields: change.assumed.filter((part) => part !== 'version'),
+    hasLegacyValuesFormat: change.hasLegacyRunningValues,
+    hasInstallerFile: runningSide.installer !== null && runningSide.file !== null,
+    migrationMessages: moved.map(({ words }) => words),
+    buildSaveFilesBlocks: describeSavingFiles,
+    harmfulFileEffects: [
       ...findNamespaceLoss(change),
-      ...listEffects(report).filter(({ severity }) => severity === 'error'),
+      ...listInstallerFieldEffects(report).filter(({ severity }) => severity === 'error'),
     ],
   })
   return { plan, to, moved, report }
@@ -200,7 +224,7 @@ export async function planUpgrade(change: LoadedChange): Promise<PlannedState> {
  * `ReleaseReplacement`.
  */
 export interface ChangeDetails
-  extends PlannedChange, Pick<LoadedChange, 'support' | 'assumed' | 'headerVersions'> {
+  extends PlannedChange, Pick<LoadedChange, 'newChartSupport' | 'assumed' | 'versionsFromComments'> {
   readonly kind: 'change'
   readonly rows: readonly ChangedValueRow[]
   readonly warnings: readonly NewWarning[]
@@ -211,28 +235,28 @@ export interface ChangeDetails
 }
 
 export async function evaluateChange(change: LoadedChange): Promise<ChangeDetails> {
-  const { config, from, support, missing, assumed, headerVersions } = change
+  const { config, renderedRunningSide, newChartSupport, missing, assumed, versionsFromComments } = change
   const { plan, to, moved, report } = await planUpgrade(change)
   const { errors, warnings } = plan.findings
   const invalidPaths = errors.flatMap(({ paths }) => paths.slice(0, 1))
   const effects = [
     ...findNamespaceLoss(change),
-    ...sumEffectsOfUpgradePath(from, plan.intermediate, to, invalidPaths),
-    ...listSkippedMinorEffects(from, to),
+    ...sumEffectsOfUpgradePath(renderedRunningSide, plan.intermediateUpgrades, to, invalidPaths),
+    ...listSkippedMinorEffects(renderedRunningSide, to),
   ]
   return {
     kind: 'change',
     name: config.release.name,
-    from,
+    from: renderedRunningSide,
     to,
     effects,
-    rows: buildChangeRows(from, to, effects),
+    rows: buildChangeRows(renderedRunningSide, to, effects),
     plan,
-    support,
+    newChartSupport,
     missing,
     installer: report,
     assumed,
-    headerVersions,
+    versionsFromComments,
     warnings,
     file: getChangedFile(change),
     isRejected:
@@ -243,10 +267,12 @@ export async function evaluateChange(change: LoadedChange): Promise<ChangeDetail
   }
 }
 
-const getChangedFile = ({ options, running, wanted }: LoadedChange): ChangedFile | null =>
-  running.file === null || wanted.file === null || running.kind !== wanted.kind
+const getChangedFile = ({ options, runningSide, newSideWithSetFlags }: LoadedChange): ChangedFile | null =>
+  runningSide.file === null ||
+  newSideWithSetFlags.file === null ||
+  runningSide.kind !== newSideWithSetFlags.kind
     ? null
-    : { name: getInputName(options.to?.[0] ?? ''), before: running.file, after: wanted.file }
+    : { name: getInputName(options.to?.[0] ?? ''), before: runningSide.file, after: newSideWithSetFlags.file }
 
 /**
  * Renders the new values. If their chart rejects them, but accepts them once settings of an older chart are
@@ -256,10 +282,10 @@ function renderNewValues(
   { charts, render }: LoadedChange,
   values: JsonObject,
 ): Pick<PlannedState, 'to' | 'moved'> {
-  const to = render(charts.next, values)
-  if (to.rejections.length === 0) return { to, moved: [] }
-  const next = render(charts.next, migrateRunningOverrides(to.overrides, to.catalog).values)
-  return next.rejections.length === 0
+  const to = render(charts.newChart, values)
+  if (to.helmRejections.length === 0) return { to, moved: [] }
+  const next = render(charts.newChart, migrateRunningOverrides(to.overrides, to.catalog).values)
+  return next.helmRejections.length === 0
     ? { to: next, moved: compareValues(to.overrides, next.overrides) }
     : { to, moved: [] }
 }

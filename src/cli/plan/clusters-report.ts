@@ -1,11 +1,11 @@
 import { describeHeaderVersion } from '../../core/exchange/import/index.ts'
-import { supportFactsDate, toolNames, defaultToolId } from '../../core/index.ts'
+import { supportFactsDate, installerTraitsById, defaultInstallerId } from '../../core/index.ts'
 import {
   formatFileCounts,
   type AssessedCluster,
   describeUncheckedField,
   describeUpgradeLimit,
-  getNotCheckedTitle,
+  getUncheckedFieldsTitle,
   printReleaseSecretsCommand,
   type ClustersAssessment,
   describeUncertainInstallation,
@@ -15,8 +15,8 @@ import {
   groupBySharedVersion,
 } from '../../repositories/index.ts'
 import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
-import { createNodeEnvironment } from '../command.ts'
-import { formatColumns, stringifyEscaped, sanitiseLogText, toSafeLine } from '../print.ts'
+import { createCliEnvironment } from '../command.ts'
+import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../print.ts'
 import { formatInstallerJson } from './json.ts'
 import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'
@@ -36,13 +36,13 @@ const columnTitles = ['Cluster', 'Installed by', 'Chart', 'Support', 'Blockers',
 /** The table cell for an empty or unknown value. */
 const emptyCell = '–'
 
-function nameInstaller({ tool, input }: AssessedCluster): string {
-  if (tool === defaultToolId && input.installer?.isRendered) return 'Kustomize'
-  return tool ? toolNames[tool].title : emptyCell
+function nameInstaller({ installerTool, importedRelease }: AssessedCluster): string {
+  if (installerTool === defaultInstallerId && importedRelease.installer?.isRendered) return 'Kustomize'
+  return installerTool ? installerTraitsById[installerTool].title : emptyCell
 }
 
 const formatCells = (cluster: AssessedCluster): readonly string[] => [
-  cluster.label,
+  cluster.uniqueLabel,
   nameInstaller(cluster),
   cluster.version ?? emptyCell,
   cluster.support ? formatSupportStatus(cluster.support, (date) => date) : emptyCell,
@@ -64,8 +64,11 @@ function isVersionVague(cluster: AssessedCluster): boolean {
 function listGeneralNotes(fleet: ComparedFleet): readonly string[] {
   const { clusters } = fleet
   const notes: string[] = []
-  const upgradeLimit = describeUpgradeLimit({ today: createNodeEnvironment().today ?? supportFactsDate })
-  if (upgradeLimit !== null && clusters.some(({ next, state }) => next !== null || state === 'latest'))
+  const upgradeLimit = describeUpgradeLimit({ today: createCliEnvironment().today ?? supportFactsDate })
+  if (
+    upgradeLimit !== null &&
+    clusters.some(({ nextUpgrade, upgradeState }) => nextUpgrade !== null || upgradeState === 'latest')
+  )
     notes.push(upgradeLimit)
   if (clusters.some(({ version }) => version === null))
     notes.push(
@@ -81,15 +84,15 @@ function listGeneralNotes(fleet: ComparedFleet): readonly string[] {
     )
   const fileCounts = formatFileCounts(fleet)
   if (fileCounts !== null) notes.push(fileCounts)
-  if (fleet.others > 0) notes.push(`Files without vCluster: ${fleet.others}`)
+  if (fleet.unrelatedFileCount > 0) notes.push(`Files without vCluster: ${fleet.unrelatedFileCount}`)
   return notes
 }
 
 /** Reports each virtual cluster with its next safe upgrade. The text ends with a newline. */
 export function formatClustersReport(fleet: ComparedFleet, format: (typeof planFormats)[number]): string {
-  if (format === 'json') return `${stringifyEscaped(toFleetJson(fleet), 2)}\n`
-  const faults = fleet.faults.flatMap(({ file, ...fault }) => describeRejection(file.name, fault))
-  const upgradableCount = fleet.clusters.filter(({ next }) => next).length
+  if (format === 'json') return `${toLogSafeJson(toFleetJson(fleet), 2)}\n`
+  const faults = fleet.importProblems.flatMap(({ file, ...fault }) => describeRejection(file.name, fault))
+  const upgradableCount = fleet.clusters.filter(({ nextUpgrade }) => nextUpgrade).length
   const title = `${upgradableCount} of ${fleet.clusters.length} virtual clusters can be upgraded`
   const generalNotes = listGeneralNotes(fleet)
   const hasFacts = fleet.clusters.some((cluster) => describeRunningState(cluster) !== null)
@@ -101,16 +104,18 @@ export function formatClustersReport(fleet: ComparedFleet, format: (typeof planF
   const sharedVersionNotes = listSharedVersionNotes(fleet)
   const notes = mergeClusterNotes(
     fleet.clusters.map((cluster) => ({
-      label: cluster.label,
+      label: cluster.uniqueLabel,
       texts: [
         ...(format === 'text' ? cluster.blockers.map(({ text }) => text) : []),
         // These are the notes about upgrades after the next one.
-        ...cluster.ahead,
-        ...(cluster.headerVersion
-          ? [`${describeHeaderVersion(cluster.headerVersion)} Set the running version with --from-chart.`]
+        ...cluster.laterUpgradeNotes,
+        ...(cluster.versionFromComment
+          ? [
+              `${describeHeaderVersion(cluster.versionFromComment)} Set the running version with --from-chart.`,
+            ]
           : []),
-        ...cluster.installer.notChecked.map(
-          (field) => `${getNotCheckedTitle()}: ${describeUncheckedField(field)}`,
+        ...cluster.installerReport.uncheckedFields.map(
+          (field) => `${getUncheckedFieldsTitle()}: ${describeUncheckedField(field)}`,
         ),
         ...[describeUncertainInstallation(cluster) ?? []].flat(),
         ...(sharedVersionNotes.get(cluster) ?? []),
@@ -118,7 +123,7 @@ export function formatClustersReport(fleet: ComparedFleet, format: (typeof planF
     })),
   )
   if (format === 'markdown')
-    return sanitiseLogText(
+    return toLogSafeText(
       [
         `### ${title}`,
         [
@@ -135,10 +140,10 @@ export function formatClustersReport(fleet: ComparedFleet, format: (typeof planF
     )
   const parts = [
     formatColumns([titles, ...rows]).trimEnd(),
-    notes.map(toSafeLine).join('\n'),
-    faults.map(toSafeLine).join('\n'),
+    notes.map(toPrintableLine).join('\n'),
+    faults.map(toPrintableLine).join('\n'),
   ]
-  return sanitiseLogText(
+  return toLogSafeText(
     [title, ...parts.filter((part) => part !== ''), ...generalNotes].join('\n\n').concat('\n'),
   )
 }
@@ -152,8 +157,8 @@ function listSharedVersionNotes({
 }: ClustersAssessment): ReadonlyMap<AssessedCluster, readonly string[]> {
   const notes = new Map<AssessedCluster, readonly string[]>()
   for (const group of new Set(groupBySharedVersion(clusters).values())) {
-    const first = group.find(({ next }) => next)
-    const others = group.filter((member) => member !== first).map(({ label }) => label)
+    const first = group.find(({ nextUpgrade }) => nextUpgrade)
+    const others = group.filter((member) => member !== first).map(({ uniqueLabel }) => uniqueLabel)
     if (first) notes.set(first, [`The line with its version is also that of ${others.join(', ')}.`])
   }
   return notes
@@ -175,7 +180,13 @@ function toSharingJson(cluster: AssessedCluster, group: readonly AssessedCluster
       }
 }
 
-function toFleetJson({ clusters, faults, others, fileOutcomes, otherGaps }: ComparedFleet): object {
+function toFleetJson({
+  clusters,
+  importProblems,
+  unrelatedFileCount,
+  fileOutcomes,
+  unrelatedGapCount,
+}: ComparedFleet): object {
   const groups = groupBySharedVersion(clusters)
   return {
     clusters: clusters.map((compared) => {
@@ -184,35 +195,44 @@ function toFleetJson({ clusters, faults, others, fileOutcomes, otherGaps }: Comp
       // secrets.
       const {
         file,
-        next,
+        nextUpgrade,
         blockers,
-        around: _,
-        input: __,
-        traced: ___,
-        health,
-        difference,
-        installer,
+        valuesSourceObjects: _,
+        importedRelease: __,
+        tracedCluster: ___,
+        runningHealth,
+        driftDescription,
+        installerReport,
         ...cluster
       } = compared
       return {
         ...cluster,
         ...toSettingsJson(compared),
-        notChecked: formatInstallerJson(installer).notChecked,
+        notChecked: formatInstallerJson(installerReport).notChecked,
         file: file.name || null,
-        ...((health ?? difference) !== null && { running: describeRunningState(compared) }),
-        blockers: blockers.map(({ title, text, isOpen }) => ({ title, text, needsDecision: isOpen })),
-        next: next && { kind: next.kind, version: next.version, fixes: next.fixes, later: next.later },
+        ...((runningHealth ?? driftDescription) !== null && { running: describeRunningState(compared) }),
+        blockers: blockers.map(({ title, text, needsDecision }) => ({
+          title,
+          text,
+          needsDecision: needsDecision,
+        })),
+        next: nextUpgrade && {
+          kind: nextUpgrade.kind,
+          version: nextUpgrade.version,
+          fixes: nextUpgrade.fixCount,
+          later: nextUpgrade.laterUpgradeCount,
+        },
         ...toSharingJson(compared, groups.get(compared)),
       }
     }),
-    unreadable: faults.map(({ file, line, message, isUninstalled }) => ({
+    unreadable: importProblems.map(({ file, line, message, hidesNoCluster }) => ({
       file: file.name,
       line,
       message,
-      ...(isUninstalled && { isInstalled: false }),
+      ...(hidesNoCluster && { isInstalled: false }),
     })),
-    others,
+    others: unrelatedFileCount,
     files: fileOutcomes.map(({ file, ...outcome }) => ({ file: file.name, ...outcome })),
-    otherGaps,
+    otherGaps: unrelatedGapCount,
   }
 }

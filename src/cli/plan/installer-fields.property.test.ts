@@ -3,11 +3,19 @@ import { expect, test } from 'vitest'
 import argoSchema from '../../core/exchange/installers/shared/schemas/argocd-application.json' with { type: 'json' }
 import fluxSchema from '../../core/exchange/installers/shared/schemas/flux-helm-release.json' with { type: 'json' }
 import terraformSchema from '../../core/exchange/installers/shared/schemas/terraform-helm-release.json' with { type: 'json' }
-import { formatPath, get, type Json, type JsonObject, type Path, readValues, set } from '../../core/index.ts'
+import {
+  formatPath,
+  getAtPath,
+  type Json,
+  type JsonObject,
+  type Path,
+  readValues,
+  setAtPath,
+} from '../../core/index.ts'
 import { isObject } from '../../core/text/json.ts'
 import { traceJson } from '../../repositories/evaluate/traced.ts'
 import { argoTables } from '../../repositories/fields/tables/argo-cd.ts'
-import type { FieldRole, FieldRule, FieldTable } from '../../repositories/fields/tables/field-table.ts'
+import type { FieldRole, FieldRoleSpec, FieldTable } from '../../repositories/fields/tables/field-table.ts'
 import { fluxTables } from '../../repositories/fields/tables/flux.ts'
 import { helmfileTables } from '../../repositories/fields/tables/helmfile.ts'
 import { terraformTables } from '../../repositories/fields/tables/terraform.ts'
@@ -105,7 +113,7 @@ function parse(text: string): JsonObject {
 const inventedKeys = ['fieldOfNextYear', 'future.fluxcd.io/field', 'argocd.argoproj.io/field']
 
 /** Each field of a table, and in each of its maps some fields that do not exist yet. */
-const listTablePaths = (rule: FieldRule | undefined): readonly Path[] =>
+const listTablePaths = (rule: FieldRoleSpec | undefined): readonly Path[] =>
   typeof rule === 'object'
     ? [...Object.keys(rule), ...inventedKeys]
         .filter((key) => key !== '*')
@@ -113,7 +121,7 @@ const listTablePaths = (rule: FieldRule | undefined): readonly Path[] =>
     : [[]]
 
 function listSchemaPaths(schema: Json | undefined): readonly Path[] {
-  const properties = get(schema, ['properties'])
+  const properties = getAtPath(schema, ['properties'])
   if (!isObject(properties)) return [[]]
   return Object.entries(properties).flatMap(([key, child]) =>
     listSchemaPaths(child).map((path) => [key, ...path]),
@@ -122,7 +130,7 @@ function listSchemaPaths(schema: Json | undefined): readonly Path[] {
 
 /** The role of a field with this value, and the path of the field that has the role. */
 function lookUpRole(
-  rule: FieldRule | undefined,
+  rule: FieldRoleSpec | undefined,
   path: Path,
   value: Json,
   depth = 0,
@@ -132,7 +140,7 @@ function lookUpRole(
     return lookUpRole(rule[key] ?? rule['*'], path, value, depth + 1)
   const own = path.slice(0, depth)
   if (typeof rule !== 'function') return [typeof rule === 'string' ? rule : 'unchecked', own]
-  const below = key === undefined ? value : set({}, path.slice(depth), value)
+  const below = key === undefined ? value : setAtPath({}, path.slice(depth), value)
   return [rule(traceJson(below, { file: '', line: 1 }), own.at(-1) ?? ''), own]
 }
 
@@ -140,13 +148,13 @@ function lookUpRole(
 function setField({ files, file, at = [] }: Subject, path: Path, value: Json): Files {
   const text = files[file] ?? ''
   if (!file.endsWith('.tf')) {
-    const lines = Object.entries(set(parse(text), [...at, ...path], value)).map(
+    const lines = Object.entries(setAtPath(parse(text), [...at, ...path], value)).map(
       ([key, child]) => `${key}: ${JSON.stringify(child)}\n`,
     )
     return { ...files, [file]: lines.join('') }
   }
   const [key = '', ...rest] = path
-  const argument = `${key.replaceAll(/\W/g, '_')} = ${JSON.stringify(rest.length > 0 ? set({}, rest, value) : value)}`
+  const argument = `${key.replaceAll(/\W/g, '_')} = ${JSON.stringify(rest.length > 0 ? setAtPath({}, rest, value) : value)}`
   return { ...files, [file]: text.replace(/\}\n$/, () => `${argument}\n}\n`) }
 }
 

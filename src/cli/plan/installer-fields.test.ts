@@ -11,7 +11,7 @@ import { madeFiles } from '../../core/exchange/installers/shared/made-files.fixt
 import { targetInput } from '../../core/exchange/installers/shared/target-input.fixture.ts'
 import { compareInstallers } from '../../repositories/fields/compare-installers.ts'
 import { findDefinition } from '../../repositories/fields/find-definition.ts'
-import { importAllClusters } from '../../repositories/index.ts'
+import { listClustersInFiles } from '../../repositories/index.ts'
 import { tryRun } from '../try-run.fixture.ts'
 import {
   type Files,
@@ -283,13 +283,13 @@ describe('our own downloads have nothing under "Not checked"', () => {
 
   async function listUnchecked(texts: Files): Promise<readonly unknown[]> {
     const files = Object.entries(texts).map(([name, text]) => ({ name, text }))
-    const definitions = (await importAllClusters(files)).flatMap(
+    const definitions = (await listClustersInFiles(files)).flatMap(
       (cluster) => findDefinition(cluster, files) ?? [],
     )
     expect(definitions).not.toEqual([])
     return definitions.flatMap((definition) => {
       const side = { definition, version: null, values: {} }
-      return compareInstallers(side, side).notChecked
+      return compareInstallers(side, side).uncheckedFields
     })
   }
 

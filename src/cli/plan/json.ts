@@ -1,5 +1,5 @@
 import type { ChangeEffect } from '../../core/cluster/changes/index.ts'
-import type { Support } from '../../core/index.ts'
+import type { SupportStatus } from '../../core/index.ts'
 import type { PlanStep } from '../../core/operate/plan/plan.ts'
 import { addInstallerEffects, type InstallerReport } from '../../repositories/index.ts'
 import type * as Api from '../api.d.ts'
@@ -10,29 +10,29 @@ import type { ChangeDetails } from './change.ts'
 /** The type that the library publishes, plus the fields that only the command line prints. */
 export interface PlanJson extends Omit<Api.Plan, 'ok'> {
   readonly name: string
-  readonly support: Support | null
+  readonly newChartSupport: SupportStatus | null
   readonly hangsOnHost: boolean
   readonly plan: readonly (Api.Plan['plan'][number] & Required<Pick<PlanStep, 'edits'>>)[]
 }
 
 /** Keeps the fields of an effect that the JSON has. */
-export const toEffectJson = ({ effect, severity, steps }: ChangeEffect): Api.Plan['effects'][number] => ({
-  effect,
+export const toEffectJson = ({ name, severity, remedySteps }: ChangeEffect): Api.Plan['effects'][number] => ({
+  effect: name,
   severity,
-  steps,
+  steps: remedySteps,
 })
 
 /** Converts the comparison of the installers: the fields that changed, and those that are not checked. */
 export const formatInstallerJson = ({
   changes,
-  notChecked,
+  uncheckedFields,
 }: InstallerReport): Pick<Api.Plan, 'installerChanges' | 'notChecked'> => ({
   installerChanges: changes.map(({ explanation, effect, ...change }) => ({
     ...change,
-    effect: effect?.effect ?? null,
+    effect: effect?.name ?? null,
     says: explanation,
   })),
-  notChecked: notChecked.map(({ explanation: _explanation, ...field }) => field),
+  notChecked: uncheckedFields.map(({ explanation: _explanation, ...field }) => field),
 })
 
 export function toPlanJson(change: ChangeDetails): PlanJson {
@@ -43,19 +43,19 @@ export function toPlanJson(change: ChangeDetails): PlanJson {
     effects,
     rows,
     plan,
-    support,
+    newChartSupport,
     missing,
     assumed,
     warnings,
-    headerVersions,
+    versionsFromComments,
     installer,
   } = change
   return {
     name,
     from: from.catalog.chartVersion,
     to: to.catalog.chartVersion,
-    ...(Object.keys(headerVersions).length > 0 && { headerVersions }),
-    support,
+    ...(Object.keys(versionsFromComments).length > 0 && { headerVersions: versionsFromComments }),
+    newChartSupport,
     missing,
     assumed,
     identity: [],
@@ -69,10 +69,15 @@ export function toPlanJson(change: ChangeDetails): PlanJson {
       before: row.before,
       after: row.after,
       // A row has the explanation of its worst effect, which may be empty, and those of `more` effects.
-      says: [row.explanation, ...row.more].filter((words) => words !== ''),
+      says: [row.explanation, ...row.furtherExplanations].filter((words) => words !== ''),
     })),
     hangsOnHost: plan.dependsOnHostVersion,
-    conditions: plan.conditions.map(({ id, needs, title, command }) => ({ id, needs, title, command })),
+    conditions: plan.newHostChecks.map(({ id, requiredObject, title, command }) => ({
+      id,
+      needs: requiredObject,
+      title,
+      command,
+    })),
     plan: plan.steps.map(({ id, title, blocks, edits = [], isOptional }) => ({
       id,
       title,

@@ -9,12 +9,12 @@ import {
   type JsonObject,
   type LoadedChart,
   readPrivateSettingPaths,
-  type Support,
+  type SupportStatus,
   supportFactsDate,
   getSupportStatus,
 } from '../../core/index.ts'
 import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
-import { type InputIo, nativeCodec, createNodeEnvironment } from '../command.ts'
+import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
 import { chooseInstaller } from '../inputs.ts'
 import { readReleaseContext } from '../lint/check-values.ts'
@@ -35,15 +35,15 @@ import {
   readSide,
   resolveHeaders,
 } from './sides.ts'
-import type { Installer, Config } from '../../core/config.ts'
+import type { InstallerDetails, Config } from '../../core/config.ts'
 import { getInputName } from '../read-input.ts'
 
 // Loads the two sides of `plan --from FILE --to FILE`: the running release and the new one. It decides their
 // chart versions, release names and installer.
 
 interface ChangeCharts {
-  readonly now: LoadedChart
-  readonly next: LoadedChart
+  readonly runningChart: LoadedChart
+  readonly newChart: LoadedChart
 }
 
 /** Both sides of a change, with their charts and host cluster. */
@@ -51,33 +51,40 @@ export interface LoadedChange {
   /** The input, completed by the team's file. */
   readonly options: ChangeInput
   readonly team: Team | null
-  readonly running: PlanSide
+  readonly runningSide: PlanSide
   /** The running values have the format before 0.20. */
-  readonly isOld: boolean
+  readonly hasLegacyRunningValues: boolean
   /** The new side exactly as its files have it. */
-  readonly written: PlanSide
+  readonly newSideAsWritten: PlanSide
   /** The new side with `--set` applied. */
-  readonly wanted: ImportedRelease
+  readonly newSideWithSetFlags: ImportedRelease
   readonly charts: ChangeCharts
   /** The release name and the host cluster, in the form that the core takes. */
   readonly config: Config
-  readonly installer: Installer
+  readonly installer: InstallerDetails
   /** The running side, rendered. */
-  readonly from: RenderedRelease
+  readonly renderedRunningSide: RenderedRelease
   /** Renders values for this release and host cluster. */
   readonly render: (version: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Notes about values that a file only refers to, so that the plan may be incomplete. */
   readonly missing: readonly string[]
   /** Support of the target version; null if its dates are unknown. */
-  readonly support: Support | null
+  readonly newChartSupport: SupportStatus | null
   /** The facts about the running release that neither the files nor the options give. */
   readonly assumed: readonly Assumed[]
   /** The chart versions that comments at the top of the files state. */
-  readonly headerVersions: HeaderVersions
+  readonly versionsFromComments: HeaderVersions
 }
 
 /** What the files of both sides contain. */
-type ChangeSides = Pick<LoadedChange, 'running' | 'isOld' | 'written' | 'wanted' | 'headerVersions'>
+type ChangeSides = Pick<
+  LoadedChange,
+  | 'runningSide'
+  | 'hasLegacyRunningValues'
+  | 'newSideAsWritten'
+  | 'newSideWithSetFlags'
+  | 'versionsFromComments'
+>
 
 /** What the files and options say about where and how the release runs. */
 type Deployment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
@@ -86,7 +93,7 @@ type Deployment = Pick<LoadedChange, 'config' | 'installer' | 'render'>
  * Reads the inputs of a plan. If they cannot be compared, prints the reason and returns null. @throws
  * UsageError
  */
-export async function loadChange(io: InputIo, input: ChangeInput): Promise<LoadedChange | null> {
+export async function loadChange(io: ReadingIo, input: ChangeInput): Promise<LoadedChange | null> {
   const explicitOptions = await normaliseChartOptions(io, input)
   const teamFile = await loadTeamFile(io, explicitOptions, explicitOptions.to?.[0])
   const team = teamFile?.team ?? null
@@ -95,18 +102,22 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
   const sides = await readSides(io, options)
   if (!sides) return null
   const optionsWithVersions = addChartVersions(options, explicitOptions.chart, sides)
-  const [runningChart, newChart] = await loadSideCharts(optionsWithVersions, sides.running, sides.wanted)
-  const charts: ChangeCharts = { now: runningChart, next: newChart }
+  const [runningChart, newChart] = await loadSideCharts(
+    optionsWithVersions,
+    sides.runningSide,
+    sides.newSideWithSetFlags,
+  )
+  const charts: ChangeCharts = { runningChart, newChart }
   const deployment = await loadDeployment(io, options, { sides, charts, team })
 
   const renderedRunningSide = {
-    ...deployment.render(runningChart, sides.running.values),
-    created: options.created ?? null,
+    ...deployment.render(runningChart, sides.runningSide.values),
+    firstInstalledMinor: options.created ?? null,
   }
-  if (renderedRunningSide.rejections.length > 0) {
+  if (renderedRunningSide.helmRejections.length > 0) {
     const fileNames = (options.from ?? []).map(getInputName).join(', ')
     io.err(explainRejectedRunningFile(fileNames, renderedRunningSide))
-    for (const note of describeHeaderVersions(sides.headerVersions)) io.err(`${note}\n`)
+    for (const note of describeHeaderVersions(sides.versionsFromComments)) io.err(`${note}\n`)
     return null
   }
   return {
@@ -115,15 +126,15 @@ export async function loadChange(io: InputIo, input: ChangeInput): Promise<Loade
     ...sides,
     charts,
     ...deployment,
-    from: renderedRunningSide,
+    renderedRunningSide,
     missing: listMissingValuesNotes(sides),
-    support: getChartSupport(newChart, sides.wanted),
-    assumed: listAssumedFacts(optionsWithVersions, sides.running, sides.wanted),
+    newChartSupport: getChartSupport(newChart, sides.newSideWithSetFlags),
+    assumed: listAssumedFacts(optionsWithVersions, sides.runningSide, sides.newSideWithSetFlags),
   }
 }
 
 /** Returns null if a side cannot be imported; the reason has then been printed. */
-async function readSides(io: InputIo, options: ChangeInput): Promise<ChangeSides | null> {
+async function readSides(io: ReadingIo, options: ChangeInput): Promise<ChangeSides | null> {
   const fromFiles = await readRunningSide(io, options)
   if (!fromFiles) return null
   const toFiles = await readSide(io, '--to', options.to)
@@ -135,7 +146,13 @@ async function readSides(io: InputIo, options: ChangeInput): Promise<ChangeSides
     below: [],
     around: {},
   })
-  return { running, isOld: fromFiles.isOld, written, wanted: newSideWithSetFlags, headerVersions }
+  return {
+    runningSide: running,
+    hasLegacyRunningValues: fromFiles.isOld,
+    newSideAsWritten: written,
+    newSideWithSetFlags,
+    versionsFromComments: headerVersions,
+  }
 }
 
 /**
@@ -148,15 +165,15 @@ function addChartVersions(
   sides: ChangeSides,
 ): ChangeInput {
   // A version in the file is more specific than that of the team.
-  const chart = explicitChart ?? getSupportedVersion(sides.wanted) ?? options.chart
+  const chart = explicitChart ?? getSupportedVersion(sides.newSideWithSetFlags) ?? options.chart
   // Legacy values are compared by way of the first chart that has the current format.
-  if (sides.isOld) return { ...options, fromChart: firstCurrentMinor, chart }
+  if (sides.hasLegacyRunningValues) return { ...options, fromChart: firstCurrentMinor, chart }
   return { ...options, chart }
 }
 
 /** Decides the release name, the host cluster and the installer, which both sides share. */
 async function loadDeployment(
-  io: InputIo,
+  io: ReadingIo,
   options: ChangeInput,
   {
     sides,
@@ -164,23 +181,23 @@ async function loadDeployment(
     team,
   }: { readonly sides: ChangeSides; readonly charts: ChangeCharts; readonly team: Team | null },
 ): Promise<Deployment> {
-  const { running: runningSide, wanted: newSide } = sides
+  const { runningSide, newSideWithSetFlags: newSide } = sides
   const release = resolveRelease(options, runningSide, newSide)
   const valuesFiles = [...(options.from ?? []), ...(options.to ?? [])]
   const hostFacts = await openHostFacts(io, options.cluster, valuesFiles)
   const { cluster, host = null } = readReleaseContext(
     { ...options, upgrade: true },
-    { version: charts.next, release },
+    { chart: charts.newChart, release },
     hostFacts,
   )
   const runningWithInstaller = {
     ...runningSide,
-    wrapper: runningSide.wrapper ?? newSide.wrapper,
+    wrapperKey: runningSide.wrapperKey ?? newSide.wrapperKey,
     installer: chooseInstaller(options.installer, runningSide.installer),
   }
   const previous = buildPreviousRelease(
     runningWithInstaller,
-    charts.now.catalog.minor,
+    charts.runningChart.catalog.minor,
     release,
     team?.cluster?.installer,
   )
@@ -191,23 +208,23 @@ async function loadDeployment(
   const deploymentMode = resolveDeploymentMode(bothSides) ?? undefined
   const config = { ...defaultConfig, cluster, host, release }
   const render = (chart: LoadedChart, overrides: JsonObject): RenderedRelease => ({
-    ...renderReleaseWithExactChart(config, chart, overrides, nativeCodec),
+    ...renderReleaseWithExactChart(config, chart, overrides, nodeJsEncodings),
     deploymentMode,
   })
   return { config, installer: resolveInstaller(bothSides), render }
 }
 
-function getChartSupport(chart: LoadedChart, release: ImportedRelease): Support | null {
+function getChartSupport(chart: LoadedChart, release: ImportedRelease): SupportStatus | null {
   return getSupportStatus(chart.catalog.minor, {
-    today: createNodeEnvironment().today ?? supportFactsDate,
+    today: createCliEnvironment().today ?? supportFactsDate,
     hasPlatform: release.kind === 'platform',
   })
 }
 
 function listMissingValuesNotes(sides: ChangeSides): readonly string[] {
   // This has the files of the new side, and its values after `--set`.
-  const newSide = { ...sides.written, ...sides.wanted }
-  return [...listMissingValues('--from', sides.running), ...listMissingValues('--to', newSide)]
+  const newSide = { ...sides.newSideAsWritten, ...sides.newSideWithSetFlags }
+  return [...listMissingValues('--from', sides.runningSide), ...listMissingValues('--to', newSide)]
 }
 
 /**
@@ -216,7 +233,7 @@ function listMissingValuesNotes(sides: ChangeSides): readonly string[] {
  */
 function listMissingValues(option: string, { notes, sources, values }: PlanSide): readonly string[] {
   // These notes say that whole sets of values are missing, such as a referenced ConfigMap.
-  const missingValuesNotes = notes.filter(({ isOpen }) => isOpen)
+  const missingValuesNotes = notes.filter(({ mayHideAnySetting }) => mayHideAnySetting)
   const messages = missingValuesNotes.map(({ message }) => message)
   for (const { name, text } of sources) {
     const settings = readPrivateSettingPaths(text, values).map(formatPath).join(', ')
@@ -229,8 +246,8 @@ function listMissingValues(option: string, { notes, sources, values }: PlanSide)
 }
 
 /** Says that the running chart would reject the file, so a comparison with it would be wrong. */
-function explainRejectedRunningFile(file: string, { catalog, rejections }: RenderedRelease): string {
-  const reasons = rejections.map(({ path = [], message }) =>
+function explainRejectedRunningFile(file: string, { catalog, helmRejections }: RenderedRelease): string {
+  const reasons = helmRejections.map(({ path = [], message }) =>
     message.includes(formatPath(path)) ? `  ${message}` : `  ${formatPath(path)}: ${message}`,
   )
   return `${file} is not what runs: chart ${catalog.chartVersion} rejects it.\n${reasons.join('\n')}\nUse the output of "helm get values" for --from, or set its version with --from-chart.\n`

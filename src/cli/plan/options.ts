@@ -1,5 +1,5 @@
-import { minors } from '../../core/index.ts'
-import { type InputIo, type OperationOptions } from '../command.ts'
+import { chartMinorsNewestFirst } from '../../core/index.ts'
+import { type ReadingIo, type OptionsWithInlineFiles } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import {
   setOptions,
@@ -12,7 +12,7 @@ import {
   batchOption,
 } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'
-import { describeUnknownChart, stripVersionPrefix, notePatchRelease } from '../built-in-charts.ts'
+import { describeUnknownChart, stripVersionPrefix, warnIfVersionUnverified } from '../built-in-charts.ts'
 
 // The options of `plan`.
 
@@ -35,13 +35,13 @@ export const planOptions = {
     type: 'string',
     argument: 'VERSION',
     help: 'current chart version',
-    fallback: 'from its file, else that of --to is assumed',
+    defaultDescription: 'from its file, else that of --to is assumed',
   },
   chart: {
     type: 'string',
     argument: 'VERSION',
     help: 'desired chart version',
-    fallback: 'from its file, else the current one',
+    defaultDescription: 'from its file, else the current one',
   },
   created: { type: 'string', argument: 'VERSION', help: 'chart version of the first installation, if known' },
   kubeVersion: {
@@ -62,25 +62,25 @@ export const planOptions = {
     type: 'string',
     argument: 'NAME',
     help: 'release name',
-    fallback: 'from the files, else the commands have NAME',
+    defaultDescription: 'from the files, else the commands have NAME',
   },
   namespace: {
     type: 'string',
     argument: 'NS',
     help: 'its namespace',
-    fallback: 'from the files, else the commands have NAMESPACE',
+    defaultDescription: 'from the files, else the commands have NAMESPACE',
   },
   installer: defineInstallerOption('from the files, else helm'),
   cluster: clusterOption,
   ...teamOptions,
-  output: { ...defineOutputOption(planFormats), invalid: describeUnknownFormat },
+  output: { ...defineOutputOption(planFormats), describeInvalidValue: describeUnknownFormat },
   batch: batchOption,
 } as const satisfies OptionTable
 
 export type PlanOptions = OptionValues<typeof planOptions>
 
 /** The options that describe one change. Files may also be texts. */
-export type ChangeInput = OperationOptions<
+export type ChangeInput = OptionsWithInlineFiles<
   Omit<PlanOptions, 'values' | 'onlyValues'>,
   'from' | 'to' | 'cluster'
 >
@@ -90,7 +90,7 @@ export type ChangeInput = OperationOptions<
  * version.
  */
 export async function normaliseChartOptions<Options extends ChangeInput>(
-  io: InputIo,
+  io: ReadingIo,
   options: Options,
 ): Promise<Options> {
   const versions: Partial<Record<'fromChart' | 'chart' | 'created', string>> = {}
@@ -98,8 +98,8 @@ export async function normaliseChartOptions<Options extends ChangeInput>(
     const text = options[key]
     if (text !== undefined) versions[key] = stripVersionPrefix(text)
   }
-  await notePatchRelease(io, versions.fromChart)
-  await notePatchRelease(io, versions.chart)
+  await warnIfVersionUnverified(io, versions.fromChart)
+  await warnIfVersionUnverified(io, versions.chart)
   return { ...options, ...versions }
 }
 
@@ -107,5 +107,5 @@ export async function normaliseChartOptions<Options extends ChangeInput>(
 export function checkChartOption(chart: string | undefined): void {
   if (chart === undefined) return
   const minor = chart.replace(/^v?(\d+\.\d+)(?:\.\d+.*)?$/, '$1')
-  if (!minors.includes(minor)) throw new UsageError(describeUnknownChart(chart))
+  if (!chartMinorsNewestFirst.includes(minor)) throw new UsageError(describeUnknownChart(chart))
 }

@@ -1,6 +1,6 @@
 import { truncateToCommentLimit } from '../../repositories/index.ts'
 import { runBatch } from '../batch.ts'
-import { type ExitCode, type Io, printExact } from '../command.ts'
+import { type ExitCode, type Io, printUnredacted } from '../command.ts'
 import { UsageError } from '../usage-error.ts'
 import { openHostFacts } from '../host-files.ts'
 import { readNamedFiles } from '../read-files.ts'
@@ -9,7 +9,7 @@ import { formatRepositoriesReport } from './repositories-report.ts'
 import { planClusters } from '../operations/plan-clusters.ts'
 import { planRepositories, type Repositories } from '../operations/plan-repositories.ts'
 import { planChange, writeUpgradeFile } from '../operations/plan.ts'
-import { stringifyEscaped } from '../print.ts'
+import { toLogSafeJson } from '../print.ts'
 import { printConfig, loadTeamFile } from '../team-file.ts'
 import { formatPlan } from './report.ts'
 import { checkChartOption, type PlanOptions, planOptions, normaliseChartOptions } from './options.ts'
@@ -80,14 +80,14 @@ async function printChangePlan(options: PlanOptions, io: Io): Promise<ExitCode> 
   const version = onlyValues ?? values
   if (version !== undefined) {
     const file = await writeUpgradeFile(options, { version, isOnlyValues: onlyValues !== undefined }, io)
-    if (file.ok) await printExact(io, file.text)
+    if (file.ok) await printUnredacted(io, file.text)
     return file.ok ? 0 : 1
   }
   const result = await planChange(options, io)
   if (!result.ok) return 1
   await io.out(
     output === 'json'
-      ? `${stringifyEscaped(result.report, 2)}\n`
+      ? `${toLogSafeJson(result.report, 2)}\n`
       : limitReport(options, formatPlan(result, output)),
   )
   return result.isPossible ? 0 : 1
@@ -115,8 +115,10 @@ async function readRepositories(io: Io, options: PlanOptions): Promise<Repositor
   const [old] = from
   const [next] = to
   if (old === undefined || next === undefined || from.length > 1 || to.length > 1) return null
-  // `filesBelow` gives a list only for a folder.
-  const folderCount = [await io.filesBelow?.(old), await io.filesBelow?.(next)].filter(Boolean).length
+  // `listFilesRecursively` gives a list only for a folder.
+  const folderCount = [await io.listFilesRecursively?.(old), await io.listFilesRecursively?.(next)].filter(
+    Boolean,
+  ).length
   if (folderCount === 0) return null
   if (folderCount === 1)
     throw new UsageError('--from and --to take two folders or two files, not one of each')

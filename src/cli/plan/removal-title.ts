@@ -1,4 +1,4 @@
-import { toolNames } from '../../core/index.ts'
+import { installerTraitsById } from '../../core/index.ts'
 import type { ClusterDifference } from '../../repositories/index.ts'
 
 /**
@@ -6,10 +6,10 @@ import type { ClusterDifference } from '../../repositories/index.ts'
  * installer, and on settings that protect it from deletion.
  */
 export function describeRemoval({
-  state: { isInstalled, identity, input },
+  state: { isInstallerFound, identity, importedRelease },
   removal,
 }: ClusterDifference): string {
-  if (isInstalled === false) return 'Its file is removed. We did not find what installed it'
+  if (isInstallerFound === false) return 'Its file is removed. We did not find what installed it'
   if (removal) {
     // Flux or Argo CD installs it. `by` is the object that decides the outcome, through its `setting`.
     const { kind, by, setting } = removal
@@ -24,11 +24,11 @@ export function describeRemoval({
   }
   // `prevent_destroy` protects nothing once its block is removed (Terraform manual, "lifecycle").
   if (identity.tool === 'terraform')
-    return input.installer?.isProtected
+    return importedRelease.installer?.isProtected
       ? 'Removed: Terraform refuses the plan while its block has prevent_destroy. Without that block or setting, it is uninstalled'
       : 'Removed: Terraform will uninstall it'
   // A script that no longer names a release leaves it running.
-  return identity.tool === undefined || toolNames[identity.tool].isCommand
+  return identity.tool === undefined || installerTraitsById[identity.tool].isCommand
     ? 'Removed from the repository'
     : 'Removed: its tool may uninstall it. These files do not show what applies it'
 }

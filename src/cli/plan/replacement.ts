@@ -9,7 +9,7 @@ import {
   isLiveClusterOutput,
   describeReplacement,
 } from '../../repositories/index.ts'
-import { toSafeLine } from '../print.ts'
+import { toPrintableLine } from '../print.ts'
 import { toEffectJson, type PlanJson } from './json.ts'
 import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'
@@ -31,14 +31,14 @@ const readIdentity = (side: PlanSide): ReleaseIdentity =>
  */
 const listIdentityChanges = ({
   options,
-  running,
-  written: newSide,
+  runningSide,
+  newSideAsWritten: newSide,
 }: LoadedChange): readonly IdentityChange[] =>
-  compareIdentities(readIdentity(running), {
+  compareIdentities(readIdentity(runningSide), {
     ...readIdentity(newSide),
     // The names in the header of a values file are only comments.
     ...(newSide.kind === 'values' && { name: undefined, namespace: undefined }),
-    ...(isLiveClusterOutput(running) && {
+    ...(isLiveClusterOutput(runningSide) && {
       name: options.name ?? newSide.release.name,
       namespace: options.namespace ?? newSide.release.namespace,
     }),
@@ -58,7 +58,7 @@ export const adviseKeepingIdentity = (changes: readonly IdentityChange[]): strin
  */
 export interface ReleaseReplacement extends Pick<
   LoadedChange,
-  'support' | 'missing' | 'assumed' | 'headerVersions'
+  'newChartSupport' | 'missing' | 'assumed' | 'versionsFromComments'
 > {
   readonly kind: 'replacement'
   readonly name: string
@@ -74,27 +74,36 @@ export interface ReleaseReplacement extends Pick<
 export function findReplacement(change: LoadedChange): ReleaseReplacement | null {
   const identity = listIdentityChanges(change)
   if (identity.length === 0) return null
-  const { config, installer, from, charts, support, missing, assumed, headerVersions } = change
+  const {
+    config,
+    installer,
+    renderedRunningSide,
+    charts,
+    newChartSupport,
+    missing,
+    assumed,
+    versionsFromComments,
+  } = change
   return {
     kind: 'replacement',
     name: config.release.name,
-    to: charts.next.catalog.chartVersion,
+    to: charts.newChart.catalog.chartVersion,
     identity,
-    support,
+    newChartSupport,
     missing,
     assumed,
-    headerVersions,
-    from: from.catalog.chartVersion,
-    consequences: describeReplacement(installer.tool, identity, from),
+    versionsFromComments,
+    from: renderedRunningSide.catalog.chartVersion,
+    consequences: describeReplacement(installer.tool, identity, renderedRunningSide),
   }
 }
 
 /** A replacement as JSON, with the same fields as any other plan. */
 export function toReplacementJson(replacement: ReleaseReplacement): PlanJson {
-  const { kind: _, consequences, headerVersions, ...fields } = replacement
+  const { kind: _, consequences, versionsFromComments, ...fields } = replacement
   return {
     ...fields,
-    ...(Object.keys(headerVersions).length > 0 && { headerVersions }),
+    ...(Object.keys(versionsFromComments).length > 0 && { headerVersions: versionsFromComments }),
     effects: [toEffectJson(releaseReplacedEffect)],
     changes: fields.identity.map((identityChange) => ({
       group: 'take-back', // The group of changes that cause damage, and should be reverted.
@@ -137,11 +146,11 @@ export function formatReplacement(replacement: ReleaseReplacement, format: 'text
           ...sentences.map((text) => escapeMarkdownText(text)),
         ]
       : [
-          toSafeLine(title),
+          toPrintableLine(title),
           identity
-            .map((identityChange) => `  ${toSafeLine(formatIdentityChange(identityChange))}`)
+            .map((identityChange) => `  ${toPrintableLine(formatIdentityChange(identityChange))}`)
             .join('\n'),
-          ...sentences.map((text) => toSafeLine(text)),
+          ...sentences.map((text) => toPrintableLine(text)),
         ]
   return `${parts.join('\n\n')}\n`
 }

@@ -3,22 +3,22 @@ import {
   formatEffectGroupTitle,
   type ChangedValueRow,
 } from '../../core/cluster/changes/index.ts'
-import { formatPath, isForNewOnly } from '../../core/index.ts'
+import { formatPath, isOnlyForNewClusters } from '../../core/index.ts'
 import type { NewWarning, PlanStep } from '../../core/operate/plan/plan.ts'
 import { escapeMarkdownText } from '../../core/operate/runbook/runbook.ts'
 import {
   formatChangeMarkdown,
   describeUncheckedField,
-  formatChange,
+  formatFieldChange,
   formatLocation,
-  getNotCheckedTitle,
+  getUncheckedFieldsTitle,
   formatGroupNote,
   getIncompleteValuesWarning,
   describeVersionSupport,
   formatChangeTitle,
 } from '../../repositories/index.ts'
 import type { PlanOutcome } from '../operations/plan.ts'
-import { formatColumns, sanitiseLogText, toSafeLine } from '../print.ts'
+import { formatColumns, toLogSafeText, toPrintableLine } from '../print.ts'
 import type { ChangeDetails } from './change.ts'
 import { formatReplacement } from './replacement.ts'
 import { describeHeaderVersions } from './sides.ts'
@@ -33,7 +33,7 @@ const hostQuestion =
   'Which Kubernetes version does the host cluster run? During this upgrade, the virtual cluster follows it, which may be a downgrade. Set it with --kube-version.'
 
 /** Lists what the plan assumes about the running release, each with the option that sets it. */
-function listAssumptions({ assumed, headerVersions, from, plan }: ChangeDetails): readonly string[] {
+function listAssumptions({ assumed, versionsFromComments, from, plan }: ChangeDetails): readonly string[] {
   // Names matter only for the commands of an upgrade. Standalone and Docker (`deploymentMode`) need no
   // namespace.
   const hasHostCluster = !from.deploymentMode
@@ -42,7 +42,7 @@ function listAssumptions({ assumed, headerVersions, from, plan }: ChangeDetails)
       ? []
       : assumed.filter((part) => part === 'name' || (part === 'namespace' && hasHostCluster))
   return [
-    ...describeHeaderVersions(headerVersions),
+    ...describeHeaderVersions(versionsFromComments),
     ...(assumed.includes('version')
       ? [
           `The running version is not known. This plan assumes ${from.catalog.chartVersion}, and is wrong for any other. Set it with --from-chart.`,
@@ -61,19 +61,19 @@ const listPlanNotes = ({
   plan: { dependsOnHostVersion },
   from,
   to,
-  support,
+  newChartSupport,
 }: ChangeDetails): readonly string[] => [
   ...(dependsOnHostVersion ? [hostQuestion] : []),
-  ...(support ? [describeVersionSupport(to.catalog.minor, support)] : []),
-  ...(from.catalog.minor !== to.catalog.minor && isForNewOnly(to.catalog.minor)
+  ...(newChartSupport ? [describeVersionSupport(to.catalog.minor, newChartSupport)] : []),
+  ...(from.catalog.minor !== to.catalog.minor && isOnlyForNewClusters(to.catalog.minor)
     ? [`vCluster ${to.catalog.minor} is recommended for new virtual clusters only.`]
     : []),
 ]
 
 /** The result of `plan` as text, or as Markdown for a pull request comment; ends with a newline. */
 export function formatPlan({ details }: PlanOutcome, format: 'text' | 'markdown' = 'text'): string {
-  if (details.kind === 'replacement') return sanitiseLogText(formatReplacement(details, format))
-  return sanitiseLogText(format === 'markdown' ? formatPlanMarkdown(details) : formatPlanText(details))
+  if (details.kind === 'replacement') return toLogSafeText(formatReplacement(details, format))
+  return toLogSafeText(format === 'markdown' ? formatPlanMarkdown(details) : formatPlanText(details))
 }
 
 const formatPlanMarkdown = (change: ChangeDetails): string =>
@@ -96,30 +96,30 @@ function formatPlanText(change: ChangeDetails): string {
       ...groupRows.flatMap(formatRow),
     ]
   })
-  const steps = plan.shownSteps.flatMap((step, index) => [
+  const steps = plan.stepsForDisplay.flatMap((step, index) => [
     '',
-    `${index + 1}. ${toSafeLine(step.title)}`,
+    `${index + 1}. ${toPrintableLine(step.title)}`,
     ...formatStep(step),
   ])
   return [
     ...(missing.length > 0
-      ? [getIncompleteValuesWarning(), ...missing.map((note) => `  ${toSafeLine(note)}`), '']
+      ? [getIncompleteValuesWarning(), ...missing.map((note) => `  ${toPrintableLine(note)}`), '']
       : []),
-    toSafeLine(formatChangeTitle(change, rows)),
+    toPrintableLine(formatChangeTitle(change, rows)),
     ...listAssumptions(change).flatMap((note) => ['', note]),
     ...formatSection(
       'Installer',
       installer.changes.flatMap((field) => [
-        `  ${toSafeLine(`${formatChange(field)} (${formatLocation(field)})`)}`,
-        `    ${toSafeLine(field.explanation)}`,
+        `  ${toPrintableLine(`${formatFieldChange(field)} (${formatLocation(field)})`)}`,
+        `    ${toPrintableLine(field.explanation)}`,
       ]),
     ),
     ...sections,
     ...formatSection(
-      `${getNotCheckedTitle()}. These fields can change how the installer applies this.`,
-      installer.notChecked.map((field) => `  ${toSafeLine(describeUncheckedField(field))}`),
+      `${getUncheckedFieldsTitle()}. These fields can change how the installer applies this.`,
+      installer.uncheckedFields.map((field) => `  ${toPrintableLine(describeUncheckedField(field))}`),
     ),
-    ...change.warnings.flatMap((warning) => ['', toSafeLine(formatWarning(warning))]),
+    ...change.warnings.flatMap((warning) => ['', toPrintableLine(formatWarning(warning))]),
     ...listPlanNotes(change).flatMap((note) => ['', note]),
     ...(steps.length > 0 ? ['\nPlan', ...steps] : []),
     '',
@@ -131,11 +131,11 @@ const formatSection = (title: string, lines: readonly string[]): readonly string
 
 function formatRow(row: ChangedValueRow): readonly string[] {
   // For a setting that the new version renames or removes, the explanation says it all.
-  if (row.isMoved) return [`  ${toSafeLine(row.explanation)}`]
-  const effectTexts = [row.explanation, ...row.more].filter((text) => text !== '')
+  if (row.isMigratedSetting) return [`  ${toPrintableLine(row.explanation)}`]
+  const effectTexts = [row.explanation, ...row.furtherExplanations].filter((text) => text !== '')
   return [
-    `  ${toSafeLine(`${formatRowPath(row)}: ${row.before} -> ${row.after}`)}`,
-    ...effectTexts.map((text) => `    ${toSafeLine(text)}`),
+    `  ${toPrintableLine(`${formatRowPath(row)}: ${row.before} -> ${row.after}`)}`,
+    ...effectTexts.map((text) => `    ${toPrintableLine(text)}`),
   ]
 }
 
@@ -144,10 +144,10 @@ const formatStep = ({ blocks }: PlanStep): readonly string[] =>
     if (block.kind === 'command')
       return [
         ...block.text.split('\n').map((line) => `     ${line}`),
-        ...(block.note ? [`   ${toSafeLine(block.note)}`] : []),
+        ...(block.note ? [`   ${toPrintableLine(block.note)}`] : []),
       ]
-    if (block.kind === 'list') return block.items.map((item) => `   - ${toSafeLine(item)}`)
-    if (block.kind !== 'table') return [`   ${toSafeLine(block.text)}`]
+    if (block.kind === 'list') return block.items.map((item) => `   - ${toPrintableLine(item)}`)
+    if (block.kind !== 'table') return [`   ${toPrintableLine(block.text)}`]
     // A blank first column indents the table, and its final newline is dropped.
     const indentedRows = [block.head, ...block.rows].map((row) => [' ', ...row])
     return [formatColumns(indentedRows).slice(0, -1)]

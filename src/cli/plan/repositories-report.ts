@@ -5,11 +5,11 @@ import {
   type ClusterDifference,
   describeInstallerChange,
   describeUncheckedField,
-  type Fault,
-  getNotCheckedTitle,
+  type ImportProblem,
+  getUncheckedFieldsTitle,
   type RepositoryDifference,
 } from '../../repositories/index.ts'
-import { formatColumns, stringifyEscaped, sanitiseLogText, toSafeLine } from '../print.ts'
+import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../print.ts'
 import { toEffectJson, formatInstallerJson } from './json.ts'
 import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'
@@ -41,7 +41,7 @@ export function formatRepositoriesReport(
   affected: readonly AffectedCluster[],
   difference: RepositoryDifference,
 ): string {
-  if (format === 'json') return `${stringifyEscaped(toRepositoriesJson(affected, difference), 2)}\n`
+  if (format === 'json') return `${toLogSafeJson(toRepositoriesJson(affected, difference), 2)}\n`
   const table = affected.map((cluster) => [
     cluster.label,
     cluster.state.namespace ?? '–',
@@ -63,12 +63,12 @@ export function formatRepositoriesReport(
   const notChecked = mergeClusterNotes(
     affected.map(({ label, installer }) => ({
       label,
-      texts: installer.notChecked.map(omitApplicationName).map(describeUncheckedField),
+      texts: installer.uncheckedFields.map(omitApplicationName).map(describeUncheckedField),
     })),
   )
   const isMarkdown = format === 'markdown'
   const formatList = (lines: readonly string[]): string =>
-    lines.map((line) => (isMarkdown ? `- ${escapeMarkdownText(line)}` : toSafeLine(line))).join('\n')
+    lines.map((line) => (isMarkdown ? `- ${escapeMarkdownText(line)}` : toPrintableLine(line))).join('\n')
   const formatSection = (title: string, lines: readonly string[]): string =>
     lines.length === 0 ? '' : `${title}${isMarkdown ? '\n\n' : '\n'}${formatList(lines)}`
   const gapFaults = new Set(difference.gaps.map(({ fault }) => fault))
@@ -79,7 +79,7 @@ export function formatRepositoriesReport(
     isMarkdown && details.length > 0
       ? `<details><summary>Changed settings</summary>\n\n${formatList(details)}\n\n</details>`
       : formatList(details),
-    formatSection(`${getNotCheckedTitle()}:`, notChecked),
+    formatSection(`${getUncheckedFieldsTitle()}:`, notChecked),
     formatSection(
       'Unknown, because the change concerns what cannot be evaluated:',
       difference.gaps.flatMap(formatGap),
@@ -89,7 +89,7 @@ export function formatRepositoriesReport(
       difference.faults.filter((fault) => !gapFaults.has(fault)).flatMap(formatFault),
     ),
   ]
-  return sanitiseLogText(`${parts.filter((part) => part !== '').join('\n\n')}\n`)
+  return toLogSafeText(`${parts.filter((part) => part !== '').join('\n\n')}\n`)
 }
 
 /** Without their names, all Applications of an ApplicationSet share one line. */
@@ -117,7 +117,8 @@ function formatTitle(
     : `${count}, and further effects are unknown`
 }
 
-const formatFault = ({ file, ...fault }: Fault): readonly string[] => describeRejection(file.name, fault)
+const formatFault = ({ file, ...fault }: ImportProblem): readonly string[] =>
+  describeRejection(file.name, fault)
 
 /** Many gaps can list the same changed files, so each names only a few. */
 const maxNamedFiles = 5
@@ -128,7 +129,7 @@ function formatGap({ fault, changed }: RepositoryDifference['gaps'][number]): re
   return formatFault({ ...fault, message: `${fault.message}${files}` })
 }
 
-const toFaultJson = ({ file, line, message }: Fault): object => ({ file: file.name, line, message })
+const toFaultJson = ({ file, line, message }: ImportProblem): object => ({ file: file.name, line, message })
 
 const toRepositoriesJson = (
   affected: readonly AffectedCluster[],

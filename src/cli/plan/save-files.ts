@@ -8,15 +8,16 @@ import type { PlanFile, PlanStep } from '../../core/operate/plan/plan.ts'
 export const describeSavingFiles = (files: readonly PlanFile[]): PlanStep['blocks'] => [
   {
     kind: 'text',
-    isLead: true,
+    introducesNextBlock: true,
     text: 'Repeat the command that printed this plan, with each of these endings:',
   },
   {
     kind: 'list',
-    // `--values` prints the user's own file (`isOwn`), such as a HelmRelease, and `--only-values` a plain
-    // values file.
+    // `--values` prints the user's own file (`isUserDefined`), such as a HelmRelease, and `--only-values` a
+    // plain values file.
     items: files.map(
-      ({ name, state, isOwn }) => `${isOwn ? '--values' : '--only-values'}=${state.catalog.minor} > ${name}`,
+      ({ name, state, isWholeInstallerFile }) =>
+        `${isWholeInstallerFile ? '--values' : '--only-values'}=${state.catalog.minor} > ${name}`,
     ),
   },
   { kind: 'text', text: 'Continue only if there was no error. The files may contain passwords.' },

@@ -6,7 +6,7 @@ import {
   type Path,
   splitOffFreeText,
 } from '../../core/index.ts'
-import { isObjectReference, redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
+import { isUnreadValuePlaceholder, redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { walkTracedLeaves, type ImportedCluster, toPlainJson } from '../../repositories/index.ts'
 
 /**
@@ -15,17 +15,17 @@ import { walkTracedLeaves, type ImportedCluster, toPlainJson } from '../../repos
  * file.
  */
 export function toSettingsJson({
-  input,
-  traced,
+  importedRelease,
+  tracedCluster,
   file,
-}: Pick<ImportedCluster, 'input' | 'traced' | 'file'>): object {
-  if (!traced)
+}: Pick<ImportedCluster, 'importedRelease' | 'tracedCluster' | 'file'>): object {
+  if (!tracedCluster)
     return {
-      values: redactValues(input.values, input.hasValuesFromSecret),
-      lines: locateValues(input, file.name),
+      values: redactSettingValues(importedRelease.values, importedRelease.hasValuesFromSecret),
+      lines: locateValues(importedRelease, file.name),
     }
   // Each of these fields is "traced": it has its `value`, and the file and line that set it in `at`.
-  const { name, namespace, version, versionRange, values, missing } = traced
+  const { name, namespace, version, versionRange, values, unreadableValues } = tracedCluster
   const places = [
     ...Object.entries({ name, namespace, version: version ?? versionRange }),
     ...[...walkTracedLeaves(values)]
@@ -33,13 +33,13 @@ export function toSettingsJson({
       .map(([path, leaf]) => [`values.${path}`, leaf] as const),
   ]
   const lines = places.flatMap(([path, leaf]) =>
-    leaf ? [[path, `${traced.getFile(leaf.at.file).name}:${leaf.at.line}`] as const] : [],
+    leaf ? [[path, `${tracedCluster.getFile(leaf.location.file).name}:${leaf.location.line}`] as const] : [],
   )
   return {
-    values: redactValues(toPlainJson(values), input.hasValuesFromSecret),
+    values: redactSettingValues(toPlainJson(values), importedRelease.hasValuesFromSecret),
     lines: Object.fromEntries(lines),
     ...(versionRange && { versionRange: versionRange.value }),
-    ...(missing.length > 0 && { missing: missing.map((source) => source.name) }),
+    ...(unreadableValues.length > 0 && { missing: unreadableValues.map((source) => source.name) }),
   }
 }
 
@@ -47,14 +47,14 @@ export function toSettingsJson({
  * Removes the secrets from values. If some values come from a Secret, all free text is removed too, because
  * any of it may be secret.
  */
-function redactValues(values: JsonObject, hasValuesFromSecret: boolean): Json {
+function redactSettingValues(values: JsonObject, hasValuesFromSecret: boolean): Json {
   const { values: redacted } = redact(values)
   if (!hasValuesFromSecret) return redacted
   const { freeText } = splitOffFreeText({ ...defaultConfig, overrides: redacted })
   const paths = new Set(freeText.map(({ path }) => JSON.stringify(path)))
   const visit = (value: Json, path: Path): Json => {
     if (typeof value === 'string')
-      return paths.has(JSON.stringify(path)) && !isObjectReference(value) ? secretPlaceholder : value
+      return paths.has(JSON.stringify(path)) && !isUnreadValuePlaceholder(value) ? secretPlaceholder : value
     if (Array.isArray(value)) return value.map((item: Json, index) => visit(item, [...path, String(index)]))
     if (!isObject(value)) return value
     return Object.fromEntries(
@@ -68,7 +68,7 @@ function redactValues(values: JsonObject, hasValuesFromSecret: boolean): Json {
  * Finds the line of each value in a single file. Values that are not written there literally are left out.
  */
 function locateValues(
-  { values, find }: ImportedCluster['input'],
+  { values, locateValue }: ImportedCluster['importedRelease'],
   name: string,
 ): Readonly<Record<string, string>> {
   const lines: Record<string, string> = {}
@@ -80,7 +80,7 @@ function locateValues(
         visit(child, [...path, key], `${text}${isList ? `[${key}]` : `.${key.replaceAll('.', '\\.')}`}`)
       return
     }
-    const place = find(path)
+    const place = locateValue(path)
     // `find` falls back to the nearest parent of a value, which has a smaller `depth`.
     if (path.length > 0 && place?.depth === path.length)
       lines[text] = `${place.file ?? name}:${place.startLine}`

@@ -12,15 +12,15 @@ import {
   isHeaderBehind,
   importFilesAsRelease,
 } from '../../core/exchange/import/index.ts'
-import { type InputIo } from '../command.ts'
+import { type ReadingIo } from '../command.ts'
 import { addDependencyVersions } from '../read-files.ts'
 import { UsageError } from '../usage-error.ts'
 import type { ChangeInput } from './options.ts'
 import type { Release } from '../../core/config.ts'
-import type { Input, CommandInput } from '../read-input.ts'
-import { readSource } from '../read-input.ts'
-import { requireVersion } from '../built-in-charts.ts'
-import { acceptImport } from '../print-remarks.ts'
+import type { PathOrText, NamedText } from '../read-input.ts'
+import { readPathOrText } from '../read-input.ts'
+import { loadBuiltInChartOrThrow } from '../built-in-charts.ts'
+import { reportAndUnwrapImport } from '../print-remarks.ts'
 
 // A change has two sides: what runs now (`--from`), and what should run (`--to`). This module reads each
 // side, and decides its chart version.
@@ -39,7 +39,7 @@ const toMinor = (version: string): string => /^v?(0\.\d+)/.exec(version)?.[1] ??
  * `firstCurrentMinor`.
  */
 export async function readRunningSide(
-  io: InputIo,
+  io: ReadingIo,
   options: ChangeInput,
 ): Promise<{ readonly isOld: boolean; readonly running: PlanSide } | null> {
   const chart = options.fromChart ?? null
@@ -47,7 +47,9 @@ export async function readRunningSide(
   const running = await readSide(io, '--from', options.from, conversionMinor)
   if (!running) return null
   // `converted` is set if the values themselves had the format before 0.20.
-  const isOld = isLegacyVersion(chart ?? running.version) || (chart === null && running.converted !== null)
+  const isOld =
+    isLegacyVersion(chart ?? running.exactChartVersion) ||
+    (chart === null && running.convertedFromDistro !== null)
   return { isOld, running }
 }
 
@@ -71,7 +73,7 @@ export function resolveHeaders(
     ? { ...from, release: { ...(name && { name }), ...(namespace && { namespace }) } }
     : from
   const running = fromChart === undefined ? withOptionNames : dropHeaderVersion(withOptionNames)
-  const runningVersion = fromChart ?? running.version ?? running.chart?.minor
+  const runningVersion = fromChart ?? running.exactChartVersion ?? running.declaredChart?.minor
   const isIgnored =
     chart !== undefined ||
     getHeaderVersion(to) === getHeaderVersion(from) ||
@@ -98,7 +100,7 @@ export const describeHeaderVersions = ({ from, to }: HeaderVersions): readonly s
 ]
 
 /** One side of the change (`--from` or `--to`), with its files. */
-export type PlanSide = ImportedRelease & { readonly sources: readonly CommandInput[] }
+export type PlanSide = ImportedRelease & { readonly sources: readonly NamedText[] }
 
 /**
  * Reads one side of the change; null if it has no values, with the reason as a note.
@@ -106,23 +108,23 @@ export type PlanSide = ImportedRelease & { readonly sources: readonly CommandInp
  *   one if not given
  */
 export async function readSide(
-  io: InputIo,
+  io: ReadingIo,
   option: string,
-  files: readonly Input[] | undefined,
+  files: readonly PathOrText[] | undefined,
   conversionMinor?: string,
 ): Promise<PlanSide | null> {
   if (!files) throw new UsageError(`${option} is missing`)
-  const sources: CommandInput[] = []
-  for (const file of files) sources.push(await readSource(io, file))
+  const sources: NamedText[] = []
+  for (const file of files) sources.push(await readPathOrText(io, file))
   const imported = await importFilesAsRelease(await addDependencyVersions(io, sources), {})
-  const isOld = imported.ok && imported.converted !== null && conversionMinor !== undefined
-  const accepted = acceptImport(
+  const isOld = imported.ok && imported.convertedFromDistro !== null && conversionMinor !== undefined
+  const accepted = reportAndUnwrapImport(
     io,
     sources,
     isOld ? await importFilesAsRelease(sources, { chart: conversionMinor }) : imported,
   )
   // `file` is the text that the release is installed from. With plain Helm, that is the values file itself.
-  const file = accepted?.isFile ? (sources[0]?.text ?? null) : (accepted?.file ?? null)
+  const file = accepted?.isValuesFile ? (sources[0]?.text ?? null) : (accepted?.file ?? null)
   return accepted && { ...accepted, file, sources }
 }
 
@@ -138,11 +140,11 @@ export async function loadSideCharts(
   const statedFrom = options.fromChart ?? getSupportedVersion(running)
   const statedTo = options.chart ?? getSupportedVersion(wanted)
   // A side's `target` is the newest minor version that has all of its settings.
-  const newest = wanted.target
-  const fallbackFrom = compareMinors(running.target, newest) < 0 ? running.target : newest
+  const newest = wanted.targetMinor
+  const fallbackFrom = compareMinors(running.targetMinor, newest) < 0 ? running.targetMinor : newest
   const newVersion = statedTo ?? statedFrom ?? newest
-  const now = await requireVersion(statedFrom ?? statedTo ?? fallbackFrom)
-  const next = await requireVersion(newVersion)
+  const now = await loadBuiltInChartOrThrow(statedFrom ?? statedTo ?? fallbackFrom)
+  const next = await loadBuiltInChartOrThrow(newVersion)
   // A bare "0.36" means the patch release that our templates come from. If a later one is running, keep it
   // instead of downgrading.
   const isAhead =
@@ -151,8 +153,11 @@ export async function loadSideCharts(
 }
 
 /** The chart version in a file; undefined if there is none, or if it is not supported. */
-export const getSupportedVersion = ({ version, chart }: ImportedRelease): string | undefined =>
-  chart ? (version ?? chart.minor) : undefined
+export const getSupportedVersion = ({
+  exactChartVersion,
+  declaredChart,
+}: ImportedRelease): string | undefined =>
+  declaredChart ? (exactChartVersion ?? declaredChart.minor) : undefined
 
 /** A fact about the running release that neither the files nor the options give. */
 export type Assumed = 'version' | 'name' | 'namespace'

@@ -17,7 +17,7 @@ const copiesFields = /^(?:replacements|vars):|\bReplacementTransformer\b/m
  */
 export function addFileSecrets(secrets: KnownSecrets, files: readonly NamedFile[]): void {
   const isAnyCopied = files.some(({ text }) => copiesFields.test(text))
-  for (const { name, text, unread: wasNotRead } of files) {
+  for (const { name, text, unreadReason: wasNotRead } of files) {
     if (wasNotRead) continue
     const isManifest = /^kind:/m.test(text)
     const mayReachValues = isAnyCopied || !isManifest || passesValues.test(text)

@@ -1,11 +1,11 @@
 import { type Json, parseJson } from '../../core/index.ts'
 import type { Io } from '../command.ts'
-import { stringifyEscaped } from '../print.ts'
+import { toLogSafeJson } from '../print.ts'
 import { KnownSecrets } from './known-secrets.ts'
 
 /**
  * Wraps the input and output of one command, so that the secrets of everything it reads are removed from
- * everything it prints. Only `outExact` keeps them.
+ * everything it prints. Only `outUnredacted` keeps them.
  */
 export function createRedactingIo(io: Io, args: readonly string[]): Io {
   const secrets = new KnownSecrets()
@@ -18,7 +18,7 @@ export function createRedactingIo(io: Io, args: readonly string[]): Io {
     ...io,
     secrets,
     out: (text) => io.out(typeof text === 'string' ? hideInReport(text, secrets) : text),
-    outExact: (text) => io.out(text),
+    outUnredacted: (text) => io.out(text),
     err: (text) => io.err(secrets.hide(text)),
   }
 }
@@ -27,7 +27,7 @@ function hideInReport(text: string, secrets: KnownSecrets): string {
   // The text is passed because the files that it names are searched for secrets only now.
   if (secrets.isEmpty(text)) return text
   const json = parseReport(text)
-  return json === null ? secrets.hide(text) : `${stringifyEscaped(secrets.hideInJson(json), 2)}\n`
+  return json === null ? secrets.hide(text) : `${toLogSafeJson(secrets.hideInJson(json), 2)}\n`
 }
 
 /** Null if the report is not JSON. */

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs'
 import { join } from 'node:path'
-import type { PackageVersion, PackedFile } from '../../core/chart/package/open-package.ts'
+import type { OpenedChartPackage, PackedFile } from '../../core/chart/package/open-package.ts'
 import { importPackageSupport } from '../charts.ts'
 
 // Reads the user's own chart from disk, for `--chart PATH`.
@@ -28,7 +28,7 @@ export const readChartFiles = async (path: string): Promise<Uint8Array | readonl
  * Opens the chart in a directory or `.tgz`. With `anyChart`, it need not be vCluster's. @throws
  * ChartRejection and Node errors
  */
-export async function openChart(path: string, anyChart = false): Promise<PackageVersion> {
-  const { openPackage } = await importPackageSupport()
-  return openPackage(await readChartFiles(path), Date.now(), { acceptsAnyChart: anyChart })
+export async function openChart(path: string, anyChart = false): Promise<OpenedChartPackage> {
+  const { openChartPackage } = await importPackageSupport()
+  return openChartPackage(await readChartFiles(path), Date.now(), { acceptsAnyChart: anyChart })
 }

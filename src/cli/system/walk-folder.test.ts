@@ -2,7 +2,7 @@ import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, truncateSync, w
 import { tmpdir } from 'node:os'
 import { dirname, join, relative } from 'node:path'
 import { expect, onTestFinished, test } from 'vitest'
-import { readEntries } from '../../repositories/index.ts'
+import { readRelevantEntries } from '../../repositories/index.ts'
 import { walkFolder } from './walk-folder.ts'
 import { tryRun } from '../try-run.fixture.ts'
 
@@ -19,12 +19,14 @@ function folderWith(files: Texts, links: Texts = {}): string {
 }
 
 async function read(folder: string): Promise<Texts> {
-  const files = await readEntries(walkFolder(folder) ?? [])
-  return Object.fromEntries(files.map(({ name, text, unread }) => [relative(folder, name), unread ?? text]))
+  const files = await readRelevantEntries(walkFolder(folder) ?? [])
+  return Object.fromEntries(
+    files.map(({ name, text, unreadReason }) => [relative(folder, name), unreadReason ?? text]),
+  )
 }
 
 const runOnDisk = (...args: readonly string[]) =>
-  tryRun(args, {}, { filesBelow: async (name) => walkFolder(name) })
+  tryRun(args, {}, { listFilesRecursively: async (name) => walkFolder(name) })
 
 const release = `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease

@@ -1,7 +1,7 @@
 import { type Dirent, existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs'
 import { dirname, isAbsolute, join, relative, sep } from 'node:path'
 import {
-  belongsToTool,
+  isInIgnoredFolder,
   type FolderEntry,
   isRelevantFileName,
   type UnreadReason,
@@ -70,10 +70,10 @@ function addFolder(walk: Walk, folder: Location): void {
   const children: readonly Dirent[] | null = tryOrNull(() =>
     readdirSync(folder.real, { withFileTypes: true }),
   )
-  if (!children) walk.entries.push({ name: folder.name, read: 'forbidden' })
+  if (!children) walk.entries.push({ name: folder.name, readerOrUnreadReason: 'forbidden' })
   for (const child of children?.toSorted((a, b) => (a.name < b.name ? -1 : 1)) ?? []) {
     const location = { name: join(folder.name, child.name), real: join(folder.real, child.name) }
-    if (belongsToTool(child.name)) continue
+    if (isInIgnoredFolder(child.name)) continue
     if (child.isSymbolicLink()) walk.links.push(location)
     else addEntry(walk, location, child.isDirectory())
   }
@@ -84,11 +84,11 @@ function addEntry(walk: Walk, { name, real }: Location, isFolder: boolean): void
   const target = walk.names.get(real)
   // A link whose name has a supported extension counts as a file of its own if its target's name has none.
   if (target !== undefined && (isFolder || isRelevantFileName(target) || !isRelevantFileName(name)))
-    walk.entries.push({ name, read: 'link', target })
+    walk.entries.push({ name, readerOrUnreadReason: 'link', symlinkTarget: target })
   else if (isFolder) addFolder(walk, { name, real })
   else {
     walk.names.set(real, name)
-    walk.entries.push({ name, read: async (limit) => readContent(real, limit) })
+    walk.entries.push({ name, readerOrUnreadReason: async (limit) => readContent(real, limit) })
   }
 }
 
@@ -97,15 +97,21 @@ function addLink(walk: Walk, { name, real: link }: Location, root: string): void
   const isFolder = real !== null && tryOrNull(() => statSync(real).isDirectory()) === true
   // Links into the folder of a tool, such as `.git`, are followed only if their target is already listed.
   const isFollowed =
-    real !== null && isInside(root, real) && (walk.names.has(real) || !belongsToTool(relative(root, real)))
+    real !== null &&
+    isInside(root, real) &&
+    (walk.names.has(real) || !isInIgnoredFolder(relative(root, real)))
   if (!isFollowed) {
-    if (isFolder) walk.entries.push({ name, read: 'outside' })
-    else walk.entries.push({ name, read: async () => (real === null ? 'broken-link' : 'outside') })
+    if (isFolder) walk.entries.push({ name, readerOrUnreadReason: 'outside' })
+    else
+      walk.entries.push({
+        name,
+        readerOrUnreadReason: async () => (real === null ? 'broken-link' : 'outside'),
+      })
     return
   }
   // A link to a folder above would add the whole repository to the folder that was asked for.
   const leadsToUnlistedParent = isFolder && isInside(real, link) && !walk.names.has(real)
-  if (leadsToUnlistedParent) walk.entries.push({ name, read: 'other-kind' })
+  if (leadsToUnlistedParent) walk.entries.push({ name, readerOrUnreadReason: 'other-kind' })
   else addEntry(walk, { name, real }, isFolder)
 }
 

@@ -3,7 +3,7 @@ import {
   predictFailureOutcome,
   judgeApiSurvival,
 } from '../../core/cluster/failures/index.ts'
-import { anyRequest } from '../../core/text/requests/fields.ts'
+import { uncheckedObjectSchema } from '../../core/text/requests/fields.ts'
 import { answerEach } from '../lines.ts'
 
 /**
@@ -12,7 +12,7 @@ import { answerEach } from '../lines.ts'
  */
 export const whatifLines = (lines: readonly string[]): Promise<string> =>
   answerEach(lines, {
-    type: anyRequest,
+    type: uncheckedObjectSchema,
     answer: (line) => {
       const described = parseFailureScenario(line)
       if (!described.ok) return { error: { kind: 'schema', message: described.message } }

@@ -4,7 +4,7 @@ import {
   summariseMachineResilience,
   listMachineRecoverySteps,
 } from '../../core/cluster/failures/index.ts'
-import type { Machines } from '../../core/index.ts'
+import type { MachinePlan } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import { UsageError } from '../usage-error.ts'
 import { type NodeFailureOptions, readNodeFailure } from './node-failure.ts'
@@ -15,17 +15,17 @@ import { type NodeFailureOptions, readNodeFailure } from './node-failure.ts'
  */
 export interface MachinesReport extends Omit<Api.Outlook, 'ok'> {
   /** Standalone or Docker. */
-  readonly way: Machines['deploymentMode']
-  readonly machines: Machines['all']
+  readonly way: MachinePlan['deploymentMode']
+  readonly machines: MachinePlan['machines']
 }
 
 /**
  * Builds the report of `whatif` for Standalone and Docker, which have machines instead of pods. The options
  * name the machines that fail. @throws UsageError
  */
-export function buildMachinesReport(machines: Machines, options: NodeFailureOptions): MachinesReport {
+export function buildMachinesReport(machines: MachinePlan, options: NodeFailureOptions): MachinesReport {
   const failure = readNodeFailure(
-    machines.all.map(({ name }) => ({ name, zone: null })),
+    machines.machines.map(({ name }) => ({ name, zone: null })),
     options,
   )
   if (failure && 'drain' in failure)
@@ -39,7 +39,7 @@ export function buildMachinesReport(machines: Machines, options: NodeFailureOpti
     // The zones of machines are not known.
     outlives: { node: verdict.tone === 'ok' ? 'always' : 'no', zone: 'no' },
     pods: [],
-    machines: machines.all,
+    machines: machines.machines,
     off: failure && {
       ...failure,
       answers: listAnswers(failure.nodes),

@@ -1,5 +1,5 @@
 import { defaultConfig } from '../../core/index.ts'
-import type { OperationOptions } from '../command.ts'
+import type { OptionsWithInlineFiles } from '../command.ts'
 import {
   batchOption,
   clusterOption,
@@ -25,4 +25,4 @@ export const whatifOptions = {
 } as const satisfies OptionTable
 
 /** The options that change the answer. Files may also be texts. */
-export type WhatifInput = OperationOptions<OptionValues<typeof whatifOptions>, 'file' | 'cluster'>
+export type WhatifInput = OptionsWithInlineFiles<OptionValues<typeof whatifOptions>, 'file' | 'cluster'>

@@ -1,8 +1,8 @@
 import { type FailureRow, formatMachineTitle } from '../../core/cluster/failures/index.ts'
-import type { Machine, Machines } from '../../core/index.ts'
+import type { Machine, MachinePlan } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import type { WhatifOutcome } from '../operations/whatif.ts'
-import { formatColumns, sanitiseLogText, toSafeLine } from '../print.ts'
+import { formatColumns, toLogSafeText, toPrintableLine } from '../print.ts'
 import type { MachinesReport } from './machines.ts'
 import type { PodsReport } from './pods.ts'
 import type { RunningReport } from './running.ts'
@@ -16,8 +16,8 @@ import type { RunningReport } from './running.ts'
  */
 export function formatWhatif(outcome: WhatifOutcome): string {
   if (outcome.kind === 'machines')
-    return sanitiseLogText(formatMachinesReport(outcome.report, outcome.machines))
-  return sanitiseLogText(
+    return toLogSafeText(formatMachinesReport(outcome.report, outcome.machines))
+  return toLogSafeText(
     outcome.kind === 'pods'
       ? formatPodsReport(outcome.report, outcome.rows)
       : formatRunningReport(outcome.report),
@@ -31,7 +31,9 @@ const formatAnswers = (answers: Api.Answers): string =>
   formatColumns(Object.entries(answers).map(([title, text]) => [`  ${title}`, text]))
 
 const formatSteps = ({ toDo }: Pick<NonNullable<Api.Outlook['off']>, 'toDo'>): string =>
-  toDo.map(({ text, command }) => `  - ${toSafeLine(text)}\n${command ? `    ${command}\n` : ''}`).join('')
+  toDo
+    .map(({ text, command }) => `  - ${toPrintableLine(text)}\n${command ? `    ${command}\n` : ''}`)
+    .join('')
 
 const formatFailureTable = (failures: Api.Outlook['failures']): string =>
   formatColumns([
@@ -41,7 +43,7 @@ const formatFailureTable = (failures: Api.Outlook['failures']): string =>
 
 /** One block for each failure, because four sentences do not fit side by side in a terminal. */
 const formatFailure = ({ title, answers }: FailureRow): string =>
-  `${toSafeLine(title)}:\n${formatColumns(answers.map((answer) => [`  ${answer.title}`, answer.cell]))}`
+  `${toPrintableLine(title)}:\n${formatColumns(answers.map((answer) => [`  ${answer.title}`, answer.cell]))}`
 
 function formatPodsReport({ verdict, pods, off, upgrade }: PodsReport, rows: readonly FailureRow[]): string {
   const places = pods.map(({ pod, node, zone }) => [
@@ -62,18 +64,18 @@ function formatPodsReport({ verdict, pods, off, upgrade }: PodsReport, rows: rea
 const formatRoles = ({ isControlPlane, runsWorkloads }: Machine): string =>
   [...(isControlPlane ? ['control plane'] : []), ...(runsWorkloads ? ['workloads'] : [])].join(', ')
 
-function formatMachinesReport({ verdict, off, failures }: MachinesReport, machines: Machines): string {
+function formatMachinesReport({ verdict, off, failures }: MachinesReport, machines: MachinePlan): string {
   const title =
     machines.deploymentMode === 'docker' ? 'Containers of the Docker driver' : 'Machines of Standalone'
-  const assumed = machines.isAssumed ? ' (assumed: set their number with --nodes)' : ''
-  const places = machines.all.map((machine) => [
-    `  ${toSafeLine(formatMachineTitle(machines, machine))}`,
+  const assumed = machines.isCountAssumed ? ' (assumed: set their number with --nodes)' : ''
+  const places = machines.machines.map((machine) => [
+    `  ${toPrintableLine(formatMachineTitle(machines, machine))}`,
     formatRoles(machine),
   ])
   const blocks = [`${verdict}.\n`, `${title}${assumed}:\n${formatColumns(places)}`]
   if (off)
     blocks.push(
-      `With ${toSafeLine(off.nodes.join(', '))} off:\n${formatAnswers(off.answers)}`,
+      `With ${toPrintableLine(off.nodes.join(', '))} off:\n${formatAnswers(off.answers)}`,
       `What to do:\n${formatSteps(off)}`,
     )
   return [...blocks, formatFailureTable(failures), 'These answers are inferred, not measured.\n'].join('\n')

@@ -1,7 +1,7 @@
 import { runBatch } from '../batch.ts'
 import { simulateFailure } from '../operations/whatif.ts'
 import { defineCommand } from '../options/define-command.ts'
-import { stringifyEscaped } from '../print.ts'
+import { toLogSafeJson } from '../print.ts'
 import { printConfig, loadTeamFile } from '../team-file.ts'
 import { whatifOptions } from './options.ts'
 import { formatWhatif } from './report.ts'
@@ -39,9 +39,7 @@ export const whatifCommand = defineCommand({
     else {
       const result = await simulateFailure(options, io)
       if (!result.ok) return 1
-      await io.out(
-        options.output === 'json' ? `${stringifyEscaped(result.report, 2)}\n` : formatWhatif(result),
-      )
+      await io.out(options.output === 'json' ? `${toLogSafeJson(result.report, 2)}\n` : formatWhatif(result))
     }
     return 0
   },

@@ -1,4 +1,9 @@
-import { type Catalog, getPatchCatalog, loadCatalog, minors } from './catalog/catalog.ts'
+import {
+  type Catalog,
+  getCatalogOfExactVersion,
+  loadCatalog,
+  chartMinorsNewestFirst,
+} from './catalog/catalog.ts'
 import { prepareValidation, validateValues } from './catalog/validate.ts'
 import type { Chart } from './render/chart.ts'
 import type { ChartTemplates, Template } from './render/context.ts'
@@ -58,8 +63,8 @@ export async function loadVersion(minor: string, runningMinor: string = minor): 
   if (runningMinor === minor) return version
   return {
     ...version,
-    running: await loadVersion(runningMinor),
-    between: await loadIntermediateVersions(runningMinor, minor),
+    runningChart: await loadVersion(runningMinor),
+    intermediateCharts: await loadIntermediateVersions(runningMinor, minor),
   }
 }
 
@@ -68,7 +73,9 @@ export async function loadVersion(minor: string, runningMinor: string = minor): 
  * 0.33 to 0.36.
  */
 export async function loadIntermediateVersions(from: string, to: string): Promise<readonly LoadedChart[]> {
-  const between = minors.filter((minor) => compareMinors(minor, from) > 0 && compareMinors(minor, to) < 0)
+  const between = chartMinorsNewestFirst.filter(
+    (minor) => compareMinors(minor, from) > 0 && compareMinors(minor, to) < 0,
+  )
   const charts = await Promise.all(between.toReversed().map((minor) => loadVersion(minor)))
   return charts.filter((chart) => chart !== null)
 }
@@ -80,21 +87,22 @@ export async function loadIntermediateVersions(from: string, to: string): Promis
 function createBuiltInChart(catalog: Catalog, chart: ChartTemplates): Chart {
   const { chartVersion } = catalog
   return {
-    effective: (overrides, chartRelease) =>
-      coalesceValues(getPatchCatalog(catalog, chartRelease).defaults, overrides),
-    rejections: (values, chartRelease) => validateValues(getPatchCatalog(catalog, chartRelease), values),
+    mergeWithDefaults: (overrides, chartRelease) =>
+      coalesceValues(getCatalogOfExactVersion(catalog, chartRelease).defaults, overrides),
+    validate: (values, chartRelease) =>
+      validateValues(getCatalogOfExactVersion(catalog, chartRelease), values),
     render(input) {
       const shownVersion = input.chartVersion ?? chartVersion
       const isOwnMinor = shownVersion.startsWith(`${catalog.minor}.`)
-      const chartRelease = input.chartRelease ?? (isOwnMinor ? shownVersion : chartVersion)
-      const fullInput = { ...input, chart, chartVersion: shownVersion, chartRelease }
+      const chartRelease = input.templatesVersion ?? (isOwnMinor ? shownVersion : chartVersion)
+      const fullInput = { ...input, chart, chartVersion: shownVersion, templatesVersion: chartRelease }
       // A trial is a render with one setting changed, to find out which fields that setting affects.
-      return input.isTrial
+      return input.canSkipConfigYaml
         ? renderTemplates({ ...fullInput, chart: createTrialTemplates(chart) })
         : renderTemplatesCached(fullInput)
     },
     // Runs each part once, so that the first real render is fast. The caller can pause at every `yield`.
-    *warmUp(input) {
+    *warmUpInSteps(input) {
       prepareValidation(catalog)
       yield
       const renderTemplate = (file: string, values: JsonObject): void => {
@@ -107,7 +115,7 @@ function createBuiltInChart(catalog: Catalog, chart: ChartTemplates): Chart {
         renderTemplate('config-secret.yaml', { [key]: section })
         yield
         // The control plane's pod template contains a hash of that YAML, so hashing is warmed up too.
-        const encodings = input.codec ?? builtInEncodings
+        const encodings = input.encodings ?? builtInEncodings
         encodings.sha256(JSON.stringify(section))
         yield
       }

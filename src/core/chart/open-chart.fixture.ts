@@ -1,5 +1,5 @@
 import { loadCatalog } from './catalog/catalog.ts'
-import { type KubernetesObject, createContext, TemplateError } from './render/context.ts'
+import { type KubernetesObject, createContext, HelmError } from './render/context.ts'
 import type { Json, JsonObject } from '../text/json.ts'
 import { loadTemplates } from './load-version.ts'
 import { coalesceValues } from '../text/values/coalesce.ts'
@@ -21,9 +21,9 @@ export async function openTestChart(overrides: JsonObject, options: ChartOptions
     values: coalesceValues(catalog.defaults, overrides),
     release: { name: release, namespace, isUpgrade: false },
     chart: { name: 'vcluster', version: options.chartVersion ?? catalog.chartVersion },
-    chartRelease: catalog.chartVersion,
+    templatesVersion: catalog.chartVersion,
     kubeVersion: { version: kubeVersion, major: '1', minor: kubeVersion.split('.')[1] ?? '' },
-    parts: chart.parts,
+    versionSpecific: chart.versionSpecific,
   })
   /** The template's result, unchanged. */
   const objects = (file: string): (KubernetesObject | null)[] => {
@@ -39,7 +39,7 @@ export async function openTestChart(overrides: JsonObject, options: ChartOptions
     try {
       documents(file)
     } catch (error) {
-      if (error instanceof TemplateError) return `${error.kind} ${error.path?.join('.') ?? ''}`
+      if (error instanceof HelmError) return `${error.kind} ${error.valuesPath?.join('.') ?? ''}`
       throw error
     }
     return 'renders'

@@ -5,7 +5,7 @@ import { loadVersion } from './load-version.ts'
 import { openTestChart } from './open-chart.fixture.ts'
 import { coalesceValues } from '../text/values/coalesce.ts'
 import { templatePart } from '../text/values/template-part.fixture.ts'
-import { get } from '../text/values/tree.ts'
+import { getAtPath } from '../text/values/tree.ts'
 
 /** Loading the oldest version also loads all later ones, because it is defined by its differences to them. */
 beforeAll(async () => {
@@ -65,7 +65,7 @@ describe('quota and limits', () => {
     [{ quota: {} }, null],
   ])('quota %j', async (policy, expected) => {
     const defaults = (await loadVersion('0.36'))?.catalog.defaults ?? {}
-    const usual = get(defaults, ['policies', 'resourceQuota', 'quota']) as JsonObject
+    const usual = getAtPath(defaults, ['policies', 'resourceQuota', 'quota']) as JsonObject
     const cleared = Object.fromEntries(Object.keys(usual).map((key) => [key, null]))
     const quota = { ...cleared, ...(policy['quota'] as JsonObject) }
     const overrides = setting('policies.resourceQuota', { enabled: true, ...policy, quota })
@@ -106,7 +106,7 @@ describe('networkpolicy.yaml', () => {
   const enabled = setting('policies.networkPolicy.enabled', true)
   const policies = async (overrides: JsonObject, options?: ChartOptions): Promise<Json[]> =>
     (await documents('networkpolicy.yaml', all(enabled, overrides), options)).map(
-      (policy) => get(policy, ['metadata', 'name']) ?? null,
+      (policy) => getAtPath(policy, ['metadata', 'name']) ?? null,
     )
 
   it.each<[string, JsonObject, string[]]>([
@@ -140,7 +140,7 @@ describe('networkpolicy.yaml', () => {
     const path = minor === '0.36' ? 'workload.publicEgress.except' : 'outgoingConnections.ipBlock.except'
     const overrides = all(enabled, setting(`policies.networkPolicy.${path}`, except))
     const egress = (await templatePart('spec.egress', 'networkpolicy.yaml', overrides, { minor })) as Json[]
-    const block = egress.flatMap((rule) => (get(rule, ['to']) as JsonObject[] | undefined) ?? [])
+    const block = egress.flatMap((rule) => (getAtPath(rule, ['to']) as JsonObject[] | undefined) ?? [])
     expect(block.find((to) => 'ipBlock' in to)).toMatchObject({ ipBlock: { except: expected } })
   })
 

@@ -1,4 +1,4 @@
-import { type Catalog, getInstalledCatalog } from './catalog/catalog.ts'
+import { type Catalog, getCatalogToInstall } from './catalog/catalog.ts'
 import type { HelmRejection } from './catalog/validate.ts'
 import type { Chart, RenderInput, RenderResult } from './render/chart.ts'
 import { type Config, defaultKubeVersion } from '../config.ts'
@@ -6,8 +6,8 @@ import type { FastEncodings } from '../text/go/encodings.ts'
 import type { JsonObject, Path } from '../text/json.ts'
 import { minimiseOverrides } from '../text/values/coalesce.ts'
 import { PathSet } from '../text/values/path-set.ts'
-import { get } from '../text/values/tree.ts'
-import { describeField } from './catalog/fields.ts'
+import { getAtPath } from '../text/values/tree.ts'
+import { findChartSetting } from './catalog/fields.ts'
 import { isPlaceholder, findPlaceholderPaths, removePlaceholders } from '../text/values/placeholders.ts'
 
 // Renders a config as `helm template` would. A config holds the user's overrides, the release and facts about
@@ -25,28 +25,28 @@ export interface LoadedChart {
    * The chart of the running virtual cluster, if that runs another minor version; null if that version is not
    * supported.
    */
-  readonly running?: LoadedChart | null
+  readonly runningChart?: LoadedChart | null
   /** The charts between the running one and this one, oldest first. */
-  readonly between?: readonly LoadedChart[]
+  readonly intermediateCharts?: readonly LoadedChart[]
 }
 
 interface MergedValues {
   /** The catalog of the exact chart version that the config installs, such as 0.36.0. */
   readonly catalog: Catalog
   /** The overrides without those that equal a default. */
-  readonly minimal: JsonObject
-  readonly effective: JsonObject
+  readonly minimalOverrides: JsonObject
+  readonly effectiveValues: JsonObject
 }
 
 interface MergedConfig extends MergedValues {
-  readonly effectiveOf: (overrides: JsonObject) => JsonObject
+  readonly mergeWithDefaults: (overrides: JsonObject) => JsonObject
 }
 
 export interface RenderedConfig extends MergedValues {
   /** The violations of the chart's schema. */
   readonly rejections: readonly HelmRejection[]
   /** Null if there are rejections, because nothing is rendered then. */
-  readonly result: RenderResult | null
+  readonly renderResult: RenderResult | null
 }
 
 /** Merges, validates and renders a config, like `helm template`. */
@@ -57,15 +57,15 @@ export function renderConfig(
 ): RenderedConfig {
   const { chart } = loadedChart
   const mergedConfig = mergeConfigValues(config, loadedChart)
-  const { catalog, minimal: minimalOverrides, effective: effectiveValues } = mergedConfig
+  const { catalog, minimalOverrides, effectiveValues } = mergedConfig
   // A chart that the user supplied keeps the version in its Chart.yaml.
-  const chartVersion = catalog.own ? undefined : catalog.chartVersion
+  const chartVersion = catalog.userChart ? undefined : catalog.chartVersion
   const { valuesToRender, rejections } = validateDespitePlaceholders(mergedConfig, chart, chartVersion)
   const renderResult =
     rejections.length > 0
       ? null
       : chart.render(buildRenderInput(config, valuesToRender, encodings, chartVersion))
-  return { catalog, minimal: minimalOverrides, effective: effectiveValues, rejections, result: renderResult }
+  return { catalog, minimalOverrides, effectiveValues, rejections, renderResult }
 }
 
 /**
@@ -76,14 +76,14 @@ export function mergeConfigValues(
   config: Config,
   { catalog: minorCatalog, chart }: LoadedChart,
 ): MergedConfig {
-  const catalog = getInstalledCatalog(config, minorCatalog)
+  const catalog = getCatalogToInstall(config, minorCatalog)
   const minimalOverrides = minimiseOverrides(catalog.defaults, config.overrides)
   const mergeWithDefaults = createValuesMerger({ catalog, chart })
   return {
     catalog,
-    minimal: minimalOverrides,
-    effective: mergeWithDefaults(minimalOverrides),
-    effectiveOf: mergeWithDefaults,
+    minimalOverrides,
+    effectiveValues: mergeWithDefaults(minimalOverrides),
+    mergeWithDefaults,
   }
 }
 
@@ -92,7 +92,7 @@ export function mergeConfigValues(
  * Left to itself, the chart uses those of the latest 0.36.x, which can differ.
  */
 export function createValuesMerger({ catalog, chart }: LoadedChart): (overrides: JsonObject) => JsonObject {
-  return (overrides) => chart.effective(overrides, catalog.chartVersion)
+  return (overrides) => chart.mergeWithDefaults(overrides, catalog.chartVersion)
 }
 
 /**
@@ -110,7 +110,7 @@ export function buildRenderInput(
     release,
     kubeVersion: cluster.kubeVersion ?? defaultKubeVersion,
     chartVersion,
-    codec: encodings,
+    encodings,
   }
 }
 
@@ -124,16 +124,16 @@ function validateDespitePlaceholders(
   chart: Chart,
   chartVersion: string | undefined,
 ): { readonly valuesToRender: JsonObject; readonly rejections: readonly HelmRejection[] } {
-  const { minimal: minimalOverrides, effective: effectiveValues } = mergedConfig
-  const rejections = chart.rejections(effectiveValues, chartVersion)
+  const { minimalOverrides, effectiveValues } = mergedConfig
+  const rejections = chart.validate(effectiveValues, chartVersion)
   if (rejections.length === 0) return { valuesToRender: effectiveValues, rejections }
 
   const overridesWithoutPlaceholders = removePlaceholders(minimalOverrides)
   const hasPlaceholders = overridesWithoutPlaceholders !== minimalOverrides
   if (!hasPlaceholders) return { valuesToRender: effectiveValues, rejections }
 
-  const valuesToRender = mergedConfig.effectiveOf(overridesWithoutPlaceholders)
-  const remainingRejections = chart.rejections(valuesToRender, chartVersion)
+  const valuesToRender = mergedConfig.mergeWithDefaults(overridesWithoutPlaceholders)
+  const remainingRejections = chart.validate(valuesToRender, chartVersion)
   const hiddenRejections = findHiddenRejections(rejections, mergedConfig, overridesWithoutPlaceholders)
   return { valuesToRender, rejections: [...remainingRejections, ...hiddenRejections] }
 }
@@ -144,12 +144,13 @@ function validateDespitePlaceholders(
  */
 function findHiddenRejections(
   rejections: readonly HelmRejection[],
-  { catalog, minimal: minimalOverrides }: MergedValues,
+  { catalog, minimalOverrides }: MergedValues,
   overridesWithoutPlaceholders: JsonObject,
 ): readonly HelmRejection[] {
   const placeholderPaths = new PathSet(findPlaceholderPaths(minimalOverrides))
   const wasRemoved = (path: Path): boolean =>
-    get(minimalOverrides, path) !== undefined && get(overridesWithoutPlaceholders, path) === undefined
+    getAtPath(minimalOverrides, path) !== undefined &&
+    getAtPath(overridesWithoutPlaceholders, path) === undefined
   const isRealViolation = (path: Path): boolean => {
     const involvesPlaceholder = placeholderPaths.overlaps(path)
     return !involvesPlaceholder || isUnknownSetting(catalog, path)
@@ -160,5 +161,5 @@ function findHiddenRejections(
 function isUnknownSetting(catalog: Catalog, path: Path): boolean {
   // A key such as `${NAME}` may become a valid one when it is substituted.
   const hasPlaceholderKey = path.some((key) => isPlaceholder(key))
-  return !hasPlaceholderKey && describeField(catalog, path) === null
+  return !hasPlaceholderKey && findChartSetting(catalog, path) === null
 }

@@ -5,7 +5,7 @@ import type { Release } from '../config.ts'
 import type { FastEncodings } from '../text/go/encodings.ts'
 import type { JsonObject, Path } from '../text/json.ts'
 import { type LoadedChart, createValuesMerger } from './render-config.ts'
-import { get } from '../text/values/tree.ts'
+import { getAtPath } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 
 // Renders a values file as `helm template` would, for callers that have only its text and no config.
@@ -54,21 +54,21 @@ export type RenderValuesResult = RenderedValues | RejectedValues
 export function renderValues(version: LoadedChart, input: RenderValuesInput): RenderValuesResult {
   const { catalog, chart } = version
   // A chart package that the user supplied (`own`) keeps the version in its Chart.yaml.
-  const defaultChartVersion = catalog.own ? undefined : catalog.chartVersion
+  const defaultChartVersion = catalog.userChart ? undefined : catalog.chartVersion
   const { text, chartVersion = defaultChartVersion } = input
   const parsedValues = typeof text === 'string' ? readValues(text) : { ok: true as const, values: text }
   if (!parsedValues.ok) return { ...parsedValues, kind: 'values' }
   const values = createValuesMerger(version)(parsedValues.values)
-  const [rejection, ...otherRejections] = chart.rejections(values, catalog.chartVersion)
+  const [rejection, ...otherRejections] = chart.validate(values, catalog.chartVersion)
   if (rejection)
     return { ok: false, ...rejection, ...(otherRejections.length > 0 && { more: otherRejections }) }
   const result = chart.render({
     chartVersion,
-    chartRelease: catalog.chartVersion,
+    templatesVersion: catalog.chartVersion,
     values,
     release: input.release,
     kubeVersion: input.kubeVersion,
-    codec: input.codec,
+    encodings: input.codec,
   })
   if (!result.ok) return result
   return { ...result, config: readConfigYaml(result.manifests), configHash: readConfigHash(result.manifests) }
@@ -85,6 +85,6 @@ function readConfigYaml(manifests: readonly Manifest[]): string {
 
 function readConfigHash(manifests: readonly Manifest[]): string | null {
   const workload = findRenderedObject(manifests, 'statefulset.yaml')
-  const hash = get(workload, ['spec', 'template', 'metadata', 'annotations', 'vClusterConfigHash'])
+  const hash = getAtPath(workload, ['spec', 'template', 'metadata', 'annotations', 'vClusterConfigHash'])
   return typeof hash === 'string' ? hash : null
 }

@@ -5,7 +5,7 @@ import { loadVersion } from './load-version.ts'
 import { openTestChart } from './open-chart.fixture.ts'
 import { coalesceValues } from '../text/values/coalesce.ts'
 import { templatePart } from '../text/values/template-part.fixture.ts'
-import { get } from '../text/values/tree.ts'
+import { getAtPath } from '../text/values/tree.ts'
 
 /** Loads the oldest minor version first, which imports the modules of all others. */
 beforeAll(async () => {
@@ -82,7 +82,7 @@ describe('service.yaml', () => {
     const overrides = setting('experimental.isolatedControlPlane.headless', true)
     const spec = (await templatePart('spec', 'service.yaml', overrides, { minor: '0.27' })) as JsonObject
     expect(spec['selector']).toBeUndefined()
-    expect(get(spec, ['ports', '0', 'targetPort'])).toBeUndefined()
+    expect(getAtPath(spec, ['ports', '0', 'targetPort'])).toBeUndefined()
     expect(await documents('headless-service.yaml', overrides, { minor: '0.27' })).toEqual([])
   })
 

@@ -35,7 +35,7 @@ const starting = (chart: string): readonly JsonObject[] =>
 
 /** What `plan` calls rejected or damage. */
 const troubleOf = (from: RenderedRelease, to: RenderedRelease): readonly string[] => [
-  ...listChangeEffects(from, to).flatMap(({ effect, severity }) => (severity === 'error' ? [effect] : [])),
+  ...listChangeEffects(from, to).flatMap(({ name, severity }) => (severity === 'error' ? [name] : [])),
   ...compareManifests(from.manifests, to.manifests).changed.flatMap(({ rejectedFields }) =>
     rejectedFields.map(({ path }) => path.join('.')),
   ),
@@ -58,7 +58,7 @@ test.each([
     }
     const from = renderReleaseForComparison(config, version)
     // Nothing runs with values that the chart rejects.
-    if (from.rejections.length > 0) continue
+    if (from.helmRejections.length > 0) continue
     const running: Config =
       source === 'a file in Git'
         ? { ...config, release: { ...config.release, isUpgrade: true } }

@@ -5,14 +5,14 @@ import { describe, expect, test } from 'vitest'
 import { withPreset } from '../../wizard/steps/start/follow.ts'
 import { allPresets } from '../../wizard/steps/start/presets.ts'
 import { apply } from '../apply.ts'
-import { type Cluster, type Config, defaultConfig } from '../config.ts'
+import { type StatedClusterFacts, type Config, defaultConfig } from '../config.ts'
 import type { CorpusCase } from '../chart/corpus/compare-case.ts'
 import { derive, type LoadedChart } from '../derive.ts'
 import { applyAllSafeFixes } from './fix-all.ts'
 import type { Json, JsonObject, Path } from '../text/json.ts'
 import { loadVersion } from '../chart/load-version.ts'
 import type { Finding } from './engine/rule.ts'
-import { get, isPathPrefix } from '../text/values/tree.ts'
+import { getAtPath, isPathPrefix } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 import { listScalars } from '../text/values/leaves.ts'
 import { endsOf, sampleOf, isExhaustive } from '../../testing/test-depth.setup.ts'
@@ -28,7 +28,7 @@ function harmed(before: Config, after: Config, found: readonly Finding[]): reado
   const errors = found.filter(({ severity }) => severity === 'error').flatMap(({ paths }) => paths)
   const now = listScalars(after.overrides).map(([, value]) => letters(value))
   return listScalars(before.overrides)
-    .filter(([path, value]) => letters(get(after.overrides, path)) !== letters(value))
+    .filter(([path, value]) => letters(getAtPath(after.overrides, path)) !== letters(value))
     .filter(([path, value]) => {
       const isDecision = typeof value === 'boolean' || path.at(-1) === 'replicas'
       const isElsewhere = now.includes(letters(value))
@@ -54,7 +54,7 @@ function faultsOf(config: Config, version: LoadedChart): readonly string[] {
   return [...harmed(config, after, before), ...added.map(([rule]) => `new error ${rule}`)]
 }
 
-const clusters: readonly Partial<Cluster>[] = [
+const clusters: readonly Partial<StatedClusterFacts>[] = [
   {},
   { intent: 'production', nodes: 3, zones: 3, platform: 'eks', licence: 'none' },
   { intent: 'production', nodes: 1, zones: 0, platform: 'openshift' },
@@ -103,7 +103,7 @@ const values = (text: string): JsonObject => {
   return read.values
 }
 
-test.each<{ name: string; chart: string; text: string; cluster?: Partial<Cluster> }>([
+test.each<{ name: string; chart: string; text: string; cluster?: Partial<StatedClusterFacts> }>([
   { name: 'a template', chart: '0.31', text: `exportKubeConfig: {server: '{{ include "my.host" . }}'}` },
   { name: 'a switch', chart: '0.36', text: 'controlPlane: {coredns: {enabled: false}}' },
   { name: 'a newer image', chart: '0.36', text: 'controlPlane: {statefulSet: {image: {tag: 0.37.6}}}' },
@@ -131,7 +131,7 @@ test.each<{ name: string; chart: string; text: string; cluster?: Partial<Cluster
     { cluster: { intent: 'production', nodes: 3, ...cluster } },
   )
   const { config } = applyAllSafeFixes(start, (next) => derive(next, version))
-  for (const [path, value] of listScalars(overrides)) expect(get(config.overrides, path)).toEqual(value)
+  for (const [path, value] of listScalars(overrides)) expect(getAtPath(config.overrides, path)).toEqual(value)
 })
 
 test('does not apply fixes that would exceed the quota', async () => {
@@ -179,7 +179,7 @@ test.runIf(isExhaustive)('a mistake that is repeated hundreds of times is fixed 
     return derive(next, version)
   })
   expect(applied).toHaveLength(300)
-  expect(get(config.overrides, ['controlPlane', 'statefulSet', 'env', '299', 'value'])).toBe('299')
+  expect(getAtPath(config.overrides, ['controlPlane', 'statefulSet', 'env', '299', 'value'])).toBe('299')
   expect(views).toBeLessThan(10)
 })
 
@@ -190,7 +190,7 @@ test('a fix that causes a warning at its own setting is left to the user', () =>
   const appliedWith = (warned: Path): number =>
     applyAllSafeFixes(defaultConfig, ({ overrides }) => ({
       findings: [
-        get(overrides, path) === undefined
+        getAtPath(overrides, path) === undefined
           ? { ...texts, rule: 'first', severity: 'info', paths: [path], fix }
           : { ...texts, rule: 'second', severity: 'warning', paths: [warned] },
       ],

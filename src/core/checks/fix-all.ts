@@ -1,9 +1,9 @@
 import { apply } from '../apply.ts'
-import type { Config, Patch } from '../config.ts'
-import type { View } from '../derive-values.ts'
+import type { Config, ConfigPatch } from '../config.ts'
+import type { DerivedView } from '../derive-values.ts'
 import type { Finding } from './engine/rule.ts'
 import { PathSet } from '../text/values/path-set.ts'
-import { equals } from '../text/values/tree.ts'
+import { isSameJson } from '../text/values/tree.ts'
 
 // Applies the safe fixes of all findings in rounds. Each round tries one "step": one fix, or several of the
 // same rule.
@@ -29,9 +29,9 @@ interface FixAllResult {
  */
 export function applyAllSafeFixes(
   initialConfig: Config,
-  deriveView: (config: Config) => Pick<View, 'findings'>,
+  deriveView: (config: Config) => Pick<DerivedView, 'findings'>,
   shouldFix: (finding: Finding) => boolean = () => true,
-  applyFix: (config: Config, patch: Patch) => Config = apply,
+  applyFix: (config: Config, patch: ConfigPatch) => Config = apply,
 ): FixAllResult {
   let config = initialConfig
   let { findings } = deriveView(config)
@@ -47,7 +47,7 @@ export function applyAllSafeFixes(
 
     // Check the result.
     const editsOnlyValues = Object.keys(step.patch).every((key) => key === 'edits')
-    const hasNoEffect = editsOnlyValues && equals(fixedConfig.overrides, config.overrides)
+    const hasNoEffect = editsOnlyValues && isSameJson(fixedConfig.overrides, config.overrides)
     const newFindings = hasNoEffect ? findings : deriveView(fixedConfig).findings
     if (
       hasNoEffect ||
@@ -106,7 +106,7 @@ function hasNewWarning(
 
 interface Step {
   readonly findings: readonly [Finding, ...Finding[]]
-  readonly patch: Patch
+  readonly patch: ConfigPatch
 }
 
 /**
@@ -148,7 +148,7 @@ function planNextStep(
  * Checks whether a patch can be applied together with others: it only edits values, at other paths, and
  * removes no list item, which would shift indices.
  */
-function canCombine({ edits = [], ...otherChanges }: Patch, editedPaths: PathSet): boolean {
+function canCombine({ edits = [], ...otherChanges }: ConfigPatch, editedPaths: PathSet): boolean {
   if (Object.keys(otherChanges).length > 0) return false
   return edits.every(({ op, path }) => {
     const removesListItem = op === 'unset' && /^\d+$/.test(path.at(-1) ?? '')

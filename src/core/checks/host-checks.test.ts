@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { apply } from '../apply.ts'
 import type { HostCheck } from './host-checks.ts'
-import { defaultConfig, type Patch } from '../config.ts'
+import { defaultConfig, type ConfigPatch } from '../config.ts'
 import { derive } from '../derive.ts'
 import type { JsonObject } from '../text/json.ts'
 import { loadVersion } from '../chart/load-version.ts'
-import { splitDottedPath, set } from '../text/values/tree.ts'
+import { splitDottedPath, setAtPath } from '../text/values/tree.ts'
 
 const version = await loadVersion('0.36')
 if (!version) throw new Error('no chart 0.36')
@@ -13,10 +13,12 @@ if (!version) throw new Error('no chart 0.36')
 const release = { name: 'team', namespace: 'tenants', isUpgrade: true }
 
 /** The checks of a cluster on GKE, whose defaults need none. */
-const checksFor = (overrides: JsonObject, patch: Patch = {}): readonly HostCheck[] =>
-  derive(apply(defaultConfig, { cluster: { platform: 'gke' }, release, overrides, ...patch }), version).checks
+const checksFor = (overrides: JsonObject, patch: ConfigPatch = {}): readonly HostCheck[] =>
+  derive(apply(defaultConfig, { cluster: { platform: 'gke' }, release, overrides, ...patch }), version)
+    .manualHostChecks
 
-const at = (path: string, value: JsonObject[string]): JsonObject => set({}, splitDottedPath(path), value)
+const at = (path: string, value: JsonObject[string]): JsonObject =>
+  setAtPath({}, splitDottedPath(path), value)
 const pod = (path: string, value: JsonObject[string]): JsonObject =>
   at(`controlPlane.statefulSet.${path}`, value)
 
@@ -150,12 +152,17 @@ test('a host without a cloud may lack zones', () => {
 test('knows what it needs, apart from the words', () => {
   const env = { name: 'A', valueFrom: { secretKeyRef: { name: 'db', key: 'password' } } }
   const [secret, node] = checksFor(
-    set(pod('env', [env]), splitDottedPath('controlPlane.statefulSet.scheduling'), {
+    setAtPath(pod('env', [env]), splitDottedPath('controlPlane.statefulSet.scheduling'), {
       nodeSelector: { pool: 'a' },
     }),
   )
-  expect(secret?.needs).toEqual({ kind: 'Secret', namespace: 'tenants', name: 'db', keys: ['password'] })
-  expect(node?.needs.labels).toEqual([[{ key: 'pool', operator: 'In', values: ['a'] }]])
+  expect(secret?.requiredObject).toEqual({
+    kind: 'Secret',
+    namespace: 'tenants',
+    name: 'db',
+    keys: ['password'],
+  })
+  expect(node?.requiredObject.labels).toEqual([[{ key: 'pool', operator: 'In', values: ['a'] }]])
 })
 
 test.each([
@@ -175,5 +182,7 @@ test.each([
       coredns: { deployment: { nodeSelector } },
     },
   })
-  expect(checks.filter(({ needs }) => needs.kind === 'Node').map(({ title }) => title)).toEqual([expected])
+  expect(
+    checks.filter(({ requiredObject }) => requiredObject.kind === 'Node').map(({ title }) => title),
+  ).toEqual([expected])
 })

@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import type { Manifest } from '../chart/render/chart.ts'
-import { findHostCoredns, toWorkload } from '../cluster/topology/workloads.ts'
+import { findCorednsSyncedToHost, readAsWorkload } from '../cluster/topology/workloads.ts'
 import type { Config, Release } from '../config.ts'
 import { type Platform, getPlatformFacts } from '../chart/facts/platform.ts'
 import type { JsonObject } from '../text/json.ts'
@@ -9,7 +9,7 @@ import {
   type AnsweredCheck,
   type HostCheck,
   buildClusterObjectCheck,
-  type HostNeed,
+  type RequiredHostObject,
   buildNamespacedObjectCheck,
 } from '../cluster/needs/check.ts'
 import { listCustomKindChecks, listSyncedKindChecks } from '../cluster/needs/custom-resources.ts'
@@ -20,15 +20,20 @@ import {
 } from '../cluster/needs/named-objects.ts'
 import { listNodeLabelChecks } from '../cluster/needs/nodes.ts'
 import { listRbacBindingChecks } from '../cluster/needs/permissions.ts'
-import type { Prerequisites } from '../cluster/needs/prerequisites.ts'
+import type { InstallContributions } from '../cluster/needs/prerequisites.ts'
 import { listAccountPullSecretChecks, listPodReferenceChecks } from '../cluster/needs/references.ts'
 import { findPrivateRegistries, buildRegistryCheck } from '../cluster/needs/registries.ts'
 import { listStorageChecks } from '../cluster/needs/storage.ts'
 import { listTenantWorkloadChecks } from '../cluster/needs/workloads.ts'
-import { formatCommand } from '../text/shell/command.ts'
+import { formatCommandText } from '../text/shell/command.ts'
 import { read } from '../text/values/tree.ts'
 
-export type { AnsweredCheck, HostCheck, HostNeed, LabelNeed } from '../cluster/needs/check.ts'
+export type {
+  AnsweredCheck,
+  HostCheck,
+  RequiredHostObject,
+  LabelRequirement,
+} from '../cluster/needs/check.ts'
 export { lacksClusterRole } from '../cluster/needs/permissions.ts'
 
 // A host check is something that must exist on the host cluster before the installation, such as a storage
@@ -41,7 +46,7 @@ interface Installation {
   /** Whether the values disable a ClusterRole that the control plane needs. */
   readonly lacksClusterRole?: boolean
   /** What the enabled set-ups, such as a proxy or an audit log, need on the host cluster. */
-  readonly setUps?: readonly Prerequisites[] | undefined
+  readonly setUps?: readonly InstallContributions[] | undefined
 }
 
 /**
@@ -62,7 +67,9 @@ export function listHostChecks(
   if (objects.length === 0) return []
 
   // What the pods refer to: registries, service accounts, Secrets and the like.
-  const workloads = objects.map(toWorkload).filter(({ kind, pod }) => kind !== 'Pod' && 'containers' in pod)
+  const workloads = objects
+    .map(readAsWorkload)
+    .filter(({ kind, podSpec }) => kind !== 'Pod' && 'containers' in podSpec)
   const registries = findPrivateRegistries(workloads)
   const podContext = { release, registry: registries[0]?.host }
   const mayBeMissing = createMissingObjectFilter(objects, release.name)
@@ -73,17 +80,18 @@ export function listHostChecks(
   ].filter(mayBeMissing)
 
   // The objects on the host cluster that settings and set-ups read from.
-  const isInReleaseNamespace = ({ needs }: HostCheck): boolean => needs.namespace === release.namespace
+  const isInReleaseNamespace = ({ requiredObject }: HostCheck): boolean =>
+    requiredObject.namespace === release.namespace
   const sourceChecks = [
     ...listSourceObjectChecks(effective, release),
-    ...setUps.flatMap((setUp) => setUp.host?.(effective, { cluster, release }) ?? []),
+    ...setUps.flatMap((setUp) => setUp.listHostChecks?.(effective, { cluster, release }) ?? []),
   ].filter((check) => !isInReleaseNamespace(check) || mayBeMissing(check))
   const needsNamespaceFirst =
     !release.isUpgrade && [...podRequirements, ...sourceChecks].some(isInReleaseNamespace)
 
   // The platform's usual IngressClass is assumed to exist only if the real ones are unknown.
   const assumedPlatform = host?.ingressClasses ? null : cluster.platform
-  const hostCoredns = findHostCoredns(effective)
+  const hostCoredns = findCorednsSyncedToHost(effective)
   const allChecks = [
     ...listStorageChecks(objects, { cluster, host }).filter(mayBeMissing),
     ...registries.map((registry) => buildRegistryCheck(registry, imageCopyCommands)),
@@ -95,7 +103,7 @@ export function listHostChecks(
     ...objects.flatMap(listCustomKindChecks),
     ...listSyncedKindChecks(effective),
     ...listTenantWorkloadChecks(effective, cluster.platform).filter(
-      (check) => check.needs.namespace !== null || mayBeMissing(check),
+      (check) => check.requiredObject.namespace !== null || mayBeMissing(check),
     ),
     ...sourceChecks,
     ...listFreeServiceNameChecks(effective, release),
@@ -104,7 +112,7 @@ export function listHostChecks(
   const uniqueChecks = new Map(allChecks.map((check) => [check.id, check])).values()
   return [...uniqueChecks].map((check) => ({
     ...check,
-    isMet: isHostNeedMet(host, check.needs, release.namespace),
+    isMet: isHostNeedMet(host, check.requiredObject, release.namespace),
   }))
 }
 
@@ -112,15 +120,15 @@ export function listHostChecks(
  * Checks whether the user has to create or change an object outside the values. If any other object is
  * missing, a rule reports an error.
  */
-const isCreatedByUser = ({ kind, namespace }: HostNeed): boolean =>
+const isCreatedByUser = ({ kind, namespace }: RequiredHostObject): boolean =>
   kind === 'Namespace' || kind === 'Node' || kind.endsWith('List') || namespace !== null
 
 /**
  * Checks whether the user still has to verify or fulfil a check. That includes a missing object for which we
  * offer a manifest, because the rule's error does not show it.
  */
-export const isOpenCheck = ({ isMet, needs, help }: AnsweredCheck): boolean =>
-  isMet === null || (!isMet && (isCreatedByUser(needs) || help?.kind === 'manifest'))
+export const isOpenCheck = ({ isMet, requiredObject, help }: AnsweredCheck): boolean =>
+  isMet === null || (!isMet && (isCreatedByUser(requiredObject) || help?.kind === 'manifest'))
 
 /** Returns the checks that the existing checks do not already cover. */
 export const filterUncoveredChecks = (
@@ -130,7 +138,8 @@ export const filterUncoveredChecks = (
   checks.filter(
     (check) =>
       !existingChecks.some(
-        (existingCheck) => existingCheck.id === check.id || coversKeys(existingCheck.needs, check.needs),
+        (existingCheck) =>
+          existingCheck.id === check.id || coversKeys(existingCheck.requiredObject, check.requiredObject),
       ),
   )
 
@@ -138,7 +147,7 @@ export const filterUncoveredChecks = (
  * Checks whether two needs are about the same Secret or ConfigMap, and the first includes all keys of the
  * second.
  */
-const coversKeys = (existingNeed: HostNeed, newNeed: HostNeed): boolean =>
+const coversKeys = (existingNeed: RequiredHostObject, newNeed: RequiredHostObject): boolean =>
   existingNeed.keys !== undefined &&
   existingNeed.kind === newNeed.kind &&
   existingNeed.name === newNeed.name &&
@@ -163,11 +172,13 @@ function createMissingObjectFilter(
 ): (check: HostCheck) => boolean {
   const providedObjects = new Set([
     ...builtInObjects,
-    ...objects.map((object) => `${read.text(object, ['kind'])}/${read.scalar(object, ['metadata', 'name'])}`),
+    ...objects.map(
+      (object) => `${read.string(object, ['kind'])}/${read.scalarAsString(object, ['metadata', 'name'])}`,
+    ),
     `Secret/${release}-certs`,
     `Secret/vc-${release}`,
   ])
-  return ({ needs: { kind, name } }) => !providedObjects.has(`${kind}/${name}`)
+  return ({ requiredObject: { kind, name } }) => !providedObjects.has(`${kind}/${name}`)
 }
 
 /**
@@ -175,8 +186,8 @@ function createMissingObjectFilter(
  * not create the account.
  */
 function listWorkloadAccountChecks(effective: JsonObject, release: Release): readonly HostCheck[] {
-  if (read.word(effective, ['privateNodes', 'enabled']) === 'true') return []
-  const name = read.scalar(effective, ['controlPlane', 'advanced', 'workloadServiceAccount', 'name'])
+  if (read.switchAsString(effective, ['privateNodes', 'enabled']) === 'true') return []
+  const name = read.scalarAsString(effective, ['controlPlane', 'advanced', 'workloadServiceAccount', 'name'])
   return [
     buildNamespacedObjectCheck('ServiceAccount', name || `vc-workload-${release.name}`, release.namespace),
   ]
@@ -191,12 +202,12 @@ const buildNamespaceCheck = ({ namespace }: Release): HostCheck => ({
   help: {
     label: t`How to create it`,
     kind: 'preparation',
-    text: formatCommand('kubectl create namespace', namespace),
+    text: formatCommandText('kubectl create namespace', namespace),
   },
 })
 
 function listIngressClassChecks(object: JsonObject, platform: Platform | null): readonly HostCheck[] {
-  const name = object['kind'] === 'Ingress' ? read.text(object, ['spec', 'ingressClassName']) : ''
+  const name = object['kind'] === 'Ingress' ? read.string(object, ['spec', 'ingressClassName']) : ''
   return name === '' || name === getPlatformFacts(platform).ingressClass
     ? []
     : [buildClusterObjectCheck('IngressClass', name)]

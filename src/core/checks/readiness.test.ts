@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
 import { apply } from '../apply.ts'
-import { type Config, defaultConfig, type Patch } from '../config.ts'
+import { type Config, defaultConfig, type ConfigPatch } from '../config.ts'
 import { derive } from '../derive.ts'
 import type { JsonObject } from '../text/json.ts'
 import { loadVersion } from '../chart/load-version.ts'
-import { derivePartialView } from '../derive-values.ts'
+import { deriveValuesOnly } from '../derive-values.ts'
 import type { HostFacts } from '../cluster/host/host-facts.ts'
 import { readHost } from '../cluster/host/index.ts'
 import { type Readiness, assessReadiness } from './readiness.ts'
@@ -13,7 +13,7 @@ import { buildAcceptedShortageId } from '../cluster/assumptions/node-plan.ts'
 
 const version = await loadVersion('0.36')
 if (!version) throw new Error('no chart 0.36')
-const at = (patch: Patch): Config => apply(defaultConfig, patch)
+const at = (patch: ConfigPatch): Config => apply(defaultConfig, patch)
 const stated = { platform: 'gke', nodes: 3, zones: 3, licence: 'paid' } as const
 const stateOf = (config: Config) => assessReadiness(derive(config, version), config)
 
@@ -49,13 +49,13 @@ const withSecret = controlPlane({
 const unfilled = 'controlPlane:\n  advanced:\n    # defaultImageRegistry: TO FILL IN, your registry\n'
 const twoNodes = { overrides: three, cluster: { ...stated, nodes: 2 } }
 
-test.each<[string, Patch, Partial<Readiness>]>([
+test.each<[string, ConfigPatch, Partial<Readiness>]>([
   ['an unknown key', { overrides: { controlPlan: {} } }, { state: 'refused', isInstallable: false }],
   ['unreadable text', { invalidText: 'a: [' }, { title: 'Helm rejects this file' }],
   [
     'SQLite with 3 replicas',
     { overrides: controlPlane({ highAvailability: { replicas: 3 } }) },
-    { state: 'broken', title: 'It will not start', errors: 1 },
+    { state: 'broken', title: 'It will not start', errorCount: 1 },
   ],
   ['more pods than nodes', twoNodes, { state: 'unplaced', title: '1 pod cannot run', isInstallable: false }],
   [
@@ -105,7 +105,7 @@ test('shows what would break in a running virtual cluster', () => {
 })
 
 test('shows nothing before the rules are loaded', () => {
-  expect(assessReadiness(derivePartialView(defaultConfig, version.catalog), defaultConfig).state).toBe(
+  expect(assessReadiness(deriveValuesOnly(defaultConfig, version.catalog), defaultConfig).state).toBe(
     'loading',
   )
 })
@@ -113,14 +113,14 @@ test('shows nothing before the rules are loaded', () => {
 test('a required rule asks for the number of nodes, and the answer "not sure" adds a note', () => {
   const config = at({ overrides: three, cluster: { platform: 'gke' } })
   const open = derive(config, version)
-  expect(open.questions.map(({ fact }) => fact)).toEqual(['nodes'])
+  expect(open.openQuestions.map(({ fact }) => fact)).toEqual(['nodes'])
   expect(open.findings.map(({ rule }) => rule)).not.toContain('antiaffinity-needs-nodes')
   const answered = derive(apply(config, { confirmedChecks: [getUnsureAnswerId('nodes')] }), version)
-  expect(answered.questions).toEqual([])
+  expect(answered.openQuestions).toEqual([])
   const note = answered.findings.find(({ rule }) => rule === 'antiaffinity-needs-nodes')
   expect(note).toMatchObject({ severity: 'info' })
   expect(note?.fix).toBeUndefined()
-  expect(derive(apply(config, { cluster: { nodes: 3 } }), version).questions).toEqual([])
+  expect(derive(apply(config, { cluster: { nodes: 3 } }), version).openQuestions).toEqual([])
 })
 
 const withTwoToCorrect = (overrides: Config['overrides']) => {

@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
 import type { Config } from '../config.ts'
-import type { View } from '../derive-values.ts'
+import type { DerivedView } from '../derive-values.ts'
 import type { RuleId } from './engine/rule-ids.ts'
 import type { Finding } from './engine/rule.ts'
 
@@ -25,18 +25,18 @@ export interface Readiness {
   /** For example `2 warnings · 1 pod waits for a node`. */
   readonly title: string
   /** The title for narrow places: `2 warnings`. */
-  readonly short: string
+  readonly shortTitle: string
   /** The reason, for `refused` and `broken`; else null. */
   readonly detail: string | null
-  readonly errors: number
-  readonly warnings: number
+  readonly errorCount: number
+  readonly warningCount: number
   /** Whether nothing blocks the installation, so that its button is highlighted. */
   readonly isInstallable: boolean
 }
 
 /** A state with its tone and texts. `shortTitle` defaults to the title, and `detail` to null. */
 type ReadinessSummary = Pick<Readiness, 'state' | 'tone' | 'title'> &
-  Partial<Pick<Readiness, 'short' | 'detail'>>
+  Partial<Pick<Readiness, 'shortTitle' | 'detail'>>
 
 /**
  * These rules state a fact about a valid configuration, not a fault. The page shows these facts at their
@@ -64,11 +64,11 @@ const informationalRuleIds: ReadonlySet<string> = new Set<RuleId>([
  * Returns the most serious state that applies to a configuration.
  * @param invalidFieldCount the number of form fields whose text is invalid, and therefore not in the file
  */
-export function assessReadiness(view: View, config: Config, invalidFieldCount = 0): Readiness {
-  const findings = filterListedFindings(view)
+export function assessReadiness(view: DerivedView, config: Config, invalidFieldCount = 0): Readiness {
+  const findings = listActionableFindings(view)
   const errorFindings = findings.filter(({ severity }) => severity === 'error')
   const warningCount = findings.filter(({ severity }) => severity === 'warning').length
-  const missingValueCount = view.openValues.length
+  const missingValueCount = view.valuesToFill.length
   const blockingSummary =
     summariseRejection(view, config, errorFindings) ??
     summariseErrors(view, errorFindings) ??
@@ -81,11 +81,11 @@ export function assessReadiness(view: View, config: Config, invalidFieldCount = 
     summariseUnlicensedFeatures(view) ??
     summariseHostRequirements(view, config)
   return {
-    short: summary.title,
+    shortTitle: summary.title,
     detail: null,
     ...summary,
-    errors: errorFindings.length,
-    warnings: warningCount,
+    errorCount: errorFindings.length,
+    warningCount,
     isInstallable: !blockingSummary,
   }
 }
@@ -94,66 +94,75 @@ export function assessReadiness(view: View, config: Config, invalidFieldCount = 
  * Returns the findings that are shown and counted by default. Values to fill in are left out, because they
  * have a state of their own.
  */
-export function filterListedFindings({
+export function listActionableFindings({
   findings,
-  checks,
-}: Pick<View, 'findings' | 'checks'>): readonly Finding[] {
-  return findings.filter((finding) => finding.isOpen !== true && !isBackgroundNote(finding, checks))
+  manualHostChecks,
+}: Pick<DerivedView, 'findings' | 'manualHostChecks'>): readonly Finding[] {
+  return findings.filter(
+    (finding) => finding.isValueToFill !== true && !isPurelyInformational(finding, manualHostChecks),
+  )
 }
 
 /**
  * Checks whether a finding only states a fact or a requirement on the host cluster. Neither the page nor
  * `lint` lists it by default.
  */
-export function isBackgroundNote({ rule, severity }: Finding, hostRequirements: View['checks']): boolean {
+export function isPurelyInformational(
+  { rule, severity }: Finding,
+  hostRequirements: DerivedView['manualHostChecks'],
+): boolean {
   if (severity !== 'info') return false
-  return informationalRuleIds.has(rule) || hostRequirements.some((requirement) => requirement.rule === rule)
+  return informationalRuleIds.has(rule) || hostRequirements.some((requirement) => requirement.ruleId === rule)
 }
 
 function summariseRejection(
-  { rejections }: View,
+  { helmRejections }: DerivedView,
   config: Config,
   errorFindings: readonly Finding[],
 ): ReadinessSummary | null {
   const hasUnparsableYaml = config.invalidText !== null
-  if (!hasUnparsableYaml && rejections.length === 0) return null
+  if (!hasUnparsableYaml && helmRejections.length === 0) return null
   const runsWithoutHelm = resolveDeploymentMode(config) !== null
-  const firstMessage = errorFindings[0]?.message ?? rejections[0]?.message ?? null
+  const firstMessage = errorFindings[0]?.message ?? helmRejections[0]?.message ?? null
   return {
     state: 'refused',
     tone: 'error',
     title: runsWithoutHelm ? t`vCluster rejects this file` : t`Helm rejects this file`,
-    short: runsWithoutHelm ? t`Will not start` : t`Helm rejects it`,
+    shortTitle: runsWithoutHelm ? t`Will not start` : t`Helm rejects it`,
     detail: hasUnparsableYaml ? t`Its YAML cannot be read.` : firstMessage,
   }
 }
 
 /** For a running virtual cluster, the texts describe what the change would break. */
-function summariseErrors({ changes }: View, errorFindings: readonly Finding[]): ReadinessSummary | null {
+function summariseErrors(
+  { runningChanges }: DerivedView,
+  errorFindings: readonly Finding[],
+): ReadinessSummary | null {
   const [firstError] = errorFindings
   if (!firstError) return null
   const brokenSummary = { state: 'broken', tone: 'error', detail: firstError.message } as const
-  if (changes?.effects.some(({ severity }) => severity === 'error')) {
-    const worstEffectTexts = changes.headline()
+  if (runningChanges?.effects.some(({ severity }) => severity === 'error')) {
+    const worstEffectTexts = runningChanges.describeWorstEffect()
     return { ...brokenSummary, ...worstEffectTexts }
   }
-  const breaksOnlyTeamRules = errorFindings.every(({ team }) => team !== undefined)
+  const breaksOnlyTeamRules = errorFindings.every(({ teamName }) => teamName !== undefined)
   if (breaksOnlyTeamRules) return { ...brokenSummary, title: t`Breaks a team rule` }
-  return { ...brokenSummary, title: t`It will not start`, short: t`Will not start` }
+  return { ...brokenSummary, title: t`It will not start`, shortTitle: t`Will not start` }
 }
 
-function summariseIncompleteCheck({ manifests, changes }: View): ReadinessSummary | null {
+function summariseIncompleteCheck({ manifests, runningChanges }: DerivedView): ReadinessSummary | null {
   // The chart has not rejected the values, so it renders something as soon as its templates are loaded.
   const isLoading = manifests.length === 0
   if (isLoading) return { state: 'loading', tone: 'plain', title: t`Checking…` }
-  if (changes?.isUnknown) return { state: 'unfilled', tone: 'warning', title: t`Effect unknown` }
+  if (runningChanges?.hasMissingValues)
+    return { state: 'unfilled', tone: 'warning', title: t`Effect unknown` }
   return null
 }
 
-function summariseNodeShortage({ shortage }: View): ReadinessSummary | null {
-  if (!shortage || shortage.isAccepted) return null
-  const podCount = shortage.pods.length
-  const startsWithoutThesePods = shortage.starts
+function summariseNodeShortage({ nodeShortage }: DerivedView): ReadinessSummary | null {
+  if (!nodeShortage || nodeShortage.isAccepted) return null
+  const podCount = nodeShortage.pods.length
+  const startsWithoutThesePods = nodeShortage.starts
   return {
     state: 'unplaced',
     tone: startsWithoutThesePods ? 'warning' : 'error',
@@ -175,12 +184,12 @@ function summariseMissingInput(
   }
   const lastPart = parts.at(-1)
   if (lastPart === undefined) return null
-  return { state: 'unfilled', tone: 'warning', title: parts.join(' · '), short: lastPart }
+  return { state: 'unfilled', tone: 'warning', title: parts.join(' · '), shortTitle: lastPart }
 }
 
 /** If there are both warnings and waiting pods, the short title names the warnings. */
-function summariseWarnings({ shortage }: View, warningCount: number): ReadinessSummary | null {
-  const pendingPodCount = shortage?.pods.length ?? 0
+function summariseWarnings({ nodeShortage }: DerivedView, warningCount: number): ReadinessSummary | null {
+  const pendingPodCount = nodeShortage?.pods.length ?? 0
   const parts: string[] = []
   if (warningCount > 0) parts.push(warningCount === 1 ? t`1 warning` : t`${warningCount} warnings`)
   if (pendingPodCount > 0) {
@@ -188,25 +197,30 @@ function summariseWarnings({ shortage }: View, warningCount: number): ReadinessS
   }
   const [firstPart] = parts
   if (firstPart === undefined) return null
-  return { state: 'warnings', tone: 'warning', title: parts.join(' · '), short: firstPart }
+  return { state: 'warnings', tone: 'warning', title: parts.join(' · '), shortTitle: firstPart }
 }
 
-function summariseUnlicensedFeatures({ unlicensed }: View): ReadinessSummary | null {
-  if (unlicensed.length === 0) return null
-  return { state: 'unlicensed', tone: 'plain', title: t`Needs vCluster Platform`, short: t`Needs Platform` }
+function summariseUnlicensedFeatures({ licenceFindings }: DerivedView): ReadinessSummary | null {
+  if (licenceFindings.length === 0) return null
+  return {
+    state: 'unlicensed',
+    tone: 'plain',
+    title: t`Needs vCluster Platform`,
+    shortTitle: t`Needs Platform`,
+  }
 }
 
 /**
  * Returns `ready` only if the output of kubectl shows that the host cluster fits. The user must confirm what
  * it cannot show, such as a Secret.
  */
-function summariseHostRequirements(view: View, config: Config): ReadinessSummary {
+function summariseHostRequirements(view: DerivedView, config: Config): ReadinessSummary {
   const uncheckedSummary = { state: 'unchecked', tone: 'plain', title: t`No warnings` } as const
   const runsOnHostCluster = resolveDeploymentMode(config) === null
   const hasFactsOfRealHost = config.host && !config.host.isVirtual
   if (!runsOnHostCluster || !hasFactsOfRealHost) return uncheckedSummary
 
-  const requirementResults = view.answers
+  const requirementResults = view.hostCheckResults
   const unmetCount = requirementResults.filter(({ isMet }) => isMet === false).length
   if (unmetCount > 0) {
     const title =
@@ -216,7 +230,7 @@ function summariseHostRequirements(view: View, config: Config): ReadinessSummary
   const hasUnconfirmedRequirement = requirementResults.some(
     ({ id, isMet }) => isMet === null && !config.confirmedChecks.includes(id),
   )
-  const hasUnansweredQuestions = view.questions.length > 0
+  const hasUnansweredQuestions = view.openQuestions.length > 0
   if (hasUnansweredQuestions || hasUnconfirmedRequirement) return uncheckedSummary
   return { state: 'ready', tone: 'ok', title: t`Ready` }
 }

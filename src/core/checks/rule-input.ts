@@ -9,7 +9,7 @@ import type { JsonObject } from '../text/json.ts'
 import type { KubernetesCheck } from './language/rejected-values.ts'
 import { findMarkedValues } from './values-to-fill.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
-import type { Rendering, RuleInput } from './engine/rule.ts'
+import type { RenderedChartSummary, RuleInput } from './engine/rule.ts'
 import { analyseRunningChanges, renderReleaseForComparison } from '../cluster/running-changes.ts'
 import { isNameAssumed, resolvePurpose, resolveDeploymentMode } from '../cluster/assumptions/assume.ts'
 import { type WrittenScalar, createWrittenScalarFinder } from '../text/values/written.ts'
@@ -19,34 +19,34 @@ import { memoizePerObject } from '../text/once-for.ts'
 // facts about its environment.
 
 /** What the caller knows about the environment of a config. */
-export interface RuleEnvironment extends Pick<RuleInput, 'unseen' | 'objectsBeside'> {
+export interface RuleEnvironment extends Pick<RuleInput, 'unreadablePaths' | 'findObjectsInFolder'> {
   /**
    * The current date, such as `2026-12-17`, to compare with end-of-support dates. Default: the day those
    * dates were collected.
    */
   readonly today?: string
   /** Faster encodings than the built-in ones. */
-  readonly codec?: FastEncodings
+  readonly fastEncodings?: FastEncodings
   /**
    * Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. Default: looks in
    * `config.text`.
    */
-  readonly written?: WrittenScalar
+  readonly findScalarSpelling?: WrittenScalar
   /**
    * The text of the values file, in which "TO FILL IN" comments mark missing values. Default: `config.text`.
    */
-  readonly file?: string | null
+  readonly valuesFileText?: string | null
   /** Finds values that Kubernetes rejects. The page shows these in its editor instead. */
-  readonly kubernetes?: KubernetesCheck
+  readonly findKubernetesRejections?: KubernetesCheck
   /** Whether vCluster Platform runs the virtual cluster. */
-  readonly hasPlatform?: boolean
+  readonly hasVclusterPlatform?: boolean
   /**
    * Whether a running cluster is upgraded by following the upgrade plan, one minor version at a time, and not
    * in one step.
    */
-  readonly hasPlan?: boolean
+  readonly followsUpgradePlan?: boolean
   /** Whether the caller is the web page, where the user chooses the chart version from a list. */
-  readonly isPage?: boolean
+  readonly isInWebPage?: boolean
   /**
    * Whether the values may belong to a running virtual cluster although the config has none, as with a file
    * on the command line.
@@ -56,7 +56,7 @@ export interface RuleEnvironment extends Pick<RuleInput, 'unseen' | 'objectsBesi
    * If the values were converted from a chart before 0.20, that chart's distribution, such as `k3s`;
    * otherwise null.
    */
-  readonly convertedFrom?: string | null
+  readonly convertedFromDistro?: string | null
 }
 
 /**
@@ -67,27 +67,27 @@ export function buildRuleInput(
   config: Config,
   chart: LoadedChart,
   environment: RuleEnvironment = {},
-  renderedConfig: RenderedConfig = renderConfig(config, chart, environment.codec),
+  renderedConfig: RenderedConfig = renderConfig(config, chart, environment.fastEncodings),
 ): RuleInput {
-  const { catalog, effective } = renderedConfig
+  const { catalog, effectiveValues } = renderedConfig
   const purpose = resolvePurpose(config)
-  const fileText = environment.file ?? config.text
+  const fileText = environment.valuesFileText ?? config.text
   const pathsInSecretsFile = readPrivateSettingPaths(fileText, config.overrides)
   return {
-    values: effective,
-    overrides: renderedConfig.minimal,
-    allOverrides: config.overrides,
+    values: effectiveValues,
+    overrides: renderedConfig.minimalOverrides,
+    overridesAsWritten: config.overrides,
     release: config.release,
-    confirmedChecks: config.confirmedChecks,
+    confirmedRequirementIds: config.confirmedChecks,
     cluster: { ...config.cluster, intent: purpose },
-    assumedFacts: listAssumedInputs(config, purpose, environment),
+    assumedInputs: listAssumedInputs(config, purpose, environment),
     catalog,
-    topology: deriveTopology(effective, catalog.minor),
-    rejections: renderedConfig.rejections,
-    written: environment.written ?? createWrittenScalarFinder(config.text),
-    markedValues: findMarkedValues(effective, fileText),
-    unseen: [...(environment.unseen ?? []), ...pathsInSecretsFile],
-    objectsBeside: environment.objectsBeside,
+    topology: deriveTopology(effectiveValues, catalog.minor),
+    schemaRejections: renderedConfig.rejections,
+    findScalarSpelling: environment.findScalarSpelling ?? createWrittenScalarFinder(config.text),
+    valuesMarkedToFill: findMarkedValues(effectiveValues, fileText),
+    unreadablePaths: [...(environment.unreadablePaths ?? []), ...pathsInSecretsFile],
+    findObjectsInFolder: environment.findObjectsInFolder,
     ...pickEnvironmentFields(environment),
     ...buildHostFields(config, renderedConfig),
     ...buildRenderFields(config, chart, environment, renderedConfig),
@@ -100,11 +100,11 @@ type OptionalFields = { -readonly [Key in keyof RuleInput]?: RuleInput[Key] }
 function listAssumedInputs(
   config: Config,
   purpose: Config['cluster']['intent'],
-  { isPage }: RuleEnvironment,
+  { isInWebPage }: RuleEnvironment,
 ): readonly ('name' | 'purpose')[] {
   const isPurposeStated = purpose === config.cluster.intent
   // The page shows the purpose of a starting point in a field, where the user can correct it.
-  const isPurposeShown = isPage === true && config.start.presetId !== null
+  const isPurposeShown = isInWebPage === true && config.start.presetId !== null
   const assumedInputs: ('name' | 'purpose')[] = []
   if (isNameAssumed(config)) assumedInputs.push('name')
   if (!isPurposeStated && !isPurposeShown) assumedInputs.push('purpose')
@@ -115,22 +115,25 @@ function listAssumedInputs(
 function pickEnvironmentFields(environment: RuleEnvironment): OptionalFields {
   const fields: OptionalFields = {}
   if (environment.today !== undefined) fields.today = environment.today
-  if (environment.kubernetes) fields.kubernetes = environment.kubernetes
-  if (environment.hasPlatform === true) fields.hasPlatform = true
-  if (environment.isPage === true) fields.isPage = true
-  if (environment.convertedFrom) fields.convertedFrom = environment.convertedFrom
+  if (environment.findKubernetesRejections)
+    fields.findKubernetesRejections = environment.findKubernetesRejections
+  if (environment.hasVclusterPlatform === true) fields.hasVclusterPlatform = true
+  if (environment.isInWebPage === true) fields.isInWebPage = true
+  if (environment.convertedFromDistro) fields.convertedFromDistro = environment.convertedFromDistro
   return fields
 }
 
 /** Host facts count only if vCluster runs on a host cluster, and they describe a real one. */
-function buildHostFields(config: Config, { effective, result }: RenderedConfig): OptionalFields {
+function buildHostFields(config: Config, { effectiveValues, renderResult }: RenderedConfig): OptionalFields {
   const deploymentMode = resolveDeploymentMode(config)
   if (deploymentMode) return { deploymentMode }
   const { host } = config
   if (!host || host.isVirtual) return {}
-  const manifests = result?.ok ? result.manifests : []
-  const unmetChecks = listHostChecks(config, { manifests, effective }).filter(({ isMet }) => isMet === false)
-  return { host, unmetHostNeeds: unmetChecks.map(({ needs }) => needs) }
+  const manifests = renderResult?.ok ? renderResult.manifests : []
+  const unmetChecks = listHostChecks(config, { manifests, effective: effectiveValues }).filter(
+    ({ isMet }) => isMet === false,
+  )
+  return { host, unmetHostRequirements: unmetChecks.map(({ requiredObject }) => requiredObject) }
 }
 
 /**
@@ -140,25 +143,25 @@ function buildHostFields(config: Config, { effective, result }: RenderedConfig):
 function buildRenderFields(
   config: Config,
   chart: LoadedChart,
-  { codec, hasPlan, mayBeRunning }: RuleEnvironment,
+  { fastEncodings, followsUpgradePlan, mayBeRunning }: RuleEnvironment,
   renderedConfig: RenderedConfig,
 ): OptionalFields {
   const fields: OptionalFields = {}
-  if (renderedConfig.result) fields.rendering = summariseRendering(renderedConfig.result)
+  if (renderedConfig.renderResult) fields.renderedChart = summariseRendering(renderedConfig.renderResult)
   const areValuesAccepted = renderedConfig.rejections.length === 0
-  if (areValuesAccepted) fields.renderObjects = createObjectRenderer(config, chart, codec)
-  const changes = analyseRunningChanges(config, chart, codec, renderedConfig, hasPlan)
+  if (areValuesAccepted) fields.renderObjectsForOverrides = createObjectRenderer(config, chart, fastEncodings)
+  const changes = analyseRunningChanges(config, chart, fastEncodings, renderedConfig, followsUpgradePlan)
   if (changes) fields.changes = changes
   const mayAffectRunningCluster = config.release.isUpgrade || mayBeRunning === true
   if (mayAffectRunningCluster) {
-    fields.render = (overrides): RenderedRelease =>
-      renderReleaseForComparison({ ...config, overrides }, chart, codec)
+    fields.renderRelease = (overrides): RenderedRelease =>
+      renderReleaseForComparison({ ...config, overrides }, chart, fastEncodings)
   }
   return fields
 }
 
 /** Reduces a render result to what the rules need. */
-function summariseRendering(result: RenderResult): Rendering {
+function summariseRendering(result: RenderResult): RenderedChartSummary {
   if (!result.ok) {
     const { ok: _, ...rejection } = result
     return { rejection, kinds: [], objects: [] }
@@ -186,7 +189,7 @@ function createObjectRenderer(
   codec?: FastEncodings,
 ): (overrides: JsonObject) => readonly JsonObject[] {
   return memoizePerObject((overrides: JsonObject) => {
-    const { result } = renderConfig({ ...config, overrides }, chart, codec)
-    return result?.ok ? listRenderedObjects(result.manifests) : []
+    const { renderResult } = renderConfig({ ...config, overrides }, chart, codec)
+    return renderResult?.ok ? listRenderedObjects(renderResult.manifests) : []
   })
 }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { applyEdit } from '../apply.ts'
+import { applyEditToValues } from '../apply.ts'
 import type { CorpusCase } from '../chart/corpus/compare-case.ts'
 import { loadVersion } from '../chart/load-version.ts'
 import { compareManifests } from '../cluster/changes/compare-manifests.ts'
@@ -11,7 +11,7 @@ import type { RenderedRelease } from '../cluster/changes/state.ts'
 import { type Config, defaultConfig } from '../config.ts'
 import { derive, buildExampleConfig, rules, renderReleaseForComparison } from '../derive.ts'
 import { quantityToNumber } from '../text/formats/quantity.ts'
-import { diffValues, formatPath, get } from '../text/values/tree.ts'
+import { diffValues, formatPath, getAtPath } from '../text/values/tree.ts'
 import { readValues } from '../text/values/yaml.ts'
 import { allUnsureAnswerIds } from './engine/questions.ts'
 import type { Finding } from './engine/rule.ts'
@@ -60,7 +60,7 @@ function loweredIn(
     const isLimit = path.at(-2) === 'limits'
     if (!isLimit && path.at(-2) !== 'requests' && path.at(-1) !== 'size') return []
     const fallback = hasRange
-      ? get(from.effective, ['policies', 'limitRange', 'default', ...path.slice(-1)])
+      ? getAtPath(from.effective, ['policies', 'limitRange', 'default', ...path.slice(-1)])
       : null
     const present = isLimit
       ? (quantityToNumber(before ?? fallback) ?? Infinity)
@@ -74,11 +74,11 @@ function loweredIn(
  * that the chart rejects.
  */
 function troubleIn(from: RenderedRelease, to: RenderedRelease): readonly string[] {
-  if (from.rejections.length > 0) return []
-  const known = new Set(listChangeEffects(from, from).map(({ effect }) => effect))
+  if (from.helmRejections.length > 0) return []
+  const known = new Set(listChangeEffects(from, from).map(({ name }) => name))
   return [
-    ...listChangeEffects(from, to).flatMap(({ effect, severity }) =>
-      severity === 'error' && !known.has(effect) ? [`causes ${effect}`] : [],
+    ...listChangeEffects(from, to).flatMap(({ name, severity }) =>
+      severity === 'error' && !known.has(name) ? [`causes ${name}`] : [],
     ),
     ...compareManifests(from.manifests, to.manifests).changed.flatMap(({ rejectedFields }) =>
       rejectedFields.map(({ path }) => `changes the immutable ${formatPath(path)}`),
@@ -100,7 +100,7 @@ test.each([
       const version = await loadVersion(config.chart)
       if (!version) throw new Error(`no chart ${config.chart}`)
       const { findings } = derive({ ...config, confirmedChecks: allUnsureAnswerIds }, version, {
-        only,
+        rulesToRun: only,
         mayBeRunning: true,
       })
       let from: RenderedRelease | undefined
@@ -108,7 +108,7 @@ test.each([
         for (const fix of [finding.fix, ...(finding.alternatives ?? [])]) {
           if (fix?.kind !== 'safe' || !fix.patch.edits) continue
           checked++
-          const fixed = { ...config, overrides: fix.patch.edits.reduce(applyEdit, config.overrides) }
+          const fixed = { ...config, overrides: fix.patch.edits.reduce(applyEditToValues, config.overrides) }
           from ??= renderReleaseForComparison(config, version)
           const to = renderReleaseForComparison(fixed, version)
           for (const fault of [

@@ -11,8 +11,8 @@ const version = await loadVersion(defaultConfig.chart)
 function openIn(text: string): readonly string[] {
   const read = readValues(text)
   if (!version || !read.ok) throw new Error(`Cannot be read: ${text}`)
-  const { openValues } = derive(apply(defaultConfig, { text, overrides: read.values }), version)
-  return openValues.map(({ path }) => formatPath(path))
+  const { valuesToFill } = derive(apply(defaultConfig, { text, overrides: read.values }), version)
+  return valuesToFill.map(({ path }) => formatPath(path))
 }
 
 const volume = 'controlPlane: {statefulSet: {persistence: {dataVolume: [{name: data, persistentVolumeClaim: '

@@ -1,10 +1,10 @@
 import { t } from '../../i18n/index.ts'
-import { listLeftOutSettings, leftOutWords } from '../cluster/secrets/left-out.ts'
-import { findMissingUserValues, requestedValues } from '../cluster/topology/missing-values.ts'
+import { listSettingsMissingFromUrl, leftOutTodoText } from '../cluster/secrets/left-out.ts'
+import { findMissingUserInputs, optionalUserInputs } from '../cluster/topology/missing-values.ts'
 import { type JsonObject, type Path, isEmptyValue } from '../text/json.ts'
 import { findTodoComments } from '../text/values/todo-comments.ts'
 import { parseValuesDocumentCached } from '../text/values/read-document.ts'
-import { formatPath, get } from '../text/values/tree.ts'
+import { formatPath, getAtPath } from '../text/values/tree.ts'
 import { findOmittedSecrets, secretPlaceholder } from '../text/values/placeholders.ts'
 import { findEnvVariableName } from '../text/values/variable-at.ts'
 
@@ -25,18 +25,18 @@ export interface ValueToFill {
  * @param effective the user's values merged with the chart defaults
  */
 export function findMarkedValues(effective: JsonObject, text: string): readonly ValueToFill[] {
-  const requestsByPath = new Map(requestedValues.map((request) => [formatPath(request.path), request]))
-  // `words` is the description in a comment. `leftOutWords` marks a setting that the page's URL left out;
+  const requestsByPath = new Map(optionalUserInputs.map((request) => [formatPath(request.path), request]))
+  // `words` is the description in a comment. `leftOutTodoText` marks a setting that the page's URL left out;
   // those are added below.
   const commentedValues = findTodoComments(text)
-    .filter(({ path, words }) => words !== leftOutWords && isEmptyValue(get(effective, path)))
+    .filter(({ path, words }) => words !== leftOutTodoText && isEmptyValue(getAtPath(effective, path)))
     .map(({ path, words }) => {
       const { title, help } = requestsByPath.get(formatPath(path)) ?? {}
       return { path, title: title?.() ?? formatTitle(path, words), help: help?.() ?? '' }
     })
   const markedValues = [...commentedValues, ...findValuesOmittedFromUrl(text)]
   if (markedValues.length === 0) return []
-  const alreadyReportedPaths = new Set(findMissingUserValues(effective).map(({ path }) => formatPath(path)))
+  const alreadyReportedPaths = new Set(findMissingUserInputs(effective).map(({ path }) => formatPath(path)))
   return markedValues.filter(({ path }) => !alreadyReportedPaths.has(formatPath(path)))
 }
 
@@ -47,7 +47,7 @@ export function findMarkedValues(effective: JsonObject, text: string): readonly 
 function findValuesOmittedFromUrl(text: string): readonly ValueToFill[] {
   // The comment that lists these settings has this phrase. Searching for it saves parsing most files.
   const values = text.includes('the address lacks') ? parseValuesDocumentCached(text)?.values : undefined
-  return (values ? listLeftOutSettings(text, values) : []).map(({ path, isPartial }) => ({
+  return (values ? listSettingsMissingFromUrl(text, values) : []).map(({ path, isPartial }) => ({
     path,
     title: formatPath(path),
     help: isPartial
@@ -89,7 +89,7 @@ function findSecretsToFill(effective: JsonObject): readonly ValueToFill[] {
  */
 export function findValuesToFill(effective: JsonObject, text: string): readonly ValueToFill[] {
   return [
-    ...findMissingUserValues(effective).map(({ path, title, help }) => ({
+    ...findMissingUserInputs(effective).map(({ path, title, help }) => ({
       path,
       title: title(),
       help: help(),
@@ -103,7 +103,7 @@ export function findValuesToFill(effective: JsonObject, text: string): readonly 
 export function markAsMissing<Finding extends { readonly paths: readonly Path[] }>(
   findings: readonly Finding[],
   valuesToFill: readonly ValueToFill[],
-): readonly (Finding & { readonly isOpen?: boolean })[] {
+): readonly (Finding & { readonly isValueToFill?: boolean })[] {
   const missingPaths = new Set(valuesToFill.map(({ path }) => formatPath(path)))
   return missingPaths.size === 0
     ? findings

@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
-import { type Changes, listChangeEffects } from './changes/effects.ts'
-import type { ChangeEffect, Headline } from './changes/effect.ts'
+import { type ChangeAnalysis, listChangeEffects } from './changes/effects.ts'
+import type { ChangeEffect, WorstEffectTexts } from './changes/effect.ts'
 import { countUpgrades, buildChangeHeadline } from './changes/headline.ts'
 import { buildChangeRows } from './changes/rows.ts'
 import type { RenderedRelease } from './changes/state.ts'
@@ -11,9 +11,9 @@ import {
   buildIntermediateCacheKey,
   planIntermediateUpgrades,
 } from './changes/intermediate.ts'
-import { isEffectUnknown } from './secrets/left-out.ts'
+import { isChangeImpactUnknown } from './secrets/left-out.ts'
 import { deriveTopology } from './topology/topology.ts'
-import type { Config, PreviousRelease } from '../config.ts'
+import type { Config, RunningReleaseState } from '../config.ts'
 import type { FastEncodings } from '../text/go/encodings.ts'
 import type { JsonObject } from '../text/json.ts'
 import { type RenderedConfig, renderConfig, type LoadedChart } from '../chart/render-config.ts'
@@ -25,18 +25,18 @@ import { resolveDeploymentMode } from './assumptions/assume.ts'
 
 function toRenderedRelease(
   config: Config,
-  { catalog, effective, rejections, result }: RenderedConfig,
+  { catalog, effectiveValues, rejections, renderResult }: RenderedConfig,
 ): RenderedRelease {
   return {
     catalog,
     overrides: config.overrides,
-    effective,
-    topology: deriveTopology(effective, catalog.minor),
-    manifests: result?.ok ? result.manifests : [],
-    rejections: result?.ok === false ? [result] : rejections,
+    effective: effectiveValues,
+    topology: deriveTopology(effectiveValues, catalog.minor),
+    manifests: renderResult?.ok ? renderResult.manifests : [],
+    helmRejections: renderResult?.ok === false ? [renderResult] : rejections,
     deploymentMode: resolveDeploymentMode(config) ?? undefined,
-    created: null,
-    isHostGuessed: config.cluster.kubeVersion === null,
+    firstInstalledMinor: null,
+    isKubeVersionAssumed: config.cluster.kubeVersion === null,
   }
 }
 
@@ -49,7 +49,7 @@ export const renderReleaseForComparison = (
 
 /** Caches the rendered running release, which most edits do not affect. */
 const runningReleaseCache = new WeakMap<
-  PreviousRelease,
+  RunningReleaseState,
   { readonly config: Config; readonly state: RenderedRelease }
 >()
 
@@ -65,7 +65,7 @@ function renderRunningRelease(
   const { previous, kubeVersion } = config.cluster
   if (!previous) return null
   // `running` is the chart of the running release, loaded in addition if its version differs.
-  const runningChart = previous.chart === loadedChart.catalog.minor ? loadedChart : loadedChart.running
+  const runningChart = previous.chart === loadedChart.catalog.minor ? loadedChart : loadedChart.runningChart
   if (runningChart?.catalog.minor !== previous.chart) return null
   const cached = runningReleaseCache.get(previous)
   if (cached?.config.release === config.release && cached.config.cluster.kubeVersion === kubeVersion)
@@ -75,7 +75,7 @@ function renderRunningRelease(
   const runningConfig = { ...config, cluster, chart: previous.chart, overrides: previous.values }
   const state = {
     ...renderReleaseForComparison(runningConfig, runningChart, codec),
-    created: previous.created ?? null,
+    firstInstalledMinor: previous.created ?? null,
   }
   runningReleaseCache.set(previous, { config, state })
   return state
@@ -127,7 +127,7 @@ export function analyseRunningChanges(
   codec?: FastEncodings,
   renderedConfig?: RenderedConfig,
   hasPlan = false,
-): Changes | null {
+): ChangeAnalysis | null {
   const runningRelease = renderRunningRelease(config, loadedChart, codec)
   if (!runningRelease) return null
   const rendered = renderedConfig ?? renderConfig(config, loadedChart, codec)
@@ -148,21 +148,21 @@ export function analyseRunningChanges(
         }),
       })
     : listChangeEffects(from, to)
-  const isUnknown = isEffectUnknown(config)
-  let cachedHeadline: Headline | null = null
+  const isUnknown = isChangeImpactUnknown(config)
+  let cachedHeadline: WorstEffectTexts | null = null
   return {
-    from,
-    to,
+    runningRelease: from,
+    newRelease: to,
     effects,
-    isUnknown,
+    hasMissingValues: isUnknown,
     chart: loadedChart,
     render,
-    headline: () => {
+    describeWorstEffect: () => {
       // If values are missing, an error in the remaining ones still holds. A milder verdict could be wrong.
       if (isUnknown && effects.every(({ severity }) => severity !== 'error'))
         return {
           title: t`The effect on the running cluster is unknown.`,
-          short: t`Effect unknown`,
+          shortTitle: t`Effect unknown`,
           detail: '',
         }
       cachedHeadline ??= buildChangeHeadline(

@@ -25,7 +25,7 @@ export const asList = (value: Json | undefined): JsonArray =>
   Array.isArray(value) ? (value as JsonArray) : []
 
 /** Returns a list as it is, a single value as a list of one, and undefined as an empty list. */
-export function wrapInList(value: Json | undefined): JsonArray {
+export function toListOfOneOrMany(value: Json | undefined): JsonArray {
   if (value === undefined) return []
   return Array.isArray(value) ? (value as JsonArray) : [value]
 }
@@ -34,7 +34,7 @@ export function wrapInList(value: Json | undefined): JsonArray {
 export const asMap = (value: Json | undefined): JsonObject => (isObject(value) ? value : {})
 
 /** Like `map[key] = value`, but `__proto__` becomes an ordinary key and never the prototype. */
-export function put<Value>(map: Record<string, Value>, key: string, value: NoInfer<Value>): void {
+export function setOwnProperty<Value>(map: Record<string, Value>, key: string, value: NoInfer<Value>): void {
   if (key === '__proto__')
     Object.defineProperty(map, key, { value, enumerable: true, configurable: true, writable: true })
   else map[key] = value

@@ -1,6 +1,6 @@
 import type { SettingCondition } from '../symptoms/symptom.ts'
 import { type Json, type JsonObject, isEmptyValue } from '../../core/text/json.ts'
-import { get, splitDottedPath } from '../../core/text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../core/text/values/tree.ts'
 
 // A cause in the symptom tables can depend on the user's values, through conditions of the form
 // `[path, operator, expected]`. This file evaluates them.
@@ -26,7 +26,7 @@ export const meetsSettingConditions = (
   values: JsonObject,
 ): boolean =>
   conditions.every(([path, operator, expected]) =>
-    testsByOperator[operator](get(values, splitDottedPath(path)) ?? null, expected),
+    testsByOperator[operator](getAtPath(values, splitDottedPath(path)) ?? null, expected),
   )
 
 /**
@@ -38,7 +38,7 @@ export function contradictsValues(
   values: JsonObject,
   effective: JsonObject | null,
 ): boolean {
-  const value = get(effective ?? values, splitDottedPath(path))
+  const value = getAtPath(effective ?? values, splitDottedPath(path))
   if (value === undefined && effective === null) return false
   // The chart decides whether `auto` is on.
   if (value === 'auto' && operator === 'is' && expected === true) return false

@@ -1,4 +1,4 @@
-import type { Evidence } from '../evidence/evidence.ts'
+import type { ParsedOutput } from '../evidence/evidence.ts'
 import { isFailureLine, isFatalLine } from '../evidence/failure-patterns.ts'
 import { isLineSettled, type SymptomMatch } from './symptom-matches.ts'
 
@@ -17,17 +17,17 @@ const continuesBelow = /Installing it now\.\s*$/
 const minLineLength = 8
 
 export function findUnexplainedFailures(
-  evidence: Evidence,
+  evidence: ParsedOutput,
   symptomMatches: readonly SymptomMatch[],
 ): UnexplainedFailures {
-  const { lines, rows, findSection } = evidence
+  const { faultCandidateLines, rowObjectsByLine, findSection } = evidence
   const explainedLines = new Set(symptomMatches.flatMap(({ lineIndices }) => lineIndices))
   const harmlessPatterns = symptomMatches.flatMap(({ symptom }) =>
-    symptom.stage === 'harmless' ? symptom.patterns : [],
+    symptom.precedenceGroup === 'harmless' ? symptom.patterns : [],
   )
   const isUnexplained = (line: string, lineIndex: number): boolean => {
     if (explainedLines.has(lineIndex) || line.length < minLineLength) return false
-    const row = rows.get(lineIndex)
+    const row = rowObjectsByLine.get(lineIndex)
     // A table row reports a failure if its object is not ready, and any other line by its words.
     const reportsFailure = row ? row.isReady === false : isFailureLine(line)
     if (!reportsFailure) return false
@@ -42,10 +42,10 @@ export function findUnexplainedFailures(
     )
   }
   // Only the last ones count, so the search begins at the end.
-  const fatal = lines.findLastIndex(
+  const fatal = faultCandidateLines.findLastIndex(
     (line, lineIndex) => isFatalLine(line) && !continuesBelow.test(line) && isUnexplained(line, lineIndex),
   )
-  const last = fatal >= 0 ? fatal : lines.findLastIndex(isUnexplained)
+  const last = fatal >= 0 ? fatal : faultCandidateLines.findLastIndex(isUnexplained)
   return { fatal: fatal < 0 ? null : fatal, last: last < 0 ? null : last }
 }
 

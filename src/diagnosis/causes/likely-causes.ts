@@ -44,64 +44,70 @@ const matchesAny = (patterns: readonly RegExp[], text: string): boolean =>
 /** Checks whether the cause can explain this message about this object at all. */
 function isPossible(
   cause: Cause,
-  { problem, lookup, text, setting, otherVersions }: ProblemDetails,
+  { problem, failedDnsLookup, nearbyText, settingPath, settingVersionRemark }: ProblemDetails,
 ): boolean {
   const {
-    of: ownerRoles,
-    asker,
-    defect,
-    also: confirmingPatterns,
-    unless: excludingPatterns = [],
+    appliesToRoles: ownerRoles,
+    dnsLookupOrigin,
+    requiredChartDefect,
+    supportingPatterns: confirmingPatterns,
+    excludingPatterns = [],
     isVersionMismatch,
   } = cause
   const { role } = problem.subject
   // For a failed DNS lookup, `asker` says where it came from, and a cause fits only one such place.
-  if (lookup && (asker ?? null) !== lookup.asker) return false
+  if (failedDnsLookup && (dnsLookupOrigin ?? null) !== failedDnsLookup.clientLocation) return false
   if (
-    matchesAny(excludingPatterns, text) ||
-    (defect && confirmingPatterns && !matchesAny(confirmingPatterns, text))
+    matchesAny(excludingPatterns, nearbyText) ||
+    (requiredChartDefect && confirmingPatterns && !matchesAny(confirmingPatterns, nearbyText))
   )
     return false
   // `otherVersions` is null unless only some chart versions have the setting in the message.
-  if (isVersionMismatch && setting && otherVersions === null) return false
+  if (isVersionMismatch && settingPath && settingVersionRemark === null) return false
   return ownerRoles ? role === 'unknown' || ownerRoles.includes(role) : role !== 'other'
 }
 
 function* findCluesInText(
   cause: Cause,
-  { problem, text, isOurs, otherVersions }: ProblemDetails,
+  { problem, nearbyText, involvesVirtualCluster, settingVersionRemark }: ProblemDetails,
 ): Generator<Clue> {
-  const { by: logSources, also: confirmingPatterns, of: ownerRoles, isVersionMismatch } = cause
+  const {
+    likelyFromSources: logSources,
+    supportingPatterns: confirmingPatterns,
+    appliesToRoles: ownerRoles,
+    isVersionMismatch,
+  } = cause
   if (logSources) {
     const isRightSource = [...problem.logSources].every((logSource) => logSources.includes(logSource))
     yield isRightSource ? 'rightLogSource' : 'wrongLogSource'
   }
   // The usual cause of an ambiguous symptom keeps its place, because its check tells the causes apart.
-  const isUsual = problem.symptom.isAmbiguous && problem.symptom.causes?.[0] === cause
-  const isLacking = confirmingPatterns !== undefined && !matchesAny(confirmingPatterns, text)
+  const isUsual = problem.symptom.needsEvidenceToPickCause && problem.symptom.causes?.[0] === cause
+  const isLacking = confirmingPatterns !== undefined && !matchesAny(confirmingPatterns, nearbyText)
   if (confirmingPatterns && !isLacking) yield 'textShowsIt'
   if (isLacking && !isUsual) yield 'textLacksIt'
-  if (isVersionMismatch && otherVersions !== null) yield 'otherVersionHasSetting'
+  if (isVersionMismatch && settingVersionRemark !== null) yield 'otherVersionHasSetting'
   if (!ownerRoles) return
   if (problem.subject.role !== 'unknown') yield 'rightOwner'
-  else if (problem.symptom.isGeneral && !isOurs) {
+  else if (problem.symptom.occursInAnyCluster && !involvesVirtualCluster) {
     // Any cluster writes this message, and nothing in the text tells whose object it is.
     if (ownerRoles.includes('other') && !isLacking && !isAboutVcluster(cause)) yield 'fitsAnyCluster'
   } else if (ownerRoles.length === 1 && ownerRoles[0] === 'other') yield 'onlyForOthers'
 }
 
 function* findCluesInFile(cause: Cause, file: FileFacts): Generator<Clue> {
-  // `when` has conditions on the values that the cause requires, and `likelyIf` those that only favour it.
-  const { when = [], likelyIf = [], defect, permission } = cause
-  const conditions = adaptConditionsToObject([...when, ...likelyIf], file)
+  // `when` has conditions on the values that the cause requires, and `supportingValues` those that only
+  // favour it.
+  const { requiredValues = [], supportingValues = [], requiredChartDefect, requiredPermissionState } = cause
+  const conditions = adaptConditionsToObject([...requiredValues, ...supportingValues], file)
   // Only the user's own values count, because every installation has the chart defaults.
   if (file.values && conditions.length > 0) {
     if (meetsSettingConditions(conditions, file.values)) yield 'valuesFit'
-    else if (likelyIf.length > 0) yield 'valuesDiffer'
+    else if (supportingValues.length > 0) yield 'valuesDiffer'
   }
-  if (defect && file.version !== null) yield 'versionHasDefect'
+  if (requiredChartDefect && file.version !== null) yield 'versionHasDefect'
   // `isGranted` is null if it is unknown whether the rendered roles have the denied permission.
-  if (permission) yield file.isGranted === null ? 'rolesUnknown' : 'rolesFit'
+  if (requiredPermissionState) yield file.isGranted === null ? 'rolesUnknown' : 'rolesFit'
 }
 
 function scoreCause(cause: Cause, details: ProblemDetails, file: FileFacts) {
@@ -113,13 +119,13 @@ function scoreCause(cause: Cause, details: ProblemDetails, file: FileFacts) {
     ...textClues,
     ...[...findCluesInFile(cause, file)].filter((clue) => !isLacking || weights[clue] < 0),
   ]
-  const extraWeight = clues.includes('textShowsIt') ? (cause.weight ?? 0) : 0
-  const isPermissionUnknown = cause.permission !== undefined && file.isGranted === null
+  const extraWeight = clues.includes('textShowsIt') ? (cause.extraScoreIfSupported ?? 0) : 0
+  const isPermissionUnknown = cause.requiredPermissionState !== undefined && file.isGranted === null
   return {
     isLacking,
     total: clues.reduce((sum, clue) => sum + weights[clue], extraWeight),
     isShown:
-      cause.asker !== undefined ||
+      cause.dnsLookupOrigin !== undefined ||
       (!isPermissionUnknown && clues.some((clue) => weights[clue] > 0 && clue !== 'fitsAnyCluster')),
   }
 }
@@ -129,7 +135,7 @@ function scoreCause(cause: Cause, details: ProblemDetails, file: FileFacts) {
  * first. Returns null if the file rules out all that fit the message.
  */
 export function findLikelyCauses(details: ProblemDetails, file: FileFacts): readonly LikelyCause[] | null {
-  const { causes = [], isAmbiguous = false } = details.problem.symptom
+  const { causes = [], needsEvidenceToPickCause = false } = details.problem.symptom
   const possibleCauses = causes.flatMap((cause, index) =>
     isPossible(cause, details) ? [{ cause, index, ...scoreCause(cause, details, file) }] : [],
   )
@@ -142,7 +148,7 @@ export function findLikelyCauses(details: ProblemDetails, file: FileFacts): read
       cause,
       index,
       isShown,
-      isGuess: !isShown && (isLacking || isAmbiguous),
+      isGuess: !isShown && (isLacking || needsEvidenceToPickCause),
     }))
 }
 
@@ -150,8 +156,8 @@ export function findLikelyCauses(details: ProblemDetails, file: FileFacts): read
  * Returns a substitute for a cause that the tables do not have: the meaning of the message, and a read-only
  * command.
  */
-export const createFallbackCause = ({ means, causes = [] }: Symptom, check: string): LikelyCause => ({
-  cause: { title: means, check },
+export const createFallbackCause = ({ meaning, causes = [] }: Symptom, check: string): LikelyCause => ({
+  cause: { title: meaning, checkCommand: check },
   index: causes.length,
   isShown: false,
   isGuess: false,

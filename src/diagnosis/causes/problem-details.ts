@@ -1,10 +1,10 @@
 import type { JsonObject, Path } from '../../core/text/json.ts'
-import type { ErrorFacts } from '../error-facts.ts'
-import type { Evidence } from '../evidence/evidence.ts'
-import { findProvenOwner } from '../evidence/owner.ts'
-import type { ObjectSymptom, DiagnosisContext } from './problems.ts'
-import { findUnknownField, findSettingInMessage, describeVersionsWithSetting } from '../setting.ts'
-import type { LineSubject } from '../evidence/subject.ts'
+import type { DiagnosisReferenceData } from '../error-facts.ts'
+import type { ParsedOutput } from '../evidence/evidence.ts'
+import { findClusterMembership } from '../evidence/owner.ts'
+import type { ObservedProblem, OutputWithClusters } from './problems.ts'
+import { findPathOfUnknownField, findSettingInMessage, describeVersionsWithSetting } from '../setting.ts'
+import type { ObjectOfLine } from '../evidence/subject.ts'
 import { isEarlierStage } from '../symptoms/stages.ts'
 
 // A symptom in the pasted text can have several causes. This file collects the details from the text that
@@ -12,26 +12,26 @@ import { isEarlierStage } from '../symptoms/stages.ts'
 
 /** The details of one problem. */
 export interface ProblemDetails {
-  readonly problem: ObjectSymptom
+  readonly problem: ObservedProblem
   /** The text around the problem. */
-  readonly text: string
+  readonly nearbyText: string
   /** The setting that the message names. */
-  readonly setting: Path | null
+  readonly settingPath: Path | null
   /** The chart versions that have this setting, if only some do: "from 0.24 on". */
-  readonly otherVersions: string | null
-  readonly lookup: FailedDnsLookup | null
+  readonly settingVersionRemark: string | null
+  readonly failedDnsLookup: FailedDnsLookup | null
   /** Something in the text belongs to a virtual cluster, although the object itself may not. */
-  readonly isOurs: boolean
+  readonly involvesVirtualCluster: boolean
 }
 
 /** A name that DNS could not resolve. */
 interface FailedDnsLookup {
-  readonly host: string
+  readonly hostname: string
   /**
    * Whether the name of a Service was looked up from inside or outside a cluster. It is null for a public
    * name.
    */
-  readonly asker: 'inside' | 'outside' | null
+  readonly clientLocation: 'inside' | 'outside' | null
 }
 
 interface PodName {
@@ -66,48 +66,50 @@ const localAddressPattern = /^(?:127|192\.168)\./
 const inClusterLogSources = ['argo-cd', 'flux', 'unknown'] as const
 
 export function collectProblemDetails(
-  foundProblem: ObjectSymptom,
-  parsedOutput: DiagnosisContext,
+  foundProblem: ObservedProblem,
+  parsedOutput: OutputWithClusters,
   values: JsonObject | null,
-  { lifetimeOf, lifetimes }: ErrorFacts,
+  { findSettingVersions, settingVersionTree }: DiagnosisReferenceData,
 ): ProblemDetails {
   const { evidence } = parsedOutput
   const problem = { ...foundProblem, subject: completeSubject(foundProblem, parsedOutput) }
-  const { symptom, logSources, line } = problem
-  const message = evidence.lines[line] ?? ''
-  const nearbyText = extractNearbyText(evidence, line)
+  const { symptom, logSources, lineIndex } = problem
+  const message = evidence.faultCandidateLines[lineIndex] ?? ''
+  const nearbyText = extractNearbyText(evidence, lineIndex)
   // Helm's schema errors span several lines, so the message alone would not do.
   const textWithSetting = schemaErrorPattern.test(nearbyText) ? nearbyText : message
   const settingPath =
     symptom.id === 'config-unknown-field'
-      ? findUnknownField(message, values, lifetimes)
-      : findSettingInMessage(textWithSetting, lifetimeOf)
+      ? findPathOfUnknownField(message, values, settingVersionTree)
+      : findSettingInMessage(textWithSetting, findSettingVersions)
   const mayBeVersionMismatch = symptom.causes?.some((cause) => cause.isVersionMismatch)
   return {
     problem,
-    text: nearbyText,
-    setting: settingPath,
-    otherVersions:
-      settingPath && mayBeVersionMismatch ? describeVersionsWithSetting(settingPath, lifetimeOf) : null,
-    lookup: symptom.id === 'address-unknown' ? parseFailedLookup(message, logSources) : null,
-    isOurs: hasLinkToVirtualCluster(problem, parsedOutput, nearbyText),
+    nearbyText,
+    settingPath,
+    settingVersionRemark:
+      settingPath && mayBeVersionMismatch
+        ? describeVersionsWithSetting(settingPath, findSettingVersions)
+        : null,
+    failedDnsLookup: symptom.id === 'address-unknown' ? parseFailedLookup(message, logSources) : null,
+    involvesVirtualCluster: hasLinkToVirtualCluster(problem, parsedOutput, nearbyText),
   }
 }
 
-function extractNearbyText({ rawLines }: Evidence, lineIndex: number): string {
-  if (rawLines.length <= maxFullySearchedLines) return rawLines.join('\n')
-  return rawLines.slice(Math.max(0, lineIndex - nearbyLineCount), lineIndex + nearbyLineCount).join('\n')
+function extractNearbyText({ allLines }: ParsedOutput, lineIndex: number): string {
+  if (allLines.length <= maxFullySearchedLines) return allLines.join('\n')
+  return allLines.slice(Math.max(0, lineIndex - nearbyLineCount), lineIndex + nearbyLineCount).join('\n')
 }
 
 function hasLinkToVirtualCluster(
-  { subject, logSources }: ObjectSymptom,
-  { clusters, deploymentMode }: DiagnosisContext,
+  { subject, logSources }: ObservedProblem,
+  { knownClusters, deploymentMode }: OutputWithClusters,
   nearbyText: string,
 ): boolean {
   if (subject.cluster !== undefined || logSources.has('syncer')) return true
   // Hints elsewhere in the text count only if the problem names no object.
   if (subject.name !== undefined) return false
-  return clusters.size > 0 || deploymentMode !== null || vclusterMentionPattern.test(nearbyText)
+  return knownClusters.size > 0 || deploymentMode !== null || vclusterMentionPattern.test(nearbyText)
 }
 
 /**
@@ -115,25 +117,25 @@ function hasLinkToVirtualCluster(
  * ready, or the one that the user mentions.
  */
 function completeSubject(
-  { symptom, subject }: ObjectSymptom,
-  { evidence, clusters }: DiagnosisContext,
-): LineSubject {
+  { symptom, subject }: ObservedProblem,
+  { evidence, knownClusters }: OutputWithClusters,
+): ObjectOfLine {
   if (subject.name !== undefined) return subject
-  const buildPodSubject = (name: string, namespace: string | undefined): LineSubject => {
-    const owner = findProvenOwner(name, namespace, evidence, clusters)
+  const buildPodSubject = (name: string, namespace: string | undefined): ObjectOfLine => {
+    const owner = findClusterMembership(name, namespace, evidence, knownClusters)
     return { ...subject, name, namespace: namespace ?? owner.cluster?.namespace, ...owner }
   }
   // Only a symptom that appears after admission can be about a pod that exists.
-  const isAfterAdmission = isEarlierStage('admission', symptom.stage)
+  const isAfterAdmission = isEarlierStage('admission', symptom.precedenceGroup)
   const unreadyPod = isAfterAdmission ? findOnlyUnreadyPod(evidence) : undefined
   if (unreadyPod) return buildPodSubject(unreadyPod.name, unreadyPod.namespace)
-  const canOccurInAnyCluster = symptom.isGeneral
-  const mentionedPod = canOccurInAnyCluster ? findOnlyMentionedPod(evidence.lines) : undefined
+  const canOccurInAnyCluster = symptom.occursInAnyCluster
+  const mentionedPod = canOccurInAnyCluster ? findOnlyMentionedPod(evidence.faultCandidateLines) : undefined
   if (mentionedPod) return buildPodSubject(mentionedPod.name, mentionedPod.namespace ?? subject.namespace)
   return subject
 }
 
-function findOnlyUnreadyPod({ objects }: Evidence): Evidence['objects'][number] | undefined {
+function findOnlyUnreadyPod({ objects }: ParsedOutput): ParsedOutput['objects'][number] | undefined {
   const unreadyPods = objects.filter((object) => object.kind === 'pod' && object.isReady === false)
   return unreadyPods.length === 1 ? unreadyPods[0] : undefined
 }
@@ -151,15 +153,15 @@ function findOnlyMentionedPod(lines: readonly string[]): PodName | undefined {
   return firstMention
 }
 
-function parseFailedLookup(line: string, logSources: ObjectSymptom['logSources']): FailedDnsLookup | null {
+function parseFailedLookup(line: string, logSources: ObservedProblem['logSources']): FailedDnsLookup | null {
   const { hostname, server } = failedLookupPattern.exec(line)?.groups ?? {}
   if (hostname === undefined) return null
-  if (!serviceHostnamePattern.test(hostname)) return { host: hostname, asker: null }
+  if (!serviceHostnamePattern.test(hostname)) return { hostname, clientLocation: null }
   const isFromInside = server !== undefined && isLookupFromCluster(server, logSources)
-  return { host: hostname, asker: isFromInside ? 'inside' : 'outside' }
+  return { hostname, clientLocation: isFromInside ? 'inside' : 'outside' }
 }
 
-function isLookupFromCluster(dnsServer: string, logSources: ObjectSymptom['logSources']): boolean {
+function isLookupFromCluster(dnsServer: string, logSources: ObservedProblem['logSources']): boolean {
   if (clusterDnsServerPattern.test(dnsServer)) return true
   if (localAddressPattern.test(dnsServer)) return false
   return inClusterLogSources.some((logSource) => logSources.has(logSource))

@@ -3,35 +3,35 @@ import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts
 import { symptoms } from '../symptoms/index.ts'
 import type { Symptom } from '../symptoms/symptom.ts'
 import type { VirtualCluster, VirtualClusters } from '../evidence/clusters.ts'
-import type { Evidence } from '../evidence/evidence.ts'
+import type { ParsedOutput } from '../evidence/evidence.ts'
 import { listObjectsWithOwners } from '../evidence/owned-objects.ts'
 import type { SymptomMatch } from './symptom-matches.ts'
-import { type LineSubject, findLineSubject } from '../evidence/subject.ts'
+import { type ObjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-patterns.ts'
 import { compareStages, isEarlierStage } from '../symptoms/stages.ts'
-import type { SeenObject } from '../evidence/seen-object.ts'
+import type { PastedObject } from '../evidence/seen-object.ts'
 
 // Turns the symptoms that were matched in the pasted text into problems (a symptom of one object), and sorts
 // them so that the most likely root cause comes first.
 
 /** A known symptom of one object. `logSources` are the programs that may have written its lines. */
-export interface ObjectSymptom extends Pick<SymptomMatch, 'symptom' | 'logSources'> {
+export interface ObservedProblem extends Pick<SymptomMatch, 'symptom' | 'logSources'> {
   /** The line that shows it for this object. */
-  readonly line: number
+  readonly lineIndex: number
   /** The last line that shows it. */
-  readonly last: number
-  readonly subject: LineSubject
+  readonly lastLineIndex: number
+  readonly subject: ObjectOfLine
   /** A fact from elsewhere in the text that proves it. */
-  readonly because?: string
+  readonly proofNote?: string
 }
 
 /** The parsed text, and the virtual clusters that it is about. */
-export interface DiagnosisContext {
-  readonly evidence: Evidence
+export interface OutputWithClusters {
+  readonly evidence: ParsedOutput
   /** Virtual clusters that the text itself names. */
-  readonly clustersInText: VirtualClusters
+  readonly clustersNamedInText: VirtualClusters
   /** Those clusters, and also the requested one if the text shows its objects or names no other cluster. */
-  readonly clusters: VirtualClusters
+  readonly knownClusters: VirtualClusters
   /** The cluster that the user's file and options name; null if they name none. */
   readonly requestedCluster: VirtualCluster | null
   /** Null if the control plane runs in a host cluster, or if that is unknown. */
@@ -55,11 +55,11 @@ const distances = [
 type Distance = (typeof distances)[number]
 
 /** One line that shows a symptom. */
-interface Occurrence extends Pick<ObjectSymptom, 'line' | 'subject'> {
+interface Occurrence extends Pick<ObservedProblem, 'lineIndex' | 'subject'> {
   readonly distance: Distance
 }
 
-interface RankedProblem extends ObjectSymptom {
+interface RankedProblem extends ObservedProblem {
   readonly distance: Distance
   /** The length of the matched text. A longer match is more specific. */
   readonly matchLength: number
@@ -87,12 +87,14 @@ const extraServicePattern = /-(?:headless|lb|etcd)$/
  */
 export function findProblems(
   symptomMatches: readonly SymptomMatch[],
-  stateProblems: readonly ObjectSymptom[],
-  output: DiagnosisContext,
-): readonly ObjectSymptom[] {
-  const newestRunStart = output.evidence.lines.findLastIndex((line) => programStartPattern.test(line))
+  stateProblems: readonly ObservedProblem[],
+  output: OutputWithClusters,
+): readonly ObservedProblem[] {
+  const newestRunStart = output.evidence.faultCandidateLines.findLastIndex((line) =>
+    programStartPattern.test(line),
+  )
   const matchedProblems = symptomMatches
-    .filter(({ symptom }) => symptom.stage !== 'harmless')
+    .filter(({ symptom }) => symptom.precedenceGroup !== 'harmless')
     .map((symptomMatch) => rankMatch(symptomMatch, output))
   const rankedStateProblems = stateProblems.map((problem): RankedProblem => ({
     ...problem,
@@ -112,8 +114,8 @@ export function findProblems(
  */
 function compareProblems(a: RankedProblem, b: RankedProblem, newestRunStart: number): number {
   const relevantFirst = Number(isRelevant(b)) - Number(isRelevant(a))
-  const newestRunFirst = Number(b.last >= newestRunStart) - Number(a.last >= newestRunStart)
-  const earlierStageFirst = compareStages(a.symptom.stage, b.symptom.stage)
+  const newestRunFirst = Number(b.lastLineIndex >= newestRunStart) - Number(a.lastLineIndex >= newestRunStart)
+  const earlierStageFirst = compareStages(a.symptom.precedenceGroup, b.symptom.precedenceGroup)
   const closerFirst = compareDistances(a.distance, b.distance)
   const longerMatchFirst = b.matchLength - a.matchLength
   const order = relevantFirst || newestRunFirst || earlierStageFirst || closerFirst || longerMatchFirst
@@ -133,38 +135,38 @@ function compareDistances(a: Distance, b: Distance): number {
  * Picks the object of a symptom that is closest to the virtual cluster; among equals, the last one in the
  * text.
  */
-function rankMatch(symptomMatch: SymptomMatch, output: DiagnosisContext): RankedProblem {
+function rankMatch(symptomMatch: SymptomMatch, output: OutputWithClusters): RankedProblem {
   const { symptom, logSources, lineIndices, last, length } = symptomMatch
   const relevantNodes = symptom.id === 'node-not-ready' ? findRelevantNodes(output) : null
   const examineLine = (line: number): Occurrence => {
-    const subject = findLineSubject(line, output.evidence, output.clusters)
+    const subject = findObjectOfLine(line, output.evidence, output.knownClusters)
     const isOtherNode =
       relevantNodes !== null && subject.kind === 'node' && !relevantNodes.has(subject.name ?? '')
     const distance = isOtherNode ? 'unrelated' : measureDistance(subject, line, symptom, output)
-    return { line, subject, distance }
+    return { lineIndex: line, subject, distance }
   }
   const occurrences = lineIndices.slice(-maxExaminedLines).map(examineLine)
   const closestFirst = occurrences.toSorted(
-    (a, b) => compareDistances(a.distance, b.distance) || b.line - a.line,
+    (a, b) => compareDistances(a.distance, b.distance) || b.lineIndex - a.lineIndex,
   )
   const closest = closestFirst[0] ?? examineLine(last)
-  return { symptom, logSources, last, matchLength: length, ...closest }
+  return { symptom, logSources, lastLineIndex: last, matchLength: length, ...closest }
 }
 
 function measureDistance(
-  { role }: LineSubject,
+  { role }: ObjectOfLine,
   lineIndex: number,
-  { stage }: Symptom,
-  { evidence, clustersInText }: DiagnosisContext,
+  { precedenceGroup }: Symptom,
+  { evidence, clustersNamedInText }: OutputWithClusters,
 ): Distance {
-  const objectOnLine = evidence.rows.get(lineIndex)
+  const objectOnLine = evidence.rowObjectsByLine.get(lineIndex)
   // An event proves no recovery, because Kubernetes reports some faults of volume claims as normal events.
   if (objectOnLine?.isReady === true && objectOnLine.kind !== 'event') return 'recovered'
   const isOutsideVcluster = role === 'other'
   if (isOutsideVcluster) return 'foreign'
   // From the stage `consequence` on, symptoms name no fault of their own: a pod waits, for example.
-  const isUnspecificSymptom = !isEarlierStage(stage, 'consequence')
-  const belongsToNoNamedCluster = role === 'unknown' && clustersInText.size > 0
+  const isUnspecificSymptom = !isEarlierStage(precedenceGroup, 'consequence')
+  const belongsToNoNamedCluster = role === 'unknown' && clustersNamedInText.size > 0
   if (isUnspecificSymptom && belongsToNoNamedCluster) return 'unrelated'
   return role === 'workload' ? 'workload' : 'own'
 }
@@ -173,9 +175,9 @@ function measureDistance(
  * Returns the nodes of broken pods and of control planes, whose pods still look ready on a dead node. Other
  * nodes explain nothing. Returns null if the text shows no such node.
  */
-function findRelevantNodes({ evidence, clusters }: DiagnosisContext): ReadonlySet<string> | null {
+function findRelevantNodes({ evidence, knownClusters }: OutputWithClusters): ReadonlySet<string> | null {
   const nodeNames = new Set<string>()
-  for (const { object, role } of listObjectsWithOwners(evidence, clusters)) {
+  for (const { object, role } of listObjectsWithOwners(evidence, knownClusters)) {
     if (object.kind !== 'pod' || !object.node) continue
     const isControlPlaneOrEtcd = role === 'control-plane' || role === 'etcd'
     if (!object.isReady || isControlPlaneOrEtcd) nodeNames.add(object.node)
@@ -184,43 +186,43 @@ function findRelevantNodes({ evidence, clusters }: DiagnosisContext): ReadonlySe
 }
 
 /** Reports a symptom at a line that was found by other evidence, not by the patterns of the symptom. */
-export const createProblem = (id: string, line: number, subject: LineSubject): ObjectSymptom => ({
+export const createProblem = (id: string, line: number, subject: ObjectOfLine): ObservedProblem => ({
   symptom: getSymptomById(id),
   logSources: new Set(),
-  line,
-  last: line,
+  lineIndex: line,
+  lastLineIndex: line,
   subject,
 })
 
 /** Works like `createProblem`, for the object that the line is about. */
-export const createLineProblem = (id: string, line: number, context: DiagnosisContext): ObjectSymptom =>
-  createProblem(id, line, findLineSubject(line, context.evidence, context.clusters))
+export const createProblemAtLine = (id: string, line: number, context: OutputWithClusters): ObservedProblem =>
+  createProblem(id, line, findObjectOfLine(line, context.evidence, context.knownClusters))
 
 /**
  * Finds a pod that calls the Kubernetes API at an address that the Service of the control plane no longer
  * has.
  */
-function findOldAddressProblem(output: DiagnosisContext): ObjectSymptom | null {
-  const { objects, lines } = output.evidence
+function findOldAddressProblem(output: OutputWithClusters): ObservedProblem | null {
+  const { objects, faultCandidateLines } = output.evidence
   const services = objects.filter(isControlPlaneService)
   if (services.length === 0) return null
-  const failedCalls = [...lines.entries()].filter(([, text]) => isFailedCallOfPod(text))
-  for (const { name, row } of services) {
-    const address = row['CLUSTER-IP'] ?? ''
+  const failedCalls = [...faultCandidateLines.entries()].filter(([, text]) => isFailedCallOfPod(text))
+  for (const { name, cellsByColumn } of services) {
+    const address = cellsByColumn['CLUSTER-IP'] ?? ''
     for (const [lineIndex, text] of failedCalls) {
       if (text.includes(address)) continue
       return {
-        ...createLineProblem('old-service-address', lineIndex, output),
-        because: t`The Service ${name} has the address ${address}.`,
+        ...createProblemAtLine('old-service-address', lineIndex, output),
+        proofNote: t`The Service ${name} has the address ${address}.`,
       }
     }
   }
   return null
 }
 
-function isControlPlaneService({ kind, name, row }: SeenObject): boolean {
+function isControlPlaneService({ kind, name, cellsByColumn }: PastedObject): boolean {
   if (kind !== 'service') return false
-  const hasIpAddress = ipAddressStartPattern.test(row['CLUSTER-IP'] ?? '')
+  const hasIpAddress = ipAddressStartPattern.test(cellsByColumn['CLUSTER-IP'] ?? '')
   return hasIpAddress && !extraServicePattern.test(name)
 }
 

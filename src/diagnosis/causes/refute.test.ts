@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { type Defect, defects } from '../../core/chart/facts/defects.ts'
 import type { Json, JsonObject } from '../../core/text/json.ts'
-import { splitDottedPath, set } from '../../core/text/values/tree.ts'
+import { splitDottedPath, setAtPath } from '../../core/text/values/tree.ts'
 import { symptoms } from '../symptoms/index.ts'
 import type { Cause, SettingCondition, Symptom } from '../symptoms/symptom.ts'
 import type { ProblemDetails } from './problem-details.ts'
@@ -35,31 +35,39 @@ function valuesFor([, is, expected = null]: SettingCondition): readonly [Json, J
 const withValues = (effective: JsonObject): Partial<FileFacts> => ({ values: effective, effective })
 
 /** A file that fits a cause, and changes of which each one contradicts it. */
-function filesFor({ when = [], defect, withoutDefect, fixedIn = [], since, permission, rule }: Cause) {
-  const values = when.reduce<JsonObject>(
-    (all, condition) => set(all, splitDottedPath(condition[0]), valuesFor(condition)[0]),
+function filesFor({
+  requiredValues = [],
+  requiredChartDefect,
+  excludingChartDefect,
+  fixedInVersions = [],
+  firstAffectedVersion,
+  requiredPermissionState,
+  lintRuleId,
+}: Cause) {
+  const values = requiredValues.reduce<JsonObject>(
+    (all, condition) => setAtPath(all, splitDottedPath(condition[0]), valuesFor(condition)[0]),
     {},
   )
-  const fault: Partial<Defect> = defect
-    ? defects[defect]
-    : { fixedIn: fixedIn.filter((text) => text.startsWith('0.')) }
-  const ruledOut: Partial<Defect> | undefined = withoutDefect && defects[withoutDefect]
+  const fault: Partial<Defect> = requiredChartDefect
+    ? defects[requiredChartDefect]
+    : { fixedIn: fixedInVersions.filter((text) => text.startsWith('0.')) }
+  const ruledOut: Partial<Defect> | undefined = excludingChartDefect && defects[excludingChartDefect]
   const fixes = fault.fixedIn ?? []
   const fitting: FileFacts = {
     ...noFile,
     ...withValues(values),
-    version: fixes.length > 0 ? (fault.since ?? since ?? '0.20.0') : '0.99.0',
-    isGranted: permission === 'rendered',
-    rulesAtSetting: rule === undefined ? [] : [rule],
+    version: fixes.length > 0 ? (fault.since ?? firstAffectedVersion ?? '0.20.0') : '0.99.0',
+    isGranted: requiredPermissionState === 'rendered',
+    rulesAtSetting: lintRuleId === undefined ? [] : [lintRuleId],
   }
   const contradictions: readonly Partial<FileFacts>[] = [
-    ...when.map((condition) =>
-      withValues(set(values, splitDottedPath(condition[0]), valuesFor(condition)[1])),
+    ...requiredValues.map((condition) =>
+      withValues(setAtPath(values, splitDottedPath(condition[0]), valuesFor(condition)[1])),
     ),
     ...[...fixes, ...(fixes.length > 0 ? ['0.99.0'] : [])].map((version) => ({ version })),
     ...(ruledOut ? [{ version: ruledOut.since ?? '0.20.0' }] : []),
-    ...(permission ? [{ isGranted: permission !== 'rendered' }] : []),
-    ...(rule === undefined ? [] : [{ rulesAtSetting: ['another-rule'] }]),
+    ...(requiredPermissionState ? [{ isGranted: requiredPermissionState !== 'rendered' }] : []),
+    ...(lintRuleId === undefined ? [] : [{ rulesAtSetting: ['another-rule'] }]),
   ]
   return { fitting, contradictions }
 }
@@ -67,9 +75,13 @@ function filesFor({ when = [], defect, withoutDefect, fixedIn = [], since, permi
 /** The symptom with a text that shows one of its causes. */
 function shownBy(symptom: Symptom, index: number): ProblemDetails {
   const causes = (symptom.causes ?? []).map((cause, at) =>
-    at === index && cause.also ? { ...cause, also: [/^shown$/] } : cause,
+    at === index && cause.supportingPatterns ? { ...cause, supportingPatterns: [/^shown$/] } : cause,
   )
-  const subject = { kind: '', role: causes[index]?.of?.[0] ?? 'control-plane', isTenant: false }
+  const subject = {
+    kind: '',
+    role: causes[index]?.appliesToRoles?.[0] ?? 'control-plane',
+    isInsideVirtualCluster: false,
+  }
   const problem: Partial<ProblemDetails['problem']> = {
     symptom: { ...symptom, causes },
     subject,
@@ -77,11 +89,11 @@ function shownBy(symptom: Symptom, index: number): ProblemDetails {
   }
   return {
     problem: problem as ProblemDetails['problem'],
-    text: 'shown',
-    setting: null,
-    otherVersions: 'from 0.24 on',
-    lookup: null,
-    isOurs: true,
+    nearbyText: 'shown',
+    settingPath: null,
+    settingVersionRemark: 'from 0.24 on',
+    failedDnsLookup: null,
+    involvesVirtualCluster: true,
   }
 }
 

@@ -1,11 +1,11 @@
 import { isAffected, hasDefect } from '../../core/chart/facts/defects.ts'
 import type { Manifest } from '../../core/chart/render/chart.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { get, isPathPrefix, read, set } from '../../core/text/values/tree.ts'
-import type { DiagnosisCase } from '../case.ts'
-import type { LineSubject } from '../evidence/subject.ts'
+import { getAtPath, isPathPrefix, read, setAtPath } from '../../core/text/values/tree.ts'
+import type { ProblemInvestigation } from '../case.ts'
+import type { ObjectOfLine } from '../evidence/subject.ts'
 import type { DiagnosisInput } from '../question.ts'
-import type { Cause, Role, SettingCondition } from '../symptoms/symptom.ts'
+import type { Cause, VclusterRole, SettingCondition } from '../symptoms/symptom.ts'
 import { contradictsValues } from './conditions.ts'
 import { adaptSettingPath } from '../adapt-setting.ts'
 
@@ -38,29 +38,38 @@ const resolveAutoPolicies = ({ effective, manifests }: NonNullable<DiagnosisInpu
   Object.entries(policyKinds).reduce((values, [key, kind]) => {
     const path = ['policies', key, 'enabled']
     const isRendered = manifests.some(({ object }) => object?.['kind'] === kind)
-    return manifests.length > 0 && get(values, path) === 'auto' ? set(values, path, isRendered) : values
+    return manifests.length > 0 && getAtPath(values, path) === 'auto'
+      ? setAtPath(values, path, isRendered)
+      : values
   }, effective)
 
 /**
  * Returns the component whose settings configure an object. If its owner is not proven, its name tells etcd
  * from a control plane.
  */
-const guessSettingsRole = ({ role, name = '' }: LineSubject): Role =>
+const guessSettingsRole = ({ role, name = '' }: ObjectOfLine): VclusterRole =>
   role === 'unknown' && /-etcd(?:-\d+)?$/.test(name) ? 'etcd' : role
 
 /**
  * Collects the facts from the file for a problem. The file says nothing about another cluster, or about an
  * object that is not vCluster's.
  */
-export function collectFileFacts({ question, details, target, context, facts }: DiagnosisCase): FileFacts {
-  const { problem, setting } = details
-  const { isConflict, isOther, isEmbedded } = target
-  const values = isConflict || isOther ? null : question.values
+export function collectFileFacts({
+  input,
+  problemDetails,
+  diagnosedCluster,
+  parsedOutput,
+  referenceData,
+}: ProblemInvestigation): FileFacts {
+  const { problem, settingPath } = problemDetails
+  const { isConflict, isOther, isEmbedded } = diagnosedCluster
+  const values = isConflict || isOther ? null : input.values
   // Without a host cluster, no chart is rendered, and the defaults are others.
-  const derived = values && !context.deploymentMode ? question.derived : undefined
-  const { chartVersion = '' } = question
-  const rules = new Set(problem.symptom.causes?.map(({ rule }) => rule))
-  const findings = setting && values && get(values, setting) !== undefined ? (derived?.findings ?? []) : []
+  const derived = values && !parsedOutput.deploymentMode ? input.derived : undefined
+  const { chartVersion = '' } = input
+  const rules = new Set(problem.symptom.causes?.map(({ lintRuleId }) => lintRuleId))
+  const findings =
+    settingPath && values && getAtPath(values, settingPath) !== undefined ? (derived?.findings ?? []) : []
   return {
     values,
     effective: derived ? resolveAutoPolicies(derived) : null,
@@ -68,13 +77,20 @@ export function collectFileFacts({ question, details, target, context, facts }: 
     version: !isConflict && /^v?0\.\d+(?:\.\d+)?(?:-|$)/.test(chartVersion) ? chartVersion : null,
     isGranted: isDeniedPermissionRendered(
       derived?.manifests ?? [],
-      context.evidence.lines[problem.line] ?? '',
+      parsedOutput.evidence.faultCandidateLines[problem.lineIndex] ?? '',
     ),
     rulesAtSetting: findings
-      .filter(({ rule, paths }) => rules.has(rule) && paths.some((path) => isPathPrefix(setting ?? [], path)))
+      .filter(
+        ({ rule, paths }) => rules.has(rule) && paths.some((path) => isPathPrefix(settingPath ?? [], path)),
+      )
       .map(({ rule }) => rule),
     adaptPath: (path) =>
-      adaptSettingPath(path, guessSettingsRole(problem.subject), isEmbedded, facts.lifetimeOf),
+      adaptSettingPath(
+        path,
+        guessSettingsRole(problem.subject),
+        isEmbedded,
+        referenceData.findSettingVersions,
+      ),
   }
 }
 
@@ -88,43 +104,67 @@ export const adaptConditionsToObject = (
     return adaptedPath === null ? [] : [[adaptedPath, ...test]]
   })
 
-function isRefutedByVersion({ defect, withoutDefect, since, fixedIn = [] }: Cause, version: string): boolean {
+function isRefutedByVersion(
+  { requiredChartDefect, excludingChartDefect, firstAffectedVersion, fixedInVersions = [] }: Cause,
+  version: string,
+): boolean {
   // `fixedIn` can also have versions of other programs, such as "k3s 1.22.2".
-  const fixes = fixedIn.filter((fixedVersion) => fixedVersion.startsWith('0.'))
+  const fixes = fixedInVersions.filter((fixedVersion) => fixedVersion.startsWith('0.'))
   return (
-    (defect !== undefined && !hasDefect(version, defect)) ||
-    (withoutDefect !== undefined && hasDefect(version, withoutDefect)) ||
-    (fixes.length > 0 && !isAffected({ fixedIn: fixes, ...(since !== undefined && { since }) }, version))
+    (requiredChartDefect !== undefined && !hasDefect(version, requiredChartDefect)) ||
+    (excludingChartDefect !== undefined && hasDefect(version, excludingChartDefect)) ||
+    (fixes.length > 0 &&
+      !isAffected(
+        { fixedIn: fixes, ...(firstAffectedVersion !== undefined && { since: firstAffectedVersion }) },
+        version,
+      ))
   )
 }
 
 /** Checks whether the values, the version, the rules or the rendered roles contradict a cause. */
 export function isRefuted(cause: Cause, file: FileFacts): boolean {
   const { values, effective, version, isGranted, rulesAtSetting } = file
-  // `when` has conditions on the values that the cause requires, and `likelyIf` those that only favour it.
-  const { when = [], likelyIf = [], of: ownerRoles, permission, rule } = cause
-  const settings = [...(cause.settings ?? []), ...[...when, ...likelyIf].map(([path]) => path)]
+  // `when` has conditions on the values that the cause requires, and `supportingValues` those that only
+  // favour it.
+  const {
+    requiredValues = [],
+    supportingValues = [],
+    appliesToRoles: ownerRoles,
+    requiredPermissionState,
+    lintRuleId,
+  } = cause
+  const settings = [
+    ...(cause.relatedSettings ?? []),
+    ...[...requiredValues, ...supportingValues].map(([path]) => path),
+  ]
   // A cause in the settings of the control plane explains nothing about a workload, unless it is a defect of
   // vCluster.
   if (
     !ownerRoles &&
-    !cause.defect &&
+    !cause.requiredChartDefect &&
     settings.length > 0 &&
     settings.every((path) => file.adaptPath(path) === null)
   )
     return true
   if (
     values !== null &&
-    adaptConditionsToObject(when, file).some((condition) => contradictsValues(condition, values, effective))
+    adaptConditionsToObject(requiredValues, file).some((condition) =>
+      contradictsValues(condition, values, effective),
+    )
   )
     return true
   if (version !== null && isRefutedByVersion(cause, version)) return true
   // `permission` says whether the cause assumes that the chart's roles have the denied permission
   // (`rendered`) or lack it.
-  if (permission !== undefined && isGranted !== null && isGranted !== (permission === 'rendered')) return true
+  if (
+    requiredPermissionState !== undefined &&
+    isGranted !== null &&
+    isGranted !== (requiredPermissionState === 'rendered')
+  )
+    return true
   // Many rules need more than the file. So a rule without a finding counts only if the rule of another cause
   // explains the setting.
-  return rule !== undefined && rulesAtSetting.length > 0 && !rulesAtSetting.includes(rule)
+  return lintRuleId !== undefined && rulesAtSetting.length > 0 && !rulesAtSetting.includes(lintRuleId)
 }
 
 /**
@@ -151,7 +191,7 @@ function isDeniedPermissionRendered(manifests: readonly Manifest[], message: str
       object &&
       /^templates\/(?:cluster)?role\.yaml$/.test(source) &&
       (object['kind'] === 'ClusterRole' || namespace === accountNamespace)
-        ? read.maps(object, ['rules'])
+        ? read.objectList(object, ['rules'])
         : [],
     )
     .filter(

@@ -1,44 +1,44 @@
-import type { SeenObject } from '../evidence/evidence.ts'
-import { type DiagnosisContext, type ObjectSymptom, createProblem } from './problems.ts'
+import type { PastedObject } from '../evidence/evidence.ts'
+import { type OutputWithClusters, type ObservedProblem, createProblem } from './problems.ts'
 import { type OwnedObject, listObjectsWithOwners } from '../evidence/owned-objects.ts'
-import { findProvenOwner } from '../evidence/owner.ts'
-import type { LineSubject } from '../evidence/subject.ts'
+import { findClusterMembership } from '../evidence/owner.ts'
+import type { ObjectOfLine } from '../evidence/subject.ts'
 import { type SymptomMatch, parseLogTime } from './symptom-matches.ts'
 
 // Finds problems in the pasted text that have no error message of their own: a control plane that is scaled
 // to zero, paused or missing, and a conflict that never ends.
 
 const createControlPlaneSubject = (
-  cluster: LineSubject['cluster'],
+  cluster: ObjectOfLine['cluster'],
   namespace: string | undefined,
-): LineSubject => ({
+): ObjectOfLine => ({
   kind: '',
   role: 'control-plane',
-  isTenant: false,
+  isInsideVirtualCluster: false,
   cluster,
   namespace: cluster?.namespace ?? namespace,
 })
 
-const reportIfPresent = (id: string, ownedObject: OwnedObject | undefined): readonly ObjectSymptom[] =>
+const reportIfPresent = (id: string, ownedObject: OwnedObject | undefined): readonly ObservedProblem[] =>
   ownedObject
     ? [
         createProblem(
           id,
-          ownedObject.object.line,
+          ownedObject.object.lineIndex,
           createControlPlaneSubject(ownedObject.cluster, ownedObject.object.namespace),
         ),
       ]
     : []
 
 /** A Deployment keeps its old ReplicaSets without replicas, so they say nothing. */
-const isWorkload = ({ kind }: SeenObject): boolean => kind === 'statefulset' || kind === 'deployment'
+const isWorkload = ({ kind }: PastedObject): boolean => kind === 'statefulset' || kind === 'deployment'
 
 /** Finds the faults that the state of objects or the repetition of a message shows. */
 export function findStateProblems(
   symptomMatches: readonly SymptomMatch[],
-  context: DiagnosisContext,
-): readonly ObjectSymptom[] {
-  const objects = listObjectsWithOwners(context.evidence, context.clusters)
+  context: OutputWithClusters,
+): readonly ObservedProblem[] {
+  const objects = listObjectsWithOwners(context.evidence, context.knownClusters)
   const stoppedWorkload = objects.find(
     ({ object, role }) => role === 'control-plane' && isWorkload(object) && object.replicas?.desired === 0,
   )
@@ -63,13 +63,13 @@ const maxRetryPauseMilliseconds = 180_000
  */
 function findEndlessConflict(
   symptomMatches: readonly SymptomMatch[],
-  { evidence }: DiagnosisContext,
-): readonly ObjectSymptom[] {
+  { evidence }: OutputWithClusters,
+): readonly ObservedProblem[] {
   const { lineIndices = [] } = symptomMatches.find(({ symptom }) => symptom.id === 'harmless-modified') ?? {}
   // For each object, the times of the first and the last conflict in its current series.
   const runs = new Map<string, { readonly begin: number; readonly end: number }>()
   for (const line of lineIndices.toSorted((a, b) => a - b)) {
-    const text = evidence.lines[line] ?? ''
+    const text = evidence.faultCandidateLines[line] ?? ''
     // For example, `Operation cannot be fulfilled on pods "web-0"`.
     const [, kind, name] = /fulfilled on ([\w.]{1,100}) \\?"([\w.:-]{1,253})/.exec(text) ?? []
     const time = parseLogTime(text)
@@ -78,16 +78,18 @@ function findEndlessConflict(
     const run = runs.get(key)
     const begin = run && time - run.end <= maxRetryPauseMilliseconds ? run.begin : time
     if (time - begin >= minConflictMilliseconds)
-      return [createProblem('endless-conflict', line, { kind: '', role: 'workload', isTenant: true })]
+      return [
+        createProblem('endless-conflict', line, { kind: '', role: 'workload', isInsideVirtualCluster: true }),
+      ]
     runs.set(key, { begin, end: time })
   }
   return []
 }
 
 /** Finds a control plane whose pod is not in an output that would show it; null if there is none. */
-export function findMissingControlPlane(context: DiagnosisContext): ObjectSymptom | null {
+export function findMissingControlPlane(context: OutputWithClusters): ObservedProblem | null {
   if (context.deploymentMode) return null
-  const objects = listObjectsWithOwners(context.evidence, context.clusters)
+  const objects = listObjectsWithOwners(context.evidence, context.knownClusters)
   const runningControlPlanes = objects.filter(
     ({ object, role }) =>
       role === 'control-plane' && (object.kind === 'pod' || (object.replicas?.ready ?? 0) > 0),
@@ -106,11 +108,11 @@ export function findMissingControlPlane(context: DiagnosisContext): ObjectSympto
       ? !names.has(subject.cluster.name)
       : !namespaces.has(subject.namespace) && !namespaces.has(undefined),
   )
-  return missingPod ? createProblem('no-control-plane-pod', missingPod.line, missingPod.subject) : null
+  return missingPod ? createProblem('no-control-plane-pod', missingPod.lineIndex, missingPod.subject) : null
 }
 
 /** A line at which the pod of a control plane would be expected. */
-type ExpectedPod = Pick<ObjectSymptom, 'line' | 'subject'>
+type ExpectedPod = Pick<ObservedProblem, 'lineIndex' | 'subject'>
 
 /** Matches a command with a name, a selector or a pipe, which leaves out other pods. */
 const filteringCommand = /\s(?:-l|--selector|--field-selector)|\||\bpods?\/|\b(?:pods?|po) [a-z0-9]/
@@ -121,12 +123,12 @@ const filteringCommand = /\s(?:-l|--selector|--field-selector)|\||\bpods?\/|\b(?
  */
 function findExpectedPodsInTables(
   objects: readonly OwnedObject[],
-  { evidence, requestedCluster }: DiagnosisContext,
+  { evidence, requestedCluster }: OutputWithClusters,
 ): readonly ExpectedPod[] {
-  const rows = objects.filter(({ object }) => evidence.findSection(object.line).table !== null)
+  const rows = objects.filter(({ object }) => evidence.findSection(object.lineIndex).table !== null)
   const pods = rows.filter(({ object, inside }) => object.kind === 'pod' && inside === undefined)
   const isInUnfilteredList = ({ object }: OwnedObject): boolean =>
-    !filteringCommand.test(evidence.findSection(object.line).command?.text ?? '')
+    !filteringCommand.test(evidence.findSection(object.lineIndex).command?.text ?? '')
   // Users often paste only the broken pod from a list, so a list with a broken pod does not count as
   // complete.
   const listedPods = pods.every(({ object }) => object.isReady === true)
@@ -137,15 +139,15 @@ function findExpectedPodsInTables(
     ({ object, role }) => role === 'control-plane' && isWorkload(object) && object.replicas?.ready === 0,
   )
   const expectedPods = [...workloadsWithoutPods, ...podsOfClusters].map(({ object, cluster }) => ({
-    line: object.line,
+    lineIndex: object.lineIndex,
     subject: createControlPlaneSubject(cluster, object.namespace),
   }))
-  const podInAllNamespacesList = listedPods.find(({ object }) => 'NAMESPACE' in object.row)
+  const podInAllNamespacesList = listedPods.find(({ object }) => 'NAMESPACE' in object.cellsByColumn)
   return requestedCluster && podInAllNamespacesList
     ? [
         ...expectedPods,
         {
-          line: evidence.findSection(podInAllNamespacesList.object.line).start,
+          lineIndex: evidence.findSection(podInAllNamespacesList.object.lineIndex).start,
           subject: createControlPlaneSubject(requestedCluster, undefined),
         },
       ]
@@ -155,12 +157,12 @@ function findExpectedPodsInTables(
 /** Finds the messages that kubectl prints instead of a list of pods, or of one pod. */
 function findExpectedPodsInMessages({
   evidence,
-  clusters,
+  knownClusters: clusters,
   requestedCluster,
-}: DiagnosisContext): readonly ExpectedPod[] {
+}: OutputWithClusters): readonly ExpectedPod[] {
   const knownClusters = requestedCluster ? [...clusters.values(), requestedCluster] : [...clusters.values()]
   const byNamespace = new Map(knownClusters.map((cluster) => [cluster.namespace, cluster]))
-  return evidence.rawLines.flatMap((text, line) => {
+  return evidence.allLines.flatMap((text, line) => {
     const [, namespace, pod] =
       /^No resources found in ([a-z0-9-]+) namespace|^Error from server \(NotFound\): pods "([a-z0-9-]+)" not found/.exec(
         text,
@@ -168,18 +170,18 @@ function findExpectedPodsInMessages({
     if (namespace === undefined && pod === undefined) return []
     const { command } = evidence.findSection(line)
     // Such a context belongs to a virtual cluster, which never lists its own control plane.
-    if (command?.context?.startsWith('vcluster_')) return []
+    if (command?.kubeContext?.startsWith('vcluster_')) return []
     if (pod !== undefined) {
-      const { role, cluster } = findProvenOwner(pod, command?.namespace, evidence, clusters)
+      const { role, cluster } = findClusterMembership(pod, command?.namespace, evidence, clusters)
       return role === 'control-plane'
-        ? [{ line, subject: createControlPlaneSubject(cluster, command?.namespace) }]
+        ? [{ lineIndex: line, subject: createControlPlaneSubject(cluster, command?.namespace) }]
         : []
     }
     const cluster = byNamespace.get(namespace)
-    const isOfPods = !command || /^(?:pod|all)$/.test(command.object.kind)
+    const isOfPods = !command || /^(?:pod|all)$/.test(command.namedObject.kind)
     const mayBeOurs = requestedCluster?.namespace === undefined && namespace !== 'default'
     return isOfPods && (cluster || mayBeOurs)
-      ? [{ line, subject: createControlPlaneSubject(cluster, namespace) }]
+      ? [{ lineIndex: line, subject: createControlPlaneSubject(cluster, namespace) }]
       : []
   })
 }

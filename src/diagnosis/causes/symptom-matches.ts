@@ -3,7 +3,7 @@ import { findLineIndex } from '../../core/text/values/positions.ts'
 import { symptoms } from '../symptoms/index.ts'
 import type { DeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import type { LogSource, Symptom } from '../symptoms/symptom.ts'
-import type { Evidence } from '../evidence/evidence.ts'
+import type { ParsedOutput } from '../evidence/evidence.ts'
 import { meetsSettingConditions } from './conditions.ts'
 import { keepDecisiveSchedulerReasons } from './scheduler-reasons.ts'
 import { findCandidatePatterns, getSymptomById } from './symptom-patterns.ts'
@@ -39,9 +39,9 @@ const maxLinesPerSymptom = 500
 /** Collects matches whose log source can report the symptom. */
 class MatchCollector {
   readonly #found = new Map<string, MutableMatch>()
-  readonly #evidence: Evidence
+  readonly #evidence: ParsedOutput
 
-  constructor(evidence: Evidence) {
+  constructor(evidence: ParsedOutput) {
     this.#evidence = evidence
   }
 
@@ -70,9 +70,9 @@ class MatchCollector {
   }
 
   /** Returns the component that logged the line; null if that component never logs this symptom. */
-  #logSource({ by: possibleSources }: Symptom, lineIndex: number): LogSource | null {
+  #logSource({ onlyFromSources: possibleSources }: Symptom, lineIndex: number): LogSource | null {
     const section = this.#evidence.findSection(lineIndex)
-    const lineSource = identifyLogSource(this.#evidence.lines[lineIndex] ?? '', section)
+    const lineSource = identifyLogSource(this.#evidence.faultCandidateLines[lineIndex] ?? '', section)
     // Components of Kubernetes run in the control plane, and old versions of vCluster write like them.
     const logSource =
       lineSource === 'component' && possibleSources?.includes('control-plane') ? 'control-plane' : lineSource
@@ -88,34 +88,38 @@ class MatchCollector {
 
 /** Finds the known symptoms in a text, in time proportional to its length. */
 export function findSymptomMatches(
-  evidence: Evidence,
+  evidence: ParsedOutput,
   values: JsonObject | null,
   deploymentMode: DeploymentMode | null,
 ): readonly SymptomMatch[] {
-  const { lines } = evidence
+  const { faultCandidateLines } = evidence
   const symptomMatches = new MatchCollector(evidence)
   // A symptom with `needsValues` counts only if the user's values meet the conditions of one of its causes.
-  const isPossible = ({ needsValues, causes = [] }: Symptom): boolean =>
-    !needsValues || causes.some(({ when }) => when && values && meetsSettingConditions(when, values))
-  for (const [lineIndex, line] of lines.map(keepDecisiveSchedulerReasons).entries())
+  const isPossible = ({ countsOnlyIfValuesFit, causes = [] }: Symptom): boolean =>
+    !countsOnlyIfValuesFit ||
+    causes.some(
+      ({ requiredValues }) => requiredValues && values && meetsSettingConditions(requiredValues, values),
+    )
+  for (const [lineIndex, line] of faultCandidateLines.map(keepDecisiveSchedulerReasons).entries())
     for (const { symptom, pattern } of findCandidatePatterns(line)) {
       const match = isPossible(symptom) ? pattern.exec(line) : null
       if (match) symptomMatches.add(symptom, lineIndex, match)
     }
   // A terminal wraps lines anywhere, and a mail between words. Only short texts are copied like that.
-  if (lines.length > 1 && lines.length < 1000) {
+  if (faultCandidateLines.length > 1 && faultCandidateLines.length < 1000) {
     const hasClearCause = symptomMatches.all.some(({ symptom }) =>
-      isEarlierStage(symptom.stage, 'consequence'),
+      isEarlierStage(symptom.precedenceGroup, 'consequence'),
     )
-    for (const separator of ['', ' ']) searchAcrossLines(lines, separator, hasClearCause, symptomMatches)
+    for (const separator of ['', ' '])
+      searchAcrossLines(faultCandidateLines, separator, hasClearCause, symptomMatches)
   }
   // Some symptoms also need a deployment mode, or another line in the text.
   const matches = symptomMatches.all.filter(
     ({ symptom }) =>
-      (!symptom.needsDeploymentMode || symptom.deploymentMode === deploymentMode) &&
-      lines.some((line) => symptom.needsLine?.test(line) ?? true),
+      (!symptom.needsEvidenceOfMode || symptom.onlyInDeploymentMode === deploymentMode) &&
+      faultCandidateLines.some((line) => symptom.requiredContextPattern?.test(line) ?? true),
   )
-  return removeEndedMatches(addLastingSymptoms(matches, lines), evidence)
+  return removeEndedMatches(addLastingSymptoms(matches, faultCandidateLines), evidence)
 }
 
 /**
@@ -135,7 +139,7 @@ function searchAcrossLines(
     lineStarts.push((lineStarts.at(-1) ?? 0) + line.length + separator.length)
   for (const { symptom, pattern, isPhrase } of findCandidatePatterns(joinedText)) {
     const isWorthSearching =
-      !symptomMatches.has(symptom) && !symptom.needsValues && !pattern.source.startsWith('^')
+      !symptomMatches.has(symptom) && !symptom.countsOnlyIfValuesFit && !pattern.source.startsWith('^')
     const match = isWorthSearching && (isPhrase || !hasClearCause) ? pattern.exec(joinedText) : null
     if (!match) continue
     const firstLine = findLineIndex(lineStarts, match.index)
@@ -174,10 +178,10 @@ function addLastingSymptoms(
   lines: readonly string[],
 ): readonly SymptomMatch[] {
   const lastingMatches = matches.flatMap((match) => {
-    const { after } = match.symptom
-    const isLasting = after && measureDurationSeconds(match, lines) >= after.seconds
-    return isLasting && !matches.some(({ symptom }) => symptom.id === after.id)
-      ? [{ ...match, symptom: getSymptomById(after.id) }]
+    const { escalation } = match.symptom
+    const isLasting = escalation && measureDurationSeconds(match, lines) >= escalation.seconds
+    return isLasting && !matches.some(({ symptom }) => symptom.id === escalation.id)
+      ? [{ ...match, symptom: getSymptomById(escalation.id) }]
       : []
   })
   return [...matches, ...lastingMatches]
@@ -190,11 +194,11 @@ function addLastingSymptoms(
 export const isLineSettled = (
   lineIndex: number,
   matches: readonly SymptomMatch[],
-  { lines, findSection }: Evidence,
+  { faultCandidateLines, findSection }: ParsedOutput,
 ): boolean =>
   matches.some(
     ({ symptom, lineIndices }) =>
-      symptom.settles?.test(lines[lineIndex] ?? '') &&
+      symptom.harmlessEarlierLinePattern?.test(faultCandidateLines[lineIndex] ?? '') &&
       lineIndices.some((laterIndex) => laterIndex > lineIndex && findSection(laterIndex).start <= lineIndex),
   )
 
@@ -202,27 +206,35 @@ export const isLineSettled = (
  * Leaves out symptoms that ended later in the text or are rare in a long log, and lines that another pattern
  * declares harmless.
  */
-function removeEndedMatches(matches: readonly SymptomMatch[], evidence: Evidence): readonly SymptomMatch[] {
-  const { lines } = evidence
+function removeEndedMatches(
+  matches: readonly SymptomMatch[],
+  evidence: ParsedOutput,
+): readonly SymptomMatch[] {
+  const { faultCandidateLines } = evidence
   // A line that shows a fault of a backup counts for no other symptom.
   const backupLines = new Set(
-    matches.flatMap(({ symptom, lineIndices }) => (symptom.stage === 'backup' ? lineIndices : [])),
+    matches.flatMap(({ symptom, lineIndices }) => (symptom.precedenceGroup === 'backup' ? lineIndices : [])),
   )
-  const harmlessPatterns = symptoms.flatMap(({ stage, after, patterns }) =>
-    stage === 'harmless' && !after ? patterns : [],
+  const harmlessPatterns = symptoms.flatMap(({ precedenceGroup, escalation, patterns }) =>
+    precedenceGroup === 'harmless' && !escalation ? patterns : [],
   )
   return matches.flatMap((match) => {
     // `over` matches a line that ends the symptom. `share` is the fraction of a long log that it must fill.
-    const { over, share, stage } = match.symptom
-    if (stage === 'harmless') return [match]
+    const { resolvedPattern, minShareOfLines, precedenceGroup } = match.symptom
+    if (precedenceGroup === 'harmless') return [match]
     const lineIndices = match.lineIndices.filter(
       (lineIndex) =>
-        (stage === 'backup' || !backupLines.has(lineIndex)) &&
+        (precedenceGroup === 'backup' || !backupLines.has(lineIndex)) &&
         !isLineSettled(lineIndex, matches, evidence) &&
-        !harmlessPatterns.some((pattern) => pattern.test(lines[lineIndex] ?? '')),
+        !harmlessPatterns.some((pattern) => pattern.test(faultCandidateLines[lineIndex] ?? '')),
     )
-    const isOver = over && lines.some((line, lineIndex) => lineIndex > match.last && over.test(line))
-    const isRare = share !== undefined && lines.length > 200 && match.count < lines.length * share
+    const isOver =
+      resolvedPattern &&
+      faultCandidateLines.some((line, lineIndex) => lineIndex > match.last && resolvedPattern.test(line))
+    const isRare =
+      minShareOfLines !== undefined &&
+      faultCandidateLines.length > 200 &&
+      match.count < faultCandidateLines.length * minShareOfLines
     return lineIndices.length > 0 && !isOver && !isRare ? [{ ...match, lineIndices }] : []
   })
 }

@@ -1,4 +1,4 @@
-import { type Evidence, kubeletPodPattern, type SeenObject } from './evidence.ts'
+import { type ParsedOutput, kubeletPodPattern, type PastedObject } from './evidence.ts'
 
 // Finds out which virtual clusters the pasted output mentions, from its objects, commands and messages.
 
@@ -22,7 +22,7 @@ export const syncedNamePattern =
   /-x-(?<namespace>[a-z0-9][a-z0-9-]*?)-x-(?<cluster>[a-z0-9][a-z0-9-]*[a-z0-9]|[a-z0-9])(?![a-z0-9])/
 
 /** Matches the kubectl context that `vcluster connect` creates: vcluster_NAME_NAMESPACE_CONTEXT. */
-export const connectedContextPattern = /^vcluster_(?<name>[a-z0-9-]+?)_(?<namespace>[a-z0-9-]+?)(?:_|$)/
+export const vclusterConnectContextPattern = /^vcluster_(?<name>[a-z0-9-]+?)_(?<namespace>[a-z0-9-]+?)(?:_|$)/
 
 /** Match messages that name a virtual cluster. */
 const clusterMessagePatterns: readonly RegExp[] = [
@@ -52,7 +52,7 @@ const maxShortTextLines = 20_000
  * Returns the virtual clusters that the pasted output proves to exist. A name such as `web-0` is no proof:
  * any StatefulSet has such a pod.
  */
-export function findProvenClusters(output: Evidence): VirtualClusters {
+export function findClustersInOutput(output: ParsedOutput): VirtualClusters {
   const clusters = new Map<string, VirtualCluster>()
   const addCluster: AddCluster = (name, namespace) => {
     if (name === undefined || ['', 'vcluster', 'pod', 'NAME'].includes(name)) return
@@ -62,13 +62,13 @@ export function findProvenClusters(output: Evidence): VirtualClusters {
   }
 
   for (const object of output.objects) {
-    addCluster(object.installs?.name, object.installs?.namespace)
+    addCluster(object.installedRelease?.name, object.installedRelease?.namespace)
     addCluster(findClusterOfObject(object), object.namespace)
   }
   addByNamingConvention(output, addCluster)
   addFromCommands(output, addCluster)
 
-  const lines = output.rawLines
+  const lines = output.allLines
   if (lines.length > maxShortTextLines) {
     const promisingLines = lines.filter((line) => /serviceaccount:|-x-|with chart/.test(line))
     addFromMessages(promisingLines, addCluster)
@@ -81,32 +81,33 @@ export function findProvenClusters(output: Evidence): VirtualClusters {
 }
 
 /** Returns the virtual cluster that an object's name, labels, images or table row identify, if any. */
-function findClusterOfObject(object: SeenObject): string | undefined {
-  const { name, labels, images, kind, row } = object
+function findClusterOfObject(object: PastedObject): string | undefined {
+  const { name, labelsText, images, kind, cellsByColumn } = object
   const syncingCluster = findClusterOfSyncedName(name)
   if (syncingCluster !== undefined) return syncingCluster
-  if (isShortenedSyncedName(name)) return /vcluster\.loft\.sh\/managed-by=([a-z0-9-]+)/.exec(labels)?.[1]
+  if (isShortenedSyncedName(name)) return /vcluster\.loft\.sh\/managed-by=([a-z0-9-]+)/.exec(labelsText)?.[1]
 
-  const hasChartLabel = /\bapp=vcluster(?:-etcd)?(?![\w-])/.test(labels)
-  if (hasChartLabel) return readReleaseLabel(labels) ?? podNameToClusterName(name)
+  const hasChartLabel = /\bapp=vcluster(?:-etcd)?(?![\w-])/.test(labelsText)
+  if (hasChartLabel) return readReleaseLabel(labelsText) ?? podNameToClusterName(name)
 
   const hasVclusterImage = images.some((image) => vclusterImagePattern.test(image))
   if (hasVclusterImage) return kind === 'statefulset' || kind === 'deployment' ? name : stripPodSuffix(name)
 
-  const isVclusterRelease = kind === 'release' && /^vcluster-v?\d/.test(row['CHART'] ?? '')
+  const isVclusterRelease = kind === 'release' && /^vcluster-v?\d/.test(cellsByColumn['CHART'] ?? '')
   // A control plane's Service has the ports 443, for the API, and 10250, where it stands in for the kubelets.
-  const isControlPlaneService = kind === 'service' && /^443(?::\d+)?\/TCP,10250\b/.test(row['PORT(S)'] ?? '')
+  const isControlPlaneService =
+    kind === 'service' && /^443(?::\d+)?\/TCP,10250\b/.test(cellsByColumn['PORT(S)'] ?? '')
   return isVclusterRelease || isControlPlaneService || kind === 'vcluster' ? name : undefined
 }
 
 /** The vCluster CLI and most pipelines name the namespace or the Argo CD Application `vcluster-NAME`. */
-function addByNamingConvention(output: Evidence, addCluster: AddCluster): void {
+function addByNamingConvention(output: ParsedOutput, addCluster: AddCluster): void {
   // An empty kind is an unknown one.
   const controlPlaneKindPattern = /^(?:pod|statefulset|deployment|replicaset|persistentvolumeclaim|event|)$/
-  for (const object of [...output.objects, ...output.rows.values()]) {
+  for (const object of [...output.objects, ...output.rowObjectsByLine.values()]) {
     // Images are better evidence than names, and `findClusterOfObject` has already judged them.
     if (object.images.length > 0 || !controlPlaneKindPattern.test(object.kind)) continue
-    const namespace = object.namespace ?? output.findSection(object.line).command?.namespace
+    const namespace = object.namespace ?? output.findSection(object.lineIndex).command?.namespace
     const isNamedLikeNamespace = object.name === namespace?.replace(/^vcluster-/, '')
     // The volume claim `data-dev-0` belongs to the pod `dev-0`.
     const podName = object.name.replace(/^data-/, '')
@@ -114,34 +115,34 @@ function addByNamingConvention(output: Evidence, addCluster: AddCluster): void {
     const conventionalName = `vcluster-${clusterName}`
     const followsConvention =
       namespace === conventionalName ||
-      output.findByName(conventionalName).some(({ kind }) => kind === 'application')
+      output.findObjectsByName(conventionalName).some(({ kind }) => kind === 'application')
     if (followsConvention) addCluster(clusterName, namespace)
   }
 }
 
-function addFromCommands(output: Evidence, addCluster: AddCluster): void {
+function addFromCommands(output: ParsedOutput, addCluster: AddCluster): void {
   const searchedLogLineCount = 30
   for (const { command, start } of output.sections) {
     if (!command) continue
-    const { tool, verb, object, namespace, context = '', args } = command
-    const connectedCluster = connectedContextPattern.exec(context)?.groups
+    const { tool, verb, namedObject, namespace, kubeContext = '', args } = command
+    const connectedCluster = vclusterConnectContextPattern.exec(kubeContext)?.groups
     addCluster(connectedCluster?.['name'], connectedCluster?.['namespace'])
-    if (tool === 'vcluster') addCluster(object.name, namespace)
+    if (tool === 'vcluster') addCluster(namedObject.name, namespace)
 
     // For example, `helm install NAME loft/vcluster`.
     const [releaseName, chart = ''] = args
     if (tool === 'helm' && /(?:^|\/)vcluster(?:$|-\d|:)/.test(chart)) addCluster(releaseName, namespace)
 
-    if (tool === 'kubectl' && verb === 'logs' && object.name !== undefined) {
-      const firstLogLines = output.rawLines.slice(start, start + searchedLogLineCount)
+    if (tool === 'kubectl' && verb === 'logs' && namedObject.name !== undefined) {
+      const firstLogLines = output.allLines.slice(start, start + searchedLogLineCount)
       const isControlPlaneLog = firstLogLines.some((line) => line.includes('"component": "vcluster"'))
-      if (isControlPlaneLog) addCluster(stripPodSuffix(object.name), namespace)
+      if (isControlPlaneLog) addCluster(stripPodSuffix(namedObject.name), namespace)
     }
   }
 }
 
-function addFromControlPlaneLines(output: Evidence, addCluster: AddCluster): void {
-  for (const [lineIndex, line] of output.rawLines.entries()) {
+function addFromControlPlaneLines(output: ParsedOutput, addCluster: AddCluster): void {
+  for (const [lineIndex, line] of output.allLines.entries()) {
     for (const pattern of controlPlaneLinePatterns) {
       const name = pattern.exec(line)?.groups?.['cluster']
       if (name !== undefined) addCluster(name, output.findSection(lineIndex).command?.namespace)
@@ -202,6 +203,6 @@ export function readReleaseLabel(labelsText: string): string | undefined {
 }
 
 /** Returns true unless both namespaces are known and differ. */
-export function isInNamespace(object: Pick<VirtualCluster, 'namespace'>, namespace?: string): boolean {
+export function mayBeInNamespace(object: Pick<VirtualCluster, 'namespace'>, namespace?: string): boolean {
   return object.namespace === undefined || namespace === undefined || object.namespace === namespace
 }

@@ -1,7 +1,7 @@
 import { type DeploymentMode, detectDeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import type { VirtualClusters } from './clusters.ts'
-import type { Evidence } from './evidence.ts'
+import type { ParsedOutput } from './evidence.ts'
 
 // Recognises from pasted output that a virtual cluster has no host cluster, because its deployment mode is
 // Standalone or the Docker driver.
@@ -23,17 +23,17 @@ const patterns: readonly (readonly [DeploymentMode, RegExp])[] = [
  */
 export function findDeploymentMode(
   values: JsonObject | null,
-  evidence: Evidence,
+  evidence: ParsedOutput,
   clustersInText: VirtualClusters,
 ): DeploymentMode | null {
   // A Standalone cluster is often the host of others, which the text may be about. So the pod or workload of
   // a control plane (`NAME-0`, `NAME-etcd-0`, `NAME-5d9c6b7f4d-x2k4q`) proves a host cluster.
-  const isHosted = ({ kind, name }: Evidence['objects'][number]): boolean =>
+  const isHosted = ({ kind, name }: ParsedOutput['objects'][number]): boolean =>
     /^(?:pod|statefulset|deployment)$/.test(kind) &&
     clustersInText.has(name.replace(/(?:-etcd)?-\d+$|-\w+-\w{5}$/, ''))
   if (evidence.objects.some(isHosted)) return null
   const modeInText =
-    patterns.find(([, pattern]) => evidence.rawLines.some((line) => pattern.test(line)))?.[0] ?? null
+    patterns.find(([, pattern]) => evidence.allLines.some((line) => pattern.test(line)))?.[0] ?? null
   return modeInText === 'docker' ? modeInText : (detectDeploymentMode(values ?? {}) ?? modeInText)
 }
 
@@ -45,7 +45,7 @@ const dockerNamePattern =
   /(?:vcluster\.cp\.|vcluster-docker_|Starting vCluster standalone |Created network vcluster\.|vCluster (?=\S+ already exists))([a-z0-9][a-z0-9-]{0,62})/
 
 /** Returns the name of the cluster in Docker that a text is about; null if it has none. */
-export function findDockerClusterName({ rawLines }: Evidence): string | null {
-  const line = rawLines.find((text) => dockerNamePattern.test(text))
+export function findDockerClusterName({ allLines }: ParsedOutput): string | null {
+  const line = allLines.find((text) => dockerNamePattern.test(text))
   return dockerNamePattern.exec(line ?? '')?.[1] ?? null
 }

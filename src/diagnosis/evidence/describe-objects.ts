@@ -1,5 +1,5 @@
 import { isObject, type JsonObject, parseJson } from '../../core/text/json.ts'
-import { get, read } from '../../core/text/values/tree.ts'
+import { getAtPath, read } from '../../core/text/values/tree.ts'
 import { parseYaml } from '../../core/text/values/yaml.ts'
 
 /** The lines of a rewritten text, each with the number of the original line that it comes from. */
@@ -89,18 +89,18 @@ const formatSection = (title: string, lines: readonly string[]): readonly string
 
 /** Describes an object, or each item if it is a List. */
 const describeAll = (object: JsonObject): readonly string[] =>
-  Array.isArray(get(object, ['items']))
-    ? read.maps(object, ['items']).flatMap((item) => describe(item))
+  Array.isArray(getAtPath(object, ['items']))
+    ? read.objectList(object, ['items']).flatMap((item) => describe(item))
     : describe(object)
 
 function describe(object: JsonObject): readonly string[] {
-  const readText = (...path: string[]): string => read.scalar(object, path)
+  const readText = (...path: string[]): string => read.scalarAsString(object, path)
   if (readText('kind') === 'Event') return describeEvent(object)
   // The API server answers with an object of the kind Status.
   if (readText('metadata', 'name') === '') return formatField('Message', readText('message'))
   const isDeleted = readText('metadata', 'deletionTimestamp') !== ''
-  const labels = Object.keys(read.map(object, ['metadata', 'labels']))
-  const taints = read.maps(object, ['spec', 'taints'])
+  const labels = Object.keys(read.object(object, ['metadata', 'labels']))
+  const taints = read.objectList(object, ['spec', 'taints'])
   return [
     ...formatField('Name', readText('metadata', 'name')),
     ...formatField('Kind', readText('kind')),
@@ -116,7 +116,9 @@ function describe(object: JsonObject): readonly string[] {
     ...formatField('StorageClass', readText('spec', 'storageClassName')),
     ...formatField(
       'Taints',
-      taints.map((taint) => `${read.scalar(taint, ['key'])}:${read.scalar(taint, ['effect'])}`).join(' '),
+      taints
+        .map((taint) => `${read.scalarAsString(taint, ['key'])}:${read.scalarAsString(taint, ['effect'])}`)
+        .join(' '),
     ),
     ...formatField('Unschedulable', readText('spec', 'unschedulable')),
     ...formatField('Replicas', describeReplicas(object)),
@@ -124,20 +126,23 @@ function describe(object: JsonObject): readonly string[] {
       'Pod Template',
       [['spec'], ['spec', 'template', 'spec']].flatMap((path) =>
         read
-          .maps(object, [...path, 'containers'])
-          .flatMap((container) => formatField('Image', read.scalar(container, ['image']))),
+          .objectList(object, [...path, 'containers'])
+          .flatMap((container) => formatField('Image', read.scalarAsString(container, ['image']))),
       ),
     ),
     ...formatSection(
       'Init Containers',
-      read.maps(object, ['status', 'initContainerStatuses']).flatMap(describeContainer),
+      read.objectList(object, ['status', 'initContainerStatuses']).flatMap(describeContainer),
     ),
     ...formatSection(
       'Containers',
-      read.maps(object, ['status', 'containerStatuses']).flatMap(describeContainer),
+      read.objectList(object, ['status', 'containerStatuses']).flatMap(describeContainer),
     ),
     ...(readText('kind') === 'Application' ? describeApplication(object) : []),
-    ...formatSection('Conditions', read.maps(object, ['status', 'conditions']).flatMap(describeCondition)),
+    ...formatSection(
+      'Conditions',
+      read.objectList(object, ['status', 'conditions']).flatMap(describeCondition),
+    ),
     '',
   ]
 }
@@ -147,34 +152,37 @@ function describe(object: JsonObject): readonly string[] {
  * synced.
  */
 function describeApplication(application: JsonObject): readonly string[] {
-  const sources = [read.map(application, ['spec', 'source']), ...read.maps(application, ['spec', 'sources'])]
-  const results = read.maps(application, ['status', 'operationState', 'syncResult', 'resources'])
+  const sources = [
+    read.object(application, ['spec', 'source']),
+    ...read.objectList(application, ['spec', 'sources']),
+  ]
+  const results = read.objectList(application, ['status', 'operationState', 'syncResult', 'resources'])
   return [
     ...formatSection('Spec', [
       ...formatSection(
         'Destination',
-        formatField('Namespace', read.scalar(application, ['spec', 'destination', 'namespace'])),
+        formatField('Namespace', read.scalarAsString(application, ['spec', 'destination', 'namespace'])),
       ),
       ...sources.flatMap((source) => [
-        ...formatField('Chart', read.scalar(source, ['chart'])),
-        ...formatField('Release Name', read.scalar(source, ['helm', 'releaseName'])),
+        ...formatField('Chart', read.scalarAsString(source, ['chart'])),
+        ...formatField('Release Name', read.scalarAsString(source, ['helm', 'releaseName'])),
       ]),
     ]),
     ...formatSection(
       'Operation State',
       results
         .filter(({ status }) => status !== 'Synced')
-        .flatMap((result) => formatField('Message', read.scalar(result, ['message']))),
+        .flatMap((result) => formatField('Message', read.scalarAsString(result, ['message']))),
     ),
-    ...formatField('Sync Status', read.scalar(application, ['status', 'sync', 'status'])),
+    ...formatField('Sync Status', read.scalarAsString(application, ['status', 'sync', 'status'])),
   ]
 }
 
 /** A manifest that was never applied has no status, and so no pods to count. */
 function describeReplicas(object: JsonObject): string {
-  const desired = read.scalar(object, ['spec', 'replicas'])
-  const ready = read.scalar(object, ['status', 'readyReplicas']) || '0'
-  const isApplied = Object.keys(read.map(object, ['status'])).length > 0
+  const desired = read.scalarAsString(object, ['spec', 'replicas'])
+  const ready = read.scalarAsString(object, ['status', 'readyReplicas']) || '0'
+  const isApplied = Object.keys(read.object(object, ['status'])).length > 0
   return desired !== '' && isApplied ? `${desired} desired | ${ready} available` : ''
 }
 
@@ -183,7 +191,7 @@ function describeReplicas(object: JsonObject): string {
  * other names for the same fields.
  */
 function describeEvent(event: JsonObject): readonly string[] {
-  const readText = (...path: string[]): string => read.scalar(event, path).replaceAll(/\s/g, ' ')
+  const readText = (...path: string[]): string => read.scalarAsString(event, path).replaceAll(/\s/g, ' ')
   const readObjectField = (key: string): string =>
     readText('involvedObject', key) || readText('regarding', key)
   const cells = [
@@ -198,16 +206,16 @@ function describeEvent(event: JsonObject): readonly string[] {
 }
 
 const describeContainer = (container: JsonObject): readonly string[] =>
-  formatSection(read.scalar(container, ['name']), [
-    ...describeState('State', read.map(container, ['state'])),
-    ...describeState('Last State', read.map(container, ['lastState'])),
-    ...formatField('Ready', get(container, ['ready']) === true ? 'True' : 'False'),
-    ...formatField('Restart Count', read.scalar(container, ['restartCount'])),
+  formatSection(read.scalarAsString(container, ['name']), [
+    ...describeState('State', read.object(container, ['state'])),
+    ...describeState('Last State', read.object(container, ['lastState'])),
+    ...formatField('Ready', getAtPath(container, ['ready']) === true ? 'True' : 'False'),
+    ...formatField('Restart Count', read.scalarAsString(container, ['restartCount'])),
   ])
 
 const describeState = (title: string, states: JsonObject): readonly string[] =>
   Object.keys(states).flatMap((name) => {
-    const readText = (field: string): string => read.scalar(states, [name, field])
+    const readText = (field: string): string => read.scalarAsString(states, [name, field])
     return [
       ...formatField(title, `${name} ${readText('reason')} ${readText('message')}`.trim()),
       ...indent(formatField('Exit Code', readText('exitCode'))),
@@ -215,7 +223,7 @@ const describeState = (title: string, states: JsonObject): readonly string[] =>
   })
 
 function describeCondition(condition: JsonObject): readonly string[] {
-  const readText = (key: string): string => read.scalar(condition, [key]).replaceAll('\n', ' ')
+  const readText = (key: string): string => read.scalarAsString(condition, [key]).replaceAll('\n', ' ')
   if (readText('reason') === 'PodCompleted') return []
   return [['type', 'status', 'reason', 'message'].map(readText).join('  ')]
 }

@@ -1,10 +1,10 @@
 import { readDescribedEvent } from './events.ts'
 import {
-  createSeenObject,
+  createPastedObject,
   type Health,
   isGoodCondition,
   assessReplicaHealth,
-  type SeenObject,
+  type PastedObject,
 } from './seen-object.ts'
 import { findEndOfField } from './specs.ts'
 import { measureIndent } from '../../core/text/basics.ts'
@@ -23,7 +23,7 @@ type Fields = ReadonlyMap<string, Field>
 
 /** An object as `kubectl describe` prints it. */
 export interface Description {
-  readonly object: SeenObject
+  readonly object: PastedObject
   /**
    * The indices of the lines that report no fault, such as specs and healthy conditions. Symptoms are not
    * matched against them.
@@ -168,7 +168,7 @@ function readHealth(kind: string, fields: Fields): Health {
 const settledSeconds = 600
 
 /** Checks whether the events show a recent restart; undefined without events. */
-const hasRestarted = (fields: Fields, object: SeenObject): boolean | undefined =>
+const hasRestarted = (fields: Fields, object: PastedObject): boolean | undefined =>
   fields.get('Events')?.lines.some((line) => {
     const event = readDescribedEvent(line, 0, object)
     return event !== null && /^(?:Started|BackOff)$/.test(event.reason) && event.age < settledSeconds
@@ -206,7 +206,7 @@ function findSilentContainerLines({ start, lines }: Field, isRestarting: boolean
 const reportingFields =
   /^(?:Name|Events|Taints|Unschedulable|Warning)$|^(?!Pods ).*(?:Status|State|Phase|Reason|Message|Error)/
 
-function findSilentLines(fields: Fields, lines: readonly string[], object: SeenObject): readonly number[] {
+function findSilentLines(fields: Fields, lines: readonly string[], object: PastedObject): readonly number[] {
   const isRestarting = hasRestarted(fields, object)
   const silent = [...fields].flatMap(([key, field]) => {
     const { start, lines: fieldLines, value } = field
@@ -244,7 +244,7 @@ const findFieldValue = (lines: readonly string[], key: string): string | undefin
  * Returns the vCluster release that an Argo CD Application installs, if any. It is in the destination
  * namespace, not in the Application's own.
  */
-function findInstalledRelease(fields: Fields): SeenObject['installs'] {
+function findInstalledRelease(fields: Fields): PastedObject['installedRelease'] {
   const spec = fields.get('Spec')?.lines ?? []
   if (!spec.some((line) => /^\s*Chart:\s+vcluster$/.test(line))) return undefined
   return {
@@ -262,16 +262,16 @@ export function readDescription(lines: readonly string[], line: number, typedKin
   const fields = parseFields(lines)
   const kind = inferKind(fields, lines, typedKind)
   const [node] = /^[a-z0-9][^/\s]*/.exec(fields.get('Node')?.value ?? '') ?? []
-  const object: SeenObject = {
-    ...createSeenObject(kind, fields.get('Name')?.value ?? '', line),
+  const object: PastedObject = {
+    ...createPastedObject(kind, fields.get('Name')?.value ?? '', line),
     namespace: fields.get('Namespace')?.value || undefined,
-    labels: (fields.get('Labels')?.lines ?? [])
+    labelsText: (fields.get('Labels')?.lines ?? [])
       .flatMap((text) => text.split(/\s+/))
       .filter((word) => word.includes('='))
       .join(' '),
     images: lines.flatMap((text) => /^\s*Image:\s+(\S+)/.exec(text)?.[1] ?? []),
     node,
-    ...(kind === 'application' && { installs: findInstalledRelease(fields) }),
+    ...(kind === 'application' && { installedRelease: findInstalledRelease(fields) }),
     ...readHealth(kind, fields),
   }
   return { object, silent: findSilentLines(fields, lines, object) }

@@ -1,10 +1,10 @@
-import type { SeenObject } from './seen-object.ts'
+import type { PastedObject } from './seen-object.ts'
 
 /** A Kubernetes event in the pasted output of `kubectl get events` or `kubectl describe`. */
 export interface SeenEvent {
   readonly line: number
   /** The object that it is about. The name is empty if the events were copied without their object. */
-  readonly object: Pick<SeenObject, 'kind' | 'name' | 'namespace' | 'context'>
+  readonly object: Pick<PastedObject, 'kind' | 'name' | 'namespace' | 'kubeContext'>
   readonly isWarning: boolean
   readonly reason: string
   /** Seconds since it was last seen; NaN if unknown. */
@@ -40,17 +40,17 @@ export function readDescribedEvent(
 
 /** Converts a row of `kubectl get events` or `kubectl events`. */
 export const convertRowToEvent = ({
-  line,
-  row,
+  lineIndex,
+  cellsByColumn,
   involvedKind = '',
   name,
   namespace,
-  context,
-}: SeenObject): SeenEvent => ({
-  line,
-  object: { kind: involvedKind, name, namespace, context },
-  isWarning: row['TYPE'] === 'Warning',
-  reason: row['REASON'] ?? '',
-  age: parseAgeSeconds(row['LAST SEEN'] ?? ''),
-  message: row['MESSAGE'] ?? '',
+  kubeContext,
+}: PastedObject): SeenEvent => ({
+  line: lineIndex,
+  object: { kind: involvedKind, name, namespace, kubeContext },
+  isWarning: cellsByColumn['TYPE'] === 'Warning',
+  reason: cellsByColumn['REASON'] ?? '',
+  age: parseAgeSeconds(cellsByColumn['LAST SEEN'] ?? ''),
+  message: cellsByColumn['MESSAGE'] ?? '',
 })

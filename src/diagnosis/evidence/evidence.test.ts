@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { readEvidence } from './evidence.ts'
+import { parsePastedOutput } from './evidence.ts'
 
-const read = (...parts: string[]) => readEvidence(parts.join('\n').split('\n'))
-const messages = (...parts: string[]): string => read(...parts).lines.join('\n')
+const read = (...parts: string[]) => parsePastedOutput(parts.join('\n').split('\n'))
+const messages = (...parts: string[]): string => read(...parts).faultCandidateLines.join('\n')
 
 const pod = (ready: string, events: string): string => `Name:             web-0
 Namespace:        team
@@ -39,21 +39,21 @@ const pods = (row: string, options = ''): string =>
 
 describe('descriptions', () => {
   test('a pod has its state, and its spec is no message', () => {
-    const { objects, lines, rawLines } = read(pod('False', ''), 'Error: no space left')
+    const { objects, faultCandidateLines, allLines } = read(pod('False', ''), 'Error: no space left')
     expect(objects).toMatchObject([
       {
         kind: 'pod',
         name: 'web-0',
         namespace: 'team',
         node: 'n1',
-        labels: 'app=vcluster release=web',
+        labelsText: 'app=vcluster release=web',
         isReady: false,
       },
     ])
-    expect(lines.join('\n')).not.toMatch(/unreachable|refused|failed once|timeout|PodScheduled/)
-    expect(lines.join('\n')).toMatch(/OOMKilled[^]*no space left/)
-    expect(lines).toHaveLength(rawLines.length)
-    expect(rawLines.join('\n')).toContain('unreachable')
+    expect(faultCandidateLines.join('\n')).not.toMatch(/unreachable|refused|failed once|timeout|PodScheduled/)
+    expect(faultCandidateLines.join('\n')).toMatch(/OOMKilled[^]*no space left/)
+    expect(faultCandidateLines).toHaveLength(allLines.length)
+    expect(allLines.join('\n')).toContain('unreachable')
   })
 
   test('an indented description is read like any other', () => {
@@ -117,10 +117,10 @@ test('JSON with quotes in its strings is an object', () => {
     spec: { replicas: 3 },
     status: { readyReplicas: 2, conditions: [{ type: 'ReplicaFailure', status: 'True', message: 'no "a"' }] },
   }
-  const { objects, lines } = read(JSON.stringify(object, null, 2))
+  const { objects, faultCandidateLines } = read(JSON.stringify(object, null, 2))
   expect(objects).toMatchObject([{ kind: 'statefulset', isReady: false, replicas: { desired: 3, ready: 2 } }])
-  expect(lines.join('\n')).toContain('no "a"')
-  expect(lines.join('\n')).not.toContain('unreachable')
+  expect(faultCandidateLines.join('\n')).toContain('no "a"')
+  expect(faultCandidateLines.join('\n')).not.toContain('unreachable')
 })
 
 test('the status of a release has its resources', () => {
@@ -136,10 +136,10 @@ test('the status of a release has its resources', () => {
 })
 
 test('only the last revision of a release is the present', () => {
-  const { lines, objects } = read(
+  const { faultCandidateLines, objects } = read(
     'REVISION\tSTATUS\tCHART\tDESCRIPTION\n1\tfailed\tvcluster-0.36.1\tRelease "web" failed:\nit failed\n2\tdeployed\tvcluster-0.36.1',
   )
-  expect(lines.join('\n')).not.toContain('failed')
+  expect(faultCandidateLines.join('\n')).not.toContain('failed')
   expect(objects).toMatchObject([{ kind: 'release', name: 'web', isReady: true }])
 })
 

@@ -5,32 +5,32 @@ import { describeObjects } from './describe-objects.ts'
 import { convertRowToEvent } from './events.ts'
 import { findPastEvents } from './history.ts'
 import { type OutputSection, readSections } from './sections.ts'
-import type { SeenObject } from './seen-object.ts'
+import type { PastedObject } from './seen-object.ts'
 import { replaceColumnBars } from './table-rows.ts'
 
-export type { OutputSection, SeenObject }
+export type { OutputSection, PastedObject }
 
 /**
  * The parsed form of the output that a user has pasted for a diagnosis: its lines, and the commands and
  * Kubernetes objects in it.
  */
-export interface Evidence {
+export interface ParsedOutput {
   /**
    * All lines of the text. A line that cannot report a current fault, such as a spec or an outdated event, is
    * replaced by an empty string.
    */
-  readonly lines: readonly string[]
+  readonly faultCandidateLines: readonly string[]
   /** The same lines with nothing left out. */
-  readonly rawLines: readonly string[]
+  readonly allLines: readonly string[]
   /** For each line, the index of the pasted line that it was made from. */
-  readonly origins: readonly number[]
+  readonly originalLineIndexes: readonly number[]
   readonly sections: readonly OutputSection[]
-  readonly objects: readonly SeenObject[]
+  readonly objects: readonly PastedObject[]
   /** The object or event that each row of a table shows, by the index of the row's line. */
-  readonly rows: ReadonlyMap<number, SeenObject>
+  readonly rowObjectsByLine: ReadonlyMap<number, PastedObject>
   /** Returns the section (one command, table or description) that a line belongs to. */
   readonly findSection: (line: number) => OutputSection
-  readonly findByName: (name: string) => readonly SeenObject[]
+  readonly findObjectsByName: (name: string) => readonly PastedObject[]
 }
 
 /**
@@ -50,7 +50,7 @@ const keptEndLength = 5000
 const maxObjectsPerName = 20
 
 /** Finds the commands and objects in the pasted lines, and which lines can report a current fault. */
-export function readEvidence(pastedLines: readonly string[]): Evidence {
+export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput {
   const { allLines, origins } = convertToCommonFormat(pastedLines)
   const { messages, sections, objects, rows, events } = readSections(allLines)
   const findSection = createSectionFinder(sections)
@@ -58,9 +58,9 @@ export function readEvidence(pastedLines: readonly string[]): Evidence {
 
   const eventRows = [...rows.values()].filter(({ kind }) => kind === 'event')
   for (const object of [...objects, ...eventRows]) {
-    const { command } = findSection(object.line)
+    const { command } = findSection(object.lineIndex)
     object.namespace ??= command?.namespace
-    object.context = command?.context
+    object.kubeContext = command?.kubeContext
   }
   if (allLines.length <= maxSearchedLineCount) completeNamespacesFromKubelet(allLines, findByName)
 
@@ -72,7 +72,16 @@ export function readEvidence(pastedLines: readonly string[]): Evidence {
     const eventRow = rows.get(line)
     if (eventRow) eventRow.isReady = undefined
   }
-  return { lines: messages, rawLines: allLines, origins, sections, objects, rows, findSection, findByName }
+  return {
+    faultCandidateLines: messages,
+    allLines,
+    originalLineIndexes: origins,
+    sections,
+    objects,
+    rowObjectsByLine: rows,
+    findSection,
+    findObjectsByName: findByName,
+  }
 }
 
 /** Rewrites tables, JSON and YAML into the formats of `kubectl get` and `kubectl describe`. */
@@ -102,7 +111,10 @@ function findFullyListedNamespaces(sections: readonly OutputSection[]): Readonly
   return namespaces
 }
 
-function completeNamespacesFromKubelet(lines: readonly string[], findObjects: Evidence['findByName']): void {
+function completeNamespacesFromKubelet(
+  lines: readonly string[],
+  findObjects: ParsedOutput['findObjectsByName'],
+): void {
   for (const line of lines) {
     const { pod, namespace } = kubeletPodPattern.exec(line)?.groups ?? {}
     if (pod === undefined) continue
@@ -110,7 +122,7 @@ function completeNamespacesFromKubelet(lines: readonly string[], findObjects: Ev
   }
 }
 
-function createSectionFinder(sections: readonly OutputSection[]): Evidence['findSection'] {
+function createSectionFinder(sections: readonly OutputSection[]): ParsedOutput['findSection'] {
   const starts = sections.map(({ start }) => start)
   return (line) => {
     const sectionIndex = findLineIndex(starts, line)
@@ -118,7 +130,7 @@ function createSectionFinder(sections: readonly OutputSection[]): Evidence['find
   }
 }
 
-function createNameLookup(objects: readonly SeenObject[]): Evidence['findByName'] {
+function createNameLookup(objects: readonly PastedObject[]): ParsedOutput['findObjectsByName'] {
   const objectsByName = groupItems(objects, ({ name }) => name)
   return (name) => objectsByName.get(name)?.slice(-maxObjectsPerName) ?? []
 }

@@ -1,12 +1,12 @@
 import type { SeenEvent } from './events.ts'
-import type { SeenObject } from './seen-object.ts'
+import type { PastedObject } from './seen-object.ts'
 
 // Kubernetes keeps events after their problem is over. This file finds such events in pasted output, so that
 // a diagnosis does not report them. A "complaint" is an event that says that something waits or is wrong.
 
 /** The current objects that the text shows. */
 export interface PresentState {
-  readonly findByName: (name: string) => readonly SeenObject[]
+  readonly findByName: (name: string) => readonly PastedObject[]
   /** The namespaces of which it lists all pods. */
   readonly listedNamespaces: ReadonlySet<string>
 }
@@ -49,8 +49,8 @@ const isLater = (event: SeenEvent, other: SeenEvent): boolean =>
   isClearlyLater(event, other) ||
   (event.line > other.line && (event.age <= other.age || Number.isNaN(event.age + other.age)))
 
-const buildEventKey = ({ context, namespace, kind, name }: SeenEvent['object'], reason: string): string =>
-  [context, namespace, kind, name, reason].join('/')
+const buildEventKey = ({ kubeContext, namespace, kind, name }: SeenEvent['object'], reason: string): string =>
+  [kubeContext, namespace, kind, name, reason].join('/')
 
 /**
  * Returns the pod or claim that a StatefulSet creates; empty for the pods of other workloads, which replace
@@ -97,16 +97,16 @@ const mayBeSame = (first: string | undefined, second: string | undefined): boole
 
 function hasPodRecovered(
   { reason }: SeenEvent,
-  { isReady, node, status = 'Pending', row }: SeenObject,
+  { isReady, node, status = 'Pending', cellsByColumn }: PastedObject,
 ): boolean {
   if (reason === 'FailedScheduling')
     return node !== undefined || !/^(?:Pending|SchedulingGated)$/.test(status)
   // A table still counts the containers on a silent node as ready.
-  return isReady === true && !(reason === 'NodeNotReady' && 'READY' in row)
+  return isReady === true && !(reason === 'NodeNotReady' && 'READY' in cellsByColumn)
 }
 
 /** Checks whether the current state of an object shows that a complaint about it is over. */
-function hasObjectRecovered(event: SeenEvent, object: SeenObject): boolean {
+function hasObjectRecovered(event: SeenEvent, object: PastedObject): boolean {
   const { kind, isReady, replicas } = object
   // A running object can still fail to sync or to grow.
   if (/^Sync(?:Error|Warning)|Resize|Expand/.test(event.reason)) return false
@@ -116,10 +116,12 @@ function hasObjectRecovered(event: SeenEvent, object: SeenObject): boolean {
 }
 
 function isOutdatedByState(event: SeenEvent, { findByName, listedNamespaces }: PresentState): boolean {
-  const { kind, name, namespace, context } = event.object
+  const { kind, name, namespace, kubeContext } = event.object
   const object = findByName(name).findLast(
     (candidate) =>
-      candidate.kind === kind && mayBeSame(candidate.namespace, namespace) && candidate.context === context,
+      candidate.kind === kind &&
+      mayBeSame(candidate.namespace, namespace) &&
+      candidate.kubeContext === kubeContext,
   )
   if (object) return hasObjectRecovered(event, object)
   // A pod that is missing from a complete list no longer exists.

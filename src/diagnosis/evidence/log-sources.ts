@@ -72,7 +72,7 @@ export function identifyLogSource(line: string, { command }: Pick<OutputSection,
     const [logSource] = match
     return logSource
   }
-  if (command?.verb === 'logs') return guessLogSourceFromPodName(command.object.name ?? '')
+  if (command?.verb === 'logs') return guessLogSourceFromPodName(command.namedObject.name ?? '')
   if (/nodes are available: /.test(line)) return 'scheduler'
   if (/MountVolume|Failed to pull image|Error syncing pod|probe failed|Back-off /.test(line)) return 'kubelet'
   return command?.tool === 'helm' && line.startsWith('Error: ') ? 'helm' : 'unknown'

@@ -1,34 +1,34 @@
 import {
-  connectedContextPattern,
-  isInNamespace,
+  vclusterConnectContextPattern,
+  mayBeInNamespace,
   type VirtualCluster,
   type VirtualClusters,
 } from './clusters.ts'
-import type { Evidence, SeenObject } from './evidence.ts'
-import { type ObjectOwner, findProvenOwner } from './owner.ts'
+import type { ParsedOutput, PastedObject } from './evidence.ts'
+import { type ClusterMembership, findClusterMembership } from './owner.ts'
 
 // Assigns the objects in pasted output to their virtual clusters, and removes those that have nothing to do
 // with the user's cluster.
 
 /** An object with its owner. */
-export interface OwnedObject extends ObjectOwner {
-  readonly object: SeenObject
+export interface OwnedObject extends ClusterMembership {
+  readonly object: PastedObject
   /** If the object was listed from inside a virtual cluster, the name of that cluster. */
   readonly inside?: string | undefined
 }
 
-function attachOwner(object: SeenObject, evidence: Evidence, clusters: VirtualClusters): OwnedObject {
+function attachOwner(object: PastedObject, evidence: ParsedOutput, clusters: VirtualClusters): OwnedObject {
   const { kind, name, namespace } = object
   if (kind === 'node' || kind === 'namespace') return { object, role: 'unknown' }
-  const { command } = evidence.findSection(object.line)
+  const { command } = evidence.findSection(object.lineIndex)
   // The object is inside a virtual cluster if it was listed with `vcluster connect NAME -- …`, or with the
   // context of such a connection.
-  const isThroughCli = command?.tool === 'vcluster' && command.inner !== ''
+  const isThroughCli = command?.tool === 'vcluster' && command.commandAfterDashes !== ''
   const inside = isThroughCli
-    ? command.object.name
-    : connectedContextPattern.exec(command?.context ?? '')?.[1]
+    ? command.namedObject.name
+    : vclusterConnectContextPattern.exec(command?.kubeContext ?? '')?.[1]
   return inside === undefined
-    ? { object, ...findProvenOwner(name, namespace, evidence, clusters) }
+    ? { object, ...findClusterMembership(name, namespace, evidence, clusters) }
     : {
         object,
         inside,
@@ -38,7 +38,7 @@ function attachOwner(object: SeenObject, evidence: Evidence, clusters: VirtualCl
 }
 
 export const listObjectsWithOwners = (
-  evidence: Evidence,
+  evidence: ParsedOutput,
   clusters: VirtualClusters,
 ): readonly OwnedObject[] => evidence.objects.map((object) => attachOwner(object, evidence, clusters))
 
@@ -47,17 +47,17 @@ export const listObjectsWithOwners = (
  * that is only about another cluster stays as it is, and its answer says so.
  */
 export function removeOtherClusters(
-  evidence: Evidence,
+  evidence: ParsedOutput,
   clusters: VirtualClusters,
   requestedCluster: VirtualCluster,
-): Evidence {
-  const objects = [...new Set([...evidence.objects, ...evidence.rows.values()])].map((object) =>
+): ParsedOutput {
+  const objects = [...new Set([...evidence.objects, ...evidence.rowObjectsByLine.values()])].map((object) =>
     attachOwner(object, evidence, clusters),
   )
-  const getSectionStart = ({ object }: OwnedObject): number => evidence.findSection(object.line).start
+  const getSectionStart = ({ object }: OwnedObject): number => evidence.findSection(object.lineIndex).start
   const isRequested = ({ cluster, object }: OwnedObject): boolean =>
     cluster?.name === requestedCluster.name &&
-    isInNamespace(requestedCluster, object.namespace ?? cluster.namespace)
+    mayBeInNamespace(requestedCluster, object.namespace ?? cluster.namespace)
   const requestedObjects = objects.filter(isRequested)
   if (requestedObjects.length === 0) return evidence
   const sharedSections = new Set(requestedObjects.map(getSectionStart))
@@ -73,16 +73,16 @@ export function removeOtherClusters(
   const neighbors = new Set(objects.filter(isNeighbor).map(({ object }) => object))
   if (neighbors.size === 0) return evidence
   const isLeftOut = (line: number): boolean => {
-    const object = evidence.rows.get(line) ?? evidence.findSection(line).object
+    const object = evidence.rowObjectsByLine.get(line) ?? evidence.findSection(line).object
     return object !== null && neighbors.has(object)
   }
   const blankNeighborLines = (lines: readonly string[]): readonly string[] =>
     lines.map((text, line) => (isLeftOut(line) ? '' : text))
   return {
     ...evidence,
-    lines: blankNeighborLines(evidence.lines),
-    rawLines: blankNeighborLines(evidence.rawLines),
+    faultCandidateLines: blankNeighborLines(evidence.faultCandidateLines),
+    allLines: blankNeighborLines(evidence.allLines),
     objects: evidence.objects.filter((object) => !neighbors.has(object)),
-    rows: new Map([...evidence.rows].filter(([, object]) => !neighbors.has(object))),
+    rowObjectsByLine: new Map([...evidence.rowObjectsByLine].filter(([, object]) => !neighbors.has(object))),
   }
 }

@@ -1,6 +1,6 @@
-import type { Role } from '../symptoms/symptom.ts'
+import type { VclusterRole } from '../symptoms/symptom.ts'
 import {
-  isInNamespace,
+  mayBeInNamespace,
   isShortenedSyncedName,
   readReleaseLabel,
   syncedNamePattern,
@@ -8,33 +8,35 @@ import {
   vclusterImagePattern,
   type VirtualClusters,
 } from './clusters.ts'
-import type { Evidence } from './evidence.ts'
+import type { ParsedOutput } from './evidence.ts'
 
 // Works out to which virtual cluster an object in pasted output belongs, and in which role, such as control
 // plane, etcd or workload. vCluster names its copy of a tenant's object NAME-x-NAMESPACE-x-VCLUSTER (a
 // "synced name").
 
-export interface ObjectOwner {
+export interface ClusterMembership {
   /** `other` if the object does not belong to vCluster, and `unknown` if no role is evident. */
-  readonly role: Role
+  readonly role: VclusterRole
   readonly cluster?: VirtualCluster | undefined
 }
 
 /** Finds the virtual cluster and the role of an object, from its name, labels and images. */
-export function findProvenOwner(
+export function findClusterMembership(
   objectName: string,
   namespace: string | undefined,
-  output: Pick<Evidence, 'findByName'>,
+  output: Pick<ParsedOutput, 'findObjectsByName'>,
   clusters: VirtualClusters,
-): ObjectOwner {
+): ClusterMembership {
   // A volume claim (`data-web-0`) belongs to its pod (`web-0`).
   const name = objectName.replace(/^data-(?=.*-\d+$)/, '')
   const syncedMembership = matchSyncedName(name, namespace, clusters)
   if (syncedMembership) return syncedMembership
 
-  const sameNameObjects = output.findByName(name).filter((object) => isInNamespace(object, namespace))
+  const sameNameObjects = output
+    .findObjectsByName(name)
+    .filter((object) => mayBeInNamespace(object, namespace))
   const images = sameNameObjects.flatMap((object) => object.images)
-  const labelsText = sameNameObjects.map((object) => object.labels).join(' ')
+  const labelsText = sameNameObjects.map((object) => object.labelsText).join(' ')
   const membership =
     matchChartLabels(labelsText, clusters) ??
     matchBackupName(name, namespace, clusters) ??
@@ -51,7 +53,7 @@ function matchSyncedName(
   name: string,
   namespace: string | undefined,
   clusters: VirtualClusters,
-): ObjectOwner | null {
+): ClusterMembership | null {
   // `isShortenedSyncedName` looks only at the length and the hash.
   if (isShortenedSyncedName(name) && name.includes('-x-'))
     return matchShortenedName(name, namespace, clusters)
@@ -63,12 +65,12 @@ function matchSyncedName(
   }
 }
 
-function getSyncedObjectRole(name: string, tenantNamespace: string | undefined): Role {
+function getSyncedObjectRole(name: string, tenantNamespace: string | undefined): VclusterRole {
   return tenantNamespace === 'kube-system' && name.startsWith('coredns') ? 'coredns' : 'workload'
 }
 
 /** Recognises a control plane or its etcd by the chart's labels, such as `app=vcluster,release=dev`. */
-function matchChartLabels(labelsText: string, clusters: VirtualClusters): ObjectOwner | null {
+function matchChartLabels(labelsText: string, clusters: VirtualClusters): ClusterMembership | null {
   const appLabel = /(?<![\w./-])app=(vcluster(?:-etcd)?)(?![\w-])/.exec(labelsText)?.[1]
   if (appLabel === undefined) return null
   const cluster = clusters.get(readReleaseLabel(labelsText) ?? '')
@@ -81,16 +83,16 @@ function matchBackupName(
   name: string,
   namespace: string | undefined,
   clusters: VirtualClusters,
-): ObjectOwner | null {
+): ClusterMembership | null {
   const cluster = clusters.get(/^(.+)-backup-/.exec(name)?.[1] ?? '')
-  if (!cluster || !isInNamespace(cluster, namespace)) return null
+  if (!cluster || !mayBeInNamespace(cluster, namespace)) return null
   // A virtual cluster can itself be called `dev-backup`.
   if (matchControlPlaneName(name, namespace, clusters)) return null
   return { role: 'unknown', cluster }
 }
 
 /** Recognises an object that has only images of other software, or the label of another chart. */
-function matchOtherSoftware(images: readonly string[], labelsText: string): ObjectOwner | null {
+function matchOtherSoftware(images: readonly string[], labelsText: string): ClusterMembership | null {
   const hasSignOfVcluster =
     images.some((image) => vclusterImagePattern.test(image) || /\/etcd:/.test(image)) ||
     /\bapp=vcluster/.test(labelsText)
@@ -113,12 +115,12 @@ function matchShortenedName(
   name: string,
   namespace: string | undefined,
   clusters: VirtualClusters,
-): ObjectOwner {
+): ClusterMembership {
   const nameWithoutHash = name.replace(/-[0-9a-f]{10}$/, '')
   const [, tenantNamespace, clusterPrefix = ''] = nameWithoutHash.split('-x-')
   const comparedClusters = clusters.size > maxComparedClusters ? [] : [...clusters.values()]
   const fittingClusters = comparedClusters.filter(
-    (candidate) => candidate.name.startsWith(clusterPrefix) && isInNamespace(candidate, namespace),
+    (candidate) => candidate.name.startsWith(clusterPrefix) && mayBeInNamespace(candidate, namespace),
   )
   return {
     role: getSyncedObjectRole(name, tenantNamespace),
@@ -140,10 +142,10 @@ function matchControlPlaneName(
   name: string,
   namespace: string | undefined,
   clusters: VirtualClusters,
-): ObjectOwner | null {
+): ClusterMembership | null {
   for (const { role, suffix } of nameSuffixes) {
     const cluster = suffix.test(name) ? clusters.get(name.replace(suffix, '')) : undefined
-    if (cluster && isInNamespace(cluster, namespace)) return { role, cluster }
+    if (cluster && mayBeInNamespace(cluster, namespace)) return { role, cluster }
   }
   return null
 }
@@ -155,13 +157,13 @@ function matchControlPlaneName(
 export function addRequestedCluster(
   clustersInText: VirtualClusters,
   requestedCluster: VirtualCluster,
-  { objects }: Evidence,
+  { objects }: ParsedOutput,
 ): VirtualClusters {
   const onlyRequested = new Map([[requestedCluster.name, requestedCluster]])
   const withRequested = new Map([...clustersInText, ...onlyRequested])
   const sameNameCluster = clustersInText.get(requestedCluster.name)
   if (sameNameCluster) {
-    if (isInNamespace(requestedCluster, sameNameCluster.namespace)) return clustersInText
+    if (mayBeInNamespace(requestedCluster, sameNameCluster.namespace)) return clustersInText
     const showsRequestedNamespace = objects.some(({ namespace }) => namespace === requestedCluster.namespace)
     return showsRequestedNamespace ? withRequested : clustersInText
   }

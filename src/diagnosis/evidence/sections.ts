@@ -2,7 +2,7 @@ import { toSingularKind } from '../../core/text/tables/kinds.ts'
 import { type Heading, readTableHeading } from '../../core/text/tables/table.ts'
 import { readDescription } from './description.ts'
 import { readDescribedEvent, type SeenEvent } from './events.ts'
-import { createSeenObject, type SeenObject } from './seen-object.ts'
+import { createPastedObject, type PastedObject } from './seen-object.ts'
 import { blankSpecLines } from './specs.ts'
 import {
   readRowHealth,
@@ -12,7 +12,7 @@ import {
   readBareRow,
   getTypedKind,
 } from './table-rows.ts'
-import { parseTypedCommand, type TypedCommand } from './typed-command.ts'
+import { parsePastedCommand, type PastedCommand } from './typed-command.ts'
 import { measureIndent } from '../../core/text/basics.ts'
 
 // Splits pasted terminal output into sections, and reads the Kubernetes objects and events in them. A
@@ -21,8 +21,8 @@ import { measureIndent } from '../../core/text/basics.ts'
 /** A part of the text with one command, and one table or description. */
 export interface OutputSection {
   readonly start: number
-  readonly command: TypedCommand | null
-  readonly object: SeenObject | null
+  readonly command: PastedCommand | null
+  readonly object: PastedObject | null
   readonly table: Heading | null
 }
 
@@ -31,9 +31,9 @@ export interface SectionedText {
   /** All lines of the text. A line that is not a message is replaced by an empty string. */
   readonly messages: string[]
   readonly sections: OutputSection[]
-  readonly objects: SeenObject[]
+  readonly objects: PastedObject[]
   /** The object or event of each table row, by its line index. */
-  readonly rows: Map<number, SeenObject>
+  readonly rows: Map<number, PastedObject>
   /** The events that are not in a table. */
   readonly events: SeenEvent[]
 }
@@ -49,8 +49,8 @@ function findLastLineOfCommand(lines: readonly string[], start: number): number 
   return last
 }
 
-const readMultilineCommand = (lines: readonly string[]): TypedCommand | null =>
-  parseTypedCommand(
+const readMultilineCommand = (lines: readonly string[]): PastedCommand | null =>
+  parsePastedCommand(
     lines.map((line, index) => (index === 0 ? line : line.trim()).replace(/\\$/, '')).join(' '),
   )
 
@@ -75,7 +75,7 @@ function findEndOfDescription(lines: readonly string[], start: number): number {
   for (; end < lines.length; end++) {
     const line = lines[end] ?? ''
     const isOther = isDescription(lines, end) || line.startsWith('NAME: ')
-    if (measureIndent(line) <= indent && (isOther || parseTypedCommand(line) || isTableHeading(line))) break
+    if (measureIndent(line) <= indent && (isOther || parsePastedCommand(line) || isTableHeading(line))) break
   }
   return end
 }
@@ -84,14 +84,14 @@ function findEndOfDescription(lines: readonly string[], start: number): number {
  * Reads the release at the top of `helm status`, `helm install` and `helm upgrade`; returns null if none
  * begins here.
  */
-function readRelease(lines: readonly string[], start: number): SeenObject | null {
+function readRelease(lines: readonly string[], start: number): PastedObject | null {
   const [, name] = /^NAME: (\S+)\s*$/.exec(lines[start] ?? '') ?? []
   if (name === undefined) return null
   const head = lines.slice(start, start + 8).join('\n')
   const [, status] = /^STATUS: (\S+)/m.exec(head) ?? []
   if (status === undefined) return null
   return {
-    ...createSeenObject('release', name, start),
+    ...createPastedObject('release', name, start),
     namespace: /^NAMESPACE: (\S+)/m.exec(head)?.[1],
     ...readRowHealth('release', { STATUS: status }),
   }
@@ -103,7 +103,7 @@ class SectionReader {
   readonly #text: SectionedText
   #section: OutputSection = { start: 0, command: null, object: null, table: null }
   /** The release whose resources `helm status` lists, and the kind in their last heading. */
-  #release: SeenObject | null = null
+  #release: PastedObject | null = null
   #listedKind = ''
   /** The line index of the last row of `helm history`. */
   #lastRevision = 0
@@ -143,7 +143,7 @@ class SectionReader {
     const lines = this.#lines
     const last = findLastLineOfCommand(lines, index)
     const command =
-      last === index ? parseTypedCommand(line) : readMultilineCommand(lines.slice(index, last + 1))
+      last === index ? parsePastedCommand(line) : readMultilineCommand(lines.slice(index, last + 1))
     if (command) {
       this.#open(index, { command })
       this.#release = null
@@ -190,10 +190,10 @@ class SectionReader {
     if (!object) return
     if (
       previousRevision &&
-      previousRevision.line > this.#section.start &&
-      (previousRevision.hadFailed || previousRevision.status === 'failed')
+      previousRevision.lineIndex > this.#section.start &&
+      (previousRevision.hasFailedRevision || previousRevision.status === 'failed')
     )
-      object.hadFailed = true
+      object.hasFailedRevision = true
     if (this.#listedKind !== '') object.namespace ??= this.#release?.namespace
     this.#text.rows.set(index, object)
     if (object.kind !== 'event') this.#text.objects.push(object)
@@ -211,7 +211,7 @@ class SectionReader {
     if (hasEarlierRow) rows.delete(this.#lastRevision)
     const droppedRevision = hasEarlierRow ? objects.pop() : undefined
     this.#lastRevision = index
-    const typedName = command?.verb === 'history' ? command.object.name : undefined
+    const typedName = command?.verb === 'history' ? command.namedObject.name : undefined
     return typedName ?? droppedRevision?.name ?? /(?:Upgrade|Release|Rollback) "([^"]+)"/.exec(line)?.[1]
   }
 
@@ -229,7 +229,7 @@ class SectionReader {
     const eventObject =
       previousEvent?.line === index - 1
         ? previousEvent.object
-        : createSeenObject(`fragment ${index}`, '', index)
+        : createPastedObject(`fragment ${index}`, '', index)
     const event = readDescribedEvent(line, index, eventObject)
     if (event) events.push(event)
   }

@@ -16,36 +16,36 @@ export interface Health {
 }
 
 /** An object or event in a table, or in the output of `kubectl describe`. */
-export interface SeenObject extends Health {
+export interface PastedObject extends Health {
   /** In lowercase and singular: `pod`. Empty if unknown. */
   kind: string
   readonly name: string
   namespace: string | undefined
   /** The kubectl context of the command that shows it. */
-  context?: string | undefined
+  kubeContext?: string | undefined
   /** Its labels as they are printed, such as `app=vcluster,release=dev`. */
-  labels: string
+  labelsText: string
   readonly images: string[]
   node?: string | undefined
   /** The line of the output that shows it. */
-  readonly line: number
-  readonly row: PrintedRow
+  readonly lineIndex: number
+  readonly cellsByColumn: PrintedRow
   /** The kind of the object that an event is about. The event has the name and namespace of that object. */
   involvedKind?: string
   /** The release of the vCluster chart that an Argo CD Application installs. */
-  installs?: { readonly name: string; readonly namespace: string | undefined } | undefined
+  installedRelease?: { readonly name: string; readonly namespace: string | undefined } | undefined
   /** Only for a Helm release: an earlier revision of it failed. */
-  hadFailed?: boolean
+  hasFailedRevision?: boolean
 }
 
-export const createSeenObject = (kind: string, name: string, line: number): SeenObject => ({
+export const createPastedObject = (kind: string, name: string, line: number): PastedObject => ({
   kind,
   name,
   namespace: undefined,
-  labels: '',
+  labelsText: '',
   images: [],
-  line,
-  row: {},
+  lineIndex: line,
+  cellsByColumn: {},
 })
 
 /** A workload that wants no pods is neither ready nor broken. */

@@ -1,21 +1,21 @@
-import { connectedContextPattern, type VirtualClusters } from './clusters.ts'
-import { type Evidence, kubeletPodPattern, type OutputSection, type SeenObject } from './evidence.ts'
-import { type ObjectOwner, findProvenOwner } from './owner.ts'
+import { vclusterConnectContextPattern, type VirtualClusters } from './clusters.ts'
+import { type ParsedOutput, kubeletPodPattern, type OutputSection, type PastedObject } from './evidence.ts'
+import { type ClusterMembership, findClusterMembership } from './owner.ts'
 import { findMentionedObjectName, type MentionedObjectName } from './names-in-message.ts'
 
 // Finds the Kubernetes object that a line of pasted output is about, and the virtual cluster that it belongs
 // to.
 
-export interface LineSubject extends ObjectOwner {
+export interface ObjectOfLine extends ClusterMembership {
   readonly name?: string | undefined
   /** In lowercase and singular, such as `pod`, `event`, or `release` for a Helm release. Empty if unknown. */
   readonly kind: string
   /** The object's namespace on the host cluster. */
   readonly namespace?: string | undefined
   /** Its namespace in the virtual cluster, if the output is from there. */
-  readonly inside?: string | undefined
+  readonly virtualNamespace?: string | undefined
   /** Whether the line is from or about the inside of a virtual cluster, which has its own namespaces. */
-  readonly isTenant: boolean
+  readonly isInsideVirtualCluster: boolean
   readonly node?: string | undefined
 }
 
@@ -24,7 +24,7 @@ interface LineInContext {
   readonly line: string
   readonly lineIndex: number
   /** The object that the line shows, if it is a row of a table. */
-  readonly rowObject: SeenObject | undefined
+  readonly rowObject: PastedObject | undefined
   /** The object whose `kubectl describe` output contains the line. */
   readonly describedObject: OutputSection['object']
   /** The command that printed the line. */
@@ -38,11 +38,22 @@ const maxLinesAbove = 20
  * Finds the object that a line is about. Sources, in order: the line itself, its table row, the described
  * object, and the command.
  */
-export function findLineSubject(lineIndex: number, output: Evidence, clusters: VirtualClusters): LineSubject {
-  if (isSchemaErrorOfOtherChart(lineIndex, output)) return { kind: 'release', role: 'other', isTenant: false }
+export function findObjectOfLine(
+  lineIndex: number,
+  output: ParsedOutput,
+  clusters: VirtualClusters,
+): ObjectOfLine {
+  if (isSchemaErrorOfOtherChart(lineIndex, output))
+    return { kind: 'release', role: 'other', isInsideVirtualCluster: false }
   const { object: describedObject, command } = output.findSection(lineIndex)
-  const rowObject = output.rows.get(lineIndex)
-  const context = { line: output.lines[lineIndex] ?? '', lineIndex, rowObject, describedObject, command }
+  const rowObject = output.rowObjectsByLine.get(lineIndex)
+  const context = {
+    line: output.faultCandidateLines[lineIndex] ?? '',
+    lineIndex,
+    rowObject,
+    describedObject,
+    command,
+  }
 
   const nameInMessage = findNameInMessage(context, output)
   const name = nameInMessage.name ?? rowObject?.name ?? describedObject?.name ?? findNameInCommand(context)
@@ -53,24 +64,24 @@ export function findLineSubject(lineIndex: number, output: Evidence, clusters: V
   return {
     name,
     kind: inferKind(context, name),
-    namespace: describedObject?.installs?.namespace ?? namespace ?? membership.cluster?.namespace,
-    isTenant: isAboutVirtualClusterContent(context),
+    namespace: describedObject?.installedRelease?.namespace ?? namespace ?? membership.cluster?.namespace,
+    isInsideVirtualCluster: isAboutVirtualClusterContent(context),
     node: rowObject?.node ?? describedObject?.node,
     ...membership,
   }
 }
 
-function listLinesUpTo(lineIndex: number, output: Evidence): readonly string[] {
-  return output.rawLines.slice(Math.max(0, lineIndex - maxLinesAbove), lineIndex + 1)
+function listLinesUpTo(lineIndex: number, output: ParsedOutput): readonly string[] {
+  return output.allLines.slice(Math.max(0, lineIndex - maxLinesAbove), lineIndex + 1)
 }
 
 /** Helm prints the name of a chart above its schema errors. */
-function isSchemaErrorOfOtherChart(lineIndex: number, output: Evidence): boolean {
+function isSchemaErrorOfOtherChart(lineIndex: number, output: ParsedOutput): boolean {
   const textAbove = listLinesUpTo(lineIndex, output).join('\n')
   return /following chart\(s\):\n[\w-]+:\n/.test(textAbove) && !/vcluster|controlPlane/i.test(textAbove)
 }
 
-function findNameInMessage(context: LineInContext, output: Evidence): MentionedObjectName {
+function findNameInMessage(context: LineInContext, output: ParsedOutput): MentionedObjectName {
   const nameInLine = findMentionedObjectName(context.line)
   const isObjectKnown = Boolean(nameInLine.name || context.rowObject?.name || context.describedObject)
   if (isObjectKnown) return nameInLine
@@ -81,7 +92,7 @@ function findNameInMessage(context: LineInContext, output: Evidence): MentionedO
  * Finds the pod of events that were pasted without their object: the scheduler's "Successfully assigned"
  * event above them names it.
  */
-function findScheduledPod(lineIndex: number, output: Evidence): MentionedObjectName | null {
+function findScheduledPod(lineIndex: number, output: ParsedOutput): MentionedObjectName | null {
   for (const line of listLinesUpTo(lineIndex, output).toReversed()) {
     const isEvent = /^\s*(?:Normal|Warning)\s/.test(line)
     if (!isEvent) break
@@ -92,7 +103,7 @@ function findScheduledPod(lineIndex: number, output: Evidence): MentionedObjectN
 
 function findNameInCommand({ command }: LineInContext): string | undefined {
   const relevantKindPattern = /^(?:pod|statefulset|deployment|replicaset|release|vcluster)$/
-  return command && relevantKindPattern.test(command.object.kind) ? command.object.name : undefined
+  return command && relevantKindPattern.test(command.namedObject.kind) ? command.namedObject.name : undefined
 }
 
 /** Finds the object's namespace on the host cluster. Namespaces inside a virtual cluster do not count. */
@@ -116,13 +127,15 @@ function findHostNamespace(
 function isAboutVirtualClusterContent({ line, command }: LineInContext): boolean {
   const isFromSyncer = /-syncer\b|SyncError/.test(line)
   // For example, `vcluster connect dev -- kubectl get pods`.
-  const runsThroughVclusterCli = command?.tool === 'vcluster' && command.inner !== ''
-  return isFromSyncer || runsThroughVclusterCli || connectedContextPattern.test(command?.context ?? '')
+  const runsThroughVclusterCli = command?.tool === 'vcluster' && command.commandAfterDashes !== ''
+  return (
+    isFromSyncer || runsThroughVclusterCli || vclusterConnectContextPattern.test(command?.kubeContext ?? '')
+  )
 }
 
 function inferKind({ line, rowObject, command }: LineInContext, name: string | undefined): string {
   if (rowObject) return rowObject.kind
-  if (command?.tool === 'helm' && name === command.object.name) return 'release'
+  if (command?.tool === 'helm' && name === command.namedObject.name) return 'release'
   const isNamedByKubelet = name !== undefined && name === kubeletPodPattern.exec(line)?.groups?.['pod']
   return isNamedByKubelet ? 'pod' : ''
 }
@@ -134,8 +147,8 @@ function findMembershipFromContext(
   { line, rowObject, describedObject, command }: LineInContext,
   name: string | undefined,
   clusters: VirtualClusters,
-): (ObjectOwner & Pick<LineSubject, 'inside'>) | null {
-  const release = describedObject?.installs
+): (ClusterMembership & Pick<ObjectOfLine, 'virtualNamespace'>) | null {
+  const release = describedObject?.installedRelease
   if (release) return { role: 'control-plane', cluster: clusters.get(release.name) ?? release }
   if (rowObject?.kind === 'node') return { role: 'unknown' }
   if (rowObject?.kind === 'namespace') {
@@ -143,11 +156,11 @@ function findMembershipFromContext(
   }
 
   const { name: clusterName, namespace: hostNamespace } =
-    connectedContextPattern.exec(command?.context ?? '')?.groups ?? {}
+    vclusterConnectContextPattern.exec(command?.kubeContext ?? '')?.groups ?? {}
   if (clusterName !== undefined) {
     return {
       role: name?.startsWith('coredns-') ? 'coredns' : 'workload',
-      inside: rowObject?.namespace ?? command?.namespace,
+      virtualNamespace: rowObject?.namespace ?? command?.namespace,
       cluster: clusters.get(clusterName) ?? { name: clusterName, namespace: hostNamespace },
     }
   }
@@ -171,16 +184,16 @@ const syncerFailurePattern =
 function findMembershipFromMessage(
   line: string,
   { name, namespace }: MentionedObjectName,
-  output: Evidence,
+  output: ParsedOutput,
   clusters: VirtualClusters,
-): ObjectOwner {
-  const membership: ObjectOwner =
-    name === undefined ? { role: 'unknown' } : findProvenOwner(name, namespace, output, clusters)
+): ClusterMembership {
+  const membership: ClusterMembership =
+    name === undefined ? { role: 'unknown' } : findClusterMembership(name, namespace, output, clusters)
   const isConclusive = membership.cluster !== undefined || membership.role === 'coredns'
   if (isConclusive) return membership
 
   const quotedName = quotedObjectPattern.exec(line)?.groups?.['name'] ?? ''
-  if (quotedName.includes('-x-')) return findProvenOwner(quotedName, namespace, output, clusters)
+  if (quotedName.includes('-x-')) return findClusterMembership(quotedName, namespace, output, clusters)
 
   // The syncer adds this init container only to the pods of tenants.
   const isAboutWorkload =

@@ -1,13 +1,13 @@
 import { identifyTableRow, toSingularKind } from '../../core/text/tables/kinds.ts'
 import { detectTableLayout, type Heading, readTableCells } from '../../core/text/tables/table.ts'
 import {
-  createSeenObject,
+  createPastedObject,
   type Health,
   type PrintedRow,
   assessReplicaHealth,
-  type SeenObject,
+  type PastedObject,
 } from './seen-object.ts'
-import type { TypedCommand } from './typed-command.ts'
+import type { PastedCommand } from './typed-command.ts'
 
 // Reads Kubernetes objects and their health from the tables in pasted output, such as those of `kubectl get`,
 // `helm list` and `vcluster list`.
@@ -39,9 +39,9 @@ export function replaceColumnBars(lines: readonly string[]): readonly string[] {
 }
 
 /** Returns the kind that a command asks for; empty if it asks for several. */
-export function getTypedKind(command: TypedCommand | null): string {
+export function getTypedKind(command: PastedCommand | null): string {
   const isOneKind = /^(?:get|describe)$/.test(command?.verb ?? '') && !/,|^all$/.test(command?.args[0] ?? '')
-  return command && isOneKind ? command.object.kind : ''
+  return command && isOneKind ? command.namedObject.kind : ''
 }
 
 /**
@@ -53,7 +53,7 @@ export function parseRowObject(
   index: number,
   table: Heading,
   hints: { readonly kind: string; readonly release: string | undefined },
-): SeenObject | null {
+): PastedObject | null {
   const row = readRow(line, table)
   const namespace = row['NAMESPACE'] || undefined
   // Only a table of events has this column.
@@ -61,9 +61,9 @@ export function parseRowObject(
     const [kind = '', name = ''] = (row['OBJECT'] ?? '').split('/')
     const isReady = row['TYPE'] !== 'Warning'
     return {
-      ...createSeenObject('event', name, index),
+      ...createPastedObject('event', name, index),
       involvedKind: toSingularKind(kind),
-      row,
+      cellsByColumn: row,
       namespace,
       isReady,
     }
@@ -76,10 +76,10 @@ export function parseRowObject(
   )
   if (!isName(name)) return null
   return {
-    ...createSeenObject(kind, name, index),
-    row,
+    ...createPastedObject(kind, name, index),
+    cellsByColumn: row,
     namespace,
-    labels: row['LABELS'] ?? '',
+    labelsText: row['LABELS'] ?? '',
     images: row['IMAGES']?.split(',') ?? [],
     node: row['NODE'] === '<none>' ? undefined : row['NODE'],
     ...readRowHealth(kind, row),
@@ -155,19 +155,19 @@ const bareNode = new RegExp(`^(${nameSource})\\s+((?:Not)?Ready\\S*)\\s+\\S+\\s+
 const bareClaim = new RegExp(`^(${nameSource})\\s+(Pending|Lost|Terminating)\\s*$`)
 
 /** Reads a row of a pod, a node or a volume claim that was pasted without its heading. */
-export function readBareRow(line: string, index: number): SeenObject | null {
+export function readBareRow(line: string, index: number): PastedObject | null {
   const [, namespace, pod, ready = '', status = ''] = barePod.exec(line) ?? []
   if (pod !== undefined)
     return {
-      ...createSeenObject('pod', pod, index),
+      ...createPastedObject('pod', pod, index),
       namespace,
       ...readRowHealth('pod', { READY: ready, STATUS: status }),
     }
   const [, node, condition = ''] = bareNode.exec(line) ?? []
   if (node !== undefined)
-    return { ...createSeenObject('node', node, index), ...readRowHealth('node', { STATUS: condition }) }
+    return { ...createPastedObject('node', node, index), ...readRowHealth('node', { STATUS: condition }) }
   const [, claim, claimStatus = ''] = bareClaim.exec(line) ?? []
   return claim === undefined
     ? null
-    : { ...createSeenObject('persistentvolumeclaim', claim, index), status: claimStatus, isReady: false }
+    : { ...createPastedObject('persistentvolumeclaim', claim, index), status: claimStatus, isReady: false }
 }

@@ -4,19 +4,19 @@ import { toSingularKind } from '../../core/text/tables/kinds.ts'
  * A command line in pasted terminal output, such as `$ kubectl get pods -n dev`. It tells a diagnosis what
  * the output below it shows.
  */
-export interface TypedCommand {
+export interface PastedCommand {
   /** `kubectl`, also if it was called `k`. */
   readonly tool: string
   readonly verb: string
   /** The arguments after the verb. */
   readonly args: readonly string[]
   /** The command after `--`, as in `vcluster connect dev -- kubectl get pods`. Empty if there is none. */
-  readonly inner: string
+  readonly commandAfterDashes: string
   readonly text: string
   readonly namespace: string | undefined
-  readonly context: string | undefined
+  readonly kubeContext: string | undefined
   /** The object that the command acts on, such as the pod of `kubectl logs`. */
-  readonly object: { readonly kind: string; readonly name: string | undefined }
+  readonly namedObject: { readonly kind: string; readonly name: string | undefined }
 }
 
 /**
@@ -65,7 +65,7 @@ const valuelessOptionPattern =
  * Parses a line as a command, or returns null if it is not one. It reads word by word, because a pattern over
  * the whole line would find "-n" in "--create-namespace".
  */
-export function parseTypedCommand(line: string): TypedCommand | null {
+export function parsePastedCommand(line: string): PastedCommand | null {
   const hasPrompt = promptPattern.test(line)
   if (!hasPrompt && !promptlessCommandPattern.test(line)) return null
   const text = hasPrompt ? line.replace(promptPattern, '') : line
@@ -80,11 +80,11 @@ export function parseTypedCommand(line: string): TypedCommand | null {
     tool,
     verb,
     args,
-    inner: words[separatorIndex] === '--' ? words.slice(separatorIndex + 1).join(' ') : '',
+    commandAfterDashes: words[separatorIndex] === '--' ? words.slice(separatorIndex + 1).join(' ') : '',
     text,
     namespace: options.get('-n') ?? options.get('--namespace'),
-    context: options.get('--context') ?? options.get('--kube-context'),
-    object: findNamedObject(tool, verb, args),
+    kubeContext: options.get('--context') ?? options.get('--kube-context'),
+    namedObject: findNamedObject(tool, verb, args),
   }
 }
 
@@ -124,7 +124,7 @@ function parseArguments(program: string, words: readonly string[]): ParsedArgume
   return { positionals, options }
 }
 
-function findNamedObject(tool: string, verb: string, args: readonly string[]): TypedCommand['object'] {
+function findNamedObject(tool: string, verb: string, args: readonly string[]): PastedCommand['namedObject'] {
   if (tool === 'kubectl' || tool === 'oc') return findKubectlObject(verb, args)
   if (tool === 'helm') return { kind: 'release', name: args[0] }
   if (tool === 'vcluster') {
@@ -135,7 +135,7 @@ function findNamedObject(tool: string, verb: string, args: readonly string[]): T
   return { kind: verb, name: args.at(-1) }
 }
 
-function findKubectlObject(verb: string, args: readonly string[]): TypedCommand['object'] {
+function findKubectlObject(verb: string, args: readonly string[]): PastedCommand['namedObject'] {
   const [firstArgument] = args
   if (verb === 'logs' || verb === 'exec') return { kind: 'pod', name: firstArgument?.replace(/^pods?\//, '') }
   // kubectl accepts both `pod/web` and `pod web`.

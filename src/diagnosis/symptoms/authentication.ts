@@ -19,16 +19,16 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: pkg/certs/ensure.go (renewal at start from v0.31.3, v0.32.2, v0.33.0).
   {
     id: 'certificate-expired',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/x509: certificate has expired or is not yet valid/, /\.crt\b.*\bEXPIRED\b/],
-    means: 'A certificate has expired, or is not valid yet.',
+    meaning: 'A certificate has expired, or is not valid yet.',
     causes: [
       {
         title: 'The certificates of the control plane have expired',
-        check: buildSyncerLogCommand('--tail=20'),
-        expected: 'The log names expired certificates as well.',
-        never:
+        checkCommand: buildSyncerLogCommand('--tail=20'),
+        outputIfConfirmed: 'The log names expired certificates as well.',
+        warningText:
           'Never delete the Secret $VC-certs: it also holds the certificate authority, without which every kubeconfig and every pod loses access.',
         steps: [
           {
@@ -47,44 +47,45 @@ export const authenticationSymptoms: readonly Symptom[] = [
       {
         title: 'Only your kubeconfig has expired',
         // A client complains about the certificate of the server. Only the server sees that of a client.
-        also: [/Unable to authenticate the request.*certificate has expired/],
-        check: 'vcluster certs check $VC --namespace=$NS',
-        expected: 'All certificates of the control plane are valid.',
+        supportingPatterns: [/Unable to authenticate the request.*certificate has expired/],
+        checkCommand: 'vcluster certs check $VC --namespace=$NS',
+        outputIfConfirmed: 'All certificates of the control plane are valid.',
         steps: [connectAgainStep],
       },
       {
         title: 'The clock of a node is wrong',
-        also: [/not yet valid: current time \S+ is before/],
-        check: 'date -u',
-        expected: 'On the node, the time differs from the real one.',
+        supportingPatterns: [/not yet valid: current time \S+ is before/],
+        checkCommand: 'date -u',
+        outputIfConfirmed: 'On the node, the time differs from the real one.',
         steps: [{ text: 'Repair the time service of the node.' }],
       },
     ],
   },
   {
     id: 'certificate-of-ingress',
-    stage: 'operation',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
-    isGeneral: true,
+    precedenceGroup: 'operation',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    occursInAnyCluster: true,
     patterns: [
       /x509: certificate is valid for ingress\.local, not/,
       /Kubernetes Ingress Controller Fake Certificate/,
       /TRAEFIK DEFAULT CERT/,
       /certificate is valid for \S*traefik\.default, not/,
     ],
-    means: 'The Ingress controller answers with its own certificate instead of passing the connection on.',
+    meaning: 'The Ingress controller answers with its own certificate instead of passing the connection on.',
     causes: [
       {
         title: 'The Ingress does not pass TLS through',
-        likelyIf: [['controlPlane.ingress.enabled', 'is', true]],
-        rule: 'ingress-passthrough',
-        check: 'kubectl describe ingress --namespace=$NS',
-        expected: 'The annotation for SSL passthrough is missing.',
-        never: 'Do not skip the verification of certificates: client certificates would still not arrive.',
+        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        lintRuleId: 'ingress-passthrough',
+        checkCommand: 'kubectl describe ingress --namespace=$NS',
+        outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
+        warningText:
+          'Do not skip the verification of certificates: client certificates would still not arrive.',
         steps: [
           {
             text: 'Add the annotation for SSL passthrough of your controller to controlPlane.ingress.annotations. ingress-nginx also needs the flag --enable-ssl-passthrough.',
-            edits: true,
+            changesValues: true,
           },
           { text: 'Or use a load balancer instead of the Ingress.' },
         ],
@@ -93,23 +94,23 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'anonymous',
-    stage: 'client',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
-    isGeneral: true,
+    precedenceGroup: 'client',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    occursInAnyCluster: true,
     patterns: [/User "system:anonymous" cannot/],
-    means: 'The server sees you as anonymous, because your client certificate did not arrive.',
+    meaning: 'The server sees you as anonymous, because your client certificate did not arrive.',
     causes: [
       {
         title: 'An Ingress or load balancer ends the TLS connection',
-        likelyIf: [['controlPlane.ingress.enabled', 'is', true]],
-        rule: 'ingress-passthrough',
-        check: 'kubectl describe ingress --namespace=$NS',
-        expected: 'The annotation for SSL passthrough is missing.',
-        never: 'Do not give system:anonymous any rights.',
+        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        lintRuleId: 'ingress-passthrough',
+        checkCommand: 'kubectl describe ingress --namespace=$NS',
+        outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
+        warningText: 'Do not give system:anonymous any rights.',
         steps: [
           {
             text: 'Enable SSL passthrough. If TLS must end there, connect without --server first, and create a token.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -117,35 +118,35 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'certificate-other-name',
-    stage: 'client',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
-    isGeneral: true,
+    precedenceGroup: 'client',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    occursInAnyCluster: true,
     patterns: [/x509: (certificate is valid for|cannot validate certificate for) .+/],
-    means: 'The certificate does not contain the address that you connect to.',
+    meaning: 'The certificate does not contain the address that you connect to.',
     causes: [
       {
         title: 'The address is missing from the certificate',
-        likelyIf: [['controlPlane.proxy.extraSANs', 'unset']],
-        rule: 'tlsroute-san',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.proxy.extraSANs lacks the address in the message.',
+        supportingValues: [['controlPlane.proxy.extraSANs', 'unset']],
+        lintRuleId: 'tlsroute-san',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.proxy.extraSANs lacks the address in the message.',
         steps: [
           {
             text: 'Add the host name or IP address to controlPlane.proxy.extraSANs. The control plane then creates a new certificate.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'vCluster 0.20.0 leaves out the host of the Ingress',
-        when: [['controlPlane.ingress.host', 'set']],
-        fixedIn: ['0.20.1'],
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is vcluster-0.20.0.',
+        requiredValues: [['controlPlane.ingress.host', 'set']],
+        fixedInVersions: ['0.20.1'],
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is vcluster-0.20.0.',
         steps: [
           {
             text: 'Upgrade to 0.20.1 or later, or add the host to controlPlane.proxy.extraSANs.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -153,31 +154,31 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'certificate-unknown-authority',
-    stage: 'client',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'client',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [/x509: certificate signed by unknown authority/],
-    means: 'Your client does not trust the certificate of the server.',
+    meaning: 'Your client does not trust the certificate of the server.',
     causes: [
       {
         title: 'An Ingress or load balancer ends the TLS connection',
-        also: [/\bingress\b/i],
-        likelyIf: [['controlPlane.ingress.enabled', 'is', true]],
-        rule: 'ingress-passthrough',
-        check: 'kubectl describe ingress --namespace=$NS',
-        expected: 'The annotation for SSL passthrough is missing.',
+        supportingPatterns: [/\bingress\b/i],
+        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        lintRuleId: 'ingress-passthrough',
+        checkCommand: 'kubectl describe ingress --namespace=$NS',
+        outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
         steps: [
           {
             text: 'Enable SSL passthrough. If TLS must end there, use a kubeconfig with that CA and a token.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'Your kubeconfig belongs to an earlier cluster',
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'The pod of the control plane is younger than your kubeconfig.',
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'The pod of the control plane is younger than your kubeconfig.',
         steps: [connectAgainStep],
       },
     ],
@@ -185,15 +186,15 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: kubectl.
   {
     id: 'no-kubeconfig',
-    stage: 'client',
-    isGeneral: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
     patterns: [/The connection to the server localhost:8080 was refused/],
-    means: 'kubectl has no kubeconfig, and tries a default address.',
+    meaning: 'kubectl has no kubeconfig, and tries a default address.',
     causes: [
       {
         title: 'No context is selected, or KUBECONFIG names a missing file',
-        check: 'kubectl config current-context',
-        expected: 'The answer is "current-context is not set".',
+        checkCommand: 'kubectl config current-context',
+        outputIfConfirmed: 'The answer is "current-context is not set".',
         steps: [
           { text: 'Set KUBECONFIG to an existing kubeconfig, or select a context.' },
           {
@@ -206,28 +207,28 @@ export const authenticationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'unauthorized',
-    stage: 'client',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'client',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [
       /You must be logged in to the server/,
       /the server has asked for the client to provide credentials/,
     ],
-    means: 'The server does not accept your login.',
+    meaning: 'The server does not accept your login.',
     causes: [
       {
         title: 'An Ingress ends the TLS connection, so your client certificate does not arrive',
-        likelyIf: [['controlPlane.ingress.enabled', 'is', true]],
-        rule: 'ingress-passthrough',
-        check: 'kubectl describe ingress --namespace=$NS',
-        expected: 'The annotation for SSL passthrough is missing.',
-        steps: [{ text: 'Enable SSL passthrough, or use a kubeconfig with a token.', edits: true }],
+        supportingValues: [['controlPlane.ingress.enabled', 'is', true]],
+        lintRuleId: 'ingress-passthrough',
+        checkCommand: 'kubectl describe ingress --namespace=$NS',
+        outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
+        steps: [{ text: 'Enable SSL passthrough, or use a kubeconfig with a token.', changesValues: true }],
       },
       {
         title: 'Your kubeconfig belongs to an earlier cluster',
-        check: 'kubectl config current-context',
-        expected: 'The context names the virtual cluster, which was recreated or restored.',
+        checkCommand: 'kubectl config current-context',
+        outputIfConfirmed: 'The context names the virtual cluster, which was recreated or restored.',
         steps: [connectAgainStep],
       },
     ],
@@ -235,15 +236,15 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: vcluster pkg/cli/connect_helm.go.
   {
     id: 'kubeconfig-server-port',
-    stage: 'client',
+    precedenceGroup: 'client',
     patterns: [/unexpected server in kubeconfig: /],
-    means: 'The vcluster CLI expects a host and a port in the address of the exported kubeconfig.',
+    meaning: 'The vcluster CLI expects a host and a port in the address of the exported kubeconfig.',
     causes: [
       {
         title: 'exportKubeConfig.server has no port',
-        when: [['exportKubeConfig.server', 'set']],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'exportKubeConfig.server has the address in the message.',
+        requiredValues: [['exportKubeConfig.server', 'set']],
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'exportKubeConfig.server has the address in the message.',
         steps: [{ text: 'Pass the address with --server, which needs no port.' }],
       },
     ],
@@ -252,21 +253,21 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Google, any rejected grant that names this issuer counts.
   {
     id: 'cloud-rejects-issuer',
-    stage: 'client',
-    isGeneral: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
     patterns: [
       /No OpenIDConnect provider found in your account for https:\/\/kubernetes\.default\.svc/,
       /AADSTS\d+: .{0,200}https:\/\/kubernetes\.default\.svc/,
       /invalid_grant.{0,200}https:\/\/kubernetes\.default\.svc/,
     ],
-    means:
+    meaning:
       'The cloud rejects the token of a service account, because it does not trust the API server that issued it.',
     causes: [
       {
         title: 'The virtual cluster issued the token, and the cloud trusts only the host cluster',
-        settings: ['sync.toHost.serviceAccounts.enabled'],
-        check: 'kubectl get serviceaccounts --namespace=$NS',
-        expected:
+        relatedSettings: ['sync.toHost.serviceAccounts.enabled'],
+        checkCommand: 'kubectl get serviceaccounts --namespace=$NS',
+        outputIfConfirmed:
           'On the host cluster, a synced service account has a name with "-x-". The cloud must trust that name.',
         steps: [
           {
@@ -282,14 +283,14 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: client-go clientcmd.
   {
     id: 'context-missing',
-    stage: 'client',
+    precedenceGroup: 'client',
     patterns: [/context "?[^"\n]+"? does not exist/, /context was not found for specified context/],
-    means: 'The kubeconfig does not have this context.',
+    meaning: 'The kubeconfig does not have this context.',
     causes: [
       {
         title: 'The context was removed, or another kubeconfig is active',
-        check: 'kubectl config get-contexts',
-        expected: 'The context in the message is missing.',
+        checkCommand: 'kubectl config get-contexts',
+        outputIfConfirmed: 'The context in the message is missing.',
         steps: [
           {
             text: 'Connect again, which creates the context.',
@@ -302,14 +303,14 @@ export const authenticationSymptoms: readonly Symptom[] = [
   // Source: kubectl.
   {
     id: 'only-default-namespace',
-    stage: 'surprise',
+    precedenceGroup: 'surprise',
     patterns: [/No resources found in default namespace/],
-    means: 'kubectl shows only the namespace "default", which is empty. This is not a fault.',
+    meaning: 'kubectl shows only the namespace "default", which is empty. This is not a fault.',
     causes: [
       {
         title: 'The objects are in other namespaces',
-        check: 'kubectl get pods --all-namespaces',
-        expected: 'The pods are listed with their namespaces.',
+        checkCommand: 'kubectl get pods --all-namespaces',
+        outputIfConfirmed: 'The pods are listed with their namespaces.',
         steps: [{ text: 'Add --all-namespaces, or name a namespace.' }],
       },
     ],

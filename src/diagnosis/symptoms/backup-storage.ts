@@ -13,46 +13,46 @@ const rcloneLine = /\d\d:\d\d:\d\d (?:ERROR |NOTICE): |\bcmp: /
 const listStorageCauses = (check: string, logIn: string): readonly Cause[] => [
   {
     title: 'The credentials for the storage are missing, wrong or expired',
-    also: [
+    supportingPatterns: [
       /ExpiredToken|Invalid(?:AccessKeyId|Token)|SignatureDoesNotMatch|(?:get|cached|azure) credentials/,
       /UNAUTHORIZED|\b401:? Unauthorized|AuthenticationFailed|az login/,
     ],
-    check,
+    checkCommand: check,
     steps: [{ text: logIn }],
   },
   {
     title: 'The KMS key of the bucket cannot be used',
-    also: [/\bkms:(?:GenerateDataKey|Decrypt)|\bKMS\.\w+Exception/],
-    check,
+    supportingPatterns: [/\bkms:(?:GenerateDataKey|Decrypt)|\bKMS\.\w+Exception/],
+    checkCommand: check,
     steps: [{ text: 'Check that the key is enabled, and allow kms:GenerateDataKey and kms:Decrypt on it.' }],
   },
   {
     // The answer to a HEAD request has no body, so a wrong key and a missing permission look the same.
     title: 'The storage denies access: the credentials are wrong or lack a permission',
-    also: [/AccessDenied|(?:[Cc]ode:?|RESPONSE) 403|DENIED|Authorization(?:Permission|Fail)/],
-    check,
+    supportingPatterns: [/AccessDenied|(?:[Cc]ode:?|RESPONSE) 403|DENIED|Authorization(?:Permission|Fail)/],
+    checkCommand: check,
     steps: [{ text: 'Check the credentials, and that they may write, read and list at this address.' }],
   },
   {
     title: 'The region of the bucket is wrong or missing',
-    also: [
+    supportingPatterns: [
       /PermanentRedirect|StatusCode: 301|region \S+ is wrong|IllegalLocationConstraint|region must be set|bucket's region/,
     ],
-    check,
+    checkCommand: check,
     steps: [{ text: 'Check the name of the bucket, and set its region.' }],
   },
   {
     title: 'The bucket, repository or backup does not exist',
-    also: [
+    supportingPatterns: [
       /NoSuch(?:Bucket|Key)|(?:MANIFEST|NAME)_UNKNOWN|(?:Blob|Container)NotFound|(?:snapshot|backup|object): .*no such file/,
     ],
-    check,
+    checkCommand: check,
     steps: [{ text: 'Correct the address. A bucket must exist before the first backup.' }],
   },
   {
     title: 'The connection to the storage fails',
-    also: [/request send failed|"https?:\S+": (?:dial tcp|tls: |proxyconnect)/],
-    check,
+    supportingPatterns: [/request send failed|"https?:\S+": (?:dial tcp|tls: |proxyconnect)/],
+    checkCommand: check,
     steps: [{ text: 'Check the endpoint, its certificate, the proxy and the network policies.' }],
   },
 ]
@@ -65,15 +65,15 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: pkg/snapshot/request.go, GetSnapshots. It logs the reason only with --debug.
   {
     id: 'snapshot-not-found',
-    stage: 'client',
+    precedenceGroup: 'client',
     patterns: [/No snapshot found for the URL/],
-    over: /\|\s*Completed\s*\|/,
-    means: 'There is no readable backup at this address.',
+    resolvedPattern: /\|\s*Completed\s*\|/,
+    meaning: 'There is no readable backup at this address.',
     causes: [
       {
         title: 'The address is wrong, the CLI cannot read the storage, or the snapshot has failed',
-        check: readSnapshotCommand,
-        never: 'Do not delete the running cluster before a snapshot was read successfully.',
+        checkCommand: readSnapshotCommand,
+        warningText: 'Do not delete the running cluster before a snapshot was read successfully.',
         steps: [
           {
             text: 'Check the address, and log in to the storage. If both are right, look for the failed request in the log of the control plane.',
@@ -85,8 +85,8 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go, pkg/snapshot and its stores. Velero has the same words behind "desc =".
   {
     id: 'snapshot-unreadable',
-    stage: 'backup',
-    isAmbiguous: true,
+    precedenceGroup: 'backup',
+    needsEvidenceToPickCause: true,
     patterns: [
       /snapshot archive is empty or truncated|read snapshot archive: |determine snapshot archive kind/,
       /get vCluster config from snapshot: |get snapshot object: |failed to (open|pull) snapshot/,
@@ -94,8 +94,9 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       /(?<!desc = )error (?:get|put)ting object \S+ operation error S3|failed to (?:up|down)load blob /,
       /snapshot to object store: |push vCluster image: |failed to create store: |url and fill credentials: /,
     ],
-    needsLine: /vcluster|snapshot (?:archive|object|request)|(?:open|pull) snapshot|^(?:[\d:]{5,8} )?fatal /i,
-    means: 'vCluster cannot read or write the snapshot.',
+    requiredContextPattern:
+      /vcluster|snapshot (?:archive|object|request)|(?:open|pull) snapshot|^(?:[\d:]{5,8} )?fatal /i,
+    meaning: 'vCluster cannot read or write the snapshot.',
     causes: [
       ...listStorageCauses(
         readSnapshotCommand,
@@ -103,10 +104,10 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       ),
       {
         title: 'The snapshot is incomplete',
-        also: [/empty or truncated|gzip: invalid|archive.*\bEOF/],
-        check: readSnapshotCommand,
-        expected: 'The snapshot is not Completed.',
-        never: 'Do not delete the running cluster before a snapshot was read successfully.',
+        supportingPatterns: [/empty or truncated|gzip: invalid|archive.*\bEOF/],
+        checkCommand: readSnapshotCommand,
+        outputIfConfirmed: 'The snapshot is not Completed.',
+        warningText: 'Do not delete the running cluster before a snapshot was read successfully.',
         steps: [{ text: 'Use an older snapshot.' }],
       },
     ],
@@ -114,12 +115,12 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: rclone 1.73, run. If its first request fails, the log has no file name.
   {
     id: 'backup-upload',
-    stage: 'backup',
-    isAmbiguous: true,
-    isGeneral: true,
+    precedenceGroup: 'backup',
+    needsEvidenceToPickCause: true,
+    occursInAnyCluster: true,
     patterns: [/ (?:ERROR |NOTICE): .*operation error S3|corrupted on transfer: md5/],
-    needsLine: /Failed to copyto\b|ERROR : snapshot: |-\d{8}-\d{6}\.db\b|vcluster-etcd-backup/,
-    means: 'A request of rclone to the storage has failed.',
+    requiredContextPattern: /Failed to copyto\b|ERROR : snapshot: |-\d{8}-\d{6}\.db\b|vcluster-etcd-backup/,
+    meaning: 'A request of rclone to the storage has failed.',
     causes: [
       ...listStorageCauses(
         showJobCommand,
@@ -127,8 +128,8 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       ),
       {
         title: 'The checksums differ, usually because the bucket encrypts with KMS',
-        also: [/corrupted on transfer: md5/],
-        check: showJobCommand,
+        supportingPatterns: [/corrupted on transfer: md5/],
+        checkCommand: showJobCommand,
         steps: [
           {
             text: 'If version 1.1.0 of this tool wrote the backup job, run lint on your file, and apply the fix that replaces the job.',
@@ -140,15 +141,15 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   // Source: core/chart/generators/backup-job.ts.
   {
     id: 'backup-stored-with-warning',
-    stage: 'warning',
+    precedenceGroup: 'warning',
     patterns: [/the backup was stored, but (?:could not be read back|old backups were not deleted)/],
-    settles: rcloneLine,
-    means: 'The backup was stored, but the job skipped a later step.',
+    harmlessEarlierLinePattern: rcloneLine,
+    meaning: 'The backup was stored, but the job skipped a later step.',
     causes: [
       {
         title: 'The job cannot read the stored backup, so the copy is not verified',
-        also: [/could not be read back/],
-        check: showJobCommand,
+        supportingPatterns: [/could not be read back/],
+        checkCommand: showJobCommand,
         steps: [
           {
             text: 'Allow s3:GetObject, and kms:Decrypt if the bucket uses KMS. If the job should only write, test a restore with other credentials.',
@@ -157,8 +158,8 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The job cannot delete old backups',
-        also: [/old backups were not deleted/],
-        check: showJobCommand,
+        supportingPatterns: [/old backups were not deleted/],
+        checkCommand: showJobCommand,
         steps: [
           {
             text: 'Allow s3:ListBucket and s3:DeleteObject, or let a lifecycle rule of the bucket delete them.',
@@ -169,9 +170,9 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   },
   {
     id: 'harmless-backup-stored',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/Backup: \S+-\d{8}-\d{6}\.db\s*$/],
-    settles: rcloneLine,
-    means: 'The backup was stored.',
+    harmlessEarlierLinePattern: rcloneLine,
+    meaning: 'The backup was stored.',
   },
 ]

@@ -13,13 +13,13 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: core/chart/generators/backup-job.ts.
   {
     id: 'backup-no-member',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [/No member of etcd is healthy/],
-    means: 'The job got no snapshot from etcd, so it stored no backup.',
+    meaning: 'The job got no snapshot from etcd, so it stored no backup.',
     causes: [
       {
         title: 'etcd is stopped, has no quorum, or cannot be reached',
-        check: 'kubectl get pods --output=wide --namespace=$NS',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
         steps: [
           {
             text: 'If the members are ready, check the network policies and the certificates of etcd. Otherwise, repair etcd first.',
@@ -31,19 +31,19 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: etcdutl snapshot/v3_snapshot.go, pg_restore, core/chart/generators/backup-job.ts.
   {
     id: 'backup-damaged',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [
       /The snapshot is damaged\.|The stored backup differs from the snapshot|\/scratch\/snapshot \S+ differ/,
       /expected sha256 \[|snapshot missing hash but|snapshot file integrity check failed|sha256 checksum not found \[/,
       /pg_restore: .*input file(?: is too short|: end of file| does not appear to be a valid)/,
     ],
-    isGeneral: true,
-    means: 'The backup did not pass its integrity check.',
+    occursInAnyCluster: true,
+    meaning: 'The backup did not pass its integrity check.',
     causes: [
       {
         title: 'The file is incomplete, damaged or not in the expected format',
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        never: 'Do not delete current data or older backups before a backup has passed the check.',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        warningText: 'Do not delete current data or older backups before a backup has passed the check.',
         steps: [
           {
             text: 'If the cluster still runs, take a new backup. Otherwise, download the file again, or use an older backup.',
@@ -55,15 +55,15 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: etcdutl snapshot/v3_snapshot.go.
   {
     id: 'restore-directory-in-use',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [/data-dir "[^"]*" (?:not empty or could not be read|exists)/],
-    isGeneral: true,
-    means: 'The restore did not start: it needs a new directory.',
+    occursInAnyCluster: true,
+    meaning: 'The restore did not start: it needs a new directory.',
     causes: [
       {
         title: 'The directory already has data, or cannot be read',
-        check: 'ls -la DIRECTORY',
-        never: 'Do not delete the directory: it may hold the only current data.',
+        checkCommand: 'ls -la DIRECTORY',
+        warningText: 'Do not delete the directory: it may hold the only current data.',
         steps: [{ text: 'Set --data-dir to a directory that does not exist yet.' }],
       },
     ],
@@ -71,15 +71,15 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: a second `vcluster restore` with the CLI 0.36.1.
   {
     id: 'restore-claim-unlabelled',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [/persistentvolumeclaims \\?"data-[\w.-]+-0\\?" already exists/],
-    needsLine: /restor|fatal/i,
-    means: 'The vCluster CLI did not find the existing volume claim, and left the control plane stopped.',
+    requiredContextPattern: /restor|fatal/i,
+    meaning: 'The vCluster CLI did not find the existing volume claim, and left the control plane stopped.',
     causes: [
       {
         title: 'An earlier restore created the volume claim without labels',
-        check: 'kubectl get pvc --show-labels --namespace=$NS',
-        never:
+        checkCommand: 'kubectl get pvc --show-labels --namespace=$NS',
+        warningText:
           'Do not start the control plane on an empty volume: it deletes the volume claims of all workloads.',
         steps: [
           {
@@ -93,14 +93,14 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: `vcluster restore` of a truncated file with 0.35.3 and 0.36.1.
   {
     id: 'restore-snapshot-truncated',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [/read etcd key\/value: unexpected EOF/],
-    means: 'The restore stopped, because the snapshot ends too early.',
+    meaning: 'The restore stopped, because the snapshot ends too early.',
     causes: [
       {
         title: 'The snapshot is truncated',
-        check: 'kubectl get statefulset,pvc --namespace=$NS',
-        never:
+        checkCommand: 'kubectl get statefulset,pvc --namespace=$NS',
+        warningText:
           'Do not start the control plane on an empty volume: it deletes the volume claims of all workloads.',
         steps: [
           { text: 'Restore another snapshot, as described in the runbook.' },
@@ -114,15 +114,15 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: etcdctl 3.6.
   {
     id: 'etcdctl-without-restore',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [/unknown flag: --data-dir\b/],
-    isGeneral: true,
-    needsLine: /etcdctl|[Ss]napshot/,
-    means: 'etcdctl cannot restore or verify the snapshot.',
+    occursInAnyCluster: true,
+    requiredContextPattern: /etcdctl|[Ss]napshot/,
+    meaning: 'etcdctl cannot restore or verify the snapshot.',
     causes: [
       {
         title: 'From etcd 3.6 on, only etcdutl restores snapshots',
-        check: 'kubectl get cronjob,statefulset --output=wide --namespace=$NS',
+        checkCommand: 'kubectl get cronjob,statefulset --output=wide --namespace=$NS',
         steps: [
           {
             text: 'If version 1.1.0 of this tool wrote the backup job, run lint on your file, and apply the fix that replaces the job.',
@@ -135,17 +135,17 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: BusyBox cp, etcd client/v3/snapshot, pg_dump, mysqldump, pkg/snapshot.
   {
     id: 'backup-disk-full',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [
       /cp: (?:write error|.*\.partial'): No space left|pg_dump: .*No space left|mysqldump: Got errno 28/,
       /(?:\/scratch\/|\.part\b|(?:failed to|could not) write snapshot).*no space left on device/,
     ],
-    isGeneral: true,
-    means: 'There is no space left for the copy.',
+    occursInAnyCluster: true,
+    meaning: 'There is no space left for the copy.',
     causes: [
       {
         title: 'The volume or directory that receives the copy is full',
-        check: 'kubectl get pvc --namespace=$NS',
+        checkCommand: 'kubectl get pvc --namespace=$NS',
         steps: [
           {
             text: 'Enlarge it, or move old backups elsewhere. The backup job needs room for one more backup than it keeps, and uses the disk of the node for /scratch.',
@@ -157,18 +157,18 @@ export const backupToolSymptoms: readonly Symptom[] = [
   // Source: pg_dump, pg_restore, mysqldump.
   {
     id: 'dump-version',
-    stage: 'backup',
+    precedenceGroup: 'backup',
     patterns: [
       /aborting because of server version mismatch|pg_restore: .*unsupported version \(/,
       /pg_restore: .*unrecognized configuration parameter|Unknown table 'COLUMN_STATISTICS'/i,
     ],
-    isGeneral: true,
-    means: 'The database client does not match the server or the dump.',
+    occursInAnyCluster: true,
+    meaning: 'The database client does not match the server or the dump.',
     causes: [
       {
         title: 'The PostgreSQL client has another major version',
-        unless: [/mysqldump: /],
-        check: "psql --command='select version()'",
+        excludingPatterns: [/mysqldump: /],
+        checkCommand: "psql --command='select version()'",
         steps: [
           {
             text: 'Use the major version of the server. pg_restore must be at least as new as the pg_dump that wrote the file.',
@@ -177,8 +177,8 @@ export const backupToolSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The server is MariaDB, or older than MySQL 8',
-        unless: [/pg_(?:dump|restore): /],
-        check: "grep 'Server version' DUMP_FILE",
+        excludingPatterns: [/pg_(?:dump|restore): /],
+        checkCommand: "grep 'Server version' DUMP_FILE",
         steps: [{ text: 'Use the client that belongs to the server, or add --column-statistics=0.' }],
       },
     ],

@@ -13,18 +13,18 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: vcluster pkg/cli/certs.
   {
     id: 'certs-command-too-new',
-    stage: 'input',
-    by: ['cli', 'unknown'],
+    precedenceGroup: 'input',
+    onlyFromSources: ['cli', 'unknown'],
     patterns: [
       /cert \w+ is not supported in vCluster version/,
       /certs? (?:check|rotat\w+) (?:is|are) not supported/,
     ],
-    means: 'This vCluster version has no commands for certificates. They exist from 0.27 on.',
+    meaning: 'This vCluster version has no commands for certificates. They exist from 0.27 on.',
     causes: [
       {
         title: 'vCluster is older than 0.27',
-        check: 'kubectl logs --selector=app=vcluster,release=$VC --tail=20 --namespace=$NS',
-        expected: 'The log names expired certificates.',
+        checkCommand: 'kubectl logs --selector=app=vcluster,release=$VC --tail=20 --namespace=$NS',
+        outputIfConfirmed: 'The log names expired certificates.',
         steps: [
           {
             text: 'Upgrade to 0.27 or later, which can check and renew them. A restart does not renew them.',
@@ -36,15 +36,15 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-cluster-exists',
-    stage: 'input',
+    precedenceGroup: 'input',
     patterns: [/vcluster \S+ already exists in namespace/],
-    means: 'A virtual cluster with this name exists, and "create" does not change existing ones.',
+    meaning: 'A virtual cluster with this name exists, and "create" does not change existing ones.',
     causes: [
       {
         title: 'The cluster exists already',
-        check: 'vcluster list --namespace=$NS',
-        expected: 'The list contains the name.',
-        never: 'Do not delete the cluster to create it again: its data would be lost.',
+        checkCommand: 'vcluster list --namespace=$NS',
+        outputIfConfirmed: 'The list contains the name.',
+        warningText: 'Do not delete the cluster to create it again: its data would be lost.',
         steps: [
           {
             text: 'To change it, add --upgrade to the same command. To use it, connect.',
@@ -57,16 +57,16 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/find/find.go.
   {
     id: 'cli-not-found',
-    stage: 'input',
-    isAmbiguous: true,
+    precedenceGroup: 'input',
+    needsEvidenceToPickCause: true,
     patterns: [/couldn't find vcluster/],
-    means: 'The CLI finds no virtual cluster with this name in the current context.',
+    meaning: 'The CLI finds no virtual cluster with this name in the current context.',
     causes: [
       {
         title: 'kubectl points to another cluster',
-        also: [/vcluster_/],
-        check: 'kubectl config current-context',
-        expected: 'The context is not that of the host cluster.',
+        supportingPatterns: [/vcluster_/],
+        checkCommand: 'kubectl config current-context',
+        outputIfConfirmed: 'The context is not that of the host cluster.',
         steps: [
           {
             text: 'Return to the host cluster, or pass its context with --context.',
@@ -76,8 +76,8 @@ export const cliSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The name or the namespace is wrong',
-        check: 'vcluster list',
-        expected:
+        checkCommand: 'vcluster list',
+        outputIfConfirmed:
           'The list shows another name or namespace. An empty list means that your account cannot list Services.',
         steps: [{ text: 'Use the name and namespace from the list.' }],
       },
@@ -86,19 +86,19 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-agent-needed',
-    stage: 'input',
+    precedenceGroup: 'input',
     patterns: [/(sleep mode|auto deletion) is configured but requires an agent/],
-    means: 'Sleep mode and auto deletion need the agent of vCluster Platform on the host cluster.',
+    meaning: 'Sleep mode and auto deletion need the agent of vCluster Platform on the host cluster.',
     causes: [
       {
         title: 'Sleep mode or auto deletion is enabled without the agent',
-        settings: ['sleepMode', 'sleep', 'deletion'],
-        check: 'kubectl get deployment --all-namespaces',
-        expected: 'No deployment is called "loft".',
+        relatedSettings: ['sleepMode', 'sleep', 'deletion'],
+        checkCommand: 'kubectl get deployment --all-namespaces',
+        outputIfConfirmed: 'No deployment is called "loft".',
         steps: [
           {
             text: 'Install the agent with vcluster platform add cluster, or remove the setting.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -107,15 +107,15 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: vcluster pkg/cli.
   {
     id: 'cli-command-too-new',
-    stage: 'input',
-    by: ['cli', 'unknown'],
+    precedenceGroup: 'input',
+    onlyFromSources: ['cli', 'unknown'],
     patterns: [/can be used with vCluster version \S+ and newer/, /snapshotting is not supported/],
-    means: 'This command needs a newer vCluster than the one that runs.',
+    meaning: 'This command needs a newer vCluster than the one that runs.',
     causes: [
       {
         title: 'The virtual cluster is older than the command',
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is older than the version in the message.',
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is older than the version in the message.',
         steps: [{ text: 'Back up in the way of the running version.', runbook: 'back-up' }],
       },
     ],
@@ -123,15 +123,15 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/delete_helm.go.
   {
     id: 'cli-deletion-prevented',
-    stage: 'input',
+    precedenceGroup: 'input',
     patterns: [/deletion of virtual cluster \S+ is prevented/],
-    means: 'vCluster Platform protects this virtual cluster against deletion.',
+    meaning: 'vCluster Platform protects this virtual cluster against deletion.',
     causes: [
       {
         title: '"Prevent Deletion" is on',
-        check: 'vcluster platform list vclusters',
-        expected: 'The list contains the virtual cluster.',
-        never: 'Do not delete the Helm release instead.',
+        checkCommand: 'vcluster platform list vclusters',
+        outputIfConfirmed: 'The list contains the virtual cluster.',
+        warningText: 'Do not delete the Helm release instead.',
         steps: [{ text: 'If the deletion is intended, turn the protection off in the platform.' }],
       },
     ],
@@ -139,16 +139,16 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-folder-in-the-way',
-    stage: 'input',
+    precedenceGroup: 'input',
     patterns: [
       /Current working directory contains a file or a directory with the name equal to the vcluster chart name/,
     ],
-    means: 'The current folder contains something with the name of the chart, and Helm would install that.',
+    meaning: 'The current folder contains something with the name of the chart, and Helm would install that.',
     causes: [
       {
         title: 'A local file or folder is called "vcluster"',
-        check: 'ls',
-        expected: 'The list contains "vcluster".',
+        checkCommand: 'ls',
+        outputIfConfirmed: 'The list contains "vcluster".',
         steps: [{ text: 'Run the command in another folder.' }],
       },
     ],
@@ -156,15 +156,15 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/create_helm.go.
   {
     id: 'cli-needs-login',
-    stage: 'input',
+    precedenceGroup: 'input',
     patterns: [/you have vCluster pro features enabled, but seems like you are not logged in/],
-    means: 'The values enable a licensed feature, and the CLI is not logged in to vCluster Platform.',
+    meaning: 'The values enable a licensed feature, and the CLI is not logged in to vCluster Platform.',
     causes: [
       {
         title: 'The CLI is not logged in',
-        rule: 'image-pro-no-licence',
-        check: 'vcluster platform list vclusters',
-        expected: 'The command asks for a login.',
+        lintRuleId: 'image-pro-no-licence',
+        checkCommand: 'vcluster platform list vclusters',
+        outputIfConfirmed: 'The command asks for a login.',
         steps: [
           {
             text: 'Log in with vcluster platform login, or add --add=false if the license comes from elsewhere.',
@@ -176,14 +176,14 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: pkg/cli/find/find.go.
   {
     id: 'cli-several-found',
-    stage: 'input',
+    precedenceGroup: 'input',
     patterns: [/multiple vclusters with name \S+ found/],
-    means: 'Several virtual clusters have this name.',
+    meaning: 'Several virtual clusters have this name.',
     causes: [
       {
         title: 'The name exists in several namespaces or projects',
-        check: 'vcluster list',
-        expected: 'The name appears more than once.',
+        checkCommand: 'vcluster list',
+        outputIfConfirmed: 'The name appears more than once.',
         steps: [{ text: 'Add --namespace, or --project for clusters of the platform.' }],
       },
     ],
@@ -191,16 +191,16 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3082.
   {
     id: 'platform-connect-external',
-    stage: 'input',
-    by: ['cli', 'unknown'],
+    precedenceGroup: 'input',
+    onlyFromSources: ['cli', 'unknown'],
     patterns: [/find space instance cluster: couldn't find cluster/],
-    means: 'The CLI cannot connect to a virtual cluster that was not created by vCluster Platform.',
+    meaning: 'The CLI cannot connect to a virtual cluster that was not created by vCluster Platform.',
     causes: [
       {
         title: 'A bug in the vCluster CLI before 0.27',
-        fixedIn: ['vcluster CLI 0.27.0'],
-        check: 'vcluster version',
-        expected: 'The version is older than 0.27.0.',
+        fixedInVersions: ['vcluster CLI 0.27.0'],
+        checkCommand: 'vcluster version',
+        outputIfConfirmed: 'The version is older than 0.27.0.',
         steps: [{ text: 'Upgrade the vCluster CLI to 0.27.0 or later.' }],
       },
     ],
@@ -208,16 +208,16 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: chart/templates/service.yaml.
   {
     id: 'platform-namespace',
-    stage: 'input',
+    precedenceGroup: 'input',
     patterns: [/a vCluster platform installation exists in the namespace/],
-    means: 'vCluster Platform runs in this namespace, and virtual clusters cannot share it.',
+    meaning: 'vCluster Platform runs in this namespace, and virtual clusters cannot share it.',
     causes: [
       {
         title: 'The namespace belongs to vCluster Platform',
-        rule: 'namespace-platform',
-        check: 'kubectl get service/loft --namespace=$NS',
-        expected: 'The Service exists.',
-        never: 'Do not delete the Service "loft" to pass this check.',
+        lintRuleId: 'namespace-platform',
+        checkCommand: 'kubectl get service/loft --namespace=$NS',
+        outputIfConfirmed: 'The Service exists.',
+        warningText: 'Do not delete the Service "loft" to pass this check.',
         steps: [{ text: 'Install the virtual cluster into its own namespace.' }],
       },
     ],
@@ -225,34 +225,34 @@ export const cliSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, quota-admission.
   {
     id: 'platform-quota',
-    stage: 'platform-limit',
+    precedenceGroup: 'platform-limit',
     patterns: [
       /(?:project|per-user|per-team) \w+(?:[.=]\w+)* limit of \d+ would be exceeded/,
       /quota\.loft\.sh/,
       /(?:failed quota|exceeded quota|unknown for quota): (?:project|user)-quota-/,
       /insufficient quota to consume/,
     ],
-    means:
+    meaning:
       'A quota of a project in vCluster Platform does not allow the object. This is not a ResourceQuota of the namespace.',
     causes: [
       {
         title: 'The project quota of vCluster Platform needs limits that the pod does not set',
-        also: [/must specify/],
-        weight: 1,
-        settings: ['controlPlane.statefulSet.resources.limits.cpu'],
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'The pod is missing.',
+        supportingPatterns: [/must specify/],
+        extraScoreIfSupported: 1,
+        relatedSettings: ['controlPlane.statefulSet.resources.limits.cpu'],
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'The pod is missing.',
         steps: [
           {
             text: 'Set what the message names, for example controlPlane.statefulSet.resources.limits.cpu for the control plane.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The project quota of vCluster Platform is used up',
-        check: 'vcluster platform list vclusters',
-        expected: 'The project has as many virtual clusters as its quota allows.',
+        checkCommand: 'vcluster platform list vclusters',
+        outputIfConfirmed: 'The project has as many virtual clusters as its quota allows.',
         steps: [
           { text: 'Delete what is not needed, or ask an administrator of the project for a larger quota.' },
         ],

@@ -7,13 +7,13 @@ import type { Cause, Symptom } from './symptom.ts'
 // explains all fields.
 
 const wrongFlagCause: Omit<Cause, 'title'> = {
-  settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-  check: 'helm get values $VC --namespace=$NS',
-  expected: 'extraArgs contains the flag in the message.',
+  relatedSettings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
+  checkCommand: 'helm get values $VC --namespace=$NS',
+  outputIfConfirmed: 'extraArgs contains the flag in the message.',
   steps: [
     {
       text: 'Correct or remove the flag in extraArgs. After an upgrade, flags and feature gates of the old version may be gone.',
-      edits: true,
+      changesValues: true,
     },
   ],
 }
@@ -26,43 +26,43 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3287.
   {
     id: 'controller-manager-flag',
-    stage: 'flags',
+    precedenceGroup: 'flags',
     patterns: [/unknown flag: --kubelet-preferred-address-types/],
-    means: 'vCluster starts kube-controller-manager with a flag that it does not have.',
+    meaning: 'vCluster starts kube-controller-manager with a flag that it does not have.',
     causes: [
       {
         title: 'A bug in vCluster before 0.31',
-        fixedIn: ['0.31.0'],
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is older than vcluster-0.31.0.',
-        steps: [{ text: 'Upgrade to 0.31.0 or later.', edits: true }],
+        fixedInVersions: ['0.31.0'],
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is older than vcluster-0.31.0.',
+        steps: [{ text: 'Upgrade to 0.31.0 or later.', changesValues: true }],
       },
     ],
   },
   // Source: pkg/k8s/k8s.go.
   {
     id: 'component-flag',
-    stage: 'startup',
-    by: ['control-plane', 'etcd', 'unknown'],
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    onlyFromSources: ['control-plane', 'etcd', 'unknown'],
+    occursInAnyCluster: true,
     patterns: [/unknown flag: --/, /invalid argument "[^"]*" for "--/],
-    means: 'A component does not know one of its flags, and exits.',
+    meaning: 'A component does not know one of its flags, and exits.',
     causes: [
       {
         title: 'extraArgs contains a flag that was removed or misspelled',
-        settings: [
+        relatedSettings: [
           'controlPlane.distro.k8s.apiServer.extraArgs',
           'controlPlane.distro.k8s.controllerManager.extraArgs',
           'controlPlane.distro.k8s.scheduler.extraArgs',
           'controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs',
         ],
-        rule: 'flag-format',
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected: 'The log names the flag.',
+        lintRuleId: 'flag-format',
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed: 'The log names the flag.',
         steps: [
           {
             text: 'Remove the flag, or correct it. After an upgrade, the release notes of Kubernetes name its replacement.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -71,50 +71,50 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: kube-apiserver 1.34.3, run with 50 wrong flags; vcluster pkg/k8s/k8s.go, pkg/util/loghelper.
   {
     id: 'component-setting',
-    stage: 'startup',
-    by: ['control-plane', 'unknown'],
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    onlyFromSources: ['control-plane', 'unknown'],
+    occursInAnyCluster: true,
     patterns: [/"command failed" err="(?!context deadline)/, /command failed.*"err": "(?!context deadline)/],
-    means: 'A component of Kubernetes rejects one of its flags, and exits.',
+    meaning: 'A component of Kubernetes rejects one of its flags, and exits.',
     causes: [
       {
         title: 'A feature gate is locked, removed or misspelled',
-        also: [/unrecognized feature gate|cannot set feature gate|missing bool value for/],
+        supportingPatterns: [/unrecognized feature gate|cannot set feature gate|missing bool value for/],
         ...wrongFlagCause,
       },
       {
         title: 'An admission plugin has another name, or was removed',
-        also: [/-admission-plugins plugin/],
+        supportingPatterns: [/-admission-plugins plugin/],
         ...wrongFlagCause,
       },
       {
         title: 'A file that a flag names is not in the container',
-        also: [/no such file or directory/],
-        settings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'extraArgs contains the flag in the message.',
+        supportingPatterns: [/no such file or directory/],
+        relatedSettings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'extraArgs contains the flag in the message.',
         steps: [
           {
             text: 'Mount the file with controlPlane.statefulSet.persistence.addVolumes and addVolumeMounts, or remove the flag.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'A configuration file has an unknown kind or version',
-        also: [/no kind "[^"]*" is registered/],
+        supportingPatterns: [/no kind "[^"]*" is registered/],
         ...wrongFlagCause,
       },
       {
         title: 'The OIDC settings are incomplete, or the issuer does not use https',
-        also: [
+        supportingPatterns: [
           /URL scheme must be https|must be specified together when any oidc|invalid authentication configuration/,
         ],
         ...wrongFlagCause,
       },
       {
         title: 'runtime-config names an API that this Kubernetes version does not have',
-        also: [/unknown api groups|has not been registered/],
+        supportingPatterns: [/unknown api groups|has not been registered/],
         ...wrongFlagCause,
       },
       {
@@ -126,77 +126,77 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 264.
   {
     id: 'k3s-cgroup',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/failed to evacuate root cgroup/],
-    means: 'This k3s version does not start on nodes with cgroup v2.',
+    meaning: 'This k3s version does not start on nodes with cgroup v2.',
     causes: [
       {
         title: 'A bug in k3s before 1.22.2',
-        fixedIn: ['k3s 1.22.2'],
-        check: 'kubectl get pods --namespace=$NS --output=yaml',
-        expected: 'The tag of the k3s image is older than v1.22.2.',
-        steps: [{ text: 'Use a newer k3s image.', edits: true }],
+        fixedInVersions: ['k3s 1.22.2'],
+        checkCommand: 'kubectl get pods --namespace=$NS --output=yaml',
+        outputIfConfirmed: 'The tag of the k3s image is older than v1.22.2.',
+        steps: [{ text: 'Use a newer k3s image.', changesValues: true }],
       },
     ],
   },
   // Source: client-go leaderelection.
   {
     id: 'lease-times',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/leaseDuration must be greater than/, /renewDeadline must be greater than/],
-    means: 'The times for leader election contradict each other.',
+    meaning: 'The times for leader election contradict each other.',
     causes: [
       {
         title: 'The lease times are in the wrong order',
-        settings: ['controlPlane.statefulSet.highAvailability'],
-        rule: 'ha-lease-order',
-        check: 'helm get values $VC --namespace=$NS',
-        expected:
+        relatedSettings: ['controlPlane.statefulSet.highAvailability'],
+        lintRuleId: 'ha-lease-order',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed:
           'leaseDuration is not longer than renewDeadline, or that not longer than 1.2 times retryPeriod.',
-        steps: [{ text: 'Remove the three settings, or set them to 60, 40 and 15.', edits: true }],
+        steps: [{ text: 'Remove the three settings, or set them to 60, 40 and 15.', changesValues: true }],
       },
     ],
   },
   // Source: vcluster issues 45, 1765.
   {
     id: 'api-too-slow',
-    stage: 'client',
-    by: ['control-plane', 'syncer', 'kubectl'],
-    isAmbiguous: true,
+    precedenceGroup: 'client',
+    onlyFromSources: ['control-plane', 'syncer', 'kubectl'],
+    needsEvidenceToPickCause: true,
     patterns: [
       /request did not complete within requested timeout/,
       /Error updating \w+: context deadline exceeded/,
       /failed with ?: context deadline exceeded/,
       /the server was unable to return a response in the time allotted/,
     ],
-    share: 0.01,
-    means: 'Requests to the API server of the virtual cluster take too long.',
+    minShareOfLines: 0.01,
+    meaning: 'Requests to the API server of the virtual cluster take too long.',
     causes: [
       {
         title: 'The backing store is slow',
-        also: [/Slow SQL|slow fdatasync|took too long/],
-        settings: [
+        supportingPatterns: [/Slow SQL|slow fdatasync|took too long/],
+        relatedSettings: [
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.resources',
         ],
-        rule: 'storageclass-network-file',
-        check: buildSyncerLogCommand('--tail=200'),
-        expected: 'The log contains "Slow SQL" or "slow fdatasync".',
-        never: 'Do not disable persistence to make it faster: the data would be lost with the pod.',
+        lintRuleId: 'storageclass-network-file',
+        checkCommand: buildSyncerLogCommand('--tail=200'),
+        outputIfConfirmed: 'The log contains "Slow SQL" or "slow fdatasync".',
+        warningText: 'Do not disable persistence to make it faster: the data would be lost with the pod.',
         steps: [
           {
             text: 'Give the control plane more CPU. For a new cluster, use an SSD storage class.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'A webhook of the virtual cluster does not answer',
-        also: [/webhook/],
-        check: wrapInVclusterConnect(
+        supportingPatterns: [/webhook/],
+        checkCommand: wrapInVclusterConnect(
           'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
         ),
-        expected: 'A webhook belongs to a service that is not running.',
+        outputIfConfirmed: 'A webhook belongs to a service that is not running.',
         steps: [{ text: 'Repair this service.' }],
       },
     ],
@@ -204,66 +204,68 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: pkg/k8s/k8s.go.
   {
     id: 'apiserver-not-up',
-    stage: 'client',
+    precedenceGroup: 'client',
     patterns: [
       /waited until timeout for the api to be up/,
       /error running apiserver/,
       /error waiting for API server/,
       /error creating storage factory/,
     ],
-    means: 'The API server of the virtual cluster did not start. Its own last lines show why.',
+    meaning: 'The API server of the virtual cluster did not start. Its own last lines show why.',
     causes: [
       {
         title: 'The backing store is unreachable or too slow',
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected: 'Lines of etcd or kine above the message contain an error.',
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed: 'Lines of etcd or kine above the message contain an error.',
         steps: [{ text: 'Diagnose the lines of etcd or kine as well: they name the cause.' }],
       },
       {
         title: 'A flag of the API server is wrong',
-        also: [/exit status 1/],
-        when: [['controlPlane.distro.k8s.apiServer.extraArgs', 'set']],
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected: 'The log contains "unknown flag" or "invalid argument".',
-        steps: [{ text: 'Remove the flag from controlPlane.distro.k8s.apiServer.extraArgs.', edits: true }],
+        supportingPatterns: [/exit status 1/],
+        requiredValues: [['controlPlane.distro.k8s.apiServer.extraArgs', 'set']],
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed: 'The log contains "unknown flag" or "invalid argument".',
+        steps: [
+          { text: 'Remove the flag from controlPlane.distro.k8s.apiServer.extraArgs.', changesValues: true },
+        ],
       },
     ],
   },
   // Source: pkg/leaderelection/leaderelection.go.
   {
     id: 'leader-lost',
-    stage: 'client',
-    by: ['control-plane', 'syncer'],
-    isAmbiguous: true,
+    precedenceGroup: 'client',
+    onlyFromSources: ['control-plane', 'syncer'],
+    needsEvidenceToPickCause: true,
     patterns: [/leader election lost/, /failed to renew lease \S+/, /failed to tryAcquireOrRenew/],
-    means:
+    meaning:
       'A replica could not renew its lease on the host cluster in time, and restarts. Another replica takes over.',
     causes: [
       {
         title: 'The API server of the host cluster was slow',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.highAvailability.leaseDuration',
           'controlPlane.statefulSet.highAvailability.renewDeadline',
         ],
-        rule: 'ha-lease-tight',
-        check: 'kubectl get lease --namespace=$NS',
-        expected: 'HOLDER changes often. A single change is harmless.',
+        lintRuleId: 'ha-lease-tight',
+        checkCommand: 'kubectl get lease --namespace=$NS',
+        outputIfConfirmed: 'HOLDER changes often. A single change is harmless.',
         steps: [
           {
             text: 'If it repeats, raise controlPlane.statefulSet.highAvailability.leaseDuration and renewDeadline.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The control plane has too little CPU',
-        when: [['controlPlane.statefulSet.resources.limits.cpu', 'set']],
-        check: 'kubectl top pod --namespace=$NS',
-        expected: 'CPU is close to the limit.',
+        requiredValues: [['controlPlane.statefulSet.resources.limits.cpu', 'set']],
+        checkCommand: 'kubectl top pod --namespace=$NS',
+        outputIfConfirmed: 'CPU is close to the limit.',
         steps: [
           {
             text: 'Raise controlPlane.statefulSet.resources.requests.cpu, and remove the CPU limit.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -272,20 +274,20 @@ export const componentSymptoms: readonly Symptom[] = [
   // Source: pkg/k8s/k8s.go.
   {
     id: 'component-exits',
-    stage: 'client',
-    isAmbiguous: true,
+    precedenceGroup: 'client',
+    needsEvidenceToPickCause: true,
     patterns: [/error running (controller-manager|scheduler)/],
-    means: 'The controller manager or scheduler stopped, and the control plane restarts with it.',
+    meaning: 'The controller manager or scheduler stopped, and the control plane restarts with it.',
     causes: [
       {
         title: 'It lost its lease, because the API server answered too slowly',
-        also: [/renew lease|leader ?election lost/],
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected: 'The log contains "leaderelection lost" above the message.',
+        supportingPatterns: [/renew lease|leader ?election lost/],
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed: 'The log contains "leaderelection lost" above the message.',
         steps: [
           {
             text: 'Give the control plane more CPU. If it has enough, the backing store is too slow.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },

@@ -14,15 +14,15 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/certs/ensure.go@v0.31.0.
   {
     id: 'certs-secret-incomplete',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/ensure certs: .{0,100}open \S{0,40}\/pki\/[\w/-]{1,40}\.(?:crt|key): no such file/],
-    means: 'The control plane lacks a certificate or its key. It generates none if their Secret exists.',
+    meaning: 'The control plane lacks a certificate or its key. It generates none if their Secret exists.',
     causes: [
       {
         title: 'The Secret $VC-certs is incomplete, or belongs to another tool',
-        check: 'kubectl describe secret/$VC-certs --namespace=$NS',
-        expected: 'The file in the message is not among its keys.',
-        never:
+        checkCommand: 'kubectl describe secret/$VC-certs --namespace=$NS',
+        outputIfConfirmed: 'The file in the message is not among its keys.',
+        warningText:
           'Do not delete this Secret if the virtual cluster has run before: its kubeconfigs and tokens would stop working.',
         steps: [
           {
@@ -35,22 +35,22 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 1228, 2617.
   {
     id: 'host-api-unreachable',
-    stage: 'container',
-    by: ['control-plane', 'syncer', 'etcd'],
-    isAmbiguous: true,
+    precedenceGroup: 'container',
+    onlyFromSources: ['control-plane', 'syncer', 'etcd'],
+    needsEvidenceToPickCause: true,
     patterns: [
       /(Get|Post|Patch|Put) "?https:\/\/\d+\.\d+\.\d+\.\d+:(443|6443)\/(api|apis)\/.*(i\/o timeout|no route to host|connection refused|connection lost|TLS handshake timeout)/,
       /dial tcp \d+\.\d+\.\d+\.\d+:443: i\/o timeout/,
     ],
-    means:
+    meaning:
       'The control plane cannot reach the API server of the host cluster. Policies of Cilium or Calico can block it even without a NetworkPolicy.',
     causes: [
       {
         title: 'A network policy blocks the API server',
-        likelyIf: [['policies.networkPolicy.enabled', 'is', true]],
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'A policy selects app=vcluster and allows no egress to the API server.',
-        never: 'Do not delete a policy of an administrator.',
+        supportingValues: [['policies.networkPolicy.enabled', 'is', true]],
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed: 'A policy selects app=vcluster and allows no egress to the API server.',
+        warningText: 'Do not delete a policy of an administrator.',
         steps: [
           {
             text: 'Allow egress from pods with the label app=vcluster to the address and port in the message.',
@@ -59,11 +59,11 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A policy of Cilium or Calico blocks the API server',
-        also: [/(?:cilium(?:clusterwide)?|global)networkpolic/i],
-        check: 'kubectl get customresourcedefinitions',
-        expected:
+        supportingPatterns: [/(?:cilium(?:clusterwide)?|global)networkpolic/i],
+        checkCommand: 'kubectl get customresourcedefinitions',
+        outputIfConfirmed:
           'The list contains policy types of Cilium or Calico. "kubectl get networkpolicy" does not show their policies.',
-        never: 'Do not delete a policy of an administrator.',
+        warningText: 'Do not delete a policy of an administrator.',
         steps: [
           {
             text: 'Ask the administrator to allow egress from pods with the label app=vcluster to the API server.',
@@ -72,10 +72,10 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The network plugin of the node is broken',
-        also: [/(?:cilium|calico)\S* +0\/\d/],
-        proof: '(?:cilium|calico)\\S*\\s+0/\\d',
-        check: 'kubectl get pods --namespace=kube-system --output=wide',
-        expected: 'The pod of the plugin on this node is not Running.',
+        supportingPatterns: [/(?:cilium|calico)\S* +0\/\d/],
+        patternRequiredForChanges: '(?:cilium|calico)\\S*\\s+0/\\d',
+        checkCommand: 'kubectl get pods --namespace=kube-system --output=wide',
+        outputIfConfirmed: 'The pod of the plugin on this node is not Running.',
         steps: [
           {
             text: 'Repair the plugin, or restart the pod on another node. Its volume keeps the data.',
@@ -87,15 +87,15 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: cmd/vcluster/cmd/start.go.
   {
     id: 'one-cluster-per-namespace',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/there is already a virtual cluster in (the )?namespace/],
-    means: 'Another virtual cluster exists in this namespace, so the new control plane exits.',
+    meaning: 'Another virtual cluster exists in this namespace, so the new control plane exits.',
     causes: [
       {
         title: 'Two virtual clusters share a namespace',
-        check: 'vcluster list --namespace=$NS',
-        expected: 'The list contains more than one virtual cluster.',
-        never: 'Do not remove one of them before you have a snapshot.',
+        checkCommand: 'vcluster list --namespace=$NS',
+        outputIfConfirmed: 'The list contains more than one virtual cluster.',
+        warningText: 'Do not remove one of them before you have a snapshot.',
         steps: [
           { text: 'Install the new virtual cluster into its own namespace.' },
           { text: 'To move an existing cluster, create a snapshot, and restore it in the new namespace.' },
@@ -103,12 +103,15 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Chart 0.24 shares a namespace only with a switch',
-        also: [/reuse-?[nN]amespace/],
-        settings: ['experimental.reuseNamespace'],
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is vcluster-0.24.',
+        supportingPatterns: [/reuse-?[nN]amespace/],
+        relatedSettings: ['experimental.reuseNamespace'],
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is vcluster-0.24.',
         steps: [
-          { text: 'Set experimental.reuseNamespace to true until you have moved one of them.', edits: true },
+          {
+            text: 'Set experimental.reuseNamespace to true until you have moved one of them.',
+            changesValues: true,
+          },
         ],
       },
     ],
@@ -116,20 +119,20 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/pro/error.go; vcluster-docs troubleshoot/pro-feature-license-error.
   {
     id: 'pro-feature',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /you are trying to use a vCluster pro feature '([^']+)'/,
       /are only available in the vCluster Pro/,
       /pro feature is not (?:enabled|allowed)/,
     ],
-    means: 'The values enable a feature that needs the Pro image and a license.',
+    meaning: 'The values enable a feature that needs the Pro image and a license.',
     causes: [
       {
         title: 'The control plane has no license',
-        rule: 'image-pro-no-licence',
-        check: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
-        expected: 'The answer is "not found".',
-        never: 'Do not log in through localhost: the control plane could not reach that address.',
+        lintRuleId: 'image-pro-no-licence',
+        checkCommand: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
+        outputIfConfirmed: 'The answer is "not found".',
+        warningText: 'Do not log in through localhost: the control plane could not reach that address.',
         steps: [
           {
             text: 'Log in with the external address of the platform, and add the cluster to a project. Many of these features are free.',
@@ -138,30 +141,30 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
               'vcluster platform add vcluster $VC --namespace=$NS --project=PROJECT',
             ],
           },
-          { text: 'Or disable the feature.', edits: true },
+          { text: 'Or disable the feature.', changesValues: true },
         ],
       },
       {
         title: 'The open source image is set',
-        when: [['controlPlane.statefulSet.image.repository', 'contains', 'vcluster-oss']],
-        rule: 'image-oss-pro-feature',
-        check:
+        requiredValues: [['controlPlane.statefulSet.image.repository', 'contains', 'vcluster-oss']],
+        lintRuleId: 'image-oss-pro-feature',
+        checkCommand:
           'kubectl get pods --selector=app=vcluster,release=$VC --output=jsonpath={.items[*].spec.containers[0].image} --namespace=$NS',
-        expected: 'The image is vcluster-oss.',
+        outputIfConfirmed: 'The image is vcluster-oss.',
         steps: [
           {
             text: 'Remove controlPlane.statefulSet.image.repository, or set it to loft-sh/vcluster-pro.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'Embedded etcd needs a license',
-        also: [/[Ee]mbedded [Ee]tcd/],
-        when: [['controlPlane.backingStore.etcd.embedded.enabled', 'is', true]],
-        check: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
-        expected: 'The answer is "not found".',
-        never: 'Do not change the backing store of a running cluster: it would start empty.',
+        supportingPatterns: [/[Ee]mbedded [Ee]tcd/],
+        requiredValues: [['controlPlane.backingStore.etcd.embedded.enabled', 'is', true]],
+        checkCommand: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
+        outputIfConfirmed: 'The answer is "not found".',
+        warningText: 'Do not change the backing store of a running cluster: it would start empty.',
         steps: [
           {
             text: 'Add the cluster to vCluster Platform, which provides the license.',
@@ -172,10 +175,10 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Syncing custom resources needs a license',
-        also: [/generic-sync|Generic Sync/],
-        settings: ['sync.toHost.customResources', 'sync.fromHost.customResources'],
-        check: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
-        expected: 'The answer is "not found".',
+        supportingPatterns: [/generic-sync|Generic Sync/],
+        relatedSettings: ['sync.toHost.customResources', 'sync.fromHost.customResources'],
+        checkCommand: 'kubectl get secret/vcluster-platform-api-key --namespace=$NS',
+        outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Add the cluster to vCluster Platform, which provides the license.',
@@ -183,7 +186,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
           },
           {
             text: 'Or remove sync.toHost.customResources. For objects of the Gateway API, use sync.toHost.gatewayApi from 0.35 on.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -192,15 +195,15 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/certs/ensure.go.
   {
     id: 'certificate-secret-incomplete',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/secret is missing \S+/],
-    means: 'The Secret with the certificates lacks a file.',
+    meaning: 'The Secret with the certificates lacks a file.',
     causes: [
       {
         title: 'The Secret was edited or only partly restored',
-        check: 'kubectl describe secret/$VC-certs --namespace=$NS',
-        expected: 'The file in the message is missing under "Data".',
-        never:
+        checkCommand: 'kubectl describe secret/$VC-certs --namespace=$NS',
+        outputIfConfirmed: 'The file in the message is missing under "Data".',
+        warningText:
           'Do not delete the Secret without a copy: the certificate authority would be lost, and every kubeconfig with it.',
         steps: [{ text: 'Restore the whole Secret from a backup.' }],
       },
@@ -209,33 +212,34 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/util/servicecidr.
   {
     id: 'own-service-missing',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/get vcluster service: services "[^"]+" not found/, /failed to get vCluster service/],
-    means: 'The control plane does not find its own Service.',
+    meaning: 'The control plane does not find its own Service.',
     causes: [
       {
         title: 'The Service of the control plane is disabled or deleted',
-        likelyIf: [['controlPlane.service.enabled', 'is', false]],
-        rule: 'service-disabled',
-        check: 'kubectl get service/$VC --namespace=$NS',
-        expected: 'The answer is "not found".',
-        never: 'Never delete this Service: Kubernetes would also delete the synced objects that it owns.',
-        steps: [{ text: 'Set controlPlane.service.enabled to true.', edits: true }],
+        supportingValues: [['controlPlane.service.enabled', 'is', false]],
+        lintRuleId: 'service-disabled',
+        checkCommand: 'kubectl get service/$VC --namespace=$NS',
+        outputIfConfirmed: 'The answer is "not found".',
+        warningText:
+          'Never delete this Service: Kubernetes would also delete the synced objects that it owns.',
+        steps: [{ text: 'Set controlPlane.service.enabled to true.', changesValues: true }],
       },
     ],
   },
   // Source: vcluster-docs, upgrade.
   {
     id: 'platform-prefix',
-    stage: 'startup',
-    by: ['platform'],
+    precedenceGroup: 'startup',
+    onlyFromSources: ['platform'],
     patterns: [/uses 'loft-p-' as a project namespace prefix/],
-    means: 'vCluster Platform was upgraded from a version with another prefix for namespaces.',
+    meaning: 'vCluster Platform was upgraded from a version with another prefix for namespaces.',
     causes: [
       {
         title: 'projectNamespacePrefix is not set',
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'The pod of the platform restarts.',
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'The pod of the platform restarts.',
         steps: [{ text: 'Set projectNamespacePrefix to loft-p- in the configuration of the platform.' }],
       },
     ],
@@ -243,19 +247,23 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/plugin/v2.
   {
     id: 'plugin-failed',
-    stage: 'startup',
-    isAmbiguous: true,
+    precedenceGroup: 'startup',
+    needsEvidenceToPickCause: true,
     patterns: [/error (loading|starting) plugin/, /Waiting for plugin \S+ to register/],
-    means: 'A plugin does not start, and the control plane is waiting for it.',
+    meaning: 'A plugin does not start, and the control plane is waiting for it.',
     causes: [
       {
         title: 'The plugin was built for another vCluster version',
-        also: [/[Ii]ncompatible|[Uu]nrecognized remote plugin|protocol version/],
-        settings: ['plugins', 'plugin'],
-        check: 'kubectl logs --selector=app=vcluster,release=$VC --all-containers --tail=50 --namespace=$NS',
-        expected: 'The log names the plugin.',
+        supportingPatterns: [/[Ii]ncompatible|[Uu]nrecognized remote plugin|protocol version/],
+        relatedSettings: ['plugins', 'plugin'],
+        checkCommand:
+          'kubectl logs --selector=app=vcluster,release=$VC --all-containers --tail=50 --namespace=$NS',
+        outputIfConfirmed: 'The log names the plugin.',
         steps: [
-          { text: 'Use the version of the plugin for this vCluster, or remove the plugin.', edits: true },
+          {
+            text: 'Use the version of the plugin for this vCluster, or remove the plugin.',
+            changesValues: true,
+          },
         ],
       },
     ],
@@ -263,19 +271,19 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3947.
   {
     id: 'snapshot-s3-tagging',
-    stage: 'backup',
-    needsLine: /vcluster|snapshot(?!: Failed)|(?<!desc = )error putting object|x-amz-tagging/i,
+    precedenceGroup: 'backup',
+    requiredContextPattern: /vcluster|snapshot(?!: Failed)|(?<!desc = )error putting object|x-amz-tagging/i,
     patterns: [
       /NotImplemented.*(?:x-amz-tagging|A header you provided)/,
       /A header you provided implies functionality that is not implemented/,
     ],
-    means: 'The object storage does not support a header that vCluster sends with snapshots.',
+    meaning: 'The object storage does not support a header that vCluster sends with snapshots.',
     causes: [
       {
         title: 'A bug in vCluster before 0.35',
-        defect: 'snapshot-tagging',
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is older than vcluster-0.35.0.',
+        requiredChartDefect: 'snapshot-tagging',
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is older than vcluster-0.35.0.',
         steps: [{ text: 'Upgrade to 0.35.0 or later, or use a storage that supports object tags.' }],
       },
     ],
@@ -283,19 +291,19 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 708, 908, 1405, 2307.
   {
     id: 'panic',
-    stage: 'store',
-    isAmbiguous: true,
+    precedenceGroup: 'store',
+    needsEvidenceToPickCause: true,
     patterns: [/panic: runtime error|invalid memory address or nil pointer dereference/],
-    means: 'A program crashed because of a bug. The functions below "goroutine" name it.',
+    meaning: 'A program crashed because of a bug. The functions below "goroutine" name it.',
     causes: [
       {
         title: 'This version of vCluster has a bug',
-        also: [/loft-sh\/vcluster(?:-pro)?[/@]|"component": "vcluster"/],
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected: 'The log ends with "goroutine" and a list of functions.',
-        never: 'Do not go back by more than a patch release: the data may already have a newer format.',
+        supportingPatterns: [/loft-sh\/vcluster(?:-pro)?[/@]|"component": "vcluster"/],
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed: 'The log ends with "goroutine" and a list of functions.',
+        warningText: 'Do not go back by more than a patch release: the data may already have a newer format.',
         steps: [
-          { text: 'Upgrade to the latest patch release of the same minor version.', edits: true },
+          { text: 'Upgrade to the latest patch release of the same minor version.', changesValues: true },
           {
             text: 'If it persists, search the issues of loft-sh/vcluster for the first function below "goroutine".',
           },
@@ -303,17 +311,17 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       },
       {
         title: 'vCluster 0.21.0 and 0.21.1 crash when network policies are synced',
-        also: [/networkpolic/],
-        weight: 1,
-        when: [['sync.toHost.networkPolicies.enabled', 'is', true]],
-        since: '0.21.0',
-        fixedIn: ['0.21.2'],
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is vcluster-0.21.0 or vcluster-0.21.1.',
+        supportingPatterns: [/networkpolic/],
+        extraScoreIfSupported: 1,
+        requiredValues: [['sync.toHost.networkPolicies.enabled', 'is', true]],
+        firstAffectedVersion: '0.21.0',
+        fixedInVersions: ['0.21.2'],
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is vcluster-0.21.0 or vcluster-0.21.1.',
         steps: [
           {
             text: 'Upgrade to 0.21.2 or later, or set sync.toHost.networkPolicies.enabled to false.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -322,37 +330,37 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: chart/templates/networkpolicy.yaml (v0.22.0, v0.22.1).
   {
     id: 'host-dns-blocked',
-    stage: 'store',
-    isAmbiguous: true,
+    precedenceGroup: 'store',
+    needsEvidenceToPickCause: true,
     patterns: [
       /lookup \S*(etcd|headless)\S*( on \S+:53)?: (read udp .*)?(i\/o timeout|server misbehaving)/,
       /lookup \S+ on \S+:53: read udp .*i\/o timeout.*"component"/,
     ],
-    means: 'The control plane cannot query the DNS of the host cluster, so it does not find its etcd.',
+    meaning: 'The control plane cannot query the DNS of the host cluster, so it does not find its etcd.',
     causes: [
       {
         title: 'Charts 0.22.0 and 0.22.1 allow the wrong DNS pods',
-        when: [['policies.networkPolicy.enabled', 'is', true]],
-        since: '0.22.0',
-        fixedIn: ['0.22.2'],
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is vcluster-0.22.0 or vcluster-0.22.1.',
-        steps: [{ text: 'Upgrade to 0.22.2 or later.', edits: true }],
+        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        firstAffectedVersion: '0.22.0',
+        fixedInVersions: ['0.22.2'],
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is vcluster-0.22.0 or vcluster-0.22.1.',
+        steps: [{ text: 'Upgrade to 0.22.2 or later.', changesValues: true }],
       },
       {
         title: 'The DNS of the host cluster has other labels or another port',
-        also: [/openshift|5353/],
-        rule: 'netpol-dns-labels',
-        check: 'kubectl get pods --all-namespaces --selector=k8s-app=kube-dns',
-        expected: 'The list is empty. OpenShift, for example, uses other labels and port 5353.',
+        supportingPatterns: [/openshift|5353/],
+        lintRuleId: 'netpol-dns-labels',
+        checkCommand: 'kubectl get pods --all-namespaces --selector=k8s-app=kube-dns',
+        outputIfConfirmed: 'The list is empty. OpenShift, for example, uses other labels and port 5353.',
         steps: [
           { text: 'Allow egress to the DNS pods of the host cluster in a network policy of your own.' },
         ],
       },
       {
         title: 'A policy of the host cluster blocks DNS',
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'A policy denies all egress.',
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed: 'A policy denies all egress.',
         steps: [{ text: 'Allow egress on port 53, TCP and UDP.' }],
       },
     ],
@@ -360,15 +368,15 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs staging/troubleshoot-tls.
   {
     id: 'platform-certificate',
-    stage: 'connection',
-    by: ['control-plane'],
+    precedenceGroup: 'connection',
+    onlyFromSources: ['control-plane'],
     patterns: [/get self: Post .*x509/],
-    means: 'The control plane does not trust the certificate of vCluster Platform.',
+    meaning: 'The control plane does not trust the certificate of vCluster Platform.',
     causes: [
       {
         title: 'The platform uses its own certificate authority',
-        check: 'kubectl get secret --namespace=vcluster-platform',
-        expected: 'The list contains a certificate of your own.',
+        checkCommand: 'kubectl get secret --namespace=vcluster-platform',
+        outputIfConfirmed: 'The list contains a certificate of your own.',
         steps: [
           {
             text: 'Add the CA certificate to additionalCA in the values of the platform, and restart the control plane.',
@@ -381,24 +389,24 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, tsnet-connectivity.
   {
     id: 'platform-unreachable',
-    stage: 'operation',
+    precedenceGroup: 'operation',
     patterns: [
       /tsnet server is not online/,
       /could not connect to any relay server/,
       /coordinator\/machine\/register/,
     ],
-    means: 'The control plane cannot reach vCluster Platform.',
+    meaning: 'The control plane cannot reach vCluster Platform.',
     causes: [
       {
         title: 'A proxy or network policy blocks the way to vCluster Platform',
-        settings: ['controlPlane.statefulSet.env'],
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'A policy allows no egress to the platform.',
+        relatedSettings: ['controlPlane.statefulSet.env'],
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed: 'A policy allows no egress to the platform.',
         steps: [
           { text: 'Allow egress from the control plane to the address in the message.' },
           {
             text: 'Behind a proxy, set TS_DEBUG_DIAL_DIRECT to "false" in controlPlane.statefulSet.env.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -407,19 +415,20 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/deploy.
   {
     id: 'deploy-on-start',
-    stage: 'client',
+    precedenceGroup: 'client',
     patterns: [/[eE]rror deploying experimental\.deploy\.vCluster/, /unable to (install|upgrade|pull) chart/],
-    means: 'The control plane runs, but could not install its manifests or charts into the virtual cluster.',
+    meaning:
+      'The control plane runs, but could not install its manifests or charts into the virtual cluster.',
     causes: [
       {
         title: 'A manifest is not valid, or a chart cannot be downloaded',
-        settings: ['experimental.deploy.vcluster'],
-        check: buildSyncerLogCommand('--tail=200'),
-        expected: 'The log names the manifest or the chart.',
+        relatedSettings: ['experimental.deploy.vcluster'],
+        checkCommand: buildSyncerLogCommand('--tail=200'),
+        outputIfConfirmed: 'The log names the manifest or the chart.',
         steps: [
           {
             text: 'Correct experimental.deploy.vcluster, or install the chart with a GitOps tool.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -428,14 +437,14 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   // Source: pkg/certs/ensure.go.
   {
     id: 'ca-expiring',
-    stage: 'warning',
+    precedenceGroup: 'warning',
     patterns: [/CA certificate \(CN=[^)]+\) expires at/],
-    means: 'The certificate authority of the virtual cluster expires soon.',
+    meaning: 'The certificate authority of the virtual cluster expires soon.',
     causes: [
       {
         title: 'The certificate authority is almost 10 years old, or your own',
-        check: 'vcluster certs check $VC --namespace=$NS',
-        expected: 'The CA certificate expires within months.',
+        checkCommand: 'vcluster certs check $VC --namespace=$NS',
+        outputIfConfirmed: 'The CA certificate expires within months.',
         steps: [
           {
             text: 'Plan its renewal with vcluster certs rotate-ca. Every kubeconfig must be replaced afterwards.',

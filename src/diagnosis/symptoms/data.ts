@@ -20,31 +20,31 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: vcluster chart, persistence.
   {
     id: 'data-lost-with-pod',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /(?:everything|all (?:our |my )?(?:namespaces|deployments|pods|objects|data)) (?:is|are|has|have)? ?(?:gone|disappeared|lost|vanished)/i,
       /(?:suddenly|cluster is) empty/i,
       /alles (?:ist )?(?:weg|verschwunden)/i,
     ],
-    means: 'The virtual cluster started without its old data.',
+    meaning: 'The virtual cluster started without its old data.',
     causes: [
       {
         title: 'The data was in an emptyDir, and went with the pod',
-        also: [/No resources found in \S+ namespace/],
-        weight: 1,
-        settings: ['controlPlane.statefulSet.persistence.volumeClaim.enabled'],
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'No claim belongs to the control plane.',
-        never: 'Do not delete synced pods or volumes on the host cluster: they are what is left.',
+        supportingPatterns: [/No resources found in \S+ namespace/],
+        extraScoreIfSupported: 1,
+        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.enabled'],
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'No claim belongs to the control plane.',
+        warningText: 'Do not delete synced pods or volumes on the host cluster: they are what is left.',
         steps: [
           { text: 'Restore the latest backup into a cluster with a volume claim.', runbook: 'restore' },
         ],
       },
       {
         title: 'The backing store changed, or another volume is mounted',
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'An older claim exists besides the one in use.',
-        never: 'Do not delete any volume claim: one of them holds the data.',
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'An older claim exists besides the one in use.',
+        warningText: 'Do not delete any volume claim: one of them holds the data.',
         steps: [
           {
             text: 'Return to the backing store and claim that were used before, as soon as the check shows them.',
@@ -56,41 +56,41 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 314, 1154.
   {
     id: 'data-permission',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /mkdir \/data\S*: permission denied/,
       /(open|chmod|stat|unlink) \/(data|pki|binaries|tmp)\S*: permission denied/,
       /unable to open database file/,
     ],
-    means: 'The control plane cannot write to its volume.',
+    meaning: 'The control plane cannot write to its volume.',
     causes: [
       {
         title: 'The control plane now runs as another user',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.security.podSecurityContext',
           'controlPlane.statefulSet.security.containerSecurityContext',
         ],
-        rule: 'rootless-switch',
-        check: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -ln /data',
-        expected: 'The files belong to user 0, or to another user than the container.',
-        never: 'Do not recreate the volume: it holds all data.',
+        lintRuleId: 'rootless-switch',
+        checkCommand: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -ln /data',
+        outputIfConfirmed: 'The files belong to user 0, or to another user than the container.',
+        warningText: 'Do not recreate the volume: it holds all data.',
         steps: [
           {
             text: 'Set controlPlane.statefulSet.security.podSecurityContext.fsGroup to the group of the container. Some drivers ignore it: then change the owner once with an init container.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The storage driver does not support fsGroup',
-        rule: 'rootless-fsgroup',
-        check:
+        lintRuleId: 'rootless-fsgroup',
+        checkCommand:
           'kubectl get csidriver --output=custom-columns=NAME:.metadata.name,FSGROUP:.spec.fsGroupPolicy',
-        expected: 'FSGROUP is None.',
+        outputIfConfirmed: 'FSGROUP is None.',
         steps: [
           {
             text: 'Run the control plane as root, or use another storage class for new clusters.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -99,29 +99,29 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: config/config.go.
   {
     id: 'distro-changed',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/seems like you were using (\S+) as a distro before and now have switched to (\S+?),/],
-    means: 'The new values choose another Kubernetes distribution than the running cluster uses.',
+    meaning: 'The new values choose another Kubernetes distribution than the running cluster uses.',
     causes: [
       {
         title: 'The values do not name the distribution in use',
-        settings: ['controlPlane.distro'],
-        rule: 'distro-change',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.distro is missing, so the default k8s applies.',
-        never: 'A change from k3s to k8s cannot be undone.',
+        relatedSettings: ['controlPlane.distro'],
+        lintRuleId: 'distro-change',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.distro is missing, so the default k8s applies.',
+        warningText: 'A change from k3s to k8s cannot be undone.',
         steps: [
           {
             text: 'Set controlPlane.distro to the distribution that the message names first. With 0.25 to 0.32, a change from k3s to k8s keeps the data.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'CLI 0.24 rejects every upgrade of k3s',
-        also: [/k8s as a distro before and now have switched to k3s/],
-        check: 'vcluster version',
-        expected: 'The version is 0.24.',
+        supportingPatterns: [/k8s as a distro before and now have switched to k3s/],
+        checkCommand: 'vcluster version',
+        outputIfConfirmed: 'The version is 0.24.',
         steps: [{ text: 'Update the CLI to 0.25 or later, or use helm upgrade.' }],
       },
     ],
@@ -129,19 +129,19 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: SQLite.
   {
     id: 'sqlite-damaged',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /database disk image is malformed/,
       /file is not a database/,
       /failed to get latest revision from database/,
     ],
-    means: 'The SQLite database is damaged.',
+    meaning: 'The SQLite database is damaged.',
     causes: [
       {
         title: 'The node failed during a write, or two pods used the volume',
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        expected: 'Only one pod of the control plane exists.',
-        never: 'Do not delete the -wal file: it contains the latest changes.',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed: 'Only one pod of the control plane exists.',
+        warningText: 'Do not delete the -wal file: it contains the latest changes.',
         steps: [
           {
             text: 'Stop the control plane.',
@@ -162,22 +162,23 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: pkg/config/validation.go.
   {
     id: 'sqlite-replicas',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /embedded database is not supported with multiple replicas/,
       /cannot use default embedded database \(sqlite\) in high availability mode/,
     ],
-    means: 'SQLite works with one replica only.',
+    meaning: 'SQLite works with one replica only.',
     causes: [
       {
         title: 'SQLite is used with several replicas',
-        when: [['controlPlane.statefulSet.highAvailability.replicas', 'gt', 1]],
-        rule: 'ha-sqlite-replicas',
-        check: 'kubectl get statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
-        expected: 'READY shows more than one replica.',
-        never: 'Do not switch this cluster to etcd: it would start empty.',
+        requiredValues: [['controlPlane.statefulSet.highAvailability.replicas', 'gt', 1]],
+        lintRuleId: 'ha-sqlite-replicas',
+        checkCommand:
+          'kubectl get statefulset,deployment --selector=app=vcluster,release=$VC --namespace=$NS',
+        outputIfConfirmed: 'READY shows more than one replica.',
+        warningText: 'Do not switch this cluster to etcd: it would start empty.',
         steps: [
-          { text: 'Set controlPlane.statefulSet.highAvailability.replicas back to 1.', edits: true },
+          { text: 'Set controlPlane.statefulSet.highAvailability.replicas back to 1.', changesValues: true },
           { text: 'For several replicas, create a new cluster with etcd or an external database.' },
         ],
       },
@@ -186,45 +187,45 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: config/config.go ValidateStoreChanges.
   {
     id: 'sqlite-unexpected',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/Configuring sqlite3 database connection pooling/],
-    needsValues: true,
-    means:
+    countsOnlyIfValuesFit: true,
+    meaning:
       'The control plane uses SQLite, although the values describe an external database. The cluster therefore looks empty.',
     causes: [
       {
         title: 'The external database is not enabled',
-        when: [
+        requiredValues: [
           ['controlPlane.backingStore.database.external.enabled', 'not', true],
           ['controlPlane.backingStore.database.external.dataSource', 'set'],
         ],
-        rule: 'store-external-values-without-switch',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'database.external has a dataSource, but not enabled: true.',
-        never: 'Do not recreate objects in the empty cluster: they would be missing later.',
+        lintRuleId: 'store-external-values-without-switch',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'database.external has a dataSource, but not enabled: true.',
+        warningText: 'Do not recreate objects in the empty cluster: they would be missing later.',
         steps: [
           stopEmptyClusterStep,
           {
             text: 'Set controlPlane.backingStore.database.external.enabled: true. The old data is still in the database.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The external database is not enabled, and a connector is set',
-        when: [
+        requiredValues: [
           ['controlPlane.backingStore.database.external.enabled', 'not', true],
           ['controlPlane.backingStore.database.external.connector', 'set'],
         ],
-        rule: 'store-external-values-without-switch',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'database.external has a connector, but not enabled: true.',
-        never: 'Do not recreate objects in the empty cluster: they would be missing later.',
+        lintRuleId: 'store-external-values-without-switch',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'database.external has a connector, but not enabled: true.',
+        warningText: 'Do not recreate objects in the empty cluster: they would be missing later.',
         steps: [
           stopEmptyClusterStep,
           {
             text: 'Set controlPlane.backingStore.database.external.enabled: true, and use 0.25.1 or later.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -233,24 +234,24 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: config/config.go ValidateStoreChanges.
   {
     id: 'store-changed',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/seems like you were using (\S+) as a store before and now have switched to (\S+?),/],
-    means:
+    meaning:
       'The new values choose another backing store than the one with your data, and vCluster refuses to start empty.',
     causes: [
       {
         title: 'The backing store in the values changed',
-        settings: ['controlPlane.backingStore'],
-        rule: 'store-change',
-        check:
+        relatedSettings: ['controlPlane.backingStore'],
+        lintRuleId: 'store-change',
+        checkCommand:
           'kubectl get secret/vc-config-$VC --output=jsonpath={.metadata.annotations.vcluster\\.loft\\.sh/store} --namespace=$NS',
-        expected: 'The answer differs from controlPlane.backingStore.',
-        never:
+        outputIfConfirmed: 'The answer differs from controlPlane.backingStore.',
+        warningText:
           'Do not change the annotation of the Secret to pass this check: the cluster would start empty.',
         steps: [
           {
             text: 'Set controlPlane.backingStore to the store that the message names first: it still has the data.',
-            edits: true,
+            changesValues: true,
           },
           {
             text: 'To move from deployed to embedded etcd, set embedded.migrateFromDeployedEtcd to true in a later upgrade (0.24.2 or later).',
@@ -259,9 +260,9 @@ export const dataSymptoms: readonly Symptom[] = [
       },
       {
         title: 'CLI 0.24 compares with the wrong default',
-        also: [/fatal\s+seems like/],
-        check: 'vcluster version',
-        expected: 'The version is 0.24.',
+        supportingPatterns: [/fatal\s+seems like/],
+        checkCommand: 'vcluster version',
+        outputIfConfirmed: 'The version is 0.24.',
         steps: [{ text: 'Update the CLI to 0.25 or later.' }],
       },
     ],
@@ -269,20 +270,20 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: SQLite.
   {
     id: 'sqlite-readonly',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/attempt to write a readonly database/],
-    means: 'The control plane cannot write to its database.',
+    meaning: 'The control plane cannot write to its database.',
     causes: [
       {
         title: 'The database file belongs to another user',
-        settings: ['controlPlane.statefulSet.security.podSecurityContext.fsGroup'],
-        rule: 'rootless-fsgroup',
-        check: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -ln /data',
-        expected: 'The files belong to another user than the container.',
+        relatedSettings: ['controlPlane.statefulSet.security.podSecurityContext.fsGroup'],
+        lintRuleId: 'rootless-fsgroup',
+        checkCommand: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -ln /data',
+        outputIfConfirmed: 'The files belong to another user than the container.',
         steps: [
           {
             text: 'Set controlPlane.statefulSet.security.podSecurityContext.fsGroup to the group of the container.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -291,18 +292,18 @@ export const dataSymptoms: readonly Symptom[] = [
   // Source: kine pkg/server.
   {
     id: 'sqlite-locked',
-    stage: 'store',
+    precedenceGroup: 'store',
     patterns: [/database is locked/],
-    means: 'SQLite waits too long for the disk. The API server then restarts.',
+    meaning: 'SQLite waits too long for the disk. The API server then restarts.',
     causes: [
       {
         title: 'The volume is too slow, as network file systems are',
-        settings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
-        rule: 'storageclass-network-file',
-        check:
+        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
+        lintRuleId: 'storageclass-network-file',
+        checkCommand:
           'kubectl get pvc --output=custom-columns=NAME:.metadata.name,CLASS:.spec.storageClassName --namespace=$NS',
-        expected: 'CLASS uses NFS, CephFS or EFS.',
-        never: 'Do not start a second pod on the same volume.',
+        outputIfConfirmed: 'CLASS uses NFS, CephFS or EFS.',
+        warningText: 'Do not start a second pod on the same volume.',
         steps: [
           { text: 'Create a snapshot.', runbook: 'back-up' },
           { text: 'Restore it into a new virtual cluster on block storage.' },
@@ -310,27 +311,30 @@ export const dataSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster is too large for SQLite',
-        settings: ['controlPlane.backingStore'],
-        rule: 'store-sqlite-production',
-        check: 'kubectl top pod --namespace=$NS',
-        expected: 'CPU is close to the limit.',
-        steps: [{ text: 'Raise the CPU request for now, and plan a new cluster with etcd.', edits: true }],
+        relatedSettings: ['controlPlane.backingStore'],
+        lintRuleId: 'store-sqlite-production',
+        checkCommand: 'kubectl top pod --namespace=$NS',
+        outputIfConfirmed: 'CPU is close to the limit.',
+        steps: [
+          { text: 'Raise the CPU request for now, and plan a new cluster with etcd.', changesValues: true },
+        ],
       },
     ],
   },
   // Source: pkg/k8s/migrate.go.
   {
     id: 'migration-k3s',
-    stage: 'store',
+    precedenceGroup: 'store',
     patterns: [/migrate k3s to k8s: /, /failed to migrate k3s tls secret/],
-    means: 'The conversion from k3s to k8s did not finish.',
+    meaning: 'The conversion from k3s to k8s did not finish.',
     causes: [
       {
         title: 'The control plane cannot read or change the Secrets of k3s',
-        proof: 'forbidden',
-        check: 'kubectl auth can-i update secrets --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
-        expected: 'The answer is "no".',
-        never: 'Do not return to the k3s image after the conversion has written its certificates.',
+        patternRequiredForChanges: 'forbidden',
+        checkCommand:
+          'kubectl auth can-i update secrets --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
+        outputIfConfirmed: 'The answer is "no".',
+        warningText: 'Do not return to the k3s image after the conversion has written its certificates.',
         steps: [
           {
             text: 'Restore this right, and restart the pod: the conversion runs again. Its volume keeps the data.',

@@ -14,20 +14,20 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 14, 646; k3s issue 5960.
   {
     id: 'kine-socket',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /chmod kine\.sock: no such file or directory/,
       /kine\.sock"?.*(DeadlineExceeded|context deadline exceeded|no such file)/,
     ],
-    means: 'The database cannot work on this volume.',
+    meaning: 'The database cannot work on this volume.',
     causes: [
       {
         title: 'The volume is on a network file system',
-        settings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
-        rule: 'storageclass-network-file',
-        check: 'kubectl get storageclass',
-        expected: 'PROVISIONER of the class in use names nfs, efs or cephfs.',
-        never: 'Do not replace the volume before you have a snapshot.',
+        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
+        lintRuleId: 'storageclass-network-file',
+        checkCommand: 'kubectl get storageclass',
+        outputIfConfirmed: 'PROVISIONER of the class in use names nfs, efs or cephfs.',
+        warningText: 'Do not replace the volume before you have a snapshot.',
         steps: [
           { text: 'If the cluster holds data, create a snapshot first.', runbook: 'back-up' },
           {
@@ -40,21 +40,21 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine.
   {
     id: 'database-login',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/password authentication failed for user/, /Access denied for user/, /no pg_hba\.conf entry/],
-    means: 'The database rejects the login.',
+    meaning: 'The database rejects the login.',
     causes: [
       {
         title: 'The user, password or allowed addresses are wrong',
-        settings: ['controlPlane.backingStore.database.external.dataSource'],
-        rule: 'db-postgres-format',
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected: 'The message names the user and the address that the database saw.',
+        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        lintRuleId: 'db-postgres-format',
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed: 'The message names the user and the address that the database saw.',
         steps: [
           {
             text: 'Correct the login in dataSource, and encode special characters: @ becomes %40.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -63,22 +63,23 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 1428, 1123.
   {
     id: 'database-unreachable',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /building kine: dial tcp/,
       /dial tcp \S+:(3306|5432): (connect: connection refused|i\/o timeout)/,
       /lookup \S+ on \S+: no such host.*kine/,
     ],
-    means: 'The control plane cannot reach the external database.',
+    meaning: 'The control plane cannot reach the external database.',
     causes: [
       {
         title: 'A network policy blocks the database',
-        when: [['policies.networkPolicy.enabled', 'is', true]],
-        settings: ['controlPlane.backingStore.database.external.dataSource'],
-        rule: 'netpol-external-store',
-        check: 'kubectl get networkpolicy --output=yaml --namespace=$NS',
-        expected: 'No egress rule contains the address of the database, or it is listed under "except".',
-        never: 'Do not remove the external database from the values: the cluster would start empty.',
+        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        lintRuleId: 'netpol-external-store',
+        checkCommand: 'kubectl get networkpolicy --output=yaml --namespace=$NS',
+        outputIfConfirmed:
+          'No egress rule contains the address of the database, or it is listed under "except".',
+        warningText: 'Do not remove the external database from the values: the cluster would start empty.',
         steps: [
           {
             text: 'Allow egress from the control plane to the database. Addresses under "except" are blocked, not allowed.',
@@ -87,15 +88,15 @@ export const databaseSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The address is wrong, or the database is down',
-        rule: 'db-localhost',
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected:
+        lintRuleId: 'db-localhost',
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed:
           'The message names another address than that of the database, or shows that the connection failed.',
-        never: 'Do not remove the external database from the values: the cluster would start empty.',
+        warningText: 'Do not remove the external database from the values: the cluster would start empty.',
         steps: [
           {
             text: 'Correct the address in dataSource. Inside the pod, localhost is the pod itself.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -104,25 +105,25 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine pkg/drivers.
   {
     id: 'database-address',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /failed to parse datastore DSN URL/,
       /invalid datastore endpoint/,
       /invalid DSN: /,
       /configure external database: /,
     ],
-    means: 'The address of the external database has the wrong format.',
+    meaning: 'The address of the external database has the wrong format.',
     causes: [
       {
         title: 'dataSource is not a valid address',
-        settings: ['controlPlane.backingStore.database.external.dataSource'],
-        rule: 'db-mysql-format',
-        check: buildSyncerLogCommand('--previous --tail=50'),
-        expected: 'The message names the part that is wrong.',
+        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        lintRuleId: 'db-mysql-format',
+        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        outputIfConfirmed: 'The message names the part that is wrong.',
         steps: [
           {
             text: 'Use postgres://USER:PASSWORD@HOST:5432/NAME or mysql://USER:PASSWORD@tcp(HOST:3306)/NAME.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -131,42 +132,42 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: pkg/k8s/k8s.go.
   {
     id: 'database-address-missing',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/external datasource cannot be empty if external database is enabled/],
-    means: 'The external database has no address.',
+    meaning: 'The external database has no address.',
     causes: [
       {
         title: 'dataSource is empty',
-        when: [
+        requiredValues: [
           ['controlPlane.backingStore.database.external.enabled', 'is', true],
           ['controlPlane.backingStore.database.external.dataSource', 'unset'],
         ],
-        rule: 'db-datasource-required',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'database.external is enabled, without dataSource and connector.',
-        never:
+        lintRuleId: 'db-datasource-required',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'database.external is enabled, without dataSource and connector.',
+        warningText:
           'Do not disable the external database to get the control plane running: the cluster would start empty.',
-        steps: [{ text: 'Set dataSource, or a connector of vCluster Platform.', edits: true }],
+        steps: [{ text: 'Set dataSource, or a connector of vCluster Platform.', changesValues: true }],
       },
     ],
   },
   // Source: vcluster-docs, connector iam database.
   {
     id: 'database-iam',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [
       /role "rds_iam" does not exist/,
       /Plugin 'AWSAuthenticationPlugin' is not loaded/,
       /PAM authentication failed/,
       /gss authentication failed/,
     ],
-    means: 'The database rejects the login with an IAM role.',
+    meaning: 'The database rejects the login with an IAM role.',
     causes: [
       {
         title: 'IAM authentication is not enabled in the database, or the role lacks the policy',
-        settings: ['controlPlane.backingStore.database.external'],
-        check: 'kubectl get serviceaccount --namespace=$NS --output=yaml',
-        expected: 'The annotation names the IAM role.',
+        relatedSettings: ['controlPlane.backingStore.database.external'],
+        checkCommand: 'kubectl get serviceaccount --namespace=$NS --output=yaml',
+        outputIfConfirmed: 'The annotation names the IAM role.',
         steps: [
           {
             text: 'Enable IAM authentication in the database server, create the database user for it, and allow rds-db:connect in the policy of the role.',
@@ -178,22 +179,22 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine.
   {
     id: 'database-missing',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/database "[^"]+" does not exist/, /Unknown database/],
-    means: 'The database server does not have this database.',
+    meaning: 'The database server does not have this database.',
     causes: [
       {
         title: 'The database does not exist, or its name is misspelled',
-        settings: ['controlPlane.backingStore.database.external.dataSource'],
-        rule: 'db-name-missing',
-        check: 'psql --list',
-        expected: 'The name in the message is missing.',
-        never: 'Check the spelling first: a new database means an empty cluster.',
+        relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
+        lintRuleId: 'db-name-missing',
+        checkCommand: 'psql --list',
+        outputIfConfirmed: 'The name in the message is missing.',
+        warningText: 'Check the spelling first: a new database means an empty cluster.',
         steps: [
           {
             text: 'Correct the name in dataSource. For a new cluster, create the database, and give the user all rights on it.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -202,20 +203,20 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 64.
   {
     id: 'database-connections',
-    stage: 'store',
-    isGeneral: true,
+    precedenceGroup: 'store',
+    occursInAnyCluster: true,
     patterns: [/too many clients already/, /Too many connections/, /remaining connection slots are reserved/],
-    means: 'The database has no free connections.',
+    meaning: 'The database has no free connections.',
     causes: [
       {
         title: 'Several virtual clusters share a small database server',
-        rule: 'db-connections',
-        check: "psql --command='select count(*) from pg_stat_activity'",
-        expected: 'The number is close to max_connections.',
+        lintRuleId: 'db-connections',
+        checkCommand: "psql --command='select count(*) from pg_stat_activity'",
+        outputIfConfirmed: 'The number is close to max_connections.',
         steps: [
           {
             text: 'Raise max_connections of the server, or limit kine with --datastore-max-open-connections in extraArgs.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -224,24 +225,24 @@ export const databaseSymptoms: readonly Symptom[] = [
   // Source: kine.
   {
     id: 'slow-sql',
-    stage: 'operation',
-    by: ['control-plane'],
+    precedenceGroup: 'operation',
+    onlyFromSources: ['control-plane'],
     patterns: [/Slow SQL/],
-    share: 0.01,
-    means: 'The database answers too slowly. Single lines are harmless, but many of them lead to restarts.',
+    minShareOfLines: 0.01,
+    meaning: 'The database answers too slowly. Single lines are harmless, but many of them lead to restarts.',
     causes: [
       {
         title: 'The disk or the node is too slow',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.resources',
         ],
-        rule: 'storageclass-hdd',
-        check:
+        lintRuleId: 'storageclass-hdd',
+        checkCommand:
           'kubectl get pvc --output=custom-columns=NAME:.metadata.name,CLASS:.spec.storageClassName --namespace=$NS',
-        expected: 'CLASS uses hard disks or a network file system.',
+        outputIfConfirmed: 'CLASS uses hard disks or a network file system.',
         steps: [
-          { text: 'Raise the CPU and memory requests of the control plane.', edits: true },
+          { text: 'Raise the CPU and memory requests of the control plane.', changesValues: true },
           {
             text: 'If that is not enough, create a snapshot, and restore it into a new cluster with an SSD storage class.',
             runbook: 'back-up',
@@ -250,10 +251,10 @@ export const databaseSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster is too large for SQLite',
-        settings: ['controlPlane.backingStore'],
-        rule: 'store-sqlite-production',
-        check: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -lh /data/state.db',
-        expected: 'The file has several hundred MB or more.',
+        relatedSettings: ['controlPlane.backingStore'],
+        lintRuleId: 'store-sqlite-production',
+        checkCommand: 'kubectl exec service/$VC --container=syncer --namespace=$NS -- ls -lh /data/state.db',
+        outputIfConfirmed: 'The file has several hundred MB or more.',
         steps: [{ text: 'Plan a new virtual cluster with etcd.' }],
       },
     ],

@@ -15,20 +15,20 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: pkg/coredns/template.go.
   {
     id: 'coredns-capability',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/exec \/coredns: operation not permitted/],
-    means: 'The container of CoreDNS may not start its program.',
+    meaning: 'The container of CoreDNS may not start its program.',
     causes: [
       {
         title: 'The container lacks the capability NET_BIND_SERVICE',
-        settings: ['controlPlane.coredns.security', 'controlPlane.coredns.overwriteManifests'],
-        check: 'kubectl get pods --namespace=$NS --output=yaml',
-        expected: 'securityContext of CoreDNS drops all capabilities and adds none.',
+        relatedSettings: ['controlPlane.coredns.security', 'controlPlane.coredns.overwriteManifests'],
+        checkCommand: 'kubectl get pods --namespace=$NS --output=yaml',
+        outputIfConfirmed: 'securityContext of CoreDNS drops all capabilities and adds none.',
         steps: [
           {
             text: 'Let CoreDNS add the capability NET_BIND_SERVICE. A policy of the host cluster may have removed it.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -37,20 +37,20 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: pkg/controllers/resources/pods/translate.go.
   {
     id: 'waiting-for-dns',
-    stage: 'consequence',
+    precedenceGroup: 'consequence',
     patterns: [/waiting for DNS service IP/],
-    means: 'Workloads start only when the DNS Service of the virtual cluster exists.',
+    meaning: 'Workloads start only when the DNS Service of the virtual cluster exists.',
     causes: [
       {
         title: 'CoreDNS is disabled or not deployed yet',
-        likelyIf: [['controlPlane.coredns.enabled', 'is', false]],
-        rule: 'coredns-disabled',
-        check: wrapInVclusterConnect('kubectl get service/kube-dns --namespace=kube-system'),
-        expected: 'The answer is "not found".',
+        supportingValues: [['controlPlane.coredns.enabled', 'is', false]],
+        lintRuleId: 'coredns-disabled',
+        checkCommand: wrapInVclusterConnect('kubectl get service/kube-dns --namespace=kube-system'),
+        outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Set controlPlane.coredns.enabled to true, or install your own DNS with a Service called kube-dns in kube-system.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -59,35 +59,36 @@ export const dnsSymptoms: readonly Symptom[] = [
   // The answer to the check of `waiting-for-dns`.
   {
     id: 'dns-service-missing',
-    stage: 'operation',
+    precedenceGroup: 'operation',
     patterns: [/\(NotFound\): services "kube-dns" not found/],
-    needsLine: /waiting for DNS service IP/,
-    isAmbiguous: true,
-    means: 'The virtual cluster has no Service kube-dns, so no workload starts.',
+    requiredContextPattern: /waiting for DNS service IP/,
+    needsEvidenceToPickCause: true,
+    meaning: 'The virtual cluster has no Service kube-dns, so no workload starts.',
     causes: [
       {
         title: 'CoreDNS is disabled',
-        when: [['controlPlane.coredns.enabled', 'is', false]],
-        rule: 'coredns-disabled',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.coredns.enabled is false.',
+        requiredValues: [['controlPlane.coredns.enabled', 'is', false]],
+        lintRuleId: 'coredns-disabled',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.coredns.enabled is false.',
         steps: [
           {
             text: 'Set controlPlane.coredns.enabled to true, or install your own DNS with a Service called kube-dns in kube-system.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'Your own manifests of CoreDNS did not create the Service',
-        when: [['controlPlane.coredns.overwriteManifests', 'set']],
-        rule: 'coredns-no-service',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.coredns.overwriteManifests has no valid Service kube-dns in kube-system.',
+        requiredValues: [['controlPlane.coredns.overwriteManifests', 'set']],
+        lintRuleId: 'coredns-no-service',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed:
+          'controlPlane.coredns.overwriteManifests has no valid Service kube-dns in kube-system.',
         steps: [
           {
             text: 'Add a Service called kube-dns in kube-system to controlPlane.coredns.overwriteManifests, or remove that setting.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -96,56 +97,56 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: CoreDNS.
   {
     id: 'dns-config',
-    stage: 'startup',
-    by: ['coredns'],
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    onlyFromSources: ['coredns'],
+    occursInAnyCluster: true,
     patterns: [
       /(Corefile|\/etc\/coredns\/\S+):\d+ - Error during parsing/,
       /Error during parsing: Unknown directive/,
     ],
-    means: 'The CoreDNS configuration is not valid.',
+    meaning: 'The CoreDNS configuration is not valid.',
     causes: [
       {
         title: 'The Corefile in the values has a mistake',
-        when: [['controlPlane.coredns.overwriteConfig', 'set']],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.coredns.overwriteConfig has the line in the message.',
-        steps: [{ text: 'Correct or remove controlPlane.coredns.overwriteConfig.', edits: true }],
+        requiredValues: [['controlPlane.coredns.overwriteConfig', 'set']],
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.coredns.overwriteConfig has the line in the message.',
+        steps: [{ text: 'Correct or remove controlPlane.coredns.overwriteConfig.', changesValues: true }],
       },
     ],
   },
   // Source: pkg/coredns/template.go.
   {
     id: 'dns-port-denied',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/listen (tcp|udp) :53: bind: permission denied/],
-    means: 'CoreDNS cannot use port 53 without root.',
+    meaning: 'CoreDNS cannot use port 53 without root.',
     causes: [
       {
         title: 'The Corefile in the values listens on port 53',
-        when: [['controlPlane.coredns.overwriteConfig', 'set']],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.coredns.overwriteConfig contains ":53".',
-        steps: [{ text: 'Use port 1053 in overwriteConfig, like the default.', edits: true }],
+        requiredValues: [['controlPlane.coredns.overwriteConfig', 'set']],
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.coredns.overwriteConfig contains ":53".',
+        steps: [{ text: 'Use port 1053 in overwriteConfig, like the default.', changesValues: true }],
       },
     ],
   },
   // Source: CoreDNS plugin kubernetes.
   {
     id: 'coredns-cannot-reach-api',
-    stage: 'connection',
-    by: ['coredns'],
-    isGeneral: true,
+    precedenceGroup: 'connection',
+    onlyFromSources: ['coredns'],
+    occursInAnyCluster: true,
     patterns: [
       /failed to list \*v1\.\w+: Get "https:\/\/\S+.*dial tcp \S+ (?:i\/o timeout|connect: (?:no route to host|connection refused))/,
     ],
-    means: 'CoreDNS cannot reach the API server, so pods cannot resolve names.',
+    meaning: 'CoreDNS cannot reach the API server, so pods cannot resolve names.',
     causes: [
       {
         title: 'The node of CoreDNS cannot reach the control plane',
-        check: 'kubectl get service,pods --output=wide --namespace=$NS',
-        expected:
+        checkCommand: 'kubectl get service,pods --output=wide --namespace=$NS',
+        outputIfConfirmed:
           'The CLUSTER-IP of the Service $VC is the address in the message, and the control plane is ready.',
         steps: [
           {
@@ -159,16 +160,16 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs restore.
   {
     id: 'dns-unauthorized',
-    stage: 'connection',
-    by: ['coredns'],
-    isGeneral: true,
+    precedenceGroup: 'connection',
+    onlyFromSources: ['coredns'],
+    occursInAnyCluster: true,
     patterns: [/Failed to watch.*Unauthorized/],
-    means: 'The API server rejects the token of CoreDNS, so Service names do not resolve.',
+    meaning: 'The API server rejects the token of CoreDNS, so Service names do not resolve.',
     causes: [
       {
         title: 'CoreDNS still uses an old token',
-        check: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
-        expected: 'CoreDNS is older than the last restore or change of certificates.',
+        checkCommand: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
+        outputIfConfirmed: 'CoreDNS is older than the last restore or change of certificates.',
         steps: [
           {
             text: 'Restart CoreDNS.',
@@ -180,34 +181,34 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster domain of a running cluster changed',
-        when: [['networking.advanced.clusterDomain', 'set']],
-        rule: 'domain-changed',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'networking.advanced.clusterDomain is not the value of the first installation.',
-        steps: [{ text: 'Restore the old value of networking.advanced.clusterDomain.', edits: true }],
+        requiredValues: [['networking.advanced.clusterDomain', 'set']],
+        lintRuleId: 'domain-changed',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'networking.advanced.clusterDomain is not the value of the first installation.',
+        steps: [{ text: 'Restore the old value of networking.advanced.clusterDomain.', changesValues: true }],
       },
       standaloneCauses.oldTokens,
     ],
   },
   {
     id: 'dns-no-answer',
-    stage: 'operation',
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'operation',
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [
       /connection timed out; no servers could be reached/,
       /Temporary failure in name resolution/,
       /lookup \S+ on \S+:53: read udp \S+->\S+:53: i\/o timeout/,
     ],
-    means: 'Pods get no answer from their DNS server.',
+    meaning: 'Pods get no answer from their DNS server.',
     causes: [
       {
         title: 'A firewall blocks port 1053 between the nodes',
         // A Service without pods refuses at once. Dropped packets time out.
-        also: [/timed out|i\/o timeout/, /^coredns-\S+ +1\/1 +Running/m],
-        rule: 'tenant-dns-port',
-        check: 'kubectl get pods --selector=k8s-app=vcluster-kube-dns --output=wide --namespace=$NS',
-        expected: 'DNS works only for pods on the NODE of this list.',
+        supportingPatterns: [/timed out|i\/o timeout/, /^coredns-\S+ +1\/1 +Running/m],
+        lintRuleId: 'tenant-dns-port',
+        checkCommand: 'kubectl get pods --selector=k8s-app=vcluster-kube-dns --output=wide --namespace=$NS',
+        outputIfConfirmed: 'DNS works only for pods on the NODE of this list.',
         steps: [
           {
             text: 'Allow TCP and UDP 1053 between all nodes: CoreDNS listens there, not on 53. On EKS, this is a rule of the node security group.',
@@ -216,11 +217,11 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A network policy allows only port 53',
-        also: [/[Nn]etworkPolicy/],
-        when: [['sync.toHost.networkPolicies.enabled', 'is', true]],
-        rule: 'tenant-dns-port',
-        check: wrapInVclusterConnect('kubectl get networkpolicy --all-namespaces'),
-        expected: 'An egress rule allows port 53, but not 1053.',
+        supportingPatterns: [/[Nn]etworkPolicy/],
+        requiredValues: [['sync.toHost.networkPolicies.enabled', 'is', true]],
+        lintRuleId: 'tenant-dns-port',
+        checkCommand: wrapInVclusterConnect('kubectl get networkpolicy --all-namespaces'),
+        outputIfConfirmed: 'An egress rule allows port 53, but not 1053.',
         steps: [
           {
             text: 'Allow egress on port 1053, TCP and UDP, to pods with the label k8s-app: vcluster-kube-dns.',
@@ -229,22 +230,25 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
       {
         title: 'CoreDNS is not running, or is overloaded',
-        also: [/SERVFAIL|coredns\S*\s+0\/1/],
-        settings: ['controlPlane.coredns.deployment.replicas', 'controlPlane.coredns.deployment.resources'],
-        check: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
-        expected: 'The pods of CoreDNS are not ready, or restart.',
+        supportingPatterns: [/SERVFAIL|coredns\S*\s+0\/1/],
+        relatedSettings: [
+          'controlPlane.coredns.deployment.replicas',
+          'controlPlane.coredns.deployment.resources',
+        ],
+        checkCommand: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
+        outputIfConfirmed: 'The pods of CoreDNS are not ready, or restart.',
         steps: [
           {
             text: 'If they are overloaded, raise controlPlane.coredns.deployment.replicas and the memory limit. Otherwise, diagnose the events of the pod.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       markLikelyAfterRestore(standaloneCauses.oldTokens),
       {
         title: 'A firewall blocks flannel between the machines',
-        deploymentModes: ['standalone'],
-        check: 'kubectl get nodes --output=wide',
+        onlyInDeploymentModes: ['standalone'],
+        checkCommand: 'kubectl get nodes --output=wide',
         steps: [
           { text: 'Allow port 8472 (UDP) between all machines that run workloads.' },
           { text: 'If you have restored a backup, restart the control plane once more.' },
@@ -255,25 +259,25 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: CoreDNS.
   {
     id: 'dns-upstream',
-    stage: 'operation',
-    by: ['coredns'],
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'operation',
+    onlyFromSources: ['coredns'],
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [/plugin\/errors: \d+ \S+ \w+: read udp \S+->\S+:53: i\/o timeout/],
-    means: 'CoreDNS runs, but gets no answer from the DNS server that it asks. Only external names fail.',
+    meaning: 'CoreDNS runs, but gets no answer from the DNS server that it asks. Only external names fail.',
     causes: [
       {
         title: 'A network policy blocks the DNS of the host cluster',
-        when: [['policies.networkPolicy.enabled', 'is', true]],
-        rule: 'netpol-dns-labels',
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'A policy allows no egress on port 53.',
+        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        lintRuleId: 'netpol-dns-labels',
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed: 'A policy allows no egress on port 53.',
         steps: [{ text: 'Allow egress on port 53, TCP and UDP, to the DNS of the host cluster.' }],
       },
       {
         title: 'The DNS of the host cluster does not work',
-        check: 'kubectl get pods --namespace=kube-system --selector=k8s-app=kube-dns',
-        expected: 'The pods are not ready.',
+        checkCommand: 'kubectl get pods --namespace=kube-system --selector=k8s-app=kube-dns',
+        outputIfConfirmed: 'The pods are not ready.',
         steps: [{ text: 'Repair DNS on the host cluster.' }],
       },
     ],
@@ -281,16 +285,16 @@ export const dnsSymptoms: readonly Symptom[] = [
   // Source: CoreDNS.
   {
     id: 'dns-loop',
-    stage: 'operation',
-    by: ['coredns'],
-    isGeneral: true,
+    precedenceGroup: 'operation',
+    onlyFromSources: ['coredns'],
+    occursInAnyCluster: true,
     patterns: [/plugin\/loop: Loop \([^)]*\) detected/],
-    means: 'CoreDNS asks itself, and stops.',
+    meaning: 'CoreDNS asks itself, and stops.',
     causes: [
       {
         title: 'CoreDNS forwards to itself',
-        check: 'kubectl get configmap/coredns --output=yaml --namespace=$NS',
-        expected:
+        checkCommand: 'kubectl get configmap/coredns --output=yaml --namespace=$NS',
+        outputIfConfirmed:
           '"forward" names /etc/resolv.conf, and this file on the node names a local address such as 127.0.0.53.',
         steps: [
           {
@@ -300,25 +304,27 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The Corefile forwards queries in a circle',
-        when: [['controlPlane.coredns.overwriteConfig', 'set']],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.coredns.overwriteConfig forwards to a server that asks CoreDNS.',
-        steps: [{ text: 'Forward to the DNS of the host cluster, or to an external server.', edits: true }],
+        requiredValues: [['controlPlane.coredns.overwriteConfig', 'set']],
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.coredns.overwriteConfig forwards to a server that asks CoreDNS.',
+        steps: [
+          { text: 'Forward to the DNS of the host cluster, or to an external server.', changesValues: true },
+        ],
       },
     ],
   },
   {
     id: 'dns-waits-for-api',
-    stage: 'consequence',
-    by: ['coredns'],
-    isGeneral: true,
+    precedenceGroup: 'consequence',
+    onlyFromSources: ['coredns'],
+    occursInAnyCluster: true,
     patterns: [/Still waiting on: "kubernetes"/, /waiting for Kubernetes API before starting server/],
-    means: 'CoreDNS is waiting for the API server.',
+    meaning: 'CoreDNS is waiting for the API server.',
     causes: [
       {
         title: 'The control plane is not ready yet',
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'The pod of the control plane is not ready.',
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'The pod of the control plane is not ready.',
         steps: [
           {
             text: 'Wait 2 minutes, or diagnose the log of the control plane.',
@@ -328,10 +334,10 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A network policy blocks the control plane',
-        also: [/i\/o timeout/],
-        when: [['policies.networkPolicy.enabled', 'is', true]],
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'A policy allows no traffic to port 8443.',
+        supportingPatterns: [/i\/o timeout/],
+        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed: 'A policy allows no traffic to port 8443.',
         steps: [{ text: 'Allow workloads to reach port 8443 of the control plane.' }],
       },
       markLikelyAfterRestore(standaloneCauses.oldTokens),

@@ -12,21 +12,21 @@ import type { Symptom } from './symptom.ts'
 export const dockerSymptoms: readonly Symptom[] = [
   {
     id: 'docker-cannot-download',
-    stage: 'startup',
-    by: ['cli', 'unknown'],
-    deploymentMode: 'docker',
+    precedenceGroup: 'startup',
+    onlyFromSources: ['cli', 'unknown'],
+    onlyInDeploymentMode: 'docker',
     patterns: [/failed to start vCluster standalone: exit status 6/],
-    means: 'The container of the Docker driver cannot download vCluster.',
+    meaning: 'The container of the Docker driver cannot download vCluster.',
     causes: [
       {
         title: 'The container has no access to GitHub, or lacks your proxy',
-        settings: ['experimental.docker.env'],
-        check: 'docker ps',
-        expected: 'The container of the virtual cluster runs.',
+        relatedSettings: ['experimental.docker.env'],
+        checkCommand: 'docker ps',
+        outputIfConfirmed: 'The container of the virtual cluster runs.',
         steps: [
           {
             text: 'Set HTTPS_PROXY and NO_PROXY in experimental.docker.env, or allow access to GitHub.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -34,38 +34,38 @@ export const dockerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'docker-cluster-exists',
-    stage: 'input',
-    deploymentMode: 'docker',
+    precedenceGroup: 'input',
+    onlyInDeploymentMode: 'docker',
     patterns: [/vCluster \S+ already exists, use --upgrade to upgrade it/],
-    means: 'A virtual cluster with this name exists, and "create" does not change existing ones.',
+    meaning: 'A virtual cluster with this name exists, and "create" does not change existing ones.',
     causes: [
       {
         title: 'The cluster exists already',
-        check: 'vcluster list --driver=docker',
-        expected: 'The list contains the name.',
-        never:
+        checkCommand: 'vcluster list --driver=docker',
+        outputIfConfirmed: 'The list contains the name.',
+        warningText:
           'Do not upgrade without the complete values file: workers that are not in it are deleted, with their volumes.',
         steps: [
           { text: 'To use it, connect.', commands: ['vcluster connect $VC --driver=docker'] },
-          { text: 'To change it, edit its values file.', edits: true },
+          { text: 'To change it, edit its values file.', changesValues: true },
         ],
       },
     ],
   },
   {
     id: 'docker-folder-permission',
-    stage: 'input',
-    deploymentMode: 'docker',
+    precedenceGroup: 'input',
+    onlyInDeploymentMode: 'docker',
     patterns: [
       /create staging directory: mkdir \S+: permission denied/,
       /\.vcluster\/docker\b\S*: permission denied/,
     ],
-    means: 'The vcluster CLI cannot write to its own folder.',
+    meaning: 'The vcluster CLI cannot write to its own folder.',
     causes: [
       {
         title: 'An earlier command ran as root',
-        check: 'ls -ld $HOME/.vcluster/docker',
-        expected: 'The owner is root.',
+        checkCommand: 'ls -ld $HOME/.vcluster/docker',
+        outputIfConfirmed: 'The owner is root.',
         steps: [{ text: 'Make your user the owner again: sudo chown -R "$(id -un)" ~/.vcluster' }],
       },
     ],
@@ -73,28 +73,28 @@ export const dockerSymptoms: readonly Symptom[] = [
   {
     id: 'docker-no-load-balancer',
     // The CLI goes on without load balancers, so any other fault comes first.
-    stage: 'optional-part',
-    deploymentMode: 'docker',
+    precedenceGroup: 'optional-part',
+    onlyInDeploymentMode: 'docker',
     patterns: [/Load balancer type services are not supported inside the vCluster/],
-    means: 'The cluster runs, but its Services of type LoadBalancer get no address.',
+    meaning: 'The cluster runs, but its Services of type LoadBalancer get no address.',
     causes: [
       {
         title: 'On macOS, load balancers need root',
-        also: [/insufficient privileges/],
-        check: 'kubectl get service --all-namespaces',
+        supportingPatterns: [/insufficient privileges/],
+        checkCommand: 'kubectl get service --all-namespaces',
         steps: [{ text: 'If you need them, create the cluster with sudo, from the same values file.' }],
       },
       {
         title: 'Docker does not allow privileged ports',
-        also: [/privileged port mapping/],
-        check: 'kubectl get service --all-namespaces',
+        supportingPatterns: [/privileged port mapping/],
+        checkCommand: 'kubectl get service --all-namespaces',
         steps: [{ text: 'Allow privileged port mapping in the settings of Docker Desktop.' }],
       },
       {
         title: 'The Docker network is not reachable, and only macOS can forward its ports',
-        also: [/docker network is not reachable|only supported on macOS/],
-        settings: ['experimental.docker.ports'],
-        check: 'kubectl get service --all-namespaces',
+        supportingPatterns: [/docker network is not reachable|only supported on macOS/],
+        relatedSettings: ['experimental.docker.ports'],
+        checkCommand: 'kubectl get service --all-namespaces',
         steps: [
           {
             text: 'On Linux, use Docker Engine instead of Docker Desktop. Or publish a NodePort in experimental.docker.ports.',
@@ -105,15 +105,15 @@ export const dockerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'docker-node-join',
-    stage: 'startup',
-    deploymentMode: 'docker',
+    precedenceGroup: 'startup',
+    onlyInDeploymentMode: 'docker',
     patterns: [/Node couldn't join/, /Could not load kernel module/],
-    means: 'The virtual cluster in Docker did not get its node.',
+    meaning: 'The virtual cluster in Docker did not get its node.',
     causes: [
       {
         title: 'Kernel modules are missing, or Docker has too little memory',
-        check: 'log',
-        expected: 'The log names a kernel module or a lack of memory.',
+        checkCommand: 'log',
+        outputIfConfirmed: 'The log names a kernel module or a lack of memory.',
         steps: [
           {
             text: 'Load the modules, and give Docker at least 4 GB.',
@@ -125,14 +125,14 @@ export const dockerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'docker-version-unknown',
-    stage: 'input',
-    deploymentMode: 'docker',
+    precedenceGroup: 'input',
+    onlyInDeploymentMode: 'docker',
     patterns: [/please specify a vCluster version via --chart-version/],
-    means: 'The CLI does not know which version of vCluster to install.',
+    meaning: 'The CLI does not know which version of vCluster to install.',
     causes: [
       {
         title: 'The CLI was built from source, and has no version',
-        check: 'vcluster version',
+        checkCommand: 'vcluster version',
         steps: [{ text: 'Add --chart-version with 0.31 or later, or install a released CLI.' }],
       },
     ],

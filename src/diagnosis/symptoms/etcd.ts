@@ -17,7 +17,7 @@ const replaceMemberSteps: readonly RepairStep[] = [
   { text: 'Back up the data of the healthy members.', runbook: 'back-up' },
   {
     text: 'Replace the member with an empty one, which copies the data from the others.',
-    members: 'replace-one',
+    etcdMemberProcedure: 'replace-one',
   },
 ]
 
@@ -29,22 +29,23 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd; SQLite.
   {
     id: 'disk-full',
-    stage: 'startup',
-    by: ['etcd', 'control-plane', 'kubelet', 'unknown'],
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    onlyFromSources: ['etcd', 'control-plane', 'kubelet', 'unknown'],
+    occursInAnyCluster: true,
     patterns: [/no space left on device/, /database or disk is full/, /kein Speicherplatz/i],
-    means: 'The volume of the backing store is full.',
+    meaning: 'The volume of the backing store is full.',
     causes: [
       {
         title: 'The volume is too small for the data',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.persistence.volumeClaim.size',
           'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size',
         ],
-        rule: 'size-small',
-        check: 'kubectl exec $VC-0 --container=syncer --namespace=$NS -- df -h /data',
-        expected: 'Use% is close to 100%.',
-        never: 'Do not delete files in the data directory: without its WAL, the database cannot be used.',
+        lintRuleId: 'size-small',
+        checkCommand: 'kubectl exec $VC-0 --container=syncer --namespace=$NS -- df -h /data',
+        outputIfConfirmed: 'Use% is close to 100%.',
+        warningText:
+          'Do not delete files in the data directory: without its WAL, the database cannot be used.',
         steps: [
           {
             text: 'Enlarge the volume claim. Restart the pod only if the file system does not grow within minutes.',
@@ -56,10 +57,10 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The disk of the node is full',
-        by: ['kubelet', 'node'],
-        also: [/(?:\/tmp|\/var\/lib).*no space left|DiskPressure +True|HasDiskPressure/],
-        check: 'kubectl describe node $NODE',
-        expected: 'DiskPressure is True.',
+        likelyFromSources: ['kubelet', 'node'],
+        supportingPatterns: [/(?:\/tmp|\/var\/lib).*no space left|DiskPressure +True|HasDiskPressure/],
+        checkCommand: 'kubectl describe node $NODE',
+        outputIfConfirmed: 'DiskPressure is True.',
         steps: [{ text: 'Free space on the node, or move the pod to another one.' }],
       },
     ],
@@ -67,18 +68,18 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd server/etcdserver/bootstrap.go.
   {
     id: 'etcd-already-bootstrapped',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/has already been bootstrapped/],
-    means: 'The etcd cluster knows this member, but its data directory is empty.',
+    meaning: 'The etcd cluster knows this member, but its data directory is empty.',
     causes: [
       {
         title: 'The volume of this member was deleted or replaced',
-        proof: '\\bis healthy\\b',
-        rule: 'embedded-no-persistence',
-        check: 'etcdctl endpoint health --cluster',
-        expected: 'A majority of the members is healthy.',
-        never: 'Do not delete the volumes of the other members: they hold the only copy.',
+        patternRequiredForChanges: '\\bis healthy\\b',
+        lintRuleId: 'embedded-no-persistence',
+        checkCommand: 'etcdctl endpoint health --cluster',
+        outputIfConfirmed: 'A majority of the members is healthy.',
+        warningText: 'Do not delete the volumes of the other members: they hold the only copy.',
         steps: replaceMemberSteps,
       },
       markLikelyAfterRestore(standaloneCauses.oldMembers),
@@ -87,50 +88,50 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd rafthttp.
   {
     id: 'etcd-cluster-id',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/cluster ID mismatch/],
-    means:
+    meaning:
       'This etcd member belongs to another cluster than its peers: its data directory was recreated or restored separately.',
     causes: [
       {
         title: 'A member started with an empty volume and formed its own cluster',
-        proof: 'IS LEADER|"ClusterID"',
-        check: 'etcdctl endpoint status --write-out=fields --endpoints=$MEMBERS',
-        expected:
+        patternRequiredForChanges: 'IS LEADER|"ClusterID"',
+        checkCommand: 'etcdctl endpoint status --write-out=fields --endpoints=$MEMBERS',
+        outputIfConfirmed:
           'ClusterID differs between the members. Those with the data usually have the higher revision.',
-        never:
+        warningText:
           'Delete no volume before you know which member has the data. An empty one may have the larger DBSize.',
         steps: [
           {
             text: 'Back up a member that has the data.',
-            members: 'back-up-one',
+            etcdMemberProcedure: 'back-up-one',
           },
           {
             text: 'Make the members one cluster again, with that data.',
-            members: 'rejoin',
+            etcdMemberProcedure: 'rejoin',
             runbook: 'restore',
           },
         ],
       },
       {
         title: 'Persistence of etcd is disabled',
-        when: [
+        requiredValues: [
           ['controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled', 'is', false],
         ],
-        rule: 'etcd-persistence-off',
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'No claim belongs to etcd.',
+        lintRuleId: 'etcd-persistence-off',
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'No claim belongs to etcd.',
         steps: [
           { text: 'Create a new cluster with persistent etcd, and restore the latest snapshot there.' },
         ],
       },
       {
         title: 'Two virtual clusters share an external etcd or a volume',
-        settings: ['controlPlane.backingStore.etcd.external'],
-        rule: 'external-etcd-shared',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'controlPlane.backingStore.etcd.external has the endpoint of another cluster.',
+        relatedSettings: ['controlPlane.backingStore.etcd.external'],
+        lintRuleId: 'external-etcd-shared',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'controlPlane.backingStore.etcd.external has the endpoint of another cluster.',
         steps: [{ text: 'Use a separate etcd for each virtual cluster.' }],
       },
       standaloneCauses.oldMembers,
@@ -139,8 +140,8 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-corrupt',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [
       /ALARM CORRUPT/,
       /etcdserver: corrupt cluster/,
@@ -152,16 +153,16 @@ export const etcdSymptoms: readonly Symptom[] = [
       /tocommit\(\d+\) is out of range/,
       /Was the raft log corrupted, truncated, or lost/,
     ],
-    means: 'The data of this etcd member is damaged.',
+    meaning: 'The data of this etcd member is damaged.',
     causes: [
       {
         title: 'The node lost power, or the disk failed',
-        proof: '\\bis healthy\\b',
-        rule: 'storageclass-network-file',
-        check: 'etcdctl endpoint health --cluster',
-        expected:
+        patternRequiredForChanges: '\\bis healthy\\b',
+        lintRuleId: 'storageclass-network-file',
+        checkCommand: 'etcdctl endpoint health --cluster',
+        outputIfConfirmed:
           'The answer shows whether a majority of the members is healthy. If no member can start, only a restore helps.',
-        never: 'Do not delete the volume while it may hold the last copy.',
+        warningText: 'Do not delete the volume while it may hold the last copy.',
         steps: [
           {
             text: 'Back up a member that still runs. Its data is newer than any earlier backup.',
@@ -169,7 +170,7 @@ export const etcdSymptoms: readonly Symptom[] = [
           },
           {
             text: 'With a healthy majority, replace the damaged member with an empty one.',
-            members: 'replace-one',
+            etcdMemberProcedure: 'replace-one',
           },
           {
             text: 'Only without a healthy majority: restore that backup, or the latest one if no member runs.',
@@ -179,13 +180,15 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The only etcd member is damaged, so it needs a restore',
-        also: [/container not found \("etcd"\)|-etcd +0\/1\b/],
-        unless: [/-etcd-[1-9]\b|-etcd +\d\/[2-9]/],
-        when: [['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', 'is', 1]],
-        proof: '$ETCD +0/1\\b',
-        check: 'kubectl get statefulset/$ETCD --namespace=$NS',
-        expected: 'READY is 0/1.',
-        never: 'Do not delete the volume while it may hold the last copy.',
+        supportingPatterns: [/container not found \("etcd"\)|-etcd +0\/1\b/],
+        excludingPatterns: [/-etcd-[1-9]\b|-etcd +\d\/[2-9]/],
+        requiredValues: [
+          ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', 'is', 1],
+        ],
+        patternRequiredForChanges: '$ETCD +0/1\\b',
+        checkCommand: 'kubectl get statefulset/$ETCD --namespace=$NS',
+        outputIfConfirmed: 'READY is 0/1.',
+        warningText: 'Do not delete the volume while it may hold the last copy.',
         steps: [{ text: 'Keep a copy of the volume, then restore the latest backup.', runbook: 'restore' }],
       },
     ],
@@ -193,19 +196,20 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs safely-upgrade-etcd.
   {
     id: 'etcd-learners',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/too many learner members in cluster/],
-    means: 'etcd 3.6 does not start with these data: an older 3.5 has recorded several members as learners.',
+    meaning:
+      'etcd 3.6 does not start with these data: an older 3.5 has recorded several members as learners.',
     causes: [
       {
         title: 'etcd was upgraded to 3.6 without a late 3.5 release in between',
-        settings: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
-        rule: 'etcd-upgrade-36',
-        check:
+        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
+        lintRuleId: 'etcd-upgrade-36',
+        checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image --namespace=$NS',
-        expected: 'etcd, or vCluster 0.29 or later, runs with 3.6.',
-        never: 'Do not remove members or volumes for this.',
+        outputIfConfirmed: 'etcd, or vCluster 0.29 or later, runs with 3.6.',
+        warningText: 'Do not remove members or volumes for this.',
         steps: [
           { text: 'Return to the previous chart version or etcd image. The data is not damaged.' },
           {
@@ -220,22 +224,22 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-downgrade',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [
       /invalid downgrade; server version is lower than determined cluster version/,
       /cluster version of remote member is not compatible/,
     ],
-    means: 'An older etcd cannot read data that a newer one has written.',
+    meaning: 'An older etcd cannot read data that a newer one has written.',
     causes: [
       {
         title: 'The chart or the etcd image was rolled back',
-        settings: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
-        rule: 'etcd-downgrade',
-        check:
+        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.image.tag'],
+        lintRuleId: 'etcd-downgrade',
+        checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,IMAGES:.spec.containers[*].image --namespace=$NS',
-        expected: 'The version of etcd is lower than before.',
-        never: 'Do not delete the data directory.',
+        outputIfConfirmed: 'The version of etcd is lower than before.',
+        warningText: 'Do not delete the data directory.',
         steps: [
           {
             text: 'Return to the newer chart version or etcd image. To go back for good, restore a snapshot from before the upgrade.',
@@ -247,18 +251,18 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-member-count',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/member count is unequal/],
-    means: 'The list of etcd members in the settings differs from the running etcd cluster.',
+    meaning: 'The list of etcd members in the settings differs from the running etcd cluster.',
     causes: [
       {
         title: 'The number of etcd members was changed',
-        settings: ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'],
-        check: 'etcdctl member list',
-        expected: 'The list has another length than the number of replicas.',
-        never: 'Do not delete volume claims of etcd.',
-        steps: [{ text: 'Set the number of etcd members back to the old value.', edits: true }],
+        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'],
+        checkCommand: 'etcdctl member list',
+        outputIfConfirmed: 'The list has another length than the number of replicas.',
+        warningText: 'Do not delete volume claims of etcd.',
+        steps: [{ text: 'Set the number of etcd members back to the old value.', changesValues: true }],
       },
       markLikelyAfterRestore(standaloneCauses.oldMembers),
     ],
@@ -266,39 +270,39 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-member-name',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/couldn't find local name "[^"]+" in the initial cluster configuration/],
-    means: 'The member does not find itself in the list of members.',
+    meaning: 'The member does not find itself in the list of members.',
     causes: [
       {
         title: 'extraArgs sets another name or list of members',
-        settings: [
+        relatedSettings: [
           'controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs',
           'controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas',
         ],
-        rule: 'etcd-replicas-changed',
-        check: 'kubectl describe statefulset/$ETCD --namespace=$NS',
-        expected: '--initial-cluster does not contain the name of the pod.',
-        steps: [{ text: 'Remove --name and --initial-cluster from extraArgs.', edits: true }],
+        lintRuleId: 'etcd-replicas-changed',
+        checkCommand: 'kubectl describe statefulset/$ETCD --namespace=$NS',
+        outputIfConfirmed: '--initial-cluster does not contain the name of the pod.',
+        steps: [{ text: 'Remove --name and --initial-cluster from extraArgs.', changesValues: true }],
       },
     ],
   },
   // Source: etcd.
   {
     id: 'etcd-member-removed',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [/the member has been permanently removed from the cluster/],
-    means: 'This member was removed from the etcd cluster and cannot return with its old data.',
+    meaning: 'This member was removed from the etcd cluster and cannot return with its old data.',
     causes: [
       {
         title: 'The replicas were reduced and raised again',
-        proof: '\\bis healthy\\b',
-        rule: 'etcd-replicas-changed',
-        check: 'etcdctl endpoint health --cluster',
-        expected: 'A majority of the members is healthy.',
-        never: 'Delete nothing before a majority is healthy.',
+        patternRequiredForChanges: '\\bis healthy\\b',
+        lintRuleId: 'etcd-replicas-changed',
+        checkCommand: 'etcdctl endpoint health --cluster',
+        outputIfConfirmed: 'A majority of the members is healthy.',
+        warningText: 'Delete nothing before a majority is healthy.',
         steps: replaceMemberSteps,
       },
       markLikelyAfterRestore(standaloneCauses.oldMembers),
@@ -307,19 +311,19 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, corporate-proxy.
   {
     id: 'proxy-blocks-etcd',
-    stage: 'startup',
+    precedenceGroup: 'startup',
     patterns: [/TCP_DENIED\/\d+ .*CONNECT \S+-etcd\S*:2379/],
-    means: 'The connection to etcd goes through your proxy, which rejects it.',
+    meaning: 'The connection to etcd goes through your proxy, which rejects it.',
     causes: [
       {
         title: 'NO_PROXY lacks the Service of etcd',
-        settings: ['controlPlane.statefulSet.env'],
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'NO_PROXY does not contain $VC-etcd.',
+        relatedSettings: ['controlPlane.statefulSet.env'],
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'NO_PROXY does not contain $VC-etcd.',
         steps: [
           {
             text: 'Add the name in the message and its headless Service to NO_PROXY in controlPlane.statefulSet.env.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -328,22 +332,22 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd rafthttp.
   {
     id: 'etcd-member-down',
-    stage: 'store',
-    by: ['etcd', 'control-plane'],
-    isGeneral: true,
+    precedenceGroup: 'store',
+    onlyFromSources: ['etcd', 'control-plane'],
+    occursInAnyCluster: true,
     patterns: [
       /prober detected unhealthy status.*"remote-peer-id":"\w+".*(?:i\/o timeout|no route to host|connection refused)/,
       /dial tcp \S+:2380: (?:i\/o timeout|connect: no route|connect: connection refused)/,
       /lost the TCP streaming connection with peer/,
     ],
-    means:
+    meaning:
       'An etcd member does not answer. The others are slower meanwhile, and store the data as long as a majority runs.',
     causes: [
       {
         title: 'One etcd member or its node is down',
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        expected: 'The pod of one member is not Running, or its node does not answer.',
-        never: 'Do not delete volume claims, and do not change values while a member is missing.',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed: 'The pod of one member is not Running, or its node does not answer.',
+        warningText: 'Do not delete volume claims, and do not change values while a member is missing.',
         steps: [
           {
             text: 'Find out why this pod or node is down. When it is back, the member joins and copies what it missed.',
@@ -353,12 +357,12 @@ export const etcdSymptoms: readonly Symptom[] = [
       {
         title: 'More than half of the etcd members are down',
         // A second peer does not answer. The lookahead fixes the first one, so that the text is read once.
-        also: [
+        supportingPatterns: [
           /^(?=([^]*?unhealthy status.*?"remote-peer-id":"(\w+)"))\1[^]*unhealthy status.*"remote-peer-id":"(?!\2")/,
         ],
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        expected: 'Of 3 members, fewer than 2 run.',
-        never:
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed: 'Of 3 members, fewer than 2 run.',
+        warningText:
           'Do not delete volume claims, scale down, or change values: the last member may hold the only copy.',
         steps: [
           { text: 'Bring a node or pod back: a majority elects a leader by itself.' },
@@ -378,9 +382,9 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd server/etcdserver; vcluster-docs troubleshoot/etcd-compaction.
   {
     id: 'etcd-space',
-    stage: 'store',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'store',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [
       /mvcc: database space exceeded/,
       /ALARM NOSPACE/,
@@ -388,15 +392,15 @@ export const etcdSymptoms: readonly Symptom[] = [
       /message exceeded backend quota/,
       /"alarm":"NOSPACE/,
     ],
-    means:
+    meaning:
       'etcd has reached its size limit and accepts no more writes. What runs keeps running, but nothing can change.',
     causes: [
       {
         title: 'The etcd database is full',
-        of: ['other'],
-        check: 'etcdctl endpoint status --cluster --write-out=table',
-        expected: 'ERRORS shows NOSPACE.',
-        never: 'Do not delete the volume or files of etcd.',
+        appliesToRoles: ['other'],
+        checkCommand: 'etcdctl endpoint status --cluster --write-out=table',
+        outputIfConfirmed: 'ERRORS shows NOSPACE.',
+        warningText: 'Do not delete the volume or files of etcd.',
         steps: [
           {
             text: 'Whoever runs this etcd saves a snapshot first. Then etcdctl removes old revisions (compaction), frees their space (defrag) and clears the alarm (alarm disarm).',
@@ -405,11 +409,11 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Old revisions fill the etcd database',
-        settings: ['controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs'],
-        rule: 'etcd-quota-over-volume',
-        check: 'etcdctl endpoint status --cluster --write-out=table',
-        expected: 'DB SIZE is close to 2 GB, and ERRORS shows NOSPACE.',
-        never: 'Do not delete the volume or files of etcd, and do not defragment all members at once.',
+        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs'],
+        lintRuleId: 'etcd-quota-over-volume',
+        checkCommand: 'etcdctl endpoint status --cluster --write-out=table',
+        outputIfConfirmed: 'DB SIZE is close to 2 GB, and ERRORS shows NOSPACE.',
+        warningText: 'Do not delete the volume or files of etcd, and do not defragment all members at once.',
         steps: [
           { text: 'Back up the virtual cluster.', runbook: 'back-up' },
           { text: 'Read the current revision.', commands: ['etcdctl endpoint status --write-out=json'] },
@@ -420,16 +424,16 @@ export const etcdSymptoms: readonly Symptom[] = [
           { text: 'Clear the alarm: etcd accepts writes again.', commands: ['etcdctl alarm disarm'] },
           {
             text: 'When all members are healthy, set --auto-compaction-mode=periodic and --auto-compaction-retention=30m in extraArgs of etcd.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'Two controllers change the same synced object again and again',
-        also: [/ingress|rancher/],
-        check: buildSyncerLogCommand('--tail=200'),
-        expected: 'The log updates the same object every few seconds.',
-        never: 'Do not delete the volume or files of etcd, and do not defragment all members at once.',
+        supportingPatterns: [/ingress|rancher/],
+        checkCommand: buildSyncerLogCommand('--tail=200'),
+        outputIfConfirmed: 'The log updates the same object every few seconds.',
+        warningText: 'Do not delete the volume or files of etcd, and do not defragment all members at once.',
         steps: [
           { text: 'Stop one of the two controllers, such as a Rancher agent in both clusters.' },
           { text: 'Back up the virtual cluster.', runbook: 'back-up' },
@@ -448,20 +452,20 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'peer-certificate',
-    stage: 'store',
-    isGeneral: true,
+    precedenceGroup: 'store',
+    occursInAnyCluster: true,
     patterns: [
       /(?<!handshake error from \S{1,60} )remote error: tls: bad certificate/,
       /rejected connection on (peer|client) endpoint/,
     ],
-    means: 'etcd rejects a connection, because the certificates do not match.',
+    meaning: 'etcd rejects a connection, because the certificates do not match.',
     causes: [
       {
         title: 'Only some pods use renewed certificates',
-        proof: '\\|\\s*OK\\b',
-        check: 'vcluster certs check $VC --namespace=$NS',
-        expected: 'All certificates are valid.',
-        never: 'Do not delete the Secret with the certificate authority.',
+        patternRequiredForChanges: '\\|\\s*OK\\b',
+        checkCommand: 'vcluster certs check $VC --namespace=$NS',
+        outputIfConfirmed: 'All certificates are valid.',
+        warningText: 'Do not delete the Secret with the certificate authority.',
         steps: [
           {
             text: 'Restart the pods of etcd one after the other, then the control plane.',
@@ -478,9 +482,9 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-no-leader',
-    stage: 'connection',
-    by: ['etcd', 'control-plane', 'kubelet', 'kubectl'],
-    isGeneral: true,
+    precedenceGroup: 'connection',
+    onlyFromSources: ['etcd', 'control-plane', 'kubelet', 'kubectl'],
+    occursInAnyCluster: true,
     patterns: [
       /etcdserver: no leader/,
       /serving \/health false; no leader/,
@@ -488,15 +492,15 @@ export const etcdSymptoms: readonly Symptom[] = [
       /etcd member \S+ has no leader/,
       /is starting a new election at term/,
     ],
-    over: /(?:became|elected) leader|raft\.node: \w+ elected leader|"msg":"published local member/,
-    means: 'etcd has no leader, because a majority of its members is missing or cannot be reached.',
+    resolvedPattern: /(?:became|elected) leader|raft\.node: \w+ elected leader|"msg":"published local member/,
+    meaning: 'etcd has no leader, because a majority of its members is missing or cannot be reached.',
     causes: [
       {
         title: 'More than half of the etcd members are down',
-        rule: 'etcd-replicas-even',
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        expected: 'Of 3 members, fewer than 2 are ready.',
-        never:
+        lintRuleId: 'etcd-replicas-even',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed: 'Of 3 members, fewer than 2 are ready.',
+        warningText:
           'Do not delete volume claims, scale down, or change values: each can cost the remaining members.',
         steps: [
           {
@@ -508,13 +512,14 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The missing members are started one after the other',
-        when: [startsInOrder],
-        proof: 'OrderedReady',
-        rule: 'etcd-ordered-ready',
-        check:
+        requiredValues: [startsInOrder],
+        patternRequiredForChanges: 'OrderedReady',
+        lintRuleId: 'etcd-ordered-ready',
+        checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',
-        expected: 'POLICY is OrderedReady: the first member waits for the others, which are never started.',
-        never: 'Never omit --cascade=orphan: the remaining members would stop as well.',
+        outputIfConfirmed:
+          'POLICY is OrderedReady: the first member waits for the others, which are never started.',
+        warningText: 'Never omit --cascade=orphan: the remaining members would stop as well.',
         steps: [
           { text: 'Set podManagementPolicy to Parallel in the values, as the only change.' },
           {
@@ -526,8 +531,9 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A network policy separates the members',
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'All members are Running, and a policy selects the pods of etcd without port 2380.',
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed:
+          'All members are Running, and a policy selects the pods of etcd without port 2380.',
         steps: [{ text: 'Allow ports 2379 and 2380 between the members.' }],
       },
       standaloneCauses.machineMissing,
@@ -536,9 +542,9 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-slow-disk',
-    stage: 'operation',
-    by: ['etcd', 'control-plane'],
-    isGeneral: true,
+    precedenceGroup: 'operation',
+    onlyFromSources: ['etcd', 'control-plane'],
+    occursInAnyCluster: true,
     patterns: [
       /slow fdatasync/,
       /leader failed to send out heartbeat on time/,
@@ -546,20 +552,20 @@ export const etcdSymptoms: readonly Symptom[] = [
       /waiting for ReadIndex response took too long/,
       /etcdserver: .*took too long/,
     ],
-    share: 0.01,
-    means: 'The disk is too slow for etcd. Requests take long, and the leader changes without need.',
+    minShareOfLines: 0.01,
+    meaning: 'The disk is too slow for etcd. Requests take long, and the leader changes without need.',
     causes: [
       {
         title: 'The storage class is too slow for etcd',
-        settings: [
+        relatedSettings: [
           'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
         ],
-        rule: 'storageclass-hdd',
-        check:
+        lintRuleId: 'storageclass-hdd',
+        checkCommand:
           'kubectl get pvc --output=custom-columns=NAME:.metadata.name,CLASS:.spec.storageClassName --namespace=$NS',
-        expected: 'CLASS uses hard disks, small gp2 volumes or a network file system.',
-        never: 'Never delete several etcd volumes at once.',
+        outputIfConfirmed: 'CLASS uses hard disks, small gp2 volumes or a network file system.',
+        warningText: 'Never delete several etcd volumes at once.',
         steps: [
           { text: 'Create a snapshot.', runbook: 'back-up' },
           {
@@ -569,14 +575,14 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'etcd has too little CPU, or shares its disk',
-        settings: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
-        rule: 'etcd-resources-tiny',
-        check: 'kubectl top pod --namespace=$NS',
-        expected: 'CPU of etcd is close to its limit. A few such lines after a start are normal.',
+        relatedSettings: ['controlPlane.backingStore.etcd.deploy.statefulSet.resources'],
+        lintRuleId: 'etcd-resources-tiny',
+        checkCommand: 'kubectl top pod --namespace=$NS',
+        outputIfConfirmed: 'CPU of etcd is close to its limit. A few such lines after a start are normal.',
         steps: [
           {
             text: 'Raise the CPU request of etcd, one change at a time, while all members are healthy.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -585,33 +591,33 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: vcluster pull requests 212, 229.
   {
     id: 'etcd-peer-name',
-    stage: 'operation',
-    by: ['etcd', 'control-plane'],
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'operation',
+    onlyFromSources: ['etcd', 'control-plane'],
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [/lookup \S+-headless\S* .*no such host/],
-    over: /(?:became|elected) leader|started vCluster controllers/,
-    means: 'An etcd member does not find another one, because that pod is not running yet.',
+    resolvedPattern: /(?:became|elected) leader|started vCluster controllers/,
+    meaning: 'An etcd member does not find another one, because that pod is not running yet.',
     causes: [
       {
         title: 'The other members have just been created',
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'All pods of etcd are Running within 2 minutes.',
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'All pods of etcd are Running within 2 minutes.',
         steps: [{ text: 'Wait 2 minutes. One restart for each member is normal at the first start.' }],
       },
       {
         title: 'The other members are never started',
-        when: [startsInOrder],
-        rule: 'etcd-ordered-ready',
-        check:
+        requiredValues: [startsInOrder],
+        lintRuleId: 'etcd-ordered-ready',
+        checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',
-        expected: 'POLICY is OrderedReady.',
+        outputIfConfirmed: 'POLICY is OrderedReady.',
         steps: [{ text: 'Diagnose the output of the check together with the log of the first member.' }],
       },
       {
         title: 'The headless Service of etcd was deleted',
-        check: 'kubectl get service/$ETCD-headless --namespace=$NS',
-        expected: 'The answer is "not found".',
+        checkCommand: 'kubectl get service/$ETCD-headless --namespace=$NS',
+        outputIfConfirmed: 'The answer is "not found".',
         steps: [{ text: 'Apply the same values again, which recreates the Service.' }],
       },
     ],
@@ -619,35 +625,35 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd; vcluster-docs troubleshoot/etcd-compaction.
   {
     id: 'etcd-timeouts',
-    stage: 'client',
-    isGeneral: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
     patterns: [/etcdserver: request timed out/, /etcdserver: leader changed/, /etcdserver: server stopped/],
-    means: 'The API server is waiting for etcd, which does not answer in time.',
+    meaning: 'The API server is waiting for etcd, which does not answer in time.',
     causes: [
       {
         title: 'etcd has no majority, a slow disk or no space left',
-        check: 'kubectl logs statefulset/$ETCD --tail=50 --namespace=$NS',
-        never: 'Do not restart all members at once.',
+        checkCommand: 'kubectl logs statefulset/$ETCD --tail=50 --namespace=$NS',
+        warningText: 'Do not restart all members at once.',
       },
     ],
   },
   // Source: pkg/etcd/util.go.
   {
     id: 'etcd-unreachable',
-    stage: 'client',
-    isGeneral: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
     patterns: [
       /Couldn't connect to (embedded )?etcd \(will retry in a second\)/,
       /error waiting for etcd/,
       /"retrying of unary invoker failed"/,
     ],
-    over: /started vCluster controllers|Starting API server|starting syncer/,
-    means: 'etcd does not answer yet. A few such lines at the start are normal.',
+    resolvedPattern: /started vCluster controllers|Starting API server|starting syncer/,
+    meaning: 'etcd does not answer yet. A few such lines at the start are normal.',
     causes: [
       {
         title: 'The pods of etcd are not ready',
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'Pods of etcd are Pending, restarting or missing.',
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'Pods of etcd are Pending, restarting or missing.',
         steps: [
           {
             text: 'If this lasts longer than 2 minutes, diagnose the events of the etcd pod.',
@@ -657,11 +663,11 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A network policy blocks etcd',
-        also: [/i\/o timeout/],
-        when: [['policies.networkPolicy.enabled', 'is', true]],
-        rule: 'netpol-external-store',
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'A policy allows no egress to port 2379.',
+        supportingPatterns: [/i\/o timeout/],
+        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        lintRuleId: 'netpol-external-store',
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed: 'A policy allows no egress to port 2379.',
         steps: [{ text: 'Allow egress from the control plane to port 2379 of etcd.' }],
       },
     ],
@@ -669,15 +675,15 @@ export const etcdSymptoms: readonly Symptom[] = [
   // Source: etcd.
   {
     id: 'etcd-request-large',
-    stage: 'client',
-    isGeneral: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
     patterns: [/etcdserver: request is too large/, /trying to send message larger than max/],
-    means: 'An object is larger than the 1.5 MiB that etcd accepts.',
+    meaning: 'An object is larger than the 1.5 MiB that etcd accepts.',
     causes: [
       {
         title: 'A ConfigMap, Secret or custom resource is too large',
-        check: buildSyncerLogCommand('--tail=50'),
-        expected: 'The log names the object.',
+        checkCommand: buildSyncerLogCommand('--tail=50'),
+        outputIfConfirmed: 'The log names the object.',
         steps: [{ text: 'Split the object, or store the data elsewhere.' }],
       },
     ],

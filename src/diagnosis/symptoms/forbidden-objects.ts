@@ -12,36 +12,36 @@ import type { Symptom } from './symptom.ts'
 export const forbiddenObjectSymptoms: readonly Symptom[] = [
   {
     id: 'grant-more-than-held',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/attempting to grant RBAC permissions not currently held/],
-    means:
+    meaning:
       'The release contains a Role with rights that your account does not have, so Kubernetes rejects it.',
     causes: [
       {
         title: 'Your account lacks rights that the chart grants',
-        check: 'kubectl auth can-i --list --namespace=$NS',
-        expected: 'The list lacks pods/status, pods/ephemeralcontainers or endpoints.',
-        never: 'Do not make the account of a pipeline a cluster administrator for this.',
+        checkCommand: 'kubectl auth can-i --list --namespace=$NS',
+        outputIfConfirmed: 'The list lacks pods/status, pods/ephemeralcontainers or endpoints.',
+        warningText: 'Do not make the account of a pipeline a cluster administrator for this.',
         steps: [
           {
             text: 'Ask an administrator to install the release once, or to bind a Role with exactly the listed rules to your account.',
           },
           {
             text: 'Disable syncing of resources that you do not need: the Role then grants less.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'A setting needs a ClusterRole',
-        also: [/clusterroles\.rbac/],
-        check: 'kubectl auth can-i create clusterroles',
-        expected: 'The answer is "no".',
+        supportingPatterns: [/clusterroles\.rbac/],
+        checkCommand: 'kubectl auth can-i create clusterroles',
+        outputIfConfirmed: 'The answer is "no".',
         steps: [
           {
             text: 'Disable the setting that needs the ClusterRole, or ask an administrator to create it.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -49,23 +49,23 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   },
   {
     id: 'openshift-scc',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/unable to validate against any security context constraint/],
-    means: 'OpenShift rejects the user ID or the privileges of the pod.',
+    meaning: 'OpenShift rejects the user ID or the privileges of the pod.',
     causes: [
       {
         title: 'The control plane runs as root or with a fixed user ID',
-        of: ['control-plane', 'etcd'],
-        settings: ['controlPlane.statefulSet.security.containerSecurityContext.runAsUser'],
-        rule: 'openshift-uid',
-        check: 'kubectl get namespace $NS --output=jsonpath={.metadata.annotations}',
-        expected: 'The user ID of the pod is outside the range in openshift.io/sa.scc.uid-range.',
-        never: 'Do not bind "privileged": it allows control over the whole node.',
+        appliesToRoles: ['control-plane', 'etcd'],
+        relatedSettings: ['controlPlane.statefulSet.security.containerSecurityContext.runAsUser'],
+        lintRuleId: 'openshift-uid',
+        checkCommand: 'kubectl get namespace $NS --output=jsonpath={.metadata.annotations}',
+        outputIfConfirmed: 'The user ID of the pod is outside the range in openshift.io/sa.scc.uid-range.',
+        warningText: 'Do not bind "privileged": it allows control over the whole node.',
         steps: [
           {
             text: 'Remove runAsUser and runAsGroup: OpenShift then assigns an ID from its range.',
-            edits: true,
+            changesValues: true,
           },
           {
             text: 'If it must stay as it is, ask an administrator to bind the constraint "anyuid" to the service account vc-$VC.',
@@ -74,10 +74,10 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A workload needs a user ID outside the allowed range',
-        of: ['workload', 'coredns'],
-        also: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
-        check: 'kubectl get events --field-selector=type=Warning --namespace=$NS',
-        expected: 'The event names a synced pod.',
+        appliesToRoles: ['workload', 'coredns'],
+        supportingPatterns: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
+        checkCommand: 'kubectl get events --field-selector=type=Warning --namespace=$NS',
+        outputIfConfirmed: 'The event names a synced pod.',
         steps: [
           {
             text: 'Bind "anyuid" to the service account vc-workload-$VC, or remove the user ID from the workload.',
@@ -89,43 +89,45 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 848, 2546.
   {
     id: 'account-cannot-create',
-    stage: 'admission',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [
       /is forbidden: User "(?!system:serviceaccount:[^:"]+:vc-|system:anonymous)[^"]+" cannot (get|list|create|patch|update|delete|watch) resource "(clusterroles|clusterrolebindings|namespaces|roles|rolebindings|statefulsets|secrets|services|serviceaccounts|resourcequotas|limitranges|networkpolicies)"/,
     ],
-    means: 'This account lacks a right in the cluster.',
+    meaning: 'This account lacks a right in the cluster.',
     causes: [
       {
         title: 'The account may not read this across all namespaces',
-        unless: [/cannot (?:create|get|patch|update|delete) resource|in the namespace "/],
-        also: [/cannot (?:list|watch) resource "(?!cluster)\w+" in API group "[\w.]*" at the cluster scope/],
-        check: 'kubectl get clusterrolebindings --output=wide',
+        excludingPatterns: [/cannot (?:create|get|patch|update|delete) resource|in the namespace "/],
+        supportingPatterns: [
+          /cannot (?:list|watch) resource "(?!cluster)\w+" in API group "[\w.]*" at the cluster scope/,
+        ],
+        checkCommand: 'kubectl get clusterrolebindings --output=wide',
       },
       {
         title: 'The values need a ClusterRole, and only administrators can create one',
-        also: [/clusterroles/],
-        settings: [
+        supportingPatterns: [/clusterroles/],
+        relatedSettings: [
           'rbac.clusterRole.enabled',
           'sync.fromHost.nodes.enabled',
           'sync.fromHost.ingressClasses.enabled',
           'sync.fromHost.storageClasses.enabled',
         ],
-        check: 'kubectl auth can-i create clusterroles',
-        expected: 'The answer is "no".',
+        checkCommand: 'kubectl auth can-i create clusterroles',
+        outputIfConfirmed: 'The answer is "no".',
         steps: [
           {
             text: 'Disable what needs cluster-wide rights: real nodes, ingress classes, storage classes. Or ask an administrator to install the chart.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The CLI wants to create the namespace',
-        also: [/cannot (?:create|get) resource "namespaces"/],
-        check: 'kubectl auth can-i create namespaces',
-        expected: 'The answer is "no". The vcluster CLI always passes --create-namespace to Helm.',
+        supportingPatterns: [/cannot (?:create|get) resource "namespaces"/],
+        checkCommand: 'kubectl auth can-i create namespaces',
+        outputIfConfirmed: 'The answer is "no". The vcluster CLI always passes --create-namespace to Helm.',
         steps: [
           {
             text: 'Ask an administrator to create the namespace. Then install with Helm, which does not need to create it.',
@@ -134,9 +136,9 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Your account has no role in this namespace',
-        unless: [/at the cluster scope/],
-        check: 'kubectl auth can-i create statefulsets --namespace=$NS',
-        expected: 'The answer is "no".',
+        excludingPatterns: [/at the cluster scope/],
+        checkCommand: 'kubectl auth can-i create statefulsets --namespace=$NS',
+        outputIfConfirmed: 'The answer is "no".',
         steps: [{ text: 'Ask an administrator for a role in the namespace $NS.' }],
       },
     ],
@@ -144,20 +146,20 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: chart/templates/service-monitor.yaml, tlsroute.yaml.
   {
     id: 'crd-missing',
-    stage: 'admission',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [
       /no matches for kind "(\w+)" in version/,
       /ensure CRDs are installed first/,
       /The Kubernetes API could not find \S+\/\w+/,
     ],
-    means: 'The cluster does not know this kind of object.',
+    meaning: 'The cluster does not know this kind of object.',
     causes: [
       {
         title: 'A CRD is missing in this cluster',
-        check: 'kubectl get crd',
-        expected: 'No line has the kind of the message.',
+        checkCommand: 'kubectl get crd',
+        outputIfConfirmed: 'No line has the kind of the message.',
         steps: [
           {
             text: 'Install the tool that brings this kind before the objects that need it, or remove these objects.',
@@ -166,36 +168,39 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'A ServiceMonitor is enabled without the Prometheus operator',
-        also: [/ServiceMonitor/],
-        when: [['controlPlane.serviceMonitor.enabled', 'is', true]],
-        check: 'kubectl get crd servicemonitors.monitoring.coreos.com',
-        expected: 'The answer is "not found".',
+        supportingPatterns: [/ServiceMonitor/],
+        requiredValues: [['controlPlane.serviceMonitor.enabled', 'is', true]],
+        checkCommand: 'kubectl get crd servicemonitors.monitoring.coreos.com',
+        outputIfConfirmed: 'The answer is "not found".',
         steps: [
-          { text: 'Install the operator, or set controlPlane.serviceMonitor.enabled to false.', edits: true },
+          {
+            text: 'Install the operator, or set controlPlane.serviceMonitor.enabled to false.',
+            changesValues: true,
+          },
         ],
       },
       {
         title: 'A TLSRoute is enabled without the Gateway API',
-        also: [/TLSRoute/],
-        settings: ['controlPlane.tlsRoute'],
-        check: 'kubectl get crd tlsroutes.gateway.networking.k8s.io',
-        expected: 'The answer is "not found".',
+        supportingPatterns: [/TLSRoute/],
+        relatedSettings: ['controlPlane.tlsRoute'],
+        checkCommand: 'kubectl get crd tlsroutes.gateway.networking.k8s.io',
+        outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Install a current Gateway API on the host cluster, or use an Ingress or a load balancer.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The Kubernetes version of the cluster does not serve this API version',
         // Groups of Kubernetes itself, which no CRD provides.
-        also: [
+        supportingPatterns: [
           /in version "(?:apps|autoscaling|batch|extensions|policy)\//,
           /in version "(?:admissionregistration|apiextensions|certificates|discovery|flowcontrol\.apiserver|networking|node|rbac\.authorization|resource|scheduling|storage)\.k8s\.io\//,
         ],
-        check: 'kubectl get apiservices',
-        expected: 'The list lacks the API version of the message, or the kind was removed from it.',
+        checkCommand: 'kubectl get apiservices',
+        outputIfConfirmed: 'The list lacks the API version of the message, or the kind was removed from it.',
         steps: [{ text: 'Use a version of the chart or manifest that supports this Kubernetes version.' }],
       },
     ],
@@ -203,18 +208,18 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/namespace.
   {
     id: 'namespace-terminating',
-    stage: 'admission',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/because it is being terminated|namespace \S+ is being terminated/],
-    means: 'The namespace is being deleted and accepts no new objects.',
+    meaning: 'The namespace is being deleted and accepts no new objects.',
     causes: [
       {
         title: 'An earlier virtual cluster is still being removed',
-        check: 'kubectl get namespace $NS --output=jsonpath={.status.conditions}',
-        expected: 'The conditions name the objects or the API that block the deletion.',
-        never: 'Do not remove finalizers from volumes whose data you need.',
+        checkCommand: 'kubectl get namespace $NS --output=jsonpath={.status.conditions}',
+        outputIfConfirmed: 'The conditions name the objects or the API that block the deletion.',
+        warningText: 'Do not remove finalizers from volumes whose data you need.',
         steps: [
           {
             text: 'Wait until the namespace is gone.',
@@ -228,15 +233,15 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: Argo CD.
   {
     id: 'argocd-not-permitted',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/is not permitted in project/],
-    means: 'The Argo CD project does not allow this destination or this kind of object.',
+    meaning: 'The Argo CD project does not allow this destination or this kind of object.',
     causes: [
       {
         title: 'The AppProject lacks a namespace or a kind',
-        check: 'argocd proj get PROJECT',
-        expected: 'Destinations or allowed resources lack what the message names.',
+        checkCommand: 'argocd proj get PROJECT',
+        outputIfConfirmed: 'Destinations or allowed resources lack what the message names.',
         steps: [{ text: 'Add the namespace or the kind, often ClusterRole, to the project.' }],
       },
     ],
@@ -244,17 +249,17 @@ export const forbiddenObjectSymptoms: readonly Symptom[] = [
   // Source: API server.
   {
     id: 'namespace-missing',
-    stage: 'admission',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/namespaces "[^"]+" not found/],
-    means: 'The namespace does not exist in the cluster.',
+    meaning: 'The namespace does not exist in the cluster.',
     causes: [
       {
         title: 'The installation did not create the namespace',
-        check: 'kubectl get namespaces',
-        expected: 'The list lacks $NS.',
+        checkCommand: 'kubectl get namespaces',
+        outputIfConfirmed: 'The list lacks $NS.',
         steps: [
           {
             text: 'Create it. For the next time, add --create-namespace to Helm, CreateNamespace=true to the syncOptions of Argo CD, or install.createNamespace to Flux.',

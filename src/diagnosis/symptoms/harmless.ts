@@ -9,81 +9,81 @@ export const harmlessSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1417.
   {
     id: 'harmless-compacted',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/required revision has been compacted/],
-    means: 'A watcher was too slow, and starts again.',
+    meaning: 'A watcher was too slow, and starts again.',
   },
   // Source: vcluster issue 3744.
   {
     id: 'harmless-etcd-dial',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/addrConn\.createTransport failed to connect.*operation was canceled/],
-    means: 'The first connection to etcd was replaced by the next one.',
+    meaning: 'The first connection to etcd was replaced by the next one.',
   },
   // Source: etcd 3.6, run.
   {
     id: 'harmless-etcd-notes',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/simple token is not cryptographically signed/, /Running http and grpc server on single port/],
-    means: 'etcd prints these notes at every start.',
+    meaning: 'etcd prints these notes at every start.',
   },
   // Source: vcluster issues 972, 1179.
   {
     id: 'harmless-ipv6',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/failed to find IPv6 service CIDR/, /IPv6 is not configured on this cluster/],
-    means: 'The host cluster has no IPv6, so vCluster uses IPv4.',
+    meaning: 'The host cluster has no IPv6, so vCluster uses IPv4.',
   },
   {
     id: 'harmless-modified',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/the object has been modified; please apply your changes to the latest version/],
-    means: 'Two writers changed the same object, and vCluster tries again.',
+    meaning: 'Two writers changed the same object, and vCluster tries again.',
   },
   // Source: pkg/upgrade/upgrade.go.
   {
     id: 'harmless-newer-cli',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/There is a newer version of vcluster/],
-    means: 'A newer version of the vcluster CLI exists.',
+    meaning: 'A newer version of the vcluster CLI exists.',
   },
   // Source: pkg/util/kubeconfig.
   {
     id: 'harmless-root-kubeconfig',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/Fail(ed|ed to) (writing|create) \/root\/\.kube/],
-    means: 'Without root, the control plane cannot write a file that nothing needs.',
+    meaning: 'Without root, the control plane cannot write a file that nothing needs.',
   },
   // Source: pkg/setup/controller_context.go.
   {
     id: 'harmless-k3s-tunnel',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/Failed to connect to proxy.{0,40}x509: /, /Remotedialer proxy error.{0,40}x509: /],
-    means: 'The tunnel of k3s cannot connect. A virtual cluster does not need it.',
+    meaning: 'The tunnel of k3s cannot connect. A virtual cluster does not need it.',
   },
   {
     id: 'harmless-start-retry',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [
       /couldn't (retrieve virtual cluster version|find virtual cluster kube-config)/,
       /default ServiceAccount is not available yet/,
       /error while targeting the api on localhost/,
     ],
-    after: { seconds: 300, id: 'apiserver-not-up' },
-    means: 'The control plane is waiting for its API server. This is normal in the first 2 minutes.',
+    escalation: { seconds: 300, id: 'apiserver-not-up' },
+    meaning: 'The control plane is waiting for its API server. This is normal in the first 2 minutes.',
   },
   // Source: pv_controller.go.
   {
     id: 'harmless-wait-consumer',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/waiting for first consumer to be created before binding/],
-    means: 'The volume is created as soon as a pod needs it.',
+    meaning: 'The volume is created as soon as a pod needs it.',
   },
   // Source: Go net/http.
   {
     id: 'harmless-tls-eof',
-    stage: 'harmless',
+    precedenceGroup: 'harmless',
     patterns: [/TLS handshake error from \S+: (?:EOF|read tcp)/],
-    means: 'A client or health check closed its connection early.',
+    meaning: 'A client or health check closed its connection early.',
   },
 ]

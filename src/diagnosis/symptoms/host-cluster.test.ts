@@ -1,15 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../core/text/json.ts'
-import { diagnoseInput, loadErrorFacts } from '../index.ts'
+import { diagnoseInput, loadDiagnosisReferenceData } from '../index.ts'
 
-const facts = await loadErrorFacts()
+const facts = await loadDiagnosisReferenceData()
 const release = { name: 'shop', namespace: 'team' }
 
 function findingFor(pod: string, reason: string, message: string, values: JsonObject | null = null) {
   const text = `LAST SEEN   TYPE      REASON   OBJECT   MESSAGE\n5m   Warning   ${reason}   pod/${pod}   ${message}\n`
   const diagnosis = diagnoseInput({ text, values, release }, facts)
-  if (!('finding' in diagnosis) || !diagnosis.finding) throw new Error(`no cause: ${diagnosis.kind}`)
-  return { ...diagnosis.finding, ...diagnosis.finding.answers[0] }
+  if (!('recognizedMessage' in diagnosis) || !diagnosis.recognizedMessage)
+    throw new Error(`no cause: ${diagnosis.kind}`)
+  return { ...diagnosis.recognizedMessage, ...diagnosis.recognizedMessage.answers[0] }
 }
 
 const unscheduled = (reasons: string, preemption = '3 Preemption is not helpful for scheduling'): string =>

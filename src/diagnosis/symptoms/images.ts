@@ -13,19 +13,20 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: containerd, core/remotes/docker.
   {
     id: 'image-login',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /pull(?:ing| and unpack)? image "[^"]+".{0,900}(401 Unauthorized|403 Forbidden|pull access denied|no basic auth credentials|unauthorized|denied: )/,
       /failed to authorize: failed to fetch (anonymous|oauth) token.{0,900}\b40[13]\b/,
     ],
-    means: 'The registry requires a login, or rejects it.',
+    meaning: 'The registry requires a login, or rejects it.',
     causes: [
       {
         title: 'The login for this registry is missing or wrong',
-        of: ['other'],
-        check: 'kubectl get pod/$POD --output=jsonpath={.spec.imagePullSecrets} --namespace=$NS',
-        expected: 'The answer is empty, or names a Secret that does not exist or has an old password.',
+        appliesToRoles: ['other'],
+        checkCommand: 'kubectl get pod/$POD --output=jsonpath={.spec.imagePullSecrets} --namespace=$NS',
+        outputIfConfirmed:
+          'The answer is empty, or names a Secret that does not exist or has an old password.',
         steps: [
           {
             text: 'Create a pull secret for this registry in the namespace of the pod, and name it in imagePullSecrets.',
@@ -34,34 +35,37 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The control plane has no pull secret',
-        of: ['control-plane', 'etcd'],
-        settings: [
+        appliesToRoles: ['control-plane', 'etcd'],
+        relatedSettings: [
           'controlPlane.advanced.serviceAccount.imagePullSecrets',
           'controlPlane.advanced.defaultImageRegistry',
         ],
-        rule: 'pull-secrets',
-        check: 'kubectl get serviceaccount/vc-$VC --output=yaml --namespace=$NS',
-        expected: 'imagePullSecrets is missing, or names a Secret that does not exist.',
+        lintRuleId: 'pull-secrets',
+        checkCommand: 'kubectl get serviceaccount/vc-$VC --output=yaml --namespace=$NS',
+        outputIfConfirmed: 'imagePullSecrets is missing, or names a Secret that does not exist.',
         steps: [
           { text: 'Create a Secret with the login in the namespace $NS.' },
-          { text: 'Add its name to controlPlane.advanced.serviceAccount.imagePullSecrets.', edits: true },
+          {
+            text: 'Add its name to controlPlane.advanced.serviceAccount.imagePullSecrets.',
+            changesValues: true,
+          },
         ],
       },
       {
         title: 'Workloads have no pull secret',
-        of: ['workload', 'coredns', 'other'],
-        also: [
+        appliesToRoles: ['workload', 'coredns', 'other'],
+        supportingPatterns: [
           /(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m,
           /^ *\S*coredns\S* +0\/|(?:pods?[ /]"?|^Name: +)\S*coredns|image "[^"]*coredns/m,
         ],
-        settings: ['controlPlane.advanced.workloadServiceAccount.imagePullSecrets'],
-        rule: 'pull-secrets',
-        check: 'kubectl get serviceaccount/vc-workload-$VC --output=yaml --namespace=$NS',
-        expected: 'imagePullSecrets is missing. CoreDNS uses this account as well.',
+        relatedSettings: ['controlPlane.advanced.workloadServiceAccount.imagePullSecrets'],
+        lintRuleId: 'pull-secrets',
+        checkCommand: 'kubectl get serviceaccount/vc-workload-$VC --output=yaml --namespace=$NS',
+        outputIfConfirmed: 'imagePullSecrets is missing. CoreDNS uses this account as well.',
         steps: [
           {
             text: 'Add the Secret to controlPlane.advanced.workloadServiceAccount.imagePullSecrets.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -70,64 +74,64 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: kubelet; vcluster-docs air-gapped.
   {
     id: 'image-missing',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /pull(?:ing| and unpack)? image "[^"]+".{0,900}(: not found|manifest unknown|manifest for \S+ not found|name unknown)/,
       /failed to resolve (?:reference "[^"]+"|image): \S+: not found/,
     ],
-    means: 'The registry has no image with this name and tag.',
+    meaning: 'The registry has no image with this name and tag.',
     causes: [
       {
         title: 'The name or tag of the image is wrong, or the registry lacks it',
-        of: ['other'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: '"Image" has a tag that was never published, or a misspelled name.',
+        appliesToRoles: ['other'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: '"Image" has a tag that was never published, or a misspelled name.',
         steps: [{ text: 'Correct the image in the workload, or copy it to this registry.' }],
       },
       {
         title: 'The image tag does not exist',
-        also: [
+        supportingPatterns: [
           /(?:Failed to pull|Back-off pulling|pull and unpack) image \\?"[^"]{0,200}(?:loft-sh\/vcluster|\/etcd:)/,
         ],
-        when: [['controlPlane.statefulSet.image.tag', 'set']],
-        rule: 'image-tag-v',
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The tag of the image begins with "v", or is not a published version.',
+        requiredValues: [['controlPlane.statefulSet.image.tag', 'set']],
+        lintRuleId: 'image-tag-v',
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The tag of the image begins with "v", or is not a published version.',
         steps: [
           {
             text: 'Remove the image tag from the values: the chart then chooses the right one.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'This Kubernetes version has no image',
-        also: [
+        supportingPatterns: [
           /(?:Failed to pull|Back-off pulling|pull and unpack) image \\?"[^"]{0,200}loft-sh\/kubernetes/,
         ],
-        when: [['controlPlane.distro.k8s.image.tag', 'set']],
-        rule: 'k8s-tag-format',
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The missing image is loft-sh/kubernetes.',
+        requiredValues: [['controlPlane.distro.k8s.image.tag', 'set']],
+        lintRuleId: 'k8s-tag-format',
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The missing image is loft-sh/kubernetes.',
         steps: [
           {
             text: 'Set controlPlane.distro.k8s.image.tag to a published version, or remove it to use the chart default.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'Your own registry or mirror lacks this image',
-        also: [
+        supportingPatterns: [
           /Failed to pull image "(?!ghcr\.io|registry\.k8s\.io|docker\.io|quay\.io|public\.ecr\.aws|mcr\.)[\w-]+(?:\.[\w-]+)+(?::\d+)?\//,
           /resolve reference "(?!ghcr\.io|registry\.k8s\.io|docker\.io|quay\.io)[\w-]+(?:\.[\w-]+)+(?::\d+)?\//,
         ],
-        weight: 2,
-        when: [['controlPlane.advanced.defaultImageRegistry', 'set']],
-        rule: 'registry-flatten',
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The image begins with controlPlane.advanced.defaultImageRegistry.',
+        extraScoreIfSupported: 2,
+        requiredValues: [['controlPlane.advanced.defaultImageRegistry', 'set']],
+        lintRuleId: 'registry-flatten',
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The image begins with controlPlane.advanced.defaultImageRegistry.',
         steps: [
           {
             text: 'Copy the image in the message to your registry, with the same tag. Do not change the tag of a running cluster: that changes its Kubernetes version.',
@@ -136,9 +140,9 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The name or tag of the image is wrong, or the registry lacks it',
-        of: ['control-plane', 'etcd', 'coredns', 'workload'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: '"Image" has a tag that was never published, or a misspelled name.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: '"Image" has a tag that was never published, or a misspelled name.',
         steps: [{ text: 'Correct the image, or copy it to this registry.' }],
       },
     ],
@@ -146,32 +150,32 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'image-network',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /pull(?:ing| and unpack)? image "[^"]+".{0,900}(dial tcp|i\/o timeout|no such host|connection refused|TLS handshake timeout|Client\.Timeout|x509)/,
     ],
-    means: 'The node cannot reach the registry.',
+    meaning: 'The node cannot reach the registry.',
     causes: [
       {
         title: 'The host cluster has no access to the registry',
-        of: ['control-plane', 'etcd', 'coredns', 'workload'],
-        settings: ['controlPlane.advanced.defaultImageRegistry'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The event names a timeout or an unknown host.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload'],
+        relatedSettings: ['controlPlane.advanced.defaultImageRegistry'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The event names a timeout or an unknown host.',
         steps: [
           {
             text: 'Copy the images to a registry that the nodes can reach, and set controlPlane.advanced.defaultImageRegistry to it.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The node does not trust the certificate of the registry',
-        also: [/x509/],
-        weight: 1,
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The event contains "x509".',
+        supportingPatterns: [/x509/],
+        extraScoreIfSupported: 1,
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The event contains "x509".',
         steps: [{ text: 'Install the CA certificate of the registry on the nodes.' }],
       },
     ],
@@ -179,19 +183,19 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'image-rate-limit',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /toomanyrequests|pull rate limit/,
       /pull(?:ing| and unpack)? image "[^"]+".{0,900}429 Too Many Requests/,
     ],
-    means: 'The registry rejects further downloads for now.',
+    meaning: 'The registry rejects further downloads for now.',
     causes: [
       {
         title: 'Too many pods pull from Docker Hub without a login',
-        unless: [/image "(?!docker\.io)[\w-]+\.[\w.:-]+\//],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The event contains "toomanyrequests".',
+        excludingPatterns: [/image "(?!docker\.io)[\w-]+\.[\w.:-]+\//],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The event contains "toomanyrequests".',
         steps: [{ text: 'Use a registry mirror or a pull secret. The kubelet tries again automatically.' }],
       },
     ],
@@ -199,18 +203,18 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'image-platform',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/[Ee]xec format error/, /no match for platform in manifest/],
-    means: 'The image was built for another processor.',
+    meaning: 'The image was built for another processor.',
     causes: [
       {
         // Source: loft-sh/vcluster#4167, and pkg/cli/oci/pull.go@v0.36.1.
         title: 'The vCluster binary is for another processor than this machine',
-        deploymentModes: ['standalone', 'docker'],
-        also: [/vcluster\.service|\/var\/lib\/vcluster\//],
-        check: 'uname -m',
-        expected: 'It is not the architecture of the vCluster binary or CLI that you installed.',
+        onlyInDeploymentModes: ['standalone', 'docker'],
+        supportingPatterns: [/vcluster\.service|\/var\/lib\/vcluster\//],
+        checkCommand: 'uname -m',
+        outputIfConfirmed: 'It is not the architecture of the vCluster binary or CLI that you installed.',
         steps: [
           {
             text: 'Install the binary for this architecture. The Docker driver takes that of the vCluster CLI, so replace the CLI.',
@@ -219,9 +223,9 @@ export const imageSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The node and the image have different architectures',
-        unless: [/vcluster\.service|\/var\/lib\/vcluster\/bin\//],
-        check: 'kubectl get nodes --label-columns=kubernetes.io/arch',
-        expected: 'ARCH is arm64, and the image is for amd64, or the other way round.',
+        excludingPatterns: [/vcluster\.service|\/var\/lib\/vcluster\/bin\//],
+        checkCommand: 'kubectl get nodes --label-columns=kubernetes.io/arch',
+        outputIfConfirmed: 'ARCH is arm64, and the image is for amd64, or the other way round.',
         steps: [
           {
             text: 'Select nodes with the right architecture, or copy all platforms of the image to your registry.',
@@ -233,16 +237,16 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: pkg/kubelet/images.
   {
     id: 'image-never-pulled',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/\bErrImageNeverPull\b/, /is not present with pull policy of Never/],
-    means: 'The node lacks the image, and the pull policy forbids pulling it.',
+    meaning: 'The node lacks the image, and the pull policy forbids pulling it.',
     causes: [
       {
         title: 'imagePullPolicy is Never',
-        settings: ['controlPlane.statefulSet.imagePullPolicy'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The last event names the image.',
+        relatedSettings: ['controlPlane.statefulSet.imagePullPolicy'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The last event names the image.',
         steps: [{ text: 'Load the image onto every node, or set imagePullPolicy to IfNotPresent.' }],
       },
     ],
@@ -250,17 +254,17 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: pkg/kubelet/images.
   {
     id: 'image-name-invalid',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/\bInvalidImageName\b/, /Failed to apply default image tag/],
-    means: 'The name of the image is not valid.',
+    meaning: 'The name of the image is not valid.',
     causes: [
       {
         title: 'The name has capital letters, a scheme such as https://, or an empty part',
-        of: ['control-plane', 'etcd', 'coredns', 'workload'],
-        settings: ['controlPlane.statefulSet.image', 'controlPlane.advanced.defaultImageRegistry'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: '"Image" does not have the form registry/repository:tag.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload'],
+        relatedSettings: ['controlPlane.statefulSet.image', 'controlPlane.advanced.defaultImageRegistry'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: '"Image" does not have the form registry/repository:tag.',
         steps: [{ text: 'Correct the registry, the repository or the tag.' }],
       },
     ],
@@ -268,10 +272,12 @@ export const imageSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'image-pull',
-    stage: 'consequence',
-    isGeneral: true,
+    precedenceGroup: 'consequence',
+    occursInAnyCluster: true,
     patterns: [/ImagePullBackOff/, /ErrImagePull/, /Back-off pulling image/],
-    means: 'The node cannot pull an image. The event "Failed to pull image" shows why.',
-    causes: [{ title: 'An image cannot be pulled', check: 'kubectl describe pod/$POD --namespace=$NS' }],
+    meaning: 'The node cannot pull an image. The event "Failed to pull image" shows why.',
+    causes: [
+      { title: 'An image cannot be pulled', checkCommand: 'kubectl describe pod/$POD --namespace=$NS' },
+    ],
   },
 ]

@@ -13,48 +13,54 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 893, 1035.
   {
     id: 'argocd-cluster-login',
-    stage: 'consequence',
-    isGeneral: true,
+    precedenceGroup: 'consequence',
+    occursInAnyCluster: true,
     patterns: [
       /error getting server version: .*/,
       /failed to get cluster info for \S+/,
       /error synchronizing cache state/,
     ],
-    means: 'Argo CD cannot reach a cluster that it deploys to, or cannot log in there.',
+    meaning: 'Argo CD cannot reach a cluster that it deploys to, or cannot log in there.',
     causes: [
       {
         title: 'Argo CD has an address that only your computer can reach',
-        also: [/localhost|127\.0\.0\.1/],
-        likelyIf: [['exportKubeConfig.server', 'unset']],
-        rule: 'export-server-missing',
-        check: 'argocd cluster list',
-        expected: 'SERVER is localhost or 127.0.0.1.',
+        supportingPatterns: [/localhost|127\.0\.0\.1/],
+        supportingValues: [['exportKubeConfig.server', 'unset']],
+        lintRuleId: 'export-server-missing',
+        checkCommand: 'argocd cluster list',
+        outputIfConfirmed: 'SERVER is localhost or 127.0.0.1.',
         steps: [
           {
             text: 'Set exportKubeConfig.server to https://$VC.$NS.svc:443, and add the cluster to Argo CD with this kubeconfig.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'A network policy blocks the control plane',
-        also: [/i\/o timeout/],
-        when: [['policies.networkPolicy.enabled', 'is', true]],
-        rule: 'netpol-api-blocked',
-        check: 'kubectl get networkpolicy --namespace=$NS',
-        expected: 'A policy allows no traffic to port 8443.',
+        supportingPatterns: [/i\/o timeout/],
+        requiredValues: [['policies.networkPolicy.enabled', 'is', true]],
+        lintRuleId: 'netpol-api-blocked',
+        checkCommand: 'kubectl get networkpolicy --namespace=$NS',
+        outputIfConfirmed: 'A policy allows no traffic to port 8443.',
         steps: [
-          { text: 'Allow the namespace of Argo CD to reach port 8443 of the control plane.', edits: true },
+          {
+            text: 'Allow the namespace of Argo CD to reach port 8443 of the control plane.',
+            changesValues: true,
+          },
         ],
       },
       {
         title: 'An Ingress ends the TLS connection',
-        also: [/x509|provide credentials/],
-        rule: 'ingress-passthrough',
-        check: 'kubectl describe ingress --namespace=$NS',
-        expected: 'The annotation for SSL passthrough is missing.',
+        supportingPatterns: [/x509|provide credentials/],
+        lintRuleId: 'ingress-passthrough',
+        checkCommand: 'kubectl describe ingress --namespace=$NS',
+        outputIfConfirmed: 'The annotation for SSL passthrough is missing.',
         steps: [
-          { text: 'Enable SSL passthrough, or use a token instead of a client certificate.', edits: true },
+          {
+            text: 'Enable SSL passthrough, or use a token instead of a client certificate.',
+            changesValues: true,
+          },
         ],
       },
     ],
@@ -62,35 +68,35 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: cluster-api-provider-vcluster issues 20, 43.
   {
     id: 'capi-secret-missing',
-    stage: 'consequence',
+    precedenceGroup: 'consequence',
     patterns: [/CheckFailed.*Secret "vc-[^"]+" not found/, /Secret "vc-[^"]+" not found/],
-    means: 'Cluster API waits for the kubeconfig Secret, which the control plane writes when it runs.',
+    meaning: 'Cluster API waits for the kubeconfig Secret, which the control plane writes when it runs.',
     causes: [
       {
         title: 'The control plane does not run yet',
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'The pod of the control plane is not ready.',
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'The pod of the control plane is not ready.',
       },
     ],
   },
   // Source: pkg/util/clihelper, pkg/cli/podprinter.
   {
     id: 'cli-waits',
-    stage: 'waiting',
+    precedenceGroup: 'waiting',
     patterns: [
       /Waiting for vcluster to come up/,
       /has critical status: \w+/,
       /vcluster is waiting, because vcluster pod \S+ has status/,
     ],
-    over: /is up and running|Successfully created virtual cluster/,
-    means: 'The CLI is waiting for the control plane. The events of its pod show why.',
+    resolvedPattern: /is up and running|Successfully created virtual cluster/,
+    meaning: 'The CLI is waiting for the control plane. The events of its pod show why.',
     causes: [
-      { title: 'The control plane is not ready', check: 'kubectl describe pod/$POD --namespace=$NS' },
+      { title: 'The control plane is not ready', checkCommand: 'kubectl describe pod/$POD --namespace=$NS' },
       {
         title: 'The CLI cannot read the kubeconfig Secret',
-        also: [/in-?cluster/],
-        check: 'kubectl auth can-i get secrets --namespace=$NS',
-        expected: 'The answer is "no".',
+        supportingPatterns: [/in-?cluster/],
+        checkCommand: 'kubectl auth can-i get secrets --namespace=$NS',
+        outputIfConfirmed: 'The answer is "no".',
         steps: [{ text: 'Ask an administrator for the right to read the Secret vc-$VC.' }],
       },
     ],
@@ -98,25 +104,29 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD.
   {
     id: 'argocd-manifest-error',
-    stage: 'waiting',
-    isGeneral: true,
+    precedenceGroup: 'waiting',
+    occursInAnyCluster: true,
     patterns: [
       /Manifest generation error \(cached\)/,
       /ComparisonError/,
       /failed to generate manifest for source/,
     ],
-    means: 'Argo CD could not create the manifests. The end of the message names the reason.',
+    meaning: 'Argo CD could not create the manifests. The end of the message names the reason.',
     causes: [
       {
         title: 'Argo CD could not create the manifests. The end of the message names the reason.',
-        check: 'argocd app get APPLICATION',
+        checkCommand: 'argocd app get APPLICATION',
       },
-      { title: 'Helm rejects the values', also: [/helm template/], check: 'argocd app get APPLICATION' },
+      {
+        title: 'Helm rejects the values',
+        supportingPatterns: [/helm template/],
+        checkCommand: 'argocd app get APPLICATION',
+      },
       {
         title: 'A file in valueFiles does not exist in the repository',
-        also: [/no such file or directory/],
-        check: 'argocd app get APPLICATION --output=yaml',
-        expected: 'valueFiles has a path that is not relative to the chart or $values.',
+        supportingPatterns: [/no such file or directory/],
+        checkCommand: 'argocd app get APPLICATION --output=yaml',
+        outputIfConfirmed: 'valueFiles has a path that is not relative to the chart or $values.',
         steps: [{ text: 'Correct the path in the Application.' }],
       },
     ],
@@ -124,35 +134,35 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Argo CD.
   {
     id: 'argocd-sync-failed',
-    stage: 'waiting',
-    isGeneral: true,
+    precedenceGroup: 'waiting',
+    occursInAnyCluster: true,
     patterns: [
       /one or more (objects failed to apply|synchronization tasks (are not valid|completed unsuccessfully))/,
     ],
-    means: 'The cluster rejects at least one object of the Application.',
+    meaning: 'The cluster rejects at least one object of the Application.',
     causes: [
       {
         title: 'An object was not applied',
-        check: 'argocd app get APPLICATION --output=yaml',
-        never: 'Do not sync with Replace or Force: both delete and recreate the StatefulSet.',
+        checkCommand: 'argocd app get APPLICATION --output=yaml',
+        warningText: 'Do not sync with Replace or Force: both delete and recreate the StatefulSet.',
       },
     ],
   },
   // Source of the next five: Argo CD 3.4.
   {
     id: 'argocd-invalid-spec',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [
       /InvalidSpecError/,
       /Application referencing project \S+ which does not exist/,
       /app is not allowed in project/,
     ],
-    means: 'Argo CD rejects the Application itself, and syncs nothing.',
+    meaning: 'Argo CD rejects the Application itself, and syncs nothing.',
     causes: [
       {
         title: 'Its project, source or destination is missing or not allowed',
-        check: 'argocd app get APPLICATION',
+        checkCommand: 'argocd app get APPLICATION',
         steps: [
           { text: 'Correct what the condition InvalidSpecError names, and apply the Application again.' },
         ],
@@ -161,44 +171,44 @@ export const installerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'argocd-requires-pruning',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/\d resources require pruning/, /ignored \(requires pruning\)/],
-    means: 'The sync left objects behind that are no longer rendered.',
+    meaning: 'The sync left objects behind that are no longer rendered.',
     causes: [
       {
         title: 'Argo CD deletes objects only when it prunes',
-        check: 'argocd app get APPLICATION',
-        never: 'Do not prune a Namespace or a volume claim: that deletes its data.',
+        checkCommand: 'argocd app get APPLICATION',
+        warningText: 'Do not prune a Namespace or a volume claim: that deletes its data.',
         steps: [{ text: 'Prune these objects by name. The plan for this change has the command.' }],
       },
     ],
   },
   {
     id: 'argocd-operation-running',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/another operation is already in progress/],
-    means: 'Argo CD runs only one sync of an Application at a time.',
+    meaning: 'Argo CD runs only one sync of an Application at a time.',
     causes: [
       {
         title: 'Another sync is running, usually an automatic one',
-        check: 'argocd app get APPLICATION --show-operation',
+        checkCommand: 'argocd app get APPLICATION --show-operation',
         steps: [{ text: 'Wait until it has finished, then repeat your command.' }],
       },
     ],
   },
   {
     id: 'argocd-permission-denied',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/code = PermissionDenied desc = permission denied/],
-    needsLine: /argocd|"level":"fatal"|FATA\[|level=fatal/,
-    means: 'Argo CD gives this answer for an Application that does not exist, or that you may not use.',
+    requiredContextPattern: /argocd|"level":"fatal"|FATA\[|level=fatal/,
+    meaning: 'Argo CD gives this answer for an Application that does not exist, or that you may not use.',
     causes: [
       {
         title: 'The Application has another name, or your role does not include it',
-        check: 'kubectl get applications.argoproj.io --all-namespaces',
+        checkCommand: 'kubectl get applications.argoproj.io --all-namespaces',
         steps: [
           {
             text: 'Use the name from this list. If it was right, ask an administrator of Argo CD for access.',
@@ -209,15 +219,15 @@ export const installerSymptoms: readonly Symptom[] = [
   },
   {
     id: 'argocd-out-of-sync',
-    stage: 'consequence',
-    isGeneral: true,
+    precedenceGroup: 'consequence',
+    occursInAnyCluster: true,
     patterns: [/Status: +OutOfSync/],
-    means:
+    meaning:
       'The Application is OutOfSync: a change is not synced yet, or Kubernetes fills in a field, such as a node port.',
     causes: [
       {
         title: 'A change is not synced yet, or Kubernetes fills in a field',
-        check: 'argocd app get APPLICATION',
+        checkCommand: 'argocd app get APPLICATION',
         steps: [
           {
             text: 'If only the Service stays OutOfSync after a sync, add its node ports to ignoreDifferences of the Application: the chart renders nodePort: 0.',
@@ -229,27 +239,27 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: Flux helm-controller.
   {
     id: 'flux-helm-failed',
-    stage: 'waiting',
-    isGeneral: true,
+    precedenceGroup: 'waiting',
+    occursInAnyCluster: true,
     patterns: [
       /Helm (install|upgrade) failed for release/,
       /(install|upgrade) retries exhausted/,
       /RetriesExceeded/,
       /Helm rollback to previous release/,
     ],
-    means: 'Flux stopped after Helm had failed. The first failed attempt names the reason.',
+    meaning: 'Flux stopped after Helm had failed. The first failed attempt names the reason.',
     causes: [
       {
         title: 'Helm or the host cluster rejects the release',
-        check: 'kubectl describe helmrelease/$VC --namespace=$NS',
-        never:
+        checkCommand: 'kubectl describe helmrelease/$VC --namespace=$NS',
+        warningText:
           'Do not set remediation.strategy to uninstall: Flux would delete the cluster when an upgrade fails.',
       },
       {
         title: 'The control plane needs more time than Flux allows',
-        also: [/timed out|deadline exceeded/],
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'The pods are ready now.',
+        supportingPatterns: [/timed out|deadline exceeded/],
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'The pods are ready now.',
         steps: [
           {
             text: 'Set spec.timeout of the HelmRelease to 10m.',
@@ -262,20 +272,20 @@ export const installerSymptoms: readonly Symptom[] = [
   // Source: helm.
   {
     id: 'helm-wait-timeout',
-    stage: 'waiting',
-    isGeneral: true,
+    precedenceGroup: 'waiting',
+    occursInAnyCluster: true,
     patterns: [
       /timed out waiting for the condition/,
       /(INSTALLATION|UPGRADE) FAILED: (context deadline exceeded|resource .* not ready)/,
       /release \S+ failed, and has been (rolled back|uninstalled) due to (atomic|rollback-on-failure)/,
     ],
-    over: /STATUS: deployed/,
-    means: 'Helm waited for the pods, which did not become ready in time. Their events show why.',
+    resolvedPattern: /STATUS: deployed/,
+    meaning: 'Helm waited for the pods, which did not become ready in time. Their events show why.',
     causes: [
       {
         title: 'The pods are not ready in time',
-        check: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
-        never:
+        checkCommand: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
+        warningText:
           'Do not use --rollback-on-failure for the first installation: Helm would remove everything when it takes too long.',
       },
     ],

@@ -13,26 +13,26 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: Kubernetes pkg/apis/apps/validation.
   {
     id: 'statefulset-immutable',
-    stage: 'admission',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    occursInAnyCluster: true,
     patterns: [/updates to statefulset spec for fields other than/],
-    means:
+    meaning:
       'Kubernetes cannot change this part of an existing StatefulSet. Other objects of the release may have changed all the same.',
     causes: [
       {
         title: 'The volume size or storage class blocks the upgrade',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.persistence.volumeClaim.size',
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.persistence.volumeClaim.accessModes',
           'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.size',
           'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.storageClass',
         ],
-        rule: 'claim-immutable',
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'CAPACITY or STORAGECLASS differs from the values file.',
-        never:
+        lintRuleId: 'claim-immutable',
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'CAPACITY or STORAGECLASS differs from the values file.',
+        warningText:
           'Never delete the volume claim: it holds all data. Never omit --cascade=orphan: the control plane would stop.',
         steps: [
           {
@@ -50,16 +50,16 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The pod management policy changed',
-        also: [/podManagementPolicy/],
-        settings: [
+        supportingPatterns: [/podManagementPolicy/],
+        relatedSettings: [
           'controlPlane.statefulSet.scheduling.podManagementPolicy',
           'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
         ],
-        rule: 'podmanagement-immutable',
-        check:
+        lintRuleId: 'podmanagement-immutable',
+        checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',
-        expected: 'POLICY differs from the values file.',
-        never: 'Do not delete pods or volume claims for this.',
+        outputIfConfirmed: 'POLICY differs from the values file.',
+        warningText: 'Do not delete pods or volume claims for this.',
         steps: [
           { text: 'Restore the old value, unless you need the new one.' },
           {
@@ -71,16 +71,19 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The backing store or its persistence changed',
-        settings: ['controlPlane.backingStore', 'controlPlane.statefulSet.persistence.volumeClaim.enabled'],
-        rule: 'store-change',
-        check:
+        relatedSettings: [
+          'controlPlane.backingStore',
+          'controlPlane.statefulSet.persistence.volumeClaim.enabled',
+        ],
+        lintRuleId: 'store-change',
+        checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,VOLUMES:.spec.volumeClaimTemplates[*].metadata.name --namespace=$NS',
-        expected: 'VOLUMES differs from what the values file asks for.',
-        never: 'Do not force the upgrade: the cluster could start empty.',
+        outputIfConfirmed: 'VOLUMES differs from what the values file asks for.',
+        warningText: 'Do not force the upgrade: the cluster could start empty.',
         steps: [
           {
             text: 'Restore the previous setting. Another backing store needs a migration, not an upgrade.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -89,27 +92,27 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/apis/core/validation.
   {
     id: 'claim-immutable',
-    stage: 'admission',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    occursInAnyCluster: true,
     patterns: [/spec is immutable after creation except resources\.requests/],
-    means: 'Kubernetes cannot change the storage class or access mode of an existing volume claim.',
+    meaning: 'Kubernetes cannot change the storage class or access mode of an existing volume claim.',
     causes: [
       {
         title: 'The storage class, access mode or volume changed',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.persistence.volumeClaim.storageClass',
           'controlPlane.statefulSet.persistence.volumeClaim.accessModes',
           'controlPlane.statefulSet.persistence.volumeClaim.size',
         ],
-        rule: 'claim-immutable',
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'STORAGECLASS or ACCESS MODES differs from the values file.',
-        never: 'Do not delete the claim: with the reclaim policy Delete, the data is lost at once.',
+        lintRuleId: 'claim-immutable',
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'STORAGECLASS or ACCESS MODES differs from the values file.',
+        warningText: 'Do not delete the claim: with the reclaim policy Delete, the data is lost at once.',
         steps: [
           {
             text: 'Restore the old values. For another storage class, restore a snapshot into a new virtual cluster.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -118,27 +121,30 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/registry/core/service.
   {
     id: 'nodeport-taken',
-    stage: 'admission',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/provided port is already allocated/],
-    means: 'Another Service uses this node port.',
+    meaning: 'Another Service uses this node port.',
     causes: [
       {
         title: 'The fixed node port is taken',
-        likelyIf: [['controlPlane.service.httpsNodePort', 'set']],
-        rule: 'nodeport-collision',
-        check: 'kubectl get service --all-namespaces',
-        expected: 'Another Service shows the port of the message.',
+        supportingValues: [['controlPlane.service.httpsNodePort', 'set']],
+        lintRuleId: 'nodeport-collision',
+        checkCommand: 'kubectl get service --all-namespaces',
+        outputIfConfirmed: 'Another Service shows the port of the message.',
         steps: [
-          { text: 'Choose another port, or remove the setting: Kubernetes then chooses one.', edits: true },
+          {
+            text: 'Choose another port, or remove the setting: Kubernetes then chooses one.',
+            changesValues: true,
+          },
         ],
       },
       {
         title: 'A Service of a workload asks for a node port that is taken on the host cluster',
-        of: ['workload'],
-        check: 'kubectl get service --all-namespaces',
-        expected: 'Another Service shows the port of the message.',
+        appliesToRoles: ['workload'],
+        checkCommand: 'kubectl get service --all-namespaces',
+        outputIfConfirmed: 'Another Service shows the port of the message.',
         steps: [
           { text: 'Choose another nodePort in that Service, or remove it: Kubernetes then chooses one.' },
         ],
@@ -148,17 +154,17 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: plugin/pkg/admission/storage.
   {
     id: 'claim-not-resizable',
-    stage: 'admission',
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [/only dynamically provisioned pvc can be resized/],
-    means: 'The cluster refuses to enlarge this volume claim.',
+    meaning: 'The cluster refuses to enlarge this volume claim.',
     causes: [
       {
         title: 'Volume expansion is off, or this cluster does not know the storage class',
-        also: [/(?:Immediate|WaitForFirstConsumer) +false\b/],
-        check: 'kubectl get storageclass',
-        expected: 'ALLOWVOLUMEEXPANSION is false.',
+        supportingPatterns: [/(?:Immediate|WaitForFirstConsumer) +false\b/],
+        checkCommand: 'kubectl get storageclass',
+        outputIfConfirmed: 'ALLOWVOLUMEEXPANSION is false.',
         steps: [
           {
             text: 'If the driver supports it, ask an administrator to set allowVolumeExpansion to true. Otherwise, restore a snapshot into a new cluster with a larger volume.',
@@ -170,51 +176,51 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/apis/core/validation.
   {
     id: 'claim-smaller',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/field can not be less than (previous value|status\.capacity)/],
-    means: 'A volume claim cannot shrink.',
+    meaning: 'A volume claim cannot shrink.',
     causes: [
       {
         title: 'The new size is below the current size',
-        settings: ['controlPlane.statefulSet.persistence.volumeClaim.size'],
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'CAPACITY is larger than the size in the values file.',
-        steps: [{ text: 'Set the size to CAPACITY or more.', edits: true }],
+        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.size'],
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'CAPACITY is larger than the size in the values file.',
+        steps: [{ text: 'Set the size to CAPACITY or more.', changesValues: true }],
       },
     ],
   },
   // Source: pkg/apis/core/validation.
   {
     id: 'duplicate-volume',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [
       /(volumes|containers|initContainers)\[\d+\]\.name: Duplicate value/,
       /mountPath: Invalid value.*must be unique/,
       /volumeMounts\[\d+\]\.name: Not found/,
     ],
-    means:
+    meaning:
       'Two containers, volumes or mounts of the pod have the same name or path, or a mount lacks its volume.',
     causes: [
       {
         title: 'An added volume has a name that the chart uses',
-        also: [/Duplicate value|must be unique/],
-        settings: [
+        supportingPatterns: [/Duplicate value|must be unique/],
+        relatedSettings: [
           'controlPlane.statefulSet.persistence.addVolumes',
           'controlPlane.statefulSet.persistence.addVolumeMounts',
         ],
-        rule: 'volume-name-clash',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'An added volume is called data, certs, tmp, binaries or helm-cache.',
-        steps: [{ text: 'Rename your volume, or change its mount path.', edits: true }],
+        lintRuleId: 'volume-name-clash',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'An added volume is called data, certs, tmp, binaries or helm-cache.',
+        steps: [{ text: 'Rename your volume, or change its mount path.', changesValues: true }],
       },
       {
         title: 'A webhook of the host cluster adds containers twice',
-        also: [/pod-syncer|SyncError/],
-        weight: 1,
-        check: 'kubectl get mutatingwebhookconfigurations',
-        expected: 'The list contains the tool that adds the container.',
+        supportingPatterns: [/pod-syncer|SyncError/],
+        extraScoreIfSupported: 1,
+        checkCommand: 'kubectl get mutatingwebhookconfigurations',
+        outputIfConfirmed: 'The list contains the tool that adds the container.',
         steps: [{ text: 'Exclude synced pods from that webhook.' }],
       },
     ],
@@ -222,30 +228,33 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 553.
   {
     id: 'field-immutable',
-    stage: 'admission',
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [
       /cannot patch "[^"]+" with kind (Job|Deployment|Service).*(field is immutable|Invalid value)/,
       /spec\.selector: Invalid value.*field is immutable/,
     ],
-    means: 'Kubernetes cannot change this field of an existing object.',
+    meaning: 'Kubernetes cannot change this field of an existing object.',
     causes: [
       {
         title: 'The control plane changes between Deployment and StatefulSet',
-        also: [/\b(?:Deployment|StatefulSet)\b/],
-        settings: ['controlPlane.backingStore', 'controlPlane.statefulSet.persistence.volumeClaim.enabled'],
-        rule: 'kind-flip',
-        check: 'kubectl get deployment,statefulset --namespace=$NS',
-        expected: 'The running workload has another kind than the new values produce.',
-        never: 'Do not force the upgrade of a control plane with data.',
-        steps: [{ text: 'Restore the previous backing store and persistence.', edits: true }],
+        supportingPatterns: [/\b(?:Deployment|StatefulSet)\b/],
+        relatedSettings: [
+          'controlPlane.backingStore',
+          'controlPlane.statefulSet.persistence.volumeClaim.enabled',
+        ],
+        lintRuleId: 'kind-flip',
+        checkCommand: 'kubectl get deployment,statefulset --namespace=$NS',
+        outputIfConfirmed: 'The running workload has another kind than the new values produce.',
+        warningText: 'Do not force the upgrade of a control plane with data.',
+        steps: [{ text: 'Restore the previous backing store and persistence.', changesValues: true }],
       },
       {
         title: 'A Job of an old chart is left over',
-        also: [/kind Job/],
-        check: 'kubectl get jobs --namespace=$NS',
-        expected: 'The Job in the message is complete.',
+        supportingPatterns: [/kind Job/],
+        checkCommand: 'kubectl get jobs --namespace=$NS',
+        outputIfConfirmed: 'The Job in the message is complete.',
         steps: [
           {
             text: 'Delete the finished Job, and upgrade again.',
@@ -258,59 +267,61 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: apimachinery resource.
   {
     id: 'invalid-quantity',
-    stage: 'admission',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/quantities must match the regular expression/],
-    means: 'An amount of CPU, memory or disk is not valid.',
+    meaning: 'An amount of CPU, memory or disk is not valid.',
     causes: [
       {
         title: 'A unit is misspelled',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.resources',
           'controlPlane.statefulSet.persistence.volumeClaim.size',
         ],
-        rule: 'resources-quantity',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'A value looks like 4096MB or "2 Gi".',
-        steps: [{ text: 'Use Mi or Gi for memory and disks, and m for CPU, without a space.', edits: true }],
+        lintRuleId: 'resources-quantity',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'A value looks like 4096MB or "2 Gi".',
+        steps: [
+          { text: 'Use Mi or Gi for memory and disks, and m for CPU, without a space.', changesValues: true },
+        ],
       },
     ],
   },
   // Source: API server.
   {
     id: 'label-not-text',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [
       /cannot unmarshal (number|bool|object) into Go struct field \S*(labels|annotations|value|env)/,
     ],
-    means: 'Labels, annotations and environment variables must be text.',
+    meaning: 'Labels, annotations and environment variables must be text.',
     causes: [
       {
         title: 'A number, true or false lacks quotes',
-        rule: 'label-values-string',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'A label, annotation or variable has a value without quotes.',
-        steps: [{ text: 'Put the value in quotes.', edits: true }],
+        lintRuleId: 'label-values-string',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'A label, annotation or variable has a value without quotes.',
+        steps: [{ text: 'Put the value in quotes.', changesValues: true }],
       },
     ],
   },
   // Source: apimachinery validation.
   {
     id: 'name-too-long',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/must be no more than (63|253) characters/],
-    means: 'A name is too long for Kubernetes.',
+    meaning: 'A name is too long for Kubernetes.',
     causes: [
       {
         title: 'The release name, namespace or a label is too long',
-        rule: 'release-name-length',
-        check: 'helm list --namespace=$NS',
-        expected: 'The name has more than about 50 characters.',
-        never: 'Do not rename a running cluster: a new name means a new, empty cluster.',
+        lintRuleId: 'release-name-length',
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'The name has more than about 50 characters.',
+        warningText: 'Do not rename a running cluster: a new name means a new, empty cluster.',
         steps: [
           {
             text: 'Install with a shorter release name. Together with a suffix, it must fit into 63 characters.',
@@ -322,75 +333,76 @@ export const invalidObjectSymptoms: readonly Symptom[] = [
   // Source: pkg/registry/core/service.
   {
     id: 'nodeport-range',
-    stage: 'admission',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/provided port is not in the valid range/],
-    means: 'The node port is outside the range of the cluster.',
+    meaning: 'The node port is outside the range of the cluster.',
     causes: [
       {
         title: 'The node port is too low or too high',
-        settings: [
+        relatedSettings: [
           'controlPlane.service.httpsNodePort',
           'controlPlane.service.kubeletNodePort',
           'controlPlane.service.spec.ports',
         ],
-        rule: 'nodeport-range',
-        check: 'helm get values $VC --namespace=$NS',
-        expected: 'A port is below 30000 or above 32767.',
-        steps: [{ text: 'Choose a port within the range in the message.', edits: true }],
+        lintRuleId: 'nodeport-range',
+        checkCommand: 'helm get values $VC --namespace=$NS',
+        outputIfConfirmed: 'A port is below 30000 or above 32767.',
+        steps: [{ text: 'Choose a port within the range in the message.', changesValues: true }],
       },
     ],
   },
   // Source: pkg/apis/core/validation.
   {
     id: 'request-over-limit',
-    stage: 'admission',
-    by: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'controller', 'unknown'],
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/must be less than or equal to (cpu|memory|ephemeral-storage) limit/],
-    means: 'A request is higher than its limit.',
+    meaning: 'A request is higher than its limit.',
     causes: [
       {
         title: 'Only the request or only the limit was changed',
-        settings: ['controlPlane.statefulSet.resources'],
-        rule: 'resources-request-over-limit',
-        check: 'helm get values $VC --all --namespace=$NS',
-        expected: 'Under resources, a request is higher than its limit.',
-        steps: [{ text: 'Raise the limit, or lower the request.', edits: true }],
+        relatedSettings: ['controlPlane.statefulSet.resources'],
+        lintRuleId: 'resources-request-over-limit',
+        checkCommand: 'helm get values $VC --all --namespace=$NS',
+        outputIfConfirmed: 'Under resources, a request is higher than its limit.',
+        steps: [{ text: 'Raise the limit, or lower the request.', changesValues: true }],
       },
       {
         title: 'A LimitRange adds a default limit that is below the request',
         // The StatefulSet or Deployment was valid, so the limit is not its own.
-        also: [/(?:failed error|Error creating): Pod "[^"]+" is invalid/],
-        settings: ['controlPlane.statefulSet.resources.limits'],
-        check: 'kubectl describe limitrange --namespace=$NS',
-        expected: '"Default Limit" is below the request in the message.',
-        steps: [{ text: 'Raise the limit, or lower the request.', edits: true }],
+        supportingPatterns: [/(?:failed error|Error creating): Pod "[^"]+" is invalid/],
+        relatedSettings: ['controlPlane.statefulSet.resources.limits'],
+        checkCommand: 'kubectl describe limitrange --namespace=$NS',
+        outputIfConfirmed: '"Default Limit" is below the request in the message.',
+        steps: [{ text: 'Raise the limit, or lower the request.', changesValues: true }],
       },
     ],
   },
   // Source: pkg/apis/core/validation.
   {
     id: 'service-address-fixed',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/spec\.clusterIP: Invalid value: "[^"]{0,45}": field is immutable/, /may not change once set/],
-    means: 'The cluster IP and IP family of a Service cannot change.',
+    meaning: 'The cluster IP and IP family of a Service cannot change.',
     causes: [
       {
         title: 'The values set another address for the Service',
-        settings: ['controlPlane.service.spec'],
-        rule: 'cluster-ip-fixed',
-        check: 'kubectl get service/$VC --output=yaml --namespace=$NS',
-        expected: 'clusterIP, ipFamilies or loadBalancerClass differs from controlPlane.service.spec.',
-        never:
+        relatedSettings: ['controlPlane.service.spec'],
+        lintRuleId: 'cluster-ip-fixed',
+        checkCommand: 'kubectl get service/$VC --output=yaml --namespace=$NS',
+        outputIfConfirmed:
+          'clusterIP, ipFamilies or loadBalancerClass differs from controlPlane.service.spec.',
+        warningText:
           'Do not delete the Service of a running cluster: Kubernetes would also delete the synced objects that it owns.',
         steps: [
           {
             text: 'Remove the setting, or restore the old value: certificates and kubeconfigs contain this address.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },

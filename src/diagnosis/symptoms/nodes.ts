@@ -14,8 +14,8 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: node lifecycle.
   {
     id: 'node-not-ready',
-    stage: 'node',
-    isGeneral: true,
+    precedenceGroup: 'node',
+    occursInAnyCluster: true,
     patterns: [
       /NodeNotReady/,
       /\bNotReady\b/,
@@ -24,13 +24,13 @@ export const nodeSymptoms: readonly Symptom[] = [
       /Kubelet stopped posting node status/,
       /(?:taint \{|Taints: +)node\.kubernetes\.io\/unreachable/,
     ],
-    means: 'A node no longer reports to Kubernetes.',
+    meaning: 'A node no longer reports to Kubernetes.',
     causes: [
       {
         title: 'The node is off, overloaded or disconnected',
-        check: 'kubectl get nodes',
-        expected: 'STATUS is NotReady.',
-        never: 'Do not force the deletion of StatefulSet pods while the node may still run.',
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'STATUS is NotReady.',
+        warningText: 'Do not force the deletion of StatefulSet pods while the node may still run.',
         steps: [
           {
             text: 'Repair or replace the node. After 5 minutes, Kubernetes starts its pods elsewhere, except those with a local volume.',
@@ -42,20 +42,20 @@ export const nodeSymptoms: readonly Symptom[] = [
   },
   {
     id: 'disk-pressure',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [
       /DiskPressure +True/,
       /HasDiskPressure/,
       /(?:taint \{|Taints: +)node\.kubernetes\.io\/disk-pressure/,
     ],
-    means: 'A node has too little free disk space, so it accepts no pods.',
+    meaning: 'A node has too little free disk space, so it accepts no pods.',
     causes: [
       {
         title: 'The disk of the node is almost full',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl describe nodes',
-        expected: 'DiskPressure is True.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl describe nodes',
+        outputIfConfirmed: 'DiskPressure is True.',
         steps: [
           {
             text: 'Free disk space on the node, for example by removing unused images. The kubelet removes the taint by itself.',
@@ -67,23 +67,23 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: kubernetes-sigs/karpenter, the events of its terminator.
   {
     id: 'evicted-by-autoscaler',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/\bEvicted pod\b/],
-    means: 'The pod was evicted because its node is being drained.',
+    meaning: 'The pod was evicted because its node is being drained.',
     causes: [
       {
         title: 'An autoscaler such as Karpenter removes or replaces the node',
-        check: 'kubectl get poddisruptionbudgets --namespace=$NS',
-        expected: 'Without a disruption budget, a drain can evict several replicas at once.',
+        checkCommand: 'kubectl get poddisruptionbudgets --namespace=$NS',
+        outputIfConfirmed: 'Without a disruption budget, a drain can evict several replicas at once.',
       },
     ],
   },
   // Source: pkg/kubelet/eviction.
   {
     id: 'evicted',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /The node was low on resource: /,
       /The node had condition: \[\w+Pressure/,
@@ -92,55 +92,57 @@ export const nodeSymptoms: readonly Symptom[] = [
       /Usage of EmptyDir volume "[^"]+" exceeds the limit/,
       /\bEvicted\b(?! pod\b|.{0,300} Evicted pod\b)/,
     ],
-    means: 'The kubelet evicted the pod, because the node or the pod ran out of disk or memory.',
+    meaning: 'The kubelet evicted the pod, because the node or the pod ran out of disk or memory.',
     causes: [
       {
         title: 'The node has too little disk or memory',
-        of: ['other', 'workload', 'coredns'],
-        also: [/node was low on resource/],
-        check: 'kubectl describe node $NODE',
-        expected: 'MemoryPressure or DiskPressure is True.',
+        appliesToRoles: ['other', 'workload', 'coredns'],
+        supportingPatterns: [/node was low on resource/],
+        checkCommand: 'kubectl describe node $NODE',
+        outputIfConfirmed: 'MemoryPressure or DiskPressure is True.',
         steps: [
           { text: 'Free space on the node, and set requests for memory and ephemeral storage in this pod.' },
         ],
       },
       {
         title: 'The node has too little disk or memory',
-        of: ['control-plane', 'etcd'],
-        settings: ['controlPlane.statefulSet.resources.requests'],
-        rule: 'resources-missing',
-        check: 'kubectl describe node $NODE',
-        expected: 'MemoryPressure or DiskPressure is True.',
+        appliesToRoles: ['control-plane', 'etcd'],
+        relatedSettings: ['controlPlane.statefulSet.resources.requests'],
+        lintRuleId: 'resources-missing',
+        checkCommand: 'kubectl describe node $NODE',
+        outputIfConfirmed: 'MemoryPressure or DiskPressure is True.',
         steps: [
           {
             text: 'Free space on the node, and set requests for memory and ephemeral storage. The StatefulSet creates the pod again.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The control plane wrote more temporary data than allowed',
-        also: [/usage exceeds|exceeded its local ephemeral storage limit/],
-        settings: ['controlPlane.statefulSet.resources.limits.ephemeral-storage'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The message contains "usage exceeds".',
-        steps: [{ text: 'Raise controlPlane.statefulSet.resources.limits.ephemeral-storage.', edits: true }],
+        supportingPatterns: [/usage exceeds|exceeded its local ephemeral storage limit/],
+        relatedSettings: ['controlPlane.statefulSet.resources.limits.ephemeral-storage'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The message contains "usage exceeds".',
+        steps: [
+          { text: 'Raise controlPlane.statefulSet.resources.limits.ephemeral-storage.', changesValues: true },
+        ],
       },
     ],
   },
   // Source: the known issues of kind.
   {
     id: 'too-many-open-files',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/too many open files/],
-    means: 'The node allows too few open files or file watchers.',
+    meaning: 'The node allows too few open files or file watchers.',
     causes: [
       {
         title: 'Many containers share one machine',
-        proof: 'max_user_instances|^128$',
-        check: 'cat /proc/sys/fs/inotify/max_user_instances',
-        expected: 'On the node, the answer is 128.',
+        patternRequiredForChanges: 'max_user_instances|^128$',
+        checkCommand: 'cat /proc/sys/fs/inotify/max_user_instances',
+        outputIfConfirmed: 'On the node, the answer is 128.',
         steps: [
           {
             text: 'On the node, raise the limits. To keep them after a reboot, write them to /etc/sysctl.conf.',
@@ -156,16 +158,16 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'no-pod-network',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/Failed to create pod sandbox/, /FailedCreatePodSandBox/],
-    means: 'The node could not set up the network of the pod.',
+    meaning: 'The node could not set up the network of the pod.',
     causes: [
       {
         title: 'The network plugin of the node failed',
-        also: [/network|\bcni\b/i],
-        check: 'kubectl get pods --namespace=kube-system --output=wide',
-        expected:
+        supportingPatterns: [/network|\bcni\b/i],
+        checkCommand: 'kubectl get pods --namespace=kube-system --output=wide',
+        outputIfConfirmed:
           'The pod of the plugin on this node is not Running, or its log repeats the end of the message.',
         steps: [
           {
@@ -175,18 +177,18 @@ export const nodeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The node has no free addresses for pods',
-        also: [/no available IP|failed to assign an IP/],
-        weight: 1,
-        check: 'kubectl get pods --namespace=kube-system --output=wide',
-        expected: 'The pod of the plugin on this node is not Running.',
+        supportingPatterns: [/no available IP|failed to assign an IP/],
+        extraScoreIfSupported: 1,
+        checkCommand: 'kubectl get pods --namespace=kube-system --output=wide',
+        outputIfConfirmed: 'The pod of the plugin on this node is not Running.',
         steps: [{ text: 'Add addresses or nodes, or restart the pod of the plugin on this node.' }],
       },
       {
         title: 'The Istio CNI plugin runs inside the virtual cluster',
-        also: [/istio-cni/],
-        weight: 1,
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'A synced pod is called "istio-cni".',
+        supportingPatterns: [/istio-cni/],
+        extraScoreIfSupported: 1,
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'A synced pod is called "istio-cni".',
         steps: [{ text: 'Install the CNI plugin on the host cluster instead.' }],
       },
     ],
@@ -194,16 +196,16 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: containerd, internal/cri.
   {
     id: 'runtime-missing',
-    stage: 'machine',
-    isGeneral: true,
+    precedenceGroup: 'machine',
+    occursInAnyCluster: true,
     patterns: [/no runtime for "[^"]+" is configured/],
-    means: 'The node lacks the container runtime that the runtime class of the pod names.',
+    meaning: 'The node lacks the container runtime that the runtime class of the pod names.',
     causes: [
       {
         title: 'The runtime is not installed on this node',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl get runtimeclass',
-        expected: 'HANDLER has the name in the message.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl get runtimeclass',
+        outputIfConfirmed: 'HANDLER has the name in the message.',
         steps: [{ text: 'Run the pod on nodes that have this runtime, or use another runtime class.' }],
       },
     ],
@@ -211,15 +213,15 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs troubleshoot/noexec-emptydir-volumes.
   {
     id: 'binaries-noexec',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/exec: "?\/binaries\/\S+: permission denied/],
-    means: 'The node does not run programs from temporary volumes.',
+    meaning: 'The node does not run programs from temporary volumes.',
     causes: [
       {
         title: 'Temporary volumes are mounted with noexec',
-        check: 'cat /proc/mounts',
-        expected: 'On the node, a line with "kubelet" contains "noexec".',
+        checkCommand: 'cat /proc/mounts',
+        outputIfConfirmed: 'On the node, a line with "kubelet" contains "noexec".',
         steps: [{ text: 'Use a node pool without noexec.' }],
       },
     ],
@@ -227,31 +229,32 @@ export const nodeSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, selinux.
   {
     id: 'selinux',
-    stage: 'container',
-    by: ['node', 'unknown'],
+    precedenceGroup: 'container',
+    onlyFromSources: ['node', 'unknown'],
     patterns: [/avc:\s+denied.*(?:vcluster|container_runtime_exec_t)/, /failed to install vcluster-selinux/],
-    means: 'SELinux on the node blocks vCluster.',
+    meaning: 'SELinux on the node blocks vCluster.',
     causes: [
       {
         title: 'The module vcluster-selinux is missing, or files have an old label',
-        check: 'ls -Z /var/lib/vcluster/bin',
-        expected: 'The files have another type than the module expects.',
+        checkCommand: 'ls -Z /var/lib/vcluster/bin',
+        outputIfConfirmed: 'The files have another type than the module expects.',
         steps: [{ text: 'Install vcluster-selinux on the node, then restore the labels with restorecon.' }],
       },
     ],
   },
   {
     id: 'pod-terminating',
-    stage: 'consequence',
-    isGeneral: true,
+    precedenceGroup: 'consequence',
+    occursInAnyCluster: true,
     patterns: [/^ *(?:pod\/)?\S+\s+\d+\/\d+\s+Terminating\b/m],
-    means: 'The pod is being deleted and has not stopped yet.',
+    meaning: 'The pod is being deleted and has not stopped yet.',
     causes: [
       {
         title: 'The node of the pod does not answer',
-        check: 'kubectl get nodes',
-        expected: 'STATUS is NotReady for the node of the pod.',
-        never: 'Do not force the deletion of pods of etcd or the control plane while the node may still run.',
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'STATUS is NotReady for the node of the pod.',
+        warningText:
+          'Do not force the deletion of pods of etcd or the control plane while the node may still run.',
         steps: [
           {
             text: 'Only if its machine is powered off: take the node out of service. A pod that still writes would damage its data.',
@@ -261,8 +264,8 @@ export const nodeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The pod was deleted a moment ago',
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'The pod disappears within its grace period, usually 30 seconds.',
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'The pod disappears within its grace period, usually 30 seconds.',
         steps: [{ text: 'Wait for the grace period.' }],
       },
     ],

@@ -19,20 +19,20 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: kubeadm; vcluster-docs, private nodes.
   {
     id: 'node-cannot-join',
-    stage: 'container',
-    by: ['kubeadm', 'cli', 'unknown'],
+    precedenceGroup: 'container',
+    onlyFromSources: ['kubeadm', 'cli', 'unknown'],
     patterns: [
       /couldn't validate the identity of the API Server/,
       /error execution phase (?:preflight|kubelet-start|control-plane-join)/,
       /configmaps\/cluster-info.*(?:timeout|refused|no route)/,
     ],
-    means: 'A node that joins cannot reach the API of the virtual cluster, or its token is not valid.',
+    meaning: 'A node that joins cannot reach the API of the virtual cluster, or its token is not valid.',
     causes: [
       {
         title: 'A firewall or port blocks the way from the node to the virtual cluster',
-        also: [/timeout|timed out|refused|no route|deadline/i],
-        check: 'curl --insecure https://ADDRESS:443/healthz',
-        expected: 'On the node, there is no answer from the address in the message.',
+        supportingPatterns: [/timeout|timed out|refused|no route|deadline/i],
+        checkCommand: 'curl --insecure https://ADDRESS:443/healthz',
+        outputIfConfirmed: 'On the node, there is no answer from the address in the message.',
         steps: [
           {
             text: 'Allow the node to reach the address and port in the message, and check that controlPlane.endpoint names an address that nodes can reach.',
@@ -41,10 +41,10 @@ export const operationSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The token has expired',
-        also: [/Unauthorized|JWS|token.{0,40}(?:expired|invalid)/],
-        weight: 1,
-        check: 'vcluster token list',
-        expected: 'In the context of the virtual cluster, the token is missing from the list.',
+        supportingPatterns: [/Unauthorized|JWS|token.{0,40}(?:expired|invalid)/],
+        extraScoreIfSupported: 1,
+        checkCommand: 'vcluster token list',
+        outputIfConfirmed: 'In the context of the virtual cluster, the token is missing from the list.',
         steps: [{ text: 'Create a new token, and run the join command again.' }],
       },
     ],
@@ -52,15 +52,15 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 1687.
   {
     id: 'old-service-address',
-    stage: 'container',
+    precedenceGroup: 'container',
     patterns: [],
-    means:
+    meaning:
       'Pods call an old address of the virtual cluster. They got it when they were created, and the Service has another one since a restore.',
     causes: [
       {
         title: 'The Service has a new address, and these pods still use the old one',
-        check: 'kubectl get service/$VC --namespace=$NS',
-        expected: 'CLUSTER-IP is not the address in the message.',
+        checkCommand: 'kubectl get service/$VC --namespace=$NS',
+        outputIfConfirmed: 'CLUSTER-IP is not the address in the message.',
         steps: [
           {
             text: 'Delete the pods with the old address in the virtual cluster, starting with CoreDNS. Their controllers recreate them with KUBERNETES_SERVICE_HOST set to the new address.',
@@ -72,16 +72,16 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs, resource-proxy.
   {
     id: 'proxy-target-down',
-    stage: 'connection',
+    precedenceGroup: 'connection',
     patterns: [/target (?:tenant|virtual) cluster "[^"]+" for \S+ is unavailable/],
-    means:
+    meaning:
       'The request was forwarded to another virtual cluster, which is down. The control plane that answered is well.',
     causes: [
       {
         title: 'The target virtual cluster is down or cannot be reached',
-        settings: ['experimental.proxy.customResources'],
-        check: 'vcluster list',
-        expected: 'The target in the message is not Running.',
+        relatedSettings: ['experimental.proxy.customResources'],
+        checkCommand: 'vcluster list',
+        outputIfConfirmed: 'The target in the message is not Running.',
         steps: [{ text: 'Diagnose the target virtual cluster, whose name stands in the message.' }],
       },
     ],
@@ -89,30 +89,30 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: pkg/registry/core/pod/storage/eviction.go.
   {
     id: 'drain-blocked',
-    stage: 'operation',
-    isGeneral: true,
+    precedenceGroup: 'operation',
+    occursInAnyCluster: true,
     patterns: [/Cannot evict pod as it would violate the pod's disruption budget/],
-    means: 'A disruption budget keeps this pod on the node, and the drain is waiting.',
+    meaning: 'A disruption budget keeps this pod on the node, and the drain is waiting.',
     causes: [
       {
         title: 'The budget allows no pod to be missing',
-        settings: ['controlPlane.advanced.podDisruptionBudget'],
-        rule: 'pdb-min-ge-replicas',
-        check: 'kubectl get poddisruptionbudget --namespace=$NS',
-        expected: 'ALLOWED DISRUPTIONS is 0 although all pods are ready.',
-        never: 'Do not bypass the budget for etcd: it can lose its majority.',
+        relatedSettings: ['controlPlane.advanced.podDisruptionBudget'],
+        lintRuleId: 'pdb-min-ge-replicas',
+        checkCommand: 'kubectl get poddisruptionbudget --namespace=$NS',
+        outputIfConfirmed: 'ALLOWED DISRUPTIONS is 0 although all pods are ready.',
+        warningText: 'Do not bypass the budget for etcd: it can lose its majority.',
         steps: [
           {
             text: 'Set maxUnavailable to 1 in controlPlane.advanced.podDisruptionBudget, or add a replica.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'Another etcd member is down',
-        also: [/etcd/],
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'A pod of etcd is not ready.',
+        supportingPatterns: [/etcd/],
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed: 'A pod of etcd is not ready.',
         steps: [
           {
             text: 'Bring this member back first. The drain then continues.',
@@ -126,17 +126,17 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: Kubernetes pkg/controller/namespace/deletion.
   {
     id: 'namespace-stuck',
-    stage: 'operation',
-    isGeneral: true,
+    precedenceGroup: 'operation',
+    occursInAnyCluster: true,
     patterns: [/NamespaceDeletionDiscoveryFailure/, /Discovery failed for some groups/],
-    means: 'A namespace cannot be deleted, because an API of the cluster does not answer.',
+    meaning: 'A namespace cannot be deleted, because an API of the cluster does not answer.',
     causes: [
       {
         title: 'The server behind an API service is gone or does not answer',
-        proof: 'ServiceNotFound|MissingEndpoints|FailedDiscoveryCheck',
-        check: wrapInVclusterConnect('kubectl get apiservice'),
-        expected: 'AVAILABLE is False, often for metrics.k8s.io.',
-        never: 'Do not clear the finalizers of the namespace: objects would stay on the host cluster.',
+        patternRequiredForChanges: 'ServiceNotFound|MissingEndpoints|FailedDiscoveryCheck',
+        checkCommand: wrapInVclusterConnect('kubectl get apiservice'),
+        outputIfConfirmed: 'AVAILABLE is False, often for metrics.k8s.io.',
+        warningText: 'Do not clear the finalizers of the namespace: objects would stay on the host cluster.',
         steps: [
           {
             text: 'Repair the service behind it, or delete the APIService of a removed tool. The namespace then disappears automatically.',
@@ -148,22 +148,22 @@ export const operationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'metrics-unavailable',
-    stage: 'client',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [
       /Metrics API not available/,
       /unable to get metrics for resource (cpu|memory)(?!.{0,300}(?:forbidden|Unauthorized|x509|missing request))/,
       /https:\/\/localhost:9001\/apis\/metrics\.k8s\.io/,
       /unable to retrieve the complete list of server APIs: metrics\.k8s\.io/,
     ],
-    means: 'The cluster has no metrics, so kubectl top and autoscaling do not work.',
+    meaning: 'The cluster has no metrics, so kubectl top and autoscaling do not work.',
     causes: [
       {
         title: 'This cluster has no metrics-server, or it does not run',
-        of: ['other'],
-        check: 'kubectl get apiservice v1beta1.metrics.k8s.io',
-        expected: 'The answer is "not found", or AVAILABLE is False.',
+        appliesToRoles: ['other'],
+        checkCommand: 'kubectl get apiservice v1beta1.metrics.k8s.io',
+        outputIfConfirmed: 'The answer is "not found", or AVAILABLE is False.',
         steps: [
           {
             text: 'For a host cluster, install metrics-server. For a virtual cluster, set integrations.metricsServer.enabled to true.',
@@ -172,54 +172,54 @@ export const operationSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The metrics-server integration is disabled',
-        when: [['integrations.metricsServer.enabled', 'not', true]],
-        check: wrapInVclusterConnect('kubectl get apiservice v1beta1.metrics.k8s.io'),
-        expected: 'The answer is "not found".',
+        requiredValues: [['integrations.metricsServer.enabled', 'not', true]],
+        checkCommand: wrapInVclusterConnect('kubectl get apiservice v1beta1.metrics.k8s.io'),
+        outputIfConfirmed: 'The answer is "not found".',
         steps: [
           {
             text: 'Set integrations.metricsServer.enabled to true. The host cluster needs a metrics-server.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The metrics-server of the host cluster is missing, or cannot be reached',
-        when: [['integrations.metricsServer.enabled', 'is', true]],
-        check: 'kubectl get apiservice v1beta1.metrics.k8s.io',
-        expected: 'The answer is "not found", or AVAILABLE is False.',
+        requiredValues: [['integrations.metricsServer.enabled', 'is', true]],
+        checkCommand: 'kubectl get apiservice v1beta1.metrics.k8s.io',
+        outputIfConfirmed: 'The answer is "not found", or AVAILABLE is False.',
         steps: [{ text: 'Install metrics-server on the host cluster, or inside the virtual cluster.' }],
       },
       {
         title: 'vCluster 0.20.0 has a bug here',
-        also: [/Denied access to api service proxy/],
-        fixedIn: ['0.20.1'],
-        check: 'helm list --namespace=$NS',
-        expected: 'CHART is vcluster-0.20.0.',
-        steps: [{ text: 'Upgrade to a later patch release.', edits: true }],
+        supportingPatterns: [/Denied access to api service proxy/],
+        fixedInVersions: ['0.20.1'],
+        checkCommand: 'helm list --namespace=$NS',
+        outputIfConfirmed: 'CHART is vcluster-0.20.0.',
+        steps: [{ text: 'Upgrade to a later patch release.', changesValues: true }],
       },
     ],
   },
   // Source: vcluster issue 1590.
   {
     id: 'dialing-backend',
-    stage: 'client',
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [/error dialing backend: /],
-    means: 'The API server cannot reach the kubelet of the node.',
+    meaning: 'The API server cannot reach the kubelet of the node.',
     causes: [
       {
         title: 'The tunnel to a private node is down',
-        when: [['privateNodes.enabled', 'is', true]],
-        rule: 'private-nodes-reach',
-        check: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
-        expected: 'The konnectivity agent is not Running.',
+        requiredValues: [['privateNodes.enabled', 'is', true]],
+        lintRuleId: 'private-nodes-reach',
+        checkCommand: wrapInVclusterConnect('kubectl get pods --namespace=kube-system'),
+        outputIfConfirmed: 'The konnectivity agent is not Running.',
         steps: [{ text: 'Repair the agent, or allow port 10250 from the control plane to the node.' }],
       },
       {
         title: 'The node cannot reach a NodePort',
-        check: 'kubectl get service --namespace=$NS',
-        expected: 'The kubeconfig uses the NodePort of this list.',
+        checkCommand: 'kubectl get service --namespace=$NS',
+        outputIfConfirmed: 'The kubeconfig uses the NodePort of this list.',
         steps: [connectWithoutNodePortStep],
       },
     ],
@@ -227,17 +227,17 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: vcluster issues 259, 1590; vcluster-docs troubleshoot/kubectl-port-forward-ingress-issues.
   {
     id: 'no-upgrade',
-    stage: 'client',
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [/unable to upgrade connection/, /Upgrade request required/, /websocket: bad handshake/],
-    means: 'kubectl exec, logs or port-forward cannot open its connection.',
+    meaning: 'kubectl exec, logs or port-forward cannot open its connection.',
     causes: [
       {
         title: 'The Ingress or load balancer does not support WebSocket',
-        also: [/\bingress\b|Upgrade request required/i],
-        check: 'kubectl get ingress,service --namespace=$NS',
-        expected: 'HOSTS or EXTERNAL-IP is the address in your kubeconfig.',
+        supportingPatterns: [/\bingress\b|Upgrade request required/i],
+        checkCommand: 'kubectl get ingress,service --namespace=$NS',
+        outputIfConfirmed: 'HOSTS or EXTERNAL-IP is the address in your kubeconfig.',
         steps: [
           {
             text: 'Use vcluster connect for these commands, or a load balancer that forwards TCP.',
@@ -247,16 +247,17 @@ export const operationSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The control plane cannot use exec on the host cluster',
-        also: [/[Ff]orbidden/],
-        check: 'kubectl auth can-i create pods/exec --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
-        expected: 'The answer is "no".',
-        steps: [{ text: 'Set rbac.role.enabled to true, without overwriteRules.', edits: true }],
+        supportingPatterns: [/[Ff]orbidden/],
+        checkCommand:
+          'kubectl auth can-i create pods/exec --as=system:serviceaccount:$NS:vc-$VC --namespace=$NS',
+        outputIfConfirmed: 'The answer is "no".',
+        steps: [{ text: 'Set rbac.role.enabled to true, without overwriteRules.', changesValues: true }],
       },
       {
         title: 'The control plane cannot reach the node',
-        also: [/error dialing backend/],
-        check: 'kubectl get service --namespace=$NS',
-        expected: 'The kubeconfig uses the NodePort of this list.',
+        supportingPatterns: [/error dialing backend/],
+        checkCommand: 'kubectl get service --namespace=$NS',
+        outputIfConfirmed: 'The kubeconfig uses the NodePort of this list.',
         steps: [connectWithoutNodePortStep],
       },
     ],
@@ -264,16 +265,16 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: Kubernetes.
   {
     id: 'kubelet-unreachable',
-    stage: 'client',
-    by: ['kubectl'],
-    isGeneral: true,
+    precedenceGroup: 'client',
+    onlyFromSources: ['kubectl'],
+    occursInAnyCluster: true,
     patterns: [/dial tcp \S+:10250: (?:i\/o timeout|connect: )/],
-    means: 'The API server cannot reach the kubelet of a node, so logs and exec fail.',
+    meaning: 'The API server cannot reach the kubelet of a node, so logs and exec fail.',
     causes: [
       {
         title: 'The node is down, or a firewall blocks port 10250',
-        check: 'kubectl get nodes --output=wide',
-        expected: 'The node with the address in the message is NotReady.',
+        checkCommand: 'kubectl get nodes --output=wide',
+        outputIfConfirmed: 'The node with the address in the message is NotReady.',
         steps: [{ text: 'Repair the node, or allow port 10250 from the API server to the nodes.' }],
       },
     ],
@@ -281,16 +282,16 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: vcluster-docs troubleshoot/clean-up-orphaned-synced-nodes.
   {
     id: 'old-nodes',
-    stage: 'client',
+    precedenceGroup: 'client',
     patterns: [],
-    means: 'Nodes that no longer match the selector stay visible in the virtual cluster.',
+    meaning: 'Nodes that no longer match the selector stay visible in the virtual cluster.',
     causes: [
       {
         title: 'The node selector was added later',
-        when: [['sync.fromHost.nodes.selector.labels', 'set']],
-        check: wrapInVclusterConnect('kubectl get nodes'),
-        expected: 'The list contains nodes without the labels in sync.fromHost.nodes.selector.',
-        never: 'Run this in the virtual cluster only, never on the host cluster.',
+        requiredValues: [['sync.fromHost.nodes.selector.labels', 'set']],
+        checkCommand: wrapInVclusterConnect('kubectl get nodes'),
+        outputIfConfirmed: 'The list contains nodes without the labels in sync.fromHost.nodes.selector.',
+        warningText: 'Run this in the virtual cluster only, never on the host cluster.',
         steps: [
           {
             text: 'Delete the old node objects inside the virtual cluster.',
@@ -303,31 +304,31 @@ export const operationSymptoms: readonly Symptom[] = [
   // Source: API server.
   {
     id: 'too-many-requests',
-    stage: 'client',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'client',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/Too Many Requests/, /the server has received too many requests/],
-    means: 'The API server limits requests.',
+    meaning: 'The API server limits requests.',
     causes: [
       {
         title: 'The API server limits requests.',
-        of: ['other'],
-        check: 'kubectl get --raw=/metrics',
-        expected: 'apiserver_flowcontrol_rejected_requests_total grows.',
+        appliesToRoles: ['other'],
+        checkCommand: 'kubectl get --raw=/metrics',
+        outputIfConfirmed: 'apiserver_flowcontrol_rejected_requests_total grows.',
         steps: [
           { text: 'Wait a moment and try again. If it lasts, find the program that sends so many requests.' },
         ],
       },
       {
         title: 'A controller sends too many requests, or the control plane is too small',
-        settings: ['controlPlane.statefulSet.resources'],
-        rule: 'inflight-low',
-        check: 'kubectl top pod --namespace=$NS',
-        expected: 'CPU of the control plane is close to its limit.',
+        relatedSettings: ['controlPlane.statefulSet.resources'],
+        lintRuleId: 'inflight-low',
+        checkCommand: 'kubectl top pod --namespace=$NS',
+        outputIfConfirmed: 'CPU of the control plane is close to its limit.',
         steps: [
           {
             text: 'Raise CPU and memory of the control plane, and slow the busy controller down.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
@@ -335,18 +336,18 @@ export const operationSymptoms: readonly Symptom[] = [
   },
   {
     id: 'api-service-unavailable',
-    stage: 'consequence',
-    isGeneral: true,
+    precedenceGroup: 'consequence',
+    occursInAnyCluster: true,
     patterns: [
       /unable to handle the request \(\w+ \S*metrics\.k8s\.io/,
       /False \(FailedDiscoveryCheck\)/,
       /complete list of server APIs: [\w.]+\/v\w+: the server is currently unable/,
     ],
-    means: 'The API server passes this API on to another server, which does not answer.',
+    meaning: 'The API server passes this API on to another server, which does not answer.',
     causes: [
       {
         title: 'The server behind an API service is gone or does not answer',
-        check: 'kubectl describe apiservices',
+        checkCommand: 'kubectl describe apiservices',
       },
     ],
   },

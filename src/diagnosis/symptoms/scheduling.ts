@@ -8,9 +8,9 @@ import type { Cause, Symptom } from './symptom.ts'
 
 const cordonedNodeCause: Cause = {
   title: 'A node that could take the pod may be cordoned for maintenance',
-  also: [/node\(s\) were unschedulable/],
-  check: 'kubectl get nodes',
-  expected: 'STATUS contains SchedulingDisabled.',
+  supportingPatterns: [/node\(s\) were unschedulable/],
+  checkCommand: 'kubectl get nodes',
+  outputIfConfirmed: 'STATUS contains SchedulingDisabled.',
   steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
 }
 
@@ -22,35 +22,38 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: interpodaffinity.
   {
     id: 'anti-affinity',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/didn't match pod anti-affinity rules/, /didn't satisfy existing pods anti-affinity rules/],
-    means: 'An anti-affinity rule keeps the replicas on different nodes, and too few nodes are free.',
+    meaning: 'An anti-affinity rule keeps the replicas on different nodes, and too few nodes are free.',
     causes: [
       {
         title: 'There are more replicas than usable nodes',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.highAvailability.replicas',
           'controlPlane.statefulSet.scheduling.affinity',
         ],
-        rule: 'antiaffinity-needs-nodes',
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        expected: 'Every usable node already runs one of the replicas.',
-        never: 'Do not delete the volume claims of pending etcd members.',
+        lintRuleId: 'antiaffinity-needs-nodes',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed: 'Every usable node already runs one of the replicas.',
+        warningText: 'Do not delete the volume claims of pending etcd members.',
         steps: [
           { text: 'Add a node.' },
           {
             text: 'If that is not possible, reduce the replicas or soften the rule with preferredDuringSchedulingIgnoredDuringExecution. Keep the strict rule for etcd.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'A rolling update needs one more node',
-        also: [/^OldReplicaSets: +\S+ \([1-9]/m, /^(?:deployment\.apps\/)?\S+ +([2-9])\/\1 +1 +\1 /m],
-        rule: 'antiaffinity-surge-deadlock',
-        check: 'kubectl get deployment --namespace=$NS',
-        expected: 'UP-TO-DATE is less than the number of replicas.',
+        supportingPatterns: [
+          /^OldReplicaSets: +\S+ \([1-9]/m,
+          /^(?:deployment\.apps\/)?\S+ +([2-9])\/\1 +1 +\1 /m,
+        ],
+        lintRuleId: 'antiaffinity-surge-deadlock',
+        checkCommand: 'kubectl get deployment --namespace=$NS',
+        outputIfConfirmed: 'UP-TO-DATE is less than the number of replicas.',
         steps: [{ text: 'Add a node for the time of the update, or soften the rule.' }],
       },
       cordonedNodeCause,
@@ -59,16 +62,16 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: interpodaffinity.
   {
     id: 'pod-affinity',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/didn't match pod affinity rules/],
-    means: 'A pod affinity rule requires another pod nearby, and no free node has one.',
+    meaning: 'A pod affinity rule requires another pod nearby, and no free node has one.',
     causes: [
       {
         title: 'No running pod has the labels in the rule',
-        settings: ['controlPlane.statefulSet.scheduling.affinity'],
-        check: 'kubectl get pods --show-labels --output=wide --namespace=$NS',
-        expected: 'No pod has the labels of podAffinity, or its node is full.',
+        relatedSettings: ['controlPlane.statefulSet.scheduling.affinity'],
+        checkCommand: 'kubectl get pods --show-labels --output=wide --namespace=$NS',
+        outputIfConfirmed: 'No pod has the labels of podAffinity, or its node is full.',
         steps: [{ text: 'Start the other pod first, or correct podAffinity.' }],
       },
     ],
@@ -76,35 +79,35 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: pkg/scheduler noderesources.
   {
     id: 'no-resources',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/\d+ Insufficient (cpu|memory|ephemeral-storage|hugepages-\w+|\S+\/\S+)/],
-    means: 'No node has enough free CPU, memory or disk for this pod.',
+    meaning: 'No node has enough free CPU, memory or disk for this pod.',
     causes: [
       {
         title: 'The nodes are full',
-        check: 'kubectl describe nodes',
-        expected: '"Allocated resources" is close to 100%.',
+        checkCommand: 'kubectl describe nodes',
+        outputIfConfirmed: '"Allocated resources" is close to 100%.',
         steps: [{ text: 'Add a node, or remove workloads that are not needed.' }],
       },
       {
         title: 'The pod requests more than a node has',
-        when: [['controlPlane.statefulSet.resources.requests', 'set']],
-        check:
+        requiredValues: [['controlPlane.statefulSet.resources.requests', 'set']],
+        checkCommand:
           'kubectl get nodes --output=custom-columns=NAME:.metadata.name,CPU:.status.allocatable.cpu,MEMORY:.status.allocatable.memory',
-        expected: 'No node has as much as the requests.',
+        outputIfConfirmed: 'No node has as much as the requests.',
         steps: [
           {
             text: 'Lower controlPlane.statefulSet.resources.requests, or add a node with more memory and CPU.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'A workload asks for a device that no node has',
-        also: [/Insufficient \S+\/\S+/],
-        check: 'kubectl describe nodes',
-        expected: 'The device in the message is missing under "Allocatable".',
+        supportingPatterns: [/Insufficient \S+\/\S+/],
+        checkCommand: 'kubectl describe nodes',
+        outputIfConfirmed: 'The device in the message is missing under "Allocatable".',
         steps: [{ text: 'Add a node with this device, such as a GPU, or change the request.' }],
       },
     ],
@@ -112,17 +115,17 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: pkg/scheduler nodeports.
   {
     id: 'host-port-taken',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/didn't have free ports for the requested pod ports/],
-    means: 'The pod needs a host port that is in use on every node that fits.',
+    meaning: 'The pod needs a host port that is in use on every node that fits.',
     causes: [
       {
         title: 'Another pod uses the same host port',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check:
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand:
           'kubectl get pods --all-namespaces --output=custom-columns=NAME:.metadata.name,ON:.spec.nodeName,PORTS:.spec.containers[*].ports[*].hostPort',
-        expected: 'Every node runs a pod with this port.',
+        outputIfConfirmed: 'Every node runs a pod with this port.',
         steps: [
           {
             text: 'Remove hostPort or hostNetwork from the pod, or add a node. A rolling update needs one more node.',
@@ -134,16 +137,16 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: pkg/scheduler noderesources.
   {
     id: 'too-many-pods',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/\d+ Too many pods/, /\d+ Insufficient pods/],
-    means: 'The nodes run too many pods to take another one.',
+    meaning: 'The nodes run too many pods to take another one.',
     causes: [
       {
         title: 'The nodes are full: they have reached their limit of pods',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl describe nodes',
-        expected: '"Non-terminated Pods" equals pods under "Allocatable".',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl describe nodes',
+        outputIfConfirmed: '"Non-terminated Pods" equals pods under "Allocatable".',
         steps: [{ text: 'Add a node, or remove workloads that are not needed.' }],
       },
     ],
@@ -151,32 +154,32 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: nodeaffinity.
   {
     id: 'node-selector',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/didn't match Pod's node affinity\/selector/, /didn't match node selector/],
-    means: 'No free node has the labels that this pod asks for.',
+    meaning: 'No free node has the labels that this pod asks for.',
     causes: [
       {
         title: 'The node selector matches no node',
-        likelyIf: [['controlPlane.statefulSet.scheduling.nodeSelector', 'set']],
-        settings: ['controlPlane.statefulSet.scheduling.affinity'],
-        rule: 'placement-changed',
-        check: 'kubectl get nodes --show-labels',
-        expected: 'No node has the labels from the values.',
+        supportingValues: [['controlPlane.statefulSet.scheduling.nodeSelector', 'set']],
+        relatedSettings: ['controlPlane.statefulSet.scheduling.affinity'],
+        lintRuleId: 'placement-changed',
+        checkCommand: 'kubectl get nodes --show-labels',
+        outputIfConfirmed: 'No node has the labels from the values.',
         steps: [
           {
             text: 'Correct controlPlane.statefulSet.scheduling.nodeSelector, or add the label to a node.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The nodes for workloads are tainted, missing or full',
-        also: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
-        of: ['workload', 'coredns'],
-        when: [['sync.fromHost.nodes.selector.labels', 'set']],
-        check: 'kubectl get nodes --show-labels',
-        expected: 'No free node has the labels in sync.fromHost.nodes.selector.',
+        supportingPatterns: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
+        appliesToRoles: ['workload', 'coredns'],
+        requiredValues: [['sync.fromHost.nodes.selector.labels', 'set']],
+        checkCommand: 'kubectl get nodes --show-labels',
+        outputIfConfirmed: 'No free node has the labels in sync.fromHost.nodes.selector.',
         steps: [
           {
             text: 'If nodes have these labels and a taint, add its toleration to sync.toHost.pods.enforceTolerations.',
@@ -186,25 +189,25 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The required node affinity matches no node',
-        when: [['controlPlane.statefulSet.scheduling.affinity.nodeAffinity', 'set']],
-        check: 'kubectl get nodes --show-labels',
-        expected: 'No node has the labels from the values.',
+        requiredValues: [['controlPlane.statefulSet.scheduling.affinity.nodeAffinity', 'set']],
+        checkCommand: 'kubectl get nodes --show-labels',
+        outputIfConfirmed: 'No node has the labels from the values.',
         steps: [
           {
             text: 'Correct controlPlane.statefulSet.scheduling.affinity, or add the label to a node.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The node selector matches no node, or only nodes that are cordoned or have taints',
-        also: [/node\(s\) (?:were unschedulable|had untolerated taint(?! \{node-role))/],
-        settings: [
+        supportingPatterns: [/node\(s\) (?:were unschedulable|had untolerated taint(?! \{node-role))/],
+        relatedSettings: [
           'controlPlane.statefulSet.scheduling.nodeSelector',
           'controlPlane.statefulSet.scheduling.tolerations',
         ],
-        check: 'kubectl describe nodes',
-        expected: 'The nodes with these labels have an entry under "Taints".',
+        checkCommand: 'kubectl describe nodes',
+        outputIfConfirmed: 'The nodes with these labels have an entry under "Taints".',
         steps: [
           {
             text: 'If a node has the labels, tolerate its taint or wait for the end of its maintenance. Otherwise, correct the selector.',
@@ -213,8 +216,8 @@ export const schedulingSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The node selector or node affinity of the pod matches no node',
-        check: 'kubectl get nodes --show-labels',
-        expected: 'No node has the labels that the pod asks for.',
+        checkCommand: 'kubectl get nodes --show-labels',
+        outputIfConfirmed: 'No node has the labels that the pod asks for.',
         steps: [{ text: 'Add nodes with these labels.' }],
       },
     ],
@@ -222,16 +225,16 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: nodeunschedulable.
   {
     id: 'nodes-cordoned',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/node\(s\) were unschedulable/, /Ready,SchedulingDisabled/],
-    means: 'Nodes are closed for new pods.',
+    meaning: 'Nodes are closed for new pods.',
     causes: [
       {
         title: 'A node is in maintenance',
-        rule: 'nodes-no-spare',
-        check: 'kubectl get nodes',
-        expected: 'STATUS contains SchedulingDisabled.',
+        lintRuleId: 'nodes-no-spare',
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'STATUS contains SchedulingDisabled.',
         steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
       },
     ],
@@ -239,34 +242,42 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: tainttoleration.
   {
     id: 'taint',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [
       /had untolerated taint(?! \{node-role\.kubernetes\.io\/(?:control-plane|master))/,
       /0\/(\d+) nodes are available: \1 node\(s\) had untolerated taint/,
       /had taints? (\{[^}]*\}, )?that the pod didn't tolerate/,
     ],
-    means: 'The free nodes have taints that this pod does not tolerate.',
+    meaning: 'The free nodes have taints that this pod does not tolerate.',
     causes: [
       {
         title: 'The nodes are reserved for other workloads',
-        settings: ['controlPlane.statefulSet.scheduling.tolerations', 'sync.toHost.pods.enforceTolerations'],
-        check: 'kubectl get nodes --output=custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key',
-        expected: 'Every free node has a taint.',
+        relatedSettings: [
+          'controlPlane.statefulSet.scheduling.tolerations',
+          'sync.toHost.pods.enforceTolerations',
+        ],
+        checkCommand:
+          'kubectl get nodes --output=custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key',
+        outputIfConfirmed: 'Every free node has a taint.',
         steps: [
           {
             text: 'For the control plane, add the toleration to controlPlane.statefulSet.scheduling.tolerations.',
-            edits: true,
+            changesValues: true,
           },
-          { text: 'For workloads, add the toleration to sync.toHost.pods.enforceTolerations.', edits: true },
+          {
+            text: 'For workloads, add the toleration to sync.toHost.pods.enforceTolerations.',
+            changesValues: true,
+          },
         ],
       },
       {
         title: 'A node reports a problem',
-        also: [/(?:\{|Taints: +)node\.kubernetes\.io\/(?!unschedulable)/],
-        check: 'kubectl get nodes --output=custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key',
-        expected: 'A taint begins with node.kubernetes.io/, such as disk-pressure or unreachable.',
-        never: 'Do not tolerate these taints.',
+        supportingPatterns: [/(?:\{|Taints: +)node\.kubernetes\.io\/(?!unschedulable)/],
+        checkCommand:
+          'kubectl get nodes --output=custom-columns=NAME:.metadata.name,TAINTS:.spec.taints[*].key',
+        outputIfConfirmed: 'A taint begins with node.kubernetes.io/, such as disk-pressure or unreachable.',
+        warningText: 'Do not tolerate these taints.',
         steps: [{ text: 'Repair the node. Kubernetes then removes the taint.' }],
       },
     ],
@@ -274,22 +285,22 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: pkg/scheduler.
   {
     id: 'no-nodes',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/no nodes available to schedule pods/],
-    means: 'The cluster has no nodes.',
+    meaning: 'The cluster has no nodes.',
     causes: [
       {
         title: 'The host cluster has no nodes',
-        check: 'kubectl get nodes',
-        expected: 'The list is empty.',
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'The list is empty.',
         steps: [{ text: 'Add nodes to the host cluster.' }],
       },
       {
         title: 'No private node has joined',
-        when: [['privateNodes.enabled', 'is', true]],
-        check: wrapInVclusterConnect('kubectl get nodes'),
-        expected: 'The list is empty.',
+        requiredValues: [['privateNodes.enabled', 'is', true]],
+        checkCommand: wrapInVclusterConnect('kubectl get nodes'),
+        outputIfConfirmed: 'The list is empty.',
         steps: [
           {
             text: 'Create a token, and join a node with it.',
@@ -302,52 +313,52 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: podtopologyspread.
   {
     id: 'spread',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/didn't match pod topology spread constraints/],
-    means:
+    meaning:
       'A topology spread constraint distributes the pods evenly over zones or nodes, which is not possible now.',
     causes: [
       {
         title: 'Too few zones have free nodes',
-        settings: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
-        rule: 'spread-zone-label-missing',
-        check: 'kubectl get nodes --label-columns=topology.kubernetes.io/zone',
-        expected: 'ZONE is empty, or has fewer values than needed.',
+        relatedSettings: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
+        lintRuleId: 'spread-zone-label-missing',
+        checkCommand: 'kubectl get nodes --label-columns=topology.kubernetes.io/zone',
+        outputIfConfirmed: 'ZONE is empty, or has fewer values than needed.',
         steps: [
           {
             text: 'Add nodes, label them with their zone, or set whenUnsatisfiable to ScheduleAnyway.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       cordonedNodeCause,
       {
         title: 'The nodes lack the label that topologyKey names',
-        also: [/spread constraints \(missing required label\)/],
-        weight: 1,
-        settings: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
-        rule: 'spread-zone-label-missing',
-        check: 'kubectl get nodes --show-labels',
-        expected: 'No free node has this label.',
-        steps: [{ text: 'Correct topologyKey, or add the label to the nodes.', edits: true }],
+        supportingPatterns: [/spread constraints \(missing required label\)/],
+        extraScoreIfSupported: 1,
+        relatedSettings: ['controlPlane.statefulSet.scheduling.topologySpreadConstraints'],
+        lintRuleId: 'spread-zone-label-missing',
+        checkCommand: 'kubectl get nodes --show-labels',
+        outputIfConfirmed: 'No free node has this label.',
+        steps: [{ text: 'Correct topologyKey, or add the label to the nodes.', changesValues: true }],
       },
     ],
   },
   // Source: pkg/registry/core/pod.
   {
     id: 'scheduling-gated',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/\bSchedulingGated\b/, /Scheduling is blocked due to non-empty scheduling gates/],
-    means: 'A scheduling gate holds the pod back, so the scheduler does not look at it.',
+    meaning: 'A scheduling gate holds the pod back, so the scheduler does not look at it.',
     causes: [
       {
         title: 'The controller that set the gate has not released the pod',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check:
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand:
           'kubectl get pods --output=custom-columns=NAME:.metadata.name,GATES:.spec.schedulingGates[*].name --namespace=$NS',
-        expected: 'GATES names the controller, such as Kueue.',
+        outputIfConfirmed: 'GATES names the controller, such as Kueue.',
         steps: [
           {
             text: 'Find out what this controller is waiting for, or ask an administrator to exclude the namespace from it.',
@@ -359,25 +370,26 @@ export const schedulingSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'pod-pending',
-    stage: 'waiting',
-    isGeneral: true,
+    precedenceGroup: 'waiting',
+    occursInAnyCluster: true,
     patterns: [/^ *(?:\S+\s+)?\S+\s+0\/\d+\s+Pending\b/m],
-    means: 'No node has taken the pod yet. Its events show why.',
+    meaning: 'No node has taken the pod yet. Its events show why.',
     causes: [
       {
         title: 'The pod stays Pending',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        never: 'Do not delete volume claims: they may hold data.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        warningText: 'Do not delete volume claims: they may hold data.',
       },
       {
         title:
           'The pod stays Pending without events: it waits for its volume, or for a scheduler that does not run',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        also: [/^Tolerations:.*\n(?: .*\n){0,20}Events: +<none>/m],
-        never: 'Do not delete volume claims: they may hold data.',
-        check: 'kubectl describe pvc --namespace=$NS',
-        expected: 'A claim is Pending, and its events show why. Otherwise, look at schedulerName in the pod.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        supportingPatterns: [/^Tolerations:.*\n(?: .*\n){0,20}Events: +<none>/m],
+        warningText: 'Do not delete volume claims: they may hold data.',
+        checkCommand: 'kubectl describe pvc --namespace=$NS',
+        outputIfConfirmed:
+          'A claim is Pending, and its events show why. Otherwise, look at schedulerName in the pod.',
       },
     ],
   },

@@ -13,14 +13,14 @@ import type { Cause, Symptom } from './symptom.ts'
 export const standaloneSymptoms: readonly Symptom[] = [
   {
     id: 'join-request-rejected',
-    stage: 'container',
+    precedenceGroup: 'container',
     patterns: [/The requested URL returned error: 400/],
-    means: 'The server rejects the request of curl.',
+    meaning: 'The server rejects the request of curl.',
     causes: [
       {
         title: 'If this was the join command, its token has expired or is wrong',
-        check: 'curl -sSLk JOIN_URL',
-        expected: 'Without the pipe to sh, the answer names the reason.',
+        checkCommand: 'curl -sSLk JOIN_URL',
+        outputIfConfirmed: 'Without the pipe to sh, the answer names the reason.',
         steps: [
           {
             text: 'Create a new token, and run the join command again.',
@@ -33,14 +33,14 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: Go, time.ParseDuration; the help of vcluster token create, which suggests 1d and 1w.
   {
     id: 'duration-unit',
-    stage: 'input',
-    by: ['cli', 'unknown'],
+    precedenceGroup: 'input',
+    onlyFromSources: ['cli', 'unknown'],
     patterns: [/invalid duration: time: unknown unit \\?"[dw]\\?" in duration/],
-    means: 'A duration has a unit above hours, which the program cannot read.',
+    meaning: 'A duration has a unit above hours, which the program cannot read.',
     causes: [
       {
         title: 'The duration is in days or weeks',
-        check: 'vcluster version',
+        checkCommand: 'vcluster version',
         steps: [{ text: 'Repeat the command with hours: 24h for a day, 168h for a week.' }],
       },
     ],
@@ -48,18 +48,18 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: the preflight checks of kubeadm.
   {
     id: 'join-kubelet-running',
-    stage: 'machine',
+    precedenceGroup: 'machine',
     patterns: [
       /ubelet (?:service )?(?:is )?already (?:running|active)/,
       /Port 10250 is in use/,
       /\/etc\/kubernetes\/kubelet\.conf already exists/,
     ],
-    means: 'The machine cannot join, because it already has a kubelet.',
+    meaning: 'The machine cannot join, because it already has a kubelet.',
     causes: [
       {
         title: 'The machine is a node, or was one before',
-        check: 'journalctl -u kubelet --no-pager',
-        never: 'Do not force the join while another cluster still needs this node.',
+        checkCommand: 'journalctl -u kubelet --no-pager',
+        warningText: 'Do not force the join while another cluster still needs this node.',
         steps: [{ text: 'Run the join command of vCluster again, and end it with: sh -s -- --force-join' }],
       },
     ],
@@ -67,15 +67,15 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 3339.
   {
     id: 'standalone-config-missing',
-    stage: 'startup',
-    deploymentMode: 'standalone',
+    precedenceGroup: 'startup',
+    onlyInDeploymentMode: 'standalone',
     patterns: [/open \/etc\/vcluster\/vcluster\.yaml: no such file/],
-    means: 'vCluster Standalone has no configuration file.',
+    meaning: 'vCluster Standalone has no configuration file.',
     causes: [
       {
         title: '/etc/vcluster/vcluster.yaml does not exist',
-        check: 'ls /etc/vcluster',
-        expected: 'vcluster.yaml is missing.',
+        checkCommand: 'ls /etc/vcluster',
+        outputIfConfirmed: 'vcluster.yaml is missing.',
         steps: [
           {
             text: 'Create the file with at least controlPlane.standalone.enabled: true, and restart the service.',
@@ -88,39 +88,39 @@ export const standaloneSymptoms: readonly Symptom[] = [
   // Source: systemd, the journal of a unit.
   {
     id: 'standalone-restarts',
-    stage: 'consequence',
-    deploymentMode: 'standalone',
+    precedenceGroup: 'consequence',
+    onlyInDeploymentMode: 'standalone',
     patterns: [/vcluster\.service: (?:Main process exited|Failed with result|Scheduled restart job)/],
-    means: 'The control plane exits, and systemd restarts it every 5 seconds.',
+    meaning: 'The control plane exits, and systemd restarts it every 5 seconds.',
     causes: [buildRejectedSettingCause()],
   },
   // Source: systemd, the output of systemctl status.
   {
     id: 'standalone-unit-failed',
-    stage: 'consequence',
-    deploymentMode: 'standalone',
-    needsDeploymentMode: true,
+    precedenceGroup: 'consequence',
+    onlyInDeploymentMode: 'standalone',
+    needsEvidenceOfMode: true,
     patterns: [/Active: (?:activating \(auto-restart\)|failed)/],
-    means: 'The control plane exits, and systemd restarts it every 5 seconds.',
+    meaning: 'The control plane exits, and systemd restarts it every 5 seconds.',
     causes: [buildRejectedSettingCause()],
   },
   {
     id: 'standalone-wrong-port',
-    stage: 'machine',
-    deploymentMode: 'standalone',
-    needsDeploymentMode: true,
+    precedenceGroup: 'machine',
+    onlyInDeploymentMode: 'standalone',
+    needsEvidenceOfMode: true,
     // On the machine itself, the API server does listen on this port.
     patterns: [
       /(?<!127\.0\.0\.1|localhost|\[::1\]):6443: (?:i\/o timeout|connect: )/,
       /(?<!127\.0\.0\.1|localhost):6443 was refused/,
       /(?<!127\.0\.0\.1|localhost) port 6443\b.{0,60}(?:imed out|refused|connect)/,
     ],
-    means: 'Standalone does not answer other machines on port 6443.',
+    meaning: 'Standalone does not answer other machines on port 6443.',
     causes: [
       {
         title: 'The API is on port 8443',
-        check: 'curl --insecure https://MACHINE:8443/version',
-        expected: 'The server answers.',
+        checkCommand: 'curl --insecure https://MACHINE:8443/version',
+        outputIfConfirmed: 'The server answers.',
         steps: [
           {
             text: 'Set the server in your kubeconfig to https://MACHINE:8443, and allow that port in the firewall.',
@@ -134,7 +134,7 @@ export const standaloneSymptoms: readonly Symptom[] = [
 function buildRejectedSettingCause(): Cause {
   return {
     title: 'Usually, the control plane rejects a setting',
-    check: 'log',
+    checkCommand: 'log',
     steps: [{ text: 'Read the first error after a start, and correct /etc/vcluster/vcluster.yaml.' }],
   }
 }
@@ -147,9 +147,9 @@ function buildRejectedSettingCause(): Cause {
 export const standaloneCauses = {
   fewWatchers: {
     title: 'The inotify limits of the machine are too low',
-    deploymentModes: ['standalone', 'docker'],
-    check: 'cat /proc/sys/fs/inotify/max_user_instances /proc/sys/fs/inotify/max_user_watches',
-    expected: 'The defaults of Ubuntu, 128 and 8192, are too low.',
+    onlyInDeploymentModes: ['standalone', 'docker'],
+    checkCommand: 'cat /proc/sys/fs/inotify/max_user_instances /proc/sys/fs/inotify/max_user_watches',
+    outputIfConfirmed: 'The defaults of Ubuntu, 128 and 8192, are too low.',
     steps: [
       {
         text: 'On the node, raise the limits. To keep them after a reboot, write them to /etc/sysctl.conf.',
@@ -159,8 +159,8 @@ export const standaloneCauses = {
   },
   machineMissing: {
     title: 'A control-plane machine is off, or the ports 2379 and 2380 are blocked',
-    deploymentModes: ['standalone'],
-    check: 'log',
+    onlyInDeploymentModes: ['standalone'],
+    checkCommand: 'log',
     steps: [
       { text: 'Start the machine, and allow both ports between the control-plane machines.' },
       {
@@ -170,9 +170,9 @@ export const standaloneCauses = {
   },
   nodeGone: {
     title: 'The machine is off, or a backup was restored on another one',
-    deploymentModes: ['standalone'],
-    check: 'kubectl get nodes',
-    expected: 'STATUS is NotReady.',
+    onlyInDeploymentModes: ['standalone'],
+    checkCommand: 'kubectl get nodes',
+    outputIfConfirmed: 'STATUS is NotReady.',
     steps: [
       { text: 'If the machine still exists, start it, and read the log of its kubelet.' },
       {
@@ -182,9 +182,9 @@ export const standaloneCauses = {
   },
   oldMembers: {
     title: 'A backup was restored while other control-plane machines kept their data',
-    deploymentModes: ['standalone'],
-    check: 'log',
-    never: 'Do not delete /var/lib/vcluster before the restored cluster works.',
+    onlyInDeploymentModes: ['standalone'],
+    checkCommand: 'log',
+    warningText: 'Do not delete /var/lib/vcluster before the restored cluster works.',
     steps: [
       {
         text: 'Stop vcluster.service on the other control-plane machines, then restore on one machine only.',
@@ -196,8 +196,8 @@ export const standaloneCauses = {
   },
   oldTokens: {
     title: 'After a restore with embedded etcd, old tokens are invalid',
-    deploymentModes: ['standalone'],
-    check: 'log',
+    onlyInDeploymentModes: ['standalone'],
+    checkCommand: 'log',
     steps: [
       {
         text: 'If you have restored a backup, restart the control plane once more.',
@@ -208,4 +208,7 @@ export const standaloneCauses = {
 } as const satisfies Record<string, Cause>
 
 /** A cause that is likely only if the text mentions a restore. */
-export const markLikelyAfterRestore = (cause: Cause): Cause => ({ ...cause, also: [/[Rr]estor/] })
+export const markLikelyAfterRestore = (cause: Cause): Cause => ({
+  ...cause,
+  supportingPatterns: [/[Rr]estor/],
+})

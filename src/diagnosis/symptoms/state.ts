@@ -20,33 +20,33 @@ export const stateSymptoms: readonly Symptom[] = [
   // Source: kubectl 1.34 after a quota, a LimitRange and Pod Security had rejected the pod.
   {
     id: 'no-control-plane-pod',
-    stage: 'consequence',
+    precedenceGroup: 'consequence',
     patterns: [],
-    means: 'This output shows no pod of the control plane.',
+    meaning: 'This output shows no pod of the control plane.',
     causes: [
       {
         title: 'The pod was not created, or the virtual cluster is somewhere else',
-        check:
+        checkCommand:
           'kubectl describe statefulsets,deployments,replicasets --selector=app=vcluster --namespace=$NS',
-        expected: 'The replicas or the events show why there is no pod.',
+        outputIfConfirmed: 'The replicas or the events show why there is no pod.',
       },
     ],
   },
   // Source: kubectl 1.34 after "kubectl scale", and pkg/lifecycle/lifecycle.go for the annotations.
   {
     id: 'scaled-to-zero',
-    stage: 'admission',
+    precedenceGroup: 'admission',
     patterns: [],
-    means: 'The control plane is scaled to zero replicas.',
+    meaning: 'The control plane is scaled to zero replicas.',
     causes: [
       {
         title: 'Someone paused it or scaled it down',
-        unless: [restoringMark],
-        proof: workloadDescriptionPattern.source,
-        check: describeWorkloadCommand,
-        expected:
+        excludingPatterns: [restoringMark],
+        patternRequiredForChanges: workloadDescriptionPattern.source,
+        checkCommand: describeWorkloadCommand,
+        outputIfConfirmed:
           'No replica is desired, and no annotation ends in /restoring. A paused cluster has the annotation loft.sh/paused.',
-        never:
+        warningText:
           'Do not start it if a restore has failed or was interrupted: with incomplete data, it deletes the volume claims of workloads. Do not scale it manually if it is paused.',
         steps: [
           {
@@ -59,11 +59,11 @@ export const stateSymptoms: readonly Symptom[] = [
       // Source: Ctrl-C during `vcluster restore` with 0.36.1.
       {
         title: 'A restore has not finished',
-        also: [restoringMark],
-        proof: restoringMark.source,
-        check: describeWorkloadCommand,
-        expected: 'It has the annotation loft.sh/restoring or vcluster-wizard/restoring.',
-        never:
+        supportingPatterns: [restoringMark],
+        patternRequiredForChanges: restoringMark.source,
+        checkCommand: describeWorkloadCommand,
+        outputIfConfirmed: 'It has the annotation loft.sh/restoring or vcluster-wizard/restoring.',
+        warningText:
           'Do not start or resume the control plane: with incomplete data, it deletes the volume claims of workloads.',
         steps: [
           {
@@ -76,13 +76,13 @@ export const stateSymptoms: readonly Symptom[] = [
   },
   {
     id: 'endless-conflict',
-    stage: 'consequence',
+    precedenceGroup: 'consequence',
     patterns: [],
-    means: 'The same object has not been synced for minutes, because another writer keeps changing it.',
+    meaning: 'The same object has not been synced for minutes, because another writer keeps changing it.',
     causes: [
       {
         title: 'vCluster and another controller write the same object',
-        check: 'kubectl get events --field-selector=type=Warning --namespace=$NS',
+        checkCommand: 'kubectl get events --field-selector=type=Warning --namespace=$NS',
       },
     ],
   },

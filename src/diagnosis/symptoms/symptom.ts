@@ -34,7 +34,7 @@ export type LogSource =
  * The role of an object in a virtual cluster. It is `other` if the object does not belong to vCluster, and
  * `unknown` if nothing proves its role.
  */
-export type Role = 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'other' | 'unknown'
+export type VclusterRole = 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'other' | 'unknown'
 
 /**
  * A known error message or state. Its texts are English, and are translated where they are shown. `$NS`,
@@ -43,50 +43,50 @@ export type Role = 'control-plane' | 'etcd' | 'coredns' | 'workload' | 'other' |
 export interface Symptom {
   readonly id: string
   /** If a log shows several symptoms, the one in the earliest group is taken as the cause of the others. */
-  readonly stage: SymptomStage
+  readonly precedenceGroup: SymptomStage
   /**
    * The symptom counts only in lines from these programs. For example, the same timeout has another cause in
    * a log of the control plane than in the vCluster CLI.
    */
-  readonly by?: readonly LogSource[]
+  readonly onlyFromSources?: readonly LogSource[]
   /**
    * Set if any Kubernetes cluster can write this message, so that it proves nothing about a virtual cluster.
    */
-  readonly isGeneral?: true
+  readonly occursInAnyCluster?: true
   /**
    * Set if the API server of either the host cluster or a virtual one can send this message. The diagnosis
    * then adds a note on which one answered.
    */
-  readonly isFromApiServer?: true
+  readonly mayComeFromEitherApiServer?: true
   /**
    * Set if many faults produce this message, so that its cause is unknown until other evidence points to one.
    */
-  readonly isAmbiguous?: true
+  readonly needsEvidenceToPickCause?: true
   /** A line that matches any of these patterns shows the symptom. */
   readonly patterns: readonly RegExp[]
   /** Set if the symptom counts only when the values fit one of its causes. */
-  readonly needsValues?: true
+  readonly countsOnlyIfValuesFit?: true
   /** Other programs write the same message, so it counts only if some line of the text matches this. */
-  readonly needsLine?: RegExp
+  readonly requiredContextPattern?: RegExp
   /**
    * Earlier lines of the same output that match this are no failure, because this symptom shows that the
    * program went on after them.
    */
-  readonly settles?: RegExp
-  readonly deploymentMode?: DeploymentMode
+  readonly harmlessEarlierLinePattern?: RegExp
+  readonly onlyInDeploymentMode?: DeploymentMode
   /**
    * Set if other programs write the same message, so that it counts only if the values or other lines show
    * the mode in `onlyInDeploymentMode`.
    */
-  readonly needsDeploymentMode?: true
+  readonly needsEvidenceOfMode?: true
   /** If the message repeats for this many seconds, it shows the symptom `id` instead. */
-  readonly after?: { readonly seconds: number; readonly id: string }
+  readonly escalation?: { readonly seconds: number; readonly id: string }
   /** A pattern for a later line which shows that the problem is over. */
-  readonly over?: RegExp
+  readonly resolvedPattern?: RegExp
   /** In a long log, the symptom is harmless if it makes up less than this share of the lines. */
-  readonly share?: number
+  readonly minShareOfLines?: number
   /** A sentence that says what the message itself proves. */
-  readonly means: string
+  readonly meaning: string
   /** The possible causes, the most frequent first. Harmless symptoms have none. */
   readonly causes?: readonly Cause[]
 }
@@ -104,41 +104,41 @@ export interface Cause {
    * `other`. For an unknown role, a cause with only `other` ranks high if the message occurs in any cluster
    * and nothing points to vCluster, and otherwise low.
    */
-  readonly of?: readonly Role[]
+  readonly appliesToRoles?: readonly VclusterRole[]
   /**
    * The cause applies only to these deployment modes. Other causes are adapted to the mode
    * (`diagnosis/without-host.ts`).
    */
-  readonly deploymentModes?: readonly DeploymentMode[]
+  readonly onlyInDeploymentModes?: readonly DeploymentMode[]
   /** A message from one of these log sources makes this cause more likely. */
-  readonly by?: readonly LogSource[]
+  readonly likelyFromSources?: readonly LogSource[]
   /**
    * For a failed DNS lookup of a Service's name: whether it must have come from inside or outside a cluster.
    */
-  readonly asker?: 'inside' | 'outside'
+  readonly dnsLookupOrigin?: 'inside' | 'outside'
   /** A match in the text makes this cause more likely. */
-  readonly also?: readonly RegExp[]
+  readonly supportingPatterns?: readonly RegExp[]
   /**
    * Points that are added to the usual score of a match of `supportingPatterns`. The default is 0; see
    * `likely-causes.ts` for the scale.
    */
-  readonly weight?: number
+  readonly extraScoreIfSupported?: number
   /** A match of any of these patterns in the text rules the cause out. */
-  readonly unless?: readonly RegExp[]
+  readonly excludingPatterns?: readonly RegExp[]
   /**
    * The cause requires all of these conditions. If the values, including their defaults, break one, it is
    * ruled out.
    */
-  readonly when?: readonly SettingCondition[]
+  readonly requiredValues?: readonly SettingCondition[]
   /**
    * If the values meet all of these conditions, the cause is more likely, but it is also possible without
    * them.
    */
-  readonly likelyIf?: readonly SettingCondition[]
+  readonly supportingValues?: readonly SettingCondition[]
   /**
    * For a message that denies a permission: whether the chart's rendered RBAC roles must have it, or lack it.
    */
-  readonly permission?: 'rendered' | 'missing'
+  readonly requiredPermissionState?: 'rendered' | 'missing'
   /**
    * Set if the cause is a wrong chart version. That is likely if only some versions have the setting in the
    * message, and ruled out if all or none do.
@@ -148,44 +148,44 @@ export interface Cause {
    * The source of a regular expression, in which names such as `$PVC` are filled in. Commands that change
    * something are shown only if the pasted text matches it.
    */
-  readonly proof?: string
+  readonly patternRequiredForChanges?: string
   /**
    * The cause is possible only in chart versions with this defect, and only if `supportingPatterns` match.
    */
-  readonly defect?: DefectId
+  readonly requiredChartDefect?: DefectId
   /** The cause is not possible in versions with this defect. */
-  readonly withoutDefect?: DefectId
+  readonly excludingChartDefect?: DefectId
   /**
    * For a bug that is not in the table of defects, the first releases that fix it, such as `0.31.0` or
    * `k3s 1.22.2`.
    */
-  readonly fixedIn?: readonly string[]
+  readonly fixedInVersions?: readonly string[]
   /** The first release that has the bug of `fixedInVersions`. */
-  readonly since?: string
+  readonly firstAffectedVersion?: string
   /** Further settings that may be involved. Only those that the values contain count. */
-  readonly settings?: readonly string[]
+  readonly relatedSettings?: readonly string[]
   /** The ID of the lint rule that finds the same fault in the values. */
-  readonly rule?: string
+  readonly lintRuleId?: string
   /**
    * A read-only command that confirms the cause. `log` stands for the command that shows the log of
    * Standalone or of the Docker driver.
    */
-  readonly check: string
+  readonly checkCommand: string
   /** What `checkCommand` shows if this is the cause. */
-  readonly expected?: string
+  readonly outputIfConfirmed?: string
   /** A warning against an action that would lose data or access. */
-  readonly never?: string
+  readonly warningText?: string
   readonly steps?: readonly RepairStep[]
 }
 
 export interface RepairStep {
   readonly text: string
   /** Whether the step changes the values file, which must then be applied. */
-  readonly edits?: boolean
+  readonly changesValues?: boolean
   /** `apply` stands for the command that applies the values file. */
   readonly commands?: readonly string[]
   /** The section of the runbook with the commands of this step. */
   readonly runbook?: 'back-up' | 'restore' | 'failures'
   /** Takes the commands of the step from one of the runbook's procedures for etcd members. */
-  readonly members?: 'replace-one' | 'back-up-one' | 'rejoin'
+  readonly etcdMemberProcedure?: 'replace-one' | 'back-up-one' | 'rejoin'
 }

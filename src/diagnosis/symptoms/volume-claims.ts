@@ -23,16 +23,16 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: Kubernetes, storage object in use protection.
   {
     id: 'claim-terminating',
-    stage: 'input',
-    isGeneral: true,
+    precedenceGroup: 'input',
+    occursInAnyCluster: true,
     patterns: [/^ *(?:persistentvolumeclaim\/)?data-\S+-\d+\s+Terminating\b/m],
-    means: 'The volume claim with the data was deleted. The data exists only as long as the pod runs.',
+    meaning: 'The volume claim with the data was deleted. The data exists only as long as the pod runs.',
     causes: [
       {
         title: 'Someone deleted the volume claim of a running pod',
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'STATUS is Terminating.',
-        never:
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'STATUS is Terminating.',
+        warningText:
           'Do not restart or delete the pod, do not drain its node, and do not upgrade: the volume would be deleted.',
         steps: [
           {
@@ -53,34 +53,34 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go.
   {
     id: 'no-storage-class',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/no persistent volumes available for this claim and no storage class is set/],
-    means: 'The volume claim names no storage class, and the cluster has no default.',
+    meaning: 'The volume claim names no storage class, and the cluster has no default.',
     causes: [
       {
         title: 'The host cluster has no default storage class',
-        of: ['control-plane', 'etcd'],
-        when: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'unset']],
-        proof: '(?:^|[ /])$PVC\\s+Pending\\b',
-        rule: 'storageclass-unset',
-        check: 'kubectl get storageclass,pvc --namespace=$NS',
-        expected:
+        appliesToRoles: ['control-plane', 'etcd'],
+        requiredValues: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'unset']],
+        patternRequiredForChanges: '(?:^|[ /])$PVC\\s+Pending\\b',
+        lintRuleId: 'storageclass-unset',
+        checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
+        outputIfConfirmed:
           'No class is marked as "(default)", or the class of the claim is missing, and the claim $PVC is Pending.',
-        never: 'Delete a volume claim only while its status is Pending. A bound claim holds data.',
+        warningText: 'Delete a volume claim only while its status is Pending. A bound claim holds data.',
         steps: [
           {
             text: 'Set controlPlane.statefulSet.persistence.volumeClaim.storageClass to a class from this list, or ask an administrator to mark one as the default.',
-            edits: true,
+            changesValues: true,
           },
           deletePendingClaimStep,
         ],
       },
       {
         title: 'The host cluster has no default storage class',
-        of: ['workload', 'other'],
-        check: 'kubectl get storageclass',
-        expected: 'No class is marked as "(default)".',
+        appliesToRoles: ['workload', 'other'],
+        checkCommand: 'kubectl get storageclass',
+        outputIfConfirmed: 'No class is marked as "(default)".',
         steps: [
           {
             text: 'Name a storage class in the volume claim of this workload, or ask an administrator to mark one as the default.',
@@ -92,57 +92,60 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go.
   {
     id: 'storage-class-missing',
-    stage: 'admission',
-    isGeneral: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
     patterns: [/storageclass(es)?\.storage\.k8s\.io "[^"]+" not found/],
-    means: 'This storage class does not exist in the cluster.',
+    meaning: 'This storage class does not exist in the cluster.',
     causes: [
       {
         title: 'The volume claim names a storage class that does not exist',
-        of: ['other'],
-        check: 'kubectl get storageclass',
-        expected: 'The list lacks the class of the message.',
+        appliesToRoles: ['other'],
+        checkCommand: 'kubectl get storageclass',
+        outputIfConfirmed: 'The list lacks the class of the message.',
         steps: [{ text: 'Create this class, or use one from the list for a new volume claim.' }],
       },
       {
         title: 'The storage class in the values does not exist',
-        of: ['control-plane', 'etcd'],
-        when: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'set']],
-        proof: '(?:^|[ /])$PVC\\s+Pending\\b',
-        rule: 'storageclass-not-builtin',
-        check: 'kubectl get storageclass,pvc --namespace=$NS',
-        expected:
+        appliesToRoles: ['control-plane', 'etcd'],
+        requiredValues: [['controlPlane.statefulSet.persistence.volumeClaim.storageClass', 'set']],
+        patternRequiredForChanges: '(?:^|[ /])$PVC\\s+Pending\\b',
+        lintRuleId: 'storageclass-not-builtin',
+        checkCommand: 'kubectl get storageclass,pvc --namespace=$NS',
+        outputIfConfirmed:
           'No class is marked as "(default)", or the class of the claim is missing, and the claim $PVC is Pending.',
-        never: 'Delete a volume claim only while its status is Pending. A bound claim holds data.',
+        warningText: 'Delete a volume claim only while its status is Pending. A bound claim holds data.',
         steps: [
           {
             text: 'Set controlPlane.statefulSet.persistence.volumeClaim.storageClass to a class from this list.',
-            edits: true,
+            changesValues: true,
           },
           deletePendingClaimStep,
         ],
       },
       {
         title: 'A workload uses a class that only the virtual cluster has',
-        of: ['workload', 'other'],
-        also: [/(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m, /persistent-volume-claim-syncer/],
-        settings: ['sync.fromHost.storageClasses.enabled'],
-        check: wrapInVclusterConnect('kubectl get storageclass'),
-        expected: 'The class exists here, but not on the host cluster.',
+        appliesToRoles: ['workload', 'other'],
+        supportingPatterns: [
+          /(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m,
+          /persistent-volume-claim-syncer/,
+        ],
+        relatedSettings: ['sync.fromHost.storageClasses.enabled'],
+        checkCommand: wrapInVclusterConnect('kubectl get storageclass'),
+        outputIfConfirmed: 'The class exists here, but not on the host cluster.',
         steps: [
           {
             text: 'Set sync.fromHost.storageClasses.enabled to true, and use a class of the host cluster.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'GKE has no class with this name',
-        of: ['control-plane', 'etcd', 'workload', 'other'],
-        also: [/"(?:dynamic-rwo|pd-\w+)" not found/],
-        weight: 1,
-        check: 'kubectl get storageclass',
-        never: 'Delete a volume claim only while its status is Pending. A bound claim holds data.',
+        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
+        supportingPatterns: [/"(?:dynamic-rwo|pd-\w+)" not found/],
+        extraScoreIfSupported: 1,
+        checkCommand: 'kubectl get storageclass',
+        warningText: 'Delete a volume claim only while its status is Pending. A bound claim holds data.',
         steps: [
           {
             text: 'Names such as pd-ssd are disk types. Create this class, or use one from the list for a new volume claim.',
@@ -154,9 +157,9 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The volume claim names a storage class that does not exist',
-        of: ['control-plane', 'etcd', 'workload'],
-        check: 'kubectl get storageclass',
-        expected: 'The list lacks the class of the message.',
+        appliesToRoles: ['control-plane', 'etcd', 'workload'],
+        checkCommand: 'kubectl get storageclass',
+        outputIfConfirmed: 'The list lacks the class of the message.',
         steps: [{ text: 'Create this class, or use one from the list for a new volume claim.' }],
       },
     ],
@@ -165,19 +168,19 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   {
     id: 'provisioner-silent',
     // Kubernetes says this about every new claim, so any other fault of the volume comes first.
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /Waiting for a volume to be created either by the external provisioner/,
       /waiting for a volume to be created, either by external provisioner/,
     ],
-    over: /External provisioner is provisioning volume|Successfully provisioned volume/,
-    means: 'The driver of this storage class does not answer.',
+    resolvedPattern: /External provisioner is provisioning volume|Successfully provisioned volume/,
+    meaning: 'The driver of this storage class does not answer.',
     causes: [
       {
         title: 'The storage driver is not installed or not running',
-        check: 'kubectl get pods --all-namespaces',
-        expected: 'No pod of the driver, often called "csi", is Running.',
+        checkCommand: 'kubectl get pods --all-namespaces',
+        outputIfConfirmed: 'No pod of the driver, often called "csi", is Running.',
         steps: [
           {
             text: 'Install or repair the driver. It then creates the volume automatically.',
@@ -186,10 +189,10 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The cluster uses EKS Auto Mode, or lacks the EBS add-on',
-        also: [/provisioner ['"]ebs\.csi\.aws\.com/],
-        rule: 'storageclass-eks-driver',
-        check: 'kubectl get csidrivers',
-        expected:
+        supportingPatterns: [/provisioner ['"]ebs\.csi\.aws\.com/],
+        lintRuleId: 'storageclass-eks-driver',
+        checkCommand: 'kubectl get csidrivers',
+        outputIfConfirmed:
           'The list contains ebs.csi.eks.amazonaws.com with Auto Mode, and ebs.csi.aws.com with the add-on.',
         steps: [
           {
@@ -200,9 +203,11 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
       {
         title: 'EKS Auto Mode does not serve this storage class',
-        also: [/^(?=[^]*provisioner ['"]ebs\.csi\.aws\.com)(?=[^]*ebs\.csi\.eks\.amazonaws\.com)/],
-        weight: 1,
-        check: 'kubectl get storageclass',
+        supportingPatterns: [
+          /^(?=[^]*provisioner ['"]ebs\.csi\.aws\.com)(?=[^]*ebs\.csi\.eks\.amazonaws\.com)/,
+        ],
+        extraScoreIfSupported: 1,
+        checkCommand: 'kubectl get storageclass',
         steps: [
           {
             text: 'With Auto Mode, install nothing. Create a storage class with the provisioner ebs.csi.eks.amazonaws.com, and use it for a new volume claim.',
@@ -211,8 +216,8 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The storage class needs EKS Auto Mode',
-        also: [/provisioner ['"]ebs\.csi\.eks\.amazonaws\.com/],
-        check: 'kubectl get csidrivers',
+        supportingPatterns: [/provisioner ['"]ebs\.csi\.eks\.amazonaws\.com/],
+        checkCommand: 'kubectl get csidrivers',
         steps: [
           {
             text: 'If the list lacks its provisioner, use a class for a listed driver, or enable block storage in Auto Mode.',
@@ -224,25 +229,27 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: pv_controller.go.
   {
     id: 'provisioning-failed',
-    stage: 'scheduling',
-    isGeneral: true,
-    isAmbiguous: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
+    needsEvidenceToPickCause: true,
     patterns: [/ProvisioningFailed/, /failed to provision volume with StorageClass/],
-    means: 'The storage driver could not create the volume. The end of the event names the reason.',
+    meaning: 'The storage driver could not create the volume. The end of the event names the reason.',
     causes: [
       {
         title: 'The driver lacks rights, or a limit of the cloud account is reached',
-        also: [/denied|unauthorized|not authorized|forbidden|credentials|quota|limit ?exceeded/i],
-        rule: 'storageclass-eks-driver',
-        check: 'kubectl describe pvc --namespace=$NS',
-        expected: 'The last event names the right or the limit.',
+        supportingPatterns: [
+          /denied|unauthorized|not authorized|forbidden|credentials|quota|limit ?exceeded/i,
+        ],
+        lintRuleId: 'storageclass-eks-driver',
+        checkCommand: 'kubectl describe pvc --namespace=$NS',
+        outputIfConfirmed: 'The last event names the right or the limit.',
         steps: [{ text: 'Grant the right or raise the limit. The driver tries again automatically.' }],
       },
       {
         title: 'The volume would be in a zone without nodes',
-        also: [/zone|topology/],
-        check: 'kubectl get nodes --label-columns=topology.kubernetes.io/zone',
-        expected: 'The zone in the message has no node.',
+        supportingPatterns: [/zone|topology/],
+        checkCommand: 'kubectl get nodes --label-columns=topology.kubernetes.io/zone',
+        outputIfConfirmed: 'The zone in the message has no node.',
         steps: [{ text: 'Use a storage class with volumeBindingMode: WaitForFirstConsumer.' }],
       },
     ],
@@ -250,17 +257,17 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: volumebinding.
   {
     id: 'no-storage-capacity',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/did not have enough free storage/],
-    means: 'The storage driver reports too little free space for this volume.',
+    meaning: 'The storage driver reports too little free space for this volume.',
     causes: [
       {
         title: 'The volume is larger than the free storage of any node',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check:
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand:
           'kubectl get csistoragecapacities --all-namespaces --output=custom-columns=CLASS:.storageClassName,FREE:.capacity',
-        expected: 'FREE is below the size of the claim, or its class is missing.',
+        outputIfConfirmed: 'FREE is below the size of the claim, or its class is missing.',
         steps: [{ text: 'Add storage to the nodes, or use another class for a new volume claim.' }],
       },
     ],
@@ -268,32 +275,32 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: volumebinding.
   {
     id: 'claim-missing',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/persistentvolumeclaim "[^"]+" not found/],
-    means: 'The volume claim of this pod does not exist.',
+    meaning: 'The volume claim of this pod does not exist.',
     causes: [
       {
         title: 'The values name a claim that does not exist',
-        likelyIf: [['controlPlane.statefulSet.persistence.dataVolume', 'set']],
-        rule: 'datavolume-pvc-exists',
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'The claim in the message is missing.',
-        never:
+        supportingValues: [['controlPlane.statefulSet.persistence.dataVolume', 'set']],
+        lintRuleId: 'datavolume-pvc-exists',
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'The claim in the message is missing.',
+        warningText:
           'If the claim was deleted, look for a persistent volume with the status Released first: it may still hold the data.',
         steps: [
           {
             text: 'Create the claim, or remove controlPlane.statefulSet.persistence.dataVolume.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The volume claim was deleted, or never created',
-        never:
+        warningText:
           'If the claim was deleted, look for a persistent volume with the status Released first: it may still hold the data.',
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'The claim in the message is missing.',
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'The claim in the message is missing.',
         steps: [{ text: 'Create the claim, or correct its name in the pod.' }],
       },
     ],
@@ -301,16 +308,16 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: volumebinding, pv_controller.go.
   {
     id: 'volume-lost',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/bound to non-existent (?:pv|persistentvolume)/, /Bound claim has lost its PersistentVolume/],
-    means: 'The volume of this claim no longer exists.',
+    meaning: 'The volume of this claim no longer exists.',
     causes: [
       {
         title: 'Someone deleted the persistent volume',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl get pvc --namespace=$NS',
-        expected: 'STATUS is Lost.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl get pvc --namespace=$NS',
+        outputIfConfirmed: 'STATUS is Lost.',
         steps: [
           {
             text: 'If the disk still exists, create a persistent volume with the same name for it. Otherwise, restore a backup.',
@@ -322,17 +329,18 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: volumebinding.
   {
     id: 'claim-being-deleted',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/persistentvolumeclaim "[^"]+" is being deleted/, /pvc \S+ is being deleted/],
-    means: 'The volume claim of this pod is being deleted, so no new pod can use it.',
+    meaning: 'The volume claim of this pod is being deleted, so no new pod can use it.',
     causes: [
       {
         title: 'Someone deleted the volume claim',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        never: 'Do not remove finalizers: they protect what is still there.',
-        check: 'kubectl get pv',
-        expected: 'CLAIM names the namespace. RECLAIM POLICY shows whether its volume is deleted as well.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        warningText: 'Do not remove finalizers: they protect what is still there.',
+        checkCommand: 'kubectl get pv',
+        outputIfConfirmed:
+          'CLAIM names the namespace. RECLAIM POLICY shows whether its volume is deleted as well.',
         steps: [
           {
             text: 'If you need the data, set the reclaim policy of the volume to Retain before anything else.',
@@ -344,21 +352,21 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   // Source: volumebinding.
   {
     id: 'volume-unbound',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /unbound immediate Persist/,
       /didn't find available persistent volumes/,
       /running PreBind plugin "VolumeBinding": binding volumes/,
     ],
-    means: 'The pod is waiting for its volume, which does not exist yet.',
+    meaning: 'The pod is waiting for its volume, which does not exist yet.',
     causes: [
       {
         title: 'The volume claim has no volume yet',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        never: 'Do not delete volume claims: they may hold data.',
-        check: 'kubectl describe pvc --namespace=$NS',
-        expected: 'The last events name the reason.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        warningText: 'Do not delete volume claims: they may hold data.',
+        checkCommand: 'kubectl describe pvc --namespace=$NS',
+        outputIfConfirmed: 'The last events name the reason.',
         steps: [
           {
             text: 'Check that the storage class of the claim exists, or that one is the default.',
@@ -372,15 +380,15 @@ export const volumeClaimSymptoms: readonly Symptom[] = [
   {
     id: 'fargate-no-volume',
     // Before the events of the volume claim, which cannot help here.
-    stage: 'object-name',
-    isGeneral: true,
+    precedenceGroup: 'object-name',
+    occursInAnyCluster: true,
     patterns: [/not supported on Fargate: volumes not supported/],
-    means: 'Fargate cannot mount EBS volumes.',
+    meaning: 'Fargate cannot mount EBS volumes.',
     causes: [
       {
         title: 'A Fargate profile selects a pod with a volume',
-        of: ['control-plane', 'etcd', 'workload', 'other'],
-        check: 'kubectl get nodes',
+        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
+        checkCommand: 'kubectl get nodes',
         steps: [
           {
             text: 'Run the pod in a node group. For a virtual cluster, an external database needs no volume.',

@@ -14,16 +14,16 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: ESTALE in nfs(5), and the incident note of a home lab.
   {
     id: 'stale-mount',
-    stage: 'volume-in-use',
-    isGeneral: true,
+    precedenceGroup: 'volume-in-use',
+    occursInAnyCluster: true,
     patterns: [/[Ss]tale (?:NFS )?file handle/],
-    means: 'The mount of a network volume is stale: the server no longer knows its files by these handles.',
+    meaning: 'The mount of a network volume is stale: the server no longer knows its files by these handles.',
     causes: [
       {
         title: 'The file server was restarted, or its export has changed',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        never: 'Do not delete the volume claim.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        warningText: 'Do not delete the volume claim.',
         steps: [
           {
             text: 'Check that the server still exports the folder with its data. Then delete the pod: only a new one mounts the volume again.',
@@ -35,16 +35,17 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: attachdetach reconciler.
   {
     id: 'multi-attach',
-    stage: 'volume-in-use',
-    isGeneral: true,
+    precedenceGroup: 'volume-in-use',
+    occursInAnyCluster: true,
     patterns: [/Multi-Attach error for volume/],
-    means: 'The volume is still attached to another node, and only one node can use it.',
+    meaning: 'The volume is still attached to another node, and only one node can use it.',
     causes: [
       {
         title: 'The previous node is off or disconnected',
-        check: 'kubectl get nodes',
-        expected: 'STATUS is NotReady for the node that ran the pod before.',
-        never: 'Do not set this taint while the node may still run: two pods could write to the same volume.',
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'STATUS is NotReady for the node that ran the pod before.',
+        warningText:
+          'Do not set this taint while the node may still run: two pods could write to the same volume.',
         steps: [
           { text: 'Wait 6 minutes: Kubernetes then detaches the volume.' },
           {
@@ -55,10 +56,10 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Another pod still uses the volume',
-        also: [/already used by pod/],
-        rule: 'datavolume-rollout',
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        expected:
+        supportingPatterns: [/already used by pod/],
+        lintRuleId: 'datavolume-rollout',
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed:
           'The pod in the message is on another node. It may be a pod that is stopping, or one that should keep the volume.',
         steps: [
           {
@@ -73,19 +74,19 @@ export const volumeSymptoms: readonly Symptom[] = [
   },
   {
     id: 'disk-type-of-machine',
-    stage: 'node',
-    isGeneral: true,
+    precedenceGroup: 'node',
+    occursInAnyCluster: true,
     patterns: [/features are not compatible/, /(?:pd|hyperdisk)-\w+ disk type cannot be used by/],
-    means: 'This machine type cannot use this kind of disk.',
+    meaning: 'This machine type cannot use this kind of disk.',
     causes: [
       {
         title: 'N4, C4 and newer machines on Google Cloud need Hyperdisk',
-        also: [/\bpd-\w+(?: disk type cannot|, \S+ features are not)/],
-        of: ['control-plane', 'etcd', 'workload', 'other'],
-        settings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
-        check: 'kubectl get storageclass',
-        expected: 'The class of the claim uses pd-ssd or pd-balanced.',
-        never: 'An existing disk keeps its type. Delete its volume claim only if it holds no data.',
+        supportingPatterns: [/\bpd-\w+(?: disk type cannot|, \S+ features are not)/],
+        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
+        relatedSettings: ['controlPlane.statefulSet.persistence.volumeClaim.storageClass'],
+        checkCommand: 'kubectl get storageclass',
+        outputIfConfirmed: 'The class of the claim uses pd-ssd or pd-balanced.',
+        warningText: 'An existing disk keeps its type. Delete its volume claim only if it holds no data.',
         steps: [
           {
             text: 'For a new volume, use the class dynamic-rwo. Before GKE 1.35.3, create a class with the disk type hyperdisk-balanced.',
@@ -97,10 +98,10 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'E2, N2 and other older machines on Google Cloud cannot attach Hyperdisk',
-        of: ['control-plane', 'etcd', 'workload', 'other'],
-        also: [/hyperdisk-\w+(?: disk type cannot|, \S+ features are not)/],
-        check: 'kubectl get storageclass',
-        never: 'An existing disk keeps its type. Delete its volume claim only if it holds no data.',
+        appliesToRoles: ['control-plane', 'etcd', 'workload', 'other'],
+        supportingPatterns: [/hyperdisk-\w+(?: disk type cannot|, \S+ features are not)/],
+        checkCommand: 'kubectl get storageclass',
+        warningText: 'An existing disk keeps its type. Delete its volume claim only if it holds no data.',
         steps: [{ text: 'Run the pod on a machine type such as N4, or use dynamic-rwo for a new volume.' }],
       },
     ],
@@ -108,16 +109,16 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: attachdetach.
   {
     id: 'attach-failed',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/AttachVolume\.Attach failed/],
-    means: 'The volume cannot be attached to the node.',
+    meaning: 'The volume cannot be attached to the node.',
     causes: [
       {
         title: 'The disk is missing, in another zone, or the driver lacks rights',
-        check: 'kubectl get volumeattachment',
-        expected: 'ATTACHED is false for the volume in the message.',
-        never: 'Do not delete the persistent volume before you know whether the disk still exists.',
+        checkCommand: 'kubectl get volumeattachment',
+        outputIfConfirmed: 'ATTACHED is false for the volume in the message.',
+        warningText: 'Do not delete the persistent volume before you know whether the disk still exists.',
         steps: [
           {
             text: 'Read the end of the event. If the disk is missing, look for a snapshot in your cloud account.',
@@ -129,26 +130,26 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: volumebinding.
   {
     id: 'volume-in-other-zone',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [
       /volume node affinity conflict/,
       /didn't match PersistentVolume's node affinity/,
       /had no available volume zone/,
     ],
-    means: 'The volume of this pod is bound to a node or zone where the pod cannot run.',
+    meaning: 'The volume of this pod is bound to a node or zone where the pod cannot run.',
     causes: [
       {
         title: 'The zone or node of the volume has no free node',
-        settings: [
+        relatedSettings: [
           'controlPlane.statefulSet.scheduling.nodeSelector',
           'controlPlane.statefulSet.scheduling.affinity',
         ],
-        rule: 'placement-changed',
-        check:
+        lintRuleId: 'placement-changed',
+        checkCommand:
           'kubectl get persistentvolumes --output=custom-columns=CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values',
-        expected: 'ONLY_ON names a node or zone that is missing, full or excluded.',
-        never: 'Never remove the volume claim to get the pod running: it holds the data.',
+        outputIfConfirmed: 'ONLY_ON names a node or zone that is missing, full or excluded.',
+        warningText: 'Never remove the volume claim to get the pod running: it holds the data.',
         steps: [
           {
             text: 'Add a node in the zone of the volume, or free one. Remove a nodeSelector that excludes this zone.',
@@ -157,27 +158,27 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The volume of an etcd member is out of reach',
-        also: [/(?:pods?[ /]"?|^Name: +|data-)\S+-etcd-\d|^ *\S+-etcd-\d+ +0\//m],
-        proof: '\\bis healthy\\b',
-        rule: 'spread-zonal-volumes',
-        check: 'etcdctl endpoint health --cluster',
-        expected: 'A majority of the members is healthy.',
-        never: 'Never do this with the only member or with SQLite: the data would be lost.',
+        supportingPatterns: [/(?:pods?[ /]"?|^Name: +|data-)\S+-etcd-\d|^ *\S+-etcd-\d+ +0\//m],
+        patternRequiredForChanges: '\\bis healthy\\b',
+        lintRuleId: 'spread-zonal-volumes',
+        checkCommand: 'etcdctl endpoint health --cluster',
+        outputIfConfirmed: 'A majority of the members is healthy.',
+        warningText: 'Never do this with the only member or with SQLite: the data would be lost.',
         steps: [
           { text: 'Add a node in the zone of the volume: the member then continues with its data.' },
           { text: 'Otherwise, back up the data of the healthy members.', runbook: 'back-up' },
           {
             text: 'Only if the volume is lost: replace the member with an empty one.',
-            members: 'replace-one',
+            etcdMemberProcedure: 'replace-one',
           },
         ],
       },
       {
         title: 'A node that could take the pod may be cordoned for maintenance',
-        also: [/node\(s\) were unschedulable/],
-        check: 'kubectl get nodes',
-        expected: 'STATUS contains SchedulingDisabled.',
-        never: 'Never remove the volume claim to get the pod running: it holds the data.',
+        supportingPatterns: [/node\(s\) were unschedulable/],
+        checkCommand: 'kubectl get nodes',
+        outputIfConfirmed: 'STATUS contains SchedulingDisabled.',
+        warningText: 'Never remove the volume claim to get the pod running: it holds the data.',
         steps: [{ text: 'Ask who closed the node. When its maintenance is over, uncordon it.' }],
       },
     ],
@@ -185,16 +186,16 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: nodevolumelimits.
   {
     id: 'volume-limit',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/exceed max volume count/],
-    means: 'The node cannot attach more volumes.',
+    meaning: 'The node cannot attach more volumes.',
     causes: [
       {
         title: 'The cloud limits the volumes of a node',
-        check:
+        checkCommand:
           'kubectl get csinode --output=custom-columns=NAME:.metadata.name,MOST:.spec.drivers[*].allocatable.count',
-        expected: 'The node runs as many volumes as MOST.',
+        outputIfConfirmed: 'The node runs as many volumes as MOST.',
         steps: [{ text: 'Add a node, or use a larger machine type.' }],
       },
     ],
@@ -202,16 +203,16 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: volumerestrictions.
   {
     id: 'claim-in-use',
-    stage: 'scheduling',
-    isGeneral: true,
+    precedenceGroup: 'scheduling',
+    occursInAnyCluster: true,
     patterns: [/PersistentVolumeClaim with (?:the same name and )?ReadWriteOncePod access mode/],
-    means: 'Only one pod at a time can use this volume claim.',
+    meaning: 'Only one pod at a time can use this volume claim.',
     causes: [
       {
         title: 'Another pod still uses the volume',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl describe pvc --namespace=$NS',
-        expected: '"Used By" names another pod.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl describe pvc --namespace=$NS',
+        outputIfConfirmed: '"Used By" names another pod.',
         steps: [
           {
             text: 'If a Deployment has started the new pod before the old one ended, set its strategy to Recreate.',
@@ -223,30 +224,30 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: pkg/volume/hostpath.
   {
     id: 'hostpath-missing',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [/hostPath type check failed/],
-    means: 'A path that a pod mounts from its node does not exist there, or has another type.',
+    meaning: 'A path that a pod mounts from its node does not exist there, or has another type.',
     causes: [
       {
         title: 'The host path mapper does not run on this node',
-        also: [/\/tmp\/vcluster\//],
-        weight: 2,
-        settings: ['controlPlane.hostPathMapper.enabled'],
-        check: 'kubectl get daemonset --namespace=$NS',
-        expected: 'No DaemonSet of the host path mapper runs on this node.',
+        supportingPatterns: [/\/tmp\/vcluster\//],
+        extraScoreIfSupported: 2,
+        relatedSettings: ['controlPlane.hostPathMapper.enabled'],
+        checkCommand: 'kubectl get daemonset --namespace=$NS',
+        outputIfConfirmed: 'No DaemonSet of the host path mapper runs on this node.',
         steps: [
           {
             text: 'controlPlane.hostPathMapper rewrites paths below /var/log to /tmp/vcluster. Install its DaemonSet on this node, or disable controlPlane.hostPathMapper.',
-            edits: true,
+            changesValues: true,
           },
         ],
       },
       {
         title: 'The path is missing on the node',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl get pods --output=wide --namespace=$NS',
-        expected: 'NODE is the machine that lacks the path.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
+        outputIfConfirmed: 'NODE is the machine that lacks the path.',
         steps: [
           {
             text: 'Create the path on the node, correct the type of the volume, or choose nodes that have the path.',
@@ -258,28 +259,29 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: pkg/volume/secret, pkg/volume/configmap.
   {
     id: 'object-not-mounted',
-    stage: 'container',
-    isGeneral: true,
+    precedenceGroup: 'container',
+    occursInAnyCluster: true,
     patterns: [
       /MountVolume\.SetUp failed for volume (?!"certs" *: secret "[^"]+-certs")"[^"]+" *: (secret|configmap) "[^"]+" not found/,
       /references non-existent (secret|config) key/,
     ],
-    means: 'The pod is waiting for a Secret or ConfigMap that does not exist yet.',
+    meaning: 'The pod is waiting for a Secret or ConfigMap that does not exist yet.',
     causes: [
       {
         title: 'The pod mounts a Secret or ConfigMap that does not exist',
-        of: ['other'],
-        check: 'kubectl get secret,configmap --namespace=$NS',
-        expected: 'The name in the message is missing.',
+        appliesToRoles: ['other'],
+        checkCommand: 'kubectl get secret,configmap --namespace=$NS',
+        outputIfConfirmed: 'The name in the message is missing.',
         steps: [{ text: 'Create the object in the namespace of the pod, or correct its name in the pod.' }],
       },
       {
         title: 'Another program of the tenant creates this Secret, and has not done so yet',
-        of: ['workload', 'other'],
-        also: [/(?:secret|configmap) "[^"]+-x-[^"]+" not found/],
-        weight: 2,
-        check: 'kubectl get pods --namespace=$NS',
-        expected: 'A pod of the same application is not ready: it creates the Secret when it starts.',
+        appliesToRoles: ['workload', 'other'],
+        supportingPatterns: [/(?:secret|configmap) "[^"]+-x-[^"]+" not found/],
+        extraScoreIfSupported: 2,
+        checkCommand: 'kubectl get pods --namespace=$NS',
+        outputIfConfirmed:
+          'A pod of the same application is not ready: it creates the Secret when it starts.',
         steps: [
           {
             text: 'Find out why that pod does not start. The part before "-x-" is the name of the Secret in the virtual cluster.',
@@ -288,26 +290,26 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'CoreDNS is waiting for its list of nodes',
-        also: [/NodeHosts/],
-        settings: ['sync.fromHost.nodes.enabled'],
-        check: buildSyncerLogCommand('--tail=30'),
-        expected:
+        supportingPatterns: [/NodeHosts/],
+        relatedSettings: ['sync.fromHost.nodes.enabled'],
+        checkCommand: buildSyncerLogCommand('--tail=30'),
+        outputIfConfirmed:
           'The log shows an error of the control plane. Without one, the entry follows after the first workload has started.',
-        steps: [{ text: 'If it stays, set sync.fromHost.nodes.enabled to true.', edits: true }],
+        steps: [{ text: 'If it stays, set sync.fromHost.nodes.enabled to true.', changesValues: true }],
       },
       {
         title: 'The values name a Secret or ConfigMap that does not exist',
-        settings: ['controlPlane.statefulSet.persistence.addVolumes'],
-        check: 'kubectl get secret,configmap --namespace=$NS',
-        expected: 'The name in the message is missing.',
-        steps: [{ text: 'Create the object, or correct its name.', edits: true }],
+        relatedSettings: ['controlPlane.statefulSet.persistence.addVolumes'],
+        checkCommand: 'kubectl get secret,configmap --namespace=$NS',
+        outputIfConfirmed: 'The name in the message is missing.',
+        steps: [{ text: 'Create the object, or correct its name.', changesValues: true }],
       },
       {
         title: 'The Secret or ConfigMap exists, but the key in the message is missing',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        also: [/references non-existent (?:secret|config) key: (?!NodeHosts)/],
-        check: 'kubectl describe secrets --namespace=$NS',
-        expected: '"Data" lacks the key. If the message names a ConfigMap, describe that instead.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        supportingPatterns: [/references non-existent (?:secret|config) key: (?!NodeHosts)/],
+        checkCommand: 'kubectl describe secrets --namespace=$NS',
+        outputIfConfirmed: '"Data" lacks the key. If the message names a ConfigMap, describe that instead.',
         steps: [{ text: 'Add the key, or correct its name in the pod.' }],
       },
     ],
@@ -315,23 +317,23 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: chart/templates/etcd-statefulset.yaml.
   {
     id: 'etcd-certs-missing',
-    stage: 'warning',
-    isGeneral: true,
+    precedenceGroup: 'warning',
+    occursInAnyCluster: true,
     patterns: [/MountVolume\.SetUp failed for volume "certs" *: secret "[^"]+-certs" not found/],
-    means: 'The pod is waiting for a Secret or ConfigMap that does not exist yet.',
+    meaning: 'The pod is waiting for a Secret or ConfigMap that does not exist yet.',
     causes: [
       {
         title: 'etcd is waiting for its certificates',
-        of: ['control-plane', 'etcd'],
-        also: [/-etcd-\d/],
-        check: 'kubectl describe pods --selector=app=vcluster,release=$VC --namespace=$NS',
-        expected: 'The control plane does not run yet. It creates this Secret in its first minute.',
+        appliesToRoles: ['control-plane', 'etcd'],
+        supportingPatterns: [/-etcd-\d/],
+        checkCommand: 'kubectl describe pods --selector=app=vcluster,release=$VC --namespace=$NS',
+        outputIfConfirmed: 'The control plane does not run yet. It creates this Secret in its first minute.',
       },
       {
         title: 'The pod mounts a Secret or ConfigMap that does not exist',
-        of: ['workload', 'other'],
-        check: 'kubectl get secret,configmap --namespace=$NS',
-        expected: 'The name in the message is missing.',
+        appliesToRoles: ['workload', 'other'],
+        checkCommand: 'kubectl get secret,configmap --namespace=$NS',
+        outputIfConfirmed: 'The name in the message is missing.',
         steps: [{ text: 'Create the object in the namespace of the pod, or correct its name in the pod.' }],
       },
     ],
@@ -339,21 +341,21 @@ export const volumeSymptoms: readonly Symptom[] = [
   // Source: kubelet.
   {
     id: 'mount-failed',
-    stage: 'startup',
-    isGeneral: true,
+    precedenceGroup: 'startup',
+    occursInAnyCluster: true,
     patterns: [
       /MountVolume\.(SetUp|MountDevice) failed(?!.*(?:hostPath type check|-certs" not found))/,
       /Unable to attach or mount volumes/,
     ],
-    means: 'The volume cannot be mounted on the node.',
+    meaning: 'The volume cannot be mounted on the node.',
     causes: [
       {
         title: 'The node lacks the client for this file system',
-        also: [
+        supportingPatterns: [
           /helper program|wrong fs type|(?:mount\.nfs|iscsiadm).{0,60}not found|driver name \S+ not found/,
         ],
-        check: 'kubectl describe pod/$POD --namespace=$NS',
-        expected: 'The event names nfs, iscsi or a driver that is not found.',
+        checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
+        outputIfConfirmed: 'The event names nfs, iscsi or a driver that is not found.',
         steps: [
           {
             text: 'Install nfs-common, open-iscsi or the driver on the nodes, or use another storage class.',
@@ -362,15 +364,15 @@ export const volumeSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Another pod still uses the volume',
-        also: [/already (?:mounted|attached|used)|in use|exclusively/],
-        check: 'kubectl get volumeattachment',
-        expected: 'The volume is attached to another node.',
+        supportingPatterns: [/already (?:mounted|attached|used)|in use|exclusively/],
+        checkCommand: 'kubectl get volumeattachment',
+        outputIfConfirmed: 'The volume is attached to another node.',
         steps: [{ text: 'Wait for the old pod to end.' }],
       },
       {
         title: 'The node cannot mount the volume yet',
-        check: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
-        expected: 'An earlier event of this pod or its claim names the reason.',
+        checkCommand: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
+        outputIfConfirmed: 'An earlier event of this pod or its claim names the reason.',
         steps: [{ text: 'Diagnose these events as well.' }],
       },
     ],

@@ -13,17 +13,17 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: API server admission.
   {
     id: 'webhook-denies',
-    stage: 'admission',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/admission webhook "(?!quota\.loft\.sh)[^"]+" denied the request/],
-    means: 'A policy of the cluster rejects this object.',
+    meaning: 'A policy of the cluster rejects this object.',
     causes: [
       {
         title: 'A policy tool rejects the object',
-        check: 'kubectl get validatingwebhookconfigurations',
-        expected: 'The list contains the webhook in the message, often of Kyverno or Gatekeeper.',
-        never: 'Do not delete the webhook configuration.',
+        checkCommand: 'kubectl get validatingwebhookconfigurations',
+        outputIfConfirmed: 'The list contains the webhook in the message, often of Kyverno or Gatekeeper.',
+        warningText: 'Do not delete the webhook configuration.',
         steps: [
           {
             text: 'Read the text behind "denied the request", which names the rule. Change the setting, or ask an administrator for an exception.',
@@ -32,16 +32,16 @@ export const webhookSymptoms: readonly Symptom[] = [
       },
       {
         title: 'Another Ingress uses the same host and path',
-        also: [/is already defined in ingress/],
-        check: 'kubectl get ingress --all-namespaces',
-        expected: 'HOSTS contains the host of the message elsewhere.',
+        supportingPatterns: [/is already defined in ingress/],
+        checkCommand: 'kubectl get ingress --all-namespaces',
+        outputIfConfirmed: 'HOSTS contains the host of the message elsewhere.',
         steps: [{ text: 'Use another host name in the Ingress of the workload.' }],
       },
       {
         title: 'Azure Policy rejects the object, as the Deployment Safeguards of AKS Automatic do',
-        also: [/\[azurepolicy-/],
-        check: 'kubectl get constraints',
-        never: 'Do not delete the webhook configuration.',
+        supportingPatterns: [/\[azurepolicy-/],
+        checkCommand: 'kubectl get constraints',
+        warningText: 'Do not delete the webhook configuration.',
         steps: [
           {
             text: 'On AKS Automatic, ask an administrator to exclude the namespace: az aks safeguards update --resource-group GROUP --name CLUSTER --level Enforce --excluded-ns $NS',
@@ -53,17 +53,17 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: apiserver admission/plugin/policy/validating.
   {
     id: 'admission-policy-denies',
-    stage: 'admission',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/ValidatingAdmissionPolicy '[^']+' (?:with binding '[^']+' )?denied request/],
-    means: 'A policy of the cluster rejects this object.',
+    meaning: 'A policy of the cluster rejects this object.',
     causes: [
       {
         title: 'The object breaks a rule of a validating admission policy',
-        of: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
-        check: 'kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings',
-        expected: 'The list contains the policy in the message.',
+        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        checkCommand: 'kubectl get validatingadmissionpolicies,validatingadmissionpolicybindings',
+        outputIfConfirmed: 'The list contains the policy in the message.',
         steps: [
           {
             text: 'Read the text behind "denied request", which names the rule. Change the setting, or ask an administrator for an exception.',
@@ -75,19 +75,19 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: API server.
   {
     id: 'webhook-unreachable',
-    stage: 'admission',
-    isGeneral: true,
-    isFromApiServer: true,
+    precedenceGroup: 'admission',
+    occursInAnyCluster: true,
+    mayComeFromEitherApiServer: true,
     patterns: [/failed calling webhook "/],
-    means: 'The API server must ask a webhook about this object, and the webhook does not answer.',
+    meaning: 'The API server must ask a webhook about this object, and the webhook does not answer.',
     causes: [
       {
         title: 'The webhook has no ready pod',
-        also: [/no endpoints available|connection refused|not found/],
-        check: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
-        expected:
+        supportingPatterns: [/no endpoints available|connection refused|not found/],
+        checkCommand: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
+        outputIfConfirmed:
           'The list contains the webhook in the message. Its service names the namespace of the pods to look at.',
-        never: 'Do not let a security policy ignore failures.',
+        warningText: 'Do not let a security policy ignore failures.',
         steps: [
           {
             text: 'Find out why the pods of this service are not ready. They belong to the tool in the message.',
@@ -96,10 +96,10 @@ export const webhookSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The webhook has an outdated certificate',
-        also: [/x509/],
-        check:
+        supportingPatterns: [/x509/],
+        checkCommand:
           'kubectl get validatingwebhookconfigurations --output=custom-columns=NAME:.metadata.name,CA:.webhooks[0].clientConfig.caBundle',
-        expected: 'CA is empty for this webhook, or unlike the certificate of its service.',
+        outputIfConfirmed: 'CA is empty for this webhook, or unlike the certificate of its service.',
         steps: [
           {
             text: 'Run the upgrade of that tool again, often ingress-nginx, so that it writes its certificate.',
@@ -108,11 +108,11 @@ export const webhookSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The webhook answers too slowly or cannot be reached',
-        also: [/i\/o timeout|deadline exceeded/],
-        check: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
-        expected:
+        supportingPatterns: [/i\/o timeout|deadline exceeded/],
+        checkCommand: 'kubectl get validatingwebhookconfigurations,mutatingwebhookconfigurations',
+        outputIfConfirmed:
           'The list of one cluster contains the webhook in the message: the host cluster or the virtual one.',
-        never: 'Do not let a security policy ignore failures.',
+        warningText: 'Do not let a security policy ignore failures.',
         steps: [
           {
             text: 'Look at the pods of its service in that cluster. If they run, a network policy or firewall between the API server and them is the next suspect.',
@@ -124,18 +124,18 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 995.
   {
     id: 'istio-injection',
-    stage: 'connection',
-    isGeneral: true,
+    precedenceGroup: 'connection',
+    occursInAnyCluster: true,
     patterns: [
       /istio-(?:proxy|init).*(?:failed|Back-off|Unhealthy|not ready|refused)/,
       /linkerd-(?:proxy|init).*(?:failed|Back-off|Unhealthy|not ready|refused)/,
     ],
-    means: 'The proxy of a service mesh fails in this pod.',
+    meaning: 'The proxy of a service mesh fails in this pod.',
     causes: [
       {
         title: 'The host namespace has sidecar injection enabled',
-        check: 'kubectl get namespace $NS --show-labels',
-        expected: 'istio-injection or a similar label is set.',
+        checkCommand: 'kubectl get namespace $NS --show-labels',
+        outputIfConfirmed: 'istio-injection or a similar label is set.',
         steps: [
           {
             text: 'Remove the label from the namespace, or set the annotation sidecar.istio.io/inject to "false" on the pods of the control plane and CoreDNS.',
@@ -147,17 +147,17 @@ export const webhookSymptoms: readonly Symptom[] = [
   // Source: vcluster issue 394.
   {
     id: 'host-webhook-changes-pods',
-    stage: 'operation',
+    precedenceGroup: 'operation',
     patterns: [
       /pod-syncer.*(?:error in remove for path|invalid index referenced|Duplicate value)/,
       /SyncError.*(?:error in remove for path|invalid index referenced|Duplicate value)/,
     ],
-    means: 'A webhook of the host cluster changes synced pods and makes them invalid.',
+    meaning: 'A webhook of the host cluster changes synced pods and makes them invalid.',
     causes: [
       {
         title: 'A webhook handles the pod in both clusters',
-        check: 'kubectl get mutatingwebhookconfigurations',
-        expected: 'The list contains Istio, Linkerd, Kyverno or Vault.',
+        checkCommand: 'kubectl get mutatingwebhookconfigurations',
+        outputIfConfirmed: 'The list contains Istio, Linkerd, Kyverno or Vault.',
         steps: [
           {
             text: 'Exclude the namespace $NS from that webhook, or let only one of the two clusters inject.',

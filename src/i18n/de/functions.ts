@@ -1,17 +1,18 @@
-import type { Translations, Value } from '../index.ts'
+import type { Translations, MessageArgument } from '../index.ts'
 
 // Translations whose words depend on their values. All others are in the JSON files.
 
-const need = (replicas: Value, name: Value): string =>
+const need = (replicas: MessageArgument, name: MessageArgument): string =>
   replicas === 1 ? `Der Pod von ${name} braucht` : `Die ${replicas} Pods von ${name} brauchen`
 
-const objects = (count: Value | undefined): string => (count === 1 ? '1 Objekt' : `${count} Objekte`)
+const objects = (count: MessageArgument | undefined): string =>
+  count === 1 ? '1 Objekt' : `${count} Objekte`
 
-const minutes = (count: Value | undefined): string => (count === 1 ? 'Minute' : 'Minuten')
+const minutes = (count: MessageArgument | undefined): string => (count === 1 ? 'Minute' : 'Minuten')
 
-const podCount = (count: Value | undefined): string => (count === 1 ? '1 Pod' : `${count} Pods`)
+const podCount = (count: MessageArgument | undefined): string => (count === 1 ? '1 Pod' : `${count} Pods`)
 
-const ready = (count: Value | undefined): string =>
+const ready = (count: MessageArgument | undefined): string =>
   count === 1 ? 'Running und bereit' : 'alle Running und bereit'
 
 /** Names of types after „Liste von“. Those of Kubernetes stay as they are. */
@@ -24,7 +25,7 @@ const plurals: Readonly<Record<string, string>> = {
   'ganze Zahl oder Text': 'ganzen Zahlen oder Texten',
 }
 
-const day = (date: Value | undefined): string => String(date).split('-').toReversed().join('.')
+const day = (date: MessageArgument | undefined): string => String(date).split('-').toReversed().join('.')
 
 /** The functions that go with `page.json`. */
 export const pageFunctions: Translations = {

@@ -1,12 +1,12 @@
 import {
-  applyEdit,
+  applyEditToValues,
   groupItems,
   type Json,
   type JsonObject,
   patchValuesText,
   type Path,
-  set,
-  toEdit,
+  setAtPath,
+  toSetOrUnsetEdit,
 } from '../../core/index.ts'
 import { read } from '../../core/text/values/tree.ts'
 import { listYamlBlocks, replaceBlocks } from '../evaluate/yaml-blocks.ts'
@@ -72,6 +72,9 @@ const isLiteralBlock = (block: KeyEdit['block']): boolean => block.indent > 0
  * template may need it.
  */
 function applyKeyEdit(document: JsonObject, { valuesPath, path, value }: KeyEdit): JsonObject {
-  const values = applyEdit(read.map(document, valuesPath), toEdit({ path, after: value }))
-  return valuesPath.length === 0 ? values : set(document, valuesPath, values)
+  const values = applyEditToValues(
+    read.object(document, valuesPath),
+    toSetOrUnsetEdit({ path, after: value }),
+  )
+  return valuesPath.length === 0 ? values : setAtPath(document, valuesPath, values)
 }

@@ -3,21 +3,21 @@ import { type JsonObject, loadCatalog } from '../../core/index.ts'
 import { formatGitPatch } from './describe-edits.ts'
 import { application, filesOf, helmCommand, logs, release, type Texts, twoTeams } from './files.fixture.ts'
 import { isUnsafePath } from './places.ts'
-import { keepWrittenDefaults, type DesiredReleaseState, writeBack } from './write-back.ts'
+import { mergeKeepingWrittenDefaults, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
 
-type Wanted = Omit<DesiredReleaseState, 'label'>
+type Wanted = Omit<DesiredClusterState, 'label'>
 
 /** The changed files with their new lines, and the obstacles of the clusters that were not written. */
 async function outcome(texts: Texts, red: Wanted, blue?: Wanted): Promise<string> {
   const wanted = [{ label: 'red', ...red }, ...(blue ? [{ label: 'blue', ...blue }] : [])]
-  const { changed, blockedTasks } = await writeBack(filesOf(texts), wanted)
-  const added = changed.map((file) => {
+  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(filesOf(texts), wanted)
+  const added = changedFiles.map((file) => {
     const lines = formatGitPatch([file]).match(/(?<=^\+(?!\+\+)).*/gm) ?? []
     return [`${file.name} >`, ...lines.map((line) => line.trim())].join(' ')
   })
-  const blocked = blockedTasks.map(
+  const blocked = blockedClusterEdits.map(
     ({ cluster, obstacles }) =>
-      `${cluster.label}: ${obstacles.map(({ obstacle }) => obstacle).join() || 'wrong result'}`,
+      `${cluster.uniqueLabel}: ${obstacles.map(({ obstacle }) => obstacle).join() || 'wrong result'}`,
   )
   return [...added, ...blocked].join('; ')
 }
@@ -139,10 +139,11 @@ test.each([
   ['"^0.35"', '"^0.36"'],
   ['0.36.x', null],
 ])('the version %s becomes %s', async (before, after) => {
-  const { files, changed } = await writeBack(filesOf({ 'a.yaml': release('red', '', before) }), [
-    { label: 'red', values: {}, version: '0.36.1' },
-  ])
-  expect([files[0]?.text, changed.length]).toEqual([release('red', '', after ?? before), after ? 1 : 0])
+  const { files, changedFiles } = await computeEditedFiles(
+    filesOf({ 'a.yaml': release('red', '', before) }),
+    [{ label: 'red', values: {}, version: '0.36.1' }],
+  )
+  expect([files[0]?.text, changedFiles.length]).toEqual([release('red', '', after ?? before), after ? 1 : 0])
 })
 
 test.each(['version: 0.35.3', '"version" : 0.35.3'])(
@@ -150,7 +151,7 @@ test.each(['version: 0.35.3', '"version" : 0.35.3'])(
   async (version) => {
     const line = (field: string) =>
       release('red').replace('version: 0.35.3', `a: 0.35.3, ${field}, b: 0.35.3`)
-    const { files } = await writeBack(filesOf({ 'a.yaml': line(version) }), [
+    const { files } = await computeEditedFiles(filesOf({ 'a.yaml': line(version) }), [
       { label: 'red', values: {}, version: '0.36.1' },
     ])
     expect(files[0]?.text).toBe(line(version.replace('0.35.3', '0.36.1')))
@@ -246,7 +247,9 @@ test('lines that repeat a default stay, unless the form has changed them', async
   const catalog = await loadCatalog('0.35')
   assert(catalog)
   const written = { ...logs('console'), sync: {}, telemetry: { enabled: true, machineID: 'a' } }
-  expect(keepWrittenDefaults(written, { catalog, overrides: { telemetry: { enabled: false } } })).toEqual({
+  expect(
+    mergeKeepingWrittenDefaults(written, { catalog, overrides: { telemetry: { enabled: false } } }),
+  ).toEqual({
     ...logs('console'),
     sync: {},
     telemetry: { enabled: false },

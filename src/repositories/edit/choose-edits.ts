@@ -1,12 +1,12 @@
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
 import { isPrivateFile } from '../../core/exchange/installers/index.ts'
 import {
-  equals,
-  get,
+  isSameJson,
+  getAtPath,
   type Json,
   type Path,
   type PathChange,
-  set,
+  setAtPath,
   listUnreadableSettings,
 } from '../../core/index.ts'
 import { getBaseName } from '../../core/text/basics.ts'
@@ -47,7 +47,7 @@ export type EditObstacle = 'secret' | 'unseen' | 'shared' | 'indirect'
  * that.
  */
 export function mayBeInUnreadableValues({ cluster }: ClusterEditTask, change: PathChange): boolean {
-  const unreadableSettings = listUnreadableSettings(cluster.input, listClusterFiles(cluster))
+  const unreadableSettings = listUnreadableSettings(cluster.importedRelease, listClusterFiles(cluster))
   return change.before === undefined && new PathSet(unreadableSettings).overlaps(change.path)
 }
 
@@ -78,7 +78,7 @@ export function chooseEdit(
   if (!isNewSetting) {
     // Without a block of YAML, the value may be a parameter such as `--set`.
     if (!currentPlace) return createParameterEdit(cluster, change) ?? 'indirect'
-    if (!equals(readValue(currentPlace, path), before))
+    if (!isSameJson(readValue(currentPlace, path), before))
       return editTransformedValue(cluster, currentPlace, change) ?? 'indirect'
   }
 
@@ -100,11 +100,11 @@ export function chooseEdit(
   if (!newPlace) return allowedPlaces.length > suitablePlaces.length ? 'shared' : 'indirect'
   // The old place still sets the value, so a removal is written as an override with the chart default.
   const isRemoval = after === undefined
-  return { ...newPlace, path, value: isRemoval ? (get(task.defaults, path) ?? null) : after }
+  return { ...newPlace, path, value: isRemoval ? (getAtPath(task.defaults, path) ?? null) : after }
 }
 
 const readValue = ({ block, valuesPath }: ValuesPlace, path: Path): Json | undefined =>
-  get(parseBlockContent(block) ?? {}, [...valuesPath, ...path])
+  getAtPath(parseBlockContent(block) ?? {}, [...valuesPath, ...path])
 
 /**
  * Edits a value that reaches Helm in another form than the file has. Usually the file has a variable, which
@@ -138,7 +138,7 @@ function listAllowedPlaces(
   )
   const privatePlaces = places.filter(({ file }) => isPrivateFile(file.name))
   if (privatePlaces.length === 0 || after === undefined) return places
-  const isSecret = listSecrets(set({}, path, after)).length > 0
+  const isSecret = listSecrets(setAtPath({}, path, after)).length > 0
   return isSecret ? privatePlaces : places
 }
 

@@ -1,5 +1,5 @@
 import type { Path, PathChange } from '../../core/index.ts'
-import { type FileLine, getTraced } from '../evaluate/traced.ts'
+import { type FileLine, getTracedValue } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { findValueBlock, listValuesFiles } from './places.ts'
@@ -11,26 +11,30 @@ import { findValueBlock, listValuesFiles } from './places.ts'
 // merely the first line of the installer. So we look at the text of a line before we send the user there.
 
 /** Finds the location at which to change the chart version. */
-export function findVersionLocation({ traced, file, input }: ImportedCluster): string | null {
-  if (!traced) {
-    const hasChartVersion = input.chart !== null
+export function findVersionLocation({
+  tracedCluster,
+  file,
+  importedRelease,
+}: ImportedCluster): string | null {
+  if (!tracedCluster) {
+    const hasChartVersion = importedRelease.declaredChart !== null
     return hasChartVersion ? file.name : null
   }
-  const line = findChartVersionLine(traced)
-  return line && formatLocation(traced, line)
+  const line = findChartVersionLine(tracedCluster)
+  return line && formatLocation(tracedCluster, line)
 }
 
 function findChartVersionLine(traced: TracedClusterWithFiles): FileLine | null {
   const version = traced.version ?? traced.versionRange
   // The version is written out, as in `--version 0.35.1`.
-  if (version && readLine(traced, version.at).includes(version.value)) return version.at
+  if (version && readLine(traced, version.location).includes(version.value)) return version.location
 
   // It comes from a variable, as in `--version "$CHART"`.
-  const variableUse = traced.computedVersionAt
+  const variableUse = traced.computedVersionLocation
   if (variableUse) return findVersionAssignment(traced, variableUse) ?? variableUse
 
   // As a last resort, a line that has the word "version" will do.
-  if (version && /version/i.test(readLine(traced, version.at))) return version.at
+  if (version && /version/i.test(readLine(traced, version.location))) return version.location
   return null
 }
 
@@ -59,31 +63,31 @@ function findVersionAssignment(traced: TracedClusterWithFiles, variableUse: File
  * @param chosenFile the file into which we would have written the change, if we could choose one
  */
 export function findSettingLocation(
-  { traced, file }: ImportedCluster,
+  { tracedCluster, file }: ImportedCluster,
   { path, before }: PathChange,
   chosenFile: NamedFile | undefined,
 ): string | null {
-  if (!traced) return file.name
+  if (!tracedCluster) return file.name
   const isNewSetting = before === undefined
-  const line = isNewSetting ? findParentLine(traced, path) : findSettingLine(traced, path)
+  const line = isNewSetting ? findParentLine(tracedCluster, path) : findSettingLine(tracedCluster, path)
   if (chosenFile) {
     // The line may be in another file, such as a base that other clusters share and that must stay as it is.
-    const isInChosenFile = line !== null && getFileOfLine(traced, line) === chosenFile
-    return isInChosenFile ? formatLocation(traced, line) : chosenFile.name
+    const isInChosenFile = line !== null && getFileOfLine(tracedCluster, line) === chosenFile
+    return isInChosenFile ? formatLocation(tracedCluster, line) : chosenFile.name
   }
-  if (isNewSetting) return findNewSettingLocation(traced, line)
-  return line && formatLocation(traced, line)
+  if (isNewSetting) return findNewSettingLocation(tracedCluster, line)
+  return line && formatLocation(tracedCluster, line)
 }
 
 /** Finds the line that sets an existing setting. */
 function findSettingLine(traced: TracedClusterWithFiles, path: Path): FileLine | null {
   const key = path.at(-1)
-  const setting = getTraced(traced.values, path)
+  const setting = getTracedValue(traced.values, path)
   if (key === undefined || !setting) return null
-  const lineText = readLine(traced, setting.at)
+  const lineText = readLine(traced, setting.location)
   const isYamlKey = findValueBlock(traced, path) !== null
   const showsValue = setting.kind === 'scalar' && lineText.includes(String(setting.value))
-  return isYamlKey || lineText.includes(key) || showsValue ? setting.at : null
+  return isYamlKey || lineText.includes(key) || showsValue ? setting.location : null
 }
 
 /**
@@ -104,7 +108,7 @@ function findNewSettingLocation(traced: TracedClusterWithFiles, parentLine: File
   if (parentLine) return formatLocation(traced, parentLine)
   // A wrapper chart has vCluster as a dependency. Its values.yaml need not exist yet.
   if (traced.wrapperChart) return getRootPrefix(traced) + traced.wrapperChart.valuesFile
-  return getFileOfLine(traced, traced.values.at).name
+  return getFileOfLine(traced, traced.values.location).name
 }
 
 /** Returns `repo/` if the file with the path `apps/a.yaml` was opened under the name `repo/apps/a.yaml`. */

@@ -1,6 +1,14 @@
 import { formatPatch } from 'diff'
 import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
-import { diffValues, equals, formatPath, get, type Path, type PathChange, set } from '../../core/index.ts'
+import {
+  diffValues,
+  isSameJson,
+  formatPath,
+  getAtPath,
+  type Path,
+  type PathChange,
+  setAtPath,
+} from '../../core/index.ts'
 import {
   describeVersionChange,
   type FilePatch,
@@ -72,7 +80,7 @@ const maxShownValueLength = 80
 function formatChangeInstruction({ path, after }: PathChange, wrapperKey: Path): string {
   const name = formatPath([...wrapperKey, ...path])
   if (after === undefined) return t`Remove ${name}.`
-  const value = JSON.stringify(get(redact(set({}, path, after)).values, path))
+  const value = JSON.stringify(getAtPath(redact(setAtPath({}, path, after)).values, path))
   if (value.includes(secretPlaceholder)) return formatSecretInstruction(name)
   return value.length > maxShownValueLength ? t`Set ${name} as in values.yaml.` : t`Set ${name} to ${value}.`
 }
@@ -93,17 +101,17 @@ const obstacleExplanations: Readonly<Record<EditObstacle, () => string>> = {
  * decides it, or else with the admission that we know none.
  */
 export function listManualInstructions(task: BlockedEditTask): readonly string[] {
-  const { cluster, changes, version, obstacles, chosenFiles } = task
-  const { traced, input } = cluster
-  const wrapperKey = traced?.wrapperChart?.key ?? toWrapperKey(input.wrapper)
+  const { cluster, changes, version, obstacles, suggestedFiles } = task
+  const { tracedCluster, importedRelease } = cluster
+  const wrapperKey = tracedCluster?.wrapperChart?.key ?? toWrapperKey(importedRelease.wrapperKey)
   // A null path stands for the chart version.
   const findObstacle = (path: Path | null): EditObstacle | undefined =>
-    obstacles.find((other) => equals(other.path, path))?.obstacle
+    obstacles.find((other) => isSameJson(other.path, path))?.obstacle
 
   const settingInstructions = changes.map((change) => {
     const obstacle = findObstacle(change.path)
     if (obstacle === 'secret') return formatSecretInstruction(formatPath([...wrapperKey, ...change.path]))
-    const chosenFile = chosenFiles.find(({ path }) => equals(path, change.path))?.file
+    const chosenFile = suggestedFiles.find(({ path }) => isSameJson(path, change.path))?.file
     const location = findSettingLocation(cluster, change, chosenFile)
     // A new setting comes from nowhere, so that explanation would be wrong.
     const isExplained = obstacle !== 'indirect' || change.before !== undefined
@@ -134,7 +142,7 @@ function formatVersionInstruction(
   obstacle: EditObstacle | undefined,
 ): string {
   const instruction = t`Set the chart version to ${version}.`
-  const versionFilePath = (cluster.traced && findVersionLine(cluster.traced)?.file) ?? ''
+  const versionFilePath = (cluster.tracedCluster && findVersionLine(cluster.tracedCluster)?.file) ?? ''
   if (versionFilePath.endsWith('.lock'))
     return `${instruction} ${t`Change Chart.yaml, and run helm dependency update.`}`
   const isDependency = /(?:^|\/)(?:Chart|requirements)\.yaml$/.test(versionFilePath)
@@ -161,7 +169,7 @@ export function planManualUpgrade(input: PlanInput): Plan {
     ]
     return [id, { name: null, files: [], instructions }]
   })
-  return buildPlan({ ...input, patches: new Map(patches) })
+  return buildPlan({ ...input, patchesByUpgradeId: new Map(patches) })
 }
 
 /** Restores the byte order mark that a changed file has on disk, so that the patch applies. */

@@ -1,10 +1,10 @@
 import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
 import { listCurrentMarks } from '../../core/exchange/share/index.ts'
-import { equals, type JsonObject } from '../../core/index.ts'
+import { isSameJson, type JsonObject } from '../../core/index.ts'
 import type { Plan, PlanInput } from '../../core/operate/plan/plan.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
-import { type DesiredReleaseState, importAllClusters, keepWrittenDefaults } from './write-back.ts'
+import { type DesiredClusterState, listClustersInFiles, mergeKeepingWrittenDefaults } from './write-back.ts'
 
 // Derives from the plan of a change what the user's files must contain after each of its upgrades. The
 // "members" of a change are the virtual clusters that get it.
@@ -24,25 +24,29 @@ export async function listDesiredStates(
   upgradeId: string,
   files: readonly NamedFile[],
   members: readonly ClusterUpgradePlan[],
-): Promise<readonly DesiredReleaseState[]> {
+): Promise<readonly DesiredClusterState[]> {
   const valuesByLabel = new Map(
-    (await importAllClusters(files)).map(({ label, input }) => [label, input.values]),
+    (await listClustersInFiles(files)).map(({ uniqueLabel, importedRelease }) => [
+      uniqueLabel,
+      importedRelease.values,
+    ]),
   )
   return members.flatMap(({ cluster, input, plan }) => {
     const target = plan.upgrades.find((upgrade) => upgrade.id === upgradeId)?.to
     if (!target) return []
     // With a plain values file, only the Helm command has the version.
-    const isVersionInFiles = cluster.input.chart !== null || !input.installer.valuesFiles
-    const changesVersion = isVersionInFiles && target.catalog.chartVersion !== input.from.catalog.chartVersion
+    const isVersionInFiles = cluster.importedRelease.declaredChart !== null || !input.installer.valuesFiles
+    const changesVersion =
+      isVersionInFiles && target.catalog.chartVersion !== input.runningRelease.catalog.chartVersion
     // A mark is for a `part` of a text, or else for the whole value.
     const textsMarkedNotSecret = listCurrentMarks(input.config).map(
       ({ part, value }) => part ?? String(value),
     )
     return [
       {
-        label: cluster.label,
+        label: cluster.uniqueLabel,
         allowedSecrets: textsMarkedNotSecret,
-        values: computeValuesToWrite(valuesByLabel.get(cluster.label) ?? {}, input, target),
+        values: computeValuesToWrite(valuesByLabel.get(cluster.uniqueLabel) ?? {}, input, target),
         version: changesVersion ? target.catalog.chartVersion : undefined,
       },
     ]
@@ -56,9 +60,13 @@ export async function listDesiredStates(
  */
 export function computeValuesToWrite(
   valuesInFiles: JsonObject,
-  { config, to }: PlanInput,
+  { config, newRelease }: PlanInput,
   target: RenderedRelease,
 ): JsonObject {
-  const isFormState = target.catalog.minor === to.catalog.minor && equals(target.overrides, to.overrides)
-  return keepWrittenDefaults(valuesInFiles, isFormState ? { ...target, overrides: config.overrides } : target)
+  const isFormState =
+    target.catalog.minor === newRelease.catalog.minor && isSameJson(target.overrides, newRelease.overrides)
+  return mergeKeepingWrittenDefaults(
+    valuesInFiles,
+    isFormState ? { ...target, overrides: config.overrides } : target,
+  )
 }

@@ -1,5 +1,11 @@
 import { readInput, rewriteFile } from '../../core/exchange/import/index.ts'
-import { equals, patchValuesText, type Path, type PathChange, setHeaderVersion } from '../../core/index.ts'
+import {
+  isSameJson,
+  patchValuesText,
+  type Path,
+  type PathChange,
+  setHeaderVersion,
+} from '../../core/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { applyFileEdits, type FileEdit } from './apply-edits.ts'
 import { chooseEdit, type EditObstacle, mayBeInUnreadableValues, replacesVariable } from './choose-edits.ts'
@@ -9,8 +15,8 @@ import type { FileSharing } from './file-sharing.ts'
 import { createVersionEdit } from './line-edits.ts'
 import { isWritableFile } from './places.ts'
 
-// Drafts the new texts of the user's files for one attempt of `writeBack`, which then verifies them. A task
-// is "blocked" if any of its changes cannot be written.
+// Drafts the new texts of the user's files for one attempt of `computeEditedFiles`, which then verifies them.
+// A task is "blocked" if any of its changes cannot be written.
 
 /** Why one setting cannot be written. A null path stands for the chart version. */
 export interface SettingObstacle {
@@ -103,18 +109,18 @@ function chooseSettingEdit(
   attempt: number,
 ): FileEdit | EditObstacle {
   if (mayBeInUnreadableValues(task, change)) return 'unseen'
-  const { traced } = task.cluster
-  return traced ? chooseEdit(traced, task, change, sharing, attempt) : 'indirect'
+  const { tracedCluster } = task.cluster
+  return tracedCluster ? chooseEdit(tracedCluster, task, change, sharing, attempt) : 'indirect'
 }
 
 function chooseVersionEdit(
-  { cluster: { traced } }: ClusterEditTask,
+  { cluster: { tracedCluster } }: ClusterEditTask,
   version: string,
   sharing: FileSharing,
 ): FileEdit | EditObstacle {
-  const edit = traced && createVersionEdit(traced, version)
+  const edit = tracedCluster && createVersionEdit(tracedCluster, version)
   if (!edit) return 'indirect'
-  return sharing.allWantVersion(traced, version) ? edit : 'shared'
+  return sharing.allWantVersion(tracedCluster, version) ? edit : 'shared'
 }
 
 /** Lists the file into which we would write each setting of a task, where there is one. */
@@ -136,16 +142,20 @@ const mayRewriteWholeFile = (task: ClusterEditTask, obstacles: readonly SettingO
  * Returns null if that is not possible.
  */
 async function rewriteSingleFile(
-  { cluster: { input, release, label }, values, version }: ClusterEditTask,
+  { cluster: { importedRelease, releaseIdInFile, uniqueLabel }, values, version }: ClusterEditTask,
   text: string,
 ): Promise<string | null> {
-  if (input.isFile) return patchValuesText(version === null ? text : setHeaderVersion(text, version), values)
+  if (importedRelease.isValuesFile)
+    return patchValuesText(version === null ? text : setHeaderVersion(text, version), values)
   // `taken` lists the objects of other files, such as ConfigMaps, from which it takes values.
-  const options = { release: release ?? input.release.name ?? label, around: input.taken }
+  const options = {
+    release: releaseIdInFile ?? importedRelease.release.name ?? uniqueLabel,
+    objectsFromOtherFiles: importedRelease.usedObjects,
+  }
   const singleFileImport = await readInput(text, options)
   // If the file alone gives other values, some come from variables or other files, and rewriting would copy
   // them into this one.
-  if (!singleFileImport.ok || !equals(singleFileImport.values, input.values)) return null
+  if (!singleFileImport.ok || !isSameJson(singleFileImport.values, importedRelease.values)) return null
   const rewritten = await rewriteFile(text, { ...options, values, version })
   // `open` lists the parts that could not be written.
   return rewritten?.open.length === 0 ? rewritten.text : null

@@ -1,6 +1,6 @@
 import { listSecrets } from '../../core/cluster/secrets/index.ts'
-import { isObject, type Json, type Path, type PathChange, set } from '../../core/index.ts'
-import { getTraced } from '../evaluate/traced.ts'
+import { isObject, type Json, type Path, type PathChange, setAtPath } from '../../core/index.ts'
+import { getTracedValue } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import {
   type ImportedCluster,
@@ -23,7 +23,7 @@ export function findExposedSettings(
   function exposesSecretInFile(change: PathChange, file: NamedFile): boolean {
     if (change.after === undefined) return false // The setting is removed.
     const secrets = [
-      ...listSecrets(set({}, change.path, change.after)),
+      ...listSecrets(setAtPath({}, change.path, change.after)),
       ...listTextsCopiedFromSecret(task.cluster, change, file),
     ]
     const fileChange = { name: file.name, before: file.text, after: editedTextByFile.get(file) ?? '' }
@@ -44,18 +44,18 @@ export function findExposedSettings(
  * looks like. Returns those texts.
  */
 function listTextsCopiedFromSecret(
-  { input, traced }: ImportedCluster,
+  { importedRelease, tracedCluster }: ImportedCluster,
   { path, before: oldValue }: PathChange,
   targetFile: NamedFile,
 ): readonly string[] {
-  if (!input.hasValuesFromSecret || !Array.isArray(oldValue)) return []
-  const sourceFile = traced && findFileThatSets(traced, path)
+  if (!importedRelease.hasValuesFromSecret || !Array.isArray(oldValue)) return []
+  const sourceFile = tracedCluster && findFileThatSets(tracedCluster, path)
   const isCopied = sourceFile !== null && sourceFile !== targetFile
   return isCopied ? listTexts(oldValue) : []
 }
 
 function findFileThatSets({ values, getFile }: TracedClusterWithFiles, path: Path): NamedFile | null {
-  const filePath = getTraced(values, path)?.at.file
+  const filePath = getTracedValue(values, path)?.location.file
   return filePath === undefined ? null : getFile(filePath)
 }
 

@@ -5,10 +5,10 @@ import { execFileSync } from '../../testing/child-process.setup.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
 import { derive } from '../../core/derive.ts'
-import { apply, defaultConfig, noPresetStart } from '../../core/index.ts'
+import { apply, defaultConfig, emptyStartingPoint } from '../../core/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import { planFileChange } from './file-change.ts'
-import { importAllClusters } from './write-back.ts'
+import { listClustersInFiles } from './write-back.ts'
 import type { Config } from '../../core/config.ts'
 /**
  * Test helper: opens a virtual cluster from `files` as the page does, applies `change`, and returns what the
@@ -20,9 +20,11 @@ export async function changeInFiles(
   change: (config: Config) => Config,
   isForAll = false,
 ) {
-  const imported = (await importAllClusters(files)).find((cluster) => cluster.label === label)?.input
+  const imported = (await listClustersInFiles(files)).find(
+    (cluster) => cluster.uniqueLabel === label,
+  )?.importedRelease
   if (!imported) throw new Error(`no virtual cluster ${label}`)
-  const minor = imported.chart?.minor ?? imported.target
+  const minor = imported.declaredChart?.minor ?? imported.targetMinor
   const release = { ...defaultConfig.release, ...imported.release, isUpgrade: true }
   const previous = buildPreviousRelease(imported, minor, release)
   const config = change(
@@ -30,15 +32,18 @@ export async function changeInFiles(
       chart: minor,
       release,
       overrides: imported.values,
-      start: noPresetStart,
+      start: emptyStartingPoint,
       cluster: { previous },
     }),
   )
   const version = await loadVersion(config.chart, minor)
-  const changes = version && derive(config, version, { hasPlan: true }).changes
+  const changes = version && derive(config, version, { followsUpgradePlan: true }).runningChanges
   if (!changes) throw new Error(`no chart ${config.chart}`)
   const input = { ...changes, config, installer: previous.installer }
-  return { config, ...(await planFileChange({ files, label, isForAll, input })) }
+  return {
+    config,
+    ...(await planFileChange({ files, label, includesRelatives: isForAll, planInput: input })),
+  }
 }
 
 /** Applies the patches with the real `git apply` in a temporary folder, and returns the resulting files. */

@@ -1,7 +1,7 @@
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { buildPreviousRelease } from '../../core/cluster/changes/index.ts'
-import { getPatchCatalog, diffValues, isLaterPatch, type JsonObject } from '../../core/index.ts'
+import { getCatalogOfExactVersion, diffValues, isLaterPatch, type JsonObject } from '../../core/index.ts'
 import {
   type PlanInput,
   buildPlan,
@@ -15,7 +15,7 @@ import { type ClusterUpgradePlan, computeValuesToWrite } from './desired-states.
 import type { ClusterSource } from './find-source.ts'
 import { type ClusterSteps, mergeSteps } from './merge-steps.ts'
 import { applyChangesToRelative, type Relative, listClusterAndRelatives } from './relatives.ts'
-import { importAllClusters } from './write-back.ts'
+import { listClustersInFiles } from './write-back.ts'
 import { writeUpgrades, type WrittenUpgrades } from './write-upgrades.ts'
 
 export { findConfiguredCluster, findFilesToEdit } from './find-source.ts'
@@ -33,21 +33,21 @@ export { findConfiguredCluster, findFilesToEdit } from './find-source.ts'
 /** A change that the user has made in the form, for the virtual cluster with `label` in `files`. */
 export interface FileChangeRequest extends ClusterSource {
   /** Whether to apply the change to the relatives as well. */
-  readonly isForAll: boolean
+  readonly includesRelatives: boolean
   /** The state of this virtual cluster before (`from`) and after (`to`) the change. */
-  readonly input: PlanInput
+  readonly planInput: PlanInput
   /**
    * Awaited before each plan is computed, so that the page can respond. It can reject to cancel work that is
    * no longer needed.
    */
-  readonly pause?: () => Promise<void>
+  readonly yieldToPage?: () => Promise<void>
 }
 
-export interface FileChange extends Omit<WrittenUpgrades, 'editByUpgradeId'> {
+export interface FileChangePlan extends Omit<WrittenUpgrades, 'editByUpgradeId'> {
   /** The plan of each virtual cluster that changes, the requested one first. */
-  readonly members: readonly ClusterUpgradePlan[]
+  readonly clusterPlans: readonly ClusterUpgradePlan[]
   /** The labels of the other virtual clusters that share a file with the requested one. */
-  readonly relatives: readonly string[]
+  readonly relativeLabels: readonly string[]
   /** Why the relatives cannot all get this change; null if they can. */
   readonly reasonAgainstChangingAll: string | null
   /** The steps of all plans, merged into one list. */
@@ -57,15 +57,15 @@ export interface FileChange extends Omit<WrittenUpgrades, 'editByUpgradeId'> {
 }
 
 /** Returns the patches for the user's files, and the steps that apply them. */
-export async function planFileChange(request: FileChangeRequest): Promise<FileChange> {
-  const clusters = await importAllClusters(request.files)
-  const cluster = clusters.find(({ label }) => label === request.label)
+export async function planFileChange(request: FileChangeRequest): Promise<FileChangePlan> {
+  const clusters = await listClustersInFiles(request.files)
+  const cluster = clusters.find(({ uniqueLabel }) => uniqueLabel === request.label)
   if (!cluster) throw new Error(`the files have no virtual cluster ${request.label}`)
   const clusterAndRelatives = listClusterAndRelatives(clusters, cluster)
   const relatives = clusterAndRelatives.slice(1)
-  const reasonAgainstChangingAll = findReasonAgainstChangingAll(relatives, request.input)
+  const reasonAgainstChangingAll = findReasonAgainstChangingAll(relatives, request.planInput)
   const canChangeAll = reasonAgainstChangingAll === null
-  const clustersToChange = request.isForAll && canChangeAll ? clusterAndRelatives : [cluster]
+  const clustersToChange = request.includesRelatives && canChangeAll ? clusterAndRelatives : [cluster]
 
   const draftPlans = await planEachCluster(request, clustersToChange)
   const canSwitchToAll = canChangeAll && clustersToChange.length < clusterAndRelatives.length
@@ -77,8 +77,11 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
 
   const clusterPlans: ClusterUpgradePlan[] = []
   for (const draftPlan of draftPlans) {
-    await request.pause?.()
-    clusterPlans.push({ ...draftPlan, plan: buildPlan({ ...draftPlan.input, patches: editByUpgradeId }) })
+    await request.yieldToPage?.()
+    clusterPlans.push({
+      ...draftPlan,
+      plan: buildPlan({ ...draftPlan.input, patchesByUpgradeId: editByUpgradeId }),
+    })
   }
   const steps = mergeSteps(clusterPlans.map(getClusterSteps))
   return {
@@ -86,22 +89,22 @@ export async function planFileChange(request: FileChangeRequest): Promise<FileCh
     instructions,
     files,
     isPasted: request.isPasted === true,
-    members: clusterPlans,
+    clusterPlans,
     steps,
     reasonAgainstChangingAll,
-    relatives: relatives.map(({ label }) => label),
+    relativeLabels: relatives.map(({ uniqueLabel }) => uniqueLabel),
   }
 }
 
 function getClusterSteps({ cluster, input, plan }: ClusterUpgradePlan): ClusterSteps {
   const { name, namespace } = input.config.release
   // If the files lack the release's name or namespace, we have only assumed it, so no script may list it.
-  const isReleaseFullyKnown = (input.unknown ?? []).length === 0
-  const hasAddress = !input.from.deploymentMode && isReleaseFullyKnown
+  const isReleaseFullyKnown = (input.assumedReleaseFields ?? []).length === 0
+  const hasAddress = !input.runningRelease.deploymentMode && isReleaseFullyKnown
   return {
-    label: cluster.label,
+    label: cluster.uniqueLabel,
     address: hasAddress ? { name, namespace, app: input.installer.name } : null,
-    host: cluster.traced?.destination,
+    host: cluster.tracedCluster?.hostCluster,
     steps: plan.steps,
   }
 }
@@ -109,13 +112,13 @@ function getClusterSteps({ cluster, input, plan }: ClusterUpgradePlan): ClusterS
 /** Explains why the relatives cannot all get the change, or returns null if they can. */
 function findReasonAgainstChangingAll(
   relatives: readonly ImportedCluster[],
-  { from, to }: PlanInput,
+  { runningRelease, newRelease }: PlanInput,
 ): string | null {
-  const relativeMinors = relatives.map(({ input }) => input.chart?.minor)
+  const relativeMinors = relatives.map(({ importedRelease }) => importedRelease.declaredChart?.minor)
   if (relativeMinors.includes(undefined)) return t`The files do not have the version of each one.`
 
-  const changesVersion = from.catalog.chartVersion !== to.catalog.chartVersion
-  if (changesVersion && relativeMinors.some((minor) => minor !== from.catalog.minor))
+  const changesVersion = runningRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
+  if (changesVersion && relativeMinors.some((minor) => minor !== runningRelease.catalog.minor))
     return t`They run different versions, so each needs its own upgrade.`
   return null
 }
@@ -125,19 +128,22 @@ function findReasonAgainstChangingAll(
  * follow its changes.
  */
 async function planEachCluster(
-  { input: formInput, pause, files, isPasted }: FileChangeRequest,
+  { planInput: formInput, yieldToPage, files, isPasted }: FileChangeRequest,
   clusters: readonly ImportedCluster[],
 ): Promise<readonly ClusterUpgradePlan[]> {
   const clustersWithRelease = clusters.map((cluster) => ({
     cluster,
-    release: { ...formInput.config.release, ...cluster.input.release },
+    release: { ...formInput.config.release, ...cluster.importedRelease.release },
   }))
-  const valuesInFiles = clusters[0]?.input.values ?? {}
-  const changes = diffValues(valuesInFiles, computeValuesToWrite(valuesInFiles, formInput, formInput.to))
+  const valuesInFiles = clusters[0]?.importedRelease.values ?? {}
+  const changes = diffValues(
+    valuesInFiles,
+    computeValuesToWrite(valuesInFiles, formInput, formInput.newRelease),
+  )
 
   const clusterPlans: ClusterUpgradePlan[] = []
   for (const clusterWithRelease of clustersWithRelease) {
-    await pause?.()
+    await yieldToPage?.()
     const { cluster } = clusterWithRelease
     let clusterInput = formInput
     const isRelative = clusterWithRelease !== clustersWithRelease[0]
@@ -149,7 +155,7 @@ async function planEachCluster(
     const filesOnDisk = isPasted ? [] : files
     const input = {
       ...clusterInput,
-      hasOwnFile: true,
+      hasInstallerFile: true,
       installer: { ...clusterInput.installer, ...deriveInstallerFields(cluster, filesOnDisk) },
     }
     clusterPlans.push({ cluster, input, plan: buildPlan(input) })
@@ -162,21 +168,21 @@ async function planEachCluster(
  * version and the relative does not already run a later patch release.
  */
 async function buildRelativeInput(
-  { cluster: { input: importedRelease }, release }: Relative,
+  { cluster: { importedRelease }, release }: Relative,
   newValues: JsonObject,
   formInput: PlanInput,
 ): Promise<PlanInput> {
-  const minor = importedRelease.chart?.minor ?? formInput.from.catalog.minor
+  const minor = importedRelease.declaredChart?.minor ?? formInput.runningRelease.catalog.minor
   const chartOfMinor = (await loadVersion(minor)) ?? formInput.chart
   const runningChart = {
     ...chartOfMinor,
-    catalog: getPatchCatalog(chartOfMinor.catalog, importedRelease.version ?? undefined),
+    catalog: getCatalogOfExactVersion(chartOfMinor.catalog, importedRelease.exactChartVersion ?? undefined),
   }
-  const targetVersion = formInput.to.catalog.chartVersion
+  const targetVersion = formInput.newRelease.catalog.chartVersion
   const keepsVersion =
-    formInput.from.catalog.chartVersion === targetVersion ||
+    formInput.runningRelease.catalog.chartVersion === targetVersion ||
     isLaterPatch(runningChart.catalog.chartVersion, targetVersion)
-  const chart = keepsVersion ? runningChart : { ...formInput.chart, catalog: formInput.to.catalog }
+  const chart = keepsVersion ? runningChart : { ...formInput.chart, catalog: formInput.newRelease.catalog }
   const overrides = keepsVersion ? newValues : migrateValues(newValues, chart.catalog).values
 
   const previous = buildPreviousRelease(importedRelease, minor, release)
@@ -192,5 +198,12 @@ async function buildRelativeInput(
   // If the relative's files lack its name or namespace, commands must have a placeholder for it, because
   // `release` then has that of the edited cluster.
   const unknown = (['name', 'namespace'] as const).filter((part) => !importedRelease.release[part])
-  return { config, chart, from, to, installer: previous.installer, unknown }
+  return {
+    config,
+    chart,
+    runningRelease: from,
+    newRelease: to,
+    installer: previous.installer,
+    assumedReleaseFields: unknown,
+  }
 }

@@ -1,5 +1,5 @@
-import { equals, groupItems, type PathChange } from '../../core/index.ts'
-import { getTraced } from '../evaluate/traced.ts'
+import { isSameJson, groupItems, type PathChange } from '../../core/index.ts'
+import { getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster, TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { findVersionLine } from './line-edits.ts'
@@ -18,8 +18,8 @@ export function listBystanders(
   tasks: readonly ClusterEditTask[],
 ): readonly ImportedCluster[] {
   const editedClusters = new Set(tasks.map(({ cluster }) => cluster))
-  if (tasks.every(({ cluster }) => cluster.isInstalled === false)) return []
-  return clusters.filter((cluster) => cluster.isInstalled === false && !editedClusters.has(cluster))
+  if (tasks.every(({ cluster }) => cluster.isInstallerFound === false)) return []
+  return clusters.filter((cluster) => cluster.isInstallerFound === false && !editedClusters.has(cluster))
 }
 
 /** What a change in one place would do to the virtual clusters that read it. */
@@ -31,9 +31,9 @@ export interface Reach {
 }
 
 export function analyseFileSharing(clusters: readonly ImportedCluster[], tasks: readonly ClusterEditTask[]) {
-  const tracedClusters = clusters.flatMap(({ traced }) => traced ?? [])
-  const taskByCluster = new Map(tasks.map((task) => [task.cluster.traced, task]))
-  const bystanders = new Set(listBystanders(clusters, tasks).map(({ traced }) => traced))
+  const tracedClusters = clusters.flatMap(({ tracedCluster }) => tracedCluster ?? [])
+  const taskByCluster = new Map(tasks.map((task) => [task.cluster.tracedCluster, task]))
+  const bystanders = new Set(listBystanders(clusters, tasks).map(({ tracedCluster }) => tracedCluster))
   const usesByPlace = groupItems(
     tracedClusters.flatMap((traced) => listWritablePlaces(traced).map((place) => ({ traced, place }))),
     ({ place }) => formatPlaceKey(place),
@@ -47,12 +47,12 @@ export function analyseFileSharing(clusters: readonly ImportedCluster[], tasks: 
   function computeReach(place: ValuesPlace, { path, after }: PathChange): Reach {
     const wantsChange = (cluster: TracedClusterWithFiles): boolean =>
       (taskByCluster.get(cluster)?.changes ?? []).some(
-        (change) => equals(change.path, path) && equals(change.after, after),
+        (change) => isSameJson(change.path, path) && isSameJson(change.after, after),
       )
     const setsValueElsewhere = (cluster: TracedClusterWithFiles): boolean => {
       const source = findValueBlock(cluster, path)
       const isSetHere = source !== null && formatPlaceKey(source) === formatPlaceKey(place)
-      return getTraced(cluster.values, path) !== undefined && !isSetHere
+      return getTracedValue(cluster.values, path) !== undefined && !isSetHere
     }
     const readers = listReaders(place)
     const intendedCount = readers.filter(wantsChange).length

@@ -4,10 +4,10 @@ import { getUsualFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import { application, filesOf, logs, release, type Texts } from './files.fixture.ts'
 import { findConfiguredCluster, findFilesToEdit } from './find-source.ts'
-import { importAllClusters } from './write-back.ts'
-import type { PreviousRelease } from '../../core/config.ts'
+import { listClustersInFiles } from './write-back.ts'
+import type { RunningReleaseState } from '../../core/config.ts'
 
-const running = (previous: Partial<PreviousRelease> = {}) =>
+const running = (previous: Partial<RunningReleaseState> = {}) =>
   apply(defaultConfig, {
     release: { name: 'red', namespace: 'red' },
     cluster: {
@@ -26,7 +26,7 @@ const withHelm = { installer: { tool: 'helm', name: 'red', namespace: 'red' } } 
 const plain = { 'vcluster.yaml': 'controlPlane: {}\nlogging: {encoding: json}\n' }
 const plainValues = { values: { controlPlane: {}, ...logs('json') } }
 
-test.each<[string, Texts, Partial<PreviousRelease>, boolean]>([
+test.each<[string, Texts, Partial<RunningReleaseState>, boolean]>([
   ['the same', { 'a.yaml': release('blue', values), 'b.yaml': red }, {}, true],
   ['a range of versions', { 'a.yaml': release('red', values, '0.35.x') }, {}, true],
   ['an unknown patch release', { 'a.yaml': red }, { version: undefined }, true],
@@ -60,9 +60,9 @@ test('a new cluster has no source', async () =>
 
 test('of two equal clusters, only the label tells which was opened', async () => {
   const files = filesOf({ 'one/a.yaml': red, 'two/a.yaml': red })
-  const [, second] = await importAllClusters(files)
+  const [, second] = await listClustersInFiles(files)
   expect(await findConfiguredCluster(files, running())).toBeNull()
-  expect(await findConfiguredCluster(files, running({ label: second?.label }))).toBe(second)
+  expect(await findConfiguredCluster(files, running({ label: second?.uniqueLabel }))).toBe(second)
 })
 
 test('a link finds its cluster, but cannot edit it without the password', async () => {
@@ -70,7 +70,7 @@ test('a link finds its cluster, but cannot edit it without the password', async 
     'a.yaml': release('red', '  values: {plugins: {a: {config: {password: Xk93jfQp2Lw8}}}}\n'),
   })
   const linked = running({ values: { plugins: { a: { config: { password: 'REPLACE-ME' } } } } })
-  expect(await findConfiguredCluster(files, linked)).toMatchObject({ label: 'red' })
+  expect(await findConfiguredCluster(files, linked)).toMatchObject({ uniqueLabel: 'red' })
   expect(await findFilesToEdit(files, linked)).toBeNull()
 })
 
@@ -82,7 +82,7 @@ const generated = (spec: object) =>
     spec: { chart: { spec: { chart: 'vcluster', version: '0.35.3', ...spec } }, values: logs('json') },
   })}\n`
 
-test.each<[string, Partial<PreviousRelease>, boolean]>([
+test.each<[string, Partial<RunningReleaseState>, boolean]>([
   ['a pasted file', { file: red }, true],
   ['a formatted file with a chart source', { file: generated({ sourceRef: { name: 'loft' } }) }, true],
   ['the object that 1.3 invented', { file: generated({}) }, false],

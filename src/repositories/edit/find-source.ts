@@ -1,12 +1,12 @@
 import { redact, secretPlaceholder } from '../../core/cluster/secrets/index.ts'
 import { dropHeaderVersion, type ImportedRelease } from '../../core/exchange/import/index.ts'
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import { equals, resolveInstaller, memoizeRecent, readValues } from '../../core/index.ts'
+import { isSameJson, resolveInstaller, memoizeRecent, readValues } from '../../core/index.ts'
 import { getUsualFileName } from '../../core/operate/plan/plan.ts'
 import { toYaml } from '../../core/text/go/to-yaml.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
-import { importAllClusters } from './write-back.ts'
+import { listClustersInFiles } from './write-back.ts'
 import type { Config } from '../../core/config.ts'
 
 // Finds the files in which the virtual cluster of the form is defined, so that a change can be written back
@@ -40,9 +40,9 @@ export async function findConfiguredCluster(
   if (!previous) return null
   const installer = resolveInstaller(config)
   // A fact that the file does not state matches anything.
-  const hasRunningVersion = ({ version, chart }: ImportedRelease): boolean =>
-    (version === null || version === (previous.version ?? version)) &&
-    (chart?.minor ?? previous.chart) === previous.chart
+  const hasRunningVersion = ({ exactChartVersion, declaredChart }: ImportedRelease): boolean =>
+    (exactChartVersion === null || exactChartVersion === (previous.version ?? exactChartVersion)) &&
+    (declaredChart?.minor ?? previous.chart) === previous.chart
   const hasRunningNames = (input: ImportedRelease): boolean =>
     (input.release.name ?? release.name) === release.name &&
     (input.release.namespace ?? release.namespace) === release.namespace
@@ -50,19 +50,19 @@ export async function findConfiguredCluster(
   const hasRunningInstaller = (input: ImportedRelease): boolean =>
     input.installer
       ? input.installer.tool === installer.tool
-      : input.isFile && getInstallerOperations(installer).takesValuesFile
-  const candidates = (await importAllClusters(files)).filter(
-    ({ input }) =>
-      hasRunningNames(input) &&
-      hasRunningInstaller(input) &&
-      hasRunningVersion(dropHeaderVersion(input)) &&
-      !isCommandOutput(input),
+      : input.isValuesFile && getInstallerOperations(installer).takesValuesFile
+  const candidates = (await listClustersInFiles(files)).filter(
+    ({ importedRelease }) =>
+      hasRunningNames(importedRelease) &&
+      hasRunningInstaller(importedRelease) &&
+      hasRunningVersion(dropHeaderVersion(importedRelease)) &&
+      !isCommandOutput(importedRelease),
   )
   const runningValues = redact(previous.values, notSecret).values
-  const matches = candidates.filter(({ input }) =>
-    equals(redact(input.values, notSecret).values, runningValues),
+  const matches = candidates.filter(({ importedRelease }) =>
+    isSameJson(redact(importedRelease.values, notSecret).values, runningValues),
   )
-  const labelMatch = matches.find(({ label }) => label === previous.label)
+  const labelMatch = matches.find(({ uniqueLabel }) => uniqueLabel === previous.label)
   if (labelMatch) return labelMatch
   return matches.length === 1 ? (matches[0] ?? null) : null
 }
@@ -90,7 +90,9 @@ export async function findFilesToEdit(
   const { values, file: pastedText, label } = config.cluster.previous ?? {}
   const searchFiles = async (files: readonly NamedFile[]): Promise<ClusterSource | null> => {
     const cluster = await findConfiguredCluster(files, config)
-    return cluster && equals(cluster.input.values, values) ? { files, label: cluster.label } : null
+    return cluster && isSameJson(cluster.importedRelease.values, values)
+      ? { files, label: cluster.uniqueLabel }
+      : null
   }
   const source = await searchFiles(openedFiles)
   // Only a cluster from opened files has a `label`. Any other was pasted.

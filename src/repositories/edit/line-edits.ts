@@ -1,6 +1,6 @@
 import { type Json, memoizePerObject, type PathChange } from '../../core/index.ts'
 import type { TracedCluster } from '../evaluate/traced-cluster.ts'
-import { type FileLine, getTraced } from '../evaluate/traced.ts'
+import { type FileLine, getTracedValue } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { TracedClusterWithFiles } from '../upgrades/imported-cluster.ts'
 import { isWritableFile } from './places.ts'
@@ -11,7 +11,7 @@ import { isWritableFile } from './places.ts'
 
 /** Finds the line that determines the chart version of a virtual cluster, if there is one. */
 export const findVersionLine = ({ version, versionRange }: TracedCluster): FileLine | null =>
-  (version ?? versionRange)?.at ?? null
+  (version ?? versionRange)?.location ?? null
 
 /**
  * Moves a version range to the minor version of `version`, in the same form: for 0.35.1, `0.34.x` gives
@@ -73,7 +73,7 @@ export function createVersionEdit(cluster: TracedClusterWithFiles, version: stri
   const newVersion = cluster.version ? `${prefix}${version}` : moveVersionRange(oldVersion.value, version)
   if (newVersion === null) return null
   const versionKey = /\b(?:version|tag|semver|targetRevision)["']?[ \t]*[:=]/
-  return replaceWord(cluster, oldVersion.at, versionKey, oldVersion.value, newVersion)
+  return replaceWord(cluster, oldVersion.location, versionKey, oldVersion.value, newVersion)
 }
 
 /**
@@ -88,7 +88,7 @@ export function createBooleanWordEdit(
   cluster: TracedClusterWithFiles,
   { path, before, after }: PathChange,
 ): LineEdit | null {
-  const location = getTraced(cluster.values, path)?.at
+  const location = getTracedValue(cluster.values, path)?.location
   if (!location || typeof before !== 'string' || typeof after !== 'boolean') return null
   return replaceWord(cluster, location, /:/, before, String(after))
 }
@@ -104,7 +104,7 @@ export function createParameterEdit(
   cluster: TracedClusterWithFiles,
   { path, before, after }: PathChange,
 ): LineEdit | null {
-  const location = getTraced(cluster.values, path)?.at
+  const location = getTracedValue(cluster.values, path)?.location
   const oldWord = toPlainWord(before)
   const newWord = toPlainWord(after)
   // The keys go into a regular expression, so they must have no special characters.

@@ -22,5 +22,5 @@ export const findLockedCharts = (
       const hasArchives = files.some(
         (file) => file.name.startsWith(archiveFolder) && file.name.endsWith('.tgz'),
       )
-      return [{ folder: getFolderPath(name) || '.', lock, hasArchives }]
+      return [{ folder: getFolderPath(name) || '.', lockFile: lock, hasPackedDependencies: hasArchives }]
     })

@@ -4,11 +4,11 @@ import type { PlanStep } from '../../core/operate/plan/plan.ts'
 import { spawnSync } from '../../testing/child-process.setup.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { filesOf, helmCommand, type Texts } from './files.fixture.ts'
-import { importAllClusters } from './write-back.ts'
+import { listClustersInFiles } from './write-back.ts'
 
 async function upgrade(texts: Texts, chart: string) {
   const files = filesOf(texts)
-  const label = (await importAllClusters(files))[0]?.label ?? ''
+  const label = (await listClustersInFiles(files))[0]?.uniqueLabel ?? ''
   return { ...(await changeInFiles(files, label, (config) => apply(config, { chart }), true)), files }
 }
 

@@ -1,7 +1,11 @@
 import { isRecoveryStep, type PlanStep } from '../../core/operate/plan/plan.ts'
-import { type RunbookBlock, type RunbookCommandBlock, write } from '../../core/operate/runbook/write.ts'
+import {
+  type RunbookBlock,
+  type RunbookCommandBlock,
+  runbookBlock,
+} from '../../core/operate/runbook/write.ts'
 import { changesCluster } from '../../core/text/shell/command.ts'
-import { declareUserVariable } from '../../core/text/shell/compose.ts'
+import { declarePlaceholderVariable } from '../../core/text/shell/compose.ts'
 import { findTemplate } from '../../core/text/shell/template.ts'
 import { t } from '../../i18n/index.ts'
 import {
@@ -75,7 +79,7 @@ const formatLabels = (clusters: readonly { readonly label: string }[]): string =
 function introduceClusters(plans: readonly ClusterSteps[], hasOneContext: boolean): readonly RunbookBlock[] {
   const introduction = t`Finish each step for all ${plans.length} virtual clusters before the next: ${formatLabels(plans)}. NAME and NAMESPACE stand for those of each one.`
   const loopHint = t`A script with a list of clusters stops at the first failure. If they have different host clusters, run it once for each host, with only its part of the list.`
-  return [write.text(hasOneContext ? `${introduction} ${loopHint}` : introduction)]
+  return [runbookBlock.text(hasOneContext ? `${introduction} ${loopHint}` : introduction)]
 }
 
 /** Lists each item once, in an order that fits all lists: `a c` and `a b c` give `a b c`. */
@@ -101,7 +105,7 @@ export function mergeOrderedLists<Item extends { readonly id: string }>(
 const isCommandBlock = (block: RunbookBlock): block is RunbookCommandBlock => block.kind === 'command'
 
 const usesGit = (block: RunbookBlock): boolean =>
-  isCommandBlock(block) && block.calls.some(({ program }) => program === 'git')
+  isCommandBlock(block) && block.programCalls.some(({ program }) => program === 'git')
 
 /** Counts the blocks up to the last Git command. */
 const countGitBlocks = (blocks: readonly RunbookBlock[]): number => blocks.findLastIndex(usesGit) + 1
@@ -161,7 +165,7 @@ function groupSimilarClusters(members: readonly ClusterBlocks[]): readonly (read
 }
 
 const listSeparately = ({ label, blocks }: ClusterBlocks): readonly RunbookBlock[] => [
-  write.lead(t`For ${label}:`),
+  runbookBlock.introduction(t`For ${label}:`),
   ...blocks,
 ]
 
@@ -178,11 +182,11 @@ function writeGroup(
   const originalTexts = new Set(group[0]?.blocks.filter(isCommandBlock).map(({ text }) => text))
   const scripts = commands.filter(({ text }) => !originalTexts.has(text))
   const heading = [
-    ...(group.length < clusterCount ? [write.lead(t`For ${formatLabels(group)}:`)] : []),
+    ...(group.length < clusterCount ? [runbookBlock.introduction(t`For ${formatLabels(group)}:`)] : []),
     ...(hasOneContext || commands.length === 0
       ? []
       : [
-          write.text(
+          runbookBlock.text(
             t`Do this for each virtual cluster. They may need different contexts of kubectl, so check it each time.`,
           ),
         ]),
@@ -208,13 +212,13 @@ function writeGroup(
 }
 
 /** Commands from raw text have no program. They may have placeholders, such as the values of a Secret. */
-const hasUnknownChanges = ({ calls }: RunbookCommandBlock): boolean =>
-  calls.some(({ program, changes }) => program === '' && changes === 'cluster')
+const hasUnknownChanges = ({ programCalls }: RunbookCommandBlock): boolean =>
+  programCalls.some(({ program, changeScope }) => program === '' && changeScope === 'cluster')
 
 function askForCluster(step: PlanStep, addresses: readonly ClusterAddress[]): RunbookBlock {
   const choices = [...new Set(addresses.map(formatClusterAddress))].join(', ')
-  return write.command(
-    declareUserVariable('CLUSTER', 'CHOICE'),
+  return runbookBlock.command(
+    declarePlaceholderVariable('CLUSTER', 'CHOICE'),
     isRecoveryStep(step)
       ? t`Replace CHOICE with one of ${choices}. Repeat the step from here for each one that must go back.`
       : t`Replace CHOICE with one of ${choices}. Repeat the step from here for each of them.`,

@@ -1,6 +1,13 @@
-import { equals, get, type JsonObject, memoizePerObject, type Path, readValues } from '../../core/index.ts'
+import {
+  isSameJson,
+  getAtPath,
+  type JsonObject,
+  memoizePerObject,
+  type Path,
+  readValues,
+} from '../../core/index.ts'
 import { read } from '../../core/text/values/tree.ts'
-import { getTraced, type Traced } from '../evaluate/traced.ts'
+import { getTracedValue, type TracedValue } from '../evaluate/traced.ts'
 import {
   type BlockExtent,
   listYamlBlocks,
@@ -27,15 +34,15 @@ export interface ValueBlock {
  * parameter or a JSON patch.
  */
 export function findValueBlock(cluster: TracedClusterWithFiles, path: Path): ValueBlock | null {
-  const node = path.length === 0 ? undefined : getTraced(cluster.values, path)
+  const node = path.length === 0 ? undefined : getTracedValue(cluster.values, path)
   if (!node) return null
-  const { file: filePath, line } = node.at
+  const { file: filePath, line } = node.location
   const file = cluster.getFile(filePath)
   const match = findBlockOfKey(file, line, path)
   return match && { file, block: match.block, valuesPath: match.at }
 }
 
-function* walkPaths(node: Traced, path: Path): Generator<Path> {
+function* walkPaths(node: TracedValue, path: Path): Generator<Path> {
   yield path
   if (node.kind === 'map') for (const [key, value] of node.entries) yield* walkPaths(value, [...path, key])
 }
@@ -89,12 +96,12 @@ export const isBelowWrapperKey = (
 
 /** Lists the values files that the installer of a virtual cluster names, including those without values. */
 export const listValuesFiles = (cluster: TracedClusterWithFiles): readonly NamedFile[] =>
-  [...(cluster.valuesFiles ?? []), ...(cluster.gitOpsValuesFiles ?? [])].map(cluster.getFile)
+  [...(cluster.commandValuesFiles ?? []), ...(cluster.gitOpsValuesFiles ?? [])].map(cluster.getFile)
 
 /**
  * Lists the places to which a virtual cluster's values can be written: first those that already have values,
  * then likely ones, such as an empty values file, or next to its version or name. The latter are guesses,
- * which `writeBack` verifies.
+ * which `computeEditedFiles` verifies.
  */
 export const listWritablePlaces = memoizePerObject(
   (cluster: TracedClusterWithFiles): readonly ValuesPlace[] => {
@@ -134,7 +141,7 @@ function listPlacesInEmptyFiles(
 /** Guesses places in the blocks that have the version, name or namespace of a cluster. */
 function guessPlacesNearVersionOrName(cluster: TracedClusterWithFiles): readonly ValuesPlace[] {
   const { version, versionRange, name, namespace, wrapperChart } = cluster
-  const fileLines = [version, versionRange, name, namespace].flatMap((field) => field?.at ?? [])
+  const fileLines = [version, versionRange, name, namespace].flatMap((field) => field?.location ?? [])
   const places: ValuesPlace[] = []
   for (const { file: filePath, line } of fileLines) {
     const file = cluster.getFile(filePath)
@@ -155,16 +162,16 @@ function guessValuesPaths(document: JsonObject, key: Path): readonly Path[] {
   if (document['kind'] === 'HelmRelease') return [['spec', 'values']]
   if (key.at(-1) === 'targetRevision') return guessArgoValuesPaths(document, parent)
   // The version of a chart in the repository is not in the Application, so only its name leads here.
-  if (document['kind'] === 'Application' && get(document, ['spec', 'source', 'path']))
+  if (document['kind'] === 'Application' && getAtPath(document, ['spec', 'source', 'path']))
     return guessArgoValuesPaths(document, ['spec', 'source'])
   // An entry of Kustomize's `helmCharts`, such as `helmCharts[0]`.
   if (parent[0] === 'helmCharts' && parent.length === 2) return [[...parent, 'valuesInline']]
   // In the parameters for an ApplicationSet, any empty map may take the values, such as `overrides: {}`.
-  return Object.entries(read.map(document, parent)).flatMap(([name, value]) =>
-    equals(value, {}) ? [[...parent, name]] : [],
+  return Object.entries(read.object(document, parent)).flatMap(([name, value]) =>
+    isSameJson(value, {}) ? [[...parent, name]] : [],
   )
 }
 
 /** Argo CD ignores `helm.values` if `helm.valuesObject` exists, so adding it would drop those values. */
 const guessArgoValuesPaths = (document: JsonObject, source: Path): readonly Path[] =>
-  get(document, [...source, 'helm', 'values']) ? [] : [[...source, 'helm', 'valuesObject']]
+  getAtPath(document, [...source, 'helm', 'values']) ? [] : [[...source, 'helm', 'valuesObject']]

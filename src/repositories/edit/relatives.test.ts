@@ -2,11 +2,11 @@ import { assert, expect, test } from 'vitest'
 import { diffValues, type Json, type JsonObject } from '../../core/index.ts'
 import { filesOf, logs, release, type Texts, twoTeams } from './files.fixture.ts'
 import { applyChangesToRelative, listClusterAndRelatives } from './relatives.ts'
-import { importAllClusters } from './write-back.ts'
+import { listClustersInFiles } from './write-back.ts'
 
 async function relativesOfRed(texts: Texts) {
-  const clusters = await importAllClusters(filesOf(texts))
-  const red = clusters.find(({ label }) => label === 'red')
+  const clusters = await listClustersInFiles(filesOf(texts))
+  const red = clusters.find(({ uniqueLabel }) => uniqueLabel === 'red')
   assert(red)
   return listClusterAndRelatives(clusters, red)
 }
@@ -15,15 +15,15 @@ async function relativesOfRed(texts: Texts) {
 async function blueAfter(texts: Texts, values: JsonObject): Promise<JsonObject> {
   const members = (await relativesOfRed(texts)).map((cluster) => ({
     cluster,
-    release: { name: cluster.label, namespace: `team-${cluster.label}`, isUpgrade: true },
+    release: { name: cluster.uniqueLabel, namespace: `team-${cluster.uniqueLabel}`, isUpgrade: true },
   }))
   const [red, blue] = members
   assert(red && blue)
-  return applyChangesToRelative(diffValues(red.cluster.input.values, values), members, blue)
+  return applyChangesToRelative(diffValues(red.cluster.importedRelease.values, values), members, blue)
 }
 
 test('relatives share a file', async () => {
-  const labels = async (texts: Texts) => (await relativesOfRed(texts)).map(({ label }) => label)
+  const labels = async (texts: Texts) => (await relativesOfRed(texts)).map(({ uniqueLabel }) => uniqueLabel)
   expect(await labels({ ...twoTeams(''), 'green.yaml': release('green') })).toEqual(['red', 'blue'])
   expect(await labels({ 'a.yaml': release('blue'), 'b.yaml': release('red') })).toEqual(['red'])
   expect(await labels({ 'a.yaml': `${release('blue')}---\n${release('red')}` })).toEqual(['red', 'blue'])

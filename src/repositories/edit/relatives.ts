@@ -1,16 +1,16 @@
 import { replaceName } from '../../core/cluster/assumptions/fleet.ts'
 import {
-  applyEdit,
-  equals,
-  get,
+  applyEditToValues,
+  isSameJson,
+  getAtPath,
   type Json,
   type JsonObject,
   type Path,
   type PathChange,
-  toEdit,
+  toSetOrUnsetEdit,
 } from '../../core/index.ts'
-import { listClusterPaths } from '../evaluate/traced-cluster.ts'
-import { type FileLine, getTraced } from '../evaluate/traced.ts'
+import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
+import { type FileLine, getTracedValue } from '../evaluate/traced.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
 import type { Release } from '../../core/config.ts'
 
@@ -21,12 +21,12 @@ import type { Release } from '../../core/config.ts'
  * Lists the files that contribute to a cluster, and the file of the nearest Flux or Argo CD object that
  * installs it.
  */
-function listDefiningPaths({ traced }: ImportedCluster): readonly string[] {
-  if (!traced) return []
-  const [nearestOwner] = traced.chain ?? []
+function listDefiningPaths({ tracedCluster }: ImportedCluster): readonly string[] {
+  if (!tracedCluster) return []
+  const [nearestOwner] = tracedCluster.gitOpsOwners ?? []
   return [
-    ...listClusterPaths(traced),
-    ...(traced.gitOpsValuesFiles ?? []),
+    ...listClusterFilePaths(tracedCluster),
+    ...(tracedCluster.gitOpsValuesFiles ?? []),
     ...(nearestOwner ? [nearestOwner.file] : []),
   ]
 }
@@ -42,8 +42,8 @@ export function listClusterAndRelatives(
   const clusterFilePaths = new Set(listDefiningPaths(cluster))
   const isRelated = (other: ImportedCluster): boolean =>
     other !== cluster &&
-    (other.isInstalled !== false || cluster.isInstalled === false) &&
-    other.traced?.tool === cluster.traced?.tool &&
+    (other.isInstallerFound !== false || cluster.isInstallerFound === false) &&
+    other.tracedCluster?.tool === cluster.tracedCluster?.tool &&
     listDefiningPaths(other).some((path) => clusterFilePaths.has(path))
   return [cluster, ...clusters.filter(isRelated)]
 }
@@ -77,8 +77,8 @@ export interface Relative {
   readonly release: Release
 }
 
-const findSettingLine = ({ traced }: ImportedCluster, path: Path): FileLine | undefined =>
-  getTraced(traced?.values, path)?.at
+const findSettingLine = ({ tracedCluster }: ImportedCluster, path: Path): FileLine | undefined =>
+  getTracedValue(tracedCluster?.values, path)?.location
 
 /**
  * Returns the values of a relative after the changes that the user has made to another virtual cluster. As
@@ -91,28 +91,32 @@ export function applyChangesToRelative(
   relative: Relative,
 ): JsonObject {
   const { cluster, release } = relative
-  const { values } = cluster.input
+  const { values } = cluster.importedRelease
   const editedRelease = participants[0]?.release
   if (!editedRelease) return values
 
   const isSharedFile = (filePath: string): boolean =>
     participants.some(
       ({ cluster: other }) =>
-        other !== cluster && other.traced && listClusterPaths(other.traced).includes(filePath),
+        other !== cluster &&
+        other.tracedCluster &&
+        listClusterFilePaths(other.tracedCluster).includes(filePath),
     )
 
   const isOverriddenByRelative = ({ path, before }: PathChange): boolean => {
-    const value = get(values, path)
+    const value = getAtPath(values, path)
     const line = findSettingLine(cluster, path)
     if (!line) return false
     const hasSameOldValue =
-      equals(value, adaptToRelease(before, editedRelease, release)) || equals(value, before)
+      isSameJson(value, adaptToRelease(before, editedRelease, release)) || isSameJson(value, before)
     if (hasSameOldValue) return false
     return Array.isArray(value) || !isSharedFile(line.file)
   }
 
   return changes
     .filter((change) => !isOverriddenByRelative(change))
-    .map(({ path, after }) => toEdit({ path, after: adaptToRelease(after, editedRelease, release) }))
-    .reduce(applyEdit, values)
+    .map(({ path, after }) =>
+      toSetOrUnsetEdit({ path, after: adaptToRelease(after, editedRelease, release) }),
+    )
+    .reduce(applyEditToValues, values)
 }

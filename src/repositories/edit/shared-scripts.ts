@@ -1,11 +1,11 @@
 import { assertReleaseExists } from '../../core/operate/runbook/host-guard.ts'
 import type { RunbookBlock, RunbookCommandBlock } from '../../core/operate/runbook/write.ts'
-import type { Command } from '../../core/text/shell/command.ts'
+import type { PrintedCommand } from '../../core/text/shell/command.ts'
 import {
   assignShellVariable,
-  commandLines,
+  joinCommandLines,
   indentCommands,
-  loopOverVariable,
+  buildLoopOverVariable,
   shellCode,
 } from '../../core/text/shell/compose.ts'
 import {
@@ -35,7 +35,8 @@ export const isPlainAddress = (address: ClusterAddress): boolean =>
 /** Matches the lines at the top of a block that the reader fills in, such as `BACKUP='NAME'`. */
 const declarationsPattern = /^(?:[A-Z_]+='[^']*'(?:\n|$))*/
 
-export const readDeclarations = ({ text }: Command): string => declarationsPattern.exec(text)?.[0] ?? ''
+export const readDeclarations = ({ text }: PrintedCommand): string =>
+  declarationsPattern.exec(text)?.[0] ?? ''
 
 /** Matches a use of a variable that the shared scripts set themselves. */
 const reservedVariablePattern = /\$\{?(?:clusters?|namespace|name|app)\b/
@@ -58,7 +59,7 @@ export function shareBlock(
   // All words for the reader are compared at once, as JSON.
   const proseTemplate = findTemplateOfTexts(
     blocks.map((block) =>
-      JSON.stringify(block.kind === 'command' ? { ...block, text: '', calls: [] } : block),
+      JSON.stringify(block.kind === 'command' ? { ...block, text: '', programCalls: [] } : block),
     ),
   )
   if (!proseTemplate) return null
@@ -67,22 +68,22 @@ export function shareBlock(
   const [first] = commands
   if (prose.kind !== 'command' || !first) return prose
   if (commands.every(({ text }) => text === first.text))
-    return { ...prose, text: first.text, calls: first.calls }
+    return { ...prose, text: first.text, programCalls: first.programCalls }
 
   const text = shareCode(commands.map((block) => block.text))
   const hasSameDeclarations = new Set(commands.map(readDeclarations)).size === 1
   if (text === null || !hasSameDeclarations || reservedVariablePattern.test(first.text)) return null
-  const calls = first.calls.map((call, index) => ({
+  const calls = first.programCalls.map((call, index) => ({
     ...call,
-    text: shareCode(commands.map((block) => block.calls[index]?.text ?? '')) ?? call.text,
+    text: shareCode(commands.map((block) => block.programCalls[index]?.text ?? '')) ?? call.text,
   }))
-  return { ...prose, text, calls }
+  return { ...prose, text, programCalls: calls }
 }
 
 /** Sets the variables of an address from the text in `$cluster`. */
-const splitAddress = (hasApp: boolean): Command => ({
+const splitAddress = (hasApp: boolean): PrintedCommand => ({
   text: `namespace=\${cluster%%/*}; name=\${cluster#*/}${hasApp ? '; app=${name#*/}; name=${name%/*}' : ''}`,
-  calls: [],
+  programCalls: [],
 })
 
 const hasAppPart = (addresses: readonly ClusterAddress[]): boolean => addresses[0]?.app !== undefined
@@ -100,12 +101,12 @@ const stopAfterFailure = shellCode`test $? -eq 0 || { echo "Stopped at $cluster.
  */
 export function runForEach(
   addresses: readonly ClusterAddress[],
-  commands: readonly Command[],
+  commands: readonly PrintedCommand[],
   isGuarded: boolean,
-): Command {
-  const loop = (...body: readonly Command[]): Command =>
-    loopOverVariable('cluster', 'clusters', splitAddress(hasAppPart(addresses)), ...body)
-  const guard = assertReleaseExists({ shell: '"$namespace"' }, { shell: '"$name"' })
+): PrintedCommand {
+  const loop = (...body: readonly PrintedCommand[]): PrintedCommand =>
+    buildLoopOverVariable('cluster', 'clusters', splitAddress(hasAppPart(addresses)), ...body)
+  const guard = assertReleaseExists({ shellText: '"$namespace"' }, { shellText: '"$name"' })
   return shellCode`(${indentCommands([
     shellCode`trap 'exit 130' INT HUP TERM`,
     assignShellVariable('clusters', addresses.map(formatClusterAddress).join(' ')),
@@ -115,17 +116,22 @@ export function runForEach(
 }
 
 /** Runs a block for the virtual cluster in `$CLUSTER`, and only if that is one of `addresses`. */
-export function runForChosen(addresses: readonly ClusterAddress[], block: RunbookCommandBlock): Command {
+export function runForChosen(
+  addresses: readonly ClusterAddress[],
+  block: RunbookCommandBlock,
+): PrintedCommand {
   const declarations = readDeclarations(block)
-  const choices = { shell: [...new Set(addresses.map(formatClusterAddress))].join('|') }
+  const choices = { shellText: [...new Set(addresses.map(formatClusterAddress))].join('|') }
   const script = shellCode`(${indentCommands([
-    assignShellVariable('cluster', { shell: '${CLUSTER:-}' }),
+    assignShellVariable('cluster', { shellText: '${CLUSTER:-}' }),
     shellCode`case "$cluster" in${indentCommands([
       shellCode`${choices}) echo "== $cluster" ;;`,
       shellCode`*) echo 'Stopped: CLUSTER is not in the list of this step.' >&2; exit 1 ;;`,
     ])}esac`,
     splitAddress(hasAppPart(addresses)),
-    { text: block.text.slice(declarations.length), calls: block.calls },
+    { text: block.text.slice(declarations.length), programCalls: block.programCalls },
   ])})`
-  return declarations === '' ? script : commandLines({ text: declarations.trimEnd(), calls: [] }, script)
+  return declarations === ''
+    ? script
+    : joinCommandLines({ text: declarations.trimEnd(), programCalls: [] }, script)
 }

@@ -1,5 +1,5 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { coalesceValues, equals } from '../../core/index.ts'
+import { coalesceValues, isSameJson } from '../../core/index.ts'
 import { type ImportedCluster, listClusterFiles } from '../upgrades/imported-cluster.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { listBystanders } from './file-sharing.ts'
@@ -39,11 +39,17 @@ export function listWrongClusters(
   clustersAfter: readonly ImportedCluster[],
   tasks: readonly ClusterEditTask[],
 ): readonly ImportedCluster[] {
-  const inputAfterByLabel = new Map(clustersAfter.map(({ label, input }) => [label, input]))
+  const inputAfterByLabel = new Map(
+    clustersAfter.map(({ uniqueLabel, importedRelease }) => [uniqueLabel, importedRelease]),
+  )
   const taskByCluster = new Map(tasks.map((task) => [task.cluster, task]))
   return clustersBefore.filter(
     (cluster) =>
-      !hasDesiredState(cluster.input, inputAfterByLabel.get(cluster.label), taskByCluster.get(cluster)),
+      !hasDesiredState(
+        cluster.importedRelease,
+        inputAfterByLabel.get(cluster.uniqueLabel),
+        taskByCluster.get(cluster),
+      ),
   )
 }
 
@@ -53,17 +59,18 @@ function hasDesiredState(
   after: ImportedRelease | undefined,
   task: ClusterEditTask | undefined,
 ): boolean {
-  if (!after || !equals({ ...after.release }, { ...before.release })) return false
+  if (!after || !isSameJson({ ...after.release }, { ...before.release })) return false
   const { values = before.values, defaults = {}, version = null } = task ?? {}
   const isVersionRight =
     version === null
-      ? after.version === before.version && after.chart?.minor === before.chart?.minor
+      ? after.exactChartVersion === before.exactChartVersion &&
+        after.declaredChart?.minor === before.declaredChart?.minor
       : hasVersion(after, version)
   // The values may differ in settings that only repeat a chart default.
   return (
     isVersionRight &&
-    (equals(after.values, values) ||
-      equals(coalesceValues(defaults, after.values), coalesceValues(defaults, values)))
+    (isSameJson(after.values, values) ||
+      isSameJson(coalesceValues(defaults, after.values), coalesceValues(defaults, values)))
   )
 }
 
@@ -72,6 +79,8 @@ function hasDesiredState(
  * minor version.
  */
 export const hasVersion = (input: ImportedRelease, version: string): boolean =>
-  input.version === null ? input.chart?.minor === toMinorVersion(version) : input.version === version
+  input.exactChartVersion === null
+    ? input.declaredChart?.minor === toMinorVersion(version)
+    : input.exactChartVersion === version
 
 export const toMinorVersion = (version: string): string => version.split('.', 2).join('.')

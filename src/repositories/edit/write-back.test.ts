@@ -3,7 +3,7 @@ import { apply } from '../../core/index.ts'
 import { listManualInstructions, formatGitPatch } from './describe-edits.ts'
 import { afterGitApply, changeInFiles } from './file-change.setup.ts'
 import { filesOf, logs, release } from './files.fixture.ts'
-import { importAllClusters, type DesiredReleaseState, writeBack } from './write-back.ts'
+import { listClustersInFiles, type DesiredClusterState, computeEditedFiles } from './write-back.ts'
 import type { Config } from '../../core/config.ts'
 
 const withLogs = '  values:\n    logging:\n      encoding: console # for people\n'
@@ -11,19 +11,21 @@ const withLogs = '  values:\n    logging:\n      encoding: console # for people\
 /** The changed lines, or else the instructions. */
 async function outcome(
   texts: Readonly<Record<string, string>>,
-  wanted: Omit<DesiredReleaseState, 'label'>,
+  wanted: Omit<DesiredClusterState, 'label'>,
   label = 'red',
 ) {
-  const { changed, blockedTasks } = await writeBack(filesOf(texts), [{ label, ...wanted }])
+  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(filesOf(texts), [
+    { label, ...wanted },
+  ])
   return [
-    ...(formatGitPatch(changed).match(/^\+[^\n]*/gm) ?? []),
-    ...blockedTasks.flatMap(listManualInstructions),
+    ...(formatGitPatch(changedFiles).match(/^\+[^\n]*/gm) ?? []),
+    ...blockedClusterEdits.flatMap(listManualInstructions),
   ]
 }
 
 test('edits only the second of two releases in a file, and keeps its comments and line ends', async () => {
   const text = `${release('blue', withLogs)}---\n${release('red', withLogs)}`.replaceAll('\n', '\r\n')
-  const { files } = await writeBack(filesOf({ 'all.yaml': text }), [
+  const { files } = await computeEditedFiles(filesOf({ 'all.yaml': text }), [
     { label: 'red', values: logs('json'), version: '0.36.1' },
   ])
   expect(files[0]?.text).toBe(text.replace(/(name: red[^]*)0\.35\.3([^]*)console/, '$10.36.1$2json'))
@@ -82,8 +84,8 @@ test('Git applies a patch to a file with a byte order mark, an umlaut and a spac
     text: 'logging:\n  encoding: console\ncontrolPlane: {}',
     hasByteOrderMark: true,
   } as const
-  const [cluster] = await importAllClusters([file])
-  const { patches } = await changeInFiles([file], cluster?.label ?? '', toJson)
+  const [cluster] = await listClustersInFiles([file])
+  const { patches } = await changeInFiles([file], cluster?.uniqueLabel ?? '', toJson)
   const [after] = afterGitApply([{ ...file, text: `\ufeff${file.text}` }], patches)
   expect(after?.text).toBe(`\ufeff${file.text.replace('console', 'json')}`)
 })
@@ -107,10 +109,10 @@ test('a new password never goes into a script, although there is a private file'
       'helm upgrade --install red vcluster --repo https://charts.loft.sh --version 0.35.3 -n red -f do-not-commit/values.yaml --set plugins.demo.config.password=changeme\n',
     'do-not-commit/values.yaml': '{}\n',
   }
-  const { changed, blockedTasks } = await writeBack(filesOf(texts), [
+  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(filesOf(texts), [
     { label: 'red', values: password('Xk93jfQp2Lw8') },
   ])
-  expect([changed, blockedTasks[0]?.obstacles[0]?.obstacle]).toEqual([[], 'secret'])
+  expect([changedFiles, blockedClusterEdits[0]?.obstacles[0]?.obstacle]).toEqual([[], 'secret'])
 })
 
 test.each(['last\n', 'last', ''])(
@@ -137,10 +139,10 @@ test('a size that replaces a variable is not taken for a smaller one', async () 
 test('a values file alone gets the version in its header, and keeps a key that only ends in sops', async () => {
   const text = '# For vCluster 0.35.3\n# Name red, namespace red.\ncontrolPlane: {}\n# no sops: here\n'
   const files = filesOf({ 'vcluster.yaml': text })
-  const label = (await importAllClusters(files))[0]?.label ?? ''
+  const label = (await listClustersInFiles(files))[0]?.uniqueLabel ?? ''
   const textAt = async (version?: string) =>
-    (await writeBack(files, [{ label, values: { controlPlane: {}, ...logs('json') }, version }])).files[0]
-      ?.text
+    (await computeEditedFiles(files, [{ label, values: { controlPlane: {}, ...logs('json') }, version }]))
+      .files[0]?.text
   expect(await textAt()).toMatch(/^# For vCluster 0.35.3\n[^]*encoding: json/)
   expect(await textAt('0.36.1')).toMatch(/^# For vCluster 0.36.1\n[^]*encoding: json/)
 })
@@ -153,7 +155,7 @@ test('one file gets edits in a text of values and in the document around it', as
       'red',
       `  valuesFrom: [{kind: ConfigMap, name: all}]\n  values: {telemetry: {machineID: ${id}}}\n`,
     )
-  const { files } = await writeBack(filesOf({ 'a.yaml': map('console') + own('a') }), [
+  const { files } = await computeEditedFiles(filesOf({ 'a.yaml': map('console') + own('a') }), [
     { label: 'red', values: { ...logs('json'), telemetry: { machineID: 'b' } } },
   ])
   expect(files[0]?.text).toBe(map('json') + own('b'))

@@ -1,19 +1,19 @@
 import type { RenderedRelease } from '../../core/cluster/changes/index.ts'
 import {
-  applyEdit,
+  applyEditToValues,
   diffValues,
-  equals,
-  get,
+  isSameJson,
+  getAtPath,
   isObject,
   type JsonObject,
   loadCatalog,
   memoizePerObject,
-  toEdit,
+  toSetOrUnsetEdit,
 } from '../../core/index.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ChangedFile } from '../upgrades/markdown.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
-import { importClusters } from '../upgrades/import-clusters.ts'
+import { importClustersInBatches } from '../upgrades/import-clusters.ts'
 import { type ChosenFile, draftEdits, listChosenFiles, type SettingObstacle } from './draft-edits.ts'
 import type { ClusterEditTask } from './edit-task.ts'
 import { analyseFileSharing, listBystanders } from './file-sharing.ts'
@@ -23,7 +23,7 @@ import { findSuspectTasks, hasVersion, listWrongClusters, toMinorVersion } from 
 // setting is a guess, so each attempt is verified by evaluating the edited files again.
 
 /** The state that one virtual cluster of the opened files should have after the edit. */
-export interface DesiredReleaseState {
+export interface DesiredClusterState {
   readonly label: string
   readonly values: JsonObject
   /** The new chart version, if it changes. */
@@ -37,23 +37,23 @@ export interface BlockedEditTask extends ClusterEditTask {
   /** Empty if all edits were possible, but gave a wrong result. */
   readonly obstacles: readonly SettingObstacle[]
   /** The files that we had chosen for the settings without an obstacle. */
-  readonly chosenFiles: readonly ChosenFile[]
+  readonly suggestedFiles: readonly ChosenFile[]
 }
 
-export interface WriteBackResult {
+export interface EditedFilesResult {
   /** All files, with their new texts. */
   readonly files: readonly NamedFile[]
-  readonly changed: readonly ChangedFile[]
-  readonly blockedTasks: readonly BlockedEditTask[]
+  readonly changedFiles: readonly ChangedFile[]
+  readonly blockedClusterEdits: readonly BlockedEditTask[]
   /** The labels of the releases that change as well, and for which we found no installer. */
-  readonly changedBystanders: readonly string[]
+  readonly otherChangedReleases: readonly string[]
 }
 
 /** Lists the virtual clusters of some files. Each list of files is evaluated only once. */
-export const importAllClusters = memoizePerObject(
+export const listClustersInFiles = memoizePerObject(
   async (files: readonly NamedFile[]): Promise<readonly ImportedCluster[]> => {
     const clusters: ImportedCluster[] = []
-    for await (const batch of importClusters(files)) clusters.push(...batch.clusters)
+    for await (const batch of importClustersInBatches(files)) clusters.push(...batch.clusters)
     return clusters
   },
 )
@@ -63,11 +63,11 @@ export const importAllClusters = memoizePerObject(
  * changed virtual cluster has its desired state, and all others are unchanged, except for releases for which
  * we found no installer. A virtual cluster gets all of its changes or none.
  */
-export async function writeBack(
+export async function computeEditedFiles(
   files: readonly NamedFile[],
-  desiredStates: readonly DesiredReleaseState[],
-): Promise<WriteBackResult> {
-  const clusters = await importAllClusters(files)
+  desiredStates: readonly DesiredClusterState[],
+): Promise<EditedFilesResult> {
+  const clusters = await listClustersInFiles(files)
   const allTasks = await createEditTasks(clusters, desiredStates)
   // Each attempt of a task chooses other places for its edits. The loop ends, because `draftEdits` blocks a
   // task after a few attempts.
@@ -83,22 +83,27 @@ export async function writeBack(
       blockedTasks.push({
         ...task,
         obstacles,
-        chosenFiles: hadWrongResult ? [] : listChosenFiles(task, sharing),
+        suggestedFiles: hadWrongResult ? [] : listChosenFiles(task, sharing),
       })
     }
     // Draft again without the blocked tasks: a shared edit may now reach a cluster that no longer changes.
     if (obstaclesByBlockedTask.size > 0) continue
 
     const editedFiles = files.map((file) => applyNewText(file, textByFile.get(file)))
-    const clustersAfter = await importAllClusters(editedFiles)
+    const clustersAfter = await listClustersInFiles(editedFiles)
     const tasksToRetry = findSuspectTasks(clusters, clustersAfter, openTasks)
     if (tasksToRetry.length === 0) {
       const changedBystanders = listChangedLabels(listBystanders(clusters, openTasks), clustersAfter)
-      return { files: editedFiles, changed: listChangedFiles(textByFile), blockedTasks, changedBystanders }
+      return {
+        files: editedFiles,
+        changedFiles: listChangedFiles(textByFile),
+        blockedClusterEdits: blockedTasks,
+        otherChangedReleases: changedBystanders,
+      }
     }
     for (const task of tasksToRetry) attemptByOpenTask.set(task, (attemptByOpenTask.get(task) ?? 0) + 1)
   }
-  return { files, changed: [], blockedTasks, changedBystanders: [] }
+  return { files, changedFiles: [], blockedClusterEdits: blockedTasks, otherChangedReleases: [] }
 }
 
 function applyNewText(file: NamedFile, newText: string | undefined): NamedFile {
@@ -119,26 +124,26 @@ function listChangedLabels(
 ): readonly string[] {
   // Without tasks, every change counts as wrong.
   const changedClusters = listWrongClusters(clustersBefore, clustersAfter, [])
-  return changedClusters.map(({ label }) => label)
+  return changedClusters.map(({ uniqueLabel }) => uniqueLabel)
 }
 
 /** Compares the files with the desired states, and returns a task for each virtual cluster that changes. */
 export async function createEditTasks(
   clusters: readonly ImportedCluster[],
-  desiredStates: readonly DesiredReleaseState[],
+  desiredStates: readonly DesiredClusterState[],
 ): Promise<readonly ClusterEditTask[]> {
-  const clustersByLabel = new Map(clusters.map((cluster) => [cluster.label, cluster]))
+  const clustersByLabel = new Map(clusters.map((cluster) => [cluster.uniqueLabel, cluster]))
   const tasks: ClusterEditTask[] = []
   for (const desiredState of desiredStates) {
     const { label, values: desiredValues, version: requestedVersion, allowedSecrets = [] } = desiredState
     const cluster = clustersByLabel.get(label)
     if (!cluster) throw new Error(`the files have no virtual cluster ${label}`)
-    const { input } = cluster
-    const keepsVersion = requestedVersion === undefined || hasVersion(input, requestedVersion)
+    const { importedRelease } = cluster
+    const keepsVersion = requestedVersion === undefined || hasVersion(importedRelease, requestedVersion)
     const version = keepsVersion ? null : requestedVersion
-    const chartMinor = requestedVersion ? toMinorVersion(requestedVersion) : input.target
+    const chartMinor = requestedVersion ? toMinorVersion(requestedVersion) : importedRelease.targetMinor
     const defaults = (await loadCatalog(chartMinor))?.defaults ?? {}
-    const changes = diffValues(input.values, desiredValues)
+    const changes = diffValues(importedRelease.values, desiredValues)
     if (changes.length > 0 || version !== null)
       tasks.push({ cluster, changes, values: desiredValues, version, defaults, allowedSecrets })
   }
@@ -150,18 +155,19 @@ export async function createEditTasks(
  * settings that repeat a chart default. Those that the files have are kept, so that their lines are not
  * deleted.
  */
-export function keepWrittenDefaults(
+export function mergeKeepingWrittenDefaults(
   valuesInFiles: JsonObject,
   { overrides, catalog }: Pick<RenderedRelease, 'overrides' | 'catalog'>,
 ): JsonObject {
   let values = valuesInFiles
   for (const change of diffValues(valuesInFiles, overrides)) {
     const { path, before, after } = change
-    const chartDefault = get(catalog.defaults, path)
-    const repeatsDefault = equals(before, chartDefault) || (equals(before, {}) && isObject(chartDefault))
+    const chartDefault = getAtPath(catalog.defaults, path)
+    const repeatsDefault =
+      isSameJson(before, chartDefault) || (isSameJson(before, {}) && isObject(chartDefault))
     const isRemoval = after === undefined
     if (isRemoval && repeatsDefault) continue
-    values = applyEdit(values, toEdit(change))
+    values = applyEditToValues(values, toSetOrUnsetEdit(change))
   }
   return values
 }

@@ -16,11 +16,11 @@ import { findLockedCharts } from './locked-charts.ts'
 import { mergeOrderedLists } from './merge-steps.ts'
 import { isUnsafePath } from './places.ts'
 import {
-  importAllClusters,
+  listClustersInFiles,
   createEditTasks,
   type BlockedEditTask,
-  type DesiredReleaseState,
-  writeBack,
+  type DesiredClusterState,
+  computeEditedFiles,
 } from './write-back.ts'
 
 // The plan of a change consists of "upgrades", which are applied in turn. This module writes each to a copy
@@ -55,12 +55,12 @@ export interface WrittenUpgrades {
  *   change too
  */
 export async function writeUpgrades(
-  request: ClusterSource & { readonly input: PlanInput },
+  request: ClusterSource & { readonly planInput: PlanInput },
   members: readonly ClusterUpgradePlan[],
   canSwitchToAll: boolean,
 ): Promise<WrittenUpgrades> {
   const upgrades = mergeOrderedLists(members.map(({ plan }) => plan.upgrades))
-  const patchPrefix = members.length > 1 ? 'vclusters' : request.input.config.release.name
+  const patchPrefix = members.length > 1 ? 'vclusters' : request.planInput.config.release.name
   const editByUpgradeId = new Map<string, FilePatch>()
   const patches: WrittenUpgrades['patches'][number][] = []
   const requiredChanges = new Map<string, ChangedFile>()
@@ -71,15 +71,15 @@ export async function writeUpgrades(
 
   for (const upgrade of upgrades) {
     const desiredStates = await listDesiredStates(upgrade.id, currentFiles, members)
-    const result = await writeBack(currentFiles, desiredStates)
-    const changedFiles = result.changed.map((file) => restoreByteOrderMark(file, request.files))
-    if (result.blockedTasks.length > 0 || changedFiles.some(({ name }) => isUnsafePath(name)))
+    const result = await computeEditedFiles(currentFiles, desiredStates)
+    const changedFiles = result.changedFiles.map((file) => restoreByteOrderMark(file, request.files))
+    if (result.blockedClusterEdits.length > 0 || changedFiles.some(({ name }) => isUnsafePath(name)))
       needsManualEdits = true
 
     if (needsManualEdits) {
       const instructions = [
-        ...(await listUpgradeInstructions(currentFiles, desiredStates, result.blockedTasks)),
-        ...(canSwitchToAll && result.blockedTasks.some(isBlockedBySharing)
+        ...(await listUpgradeInstructions(currentFiles, desiredStates, result.blockedClusterEdits)),
+        ...(canSwitchToAll && result.blockedClusterEdits.some(isBlockedBySharing)
           ? [t`To change the others too, choose All at the top of Apply.`]
           : []),
       ]
@@ -95,12 +95,15 @@ export async function writeUpgrades(
 
     // If there are several upgrades, each download gets a number and the name of its upgrade.
     const suffix =
-      upgrades.length > 1 ? `-${patches.length + 1} ${upgrade.name}`.trim().replaceAll(' ', '-') : ''
+      upgrades.length > 1
+        ? `-${patches.length + 1} ${upgrade.targetVersionLabel}`.trim().replaceAll(' ', '-')
+        : ''
     const download = request.isPasted
       ? createReplacementFile(changedFiles, suffix)
       : createPatchFile(changedFiles, `${patchPrefix}${suffix}.patch`, request.files)
-    const { changedBystanders } = result
-    const warning = changedBystanders.length > 0 ? describeChangedBystanders(changedBystanders) : undefined
+    const { otherChangedReleases } = result
+    const warning =
+      otherChangedReleases.length > 0 ? describeChangedBystanders(otherChangedReleases) : undefined
     editByUpgradeId.set(upgrade.id, { ...download.edit, warning, isCommentOnly })
     patches.push({ name: download.name, text: download.text, files: changedFiles })
     if (!upgrade.isOptional) accumulateChanges(requiredChanges, changedFiles)
@@ -123,11 +126,11 @@ const removeComments = (text: string): string => text.replaceAll(/^\s*#.*\r?\n?/
  */
 async function changesOnlyComments(
   files: readonly NamedFile[],
-  desiredStates: readonly DesiredReleaseState[],
+  desiredStates: readonly DesiredClusterState[],
   changedFiles: readonly ChangedFile[],
 ): Promise<boolean> {
   if (changedFiles.some(({ before, after }) => removeComments(before) !== removeComments(after))) return false
-  const tasks = await createEditTasks(await importAllClusters(files), desiredStates)
+  const tasks = await createEditTasks(await listClustersInFiles(files), desiredStates)
   return tasks.every(({ changes }) => changes.length === 0)
 }
 
@@ -148,16 +151,16 @@ function accumulateChanges(
  */
 async function listUpgradeInstructions(
   files: readonly NamedFile[],
-  desiredStates: readonly DesiredReleaseState[],
+  desiredStates: readonly DesiredClusterState[],
   blockedTasks: readonly BlockedEditTask[],
 ): Promise<readonly string[]> {
-  const clusters = await importAllClusters(files)
+  const clusters = await listClustersInFiles(files)
   const tasks = await createEditTasks(clusters, desiredStates)
   const sharing = analyseFileSharing(clusters, tasks)
   const instructions = tasks.flatMap((task) => {
     const blockedTask = blockedTasks.find(({ cluster }) => cluster === task.cluster)
     return listManualInstructions(
-      blockedTask ?? { ...task, obstacles: [], chosenFiles: listChosenFiles(task, sharing) },
+      blockedTask ?? { ...task, obstacles: [], suggestedFiles: listChosenFiles(task, sharing) },
     )
   })
   return [...new Set(instructions)]

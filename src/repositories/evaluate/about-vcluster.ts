@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
-import { get } from '../../core/text/values/tree.ts'
+import { getAtPath } from '../../core/text/values/tree.ts'
 import { parseYaml } from '../../core/text/values/yaml.ts'
 import { isVclusterChart } from '../../core/exchange/import/releases.ts'
 
@@ -24,14 +24,14 @@ const anyHintPattern = new RegExp(hintPatterns.map(({ source }) => source).join(
  * Checks quickly whether a text can be about vCluster. Most files are about something else, and parsing them
  * is slow.
  */
-export const mentionsVcluster = (text: string): boolean => anyHintPattern.test(text)
+export const mayConcernVcluster = (text: string): boolean => anyHintPattern.test(text)
 
 /**
  * Matches `vcluster` and `apps/vclusters`, but no other product of its makers, such as `vcluster-platform`.
  */
 const vclusterNamePattern = /vcluster(?![-_]?(?:platform|hpm|control-plane|runtime)|\.loft\.sh)s?(?![a-z])/i
 
-export const namesVcluster = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
+export const hasVclusterInName = (nameOrPath: string): boolean => vclusterNamePattern.test(nameOrPath)
 
 /** Settings that other software does not have. */
 export const distinctiveSettings: readonly string[] = [
@@ -69,8 +69,8 @@ const definitionPattern = new RegExp(
  * Checks whether a text installs the chart or has its values. A comment, a label or a schema that names
  * vCluster does not count.
  */
-export function installsVcluster(text: string): boolean {
-  if (!mentionsVcluster(text)) return false
+export function textDefinesVcluster(text: string): boolean {
+  if (!mayConcernVcluster(text)) return false
   return splitDocuments(text).some((document) => documentDefinesVcluster(document.text))
 }
 
@@ -78,14 +78,14 @@ function documentDefinesVcluster(text: string): boolean {
   if (/^kind: CustomResourceDefinition\b/m.test(text)) return false
   const parsed = parseYaml(text)
   const isPlainYaml = parsed.ok && typeof parsed.value === 'object' && !text.includes('{{')
-  return isPlainYaml ? containsVclusterRelease(parsed.value) : definitionPattern.test(stripYamlComments(text))
+  return isPlainYaml ? jsonDefinesVcluster(parsed.value) : definitionPattern.test(stripYamlComments(text))
 }
 
 /**
  * Checks whether parsed YAML has the chart, its settings or an object that stands for a virtual cluster, at
  * any depth. `key` is the key under which `value` is written.
  */
-export function containsVclusterRelease(value: Json, key = ''): boolean {
+export function jsonDefinesVcluster(value: Json, key = ''): boolean {
   if (typeof value === 'string') {
     const mayBeEmbeddedYaml = value.includes('\n')
     if (mayBeEmbeddedYaml) return definitionPattern.test(stripYamlComments(value))
@@ -95,13 +95,13 @@ export function containsVclusterRelease(value: Json, key = ''): boolean {
   // The schema in a CRD describes such settings, but installs nothing.
   if (typeof value !== 'object' || value === null || key === 'openAPIV3Schema') return false
   if (isObject(value) && hasVclusterFields(value)) return true
-  return Object.entries(value).some(([childKey, child]) => containsVclusterRelease(child, childKey))
+  return Object.entries(value).some(([childKey, child]) => jsonDefinesVcluster(child, childKey))
 }
 
 /** Recognises a virtual-cluster object, a reference to the chart, or values for it. */
 function hasVclusterFields(map: JsonObject): boolean {
   const { kind, name } = map
-  const hasPath = (path: string): boolean => get(map, path.split('.')) !== undefined
+  const hasPath = (path: string): boolean => getAtPath(map, path.split('.')) !== undefined
   const hasVirtualClusterKind = typeof kind === 'string' && /^(?:VirtualCluster|VCluster)/.test(kind)
   if (hasVirtualClusterKind && hasPath('metadata')) return true
   const hasChartName = typeof name === 'string' && isVclusterChart(name)

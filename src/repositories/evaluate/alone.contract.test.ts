@@ -78,15 +78,15 @@ const differences: Readonly<Record<string, readonly [fields: readonly string[], 
 
 async function readAlone(text: string, name?: string): Promise<readonly Record<string, unknown>[]> {
   const read = await importText(text, { release: name })
-  if (read.ok) return [{ ...read.release, version: read.version ?? undefined, values: read.values }]
+  if (read.ok) return [{ ...read.release, version: read.exactChartVersion ?? undefined, values: read.values }]
   return read.reason === 'several'
     ? (await Promise.all(read.options.map((option) => readAlone(text, option)))).flat()
     : []
 }
 
 function readAsFolder(text: string): readonly Record<string, unknown>[] {
-  const { clusters, uninstalledClusters } = evaluateRepository(new Map([['sample.yaml', text]]))
-  return [...clusters, ...uninstalledClusters].map(({ name, namespace, version, values }) => ({
+  const { clusters, unreferencedClusters } = evaluateRepository(new Map([['sample.yaml', text]]))
+  return [...clusters, ...unreferencedClusters].map(({ name, namespace, version, values }) => ({
     name: name.value,
     namespace: namespace?.value,
     version: version?.value.replace(/^v/, ''),

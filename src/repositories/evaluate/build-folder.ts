@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { TemplateError } from '../../core/text/go/template-error.ts'
+import { HelmError } from '../../core/text/go/template-error.ts'
 import { requireKnownFields } from './kustomize/known-fields.ts'
 import { buildKustomization, findKustomizationFile, extendKustomization } from './kustomize/kustomize.ts'
 import { BuildError } from './kustomize/resource.ts'
@@ -10,8 +10,8 @@ import { getFolderPath } from '../../core/text/basics.ts'
 /**
  * Returns the Kubernetes objects of a folder, built with Kustomize if it has a kustomization.yaml. If
  * Kustomize would reject the folder, this is reported, and the folder has no objects. Charts in `helmCharts`
- * are objects of the kind `chartKind`. The objects are "traced": each of their values knows its file and
- * line.
+ * are objects of the kind `helmChartPlaceholderKind`. The objects are "traced": each of their values knows
+ * its file and line.
  * @param additions fields of a kustomization.yaml that the tool adds to that of the folder, such as `patches`
  *   and `namePrefix`
  * @param tool Flux rewrites the kustomization.yaml of the folder, and so drops the fields that Kustomize does
@@ -26,7 +26,7 @@ export function buildFolder(
   const file = findKustomizationFile(repository, folder)
   const site = { repository, folder, file: file ?? `${folder}/` }
   const kustomization =
-    file === null ? generateKustomization(repository, folder) : repository.documents(file)[0]
+    file === null ? generateKustomization(repository, folder) : repository.readDocuments(file)[0]
   if (kustomization?.kind !== 'map') return []
   // A Flux Kustomization is often saved under this name, and is then not meant for Kustomize.
   const isStrict =
@@ -35,8 +35,8 @@ export function buildFolder(
     if (isStrict) requireKnownFields(kustomization)
     return buildKustomization(site, additions ? extendKustomization(kustomization, additions) : kustomization)
   } catch (error) {
-    if (!(error instanceof BuildError || error instanceof TemplateError)) throw error
-    repository.report({ file: site.file, reason: t`Kustomize rejects this folder: ${error.message}.` })
+    if (!(error instanceof BuildError || error instanceof HelmError)) throw error
+    repository.reportGap({ file: site.file, reason: t`Kustomize rejects this folder: ${error.message}.` })
     return []
   }
 }
@@ -52,8 +52,8 @@ const ignoredByFlux =
 export function listFilesToBuild(repository: Repository, folder: string): readonly string[] {
   const file = findKustomizationFile(repository, folder)
   if (file !== null) return [file]
-  const entries = repository.entries(folder).filter((entry) => !ignoredByFlux.test(entry))
-  repository.spend(entries.length) // Counts towards the limit on the work for a repository.
+  const entries = repository.listFolder(folder).filter((entry) => !ignoredByFlux.test(entry))
+  repository.chargeWorkBudget(entries.length) // Counts towards the limit on the work for a repository.
   return entries.flatMap((entry) => {
     if (entry.endsWith('/')) return listFilesToBuild(repository, entry.slice(0, -1))
     return /\.ya?ml$/.test(entry) ? [entry] : []

@@ -1,5 +1,5 @@
 import { isKustomizationFile, tryMatchPaths } from './named-paths.ts'
-import { isTemplate, joinPath, type Repository } from './repository.ts'
+import { isTemplateFile, toNormalizedPath, type Repository } from './repository.ts'
 import { listPatchFiles } from './entry-points.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 
@@ -43,16 +43,16 @@ export function createCoverageCheck(
    */
   const isOverriddenValuesFile = (path: string): boolean => {
     const isKubernetesObject = /\bkind["']?\s*:/.test(files.get(path) ?? '')
-    if (!repository.wasRead(path) || isKubernetesObject) return false
+    if (!repository.wereDocumentsRead(path) || isKubernetesObject) return false
     const isNamedByUsedFile = wordsInUsedFiles.has(getBaseName(path))
-    const isInUsedChart = contributingFiles.has(joinPath(getFolderPath(path), 'Chart.yaml'))
+    const isInUsedChart = contributingFiles.has(toNormalizedPath(getFolderPath(path), 'Chart.yaml'))
     return isNamedByUsedFile || isInUsedChart
   }
 
   return (path) => {
     const text = files.get(path) ?? ''
-    if (contributingFiles.has(path) || isTemplate(repository, path)) return true
-    if (/(?:^|\/)Chart\.yaml$/.test(path)) return repository.isReadable(path)
+    if (contributingFiles.has(path) || isTemplateFile(repository, path)) return true
+    if (/(?:^|\/)Chart\.yaml$/.test(path)) return repository.isValidYaml(path)
     // A generator's pattern may also match values files and objects, which these keys reveal.
     if (generatorParameterFiles.has(path) && !/^(?:controlPlane|sync|kind):/m.test(text)) return true
     if (unevaluatedFiles.has(path) || singleFileKindsPattern.test(text)) return false
@@ -61,7 +61,7 @@ export function createCoverageCheck(
       patchFiles.has(path) ||
       isKustomizationFile(path) ||
       isOverriddenValuesFile(path)
-    return wasEvaluated && repository.isReadable(path)
+    return wasEvaluated && repository.isValidYaml(path)
   }
 }
 
@@ -75,5 +75,7 @@ function listParameterFiles(text: string, repository: Repository): readonly stri
   const patterns = text
     .replaceAll(/\{\{[^{}]*\}\}/g, '*')
     .matchAll(/\bpath["']?:[ \t]*["']?([\w*?./ -]*(?:\.ya?ml|\.json))/g)
-  return [...patterns].flatMap(([, pattern = '']) => tryMatchPaths(repository, joinPath(pattern), 'files'))
+  return [...patterns].flatMap(([, pattern = '']) =>
+    tryMatchPaths(repository, toNormalizedPath(pattern), 'files'),
+  )
 }

@@ -1,4 +1,4 @@
-import { mapScalars, type FileLine, type TracedMap, type TracedText } from './traced.ts'
+import { mapScalarsAndKeys, type FileLine, type TracedMap, type TracedString } from './traced.ts'
 
 // We cannot read encrypted values, so they are replaced by placeholders such as
 // `${Secret in apps/secret.yaml}`. A placeholder keeps the encrypted text in `sealed`, so that a change of it
@@ -11,11 +11,11 @@ export const isEncryptedText = (text: string): boolean =>
   /^(?:\$ANSIBLE_VAULT;|-----BEGIN (?:AGE|PGP)|age-encryption\.org\/)/.test(text)
 
 /** Creates the placeholder `${name}` for a text that is encrypted or absent. */
-export const createEncryptedPlaceholder = (name: string, sealed: string, at: FileLine): TracedText => ({
+export const createEncryptedPlaceholder = (name: string, sealed: string, at: FileLine): TracedString => ({
   kind: 'scalar',
   value: `\${${name}}`,
-  at,
-  sealed,
+  location: at,
+  encryptedText: sealed,
 })
 
 /** Checks whether a text contains the placeholder for a key of a Secret or ConfigMap. */
@@ -26,9 +26,12 @@ export const hasEncryptedPlaceholder = (text: string): boolean => /\$\{(?:Secret
  * @param sealed the encrypted text behind the placeholders that the values already contain
  */
 export const replaceEncryptedValues = (values: TracedMap, sealed?: string): TracedMap =>
-  mapScalars(values, (scalar) => {
-    const { value, at } = scalar
+  mapScalarsAndKeys(values, (scalar) => {
+    const { value, location } = scalar
     if (typeof value !== 'string') return scalar
-    if (/^ENC\[.+\]$/.test(value)) return createEncryptedPlaceholder(`Secret in ${at.file}`, value, at)
-    return sealed !== undefined && hasEncryptedPlaceholder(value) ? { ...scalar, sealed } : scalar
+    if (/^ENC\[.+\]$/.test(value))
+      return createEncryptedPlaceholder(`Secret in ${location.file}`, value, location)
+    return sealed !== undefined && hasEncryptedPlaceholder(value)
+      ? { ...scalar, encryptedText: sealed }
+      : scalar
   })

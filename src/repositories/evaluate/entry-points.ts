@@ -7,16 +7,23 @@ import { type FallbackObjectFinder, createNearestObjectFinder } from './flux/obj
 import { isInstallerObject } from './install.ts'
 import { findKustomizationFile } from './kustomize/kustomize.ts'
 import { findReachablePaths } from './named-paths.ts'
-import { isKind, isTemplate, joinPath, namePath, readFileObjects, type Repository } from './repository.ts'
-import { readTracedScalar } from './read-traced.ts'
 import {
-  getTraced,
+  isKind,
+  isTemplateFile,
+  toNormalizedPath,
+  metadataNamePath,
+  readFileObjects,
+  type Repository,
+} from './repository.ts'
+import { parseEmbeddedYaml } from './read-traced.ts'
+import {
+  getTracedValue,
   isTracedMap,
   getTracedItems,
   formatFileLine,
-  getPlainString,
-  getTracedText,
-  getPlainStrings,
+  getStringOrEmpty,
+  getTracedString,
+  getStringList,
   type TracedMap,
 } from './traced.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
@@ -49,7 +56,7 @@ const relevantKindPattern =
 /** Lists all possible entry points of a repository, starting with those that usually install the others. */
 export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   // Find the kustomizations, and the files that they include.
-  const paths = [...repository.files.keys()].filter((path) => !isTemplate(repository, path))
+  const paths = [...repository.files.keys()].filter((path) => !isTemplateFile(repository, path))
   const kustomizations = paths.filter(
     (path) => path === findKustomizationFile(repository, getFolderPath(path)),
   )
@@ -65,11 +72,11 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
       (path) =>
         /\.(?:ya?ml|json)$/.test(path) &&
         relevantKindPattern.test(repository.files.get(path) ?? '') &&
-        repository.isReadable(path),
+        repository.isValidYaml(path),
     )
     .flatMap(readObjects)
   // An object is "loose" if no kustomization includes its file.
-  const looseObjects = writtenObjects.filter(({ at }) => !includedFiles.has(at.file))
+  const looseObjects = writtenObjects.filter(({ location }) => !includedFiles.has(location.file))
   const fluxSources = writtenObjects.filter(isFluxSource)
   const [findNearestSource, findNearestLooseObject] = [
     createNearestObjectFinder(fluxSources),
@@ -79,11 +86,11 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
   // Create the entry points of each kind.
   const buildObjects = (file: string): readonly TracedMap[] => buildFolder(repository, getFolderPath(file))
   const isComponent = (file: string): boolean =>
-    getTracedText(repository.documents(file)[0], ['kind'])?.value === 'Component'
+    getTracedString(repository.readDocuments(file)[0], ['kind'])?.value === 'Component'
   const fluxEntryPoints = findFluxEntryPoints(writtenObjects.filter(isFluxKustomization), repository)
   // A Flux entry point is applied on its own, so it is removed from the kustomizations that include it.
   const entryPlaces = new Set(fluxEntryPoints.flatMap((entry) => entry.paths))
-  const isNotEntryPoint = ({ at }: TracedMap): boolean => !entryPlaces.has(formatFileLine(at))
+  const isNotEntryPoint = ({ location }: TracedMap): boolean => !entryPlaces.has(formatFileLine(location))
   const entryKeys = new Set(
     fluxEntryPoints.flatMap((entry) => entry.paths.flatMap(entry.readObjects)).map(formatEntryKey),
   )
@@ -105,7 +112,7 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
       createFilesEntryPoint(files, (path) => readFileObjects(repository, path)),
     ),
     ...[...findResourceSetApplications(writtenObjects)].map(([configMap, applications]) =>
-      createFilesEntryPoint([formatFileLine(configMap.at)], () => applications),
+      createFilesEntryPoint([formatFileLine(configMap.location)], () => applications),
     ),
     ...findRootKustomizations(includesByKustomization, includedFiles)
       .filter((file) => !isComponent(file))
@@ -123,30 +130,30 @@ export function findEntryPoints(repository: Repository): readonly EntryPoint[] {
 
 /** Identifies a Flux entry point. If an overlay gives it another path, it counts as a different one. */
 const formatEntryKey = (object: TracedMap): string =>
-  `${formatFileLine(object.at)} ${getKustomizationPath(object)}`
+  `${formatFileLine(object.location)} ${getKustomizationPath(object)}`
 
 const isFluxSource = (object: TracedMap): boolean =>
-  getTracedText(object, ['apiVersion'])?.value.startsWith('source.toolkit.fluxcd.io/') === true
+  getTracedString(object, ['apiVersion'])?.value.startsWith('source.toolkit.fluxcd.io/') === true
 
 /** Lists the files that a kustomization includes. For a folder, that is its kustomization.yaml. */
 function listIncludedFiles(repository: Repository, file: string): readonly string[] {
-  const [kustomization] = repository.documents(file)
+  const [kustomization] = repository.readDocuments(file)
   return ['resources', 'bases', 'components', 'transformers', 'generators']
-    .flatMap((field) => getPlainStrings(kustomization, [field]))
-    .map((path) => joinPath(getFolderPath(file), path))
+    .flatMap((field) => getStringList(kustomization, [field]))
+    .map((path) => toNormalizedPath(getFolderPath(file), path))
     .map((path) => findKustomizationFile(repository, path) ?? path)
-    .map(repository.realPath)
+    .map(repository.resolveLinks)
     .concat(listPatchFiles(repository, file))
 }
 
 /** Lists the files with the patches of a kustomization. */
 export function listPatchFiles(repository: Repository, file: string): readonly string[] {
-  const [kustomization] = repository.documents(file)
+  const [kustomization] = repository.readDocuments(file)
   const patches = ['patches', 'patchesJson6902'].flatMap((field) => getTracedItems(kustomization, [field]))
   return [
-    ...getPlainStrings(kustomization, ['patchesStrategicMerge']),
-    ...patches.flatMap((patch) => getTracedText(patch, ['path'])?.value ?? []),
-  ].map((path) => repository.realPath(joinPath(getFolderPath(file), path)))
+    ...getStringList(kustomization, ['patchesStrategicMerge']),
+    ...patches.flatMap((patch) => getTracedString(patch, ['path'])?.value ?? []),
+  ].map((path) => repository.resolveLinks(toNormalizedPath(getFolderPath(file), path)))
 }
 
 /**
@@ -180,7 +187,7 @@ function findFluxEntryPoints(
 ): readonly EntryPoint[] {
   const appliesOwnFolder = (object: TracedMap): boolean => {
     const path = findAppliedFolder(object, repository)
-    return path !== null && (path === '' || object.at.file.startsWith(`${path}/`))
+    return path !== null && (path === '' || object.location.file.startsWith(`${path}/`))
   }
   return kustomizations
     .filter(appliesOwnFolder)
@@ -191,26 +198,28 @@ function findFluxEntryPoints(
     )
     .map((object) => ({
       kind: isBootstrap(object) ? 'bootstrap' : 'entry',
-      paths: [formatFileLine(object.at)],
+      paths: [formatFileLine(object.location)],
       readObjects: () => [object],
     }))
 }
 
 const isBootstrap = (object: TracedMap): boolean =>
-  /^flux(?:-system)?$/.test(getPlainString(object, namePath))
+  /^flux(?:-system)?$/.test(getStringOrEmpty(object, metadataNamePath))
 
 /**
  * Groups the files that are applied together. The Flux Kustomizations in a folder belong to one host cluster.
  * All other files are applied alone.
  */
 function groupInstallerFiles(installers: readonly TracedMap[]): readonly (readonly string[])[] {
-  const fluxFiles = new Set(installers.filter(isFluxKustomization).map(({ at }) => at.file))
+  const fluxFiles = new Set(installers.filter(isFluxKustomization).map(({ location }) => location.file))
   // Flux Kustomizations come first, then Argo CD objects, then all others.
   const getRank = (object: TracedMap): number => {
-    if (fluxFiles.has(object.at.file)) return 0
+    if (fluxFiles.has(object.location.file)) return 0
     return isArgoObject(object) ? 1 : 2
   }
-  const files = new Set(installers.toSorted((a, b) => getRank(a) - getRank(b)).map(({ at }) => at.file))
+  const files = new Set(
+    installers.toSorted((a, b) => getRank(a) - getRank(b)).map(({ location }) => location.file),
+  )
   return [
     ...groupItems([...files], (file) => (fluxFiles.has(file) ? `${getFolderPath(file)}/` : file)).values(),
   ]
@@ -224,21 +233,24 @@ function findResourceSetApplications(
     objects
       .filter((object) => isKind(object, 'addons.cluster.x-k8s.io', 'ClusterResourceSet'))
       .flatMap((resourceSet) => getTracedItems(resourceSet, ['spec', 'resources']))
-      .flatMap((resource) => getTracedText(resource, ['name'])?.value ?? []),
+      .flatMap((resource) => getTracedString(resource, ['name'])?.value ?? []),
   )
   return new Map(
     objects
-      .filter((object) => isKind(object, 'v1', 'ConfigMap') && names.has(getPlainString(object, namePath)))
+      .filter(
+        (object) =>
+          isKind(object, 'v1', 'ConfigMap') && names.has(getStringOrEmpty(object, metadataNamePath)),
+      )
       .map((configMap) => [configMap, readEmbeddedApplications(configMap)] as const)
       .filter(([, applications]) => applications.length > 0),
   )
 }
 
 function readEmbeddedApplications(configMap: TracedMap): readonly TracedMap[] {
-  const data = getTraced(configMap, ['data'])
+  const data = getTracedValue(configMap, ['data'])
   return (data?.kind === 'map' ? [...data.entries.values()] : []).flatMap((text) => {
     if (text.kind !== 'scalar' || !String(text.value).includes('argoproj.io/')) return []
-    const result = readTracedScalar(text)
+    const result = parseEmbeddedYaml(text)
     return result.ok ? result.documents.filter(isTracedMap).filter(isArgoObject) : []
   })
 }

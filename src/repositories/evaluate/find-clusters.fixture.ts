@@ -55,11 +55,11 @@ export function evaluate(...parts: readonly string[]) {
     titles: clusters.map((cluster) => clusterSummary(cluster).title),
     values: clusters.map((cluster) => clusterSummary(cluster).values),
     lines: clusters.map((cluster) => clusterSummary(cluster).lines),
-    missing: clusters.flatMap(({ missing }) => missing),
+    missing: clusters.flatMap(({ unreadableValues }) => unreadableValues),
     named: [
       ...new Set([
-        ...repository.unevaluated.map(({ file }) => file),
-        ...spare.map((cluster) => cluster.origin ?? cluster.file),
+        ...repository.gaps.map(({ file }) => file),
+        ...spare.map((cluster) => cluster.comparisonKey ?? cluster.file),
       ]),
     ].toSorted(),
   }

@@ -1,6 +1,6 @@
 import { isApplicationSet, isArgoObject } from './argo/index.ts'
 import { findWrapperCharts } from './argo/wrapper-charts.ts'
-import type { TracedCluster, UnevaluatedPart } from './traced-cluster.ts'
+import type { TracedCluster, RepositoryGap } from './traced-cluster.ts'
 import { simulateApply, type AppliedObjects, isInstallerObject } from './install.ts'
 import { type Repository, TooMuchWorkError } from './repository.ts'
 import { findEntryPoints, type EntryPoint } from './entry-points.ts'
@@ -21,7 +21,7 @@ interface EntryPointRun extends AppliedObjects {
    */
   readonly start: EntryPoint
   readonly objects: readonly TracedMap[]
-  readonly problems: readonly UnevaluatedPart[]
+  readonly problems: readonly RepositoryGap[]
 }
 
 /**
@@ -37,7 +37,7 @@ export function findRepositoryClusters(repository: Repository): {
   readonly hasStructure: boolean
 } {
   const runs = runTopEntryPoints(findEntryPoints(repository), repository)
-  for (const problem of runs.flatMap(({ problems }) => problems)) repository.report(problem)
+  for (const problem of runs.flatMap(({ problems }) => problems)) repository.reportGap(problem)
   const wrapperClusters = findWrapperCharts(repository, new Set(runs.flatMap(({ paths }) => [...paths])))
   const hasRoot = runs.some(isRoot)
   const hasEntry = hasRoot || runs.some(installsFromFolder)
@@ -59,7 +59,7 @@ export function findRepositoryClusters(repository: Repository): {
   const applied = new Set(
     runs
       .flatMap(({ objects, children }) => [...objects.filter(isInstallerObject), ...children])
-      .map(({ at }) => at.file),
+      .map(({ location }) => location.file),
   )
   const hasStructure =
     wrapperClusters.length > 0 ||
@@ -77,12 +77,12 @@ const formatClusterKey = ({
   file,
   name,
   namespace,
-  destination,
+  hostCluster,
   version,
   versionRange,
   values,
 }: TracedCluster): string =>
-  JSON.stringify([file, name, namespace?.value, destination, version, versionRange, toPlainJson(values)])
+  JSON.stringify([file, name, namespace?.value, hostCluster, version, versionRange, toPlainJson(values)])
 
 /**
  * Checks whether a run starts at an entry point of Flux, or at an Application that installs other installers.
@@ -138,7 +138,7 @@ function runTopEntryPoints(
 
 function runEntryPoint(start: EntryPoint, repository: Repository): EntryPointRun {
   try {
-    const [run, problems] = repository.collect(() => {
+    const [run, problems] = repository.captureGaps(() => {
       const objects = start.paths.flatMap(start.readObjects)
       const { clusters, paths, children } = simulateApply(objects, repository, start.fallback)
       return { start, objects, clusters, paths, children }
@@ -149,7 +149,7 @@ function runEntryPoint(start: EntryPoint, repository: Repository): EntryPointRun
     const problems = start.paths.map((path) => ({
       file: path.replace(/:\d+$/, ''), // A path may end with a line number.
       reason: error.message,
-      mayBeCorrect: true,
+      isOurLimitation: true,
     }))
     return { start, objects: [], clusters: [], paths: new Set(), children: [], problems }
   }
@@ -166,7 +166,7 @@ function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster
       const isShared = run.start.kind === 'files' && isArgoObject(origin) && isArgoObject(installedBy)
       if (isShared && (firstRunByApplication.get(installedBy) ?? run) !== run) return []
       if (isShared) firstRunByApplication.set(installedBy, run)
-      return [{ ...cluster, origin: `${findStartFile(run.start, origin)}${host}` }]
+      return [{ ...cluster, comparisonKey: `${findStartFile(run.start, origin)}${host}` }]
     }),
   )
 }
@@ -176,4 +176,4 @@ function collectClusters(runs: readonly EntryPointRun[]): readonly TracedCluster
  * it.
  */
 const findStartFile = ({ kind, paths: [path = ''] }: EntryPoint, origin: TracedMap): string =>
-  kind === 'kustomization' ? path : origin.at.file
+  kind === 'kustomization' ? path : origin.location.file

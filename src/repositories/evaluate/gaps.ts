@@ -1,8 +1,8 @@
-import { installsVcluster, namesVcluster, stripYamlComments } from './about-vcluster.ts'
-import type { UnevaluatedPart } from './traced-cluster.ts'
+import { textDefinesVcluster, hasVclusterInName, stripYamlComments } from './about-vcluster.ts'
+import type { RepositoryGap } from './traced-cluster.ts'
 import { memoize } from './memoize.ts'
 import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './named-paths.ts'
-import { isTemplate, type Repository } from './repository.ts'
+import { isTemplateFile, type Repository } from './repository.ts'
 
 // A "gap" is a part of the repository that we could not evaluate, such as a broken file or a remote chart.
 // Most gaps have nothing to do with vCluster. This module picks those that can hide or change a virtual
@@ -14,7 +14,7 @@ import { isTemplate, type Repository } from './repository.ts'
  * itself does not count, because it may be that of its destination.
  */
 const hasVclusterSource = (text: string): boolean =>
-  text.match(/\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi)?.some(namesVcluster) === true
+  text.match(/\b(?:chart|path|url|repoURL)["']?:[^\n,]{0,200}/gi)?.some(hasVclusterInName) === true
 
 const repoUrlFieldPattern = /\brepoURL["']?:[^\n,]{0,200}/g
 /** Matches a resource outside of the repository, such as `https://…`, `git@…` or `…?ref=v1`. */
@@ -33,13 +33,13 @@ const isFolder = (path: string): boolean => path.endsWith('/')
 export function findRelevantGaps(
   repository: Repository,
   contributingFiles: ReadonlySet<string>,
-): readonly UnevaluatedPart[] {
-  const { files, unevaluated } = repository
-  if (unevaluated.length === 0) return []
+): readonly RepositoryGap[] {
+  const { files, gaps } = repository
+  if (gaps.length === 0) return []
   const { listReferences, listReferrers } = buildReferenceGraph(repository)
   // A README may show how to install vCluster, but installs nothing.
   const readText = (path: string): string => (path.endsWith('.md') ? '' : (files.get(path) ?? ''))
-  const releaseFiles = new Set([...files.keys()].filter((path) => installsVcluster(readText(path))))
+  const releaseFiles = new Set([...files.keys()].filter((path) => textDefinesVcluster(readText(path))))
   const pathsLeadingToCluster = findReachablePaths(contributingFiles, listReferrers)
   const pathsLeadingToRelease = findReachablePaths([...releaseFiles, ...contributingFiles], listReferrers)
   const findDocument = createDocumentFinder(repository)
@@ -49,19 +49,20 @@ export function findRelevantGaps(
    * Returns the paths from which the files of a gap can be reached, or null if the gap has nothing to do with
    * vCluster.
    */
-  function findGapRoots(gap: UnevaluatedPart): Iterable<string> | null {
+  function findGapRoots(gap: RepositoryGap): Iterable<string> | null {
     const { file } = gap
     if (!files.has(file)) {
-      const isRelevant = gap.isAboutVcluster || pathsLeadingToRelease.has(file) || namesVcluster(file)
+      const isRelevant = gap.isAboutVcluster || pathsLeadingToRelease.has(file) || hasVclusterInName(file)
       return isRelevant ? [file] : null
     }
-    const isBroken = !repository.isReadable(file) && !(gap.mayBeCorrect && isTemplate(repository, file))
+    const isBroken =
+      !repository.isValidYaml(file) && !(gap.isOurLimitation && isTemplateFile(repository, file))
     if (isBroken) return findBrokenFileRoots(gap)
     return isKustomizationFile(file) ? findKustomizationRoots(gap) : findObjectRoots(gap)
   }
 
   /** A broken file takes the kustomizations that include it down with it. */
-  function findBrokenFileRoots({ file, isAboutVcluster }: UnevaluatedPart): Iterable<string> | null {
+  function findBrokenFileRoots({ file, isAboutVcluster }: RepositoryGap): Iterable<string> | null {
     const listIncludingBuilds = (path: string): readonly string[] =>
       listReferrers(path).filter(
         (referrer) => isKustomizationFile(referrer) || (isFolder(referrer) && isKustomizationFile(path)),
@@ -73,14 +74,14 @@ export function findRelevantGaps(
     return isNeeded || isAboutVcluster ? failingPaths : null
   }
 
-  function findKustomizationRoots({ file, line, isAboutVcluster }: UnevaluatedPart): Iterable<string> | null {
+  function findKustomizationRoots({ file, line, isAboutVcluster }: RepositoryGap): Iterable<string> | null {
     const { documentText, lineText } = findDocument(file, line ?? 1)
     // A remote resource changes nothing about the releases beside it, so only its own address counts.
     const isRemoteBesideCluster =
       line !== undefined && remoteAddressPattern.test(lineText) && pathsLeadingToCluster.has(file)
     const isRelevant = isRemoteBesideCluster
-      ? namesVcluster(lineText)
-      : pathsLeadingToRelease.has(file) || namesVcluster(documentText)
+      ? hasVclusterInName(lineText)
+      : pathsLeadingToRelease.has(file) || hasVclusterInName(documentText)
     return isRelevant || isAboutVcluster ? [file] : null
   }
 
@@ -88,12 +89,12 @@ export function findRelevantGaps(
     file,
     line,
     isAboutVcluster,
-    mayBeCorrect,
-  }: UnevaluatedPart): Iterable<string> | null {
+    isOurLimitation,
+  }: RepositoryGap): Iterable<string> | null {
     const text = findDocument(file, line ?? 1).documentText
     // The chart around a template only belongs to the gap if the template is broken.
     const references = listReferencedPaths(repository, file, text).filter(
-      (path) => !mayBeCorrect || !path.endsWith('Chart.yaml'),
+      (path) => !isOurLimitation || !path.endsWith('Chart.yaml'),
     )
     const isFluxOrArgoObject = /\b(?:fluxcd\.(?:controlplane\.)?io|argoproj\.io)\//.test(text)
     // The name of this repository says nothing about what it installs, so its URL is ignored.
@@ -101,10 +102,10 @@ export function findRelevantGaps(
     const textWithoutOwnUrl = text.replaceAll(repoUrlFieldPattern, (field) =>
       installsLocalFolder || ownRepoUrls.has(normalizeRepoUrl(field)) ? '' : field,
     )
-    const refersToVcluster = text.includes('argoproj.io/') ? hasVclusterSource : namesVcluster
+    const refersToVcluster = text.includes('argoproj.io/') ? hasVclusterSource : hasVclusterInName
     const isRelevant =
       isAboutVcluster ||
-      installsVcluster(text) ||
+      textDefinesVcluster(text) ||
       refersToVcluster(textWithoutOwnUrl) ||
       references.some((path) => pathsLeadingToRelease.has(path)) ||
       // We only read the values in ConfigMaps and Secrets for virtual clusters, so a gap in one is relevant.
@@ -119,24 +120,24 @@ export function findRelevantGaps(
    */
   function maySelectVcluster(path: string): boolean {
     if (releaseFiles.has(path)) return true
-    const refersToVcluster = isTemplate(repository, path) ? hasVclusterSource : namesVcluster
+    const refersToVcluster = isTemplateFile(repository, path) ? hasVclusterSource : hasVclusterInName
     return refersToVcluster(stripYamlComments(readText(path)))
   }
 
-  return unevaluated.flatMap((gap) => {
-    if (gap.isAboutVcluster && gap.files && !gap.files.some(maySelectVcluster)) return []
-    const usesVclusterValues = gap.files?.some((path) => path !== gap.file && releaseFiles.has(path))
+  return gaps.flatMap((gap) => {
+    if (gap.isAboutVcluster && gap.usedFiles && !gap.usedFiles.some(maySelectVcluster)) return []
+    const usesVclusterValues = gap.usedFiles?.some((path) => path !== gap.file && releaseFiles.has(path))
     const roots = findGapRoots(usesVclusterValues ? { ...gap, isAboutVcluster: true } : gap)
     if (roots === null) return []
     const reachedFiles = [...findReachablePaths(roots, listReferences)].filter((path) => files.has(path))
     // `expectedIn` is the URL of the repository that should have a folder. If that is this one, the folder is
     // really missing.
-    const isFolderMissing = ownRepoUrls.has(normalizeRepoUrl(`repoURL:${gap.expectedIn ?? '?'}`))
+    const isFolderMissing = ownRepoUrls.has(normalizeRepoUrl(`repoURL:${gap.expectedRepositoryUrl ?? '?'}`))
     return [
       {
         ...gap,
-        ...(isFolderMissing && { mayBeCorrect: false }),
-        files: [...new Set([gap.file, ...(gap.files ?? []), ...reachedFiles])],
+        ...(isFolderMissing && { isOurLimitation: false }),
+        usedFiles: [...new Set([gap.file, ...(gap.usedFiles ?? []), ...reachedFiles])],
       },
     ]
   })
@@ -146,19 +147,16 @@ export function findRelevantGaps(
 function buildReferenceGraph(repository: Repository) {
   const referencesByPath = new Map<string, readonly string[]>()
   const referrersByPath = new Map<string, string[]>()
-  findReachablePaths(
-    [...repository.files.keys(), ...repository.unevaluated.map(({ file }) => file)],
-    (path) => {
-      const references = listReferencedPaths(repository, path)
-      referencesByPath.set(path, references)
-      for (const reference of references) {
-        const referrers = referrersByPath.get(reference) ?? []
-        referrers.push(path)
-        referrersByPath.set(reference, referrers)
-      }
-      return references
-    },
-  )
+  findReachablePaths([...repository.files.keys(), ...repository.gaps.map(({ file }) => file)], (path) => {
+    const references = listReferencedPaths(repository, path)
+    referencesByPath.set(path, references)
+    for (const reference of references) {
+      const referrers = referrersByPath.get(reference) ?? []
+      referrers.push(path)
+      referrersByPath.set(reference, referrers)
+    }
+    return references
+  })
   return {
     listReferences: (path: string): readonly string[] => referencesByPath.get(path) ?? [],
     listReferrers: (path: string): readonly string[] => referrersByPath.get(path) ?? [],

@@ -1,33 +1,33 @@
 import { t } from '../../i18n/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
-import { installsVcluster } from './about-vcluster.ts'
+import { textDefinesVcluster } from './about-vcluster.ts'
 import { findChartCopyVersion } from './argo/repository-chart.ts'
 import { listWrapperChartClusters } from './argo/wrapper-charts.ts'
 import { createCoverageCheck, singleFileKindsPattern } from './covered-files.ts'
 import { findRepositoryClusters } from './find-clusters.ts'
-import { listClusterPaths, type TracedCluster, type UnevaluatedPart } from './traced-cluster.ts'
+import { listClusterFilePaths, type TracedCluster, type RepositoryGap } from './traced-cluster.ts'
 import { findRelevantGaps } from './gaps.ts'
 import { isKustomizationFile, listReferencedPaths, findReachablePaths } from './named-paths.ts'
-import { isTemplate, openRepository, type Repository } from './repository.ts'
+import { isTemplateFile, openRepository, type Repository } from './repository.ts'
 import type { TracedMap } from './traced.ts'
 import type { UnreadFile } from './unread-files.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
-export { joinPath } from './repository.ts'
+export { toNormalizedPath } from './repository.ts'
 export { singleFileKindsPattern } from './covered-files.ts'
-export { listClusterPaths, classifyVersion } from './traced-cluster.ts'
-export type { TracedCluster, MissingValues, UnevaluatedPart } from './traced-cluster.ts'
+export { listClusterFilePaths, toVersionOrRangeFields } from './traced-cluster.ts'
+export type { TracedCluster, UnreadableValuesSource, RepositoryGap } from './traced-cluster.ts'
 export { findRepositoryRoot } from './repository-root.ts'
 export {
-  getTraced,
+  getTracedValue,
   walkTracedLeaves,
   type FileLine,
   formatFileLine,
   toPlainJson,
-  type Traced,
+  type TracedValue,
   type TracedMap,
   traceJson,
-  type TracedText,
+  type TracedString,
 } from './traced.ts'
 export { memoize } from './memoize.ts'
 export { type BlockExtent, listRepeatedBlockKeys, type YamlBlock } from './yaml-blocks.ts'
@@ -39,27 +39,27 @@ export { type BlockExtent, listRepeatedBlockKeys, type YamlBlock } from './yaml-
 export interface EvaluatedRepository {
   readonly clusters: readonly TracedCluster[]
   /** Virtual clusters that no entry point reaches: commented out, excluded or applied in another way. */
-  readonly uninstalledClusters: readonly TracedCluster[]
+  readonly unreferencedClusters: readonly TracedCluster[]
   /** The gaps that can hide or change a virtual cluster. */
-  readonly unevaluated: readonly UnevaluatedPart[]
-  readonly otherGaps: number
-  readonly isInGap: (path: string) => boolean
+  readonly relevantGaps: readonly RepositoryGap[]
+  readonly irrelevantGapCount: number
+  readonly isFileInRelevantGap: (path: string) => boolean
   /**
    * True for `teams/b/values.yaml` if `teams/a/values.yaml` supplies values, and for a file in a folder that
    * is a Kustomize base of a virtual cluster.
    */
-  readonly hasUsedPeer: (path: string) => boolean
+  readonly isLocatedLikeUsedFile: (path: string) => boolean
   /** Whether a file is the Chart.yaml of a copy of vCluster's chart. */
-  readonly isChartCopy: (path: string) => boolean
+  readonly isChartYamlOfVcluster: (path: string) => boolean
   /**
    * Lists the virtual clusters that a wrapper chart (one with vCluster as a dependency) installs with these
    * values.
    */
   readonly listWrapperClusters: (folder: string, values: TracedMap) => readonly TracedCluster[]
   /** Whether the repository defines what is installed, as opposed to being a set of unrelated files. */
-  readonly hasStructure: boolean
+  readonly definesWhatIsInstalled: boolean
   /** Whether this evaluation covers everything in a file, so that it need not be read again on its own. */
-  readonly covers: (path: string) => boolean
+  readonly isFileFullyEvaluated: (path: string) => boolean
 }
 
 /**
@@ -77,21 +77,25 @@ export function evaluateRepository(
   const { clusters, spare: uninstalledClusters, applied, hasStructure } = findRepositoryClusters(repository)
   // This adds gaps to `repository`, so it must come before `findRelevantGaps`.
   reportTemplateGaps(repository)
-  const contributingFiles = new Set([...clusters, ...uninstalledClusters].flatMap(listClusterPaths))
+  const contributingFiles = new Set([...clusters, ...uninstalledClusters].flatMap(listClusterFilePaths))
   const unevaluated = findRelevantGaps(repository, contributingFiles)
-  const unevaluatedFiles = new Set(unevaluated.flatMap((gap) => gap.files ?? []))
+  const unevaluatedFiles = new Set(unevaluated.flatMap((gap) => gap.usedFiles ?? []))
   return {
-    hasUsedPeer: createUsedLocationTest(repository, contributingFiles),
+    isLocatedLikeUsedFile: createUsedLocationTest(repository, contributingFiles),
     clusters: assignDistinctFiles(clusters),
-    uninstalledClusters: assignDistinctFiles(uninstalledClusters),
-    unevaluated,
-    otherGaps: repository.unevaluated.length - unevaluated.length,
-    isInGap: (path) => unevaluatedFiles.has(path),
-    isChartCopy: (path) =>
+    unreferencedClusters: assignDistinctFiles(uninstalledClusters),
+    relevantGaps: unevaluated,
+    irrelevantGapCount: repository.gaps.length - unevaluated.length,
+    isFileInRelevantGap: (path) => unevaluatedFiles.has(path),
+    isChartYamlOfVcluster: (path) =>
       /(?:^|\/)Chart\.yaml$/.test(path) && findChartCopyVersion(repository, getFolderPath(path)) !== null,
     listWrapperClusters: (folder, values) => listWrapperChartClusters(repository, folder, values),
-    hasStructure,
-    covers: createCoverageCheck(repository, { contributingFiles, appliedFiles: applied, unevaluatedFiles }),
+    definesWhatIsInstalled: hasStructure,
+    isFileFullyEvaluated: createCoverageCheck(repository, {
+      contributingFiles,
+      appliedFiles: applied,
+      unevaluatedFiles,
+    }),
   }
 }
 
@@ -129,8 +133,8 @@ function assignDistinctFiles(clusters: readonly TracedCluster[]): readonly Trace
     const { file, name, namespace } = cluster
     const sharesFile = (clustersByFile.get(file)?.length ?? 0) > 1
     if (!sharesFile) return cluster
-    if (name.at.file !== file) return { ...cluster, file: name.at.file }
-    if (namespace && namespace.at.file !== file) return { ...cluster, file: namespace.at.file }
+    if (name.location.file !== file) return { ...cluster, file: name.location.file }
+    if (namespace && namespace.location.file !== file) return { ...cluster, file: namespace.location.file }
     return cluster
   })
 }
@@ -141,15 +145,15 @@ function assignDistinctFiles(clusters: readonly TracedCluster[]): readonly Trace
  */
 function reportTemplateGaps(repository: Repository): void {
   for (const [file, text] of repository.files) {
-    if (!isTemplate(repository, file)) continue
+    if (!isTemplateFile(repository, file)) continue
     const runsVclusterCreate = /^[ \t]*vcluster create /m.test(text)
-    const hasVclusterObject = singleFileKindsPattern.test(text) && installsVcluster(text)
+    const hasVclusterObject = singleFileKindsPattern.test(text) && textDefinesVcluster(text)
     if (!runsVclusterCreate && !hasVclusterObject) continue
-    repository.report({
+    repository.reportGap({
       file,
       reason: t`The virtual cluster in this template is not evaluated.`,
       isAboutVcluster: true,
-      mayBeCorrect: true,
+      isOurLimitation: true,
     })
   }
 }

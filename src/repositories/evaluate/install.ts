@@ -1,6 +1,6 @@
 import { t } from '../../i18n/index.ts'
 import { isArgoObject, syncApplications } from './argo/index.ts'
-import { NotEvaluatedError, OutOfReachError } from './argo/not-evaluated.ts'
+import { NotEvaluatedError, EvaluatorLimitationError } from './argo/not-evaluated.ts'
 import { installHelmRelease, isHelmRelease } from './flux/helm-release.ts'
 import { applyKustomization, scoreUnmetNeeds } from './flux/kustomization.ts'
 import { type FallbackObjectFinder, ObjectStore } from './flux/object-store.ts'
@@ -11,15 +11,15 @@ import type { AppliedObject, TracedCluster, InstalledContent } from './traced-cl
 import { installRenderedChart, isRenderedChart } from './kustomize/chart-cluster.ts'
 import { memoize } from './memoize.ts'
 import { listOwnerLinks, addClusterOwners } from './ownership.ts'
-import { namePath, namespacePath, formatObjectTitle, type Repository } from './repository.ts'
+import { metadataNamePath, metadataNamespacePath, formatObjectTitle, type Repository } from './repository.ts'
 import { toObjectFields } from './traced-fields.ts'
 import {
   formatFileLine,
-  setInMap,
-  getPlainString,
-  getTracedText,
+  setInTracedMap,
+  getStringOrEmpty,
+  getTracedString,
   type TracedMap,
-  type TracedText,
+  type TracedString,
 } from './traced.ts'
 
 // Simulates what happens after `kubectl apply`. An "installer" is an object that installs other objects: an
@@ -132,7 +132,7 @@ class Installer implements AppliedObjects {
    * one wins.
    */
   add(objects: readonly TracedMap[], host: string, parent: InstallTask | null): void {
-    this.repository.spend(objects.length)
+    this.repository.chargeWorkBudget(objects.length)
     for (const object of objects) {
       if (!isInstallerObject(object)) {
         this.storeObject(object, host, parent)
@@ -173,10 +173,10 @@ class Installer implements AppliedObjects {
   /** Keeps an object that installs nothing, such as a ConfigMap, for the installers that refer to it. */
   private storeObject(object: TracedMap, host: string, parent: InstallTask | null): void {
     this.getStore(host).add(object)
-    if (!parent || getPlainString(object, ['kind']) !== 'Namespace') return
+    if (!parent || getStringOrEmpty(object, ['kind']) !== 'Namespace') return
     const [owner] = listOwnerLinks(listOwners(parent))
     if (owner)
-      this.namespaces.set(`${host}/${getPlainString(object, namePath)}`, {
+      this.namespaces.set(`${host}/${getStringOrEmpty(object, metadataNamePath)}`, {
         fields: toObjectFields(object),
         owner,
       })
@@ -187,7 +187,7 @@ class Installer implements AppliedObjects {
    * variables that the others need.
    */
   private pickReadyTasks(tasks: readonly InstallTask[]): readonly InstallTask[] {
-    this.repository.spend(tasks.length)
+    this.repository.chargeWorkBudget(tasks.length)
     const needs = tasks.map(({ object, host }) => scoreUnmetNeeds(object, this.getStore(host)))
     const fewestNeeds = needs.reduce((a, b) => Math.min(a, b))
     return tasks.filter((_, index) => needs[index] === fewestNeeds)
@@ -196,7 +196,7 @@ class Installer implements AppliedObjects {
   private run(task: InstallTask): void {
     const { repository, paths } = this
     const { object, host } = task
-    repository.spend(workPerTask)
+    repository.chargeWorkBudget(workPerTask)
     if (isArgoObject(object)) {
       // `server` is null for the cluster in which Argo CD itself runs.
       for (const { server, namespace, application, ...content } of syncApplications(
@@ -217,14 +217,14 @@ class Installer implements AppliedObjects {
       return
     }
     // With a kubeConfig, Flux installs into another cluster.
-    const kubeConfigSecret = getTracedText(object, ['spec', 'kubeConfig', 'secretRef', 'name'])?.value
+    const kubeConfigSecret = getTracedString(object, ['spec', 'kubeConfig', 'secretRef', 'name'])?.value
     const targetHost =
       kubeConfigSecret === undefined
         ? host
-        : `${host} ${getTracedText(object, namespacePath)?.value}/${kubeConfigSecret}`
-    const site = { repository, paths, store: this.getStore(host) }
+        : `${host} ${getTracedString(object, metadataNamespacePath)?.value}/${kubeConfigSecret}`
+    const site = { repository, installedPaths: paths, store: this.getStore(host) }
     if (isFluxKustomization(object)) {
-      paths.add(formatFileLine(object.at))
+      paths.add(formatFileLine(object.location))
       site.store.add(object)
       this.add(applyKustomization(object, site), targetHost, task)
       return
@@ -237,14 +237,15 @@ class Installer implements AppliedObjects {
         task,
         content,
         targetHost,
-        getTracedText(object, ['spec', 'targetNamespace']) ?? getTracedText(object, namespacePath),
+        getTracedString(object, ['spec', 'targetNamespace']) ??
+          getTracedString(object, metadataNamespacePath),
       )
     } catch (error) {
       if (!(error instanceof NotEvaluatedError)) throw error
-      repository.report({
-        ...object.at,
+      repository.reportGap({
+        ...object.location,
         reason: t`${formatObjectTitle(object)} is not fully evaluated. ${error.message}`,
-        mayBeCorrect: error instanceof OutOfReachError,
+        isOurLimitation: error instanceof EvaluatorLimitationError,
       })
     }
   }
@@ -254,12 +255,15 @@ class Installer implements AppliedObjects {
     task: InstallTask,
     { clusters, objects }: InstalledContent,
     host: string,
-    namespace: TracedText | null,
+    namespace: TracedString | null,
   ): void {
     const ancestry = listAncestry(task)
     for (const cluster of clusters)
       this.clusters.push({
-        cluster: { ...addClusterOwners(cluster, listOwners(task)), lineage: this.listApplied(task) },
+        cluster: {
+          ...addClusterOwners(cluster, listOwners(task)),
+          tracedOwnerObjects: this.listApplied(task),
+        },
         host,
         installedBy: task.object,
         origin: ancestry.at(-1) ?? task.object,
@@ -285,20 +289,21 @@ class Installer implements AppliedObjects {
     const sources = findFluxSources(object, this.getStore(host))
     return [
       ...(application === object ? [] : [{ object: application, sources: [] }]),
-      { object, sources, appliers: this.appliers.get(formatTaskKey(task)) },
+      { object, sources, directOwners: this.appliers.get(formatTaskKey(task)) },
       ...(parent ? this.listApplied(parent) : []),
     ]
   }
 
   /** Checks whether an object keeps installing itself, and reports it if so. */
   private isEndless({ object, parent }: InstallTask): boolean {
-    const place = formatFileLine(object.at)
+    const place = formatFileLine(object.location)
     const ancestors = parent ? listAncestry(parent) : []
-    this.repository.spend(ancestors.length)
-    if (ancestors.filter(({ at }) => formatFileLine(at) === place).length < maxRepetitions) return false
-    const kind = getPlainString(object, ['kind'])
-    this.repository.report({
-      ...object.at,
+    this.repository.chargeWorkBudget(ancestors.length)
+    if (ancestors.filter(({ location }) => formatFileLine(location) === place).length < maxRepetitions)
+      return false
+    const kind = getStringOrEmpty(object, ['kind'])
+    this.repository.reportGap({
+      ...object.location,
       reason: t`This ${kind} keeps installing itself under new names. It is not followed further.`,
     })
     return true
@@ -312,8 +317,8 @@ class Installer implements AppliedObjects {
 const formatTaskKey = ({ object, host }: InstallTask): string =>
   [
     host,
-    formatFileLine(object.at),
-    isArgoObject(object) ? '' : getTracedText(object, namespacePath)?.value,
+    formatFileLine(object.location),
+    isArgoObject(object) ? '' : getTracedString(object, metadataNamespacePath)?.value,
     formatObjectTitle(object),
   ].join('\n')
 
@@ -331,7 +336,7 @@ const listOwners = ({ object, application = object, parent }: InstallTask): read
 ]
 
 /** Gives an object without a namespace that of its release, as Argo CD and Helm do. */
-const applyDefaultNamespace = (object: TracedMap, namespace: TracedText | null): TracedMap =>
-  namespace && !isArgoObject(object) && !getTracedText(object, namespacePath)
-    ? setInMap(object, namespacePath, namespace)
+const applyDefaultNamespace = (object: TracedMap, namespace: TracedString | null): TracedMap =>
+  namespace && !isArgoObject(object) && !getTracedString(object, metadataNamespacePath)
+    ? setInTracedMap(object, metadataNamespacePath, namespace)
     : object

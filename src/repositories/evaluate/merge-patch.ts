@@ -14,7 +14,7 @@ export function mergePatch(node: TracedMap, patch: TracedMap, place: 'node' | 'p
     else
       entries.set(
         key,
-        mergePatch(oldValue?.kind === 'map' ? oldValue : createTracedMap(value.at), value, place),
+        mergePatch(oldValue?.kind === 'map' ? oldValue : createTracedMap(value.location), value, place),
       )
   }
   return { ...(place === 'node' ? node : patch), entries }

@@ -1,8 +1,8 @@
-import { TemplateError } from '../../core/text/go/template-error.ts'
+import { HelmError } from '../../core/text/go/template-error.ts'
 import { stripYamlComments } from './about-vcluster.ts'
 import { listMatchingPaths } from './argo/path-pattern.ts'
 import { findKustomizationFile } from './kustomize/kustomize.ts'
-import { isTemplate, joinPath, type Repository, TooMuchWorkError } from './repository.ts'
+import { isTemplateFile, toNormalizedPath, type Repository, TooMuchWorkError } from './repository.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
 // Finds the references between the files of a repository by searching their text. This is a guess, but it
@@ -33,17 +33,17 @@ export function listReferencedPaths(
     const chartHome = /\bchartHome:[ \t]*["']?([\w./-]+)/.exec(plainText)?.[1]
     const words = listValueWords(plainText).filter((word) => !word.includes('*') && word !== chartHome)
     const charts = chartHome === undefined ? [] : words.map((word) => `${chartHome}/${word}`)
-    return keepExisting([...words, ...charts].map((word) => joinPath(folder, word)))
+    return keepExisting([...words, ...charts].map((word) => toNormalizedPath(folder, word)))
   }
   if (/(?:^|\/)Chart\.yaml$/.test(path)) {
     const localDependencies = [...plainText.matchAll(/file:\/\/([\w./-]+)/g)].map(([, dependency = '']) =>
-      joinPath(folder, dependency),
+      toNormalizedPath(folder, dependency),
     )
-    return [...repository.entries(folder), ...keepExisting(localDependencies)]
+    return [...repository.listFolder(folder), ...keepExisting(localDependencies)]
   }
 
-  const enclosingChart = isTemplate(repository, path)
-    ? keepExisting([joinPath(path.replace(/(?:^|\/)templates\/.*/, ''), 'Chart.yaml')])
+  const enclosingChart = isTemplateFile(repository, path)
+    ? keepExisting([toNormalizedPath(path.replace(/(?:^|\/)templates\/.*/, ''), 'Chart.yaml')])
     : []
   const hasFluxOrArgoObject = /\b(?:fluxcd\.(?:controlplane\.)?io|argoproj\.io)\//.test(plainText)
   if (!hasFluxOrArgoObject) return enclosingChart
@@ -54,18 +54,18 @@ export function listReferencedPaths(
   // A values file is relative either to the root, as in `$values/team.yaml`, or to the source.
   const valuesFiles = listValueWords(plainText)
     .filter((word) => /\.(?:ya?ml|json)$/.test(word))
-    .flatMap((word) => [word.replace(/^\$[\w-]+\//, ''), joinPath(sourcePaths[0] ?? '', word)])
+    .flatMap((word) => [word.replace(/^\$[\w-]+\//, ''), toNormalizedPath(sourcePaths[0] ?? '', word)])
   return [
     ...enclosingChart,
-    ...keepExisting([...sourcePaths, ...valuesFiles].map((candidate) => joinPath(candidate))),
+    ...keepExisting([...sourcePaths, ...valuesFiles].map((candidate) => toNormalizedPath(candidate))),
   ]
 }
 
 /** Lists the kustomization.yaml of a folder, or all of its entries if it has none or is a chart. */
 function listFolderContent(repository: Repository, folder: string): readonly string[] {
-  const isChart = repository.files.has(joinPath(folder, 'Chart.yaml'))
+  const isChart = repository.files.has(toNormalizedPath(folder, 'Chart.yaml'))
   const kustomization = isChart ? null : findKustomizationFile(repository, folder)
-  return kustomization === null ? repository.entries(folder) : [kustomization]
+  return kustomization === null ? repository.listFolder(folder) : [kustomization]
 }
 
 /** Lists the words of a YAML text that are not keys. */
@@ -80,7 +80,7 @@ function resolvePath(repository: Repository, path: string): readonly string[] {
   const hasNoLiteralName = !/[^*/]/.test(path.replace(/\.\w+$/, '')) // As in `*` or `*.yaml`.
   if (hasNoLiteralName) return []
   if (repository.files.has(path)) return [path]
-  if (!path.includes('*')) return repository.entries(path).length > 0 ? [`${path}/`] : []
+  if (!path.includes('*')) return repository.listFolder(path).length > 0 ? [`${path}/`] : []
   return /\.(?:ya?ml|json)$/.test(path)
     ? tryMatchPaths(repository, path, 'files')
     : tryMatchPaths(repository, path, 'folders').map((folder) => `${folder}/`)
@@ -98,7 +98,7 @@ export function tryMatchPaths(
   try {
     return listMatchingPaths(repository, pattern, kind)
   } catch (error) {
-    if (error instanceof TemplateError || error instanceof TooMuchWorkError) return []
+    if (error instanceof HelmError || error instanceof TooMuchWorkError) return []
     throw error
   }
 }

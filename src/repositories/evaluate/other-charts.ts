@@ -1,19 +1,19 @@
 import { t } from '../../i18n/index.ts'
-import { containsVclusterRelease, namesVcluster } from './about-vcluster.ts'
+import { jsonDefinesVcluster, hasVclusterInName } from './about-vcluster.ts'
 import type { Repository } from './repository.ts'
-import { toPlainJson, type TracedMap, type TracedText } from './traced.ts'
+import { toPlainJson, type TracedMap, type TracedString } from './traced.ts'
 
 /**
  * Reports a chart that is not in the repository, if its name or values suggest that it installs virtual
  * clusters.
  */
-export function reportOtherChart({ report }: Repository, chart: TracedText, values: TracedMap): void {
+export function reportOtherChart({ reportGap }: Repository, chart: TracedString, values: TracedMap): void {
   const name = chart.value.replace(/^.*\//, '')
-  if (namesVcluster(name) || values.entries.has('vcluster') || containsVclusterRelease(toPlainJson(values)))
-    report({
-      ...chart.at,
+  if (hasVclusterInName(name) || values.entries.has('vcluster') || jsonDefinesVcluster(toPlainJson(values)))
+    reportGap({
+      ...chart.location,
       isAboutVcluster: true,
-      mayBeCorrect: true,
+      isOurLimitation: true,
       reason: t`The chart ${chart.value} is not in this repository. It may install virtual clusters.`,
     })
 }

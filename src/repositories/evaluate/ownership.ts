@@ -1,6 +1,6 @@
 import { ownerKinds } from '../../core/config.ts'
 import { isApplicationSet } from './argo/index.ts'
-import type { TracedCluster, OwnerLink } from './traced-cluster.ts'
+import type { TracedCluster, GitOpsOwner } from './traced-cluster.ts'
 import { toObjectFields } from './traced-fields.ts'
 import type { TracedMap } from './traced.ts'
 
@@ -11,8 +11,8 @@ import type { TracedMap } from './traced.ts'
  * Describes each Flux or Argo CD object in `lineage`, which lists objects that install each other, the
  * nearest first.
  */
-export const listOwnerLinks = (lineage: readonly TracedMap[]): readonly OwnerLink[] =>
-  lineage.flatMap((object, index): OwnerLink[] => {
+export const listOwnerLinks = (lineage: readonly TracedMap[]): readonly GitOpsOwner[] =>
+  lineage.flatMap((object, index): GitOpsOwner[] => {
     const fields = toObjectFields(object)
     const kind = ownerKinds.find((ownerKind) => ownerKind === fields.text('kind')?.value)
     if (!kind) return []
@@ -27,7 +27,7 @@ export const listOwnerLinks = (lineage: readonly TracedMap[]): readonly OwnerLin
         kind,
         name,
         namespace: namespaceSource.text('metadata', 'namespace')?.value ?? defaultNamespace,
-        file: object.at.file,
+        file: object.location.file,
         fields,
       },
     ]
@@ -40,12 +40,12 @@ export const listOwnerLinks = (lineage: readonly TracedMap[]): readonly OwnerLin
 export function addClusterOwners(cluster: TracedCluster, lineage: readonly TracedMap[]): TracedCluster {
   const chain = listOwnerLinks(lineage)
   const [nearestOwner, ...owners] = chain.map(({ kind, name, namespace }) => ({ kind, name, namespace }))
-  if (nearestOwner?.kind !== 'Application') return { ...cluster, chain }
+  if (nearestOwner?.kind !== 'Application') return { ...cluster, gitOpsOwners: chain }
   const installer = {
-    ...cluster.installer,
+    ...cluster.installerObject,
     name: nearestOwner.name,
     namespace: nearestOwner.namespace,
     ...(owners.length > 0 && { owners }),
   }
-  return { ...cluster, tool: 'argo-cd', installer, chain }
+  return { ...cluster, tool: 'argo-cd', installerObject: installer, gitOpsOwners: chain }
 }

@@ -1,7 +1,7 @@
 import type { Json } from '../../core/text/json.ts'
 import { extractFirstDocument, splitDocuments } from '../../core/text/values/documents.ts'
 import { limitMessages, inputLimits } from '../../core/text/values/limits.ts'
-import { type Child, findPathEntries, type YamlNode } from '../../core/text/values/nodes.ts'
+import { type YamlChild, findChildrenAlongPath, type YamlNode } from '../../core/text/values/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
 import { parseYaml, getYamlErrorReason } from '../../core/text/values/yaml.ts'
@@ -9,7 +9,7 @@ import {
   mergeTraced,
   type FileLine,
   type LineLocator,
-  type Traced,
+  type TracedValue,
   createTracedMap,
   type TracedMap,
   type TracedScalar,
@@ -18,13 +18,15 @@ import {
 // Parses YAML into "traced" values, which carry the file and line where they are written.
 
 /** The reason why a text cannot be parsed. */
-export interface UnreadableText {
+export interface TracedParseFailure {
   readonly ok: false
   readonly message: string
-  readonly at: FileLine
+  readonly location: FileLine
 }
 
-export type ReadDocuments = { readonly ok: true; readonly documents: readonly Traced[] } | UnreadableText
+export type TracedParseResult =
+  | { readonly ok: true; readonly documents: readonly TracedValue[] }
+  | TracedParseFailure
 
 /**
  * The tool whose YAML rules apply. Helm reads words such as `yes` and `off` as booleans, and Kustomize keeps
@@ -33,13 +35,16 @@ export type ReadDocuments = { readonly ok: true; readonly documents: readonly Tr
 export type YamlDialect = 'helm' | 'kustomize'
 
 /** Reads the YAML documents of a file, with the line of each value. Empty ones are left out. */
-export const readTracedFile = (text: string, file: string, dialect?: YamlDialect): ReadDocuments =>
-  readTracedText(text.startsWith('\ufeff') ? text.slice(1) : text, (line) => ({ file, line }), dialect)
+export const parseTracedFile = (text: string, file: string, dialect?: YamlDialect): TracedParseResult =>
+  parseTracedYaml(text.startsWith('\ufeff') ? text.slice(1) : text, (line) => ({ file, line }), dialect)
 
 /** Reads the YAML documents in a string, such as a patch. */
-export const readTracedScalar = ({ value, at, lines }: TracedScalar, dialect?: YamlDialect): ReadDocuments =>
+export const parseEmbeddedYaml = (
+  { value, location, locateLine }: TracedScalar,
+  dialect?: YamlDialect,
+): TracedParseResult =>
   // If the string's lines have no locations of their own, all of them get that of the string.
-  readTracedText(String(value ?? ''), lines ?? (() => at), dialect)
+  parseTracedYaml(String(value ?? ''), locateLine ?? (() => location), dialect)
 
 /** Checks whether a text may contain words such as `yes`, which Helm and Kustomize read differently. */
 export const hasBooleanWords = (text: string): boolean =>
@@ -48,16 +53,16 @@ export const hasBooleanWords = (text: string): boolean =>
 const isTrueOrFalse = (word: string): boolean => /^(?:true|false)$/i.test(word)
 
 /** Reads the values in a string, such as those in a ConfigMap. An empty text is an empty map. */
-export function readTracedValues(
+export function parseEmbeddedValues(
   scalar: TracedScalar,
-): { readonly ok: true; readonly values: TracedMap } | UnreadableText {
-  const { at } = scalar
-  const result = readTracedScalar({ ...scalar, value: String(scalar.value ?? '').replace(/^\ufeff/, '') })
+): { readonly ok: true; readonly values: TracedMap } | TracedParseFailure {
+  const { location } = scalar
+  const result = parseEmbeddedYaml({ ...scalar, value: String(scalar.value ?? '').replace(/^\ufeff/, '') })
   if (!result.ok) return result
-  let values = createTracedMap(at)
+  let values = createTracedMap(location)
   for (const document of result.documents) {
     if (document.kind !== 'map')
-      return { ok: false, message: 'the values are not a map of settings', at: document.at }
+      return { ok: false, message: 'the values are not a map of settings', location: document.location }
     values = mergeTraced(values, document)
   }
   return { ok: true, values }
@@ -67,26 +72,30 @@ export function readTracedValues(
  * Reads the YAML documents of a text. `locate` maps each line of the text to its position in the user's
  * files.
  */
-export function readTracedText(
+export function parseTracedYaml(
   text: string,
   locate: LineLocator,
   dialect: YamlDialect = 'helm',
-): ReadDocuments {
+): TracedParseResult {
   if (text.length > inputLimits.textCharacters)
-    return { ok: false, message: limitMessages.textCharacters(text), at: locate(1) }
+    return { ok: false, message: limitMessages.textCharacters(text), location: locate(1) }
   const parts = splitDocuments(text, inputLimits.documents)
   if (parts.length > inputLimits.documents)
-    return { ok: false, message: limitMessages.documents(parts.length), at: locate(1) }
-  const documents: Traced[] = []
+    return { ok: false, message: limitMessages.documents(parts.length), location: locate(1) }
+  const documents: TracedValue[] = []
   for (const part of parts) {
     // A part can still contain an end marker (`...`), after which nothing counts.
     const source = extractFirstDocument(part.text)
     const parsed = parseYaml(source)
     if (!parsed.ok)
-      return { ok: false, message: getYamlErrorReason(parsed), at: locate(part.line + parsed.line) }
+      return {
+        ok: false,
+        message: getYamlErrorReason(parsed),
+        location: locate(part.linesBefore + parsed.line),
+      }
     const [root] = parseYamlRoots(source)
     if (!root) continue
-    const locateInPart: LineLocator = (line, ...columns) => locate(part.line + line, ...columns)
+    const locateInPart: LineLocator = (line, ...columns) => locate(part.linesBefore + line, ...columns)
     documents.push(traceDocument(parsed.value, root, { source, locate: locateInPart, dialect }))
   }
   return { ok: true, documents }
@@ -108,7 +117,11 @@ interface IndexedSource extends DocumentSource {
 }
 
 /** Walks a parsed value together with its syntax tree, to give each part of it a location. */
-function traceDocument(value: Json, root: YamlNode, { source, locate, dialect }: DocumentSource): Traced {
+function traceDocument(
+  value: Json,
+  root: YamlNode,
+  { source, locate, dialect }: DocumentSource,
+): TracedValue {
   const document: IndexedSource = {
     source,
     locate,
@@ -126,23 +139,23 @@ function traceValue(
   nodeOrAlias: YamlNode | undefined,
   keyLine: number,
   document: IndexedSource,
-): Traced {
+): TracedValue {
   const node = nodeOrAlias && resolveAlias(nodeOrAlias, document)
   if (json === null || typeof json !== 'object') return traceScalar(json, node, keyLine, document)
 
   const location = document.locate(keyLine)
-  const traceChild = (childJson: Json, child: Child | undefined): Traced =>
+  const traceChild = (childJson: Json, child: YamlChild | undefined): TracedValue =>
     traceValue(childJson, child?.value, child ? toLineNumber(child.start, document) : keyLine, document)
   if (Array.isArray(json)) {
     const items = (json as readonly Json[]).map((item, index) => traceChild(item, node?.children[index]))
-    return { kind: 'list', items, at: location }
+    return { kind: 'list', items, location }
   }
   const entries = Object.entries(json).map(([parsedKey, childJson]) => {
     const child = node && findEntry(node, parsedKey, document)
     // For example, the key `on` was parsed as `true`.
     const needsOriginalSpelling =
-      document.restoresBooleanWords && child && isTrueOrFalse(parsedKey) && !isTrueOrFalse(child.written)
-    return [needsOriginalSpelling ? child.written : parsedKey, traceChild(childJson, child)] as const
+      document.restoresBooleanWords && child && isTrueOrFalse(parsedKey) && !isTrueOrFalse(child.keyAsWritten)
+    return [needsOriginalSpelling ? child.keyAsWritten : parsedKey, traceChild(childJson, child)] as const
   })
   return createTracedMap(location, entries)
 }
@@ -152,11 +165,11 @@ function traceScalar(
   node: YamlNode | undefined,
   keyLine: number,
   document: IndexedSource,
-): Traced {
+): TracedValue {
   const { source, locate, lineStarts } = document
-  if (!node) return { kind: 'scalar', value: json, at: locate(keyLine) }
+  if (!node) return { kind: 'scalar', value: json, location: locate(keyLine) }
 
-  const valueOffset = node.body
+  const valueOffset = node.startAfterAnchorAndTag
   const line = node.kind === 'empty' ? keyLine : toLineNumber(valueOffset, document)
   const lineOffset = lineStarts[line - 1] ?? 0
   const startColumn = valueOffset - lineOffset
@@ -164,17 +177,17 @@ function traceScalar(
   const scalar: TracedScalar = {
     kind: 'scalar',
     value: document.restoresBooleanWords ? restoreBooleanWord(json, node, source) : json,
-    at: locate(line, startColumn, endColumn),
+    location: locate(line, startColumn, endColumn),
     ...(node.quote && { isQuoted: true }),
   }
   const isLiteralBlock = node.kind === 'block-scalar' && source[valueOffset] === '|'
   if (!isLiteralBlock) return scalar
 
   // A literal block may contain YAML that is parsed later, so its lines get locations too.
-  const indentation = node.contentColumn
+  const indentation = node.blockScalarColumn
   const locateInBlock: LineLocator = (lineInBlock, startInBlock = 0, endInBlock = Infinity) =>
     locate(line + lineInBlock, startInBlock + indentation, endInBlock + indentation)
-  return { ...scalar, lines: locateInBlock }
+  return { ...scalar, locateLine: locateInBlock }
 }
 
 /** Returns `yes` for a boolean that is written as `yes`. Other values stay as they are. */
@@ -184,13 +197,13 @@ function restoreBooleanWord(
   source: string,
 ): TracedScalar['value'] {
   if (typeof json !== 'boolean') return json
-  const spelling = source.slice(node.innerStart, node.innerEnd)
+  const spelling = source.slice(node.unquotedStart, node.unquotedEnd)
   return isTrueOrFalse(spelling) ? json : spelling
 }
 
 /** Finds the entry of a key in a map, including one that a merge key (`<<`) adds. The last merge key wins. */
-function findEntry(map: YamlNode, key: string, document: IndexedSource): Child | undefined {
-  const [directEntry] = findPathEntries(map, [key])
+function findEntry(map: YamlNode, key: string, document: IndexedSource): YamlChild | undefined {
+  const [directEntry] = findChildrenAlongPath(map, [key])
   if (directEntry) return directEntry
   for (const mergeEntry of map.children.filter(({ isMerge }) => isMerge).toReversed()) {
     const merged = resolveAlias(mergeEntry.value, document)

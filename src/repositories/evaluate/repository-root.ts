@@ -1,4 +1,4 @@
-import { joinPath } from './repository.ts'
+import { toNormalizedPath } from './repository.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
 /**
@@ -8,7 +8,7 @@ import { getFolderPath } from '../../core/text/basics.ts'
  * common folder.
  */
 export function findRepositoryRoot(texts: ReadonlyMap<string, string>): string {
-  const paths = [...texts.keys()].map((path) => joinPath(path))
+  const paths = [...texts.keys()].map((path) => toNormalizedPath(path))
   const [firstPath = ''] = paths
   const commonFolder = paths.reduce((prefix, path) => {
     let folder = prefix
@@ -28,7 +28,7 @@ export function findRepositoryRoot(texts: ReadonlyMap<string, string>): string {
   // Try the common folder and each of its parents. The root is the one under which most references exist.
   let [bestRoot, bestCount] = [commonFolder, 0]
   for (let root = commonFolder; ; root = getFolderPath(root)) {
-    const count = referencedFolders.filter((path) => folders.has(joinPath(root, path))).length
+    const count = referencedFolders.filter((path) => folders.has(toNormalizedPath(root, path))).length
     if (count > bestCount) [bestRoot, bestCount] = [root, count]
     if (root === '') return bestRoot
   }

@@ -68,10 +68,10 @@ const evaluate = (files: Readonly<Record<string, string>>) =>
   evaluateRepository(new Map(Object.entries(files)))
 
 test('applies one folder with the variables of each Kustomization, as Flux does', () => {
-  const { clusters, uninstalledClusters, unevaluated } = evaluate(repository)
+  const { clusters, unreferencedClusters, relevantGaps } = evaluate(repository)
   const found = clusters.map(clusterSummary)
   expect(found.map(({ title }) => title)).toEqual(['vc-one/vc-one-one 0.34.2', 'vc-two/vc-two-two 0.34.2'])
-  expect(clusters[0]?.origin).toBe('clusters/eu/sync.yaml')
+  expect(clusters[0]?.comparisonKey).toBe('clusters/eu/sync.yaml')
   expect(found[1]?.values).toEqual({
     replicas: 3,
     key: '${Secret keys, key key}',
@@ -83,9 +83,11 @@ test('applies one folder with the variables of each Kustomization, as Flux does'
     key: 'tenants/release.yaml:14',
     'sizes[1].of': 'clusters/eu/shared.yaml:4',
   })
-  expect(clusters[0]?.missing).toEqual([{ name: 'Secret absent, key values.yaml', sealed: null }])
+  expect(clusters[0]?.unreadableValues).toEqual([
+    { name: 'Secret absent, key values.yaml', encryptedText: null },
+  ])
   // The repository installs others, so this one does not run.
-  expect([uninstalledClusters.map(({ file }) => file), unevaluated]).toEqual([['old/release.yaml'], []])
+  expect([unreferencedClusters.map(({ file }) => file), relevantGaps]).toEqual([['old/release.yaml'], []])
 })
 
 test('lists whatever is there if nothing says what is installed', () => {
@@ -106,7 +108,7 @@ test.each([
   const variables = new Map(
     Object.entries({ a: 'x', long: 'abcd' }).map(([name, value]) => [
       name,
-      { value, at: { file: '', line: 1 } },
+      { value, location: { file: '', line: 1 } },
     ]),
   )
   expect(expandVariables(text, variables).text).toBe(expected)
@@ -126,7 +128,7 @@ test('finds the root from the path of a values file', () => {
 
 test('leaves files that only have an annotation of Argo CD to others', () => {
   const files = { 'a.yaml': 'controlPlane: {a: {argocd.argoproj.io/sync-wave: "1"}}' }
-  expect(evaluate(files).covers('a.yaml')).toBe(false)
+  expect(evaluate(files).isFileFullyEvaluated('a.yaml')).toBe(false)
 })
 
 test('covers files that would look like virtual clusters by themselves', () => {
@@ -135,19 +137,19 @@ test('covers files that would look like virtual clusters by themselves', () => {
     'teams/excluded/config.yaml': parameters,
   }
   const others = { 'helmfile.yaml': parameters, 'other.yaml': parameters, 'k3s.yaml': `kind: HelmChart\n` }
-  const { covers } = evaluate({
+  const { isFileFullyEvaluated } = evaluate({
     ...repository,
     ...parts,
     ...others,
     'apps/Chart.yaml': 'name: apps',
     'apps/templates/set.yaml': `kind: ApplicationSet\nfiles: [{path: '{{ .Values.folder }}/*/config.yaml'}]`,
   })
-  expect(Object.keys({ ...parts, ...others }).filter(covers)).toEqual(Object.keys(parts))
+  expect(Object.keys({ ...parts, ...others }).filter(isFileFullyEvaluated)).toEqual(Object.keys(parts))
 })
 
 test('a HelmRelease installs the vCluster in a chart of the repository', () => {
   const chart = 'chart: {spec: {chart: ./charts/team, sourceRef: {kind: GitRepository, name: flux-system}}}'
-  const { clusters, unevaluated } = evaluate({
+  const { clusters, relevantGaps } = evaluate({
     'clusters/eu/sync.yaml': sync,
     'clusters/eu/release.yaml': `apiVersion: helm.toolkit.fluxcd.io/v2
 kind: HelmRelease
@@ -161,5 +163,5 @@ spec:
     'charts/team/values.yaml': 'vcluster: {a: 0, b: 2}\n',
   })
   expect(clusters.map(clusterSummary)).toMatchObject([{ title: 'team/team 0.34.2', values: { a: 1, b: 2 } }])
-  expect(unevaluated).toEqual([])
+  expect(relevantGaps).toEqual([])
 })

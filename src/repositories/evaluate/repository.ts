@@ -1,9 +1,15 @@
 import { t } from '../../i18n/index.ts'
 import type { Path } from '../../core/text/json.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
-import type { UnevaluatedPart } from './traced-cluster.ts'
-import { hasBooleanWords, type ReadDocuments, type YamlDialect, readTracedFile } from './read-traced.ts'
-import { getTracedItems, getPlainString, getTracedText, type Traced, type TracedMap } from './traced.ts'
+import type { RepositoryGap } from './traced-cluster.ts'
+import { hasBooleanWords, type TracedParseResult, type YamlDialect, parseTracedFile } from './read-traced.ts'
+import {
+  getTracedItems,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedValue,
+  type TracedMap,
+} from './traced.ts'
 import { followLinks, LinkedTexts, type UnreadFile, findUnreadCause } from './unread-files.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
@@ -18,38 +24,38 @@ export interface Repository {
    * Returns the YAML documents of a file. Returns none if it does not exist or cannot be parsed, which is
    * reported.
    */
-  readonly documents: (path: string, dialect?: YamlDialect) => readonly Traced[]
+  readonly readDocuments: (path: string, dialect?: YamlDialect) => readonly TracedValue[]
   /** Unlike `readDocuments`, this reports no gap. */
-  readonly isReadable: (path: string) => boolean
-  readonly wasRead: (path: string) => boolean
+  readonly isValidYaml: (path: string) => boolean
+  readonly wereDocumentsRead: (path: string) => boolean
   /**
    * Lists the paths directly in a folder, sorted: files, and folders with a slash at the end. The root is an
    * empty path.
    */
-  readonly entries: (folder: string) => readonly string[]
+  readonly listFolder: (folder: string) => readonly string[]
   /** Resolves the symbolic links in a path. Traced values use such paths. */
-  readonly realPath: (path: string) => string
+  readonly resolveLinks: (path: string) => string
   /** Explains why a path that exists is not among `files`. Returns null if it does not exist. */
-  readonly whyUnread: (path: string) => string | null
+  readonly explainSkippedFile: (path: string) => string | null
   /** Whether we cannot see a path that may well exist: it is outside of the folder, or too large. */
-  readonly isOutOfReach: (path: string) => boolean
-  readonly report: (gap: UnevaluatedPart) => void
-  readonly unevaluated: readonly UnevaluatedPart[]
+  readonly isOutsideOrTooLarge: (path: string) => boolean
+  readonly reportGap: (gap: RepositoryGap) => void
+  readonly gaps: readonly RepositoryGap[]
   /** Runs a function, and returns the gaps that it reports instead of adding them to `gaps`. */
-  readonly collect: <T>(run: () => T) => readonly [result: T, gaps: readonly UnevaluatedPart[]]
+  readonly captureGaps: <T>(run: () => T) => readonly [result: T, gaps: readonly RepositoryGap[]]
   /**
    * Counts work, in steps of about one object. Files that include each other can multiply it, so all of it
    * has one limit.
    * @throws TooMuchWorkError
    */
-  readonly spend: (steps: number) => void
+  readonly chargeWorkBudget: (steps: number) => void
 }
 
 /** The context in which a tool evaluates an object. */
-export interface InstallSite {
+export interface EvaluationContext {
   readonly repository: Repository
   /** Receives the files and charts that are installed, even if they cannot be evaluated. */
-  readonly paths: Set<string>
+  readonly installedPaths: Set<string>
 }
 
 /** Ends an evaluation that takes far longer than the size of the repository explains. */
@@ -70,7 +76,7 @@ export function openRepository(
   const followAllLinks = (path: string): string =>
     linkPaths.length > 0 ? followLinks(skippedFiles, path) : path
   const files = new LinkedTexts(
-    [...texts].map(([path, text]) => [joinPath(path), text]),
+    [...texts].map(([path, text]) => [toNormalizedPath(path), text]),
     followAllLinks,
   )
   const parseFile = createCachingParser(files)
@@ -79,18 +85,23 @@ export function openRepository(
   let entriesByFolder: ReadonlyMap<string, readonly string[]> | null = null
   return {
     files,
-    documents: (pathWithLinks, dialect) => {
+    readDocuments: (pathWithLinks, dialect) => {
       const path = followAllLinks(pathWithLinks)
       requestedPaths.add(path)
       const result = parseFile(path, dialect)
       if (result.ok) return result.documents
       const isTooLongForUs = (files.get(path)?.length ?? 0) > inputLimits.textCharacters
-      gapLog.add({ file: path, reason: result.message, line: result.at.line, mayBeCorrect: isTooLongForUs })
+      gapLog.add({
+        file: path,
+        reason: result.message,
+        line: result.location.line,
+        isOurLimitation: isTooLongForUs,
+      })
       return []
     },
-    isReadable: (path) => parseFile(followAllLinks(path)).ok,
-    wasRead: (path) => requestedPaths.has(followAllLinks(path)),
-    entries: (folder) => {
+    isValidYaml: (path) => parseFile(followAllLinks(path)).ok,
+    wereDocumentsRead: (path) => requestedPaths.has(followAllLinks(path)),
+    listFolder: (folder) => {
       // As in the real tools, a folder lists links to files, but we do not descend into links to folders.
       entriesByFolder ??= indexFolderEntries([
         ...files.keys(),
@@ -98,17 +109,17 @@ export function openRepository(
       ])
       return entriesByFolder.get(followAllLinks(folder)) ?? []
     },
-    realPath: followAllLinks,
-    whyUnread: (path) => {
+    resolveLinks: followAllLinks,
+    explainSkippedFile: (path) => {
       const cause = findUnreadCause(skippedFiles, path)
       return cause && `${path}: ${cause.reason}`
     },
-    isOutOfReach: (path) =>
+    isOutsideOrTooLarge: (path) =>
       path.startsWith('..') || findUnreadCause(skippedFiles, path)?.mayBeCorrect === true,
-    report: gapLog.add,
-    collect: gapLog.capture,
-    spend: createWorkBudget(files),
-    get unevaluated() {
+    reportGap: gapLog.add,
+    captureGaps: gapLog.capture,
+    chargeWorkBudget: createWorkBudget(files),
+    get gaps() {
       return gapLog.list()
     },
   }
@@ -117,16 +128,16 @@ export function openRepository(
 /** Returns a function that parses each file at most once for each dialect. */
 function createCachingParser(
   files: Repository['files'],
-): (path: string, dialect?: YamlDialect) => ReadDocuments {
-  const cache = new Map<string, ReadDocuments>()
-  return function parseFile(path, dialect = 'helm'): ReadDocuments {
+): (path: string, dialect?: YamlDialect) => TracedParseResult {
+  const cache = new Map<string, TracedParseResult>()
+  return function parseFile(path, dialect = 'helm'): TracedParseResult {
     const cacheKey = `${dialect} ${path}`
     const cachedResult = cache.get(cacheKey)
     if (cachedResult) return cachedResult
     const text = files.get(path) ?? ''
     // The dialects differ only in words such as `yes`.
     const canShareHelmResult = dialect === 'kustomize' && !hasBooleanWords(text)
-    const result = canShareHelmResult ? parseFile(path, 'helm') : readTracedFile(text, path, dialect)
+    const result = canShareHelmResult ? parseFile(path, 'helm') : parseTracedFile(text, path, dialect)
     cache.set(cacheKey, result)
     return result
   }
@@ -134,12 +145,12 @@ function createCachingParser(
 
 /** Creates a list of gaps that has one entry for each file and reason. */
 function createGapLog() {
-  let gapsByKey = new Map<string, UnevaluatedPart>()
-  const list = (): readonly UnevaluatedPart[] => [...gapsByKey.values()]
-  const add = (gap: UnevaluatedPart): void => {
+  let gapsByKey = new Map<string, RepositoryGap>()
+  const list = (): readonly RepositoryGap[] => [...gapsByKey.values()]
+  const add = (gap: RepositoryGap): void => {
     gapsByKey.set(`${gap.file}\n${gap.reason}`, gap)
   }
-  const capture: Repository['collect'] = (run) => {
+  const capture: Repository['captureGaps'] = (run) => {
     const outerGaps = gapsByKey
     gapsByKey = new Map()
     try {
@@ -182,7 +193,7 @@ function indexFolderEntries(paths: Iterable<string>): ReadonlyMap<string, readon
  * Joins parts to a path without `.`, `..` and double slashes. A path that leaves the repository starts with
  * `..`.
  */
-export function joinPath(...parts: readonly string[]): string {
+export function toNormalizedPath(...parts: readonly string[]): string {
   const segments: string[] = []
   for (const part of parts.join('/').split(/[/\\]/))
     if (part === '..' && segments.length > 0 && segments.at(-1) !== '..') segments.pop()
@@ -193,7 +204,7 @@ export function joinPath(...parts: readonly string[]): string {
 /** Lists all files below a folder, in the order of their paths. */
 export function listFilesRecursively(repository: Repository, folder: string): readonly string[] {
   return repository
-    .entries(folder)
+    .listFolder(folder)
     .flatMap((entry) =>
       entry.endsWith('/') ? listFilesRecursively(repository, entry.slice(0, -1)) : [entry],
     )
@@ -206,37 +217,37 @@ export const readFileObjects = (
   repository: Repository,
   path: string,
   dialect?: YamlDialect,
-): readonly TracedMap[] => repository.documents(path, dialect).flatMap(expandList)
+): readonly TracedMap[] => repository.readDocuments(path, dialect).flatMap(expandList)
 
-function expandList(document: Traced): readonly TracedMap[] {
-  const kubernetesKind = getTracedText(document, ['kind'])?.value
+function expandList(document: TracedValue): readonly TracedMap[] {
+  const kubernetesKind = getTracedString(document, ['kind'])?.value
   if (document.kind !== 'map' || kubernetesKind === undefined) return []
   const isObjectList = kubernetesKind.endsWith('List') && document.entries.has('items')
   return isObjectList ? getTracedItems(document, ['items']).flatMap(expandList) : [document]
 }
 
 /** Checks whether an object has a kind of an API group, in any version. */
-export function isKind(object: Traced, group: string, kind: string): boolean {
-  const apiVersion = getPlainString(object, ['apiVersion'])
+export function isKind(object: TracedValue, group: string, kind: string): boolean {
+  const apiVersion = getStringOrEmpty(object, ['apiVersion'])
   return (
-    getTracedText(object, ['kind'])?.value === kind &&
+    getTracedString(object, ['kind'])?.value === kind &&
     (apiVersion === group || apiVersion.startsWith(`${group}/`))
   )
 }
 
-export const namePath: Path = ['metadata', 'name']
-export const namespacePath: Path = ['metadata', 'namespace']
+export const metadataNamePath: Path = ['metadata', 'name']
+export const metadataNamespacePath: Path = ['metadata', 'namespace']
 
 /** Returns the kind and name of an object, for messages. */
 export const formatObjectTitle = (object: TracedMap): string =>
-  `${getPlainString(object, ['kind'])} ${getPlainString(object, namePath)}`.trim()
+  `${getStringOrEmpty(object, ['kind'])} ${getStringOrEmpty(object, metadataNamePath)}`.trim()
 
 /**
  * Checks whether a file is a template of a chart, or of a project generator that puts placeholders into
  * paths.
  */
-export const isTemplate = ({ files }: Repository, path: string): boolean =>
+export const isTemplateFile = ({ files }: Repository, path: string): boolean =>
   path.includes('{{') ||
   [...path.matchAll(/(?<=^|\/)templates\//g)].some(({ index }) =>
-    files.has(joinPath(path.slice(0, index), 'Chart.yaml')),
+    files.has(toNormalizedPath(path.slice(0, index), 'Chart.yaml')),
   )

@@ -1,23 +1,29 @@
 import type { ReleaseOwner } from '../../core/config.ts'
 import type { ImportNote, InstalledBy, ReleaseDefinition } from '../../core/exchange/import/result.ts'
 import type { ObjectFields } from '../../core/exchange/import/object-fields.ts'
-import type { ToolId } from '../../core/index.ts'
+import type { InstallerId } from '../../core/index.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
-import { type FileLine, walkTracedLeaves, type Traced, type TracedMap, type TracedText } from './traced.ts'
+import {
+  type FileLine,
+  walkTracedLeaves,
+  type TracedValue,
+  type TracedMap,
+  type TracedString,
+} from './traced.ts'
 
 // Defines the results of evaluating a repository. A "traced" value is one that carries the file and line
 // where it is set.
 
 /** Values that the repository refers to, but that we cannot read. */
-export interface MissingValues {
+export interface UnreadableValuesSource {
   /** For example `Secret audit, key values.yaml`. */
   readonly name: string
   /** Their encrypted text; null if the repository does not have them. */
-  readonly sealed: string | null
+  readonly encryptedText: string | null
 }
 
 /** A Flux or Argo CD object that installs a release or another such object, with its file and content. */
-export interface OwnerLink extends ReleaseOwner {
+export interface GitOpsOwner extends ReleaseOwner {
   readonly file: string
   readonly fields: ObjectFields
 }
@@ -27,7 +33,7 @@ export interface AppliedObject {
   readonly object: TracedMap
   readonly sources: readonly TracedMap[]
   /** All objects that apply it directly. There are several if Kustomizations overlap. */
-  readonly appliers?: readonly TracedMap[] | undefined
+  readonly directOwners?: readonly TracedMap[] | undefined
 }
 
 /** The Terraform block or Helmfile entry of a release, and the call of its module. `line` starts at 0. */
@@ -39,22 +45,22 @@ interface InstallingBlock {
 
 /** A virtual cluster that a repository installs, as it results from evaluating all files together. */
 export interface TracedCluster {
-  readonly tool: ToolId
+  readonly tool: InstallerId
   /** Name of the Helm release. */
-  readonly name: TracedText
-  readonly namespace: TracedText | null
+  readonly name: TracedString
+  readonly namespace: TracedString | null
   /** The exact chart version; null if there is only a range, or none. */
-  readonly version: TracedText | null
+  readonly version: TracedString | null
   /** `0.34.x`, if the tool chooses the version. */
-  readonly versionRange: TracedText | null
+  readonly versionRange: TracedString | null
   /** Only the header comment of a download gives the version. */
   readonly isVersionFromHeader?: true
   /** The line of the script or module, if it computes the chart version from an expression. */
-  readonly computedVersionAt?: FileLine
+  readonly computedVersionLocation?: FileLine
   /** The team's settings, merged, without chart defaults. */
   readonly values: TracedMap
   /** The values files that a command or module names, in order, including those without values. */
-  readonly valuesFiles?: readonly string[]
+  readonly commandValuesFiles?: readonly string[]
   /** The values files that Argo CD, Flux or Kustomize read themselves, so that no command names them. */
   readonly gitOpsValuesFiles?: readonly string[]
   /**
@@ -66,9 +72,9 @@ export interface TracedCluster {
    * A script or Helmfile gives Helm more than values files, so our own command cannot replace it.
    */
   readonly hasUnknownInputs?: boolean
-  readonly missing: readonly MissingValues[]
+  readonly unreadableValues: readonly UnreadableValuesSource[]
   /** Notes about values that a script or module sets, but that could not be determined. */
-  readonly notes?: readonly ImportNote[]
+  readonly importNotes?: readonly ImportNote[]
   /** Whether some values come from a Secret. They can be secret under any name. */
   readonly hasValuesFromSecret?: boolean | undefined
   /** The file with the object that installs it: a HelmRelease, an Application, or a kustomization.yaml. */
@@ -77,27 +83,27 @@ export interface TracedCluster {
    * Tells apart clusters of the same name when two versions of a repository are compared. Made of the file in
    * which the installation starts, and the host cluster.
    */
-  readonly origin?: string
+  readonly comparisonKey?: string
   /** The name and namespace of the HelmRelease or Application, for commands. */
-  readonly installer?: Omit<InstalledBy, 'tool'> | undefined
+  readonly installerObject?: Omit<InstalledBy, 'tool'> | undefined
   /** The Flux and Argo CD objects that install it, directly or through each other, the nearest first. */
-  readonly chain?: readonly OwnerLink[]
+  readonly gitOpsOwners?: readonly GitOpsOwner[]
   /**
    * The objects that lead to it, the nearest first. Unlike `gitOpsOwners`, these have traced fields and their
    * Flux sources.
    */
-  readonly lineage?: readonly AppliedObject[]
+  readonly tracedOwnerObjects?: readonly AppliedObject[]
   /** Set if Terraform or Helmfile installs it. */
-  readonly block?: InstallingBlock | undefined
+  readonly installingBlock?: InstallingBlock | undefined
   /** Its Namespace, if one of the objects in the repository applies it. */
-  readonly namespaceObject?: { readonly fields: ObjectFields; readonly owner: OwnerLink } | undefined
+  readonly namespaceObject?: { readonly fields: ObjectFields; readonly owner: GitOpsOwner } | undefined
   /**
    * The `postRenderers` of a HelmRelease, if it has any. They change the rendered objects, and are not
    * evaluated.
    */
-  readonly postRenderers?: Traced | undefined
+  readonly postRenderers?: TracedValue | undefined
   /** The host cluster of an Application, by address or name. */
-  readonly destination?: string | undefined
+  readonly hostCluster?: string | undefined
 }
 
 /** The virtual clusters and other objects that a release or an Application installs. */
@@ -109,7 +115,7 @@ export interface InstalledContent {
 export const nothingInstalled: InstalledContent = { clusters: [], objects: [] }
 
 /** A part of the repository that could not be evaluated. */
-export interface UnevaluatedPart {
+export interface RepositoryGap {
   readonly file: string
   readonly reason: string
   /** The first line is 1. */
@@ -118,23 +124,25 @@ export interface UnevaluatedPart {
    * The files that this part uses: a change to one of them has an unknown effect. Set by
    * `evaluateRepository`.
    */
-  readonly files?: readonly string[]
+  readonly usedFiles?: readonly string[]
   /** The part is known to concern vCluster. If this is missing, `findRelevantGaps` decides. */
   readonly isAboutVcluster?: true
   /**
    * Nothing is known to be broken or missing: the part needs something that is not in the folder, or that we
    * do not run.
    */
-  readonly mayBeCorrect?: boolean
+  readonly isOurLimitation?: boolean
   /**
    * The address of the Git repository in which a folder was expected. If it is this repository, the folder is
    * missing.
    */
-  readonly expectedIn?: string | undefined
+  readonly expectedRepositoryUrl?: string | undefined
 }
 
 /** Splits a version into an exact one and a range. Helm accepts `0.34` and `v0.34.x` as ranges. */
-export function classifyVersion(version: TracedText | null): Pick<TracedCluster, 'version' | 'versionRange'> {
+export function toVersionOrRangeFields(
+  version: TracedString | null,
+): Pick<TracedCluster, 'version' | 'versionRange'> {
   // An exact version looks like `0.34.1` or `v0.35.0-rc.1`.
   const isExact = version !== null && /^v?\d+\.\d+\.\d+(?:[-+][\w.+-]+)?$/.test(version.value)
   return { version: isExact ? version : null, versionRange: isExact ? null : version }
@@ -150,7 +158,7 @@ export const listClusterLeaves = ({
   version,
   versionRange,
   values,
-}: TracedCluster): Traced[] => [
+}: TracedCluster): TracedValue[] => [
   ...[name, namespace, version, versionRange].filter((text) => text !== null),
   ...[...walkTracedLeaves(values)].map(([, leaf]) => leaf),
 ]
@@ -159,8 +167,8 @@ export const listClusterLeaves = ({
  * Lists the paths of the files that contribute to a virtual cluster: its own file, those that set one of its
  * values, and those that its command names. A path may repeat.
  */
-export const listClusterPaths = (cluster: TracedCluster): readonly string[] => [
+export const listClusterFilePaths = (cluster: TracedCluster): readonly string[] => [
   cluster.file,
-  ...listClusterLeaves(cluster).map(({ at }) => at.file),
-  ...(cluster.valuesFiles ?? []),
+  ...listClusterLeaves(cluster).map(({ location }) => location.file),
+  ...(cluster.commandValuesFiles ?? []),
 ]

@@ -1,22 +1,22 @@
 import { expect, test } from 'vitest'
 import { linesByPath } from './argo/repository.fixture.ts'
 import { buildFolder } from './build-folder.ts'
-import { classifyVersion } from './traced-cluster.ts'
+import { toVersionOrRangeFields } from './traced-cluster.ts'
 import { openRepository } from './repository.ts'
-import { readTracedFile, readTracedValues } from './read-traced.ts'
+import { parseTracedFile, parseEmbeddedValues } from './read-traced.ts'
 import {
-  getTraced,
+  getTracedValue,
   walkTracedLeaves,
   mergeTraced,
   toPlainJson,
   setTraced,
-  getTracedText,
+  getTracedString,
   traceJson,
   type TracedMap,
 } from './traced.ts'
 
 function readMap(text: string, file = 'a.yaml'): TracedMap {
-  const read = readTracedFile(text, file)
+  const read = parseTracedFile(text, file)
   const [document] = read.ok ? read.documents : []
   if (document?.kind !== 'map') throw new Error('not a map')
   return document
@@ -55,8 +55,8 @@ test('each value knows its line, also behind aliases, merges and document separa
 test('values in a string keep the lines of their file', () => {
   const object = readMap('data:\n  values.yaml: |\n    # size\n    replicas: 3\n  quoted: "replicas: 2"\n')
   const lines = ['values.yaml', 'quoted'].map((key) => {
-    const scalar = getTraced(object, ['data', key])
-    const read = scalar?.kind === 'scalar' ? readTracedValues(scalar) : null
+    const scalar = getTracedValue(object, ['data', key])
+    const read = scalar?.kind === 'scalar' ? parseEmbeddedValues(scalar) : null
     return read?.ok ? linesByPath(read.values) : null
   })
   expect(lines).toEqual([{ replicas: 'a.yaml:4' }, { replicas: 'a.yaml:5' }])
@@ -72,7 +72,7 @@ test('a value is set and removed by its path', () => {
   const at = { file: 'set.yaml', line: 7 }
   const changed = setTraced(readMap('a: {b: 1}'), ['a', 'list', 1, 'name'], traceJson('x', at))
   expect(toPlainJson(changed)).toEqual({ a: { b: 1, list: [null, { name: 'x' }] } })
-  expect(getTracedText(changed, ['a', 'list', '1', 'name'])?.at).toEqual(at)
+  expect(getTracedString(changed, ['a', 'list', '1', 'name'])?.location).toEqual(at)
   expect(toPlainJson(setTraced(changed, ['a', 'list', 0], undefined))).toEqual({
     a: { b: 1, list: [{ name: 'x' }] },
   })
@@ -88,14 +88,14 @@ test('an unreadable file is reported with its line, and the others are read', ()
     ]),
   )
   const kinds = buildFolder(repository, 'apps').map((object) => object.entries.get('kind'))
-  expect(kinds).toMatchObject([{ value: 'B', at: { file: 'apps/b.yaml', line: 3 } }, { value: 'C' }])
-  expect(repository.unevaluated).toMatchObject([{ file: 'apps/a.yaml', line: 3 }])
+  expect(kinds).toMatchObject([{ value: 'B', location: { file: 'apps/b.yaml', line: 3 } }, { value: 'C' }])
+  expect(repository.gaps).toMatchObject([{ file: 'apps/a.yaml', line: 3 }])
 })
 
 test('a version is exact only with all three numbers', () => {
   const fields = ['0.34.2', 'v0.34.2-rc.1', '0.34', '0.34.x', '>=0.34.0'].map((version) => {
-    const text = getTracedText(readMap(`v: "${version}"`), ['v'])
-    return classifyVersion(text).version !== null
+    const text = getTracedString(readMap(`v: "${version}"`), ['v'])
+    return toVersionOrRangeFields(text).version !== null
   })
   expect(fields).toEqual([true, true, false, false, false])
   expect([...walkTracedLeaves(readMap('a: 1'))].map(([path]) => path)).toEqual(['a'])

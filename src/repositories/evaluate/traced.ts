@@ -1,5 +1,5 @@
 import type { Json, JsonObject, Path } from '../../core/text/json.ts'
-import { put } from '../../core/text/json.ts'
+import { setOwnProperty } from '../../core/text/json.ts'
 
 // Defines "traced" values: YAML values in which each part carries the file and line that determine it. They
 // let us tell the user where a setting comes from after patches and templates have been applied, and edit it
@@ -18,65 +18,69 @@ export interface FileLine {
 export type LineLocator = (line: number, startColumn?: number, endColumn?: number) => FileLine
 
 interface Located {
-  readonly at: FileLine
+  readonly location: FileLine
 }
 
 export interface TracedScalar extends Located {
   readonly kind: 'scalar'
   readonly value: null | boolean | number | string
   /** Locates each line of a multi-line string, if those are lines of a file too. */
-  readonly lines?: LineLocator | undefined
+  readonly locateLine?: LineLocator | undefined
   /** The encrypted text, if `value` is only a placeholder for it. */
-  readonly sealed?: string | undefined
+  readonly encryptedText?: string | undefined
   readonly isQuoted?: true
 }
 
 export interface TracedList extends Located {
   readonly kind: 'list'
-  readonly items: readonly Traced[]
+  readonly items: readonly TracedValue[]
 }
 
 export interface TracedMap extends Located {
   readonly kind: 'map'
-  readonly entries: ReadonlyMap<string, Traced>
+  readonly entries: ReadonlyMap<string, TracedValue>
 }
 
 /**
  * A YAML value in which each part knows the line that determines it. Trees are never changed; edits share
  * what stays the same.
  */
-export type Traced = TracedScalar | TracedList | TracedMap
+export type TracedValue = TracedScalar | TracedList | TracedMap
 
 export const formatFileLine = ({ file, line }: FileLine): string => `${file}:${line}`
 
 export const createTracedMap = (
   at: FileLine,
-  entries: Iterable<readonly [string, Traced]> = [],
+  entries: Iterable<readonly [string, TracedValue]> = [],
 ): TracedMap => ({
   kind: 'map',
   entries: new Map(entries),
-  at,
+  location: at,
 })
 
 /** Creates a map from an object. Keys without a value are left out. */
-export const createTracedObject = (
+export const createTracedMapFromFields = (
   at: FileLine,
-  fields: Record<string, Traced | null | undefined>,
+  fields: Record<string, TracedValue | null | undefined>,
 ): TracedMap =>
   createTracedMap(
     at,
     Object.entries(fields).flatMap(([key, value]) => (value ? [[key, value] as const] : [])),
   )
 
-export const isTracedMap = (node: Traced): node is TracedMap => node.kind === 'map'
+export const isTracedMap = (node: TracedValue): node is TracedMap => node.kind === 'map'
 
 /** Converts a JSON value to a traced one in which every part has the same line. */
 export function traceJson(value: JsonObject, at: FileLine): TracedMap
-export function traceJson(value: Json, at: FileLine): Traced
-export function traceJson(value: Json, at: FileLine): Traced {
-  if (value === null || typeof value !== 'object') return { kind: 'scalar', value, at }
+export function traceJson(value: Json, at: FileLine): TracedValue
+export function traceJson(value: Json, at: FileLine): TracedValue {
+  if (value === null || typeof value !== 'object') return { kind: 'scalar', value, location: at }
   if (Array.isArray(value))
-    return { kind: 'list', items: (value as readonly Json[]).map((item) => traceJson(item, at)), at }
+    return {
+      kind: 'list',
+      items: (value as readonly Json[]).map((item) => traceJson(item, at)),
+      location: at,
+    }
   return createTracedMap(
     at,
     Object.entries(value).map(([key, item]) => [key, traceJson(item, at)] as const),
@@ -84,12 +88,12 @@ export function traceJson(value: Json, at: FileLine): Traced {
 }
 
 export function toPlainJson(traced: TracedMap): Record<string, Json>
-export function toPlainJson(traced: Traced): Json
-export function toPlainJson(traced: Traced): Json {
+export function toPlainJson(traced: TracedValue): Json
+export function toPlainJson(traced: TracedValue): Json {
   if (traced.kind === 'scalar') return traced.value
   if (traced.kind === 'list') return traced.items.map((item) => toPlainJson(item))
   const map: Record<string, Json> = {}
-  for (const [key, value] of traced.entries) put(map, key, toPlainJson(value))
+  for (const [key, value] of traced.entries) setOwnProperty(map, key, toPlainJson(value))
   return map
 }
 
@@ -111,7 +115,7 @@ export function mergeTraced(base: TracedMap, overrides: TracedMap): TracedMap {
 }
 
 /** Returns the value at a path, or undefined if there is none. */
-export function getTraced(root: Traced | undefined, path: Path): Traced | undefined {
+export function getTracedValue(root: TracedValue | undefined, path: Path): TracedValue | undefined {
   let node = root
   for (const key of path) {
     if (node?.kind === 'map') node = node.entries.get(key)
@@ -125,47 +129,47 @@ export function getTraced(root: Traced | undefined, path: Path): Traced | undefi
  * Returns the string at a path with its line, or null if it is missing or empty. Numbers become strings, as
  * in names and versions.
  */
-export function getTracedText(root: Traced | undefined, path: Path): TracedText | null {
-  const node = getTraced(root, path)
+export function getTracedString(root: TracedValue | undefined, path: Path): TracedString | null {
+  const node = getTracedValue(root, path)
   if (node?.kind !== 'scalar' || node.value === null || node.value === '') return null
   return { ...node, value: String(node.value) }
 }
 
 /** Returns the string at a path without its line, or an empty string if there is none. */
-export const getPlainString = (root: Traced | undefined, path: Path): string =>
-  getTracedText(root, path)?.value ?? ''
+export const getStringOrEmpty = (root: TracedValue | undefined, path: Path): string =>
+  getTracedString(root, path)?.value ?? ''
 
 /** A string with the line that determines it. */
-export type TracedText = TracedScalar & { readonly value: string }
+export type TracedString = TracedScalar & { readonly value: string }
 
 /** Checks whether the value at a path is `true`. */
-export function isTracedTrue(root: Traced | undefined, path: Path): boolean {
-  const node = getTraced(root, path)
+export function isTracedTrue(root: TracedValue | undefined, path: Path): boolean {
+  const node = getTracedValue(root, path)
   return node?.kind === 'scalar' && node.value === true
 }
 
-export const getTracedMap = (root: Traced | undefined, path: Path): TracedMap | null => {
-  const node = getTraced(root, path)
+export const getTracedMap = (root: TracedValue | undefined, path: Path): TracedMap | null => {
+  const node = getTracedValue(root, path)
   return node?.kind === 'map' ? node : null
 }
 
 /** Returns the items of the list at a path, or none if there is no list. */
-export function getTracedItems(root: Traced | undefined, path: Path): readonly Traced[] {
-  const node = getTraced(root, path)
+export function getTracedItems(root: TracedValue | undefined, path: Path): readonly TracedValue[] {
+  const node = getTracedValue(root, path)
   return node?.kind === 'list' ? node.items : []
 }
 
-export const getTracedMaps = (root: Traced | undefined, path: Path): readonly TracedMap[] =>
+export const getTracedMaps = (root: TracedValue | undefined, path: Path): readonly TracedMap[] =>
   getTracedItems(root, path).filter(isTracedMap)
 
 /** Returns the strings of the list at a path. Numbers become strings. */
-export const getTracedTexts = (root: Traced | undefined, path: Path): readonly TracedText[] =>
-  getTracedItems(root, path).flatMap((item) => getTracedText(item, []) ?? [])
+export const getTracedStringList = (root: TracedValue | undefined, path: Path): readonly TracedString[] =>
+  getTracedItems(root, path).flatMap((item) => getTracedString(item, []) ?? [])
 
-export const getPlainStrings = (root: Traced | undefined, path: Path): readonly string[] =>
-  getTracedTexts(root, path).map(({ value }) => value)
+export const getStringList = (root: TracedValue | undefined, path: Path): readonly string[] =>
+  getTracedStringList(root, path).map(({ value }) => value)
 
-type Entries = readonly (readonly [key: string, value: Traced])[]
+type Entries = readonly (readonly [key: string, value: TracedValue])[]
 
 /** Returns the entries of a map for those of `keys` that it has. */
 export const pickTracedEntries = (map: TracedMap | null, keys: readonly string[]): Entries =>
@@ -175,45 +179,49 @@ export const pickTracedEntries = (map: TracedMap | null, keys: readonly string[]
   })
 
 /** Lists the entries of a map, or the items of a list by their index. */
-export const listTracedChildren = (node: Traced): Entries =>
+export const listTracedChildren = (node: TracedValue): Entries =>
   node.kind === 'map'
     ? [...node.entries]
     : getTracedItems(node, []).map((item, index) => [String(index), item])
 
 /** A path whose steps are keys of maps, or indexes of lists. */
-export type KeyPath = readonly (string | number)[]
+export type PathWithIndexes = readonly (string | number)[]
 
 /**
  * Returns a copy of the tree with one value set, or removed if `value` is undefined. As with Helm's `--set`,
  * missing parents are created, other values on the way are replaced, and lists are filled with nulls.
  */
 export function setTraced(
-  root: Traced | undefined,
-  [step, ...rest]: KeyPath,
-  value: Traced | undefined,
-): Traced {
+  root: TracedValue | undefined,
+  [step, ...rest]: PathWithIndexes,
+  value: TracedValue | undefined,
+): TracedValue {
   // The line for the parents and nulls that are created. The empty file name stands for an unknown place.
-  const at = value?.at ?? root?.at ?? { file: '', line: 1 }
-  if (step === undefined) return value ?? { kind: 'scalar', value: null, at }
+  const at = value?.location ?? root?.location ?? { file: '', line: 1 }
+  if (step === undefined) return value ?? { kind: 'scalar', value: null, location: at }
   const removesChild = rest.length === 0 && value === undefined
   if (typeof step === 'number') {
     const items = root?.kind === 'list' ? [...root.items] : []
     if (removesChild) {
       items.splice(step, 1)
     } else {
-      while (items.length < step) items.push({ kind: 'scalar', value: null, at })
+      while (items.length < step) items.push({ kind: 'scalar', value: null, location: at })
       items[step] = setTraced(items[step], rest, value)
     }
-    return { kind: 'list', items, at: root?.at ?? at }
+    return { kind: 'list', items, location: root?.location ?? at }
   }
   const entries = new Map(root?.kind === 'map' ? root.entries : [])
   if (removesChild) entries.delete(step)
   else entries.set(step, setTraced(entries.get(step), rest, value))
-  return { kind: 'map', entries, at: root?.at ?? at }
+  return { kind: 'map', entries, location: root?.location ?? at }
 }
 
 /** Like `setTraced`, but ignores a change after which the root would no longer be a map. */
-export const setInMap = (root: TracedMap, steps: KeyPath, value: Traced | undefined): TracedMap => {
+export const setInTracedMap = (
+  root: TracedMap,
+  steps: PathWithIndexes,
+  value: TracedValue | undefined,
+): TracedMap => {
   const newRoot = setTraced(root, steps, value)
   return newRoot.kind === 'map' ? newRoot : root
 }
@@ -222,7 +230,10 @@ export const setInMap = (root: TracedMap, steps: KeyPath, value: Traced | undefi
  * Yields every scalar, empty list and empty map, with its path as in `controlPlane.proxy.extraSANs[0]`. A dot
  * in a key is written `\.`.
  */
-export function* walkTracedLeaves(root: Traced, path = ''): Generator<readonly [path: string, leaf: Traced]> {
+export function* walkTracedLeaves(
+  root: TracedValue,
+  path = '',
+): Generator<readonly [path: string, leaf: TracedValue]> {
   if (root.kind === 'list' && root.items.length > 0) {
     for (const [index, item] of root.items.entries()) yield* walkTracedLeaves(item, `${path}[${index}]`)
   } else if (root.kind === 'map' && root.entries.size > 0) {
@@ -234,10 +245,10 @@ export function* walkTracedLeaves(root: Traced, path = ''): Generator<readonly [
   }
 }
 
-const sizeCache = new WeakMap<Traced, number>()
+const sizeCache = new WeakMap<TracedValue, number>()
 
 /** Counts the values and characters that a tree has when it is written. Shared parts count each time. */
-export function measureTracedSize(node: Traced): number {
+export function measureTracedSize(node: TracedValue): number {
   if (node.kind === 'scalar') return 1 + String(node.value).length
   const children = node.kind === 'list' ? node.items : [...node.entries.values()]
   const size = sizeCache.get(node) ?? children.reduce((sum, child) => sum + measureTracedSize(child), 1)
@@ -245,25 +256,29 @@ export function measureTracedSize(node: Traced): number {
   return size
 }
 
-type ScalarChange = (scalar: TracedScalar) => Traced
-type KeyChange = (key: TracedText) => string
+type ScalarChange = (scalar: TracedScalar) => TracedValue
+type KeyChange = (key: TracedString) => string
 
 /**
  * Returns the tree with each scalar changed, and optionally each key. Parts that stay the same are shared.
  */
-export function mapScalars(node: TracedMap, change: ScalarChange, changeKey?: KeyChange): TracedMap
-export function mapScalars(node: Traced, change: ScalarChange, changeKey?: KeyChange): Traced
-export function mapScalars(node: Traced, change: ScalarChange, changeKey?: KeyChange): Traced {
+export function mapScalarsAndKeys(node: TracedMap, change: ScalarChange, changeKey?: KeyChange): TracedMap
+export function mapScalarsAndKeys(node: TracedValue, change: ScalarChange, changeKey?: KeyChange): TracedValue
+export function mapScalarsAndKeys(
+  node: TracedValue,
+  change: ScalarChange,
+  changeKey?: KeyChange,
+): TracedValue {
   if (node.kind === 'scalar') return change(node)
   if (node.kind === 'list') {
-    const items = node.items.map((item) => mapScalars(item, change, changeKey))
+    const items = node.items.map((item) => mapScalarsAndKeys(item, change, changeKey))
     return items.every((item, index) => item === node.items[index]) ? node : { ...node, items }
   }
   let isChanged = false
-  const entries = new Map<string, Traced>()
+  const entries = new Map<string, TracedValue>()
   for (const [key, value] of node.entries) {
-    const newKey = changeKey?.({ kind: 'scalar', value: key, at: value.at }) ?? key
-    const newValue = mapScalars(value, change, changeKey)
+    const newKey = changeKey?.({ kind: 'scalar', value: key, location: value.location }) ?? key
+    const newValue = mapScalarsAndKeys(value, change, changeKey)
     isChanged ||= newValue !== value || newKey !== key
     entries.set(newKey, newValue)
   }

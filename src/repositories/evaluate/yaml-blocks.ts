@@ -5,7 +5,7 @@ import { groupItems } from '../../core/text/values/group-by.ts'
 import { findRepeatedKeys, type YamlNode } from '../../core/text/values/nodes.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { parseYamlRoots } from '../../core/text/values/read-nodes.ts'
-import { equals } from '../../core/text/values/tree.ts'
+import { isSameJson } from '../../core/text/values/tree.ts'
 import { type WrittenScalar, createWrittenScalarFinder } from '../../core/text/values/written.ts'
 
 // Indexes the YAML in a file by line, so that we can find and edit the key that sets a value.
@@ -56,15 +56,15 @@ function addEntries(extent: BlockExtent, linesBefore: number, entries: Entry[]):
     }
     // Descend into literal blocks, but only one level deep. `node.body` is the offset of the `|`.
     const isNested = extent.indent > 0
-    const isLiteralBlock = node.kind === 'block-scalar' && text[node.body] === '|'
+    const isLiteralBlock = node.kind === 'block-scalar' && text[node.startAfterAnchorAndTag] === '|'
     if (isNested || !isLiteralBlock) return
-    const contentStart = text.indexOf('\n', node.body) + 1
-    const indent = node.contentColumn
+    const contentStart = text.indexOf('\n', node.startAfterAnchorAndTag) + 1
+    const indent = node.blockScalarColumn
     const hasNoContent = indent <= 0 || contentStart === 0
     if (hasNoContent) return
     const innerText = text.slice(contentStart, node.end).replaceAll(new RegExp(`^ {1,${indent}}`, 'gm'), '')
     const [start, end] = [extent.start + contentStart, extent.start + node.end]
-    addEntries({ text: innerText, indent, start, end }, lineAt(node.body), entries)
+    addEntries({ text: innerText, indent, start, end }, lineAt(node.startAfterAnchorAndTag), entries)
   }
   visit(root, [])
 }
@@ -76,10 +76,10 @@ interface TextFile {
 const listEntries = memoizePerObject((file: TextFile): readonly Entry[] => {
   const entries: Entry[] = []
   let end = 0
-  for (const { text, line } of splitDocuments(file.text)) {
+  for (const { text, linesBefore } of splitDocuments(file.text)) {
     const start = file.text.indexOf(text, end)
     end = start + text.length
-    addEntries({ text, indent: 0, start, end }, line, entries)
+    addEntries({ text, indent: 0, start, end }, linesBefore, entries)
   }
   return entries
 })
@@ -116,7 +116,7 @@ export function findBlockOfKey(
 ): { readonly block: YamlBlock; readonly at: Path } | null {
   const entry = indexByLineAndKey(file)
     .get(`${line} ${path.at(-1)}`)
-    ?.find((candidate) => equals(candidate.path.slice(-path.length), path))
+    ?.find((candidate) => isSameJson(candidate.path.slice(-path.length), path))
   return entry ? { block: entry.block, at: entry.path.slice(0, -path.length) } : null
 }
 
@@ -127,7 +127,7 @@ const maxRepeatedKeys = 50
 export const listRepeatedBlockKeys = ({ root, lineAt }: YamlBlock): readonly Pick<Entry, 'path' | 'line'>[] =>
   findRepeatedKeys(root)
     .slice(0, maxRepeatedKeys)
-    .map(({ path, next: repetition }) => ({ path, line: lineAt(repetition.start) }))
+    .map(({ path, laterKeyNode: repetition }) => ({ path, line: lineAt(repetition.start) }))
 
 /** Replaces some blocks in the text of a file. If blocks overlap, only the outer one is replaced. */
 export function replaceBlocks(fileText: string, newTexts: ReadonlyMap<BlockExtent, string>): string {

@@ -1,4 +1,4 @@
-import type { Changes } from '../../core/cluster/changes/index.ts'
+import type { ChangeAnalysis } from '../../core/cluster/changes/index.ts'
 import { resolveInstaller, memoizeRecent } from '../../core/index.ts'
 import { getUsualFileName } from '../../core/operate/plan/plan.ts'
 import { findConfiguredCluster } from '../edit/find-source.ts'
@@ -21,7 +21,7 @@ const listPastedFile = memoizeRecent((name: string, text: string): readonly Name
 export async function checkRunningInstaller(
   openedFiles: readonly NamedFile[],
   config: Config,
-  { from, to }: Pick<Changes, 'from' | 'to'>,
+  { runningRelease, newRelease }: Pick<ChangeAnalysis, 'runningRelease' | 'newRelease'>,
 ): Promise<InstallerReport | null> {
   // `previous` is the running release, and its `file` the text that the user has imported.
   const text = config.cluster.previous?.file
@@ -32,8 +32,8 @@ export async function checkRunningInstaller(
     if (!cluster) continue
     const definition = findDefinition(cluster, files)
     return compareInstallers(
-      { definition, version: from.catalog.chartVersion, values: from.overrides },
-      { definition, version: to.catalog.chartVersion, values: to.overrides },
+      { definition, version: runningRelease.catalog.chartVersion, values: runningRelease.overrides },
+      { definition, version: newRelease.catalog.chartVersion, values: newRelease.overrides },
     )
   }
   return null

@@ -10,16 +10,16 @@ import {
   serialiseValue,
 } from './installer-object.ts'
 import {
-  causeEffect,
-  emptyReport,
+  createEffectVerdict,
+  emptyInstallerReport,
   type InstallerChange,
   type InstallerReport,
   isHarmful,
-  leaveUnknown,
+  createUnknownVerdict,
   locateField,
-  mentionOnly,
-  nameObject,
-  showValue,
+  createHarmlessVerdict,
+  formatInstallerObjectName,
+  formatValueUnlessSecret,
   type UncheckedField,
   type Verdict,
 } from './installer-report.ts'
@@ -40,7 +40,7 @@ export function compareInstallers(
 ): InstallerReport {
   const oldDefinition = before.definition ?? after.definition
   const newDefinition = after.definition ?? before.definition
-  if (!oldDefinition || !newDefinition) return emptyReport
+  if (!oldDefinition || !newDefinition) return emptyInstallerReport
   const comparison = {
     before: { ...before, definition: oldDefinition },
     after: { ...after, definition: newDefinition },
@@ -49,7 +49,7 @@ export function compareInstallers(
   const pairs = pairFields(oldDefinition, newDefinition)
   const notChecked = pairs.flatMap((pair) => listUnchecked(pair, newDefinition))
   if (oldDefinition.tool !== newDefinition.tool)
-    return { changes: [describeOtherTool(oldDefinition, newDefinition)], notChecked }
+    return { changes: [describeOtherTool(oldDefinition, newDefinition)], uncheckedFields: notChecked }
   const specificChanges = [
     ...compareOwners(comparison),
     ...(newDefinition.tool === 'Flux' ? evaluateFlux(comparison) : []),
@@ -61,7 +61,7 @@ export function compareInstallers(
     .filter((change) => !isAlreadyReported(change))
   return {
     changes: [...specificChanges, ...otherChanges].toSorted((a, b) => rankChange(a) - rankChange(b)),
-    notChecked,
+    uncheckedFields: notChecked,
   }
 }
 
@@ -75,7 +75,7 @@ export function compareInstallersInRepository(
   findRemoval: InstallerComparison['findRemoval'],
 ): InstallerReport {
   if (!before.definition || after.definition) return compareInstallers(before, after, findRemoval)
-  return { changes: [describeOtherTool(before.definition, null)], notChecked: [] }
+  return { changes: [describeOtherTool(before.definition, null)], uncheckedFields: [] }
 }
 
 /** Gives the sort order, worst first. */
@@ -95,7 +95,10 @@ interface FieldPair {
 }
 
 const groupFields = (definition: InstallerDefinition) =>
-  groupItems(listInstallerFields(definition), ({ object, id }) => `${object.key}\n${id}`)
+  groupItems(
+    listInstallerFields(definition),
+    ({ object, dottedPath }) => `${object.pairingKey}\n${dottedPath}`,
+  )
 
 function pairFields(
   oldDefinition: InstallerDefinition,
@@ -125,7 +128,7 @@ function listUnchecked(
 ): readonly UncheckedField[] {
   if (isChanged || field.role !== 'unchecked') return []
   const explanation = t`It can change how ${definition.tool} applies this.`
-  return [{ ...locateField(field, definition), value: showValue(field), explanation }]
+  return [{ ...locateField(field, definition), value: formatValueUnlessSecret(field), explanation }]
 }
 
 function compareField(pair: FieldPair, comparison: InstallerComparison): readonly InstallerChange[] {
@@ -133,9 +136,9 @@ function compareField(pair: FieldPair, comparison: InstallerComparison): readonl
   if (!verdict) return []
   const [[oldField], [newField]] = [pair.before, pair.after]
   const { definition } = newField ? comparison.after : comparison.before
-  // `showValue` gives null for a value that might be secret.
-  const before = oldField ? (showValue(oldField) ?? t`set`) : t`not set`
-  const after = newField ? (showValue(newField) ?? t`set`) : t`not set`
+  // `formatValueUnlessSecret` gives null for a value that might be secret.
+  const before = oldField ? (formatValueUnlessSecret(oldField) ?? t`set`) : t`not set`
+  const after = newField ? (formatValueUnlessSecret(newField) ?? t`set`) : t`not set`
   return [
     {
       ...locateField(pair.field, definition),
@@ -148,33 +151,41 @@ function compareField(pair: FieldPair, comparison: InstallerComparison): readonl
 
 /** Decides what the change of a field means. Returns null if it needs no mention. */
 function judgeField(pair: FieldPair, { before, after }: InstallerComparison): Verdict | null {
-  const { object, id } = pair.field
+  const { object, dottedPath } = pair.field
   const { tool } = after.definition
   const roles = new Set([...pair.before, ...pair.after].map(({ role }) => role))
-  if (roles.has('unchecked')) return leaveUnknown(t`This field is not checked, so the effect is unknown.`)
+  if (roles.has('unchecked'))
+    return createUnknownVerdict(t`This field is not checked, so the effect is unknown.`)
   const definitions = [before.definition, after.definition]
   // If both versions have the object that this field refers to, that object is compared instead.
   const isFollowed = ({ objects }: InstallerDefinition): boolean =>
-    objects.some(({ referrer }) => referrer?.key === object.key && referrer.field === id)
+    objects.some(
+      ({ referringField }) =>
+        referringField?.key === object.pairingKey && referringField.field === dottedPath,
+    )
   if (definitions.every(isFollowed)) return null
   // An object that only one version has cannot be compared. `compareOwners` reports those that matter.
-  const isInBoth = definitions.every(({ objects }) => objects.some(({ key }) => key === object.key))
+  const isInBoth = definitions.every(({ objects }) =>
+    objects.some(({ pairingKey }) => pairingKey === object.pairingKey),
+  )
   if (roles.has('host'))
-    return isInBoth ? causeEffect('host-changed') : leaveUnknown(t`This may select another host cluster.`)
+    return isInBoth
+      ? createEffectVerdict('host-changed')
+      : createUnknownVerdict(t`This may select another host cluster.`)
   if (!isInBoth) return null
   if (roles.has('origin')) return judgeOrigin(pair, tool)
   if (roles.has('version')) {
     const hasVersion =
       (after.version ?? '*') !== '*' ||
       listInstallerFields(after.definition).some(({ role }) => role === 'version')
-    return hasVersion ? null : leaveUnknown(t`Without a version, ${tool} may install any later one.`)
+    return hasVersion ? null : createUnknownVerdict(t`Without a version, ${tool} may install any later one.`)
   }
   // `installed: true` is harmless and not listed, so the field only appears when it is false.
-  if (tool === 'Helmfile' && id === 'installed')
+  if (tool === 'Helmfile' && dottedPath === 'installed')
     return pair.after.length > 0
-      ? causeEffect('release-uninstalled')
-      : mentionOnly(t`Helmfile installs the release.`)
-  return mentionOnly(t`This decides how ${tool} handles later upgrades or a removal.`)
+      ? createEffectVerdict('release-uninstalled')
+      : createHarmlessVerdict(t`Helmfile installs the release.`)
+  return createHarmlessVerdict(t`This decides how ${tool} handles later upgrades or a removal.`)
 }
 
 function judgeOrigin({ before, after }: FieldPair, tool: InstallerDefinition['tool']): Verdict | null {
@@ -183,7 +194,7 @@ function judgeOrigin({ before, after }: FieldPair, tool: InstallerDefinition['to
   )
   // This is part of the upgrade to 0.20. Only Flux treats it differently, which `evaluateFlux` reports.
   if (isChartRenamed(oldName ?? '', newName ?? '')) return null
-  return leaveUnknown(
+  return createUnknownVerdict(
     t`This can change what ${tool} installs, or where. That is not checked, so the effect is unknown.`,
   )
 }
@@ -195,11 +206,11 @@ function describeOtherTool(
   const [object] = (newDefinition ?? oldDefinition).objects
   return {
     ...locateField(
-      { object, path: ['kind'], isListItem: false, at: object.content.at },
+      { object, path: ['kind'], isOptionOrFinalizer: false, location: object.content.location },
       newDefinition ?? oldDefinition,
     ),
-    ...leaveUnknown(t`${oldDefinition.tool} no longer installs the release, and may uninstall it.`),
-    before: nameObject(oldDefinition.objects[0]),
-    after: newDefinition ? nameObject(object) : t`not set`,
+    ...createUnknownVerdict(t`${oldDefinition.tool} no longer installs the release, and may uninstall it.`),
+    before: formatInstallerObjectName(oldDefinition.objects[0]),
+    after: newDefinition ? formatInstallerObjectName(object) : t`not set`,
   }
 }

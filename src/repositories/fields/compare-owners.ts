@@ -2,11 +2,11 @@ import { t } from '../../i18n/index.ts'
 import type { InstallerComparison } from './installer-comparison.ts'
 import type { InstallerDefinition, InstallerObject } from './installer-object.ts'
 import {
-  causeEffect,
+  createEffectVerdict,
   type InstallerChange,
-  leaveUnknown,
-  mentionOnly,
-  nameObject,
+  createUnknownVerdict,
+  createHarmlessVerdict,
+  formatInstallerObjectName,
   type Verdict,
 } from './installer-report.ts'
 
@@ -21,9 +21,9 @@ export const compareOwners = (comparison: InstallerComparison): readonly Install
 
 const locateObject = (field: string, object: InstallerObject, { getFileName }: InstallerDefinition) => ({
   field,
-  object: nameObject(object),
-  file: getFileName(object.content.at.file),
-  line: object.content.at.line,
+  object: formatInstallerObjectName(object),
+  file: getFileName(object.content.location.file),
+  line: object.content.location.line,
 })
 
 /**
@@ -34,13 +34,16 @@ function findLostOwner(comparison: InstallerComparison): readonly InstallerChang
   const [oldDefinition, newDefinition] = [comparison.before.definition, comparison.after.definition]
   const oldOwners = oldDefinition.objects.filter(({ isOwner }) => isOwner)
   const newOwners = newDefinition.objects.filter(({ isOwner }) => isOwner)
-  const firstDifference = oldOwners.findIndex(({ key }, position) => key !== newOwners[position]?.key)
+  const firstDifference = oldOwners.findIndex(
+    ({ pairingKey }, position) => pairingKey !== newOwners[position]?.pairingKey,
+  )
   const [lostOwner, successor] = [oldOwners[firstDifference], newOwners[firstDifference]]
   // The object that the lost owner used to apply: the owner below it, or else the release's own object.
   const child = newOwners[firstDifference - 1] ?? newDefinition.objects[0]
-  if (!lostOwner || child.applierKeys?.includes(lostOwner.key)) return []
-  const isNamesake = successor && nameObject(successor) === nameObject(lostOwner)
-  const formatOwner = isNamesake ? ({ key }: InstallerObject) => key : nameObject
+  if (!lostOwner || child.directOwnerKeys?.includes(lostOwner.pairingKey)) return []
+  const isNamesake =
+    successor && formatInstallerObjectName(successor) === formatInstallerObjectName(lostOwner)
+  const formatOwner = isNamesake ? ({ pairingKey }: InstallerObject) => pairingKey : formatInstallerObjectName
   return [
     {
       ...locateObject('owner', child, newDefinition),
@@ -55,26 +58,28 @@ function findLostOwner(comparison: InstallerComparison): readonly InstallerChang
 function judgeLostOwner(owner: InstallerObject, { findRemoval }: InstallerComparison): Verdict {
   const outcome = owner.kind === 'Kustomization' ? findRemoval?.(owner) : null
   if (!outcome)
-    return leaveUnknown(
+    return createUnknownVerdict(
       t`The old owner may delete the release. That is not checked, so the effect is unknown.`,
     )
-  if (outcome.kind !== 'kept') return causeEffect('owner-changed')
+  if (outcome.kind !== 'kept') return createEffectVerdict('owner-changed')
   const { by, setting = '' } = outcome
-  return mentionOnly(t`Nothing is pruned, because the ${by.kind} ${by.name} has ${setting}.`)
+  return createHarmlessVerdict(t`Nothing is pruned, because the ${by.kind} ${by.name} has ${setting}.`)
 }
 
 function findLostSources({ before, after }: InstallerComparison): readonly InstallerChange[] {
-  const keys = new Set(after.definition.objects.map(({ key }) => key))
+  const keys = new Set(after.definition.objects.map(({ pairingKey }) => pairingKey))
   // A HelmChart may be replaced by the fields of the HelmRelease, which are compared.
   return before.definition.objects
     .filter(
-      ({ key, kind, referrer }) =>
-        referrer && kind !== 'HelmChart' && keys.has(referrer.key) && !keys.has(key),
+      ({ pairingKey, kind, referringField }) =>
+        referringField && kind !== 'HelmChart' && keys.has(referringField.key) && !keys.has(pairingKey),
     )
     .map((source) => ({
       ...locateObject('source', source, before.definition),
-      ...leaveUnknown(t`The new files do not have the source of the release, so the effect is unknown.`),
-      before: nameObject(source),
+      ...createUnknownVerdict(
+        t`The new files do not have the source of the release, so the effect is unknown.`,
+      ),
+      before: formatInstallerObjectName(source),
       after: t`not set`,
     }))
 }
@@ -97,7 +102,7 @@ function compareAddresses({ before, after }: InstallerComparison): readonly Inst
   return [
     {
       ...locateObject('address', after.definition.objects[0], after.definition),
-      ...leaveUnknown(
+      ...createUnknownVerdict(
         t`Terraform destroys the release at the old address, unless its state is moved. Add a moved block.`,
       ),
       before: oldParts.join('.'),

@@ -3,17 +3,23 @@ import { isVclusterChart } from '../../core/exchange/import/releases.ts'
 import { getBaseName } from '../../core/text/basics.ts'
 import type { JsonObject, Path } from '../../core/text/json.ts'
 import { mergeValues } from '../../core/text/values/coalesce.ts'
-import { diffValues, equals, formatPath } from '../../core/text/values/tree.ts'
+import { diffValues, isSameJson, formatPath } from '../../core/text/values/tree.ts'
 import { expandVariables } from '../evaluate/flux/expand-variables.ts'
-import { isTracedTrue, getTraced, walkTracedLeaves, getPlainString, traceJson } from '../evaluate/traced.ts'
+import {
+  isTracedTrue,
+  getTracedValue,
+  walkTracedLeaves,
+  getStringOrEmpty,
+  traceJson,
+} from '../evaluate/traced.ts'
 import type { InstallerComparison, ReleaseVersion } from './installer-comparison.ts'
 import { type InstallerDefinition, type InstallerObject, serialiseValue } from './installer-object.ts'
 import {
-  causeEffect,
+  createEffectVerdict,
   type InstallerChange,
-  leaveUnknown,
+  createUnknownVerdict,
   locateField,
-  mentionOnly,
+  createHarmlessVerdict,
   type Verdict,
 } from './installer-report.ts'
 
@@ -42,12 +48,17 @@ const describeField = (
   [before, after]: readonly [string, string],
   verdict: Verdict,
 ): InstallerChange => {
-  const { at } = getTraced(object.content, path) ?? object.content
-  return { ...locateField({ object, path, isListItem: false, at }, definition), ...verdict, before, after }
+  const { location } = getTracedValue(object.content, path) ?? object.content
+  return {
+    ...locateField({ object, path, isOptionOrFinalizer: false, location }, definition),
+    ...verdict,
+    before,
+    after,
+  }
 }
 
 const readReleaseField = ({ objects: [release] }: InstallerDefinition, path: Path): string =>
-  getPlainString(release.content, path)
+  getStringOrEmpty(release.content, path)
 
 /** Describes a field of the HelmRelease whose values are keywords. */
 function describeKeyword(
@@ -61,7 +72,7 @@ function describeKeyword(
 }
 
 const isUpgraded = ({ before, after }: InstallerComparison): boolean =>
-  before.version !== after.version || !equals(before.values, after.values)
+  before.version !== after.version || !isSameJson(before.values, after.values)
 
 /** Matches the end of the name of a chart before 0.20, which had one chart for each distribution. */
 const distroSuffixPattern = /(?<=\bvcluster(?:-pro)?)-(?:k8s|k0s|eks)$/
@@ -77,14 +88,14 @@ function findChartField({
   objects,
 }: InstallerDefinition): (ObjectField & { readonly name: string }) | undefined {
   const candidates = objects.flatMap((object): readonly ObjectField[] => {
-    if (object.key === 'HelmRelease') return [{ object, path: ['spec', 'chart', 'spec', 'chart'] }]
-    if (object.key === 'HelmRelease chart') return [{ object, path: ['spec', 'chart'] }]
-    return object.key === 'HelmRelease source' && object.kind === 'OCIRepository'
+    if (object.pairingKey === 'HelmRelease') return [{ object, path: ['spec', 'chart', 'spec', 'chart'] }]
+    if (object.pairingKey === 'HelmRelease chart') return [{ object, path: ['spec', 'chart'] }]
+    return object.pairingKey === 'HelmRelease source' && object.kind === 'OCIRepository'
       ? [{ object, path: ['spec', 'url'] }]
       : []
   })
   return candidates
-    .map((field) => ({ ...field, name: getPlainString(field.object.content, field.path) }))
+    .map((field) => ({ ...field, name: getStringOrEmpty(field.object.content, field.path) }))
     .find(({ name }) => isVclusterChart(name))
 }
 
@@ -99,9 +110,11 @@ function checkChartName({ before, after }: InstallerComparison): readonly Instal
   // The name of an archive changes with each version.
   if (oldName === newName || (oldName + newName).endsWith('.tgz')) return []
   if (readReleaseField(after.definition, ['spec', 'upgrade', 'chartNameChangeStrategy']) !== 'InPlaceUpdate')
-    return [describeField(newChart, after.definition, [oldName, newName], causeEffect('chart-renamed'))]
+    return [
+      describeField(newChart, after.definition, [oldName, newName], createEffectVerdict('chart-renamed')),
+    ]
   if (!isImplied && !isChartRenamed(oldChart.name, newChart.name)) return []
-  const verdict = mentionOnly(
+  const verdict = createHarmlessVerdict(
     t`With InPlaceUpdate, helm-controller 1.6 keeps the release. Older versions uninstall it.`,
   )
   return [describeField(newChart, after.definition, [oldName, newName], verdict)]
@@ -124,7 +137,9 @@ function checkRemediation(comparison: InstallerComparison): readonly InstallerCh
   const { before, after } = comparison
   const isRelevant = isUpgraded(comparison) || !uninstallsAfterFailure(before.definition)
   if (!isRelevant || !uninstallsAfterFailure(after.definition)) return []
-  return [describeKeyword(comparison, [...remediationPath, 'strategy'], causeEffect('failure-uninstalls'))]
+  return [
+    describeKeyword(comparison, [...remediationPath, 'strategy'], createEffectVerdict('failure-uninstalls')),
+  ]
 }
 
 const preserveValuesPath = ['spec', 'upgrade', 'preserveValues']
@@ -159,21 +174,24 @@ function checkPreservedValues(comparison: InstallerComparison): readonly Install
 function judgePreservedValues({ before, after }: InstallerComparison): Verdict | null {
   if (!preservesValues(after.definition))
     return preservesValues(before.definition)
-      ? leaveUnknown(
+      ? createUnknownVerdict(
           t`Settings that were removed earlier now lose their effect. They are not in these files.`,
         )
       : null
   const preservedSettings = diffValues(after.values, getAppliedValues(before, after)).map(({ path }) =>
     formatPath(path),
   )
-  if (preservedSettings.length > 0) return causeEffect('values-preserved', listSettings(preservedSettings))
+  if (preservedSettings.length > 0)
+    return createEffectVerdict('values-preserved', listSettings(preservedSettings))
   // Like `helm upgrade --reuse-values`, this also keeps the defaults of the old chart.
   if (before.version !== after.version)
-    return leaveUnknown(
+    return createUnknownVerdict(
       t`The new chart is rendered with the defaults of the old one, so the effect is unknown.`,
     )
   return isUpgraded({ before, after })
-    ? mentionOnly(t`Settings that were removed earlier are still in effect. They are not in these files.`)
+    ? createHarmlessVerdict(
+        t`Settings that were removed earlier are still in effect. They are not in these files.`,
+      )
     : null
 }
 
@@ -183,10 +201,10 @@ const substituteAnnotationPath = ['metadata', 'annotations', 'kustomize.toolkit.
 /** Returns the nearest Kustomization with `postBuild`, and a text of all such fields for comparison. */
 function findPostBuild({ objects }: InstallerDefinition) {
   const owners = objects.filter(
-    ({ kind, content }) => kind === 'Kustomization' && getTraced(content, postBuildPath),
+    ({ kind, content }) => kind === 'Kustomization' && getTracedValue(content, postBuildPath),
   )
   const text = owners
-    .map(({ content }) => serialiseValue(getTraced(content, postBuildPath) ?? content))
+    .map(({ content }) => serialiseValue(getTracedValue(content, postBuildPath) ?? content))
     .join()
   return { owner: owners[0], text }
 }
@@ -197,7 +215,7 @@ function findPostBuild({ objects }: InstallerDefinition) {
  */
 function checkSubstitution(comparison: InstallerComparison): readonly InstallerChange[] {
   const { before, after } = comparison
-  if (!after.definition.isEvaluated) return checkRemovedAnnotation(comparison)
+  if (!after.definition.isWholeFolderEvaluated) return checkRemovedAnnotation(comparison)
   const [oldPostBuild, newPostBuild] = [findPostBuild(before.definition), findPostBuild(after.definition)]
   const isChanged = oldPostBuild.text !== newPostBuild.text
   const damagedSettings = newPostBuild.owner
@@ -210,8 +228,8 @@ function checkSubstitution(comparison: InstallerComparison): readonly InstallerC
   if (!owner || !affectsRelease) return []
   const verdict =
     damagedSettings.length > 0
-      ? causeEffect('variables-replaced', listSettings(damagedSettings))
-      : mentionOnly(t`The values are compared with its variables filled in.`)
+      ? createEffectVerdict('variables-replaced', listSettings(damagedSettings))
+      : createHarmlessVerdict(t`The values are compared with its variables filled in.`)
   const state = isChanged && oldPostBuild.owner ? t`changed` : t`set`
   const texts = [oldPostBuild.owner ? t`set` : t`not set`, newPostBuild.owner ? state : t`not set`] as const
   return [
@@ -228,7 +246,7 @@ const countVariables = (text: string): number => text.split('${').length - 1
 
 const listTexts = (values: JsonObject) =>
   [...walkTracedLeaves(traceJson(values, { file: '', line: 1 }))].map(
-    ([path, leaf]) => [path, getPlainString(leaf, [])] as const,
+    ([path, leaf]) => [path, getStringOrEmpty(leaf, [])] as const,
   )
 
 /** Lists the settings in which Flux now replaces a `${…}` that has no value, or that belongs to a script. */
@@ -255,7 +273,7 @@ function checkRemovedAnnotation(comparison: InstallerComparison): readonly Insta
     ({ definition }) => readReleaseField(definition, substituteAnnotationPath) === 'disabled',
   )
   if (!wasProtected || isProtected || !JSON.stringify(comparison.after.values).includes('${')) return []
-  const verdict = leaveUnknown(
+  const verdict = createUnknownVerdict(
     t`If the Kustomization has postBuild, Flux now replaces the variables in the values.`,
   )
   return [describeKeyword(comparison, substituteAnnotationPath, verdict)]

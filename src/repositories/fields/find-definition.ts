@@ -4,8 +4,8 @@ import { readDocuments } from '../../core/exchange/import/read-documents.ts'
 import { memoizePerObject } from '../../core/text/once-for.ts'
 import { type SourceDocument, splitDocuments } from '../../core/text/values/documents.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
-import { joinPath } from '../evaluate/repository.ts'
-import { readTracedText } from '../evaluate/read-traced.ts'
+import { toNormalizedPath } from '../evaluate/repository.ts'
+import { parseTracedYaml } from '../evaluate/read-traced.ts'
 import { isTracedMap, type TracedMap } from '../evaluate/traced.ts'
 import type { NamedFile } from '../upgrades/identify.ts'
 import type { ImportedCluster } from '../upgrades/imported-cluster.ts'
@@ -19,27 +19,33 @@ import { describeTerraform, type TerraformCall } from './terraform-blocks.ts'
  * with its sources and owners. Returns null unless Flux, Argo CD, Terraform or Helmfile installs it.
  */
 export function findDefinition(
-  { file, input, traced }: Pick<ImportedCluster, 'file' | 'input' | 'traced'>,
+  {
+    file,
+    importedRelease,
+    tracedCluster,
+  }: Pick<ImportedCluster, 'file' | 'importedRelease' | 'tracedCluster'>,
   files: readonly NamedFile[],
 ): InstallerDefinition | null {
-  if (!traced)
-    return input.definition ? readDefinition(input.definition, { file, files, objectFiles: [file] }) : null
+  if (!tracedCluster)
+    return importedRelease.definition
+      ? readDefinition(importedRelease.definition, { file, files, objectFiles: [file] })
+      : null
   // Terraform and Helmfile install it with a `block`. For Flux and Argo CD, `lineage` lists the objects that
   // lead to it.
-  const { lineage, block, getFile } = traced
-  if (!block)
-    return collectObjects(describeLineage(lineage ?? []), {
-      isEvaluated: true,
+  const { tracedOwnerObjects, installingBlock, getFile } = tracedCluster
+  if (!installingBlock)
+    return collectObjects(describeLineage(tracedOwnerObjects ?? []), {
+      isWholeFolderEvaluated: true,
       getFileName: (path) => getFile(path).name,
     })
-  const call = block.call && { ...block.call, file: getFile(block.call.file) }
-  const definition = readDefinition(block.definition, {
-    file: getFile(block.file),
+  const call = installingBlock.call && { ...installingBlock.call, file: getFile(installingBlock.call.file) }
+  const definition = readDefinition(installingBlock.definition, {
+    file: getFile(installingBlock.file),
     files,
     objectFiles: [],
     call,
   })
-  return definition && { ...definition, isEvaluated: true }
+  return definition && { ...definition, isWholeFolderEvaluated: true }
 }
 
 /**
@@ -70,16 +76,16 @@ function readDefinition(
   const { file, files, objectFiles, call = null } = surroundings
   if (definition.format === 'hcl') {
     const blocks = describeTerraform(definition, file, call, files)
-    return { ...blocks, tool: 'Terraform', isEvaluated: false, getFileName: keepName }
+    return { ...blocks, tool: 'Terraform', isWholeFolderEvaluated: false, getFileName: keepName }
   }
   // `at` is the path of the release in its YAML document.
-  const { source, at } = definition
+  const { source, objectPath } = definition
   const [root] = traceDocument(source, file.name)
   if (!root) return null
-  const isHelmfile = !root.entries.has('kind') && at[0] === 'releases'
+  const isHelmfile = !root.entries.has('kind') && objectPath[0] === 'releases'
   if (!isHelmfile)
-    return collectObjects(describeSingleObject(root, at, objectFiles.flatMap(traceFile)), {
-      isEvaluated: false,
+    return collectObjects(describeSingleObject(root, objectPath, objectFiles.flatMap(traceFile)), {
+      isWholeFolderEvaluated: false,
       getFileName: keepName,
     })
   const byPath = indexFiles(files)
@@ -87,34 +93,42 @@ function readDefinition(
     const namedFile = byPath.get(path)
     return namedFile ? traceFile(namedFile) : []
   }
-  const [release, ...sections] = describeHelmfile(root, at, readPath)
+  const [release, ...sections] = describeHelmfile(root, objectPath, readPath)
   if (!release) return null
-  return { tool: 'Helmfile', objects: [release, ...sections], isEvaluated: false, getFileName: keepName }
+  return {
+    tool: 'Helmfile',
+    objects: [release, ...sections],
+    isWholeFolderEvaluated: false,
+    getFileName: keepName,
+  }
 }
 
 function collectObjects(
   [mainObject, ...relatedObjects]: readonly InstallerObject[],
-  { isEvaluated, getFileName }: Pick<InstallerDefinition, 'isEvaluated' | 'getFileName'>,
+  {
+    isWholeFolderEvaluated,
+    getFileName,
+  }: Pick<InstallerDefinition, 'isWholeFolderEvaluated' | 'getFileName'>,
 ): InstallerDefinition | null {
   if (!mainObject) return null
   const tool = mainObject.kind.startsWith('Application') ? 'Argo CD' : 'Flux'
-  return { tool, objects: [mainObject, ...relatedObjects], isEvaluated, getFileName }
+  return { tool, objects: [mainObject, ...relatedObjects], isWholeFolderEvaluated, getFileName }
 }
 
 const indexFiles = memoizePerObject(
-  (files: readonly NamedFile[]) => new Map(files.map((file) => [joinPath(file.name), file])),
+  (files: readonly NamedFile[]) => new Map(files.map((file) => [toNormalizedPath(file.name), file])),
 )
 
 const traceDocument = memoizePerObject(
-  ({ text, line }: SourceDocument, file: string): readonly TracedMap[] => {
-    const result = readTracedText(text, (offset) => ({ file, line: line + offset }))
+  ({ text, linesBefore }: SourceDocument, file: string): readonly TracedMap[] => {
+    const result = parseTracedYaml(text, (offset) => ({ file, line: linesBefore + offset }))
     return result.ok ? result.documents.filter(isTracedMap) : []
   },
 )
 
 /** Parses the documents of a file that are maps. The placeholders of other tools count as text. */
 const traceFile = memoizePerObject(({ name, text }: NamedFile): readonly TracedMap[] =>
-  readDocuments(splitDocuments(text, inputLimits.documents)).parsed.flatMap(({ source }) =>
-    traceDocument(source, name),
+  readDocuments(splitDocuments(text, inputLimits.documents)).parsedDocuments.flatMap(({ document }) =>
+    traceDocument(document, name),
   ),
 )

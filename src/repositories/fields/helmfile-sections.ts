@@ -1,21 +1,21 @@
 import { applyHelmfileInheritance } from '../../core/exchange/import/helmfile.ts'
 import type { Path } from '../../core/text/json.ts'
 import { isPlaceholder } from '../../core/text/values/placeholders.ts'
-import { equals } from '../../core/text/values/tree.ts'
+import { isSameJson } from '../../core/text/values/tree.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { memoize } from '../evaluate/memoize.ts'
-import { joinPath } from '../evaluate/repository.ts'
+import { toNormalizedPath } from '../evaluate/repository.ts'
 import {
-  getTraced,
+  getTracedValue,
   walkTracedLeaves,
   getTracedMap,
-  mapScalars,
+  mapScalarsAndKeys,
   getTracedMaps,
   mergeTraced,
   toPlainJson,
-  setInMap,
-  getPlainString,
-  getPlainStrings,
+  setInTracedMap,
+  getStringOrEmpty,
+  getStringList,
   type TracedMap,
   createTracedMap,
   traceJson,
@@ -44,9 +44,9 @@ export function describeHelmfile(
 
   // Merge the file with its bases.
   const readRelative = (path: string): readonly TracedMap[] =>
-    readDocuments(joinPath(root.at.file, '..', path))
-  const documents = [...readDocuments(joinPath(root.at.file)), root]
-  const bases = [...new Set(documents.flatMap((document) => getPlainStrings(document, ['bases'])))].flatMap(
+    readDocuments(toNormalizedPath(root.location.file, '..', path))
+  const documents = [...readDocuments(toNormalizedPath(root.location.file)), root]
+  const bases = [...new Set(documents.flatMap((document) => getStringList(document, ['bases'])))].flatMap(
     readRelative,
   )
   const mergedFile = [...bases, ...documents].reduce(mergeTraced)
@@ -54,12 +54,15 @@ export function describeHelmfile(
 
   // Find the sections that apply to the release. A chart is written as `REPOSITORY/NAME`.
   const release = inheritTemplates(releaseEntry, mergedFile)
-  const [repositoryName, ...chart] = getPlainString(release, ['chart']).split('/')
+  const [repositoryName, ...chart] = getStringOrEmpty(release, ['chart']).split('/')
   const repository = [...bases, ...documents]
     .flatMap((document) => getTracedMaps(document, ['repositories']))
-    .findLast((item) => getPlainString(item, ['name']) === repositoryName)
+    .findLast((item) => getStringOrEmpty(item, ['name']) === repositoryName)
   // The name of a repository does not matter if its address is compared.
-  const chartName = traceJson(chart.join('/'), getTraced(release, ['chart'])?.at ?? release.at)
+  const chartName = traceJson(
+    chart.join('/'),
+    getTracedValue(release, ['chart'])?.location ?? release.location,
+  )
   const defaults = [...(getTracedMap(mergedFile, ['helmDefaults'])?.entries ?? [])].filter(
     ([key]) => !release.entries.has(key),
   )
@@ -71,8 +74,8 @@ export function describeHelmfile(
   ): InstallerObject => ({
     kind,
     name,
-    key: kind,
-    table: helmfileTables[kind],
+    pairingKey: kind,
+    fieldRoles: helmfileTables[kind],
     content: kind === 'file' ? content : appendStateValues(content),
   })
   // Reports name the file itself for sections that have no name of their own.
@@ -80,21 +83,23 @@ export function describeHelmfile(
   return [
     describeSection(
       'release',
-      getPlainString(release, ['name']),
-      repository ? setInMap(release, ['chart'], chartName) : release,
+      getStringOrEmpty(release, ['name']),
+      repository ? setInTracedMap(release, ['chart'], chartName) : release,
     ),
     // A field may move between the release and the defaults, so they share a key.
     {
-      ...describeSection('defaults', '', createTracedMap(mergedFile.at, defaults)),
+      ...describeSection('defaults', '', createTracedMap(mergedFile.location, defaults)),
       ...file,
-      key: 'release',
-      prefix: ['helmDefaults'],
+      pairingKey: 'release',
+      contentPath: ['helmDefaults'],
     },
     { ...describeSection('file', '', mergedFile), ...file },
-    ...(repository ? [describeSection('repository', getPlainString(repository, ['name']), repository)] : []),
+    ...(repository
+      ? [describeSection('repository', getStringOrEmpty(repository, ['name']), repository)]
+      : []),
     ...environments.flatMap(([name, content]) =>
       content.kind === 'map'
-        ? [{ ...describeSection('environment', name, content), key: `environment ${name}` }]
+        ? [{ ...describeSection('environment', name, content), pairingKey: `environment ${name}` }]
         : [],
     ),
   ]
@@ -104,7 +109,7 @@ export function describeHelmfile(
 function inheritTemplates(release: TracedMap, file: TracedMap): TracedMap {
   if (!file.entries.has('templates')) return release
   const sections = ['templates', 'defaultInherit'].map(
-    (key) => [key, toPlainJson(getTraced(file, [key]) ?? traceJson([], file.at))] as const,
+    (key) => [key, toPlainJson(getTracedValue(file, [key]) ?? traceJson([], file.location))] as const,
   )
   const fields = applyHelmfileInheritance(toPlainJson(release), {
     ...Object.fromEntries(sections),
@@ -114,10 +119,12 @@ function inheritTemplates(release: TracedMap, file: TracedMap): TracedMap {
     const writtenValue = release.entries.get(key)
     return [
       key,
-      writtenValue && equals(toPlainJson(writtenValue), value) ? writtenValue : traceJson(value, release.at),
+      writtenValue && isSameJson(toPlainJson(writtenValue), value)
+        ? writtenValue
+        : traceJson(value, release.location),
     ] as const
   })
-  return createTracedMap(release.at, entries)
+  return createTracedMap(release.location, entries)
 }
 
 /**
@@ -127,9 +134,9 @@ function inheritTemplates(release: TracedMap, file: TracedMap): TracedMap {
 function createStateAdder(file: TracedMap, readRelative: DocumentReader): (section: TracedMap) => TracedMap {
   const environments = [...(getTracedMap(file, ['environments'])?.entries.values() ?? [])]
   const stateValueMaps = [file, ...environments]
-    .flatMap((section) => ['values', 'secrets'].map((key) => getTraced(section, [key])))
+    .flatMap((section) => ['values', 'secrets'].map((key) => getTracedValue(section, [key])))
     .flatMap((list) => (list?.kind === 'list' ? list.items : []))
-    .flatMap((item) => (item.kind === 'map' ? [item] : readRelative(getPlainString(item, []))))
+    .flatMap((item) => (item.kind === 'map' ? [item] : readRelative(getStringOrEmpty(item, []))))
   const leavesByFirstKey = groupItems(
     stateValueMaps.flatMap((layer) => [...walkTracedLeaves(layer)]),
     ([path]) => path.split(/[.[]/, 1)[0] ?? '',
@@ -148,8 +155,8 @@ function createStateAdder(file: TracedMap, readRelative: DocumentReader): (secti
       .join('')
   })
   return (section) => {
-    const condition = getTraced(section, ['condition'])
-    return mapScalars(section, (scalar) =>
+    const condition = getTracedValue(section, ['condition'])
+    return mapScalarsAndKeys(section, (scalar) =>
       scalar === condition || isPlaceholder(scalar.value)
         ? { ...scalar, value: `${scalar.value}${listValues(String(scalar.value))}` }
         : scalar,

@@ -1,7 +1,7 @@
 import type { Path } from '../../core/text/json.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
-import type { FileLine, Traced, TracedMap } from '../evaluate/traced.ts'
-import type { FieldRole, FieldRule, FieldTable } from './tables/field-table.ts'
+import type { FileLine, TracedValue, TracedMap } from '../evaluate/traced.ts'
+import type { FieldRole, FieldRoleSpec, FieldTable } from './tables/field-table.ts'
 
 // Describes what installs a release, in a form that is the same for Flux, Argo CD, Terraform and Helmfile, so
 // that two versions of a repository can be compared. It also lists the fields of that description that need
@@ -15,24 +15,24 @@ export interface InstallerObject {
    * Pairs it with its counterpart in the other version of the repository. The fields of objects with the same
    * key are compared together.
    */
-  readonly key: string
+  readonly pairingKey: string
   /** Says how a change of each field is treated. */
-  readonly table: FieldTable
+  readonly fieldRoles: FieldTable
   readonly content: TracedMap
   /** The path of `content`, if it is only a part of the object. */
-  readonly prefix?: Path
+  readonly contentPath?: Path
   /** It applies, generates or calls the release's own object, directly or through other owners. */
   readonly isOwner?: boolean
   /**
    * The pairing keys of all owners that apply it directly. `InstallerDefinition.objects` has only one of
    * these owners.
    */
-  readonly applierKeys?: readonly string[] | undefined
+  readonly directOwnerKeys?: readonly string[] | undefined
   /**
    * The field that refers to this object, and the pairing key of the object with that field. If both versions
    * of the repository have this object, only its content matters, and not its name.
    */
-  readonly referrer?: { readonly key: string; readonly field: string }
+  readonly referringField?: { readonly key: string; readonly field: string }
 }
 
 /** Everything that decides how one release is installed. */
@@ -41,7 +41,7 @@ export interface InstallerDefinition {
   /** The release's own object comes first, and its owners follow in order, the nearest first. */
   readonly objects: readonly [InstallerObject, ...InstallerObject[]]
   /** Whether the whole folder was evaluated, and not only one file. */
-  readonly isEvaluated: boolean
+  readonly isWholeFolderEvaluated: boolean
   /** The addresses that Terraform's `moved` blocks rename. */
   readonly movedAddresses?: readonly string[]
   /** The name that the user knows for a file in `content`. */
@@ -52,14 +52,14 @@ export interface InstallerDefinition {
 export interface InstallerField {
   readonly object: InstallerObject
   /** The path without list indexes, such as `spec.syncPolicy.syncOptions.Replace`. */
-  readonly id: string
+  readonly dottedPath: string
   /** The path as it is written, with the key of an item such as `Replace=true` as its last part. */
   readonly path: Path
   /** Whether the field is written as a text such as `Replace=true`, and not as a key with a value. */
-  readonly isListItem: boolean
+  readonly isOptionOrFinalizer: boolean
   readonly role: Exclude<FieldRole, 'input' | 'folder-input' | 'harmless'>
-  readonly value: Traced
-  readonly at: FileLine
+  readonly value: TracedValue
+  readonly location: FileLine
 }
 
 /**
@@ -71,9 +71,9 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
   for (const object of definition.objects) {
     const root: FieldNode = {
       value: object.content,
-      treatment: object.table,
+      treatment: object.fieldRoles,
       pathWithoutIndexes: [],
-      path: object.prefix ?? [],
+      path: object.contentPath ?? [],
       isOption: false,
     }
     for (const leaf of walkLeaves(root)) {
@@ -82,12 +82,12 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
       const { value, path, pathWithoutIndexes, isOption } = leaf
       fields.push({
         object,
-        id: formatPath(pathWithoutIndexes),
+        dottedPath: formatPath(pathWithoutIndexes),
         path,
-        isListItem: isOption,
+        isOptionOrFinalizer: isOption,
         role,
         value,
-        at: value.at,
+        location: value.location,
       })
     }
   }
@@ -96,9 +96,9 @@ export function listInstallerFields(definition: InstallerDefinition): readonly I
 
 /** A value in an object, with what the object's table says about it. */
 interface FieldNode {
-  readonly value: Traced
+  readonly value: TracedValue
   /** A role, a function that chooses the role, or a table for the fields below it. */
-  readonly treatment: FieldRule
+  readonly treatment: FieldRoleSpec
   readonly path: Path
   readonly pathWithoutIndexes: Path
   readonly isOption: boolean
@@ -115,7 +115,7 @@ function* walkLeaves(node: FieldNode): Generator<FieldNode> {
   for (const child of children) yield* walkLeaves(child)
 }
 
-function isUnset(value: Traced): boolean {
+function isUnset(value: TracedValue): boolean {
   if (value.kind === 'list') return value.items.length === 0
   return value.kind === 'scalar' && (value.value ?? '') === ''
 }
@@ -129,7 +129,7 @@ function resolveRole(
   if (typeof treatment === 'object') return 'unchecked'
   const role = typeof treatment === 'function' ? treatment(value, pathWithoutIndexes.at(-1) ?? '') : treatment
   // Such a field refers to other files. Without them, we can only assume where it leads, as for `origin`.
-  if (role === 'folder-input') return definition.isEvaluated ? null : 'origin'
+  if (role === 'folder-input') return definition.isWholeFolderEvaluated ? null : 'origin'
   // The effect of an input already shows in the release's name, version or values.
   return role === 'input' || role === 'harmless' ? null : role
 }
@@ -140,7 +140,7 @@ function resolveRole(
  */
 function listChildren(parent: FieldNode, table: FieldTable): readonly FieldNode[] | null {
   const { value, path, pathWithoutIndexes } = parent
-  const createChild = (key: string, childValue: Traced): FieldNode => ({
+  const createChild = (key: string, childValue: TracedValue): FieldNode => ({
     value: childValue,
     treatment: (Object.hasOwn(table, key) ? table[key] : table['*']) ?? 'unchecked',
     path: [...path, key],
@@ -187,7 +187,7 @@ function parseOption(text: string): { readonly name: string; readonly setting: s
  * Converts a value to a text that does not depend on the order of keys, or on quotes around a number or a
  * boolean.
  */
-export function serialiseValue(value: Traced): string {
+export function serialiseValue(value: TracedValue): string {
   if (value.kind === 'scalar') return JSON.stringify(String(value.value))
   if (value.kind === 'list') return `[${value.items.map(serialiseValue).join()}]`
   const entries = [...value.entries].map(([key, child]) => `${JSON.stringify(key)}:${serialiseValue(child)}`)

@@ -37,36 +37,49 @@ export interface UncheckedField extends FieldLocation {
 export interface InstallerReport {
   /** The worst comes first. */
   readonly changes: readonly InstallerChange[]
-  readonly notChecked: readonly UncheckedField[]
+  readonly uncheckedFields: readonly UncheckedField[]
 }
 
-export const emptyReport: InstallerReport = { changes: [], notChecked: [] }
+export const emptyInstallerReport: InstallerReport = { changes: [], uncheckedFields: [] }
 
 /** The consequence of changing one field. */
 export type Verdict = Pick<InstallerChange, 'explanation' | 'effect' | 'isUnknown'>
 
-export const causeEffect = (name: EffectName, detail = ''): Verdict => ({
+export const createEffectVerdict = (name: EffectName, detail = ''): Verdict => ({
   explanation: `${summariseEffect(name)} ${detail}`.trim(),
   effect: createEffect(name),
   isUnknown: false,
 })
 
-export const leaveUnknown = (explanation: string): Verdict => ({ explanation, effect: null, isUnknown: true })
+export const createUnknownVerdict = (explanation: string): Verdict => ({
+  explanation,
+  effect: null,
+  isUnknown: true,
+})
 
-export const mentionOnly = (explanation: string): Verdict => ({ explanation, effect: null, isUnknown: false })
+export const createHarmlessVerdict = (explanation: string): Verdict => ({
+  explanation,
+  effect: null,
+  isUnknown: false,
+})
 
-export const nameObject = ({ kind, name }: InstallerObject): string => `${kind} ${name}`.trim()
+export const formatInstallerObjectName = ({ kind, name }: InstallerObject): string => `${kind} ${name}`.trim()
 
 const maxNameLength = 160
 
 export const locateField = (
-  { object, path, isListItem, at }: Pick<InstallerField, 'object' | 'path' | 'isListItem' | 'at'>,
+  {
+    object,
+    path,
+    isOptionOrFinalizer,
+    location,
+  }: Pick<InstallerField, 'object' | 'path' | 'isOptionOrFinalizer' | 'location'>,
   { getFileName }: InstallerDefinition,
 ): FieldLocation => ({
-  field: formatPath(isListItem ? path.slice(0, -1) : path).slice(0, maxNameLength),
-  object: nameObject(object),
-  file: getFileName(at.file),
-  line: at.line,
+  field: formatPath(isOptionOrFinalizer ? path.slice(0, -1) : path).slice(0, maxNameLength),
+  object: formatInstallerObjectName(object),
+  file: getFileName(location.file),
+  line: location.line,
 })
 
 /** The fields whose values are names or keywords. Any other text might be a secret. */
@@ -74,13 +87,18 @@ const displayableFieldPattern =
   /(?:^|\.)(?:chart|config_context|kubeContext|project|provider|providers\.helm|remediation\.strategy|driftDetection\.mode)$/
 
 /** Returns the value of a field for display, or null if it might be secret. */
-export function showValue({ id, path, isListItem, value }: InstallerField): string | null {
+export function formatValueUnlessSecret({
+  dottedPath,
+  path,
+  isOptionOrFinalizer,
+  value,
+}: InstallerField): string | null {
   // A Terraform provider such as `${helm.staging}` is shown as `helm.staging`.
   const text = value.kind === 'scalar' ? String(value.value).replace(/^\$\{(helm[\w.-]*)\}$/, '$1') : ''
   const isBoolean = /^(?:true|false)$/.test(text)
   const isShortName = /^[\w./-]{1,60}$/.test(text)
-  const isShown = isBoolean || (displayableFieldPattern.test(id) && isShortName)
-  if (!isListItem) return isShown ? text : null
+  const isShown = isBoolean || (displayableFieldPattern.test(dottedPath) && isShortName)
+  if (!isOptionOrFinalizer) return isShown ? text : null
   // An option is shown as `Replace=true`. A finalizer has the same text as key and value, and is shown once.
   const key = path.at(-1) ?? ''
   return key === text ? key : `${key}=${isShown ? text : '…'}`
@@ -89,15 +107,15 @@ export function showValue({ id, path, isListItem, value }: InstallerField): stri
 export const isHarmful = ({ effect }: InstallerChange): boolean => effect?.severity === 'error'
 
 /** Lists the effects of the changed fields, each only once. */
-export function listEffects({ changes }: InstallerReport): readonly ChangeEffect[] {
+export function listInstallerFieldEffects({ changes }: InstallerReport): readonly ChangeEffect[] {
   const effectsByName = new Map<EffectName, ChangeEffect>()
   for (const { effect } of changes) {
-    if (effect) effectsByName.set(effect.effect, effect)
+    if (effect) effectsByName.set(effect.name, effect)
   }
   return [...effectsByName.values()]
 }
 
-export const isInconclusive = ({ changes }: InstallerReport): boolean =>
+export const hasUnknownOrHarmfulChange = ({ changes }: InstallerReport): boolean =>
   changes.some((change) => change.isUnknown || isHarmful(change))
 
 /**
@@ -108,10 +126,10 @@ export function addInstallerEffects(
   valueEffects: readonly ChangeEffect[],
   report: InstallerReport,
 ): readonly ChangeEffect[] {
-  const certainEffects = isInconclusive(report)
-    ? valueEffects.filter(({ effect }) => effect !== 'no-restart')
+  const certainEffects = hasUnknownOrHarmfulChange(report)
+    ? valueEffects.filter(({ name }) => name !== 'no-restart')
     : valueEffects
-  return [...listEffects(report), ...certainEffects]
+  return [...listInstallerFieldEffects(report), ...certainEffects]
 }
 
 const effectTitles: Partial<Record<EffectName, () => string>> = {
@@ -129,10 +147,10 @@ const effectTitles: Partial<Record<EffectName, () => string>> = {
  * @param hasDamage whether the values themselves cause damage or are rejected, which matters more than a
  *   warning
  */
-export function findInstallerTitle({ changes }: InstallerReport, hasDamage: boolean): string | null {
+export function findInstallerHeadline({ changes }: InstallerReport, hasDamage: boolean): string | null {
   const [worstChange] = changes
   if (!worstChange || (hasDamage && !isHarmful(worstChange))) return null
-  if (worstChange.effect) return effectTitles[worstChange.effect.effect]?.() ?? null
+  if (worstChange.effect) return effectTitles[worstChange.effect.name]?.() ?? null
   const unknownCount = changes.filter(({ isUnknown }) => isUnknown).length
   if (unknownCount === 0) return null
   return unknownCount === 1
@@ -144,7 +162,7 @@ export const formatLocation = ({ object, file, line }: FieldLocation): string =>
   t`${object} in ${file}, line ${line}`
 
 /** `spec.upgrade.force: not set -> true` */
-export const formatChange = ({ field, before, after }: InstallerChange): string =>
+export const formatFieldChange = ({ field, before, after }: InstallerChange): string =>
   before === after ? `${field}: ${after}` : `${field}: ${before} -> ${after}`
 
 /** `spec.syncPolicy.syncOptions: Replace=true` */
@@ -152,9 +170,9 @@ export const formatUncheckedField = ({ field, value }: UncheckedField): string =
   value === null ? field : `${field}: ${value}`
 
 export const describeInstallerChange = (change: InstallerChange): string =>
-  `${formatChange(change)} (${formatLocation(change)}). ${change.explanation}`
+  `${formatFieldChange(change)} (${formatLocation(change)}). ${change.explanation}`
 
 export const describeUncheckedField = (field: UncheckedField): string =>
   `${formatUncheckedField(field)} (${formatLocation(field)})`
 
-export const getNotCheckedTitle = (): string => t`Not checked`
+export const getUncheckedFieldsTitle = (): string => t`Not checked`

@@ -3,14 +3,14 @@ import type { Path } from '../../core/text/json.ts'
 import { ObjectStore } from '../evaluate/flux/object-store.ts'
 import { findReferencePath, findFluxSources } from '../evaluate/flux/referred-sources.ts'
 import type { AppliedObject } from '../evaluate/traced-cluster.ts'
-import { namePath, namespacePath } from '../evaluate/repository.ts'
+import { metadataNamePath, metadataNamespacePath } from '../evaluate/repository.ts'
 import {
-  getTraced,
+  getTracedValue,
   isTracedMap,
   getTracedItems,
   getTracedMap,
-  getPlainString,
-  type Traced,
+  getStringOrEmpty,
+  type TracedValue,
   type TracedMap,
 } from '../evaluate/traced.ts'
 import type { InstallerObject } from './installer-object.ts'
@@ -37,7 +37,7 @@ export const describeLineage = (lineage: readonly AppliedObject[]): readonly Ins
  * @param otherObjects the objects of the same files, which it may refer to
  */
 export function describeSingleObject(
-  root: Traced,
+  root: TracedValue,
   at: Path,
   otherObjects: readonly TracedMap[],
 ): readonly InstallerObject[] {
@@ -51,7 +51,11 @@ export function describeSingleObject(
     describeWithSources({ object: owner, sources: [] }, { isOwner: true })
   const template = getKind(object) === 'ApplicationSet' ? getTracedMap(object, ['spec', 'template']) : null
   if (template) {
-    const base = { kind: 'ApplicationSet', name: getPlainString(object, namePath), key: 'Application' }
+    const base = {
+      kind: 'ApplicationSet',
+      name: getStringOrEmpty(object, metadataNamePath),
+      pairingKey: 'Application',
+    }
     return [
       ...describeApplication(base, template, ['spec', 'template']),
       ...[object, ...owners].flatMap(describeOwner),
@@ -63,9 +67,9 @@ export function describeSingleObject(
   ]
 }
 
-const getKind = (object: TracedMap): string => getPlainString(object, ['kind'])
+const getKind = (object: TracedMap): string => getStringOrEmpty(object, ['kind'])
 
-function findTable(kind: string): InstallerObject['table'] | undefined {
+function findTable(kind: string): InstallerObject['fieldRoles'] | undefined {
   if (kind === 'Application' || kind === 'ApplicationSet') return argoTables[kind]
   return Object.hasOwn(fluxTables, kind) ? fluxTables[kind] : undefined
 }
@@ -74,38 +78,48 @@ function findTable(kind: string): InstallerObject['table'] | undefined {
 function getOwnerKey(object: TracedMap): string {
   const kind = getKind(object)
   const namespace =
-    getPlainString(object, namespacePath) || (kind.startsWith('Application') ? 'argocd' : 'flux-system')
+    getStringOrEmpty(object, metadataNamespacePath) ||
+    (kind.startsWith('Application') ? 'argocd' : 'flux-system')
   return kind === 'FluxInstance'
-    ? `Kustomization ${namespace}/${getPlainString(object, ['spec', 'sync', 'name']) || namespace}`
-    : `${kind} ${namespace}/${getPlainString(object, namePath)}`
+    ? `Kustomization ${namespace}/${getStringOrEmpty(object, ['spec', 'sync', 'name']) || namespace}`
+    : `${kind} ${namespace}/${getStringOrEmpty(object, metadataNamePath)}`
 }
 
 function describeWithSources(
-  { object, sources, appliers }: AppliedObject,
+  { object, sources, directOwners }: AppliedObject,
   { isOwner }: { readonly isOwner: boolean },
 ): readonly InstallerObject[] {
   const kind = getKind(object)
   const base = {
     kind,
-    name: getPlainString(object, namePath),
-    key: isOwner ? getOwnerKey(object) : kind,
-    applierKeys: appliers?.map(getOwnerKey),
+    name: getStringOrEmpty(object, metadataNamePath),
+    pairingKey: isOwner ? getOwnerKey(object) : kind,
+    directOwnerKeys: directOwners?.map(getOwnerKey),
   }
   if (kind === 'Application') return describeApplication(base, object, [], isOwner)
-  const objects: InstallerObject[] = [{ ...base, table: findTable(kind) ?? {}, content: object, isOwner }]
+  const objects: InstallerObject[] = [
+    { ...base, fieldRoles: findTable(kind) ?? {}, content: object, isOwner },
+  ]
   // Each source is referred to by the object before it: HelmRelease, HelmChart, HelmRepository.
-  let previousObject = { key: base.key, content: object }
+  let previousObject = { key: base.pairingKey, content: object }
   for (const content of sources) {
     const sourceKind = getKind(content)
     const isChart = sourceKind === 'OCIRepository' && kind === 'HelmRelease'
     const table = isChart ? ociChartTable : findTable(sourceKind)
     if (!table) break
-    const key = `${base.key} ${sourceKind === 'HelmChart' ? 'chart' : 'source'}`
+    const key = `${base.pairingKey} ${sourceKind === 'HelmChart' ? 'chart' : 'source'}`
     const referrer = {
       key: previousObject.key,
       field: findReferencePath(previousObject.content)?.join('.') ?? '',
     }
-    objects.push({ kind: sourceKind, name: getPlainString(content, namePath), key, table, content, referrer })
+    objects.push({
+      kind: sourceKind,
+      name: getStringOrEmpty(content, metadataNamePath),
+      pairingKey: key,
+      fieldRoles: table,
+      content,
+      referringField: referrer,
+    })
     previousObject = { key, content }
   }
   return objects
@@ -116,7 +130,7 @@ function describeWithSources(
  * are left out.
  */
 function describeApplication(
-  base: Pick<InstallerObject, 'kind' | 'name' | 'key'>,
+  base: Pick<InstallerObject, 'kind' | 'name' | 'pairingKey'>,
   content: TracedMap,
   prefix: Path,
   isOwner = false,
@@ -128,16 +142,18 @@ function describeApplication(
   ])
   const sources = (sourcePaths.length > 0 ? sourcePaths : [['spec', 'source']]).flatMap(
     (path): InstallerObject[] => {
-      const source = getTraced(content, path)
+      const source = getTracedValue(content, path)
       if (source?.kind !== 'map') return []
-      const address = getPlainString(source, ['repoURL'])
+      const address = getStringOrEmpty(source, ['repoURL'])
       // This is empty for a source with files from Git.
-      const chart = getPlainString(source, ['chart']) || (address.startsWith('oci://') ? address : '')
+      const chart = getStringOrEmpty(source, ['chart']) || (address.startsWith('oci://') ? address : '')
       if (chart !== '' && sourcePaths.length > 1 && !isVclusterChart(chart)) return []
-      const key = `${base.key} ${chart === '' ? 'files' : 'chart'}`
+      const key = `${base.pairingKey} ${chart === '' ? 'files' : 'chart'}`
       const table = chart === '' ? argoTables.gitSource : argoTables.chartSource
-      return [{ ...base, key, table, content: source, prefix: [...prefix, ...path] }]
+      return [
+        { ...base, pairingKey: key, fieldRoles: table, content: source, contentPath: [...prefix, ...path] },
+      ]
     },
   )
-  return [{ ...base, table: argoTables.Application, content, prefix, isOwner }, ...sources]
+  return [{ ...base, fieldRoles: argoTables.Application, content, contentPath: prefix, isOwner }, ...sources]
 }

@@ -5,14 +5,14 @@ import {
   blankHclBlockComments,
 } from '../../core/exchange/import/hcl.ts'
 import {
-  createFileObject,
+  wrapFileAsPseudoObject,
   listTerraformDefinitions,
   collectTerraformDependencies,
 } from '../../core/exchange/import/index.ts'
 import type { TerraformDefinition } from '../../core/exchange/import/result.ts'
 import {
   fillTerraformVariables,
-  collectTerraformDefaults,
+  collectVariablesAndLocals,
 } from '../../core/exchange/import/terraform-defaults.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 import { isObject, type Json, type JsonObject } from '../../core/text/json.ts'
@@ -21,9 +21,9 @@ import { groupItems } from '../../core/text/values/group-by.ts'
 import { findLineIndex, indexTextPositions } from '../../core/text/values/positions.ts'
 import { memoize } from '../evaluate/memoize.ts'
 import {
-  mapScalars,
-  getPlainString,
-  type Traced,
+  mapScalarsAndKeys,
+  getStringOrEmpty,
+  type TracedValue,
   type TracedMap,
   createTracedMap,
   traceJson,
@@ -65,8 +65,8 @@ export function describeTerraform(
   const release: InstallerObject = {
     kind: type,
     name: label,
-    key: 'release',
-    table: isModule ? terraformTables.otherModule : terraformTables.release,
+    pairingKey: 'release',
+    fieldRoles: isModule ? terraformTables.otherModule : terraformTables.release,
     content: traceBody(body, { file: file.name, text, line, variables }),
   }
   const owner = call && caller && describeCall(call, caller.variables)
@@ -110,8 +110,8 @@ function readModule(files: readonly NamedFile[]): TerraformModule {
       if (!body) continue
       const line = findLineIndex(indexTextPositions(text).lineStarts, index)
       const content = traceBody(body, { file: name, text, line, variables })
-      const alias = getPlainString(content, ['alias'])
-      if (head.includes('moved')) movedAddresses.push(unwrapExpression(getPlainString(content, ['from'])))
+      const alias = getStringOrEmpty(content, ['alias'])
+      if (head.includes('moved')) movedAddresses.push(unwrapExpression(getStringOrEmpty(content, ['from'])))
       else providers.set(alias === '' ? 'helm' : `helm.${alias}`, content)
     }
   return { variables, providers, movedAddresses }
@@ -123,8 +123,10 @@ function readModule(files: readonly NamedFile[]): TerraformModule {
  */
 function readVariables(files: readonly NamedFile[], sources: readonly NamedFile[]): Variables {
   const [firstSource] = sources
-  const fileObjects = files.map(({ name, text }) => createFileObject(name, text))
-  const variables = new Map(collectTerraformDefaults(firstSource?.text ?? '', firstSource?.name, fileObjects))
+  const fileObjects = files.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
+  const variables = new Map(
+    collectVariablesAndLocals(firstSource?.text ?? '', firstSource?.name, fileObjects),
+  )
   // Terraform reads terraform.tfvars and *.auto.tfvars by itself. All others need `-var-file`.
   for (const { text } of files.filter((file) => /(?<!\bterraform|\.auto)\.tfvars$/.test(file.name)))
     for (const [variable, value] of listTerraformDefinitions(text))
@@ -177,7 +179,7 @@ interface BlockPlace {
 function traceBody({ attributes, blocks }: Body, place: BlockPlace): TracedMap {
   const { file, text, line, variables } = place
   const { lineStarts } = indexTextPositions(text)
-  const entries = new Map<string, Traced>()
+  const entries = new Map<string, TracedValue>()
   for (const [key, value] of Object.entries(attributes)) {
     const offset = findHclEntry(attributes, [key])?.offsets[0]
     const at = { file, line: (offset === undefined ? line : findLineIndex(lineStarts, offset)) + 1 }
@@ -187,7 +189,7 @@ function traceBody({ attributes, blocks }: Body, place: BlockPlace): TracedMap {
       key,
       key === 'values'
         ? traced
-        : mapScalars(traced, (scalar) => ({
+        : mapScalarsAndKeys(traced, (scalar) => ({
             ...scalar,
             value: resolveInput(scalar.value, variables) as string,
           })),
@@ -200,8 +202,8 @@ function traceBody({ attributes, blocks }: Body, place: BlockPlace): TracedMap {
     // A single block becomes a map, and several become a list. Both get the line of their first field.
     const [first, second] = items
     const [firstField] = first?.entries.values() ?? []
-    const at = firstField?.at ?? { file, line: line + 1 }
-    entries.set(name, first && !second ? { ...first, at } : { kind: 'list', items, at })
+    const at = firstField?.location ?? { file, line: line + 1 }
+    entries.set(name, first && !second ? { ...first, location: at } : { kind: 'list', items, location: at })
   }
   return createTracedMap({ file, line: line + 1 }, entries)
 }
@@ -237,13 +239,20 @@ function describeCall({ file, line }: TerraformCall, variables: Variables): Inst
   const block = readModuleBlock(file.text, line)
   if (!block) return null
   const content = traceBody(block.body, { file: file.name, text: file.text, line, variables })
-  return { kind: 'module', name: block.label, key: 'module', table: terraformTables.localModule, content }
+  return {
+    kind: 'module',
+    name: block.label,
+    pairingKey: 'module',
+    fieldRoles: terraformTables.localModule,
+    content,
+  }
 }
 
 /** Returns the provider that a resource names, or that a module passes for `name`. */
 const selectProvider = ({ content }: InstallerObject, name: string): string =>
-  unwrapExpression(getPlainString(content, ['provider']) || getPlainString(content, ['providers', name])) ||
-  name
+  unwrapExpression(
+    getStringOrEmpty(content, ['provider']) || getStringOrEmpty(content, ['providers', name]),
+  ) || name
 
 function findProvider(
   { providers }: TerraformModule,
@@ -253,8 +262,15 @@ function findProvider(
   const content = providers.get(name)
   if (!content) return null
   const referrer = {
-    key: referringObject.key,
+    key: referringObject.pairingKey,
     field: referringObject.kind === 'module' ? 'providers.helm' : 'provider',
   }
-  return { kind: 'provider', name, key: 'provider', table: terraformTables.provider, content, referrer }
+  return {
+    kind: 'provider',
+    name,
+    pairingKey: 'provider',
+    fieldRoles: terraformTables.provider,
+    content,
+    referringField: referrer,
+  }
 }

@@ -29,14 +29,14 @@ const k3s = '    controlPlane:\n      distro:\n        k3s:\n          enabled: 
 
 async function survey(texts: Readonly<Record<string, string>>, chart?: string) {
   const opened = Object.entries(texts).map(([name, text]) => ({ name, text }))
-  return { ...(await assessClusters(opened, { today, chart })), opened }
+  return { ...(await assessClusters(opened, { today, fallbackChartVersion: chart })), opened }
 }
 
-const summary = ({ name, state, version, next, needsDecision }: AssessedCluster) => [
+const summary = ({ name, upgradeState, version, nextUpgrade, needsDecision }: AssessedCluster) => [
   name,
-  state,
+  upgradeState,
   version,
-  next && `${next.kind} ${next.version}`,
+  nextUpgrade && `${nextUpgrade.kind} ${nextUpgrade.version}`,
   needsDecision,
 ]
 
@@ -83,13 +83,13 @@ spec:
   expect(clusters[0]?.blockers.map(({ text }) => text)).toEqual([
     'The values in File missing.yaml of the chart are encrypted or not in the repository.',
   ])
-  expect(clusters[0]?.next?.from.overrides).toEqual({
+  expect(clusters[0]?.nextUpgrade?.from.overrides).toEqual({
     deploy: { volumeSnapshotController: { enabled: true } },
   })
 })
 
 test('lists blocked clusters first, then the oldest, and counts other files', async () => {
-  const { clusters, others, faults } = await survey({
+  const { clusters, unrelatedFileCount, importProblems } = await survey({
     'new.yaml': helmRelease('new', '0.34.2', ''),
     'old.yaml': `${helmRelease('old', '0.30.1', '')}---\n${helmRelease('beside', '0.31.0', '')}`,
     'k3s.yaml': helmRelease('k3s', '0.32.1', k3s),
@@ -105,7 +105,7 @@ test('lists blocked clusters first, then the oldest, and counts other files', as
     ['beside', 'ready', '0.31.0', 'minor 0.32.3', false],
     ['new', 'ready', '0.34.2', 'minor 0.35.3', false],
   ])
-  expect([others, faults]).toEqual([1, []])
+  expect([unrelatedFileCount, importProblems]).toEqual([1, []])
   expect(clusters.map(({ support }) => support?.state)).toEqual([
     undefined,
     'ended',
@@ -117,9 +117,9 @@ test('lists blocked clusters first, then the oldest, and counts other files', as
 })
 
 test('names the line of a file that cannot be read', async () => {
-  const { clusters, faults } = await survey({ 'a.yaml': helmRelease('a', '0.35.3', '    sync: [\n') })
+  const { clusters, importProblems } = await survey({ 'a.yaml': helmRelease('a', '0.35.3', '    sync: [\n') })
   expect(clusters).toEqual([])
-  expect(faults).toMatchObject([{ file: { name: 'a.yaml' }, line: 12 }])
+  expect(importProblems).toMatchObject([{ file: { name: 'a.yaml' }, line: 12 }])
 })
 
 test('uses the given version for files without one', async () => {
@@ -140,7 +140,7 @@ test('does not decide about values that are elsewhere', async () => {
 test('a step changes only the lines that must change', async () => {
   const text = helmRelease('a', '0.35.3', snapshots)
   const { clusters } = await survey({ 'a.yaml': text })
-  const next = clusters[0]?.next
+  const next = clusters[0]?.nextUpgrade
   if (!next) throw new Error('no step')
   const step = { release: 'a', catalog: next.to.catalog, values: next.values }
   expect(await createStepFile(text, step)).toEqual({
@@ -190,7 +190,9 @@ test('says at the start what is ahead', async () => {
     'b.yaml': helmRelease('b', '0.36.1', pinned),
     'c.yaml': helmRelease('c', '0.30.1', ''),
   })
-  const ahead = Object.fromEntries(clusters.map((cluster) => [cluster.name, cluster.ahead.join(' ')]))
+  const ahead = Object.fromEntries(
+    clusters.map((cluster) => [cluster.name, cluster.laterUpgradeNotes.join(' ')]),
+  )
   expect(ahead).toMatchObject({
     a: expect.stringContaining('k3s must be converted') as string,
     b: expect.stringContaining('keep Kubernetes at 1.31') as string,
@@ -232,14 +234,14 @@ test('leaves out vCluster Platform, apps of apps and commands in comments', asyn
     'apiVersion: argoproj.io/v1alpha1\nkind: Application\nmetadata: {name: all}\nspec: {source: {repoURL: https://git.example.com/a.git, path: vcluster}}\n'
   const service =
     'apiVersion: v1\nkind: Service\nmetadata: {name: web}\n# vcluster create a\n# chart: vcluster\n'
-  const { clusters, faults, others } = await survey({
+  const { clusters, importProblems, unrelatedFileCount } = await survey({
     'platform.yaml': platform,
     'vcluster-platform/values.yaml': 'ingress: {enabled: true}\n',
     'apps.yaml': apps,
     'service.yaml': service,
   })
-  expect({ clusters, others }).toEqual({ clusters: [], others: 3 })
+  expect({ clusters, others: unrelatedFileCount }).toEqual({ clusters: [], others: 3 })
   // The app of apps is reported as a fault, because it installs a folder of another repository, which cannot
   // be read.
-  expect(faults).toMatchObject([{ file: { name: 'apps.yaml' }, line: 4 }])
+  expect(importProblems).toMatchObject([{ file: { name: 'apps.yaml' }, line: 4 }])
 })

@@ -1,8 +1,8 @@
 import type { RunningOutcome } from '../../core/cluster/host/running-outcomes.ts'
-import type { ToolId } from '../../core/index.ts'
+import type { InstallerId } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { defaultConfig } from '../../core/config.ts'
-import { adviseVersion, type Support, getSupportStatus } from '../../core/chart/facts/support.ts'
+import { adviseVersion, type SupportStatus, getSupportStatus } from '../../core/chart/facts/support.ts'
 import type { FastEncodings } from '../../core/text/go/encodings.ts'
 import { compareVersions, parseVersion } from '../../core/text/go/semver.ts'
 import type { RunningVirtualCluster } from '../../core/cluster/host/host-facts.ts'
@@ -20,12 +20,12 @@ import { guessClusterName } from './labels.ts'
 import { findVersionFiles } from './version-files.ts'
 import { type Blocker, type UpgradeOutlook, findUpgradeOutlook } from './next-step.ts'
 import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
-import { importClusters, type ImportBatch } from './import-clusters.ts'
+import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
 import { compareInstallers } from '../fields/compare-installers.ts'
 import { findDefinition } from '../fields/find-definition.ts'
 import {
   describeInstallerChange,
-  emptyReport,
+  emptyInstallerReport,
   type InstallerChange,
   type InstallerReport,
 } from '../fields/installer-report.ts'
@@ -36,27 +36,27 @@ import {
 /** A virtual cluster from the user's files, with its next upgrade and its blockers. */
 export interface AssessedCluster extends ImportedCluster, UpgradeOutlook {
   /** `blocked`: something must be changed or decided first. `ready`: the version alone can be changed. */
-  readonly state: 'blocked' | 'ready' | 'latest'
+  readonly upgradeState: 'blocked' | 'ready' | 'latest'
   readonly name: string
   readonly namespace: string | null
   /** The installer, or null if the file does not reveal it. */
-  readonly tool: ToolId | null
+  readonly installerTool: InstallerId | null
   /** `0.35.3`, or `0.35` if the file has a range; null if it has none. */
   readonly version: string | null
   /** The chart version, if only a comment at the top of the values file gives it. */
-  readonly headerVersion?: string | undefined
-  readonly support: Support | null
+  readonly versionFromComment?: string | undefined
+  readonly support: SupportStatus | null
   readonly needsDecision: boolean
   /** The objects of other files from which it takes values. */
-  readonly around: readonly JsonObject[]
+  readonly valuesSourceObjects: readonly JsonObject[]
   /** What the fields of its installer mean for the next step. */
-  readonly installer: InstallerReport
+  readonly installerReport: InstallerReport
   /**
    * Null if it does not run, or if nothing is known about what runs. `compareWithRunningClusters` sets it.
    */
-  readonly health: Pick<RunningOutcome, 'state' | 'text'> | null
+  readonly runningHealth: Pick<RunningOutcome, 'state' | 'text'> | null
   /** How the running cluster differs from its file, or null. `compareWithRunningClusters` sets it. */
-  readonly difference: string | null
+  readonly driftDescription: string | null
 }
 
 export interface ClustersAssessment extends Omit<ImportBatch, 'clusters' | 'filesRead'> {
@@ -68,12 +68,12 @@ export interface AssessmentOptions {
   /** The current date, `2026-12-22`. */
   readonly today: string
   /** The running version of clusters whose files have none. */
-  readonly chart?: string | undefined
+  readonly fallbackChartVersion?: string | undefined
   /**
    * The virtual clusters that run in the host cluster. They supply the version if a cluster's files have
    * none.
    */
-  readonly running?: readonly RunningVirtualCluster[] | undefined
+  readonly runningClusters?: readonly RunningVirtualCluster[] | undefined
   /** Faster implementations of the encodings that the chart's templates use. */
   readonly codec?: FastEncodings
   /**
@@ -88,9 +88,15 @@ export async function assessClusters(
   files: readonly NamedFile[],
   options: AssessmentOptions,
 ): Promise<ClustersAssessment> {
-  let assessment: ClustersAssessment = { clusters: [], faults: [], others: 0, fileOutcomes: [], otherGaps: 0 }
+  let assessment: ClustersAssessment = {
+    clusters: [],
+    importProblems: [],
+    unrelatedFileCount: 0,
+    fileOutcomes: [],
+    unrelatedGapCount: 0,
+  }
   const versionFileByFile = findVersionFiles(files)
-  for await (const batch of importClusters(files)) {
+  for await (const batch of importClustersInBatches(files)) {
     let { clusters } = assessment
     for (const cluster of batch.clusters) {
       const versionFile = versionFileByFile.get(cluster.file)
@@ -98,10 +104,10 @@ export async function assessClusters(
     }
     assessment = {
       clusters,
-      faults: appendItems(assessment.faults, batch.faults),
-      others: assessment.others + batch.others,
+      importProblems: appendItems(assessment.importProblems, batch.importProblems),
+      unrelatedFileCount: assessment.unrelatedFileCount + batch.unrelatedFileCount,
       fileOutcomes: appendItems(assessment.fileOutcomes, batch.fileOutcomes),
-      otherGaps: assessment.otherGaps + batch.otherGaps,
+      unrelatedGapCount: assessment.unrelatedGapCount + batch.unrelatedGapCount,
     }
     const shouldContinue = await options.onProgress?.(assessment, batch.filesRead)
     if (shouldContinue === false) break
@@ -123,11 +129,11 @@ function insertSorted(
   return sortedClusters.toSpliced(insertIndex, 0, newCluster)
 }
 
-const statesByUrgency: readonly AssessedCluster['state'][] = ['blocked', 'ready', 'latest']
+const statesByUrgency: readonly AssessedCluster['upgradeState'][] = ['blocked', 'ready', 'latest']
 
 const compareByUrgency = (a: AssessedCluster, b: AssessedCluster): number =>
-  Number(a.isInstalled === false) - Number(b.isInstalled === false) ||
-  statesByUrgency.indexOf(a.state) - statesByUrgency.indexOf(b.state) ||
+  Number(a.isInstallerFound === false) - Number(b.isInstallerFound === false) ||
+  statesByUrgency.indexOf(a.upgradeState) - statesByUrgency.indexOf(b.upgradeState) ||
   compareVersions(parseVersion(padVersion(a)), parseVersion(padVersion(b))) ||
   a.name.localeCompare(b.name, 'en')
 
@@ -165,36 +171,39 @@ export async function assessCluster(
   { files = [importedCluster.file], versionFile }: SurroundingFiles = {},
 ): Promise<AssessedCluster> {
   const cluster = resolveNameAndVersion(importedCluster, options)
-  const { input, chartMinor } = cluster
+  const { importedRelease, chartMinor } = cluster
   const outlook = await assessUpgrade(cluster, options, versionFile)
-  const installerReport = checkInstallerFields(cluster, outlook.next, files)
+  const installerReport = checkInstallerFields(cluster, outlook.nextUpgrade, files)
   const blockers = [
     ...outlook.blockers,
-    ...listMissingValuesBlockers(input),
+    ...listMissingValuesBlockers(importedRelease),
     ...installerReport.changes.flatMap(createInstallerBlockers),
   ]
   return {
-    state: chooseState(blockers, outlook.next),
+    upgradeState: chooseState(blockers, outlook.nextUpgrade),
     name: cluster.name,
-    label: cluster.label,
-    isInstalled: cluster.isInstalled,
+    uniqueLabel: cluster.uniqueLabel,
+    isInstallerFound: cluster.isInstallerFound,
     namespace: cluster.namespace,
     file: cluster.file,
-    release: cluster.release,
-    tool: input.installer?.tool ?? null,
+    releaseIdInFile: cluster.releaseIdInFile,
+    installerTool: importedRelease.installer?.tool ?? null,
     version: cluster.version,
-    headerVersion: getHeaderVersion(input),
-    support: chartMinor === null ? null : getSupportStatus(chartMinor, buildSupportContext(input, options)),
+    versionFromComment: getHeaderVersion(importedRelease),
+    support:
+      chartMinor === null
+        ? null
+        : getSupportStatus(chartMinor, buildSupportContext(importedRelease, options)),
     blockers,
-    next: outlook.next,
-    ahead: outlook.ahead,
-    needsDecision: blockers.some(({ isOpen }) => isOpen),
-    around: input.taken,
-    installer: installerReport,
-    input,
-    traced: cluster.traced,
-    health: null,
-    difference: null,
+    nextUpgrade: outlook.nextUpgrade,
+    laterUpgradeNotes: outlook.laterUpgradeNotes,
+    needsDecision: blockers.some(({ needsDecision }) => needsDecision),
+    valuesSourceObjects: importedRelease.usedObjects,
+    installerReport,
+    importedRelease,
+    tracedCluster: cluster.tracedCluster,
+    runningHealth: null,
+    driftDescription: null,
   }
 }
 
@@ -205,15 +214,16 @@ interface ResolvedCluster extends ImportedCluster, Pick<AssessedCluster, 'name' 
 
 function resolveNameAndVersion(
   cluster: ImportedCluster,
-  { chart: fallbackVersion, running = [] }: AssessmentOptions,
+  { fallbackChartVersion: fallbackVersion, runningClusters = [] }: AssessmentOptions,
 ): ResolvedCluster {
-  const { release, installer } = cluster.input
+  const { release, installer } = cluster.importedRelease
   const name = release.name ?? installer?.name ?? guessClusterName(cluster.file.name)
   const namespace = release.namespace ?? null
   // A version that runs, or that the user has given, replaces that of a header comment.
-  const runningVersion = findRunningCluster(running, { name, namespace })?.chart ?? fallbackVersion
-  const input = runningVersion === undefined ? cluster.input : dropHeaderVersion(cluster.input)
-  return { ...cluster, input, name, namespace, ...decideVersion(input, runningVersion) }
+  const runningVersion = findRunningCluster(runningClusters, { name, namespace })?.chart ?? fallbackVersion
+  const input =
+    runningVersion === undefined ? cluster.importedRelease : dropHeaderVersion(cluster.importedRelease)
+  return { ...cluster, importedRelease: input, name, namespace, ...decideVersion(input, runningVersion) }
 }
 
 /**
@@ -224,14 +234,14 @@ function decideVersion(
   input: ImportedRelease,
   runningVersion: string | undefined,
 ): Pick<ResolvedCluster, 'version' | 'chartMinor'> {
-  const minorInFiles = input.chart?.minor ?? input.otherMinor
+  const minorInFiles = input.declaredChart?.minor ?? input.unsupportedMinor
   if (minorInFiles !== undefined) {
-    return { version: input.version ?? minorInFiles, chartMinor: toMinorVersion(minorInFiles) }
+    return { version: input.exactChartVersion ?? minorInFiles, chartMinor: toMinorVersion(minorInFiles) }
   }
-  if (input.version === null && runningVersion !== undefined) {
+  if (input.exactChartVersion === null && runningVersion !== undefined) {
     return { version: runningVersion, chartMinor: toMinorVersion(runningVersion) }
   }
-  return { version: input.version, chartMinor: null }
+  return { version: input.exactChartVersion, chartMinor: null }
 }
 
 /** Matches a version such as `v0.35.3`, whose minor version is `0.35`. */
@@ -241,29 +251,33 @@ const toMinorVersion = (version: string): string => version.replace(versionPatte
 
 /** Collects the facts that decide how long a chart version is supported. */
 function buildSupportContext({ kind, values }: ImportedRelease, { today }: AssessmentOptions) {
-  return { today, hasPlatform: isConnectedToPlatform({ hasPlatform: kind === 'platform', values }) }
+  return { today, hasPlatform: isConnectedToPlatform({ hasVclusterPlatform: kind === 'platform', values }) }
 }
 
 /** Plans the next upgrade. If the current version is unknown or unsupported, a blocker says so instead. */
 async function assessUpgrade(
-  { file, input, traced, name, namespace, version, chartMinor }: ResolvedCluster,
+  { file, importedRelease, tracedCluster, name, namespace, version, chartMinor }: ResolvedCluster,
   options: AssessmentOptions,
   versionFile: NamedFile | undefined,
 ): Promise<UpgradeOutlook> {
-  const hasUnsupportedMinor = input.otherMinor !== undefined
-  const hasLegacyValues = input.converted !== null
+  const hasUnsupportedMinor = importedRelease.unsupportedMinor !== undefined
+  const hasLegacyValues = importedRelease.convertedFromDistro !== null
   if (chartMinor === null || hasUnsupportedMinor || hasLegacyValues) {
-    return { blockers: [createUnsupportedVersionBlocker(input, versionFile, traced)], next: null, ahead: [] }
+    return {
+      blockers: [createUnsupportedVersionBlocker(importedRelease, versionFile, tracedCluster)],
+      nextUpgrade: null,
+      laterUpgradeNotes: [],
+    }
   }
   const isOnlyMinorKnown = version === chartMinor
   const runningRelease = {
-    input: { ...input, version: isOnlyMinorKnown ? null : version },
-    minor: chartMinor,
-    commandFiles: deriveInstallerFields({ file, traced, input }),
+    importedRelease: { ...importedRelease, exactChartVersion: isOnlyMinorKnown ? null : version },
+    chartMinor,
+    installerOverrides: deriveInstallerFields({ file, tracedCluster, importedRelease }),
     release: { name, namespace: namespace ?? defaultConfig.release.namespace, isUpgrade: true },
   }
   const isNewCluster = false
-  const advisedMinor = adviseVersion(buildSupportContext(input, options), { isNewCluster }).minor
+  const advisedMinor = adviseVersion(buildSupportContext(importedRelease, options), { isNewCluster }).minor
   return findUpgradeOutlook(runningRelease, advisedMinor, options.codec)
 }
 
@@ -271,19 +285,22 @@ async function assessUpgrade(
  * Checks what the fields of the installer, such as those of a Flux HelmRelease, mean for the next upgrade.
  */
 function checkInstallerFields(
-  { file, input, traced, version }: ResolvedCluster,
-  nextUpgrade: UpgradeOutlook['next'],
+  { file, importedRelease, tracedCluster, version }: ResolvedCluster,
+  nextUpgrade: UpgradeOutlook['nextUpgrade'],
   files: readonly NamedFile[],
 ): InstallerReport {
-  const definition = findDefinition({ file, input, traced }, files)
-  if (!nextUpgrade) return emptyReport
-  return compareInstallers({ definition, version, values: input.values }, { ...nextUpgrade, definition })
+  const definition = findDefinition({ file, importedRelease, tracedCluster }, files)
+  if (!nextUpgrade) return emptyInstallerReport
+  return compareInstallers(
+    { definition, version, values: importedRelease.values },
+    { ...nextUpgrade, definition },
+  )
 }
 
 function chooseState(
   blockers: readonly Blocker[],
-  nextStep: UpgradeOutlook['next'],
-): AssessedCluster['state'] {
+  nextStep: UpgradeOutlook['nextUpgrade'],
+): AssessedCluster['upgradeState'] {
   if (blockers.length > 0) return 'blocked'
   return nextStep ? 'ready' : 'latest'
 }
@@ -296,23 +313,28 @@ function createUnsupportedVersionBlocker(
   versionFile: NamedFile | undefined,
   tracedCluster: TracedClusterWithFiles | null,
 ): Blocker {
-  const version = input.version ?? input.otherMinor ?? null
-  if (input.converted !== null)
+  const version = input.exactChartVersion ?? input.unsupportedMinor ?? null
+  if (input.convertedFromDistro !== null)
     return {
       title: t`Values before 0.20`,
       text: t`These values have the format before 0.20. Open the file to convert them.`,
-      isOpen: true,
+      needsDecision: true,
     }
   if (version !== null)
-    return { title: t`Unknown version`, text: t`Chart ${version} is not known here.`, isOpen: true }
-  return { title: t`Version unknown`, text: explainMissingVersion(versionFile, tracedCluster), isOpen: true }
+    return { title: t`Unknown version`, text: t`Chart ${version} is not known here.`, needsDecision: true }
+  return {
+    title: t`Version unknown`,
+    text: explainMissingVersion(versionFile, tracedCluster),
+    needsDecision: true,
+  }
 }
 
 function explainMissingVersion(
   versionFile: NamedFile | undefined,
   cluster: TracedClusterWithFiles | null,
 ): string {
-  const computingFileName = cluster?.computedVersionAt && cluster.getFile(cluster.computedVersionAt.file).name
+  const computingFileName =
+    cluster?.computedVersionLocation && cluster.getFile(cluster.computedVersionLocation.file).name
   if (computingFileName)
     return t`The chart version is computed in ${computingFileName}, which is not evaluated, so the next step is unknown.`
   if (versionFile)
@@ -325,7 +347,7 @@ function explainMissingVersion(
  */
 const createInstallerBlockers = (change: InstallerChange): readonly Blocker[] =>
   change.effect || change.isUnknown
-    ? [{ title: change.field, text: describeInstallerChange(change), isOpen: true }]
+    ? [{ title: change.field, text: describeInstallerChange(change), needsDecision: true }]
     : []
 
 /**
@@ -334,5 +356,10 @@ const createInstallerBlockers = (change: InstallerChange): readonly Blocker[] =>
  */
 const listMissingValuesBlockers = ({ notes }: ImportedRelease): readonly Blocker[] =>
   notes
-    .filter(({ isOpen }) => isOpen)
-    .map(({ message }) => ({ title: t`Values elsewhere`, text: message, isOpen: true, isElsewhere: true }))
+    .filter(({ mayHideAnySetting }) => mayHideAnySetting)
+    .map(({ message }) => ({
+      title: t`Values elsewhere`,
+      text: message,
+      needsDecision: true,
+      hasUnreadableValues: true,
+    }))

@@ -1,5 +1,5 @@
 import type { NamedFile } from './identify.ts'
-import type { Fault } from './faults.ts'
+import type { ImportProblem } from './faults.ts'
 import type { RepositorySnapshot } from './repository-state.ts'
 
 // A "gap" is a part of a repository that we cannot read or evaluate. When two versions of a repository are
@@ -8,7 +8,7 @@ import type { RepositorySnapshot } from './repository-state.ts'
 
 /** A gap that a change touches. */
 export interface ChangedGap {
-  readonly fault: Fault
+  readonly fault: ImportProblem
   /** The paths of its files that change. It is empty if the change only causes or ends the gap. */
   readonly changed: readonly string[]
   /** Whether the old version has this gap. */
@@ -22,16 +22,16 @@ export interface ChangedGap {
  * whatever the message.
  */
 const formatGapKey = (
-  { file, message, isUnevaluated }: Fault,
+  { file, message, isGap }: ImportProblem,
   { getRelativePath }: RepositorySnapshot,
-): string => `${getRelativePath(file)}\n${isUnevaluated ? message : ''}`
+): string => `${getRelativePath(file)}\n${isGap ? message : ''}`
 
 /** A file that cannot be opened never counts as the same, because it may differ. */
 const isSameFile = (oldFile: NamedFile | undefined, newFile: NamedFile | undefined): boolean =>
   oldFile?.text === newFile?.text &&
-  oldFile?.unread === newFile?.unread &&
-  oldFile?.unread !== 'forbidden' &&
-  oldFile?.unread !== 'damaged'
+  oldFile?.unreadReason === newFile?.unreadReason &&
+  oldFile?.unreadReason !== 'forbidden' &&
+  oldFile?.unreadReason !== 'damaged'
 
 /** Lists the gaps that only one of two versions has, and those with a file that changes. */
 export function findChangedGaps(
@@ -42,14 +42,17 @@ export function findChangedGaps(
   const changedPaths = new Set(
     [...paths].filter((path) => !isSameFile(before.files.get(path), after.files.get(path))),
   )
-  const gaps = new Map<string, { fault: Fault; changed: Set<string>; sides: Set<RepositorySnapshot> }>()
+  const gaps = new Map<
+    string,
+    { fault: ImportProblem; changed: Set<string>; sides: Set<RepositorySnapshot> }
+  >()
   for (const version of [after, before])
     for (const fault of version.faults) {
       const key = formatGapKey(fault, version)
       const gap = gaps.get(key) ?? { fault, changed: new Set(), sides: new Set() }
       gaps.set(key, gap)
       gap.sides.add(version)
-      for (const path of [fault.file, ...(fault.files ?? [])].map(version.getRelativePath))
+      for (const path of [fault.file, ...(fault.affectedFiles ?? [])].map(version.getRelativePath))
         if (changedPaths.has(path)) gap.changed.add(path)
     }
   return [...gaps.values()]

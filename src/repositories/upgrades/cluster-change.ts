@@ -8,13 +8,13 @@ import {
 } from '../edit/describe-edits.ts'
 import { findVersionLine } from '../edit/line-edits.ts'
 import {
-  keepWrittenDefaults,
-  type DesiredReleaseState,
-  writeBack,
-  type WriteBackResult,
+  mergeKeepingWrittenDefaults,
+  type DesiredClusterState,
+  computeEditedFiles,
+  type EditedFilesResult,
 } from '../edit/write-back.ts'
 import { type ChangedFile, formatChangeMarkdown } from './markdown.ts'
-import type { NextStep } from './next-step.ts'
+import type { NextUpgrade } from './next-step.ts'
 import { formatFileLine } from '../evaluate/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import type { NamedFile } from './identify.ts'
@@ -24,13 +24,14 @@ import type { AssessedCluster } from './assess-clusters.ts'
 // describes it for a pull request.
 
 /** A virtual cluster with a next step. */
-export type UpgradableCluster = AssessedCluster & { readonly next: NextStep }
+export type UpgradableCluster = AssessedCluster & { readonly nextUpgrade: NextUpgrade }
 
-export const isUpgradable = (cluster: AssessedCluster): cluster is UpgradableCluster => cluster.next !== null
+export const isUpgradable = (cluster: AssessedCluster): cluster is UpgradableCluster =>
+  cluster.nextUpgrade !== null
 
 /** Identifies the line with the version of a cluster. Returns null if no other cluster can share it. */
-function getVersionLineKey({ traced }: AssessedCluster): string | null {
-  const place = traced && findVersionLine(traced)
+function getVersionLineKey({ tracedCluster }: AssessedCluster): string | null {
+  const place = tracedCluster && findVersionLine(tracedCluster)
   return place ? formatFileLine(place) : null
 }
 
@@ -52,19 +53,26 @@ const conflictsWithInstalled = (
   cluster: UpgradableCluster,
   clusters: readonly UpgradableCluster[],
 ): boolean =>
-  cluster.isInstalled === false &&
+  cluster.isInstallerFound === false &&
   getVersionLineKey(cluster) !== null &&
   clusters.some(
     (other) =>
-      other.isInstalled !== false &&
-      other.next.version !== cluster.next.version &&
+      other.isInstallerFound !== false &&
+      other.nextUpgrade.version !== cluster.nextUpgrade.version &&
       getVersionLineKey(other) === getVersionLineKey(cluster),
   )
 
-const toDesiredState = ({ label, input, next }: UpgradableCluster): DesiredReleaseState => ({
-  label,
-  values: keepWrittenDefaults(input.values, { overrides: next.values, catalog: next.to.catalog }),
-  version: next.version,
+const toDesiredState = ({
+  uniqueLabel,
+  importedRelease,
+  nextUpgrade,
+}: UpgradableCluster): DesiredClusterState => ({
+  label: uniqueLabel,
+  values: mergeKeepingWrittenDefaults(importedRelease.values, {
+    overrides: nextUpgrade.values,
+    catalog: nextUpgrade.to.catalog,
+  }),
+  version: nextUpgrade.version,
 })
 
 /**
@@ -75,42 +83,46 @@ export function writeNextUpgrade(
   files: readonly NamedFile[],
   clusters: readonly AssessedCluster[],
   cluster: UpgradableCluster,
-): Promise<WriteBackResult> {
+): Promise<EditedFilesResult> {
   const key = getVersionLineKey(cluster)
   const group =
     key === null
       ? [cluster]
       : clusters.filter(isUpgradable).filter((other) => getVersionLineKey(other) === key)
   const members = group.filter(
-    (member) => member.label === cluster.label || !conflictsWithInstalled(member, group),
+    (member) => member.uniqueLabel === cluster.uniqueLabel || !conflictsWithInstalled(member, group),
   )
-  return writeBack(files, members.map(toDesiredState))
+  return computeEditedFiles(files, members.map(toDesiredState))
 }
 
 /** Formats the next step of a virtual cluster as Markdown for a pull request. */
 export function formatUpgradeMarkdown(
-  { name, next, blockers, input, headerVersion, installer }: UpgradableCluster,
-  { changed, blockedTasks, changedBystanders }: WriteBackResult,
+  { name, nextUpgrade, blockers, importedRelease, versionFromComment, installerReport }: UpgradableCluster,
+  { changedFiles, blockedClusterEdits, otherChangedReleases }: EditedFilesResult,
 ): string {
-  const { from, to, plan } = next
+  const { from, to, plan } = nextUpgrade
   // A blocker `isElsewhere` if it is about values that we cannot read.
-  const missing = blockers.filter(({ isElsewhere }) => isElsewhere).map(({ text }) => text)
-  const files = changed.map((file) => ({
+  const missing = blockers.filter(({ hasUnreadableValues }) => hasUnreadableValues).map(({ text }) => text)
+  const files = changedFiles.map((file) => ({
     ...file,
-    hasValuesFromSecret: input.hasValuesFromSecret || undefined,
+    hasValuesFromSecret: importedRelease.hasValuesFromSecret || undefined,
   }))
   const notes =
-    input.hasValuesFromSecret && changed.length === 0
+    importedRelease.hasValuesFromSecret && changedFiles.length === 0
       ? [t`The changed lines are left out, because some values come from a Secret.`]
-      : blockedTasks.flatMap(listManualInstructions).map((text) => escapeMarkdownText(text))
-  const header = headerVersion ? [describeHeaderVersion(headerVersion)] : []
-  return formatChangeMarkdown({ name, from, to, effects: plan.effects, plan, missing, installer }, files, [
-    ...header,
-    ...notes,
-    ...(changedBystanders.length > 0
-      ? [escapeMarkdownText(describeChangedBystanders(changedBystanders))]
-      : []),
-  ])
+      : blockedClusterEdits.flatMap(listManualInstructions).map((text) => escapeMarkdownText(text))
+  const header = versionFromComment ? [describeHeaderVersion(versionFromComment)] : []
+  return formatChangeMarkdown(
+    { name, from, to, effects: plan.effects, plan, missing, installer: installerReport },
+    files,
+    [
+      ...header,
+      ...notes,
+      ...(otherChangedReleases.length > 0
+        ? [escapeMarkdownText(describeChangedBystanders(otherChangedReleases))]
+        : []),
+    ],
+  )
 }
 
 /**
@@ -123,12 +135,17 @@ export async function writeReadyUpgrades(
 ): Promise<{ readonly files: readonly ChangedFile[]; readonly leftOut: readonly string[] }> {
   const candidates = clusters.filter(isUpgradable).filter(({ needsDecision }) => !needsDecision)
   const readyClusters = candidates.filter((cluster) => !conflictsWithInstalled(cluster, candidates))
-  const { changed, blockedTasks } = await writeBack(files, readyClusters.map(toDesiredState))
-  const writtenLabels = new Set(readyClusters.map(({ label }) => label))
-  for (const { cluster } of blockedTasks) writtenLabels.delete(cluster.label)
-  const leftOut = clusters.filter(({ state, label }) => state !== 'latest' && !writtenLabels.has(label))
+  const { changedFiles, blockedClusterEdits } = await computeEditedFiles(
+    files,
+    readyClusters.map(toDesiredState),
+  )
+  const writtenLabels = new Set(readyClusters.map(({ uniqueLabel }) => uniqueLabel))
+  for (const { cluster } of blockedClusterEdits) writtenLabels.delete(cluster.uniqueLabel)
+  const leftOut = clusters.filter(
+    ({ upgradeState, uniqueLabel }) => upgradeState !== 'latest' && !writtenLabels.has(uniqueLabel),
+  )
   return {
-    files: changed.map((file) => restoreByteOrderMark(file, files)),
-    leftOut: leftOut.map(({ label }) => label),
+    files: changedFiles.map((file) => restoreByteOrderMark(file, files)),
+    leftOut: leftOut.map(({ uniqueLabel }) => uniqueLabel),
   }
 }

@@ -1,9 +1,9 @@
 import { getInstallerOperations } from '../../core/exchange/installers/index.ts'
-import type { OwnerLink } from '../evaluate/traced-cluster.ts'
+import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
 import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles, ImportedCluster } from './imported-cluster.ts'
 import { findTerraformInputs } from './terraform-inputs.ts'
-import type { Installer } from '../../core/config.ts'
+import type { InstallerDetails } from '../../core/config.ts'
 
 /**
  * Derives the facts that the commands of a plan need from the user's files: the file names to use, whether
@@ -11,47 +11,54 @@ import type { Installer } from '../../core/config.ts'
  * @param files all opened files; none if only a pasted text is known
  */
 export function deriveInstallerFields(
-  { file, traced, input }: Pick<ImportedCluster, 'file' | 'traced' | 'input'>,
+  {
+    file,
+    tracedCluster,
+    importedRelease,
+  }: Pick<ImportedCluster, 'file' | 'tracedCluster' | 'importedRelease'>,
   files: readonly NamedFile[] = [],
-): Partial<Installer> {
-  const fileNames = traced ? findTracedFileNames(traced) : findSingleFileNames(file, input)
-  const hasVersionRange = input.version === null && input.chart !== null
+): Partial<InstallerDetails> {
+  const fileNames = tracedCluster
+    ? findTracedFileNames(tracedCluster)
+    : findSingleFileNames(file, importedRelease)
+  const hasVersionRange = importedRelease.exactChartVersion === null && importedRelease.declaredChart !== null
   return {
     ...fileNames,
-    ...((traced?.versionRange || hasVersionRange) && { hasVersionRange: true }),
-    ...(input.installer?.tool === 'terraform' && findTerraformInputs(fileNames.fileName ?? '', files)),
-    ...(traced?.tool === 'argo-cd' &&
+    ...((tracedCluster?.versionRange || hasVersionRange) && { hasVersionRange: true }),
+    ...(importedRelease.installer?.tool === 'terraform' &&
+      findTerraformInputs(fileNames.fileName ?? '', files)),
+    ...(tracedCluster?.tool === 'argo-cd' &&
       files.length > 0 &&
-      isAppliedAsWritten(traced) && { areInputsKnown: true }),
+      isAppliedAsWritten(tracedCluster) && { areInputsKnown: true }),
   }
 }
 
 function findSingleFileNames(
   file: NamedFile,
-  { isFile: isValuesFile, installer }: ImportedCluster['input'],
-): Partial<Installer> {
+  { isValuesFile, installer }: ImportedCluster['importedRelease'],
+): Partial<InstallerDetails> {
   if (isValuesFile) return { valuesFiles: [file.name], fileName: file.name }
   if (!installer || getInstallerOperations(installer).takesValuesFile) return {}
   return { fileName: file.name }
 }
 
-function findTracedFileNames(traced: TracedClusterWithFiles): Partial<Installer> {
+function findTracedFileNames(traced: TracedClusterWithFiles): Partial<InstallerDetails> {
   const getFileName = (path: string): string => traced.getFile(path).name
   // `chain` lists the Flux and Argo CD objects that install it, the nearest first. `origin` is the file in
   // which the installation starts.
-  const [nearestOwner] = traced.chain ?? []
-  const fileName = getFileName(traced.chain?.at(-1)?.file ?? traced.origin ?? traced.file)
+  const [nearestOwner] = traced.gitOpsOwners ?? []
+  const fileName = getFileName(traced.gitOpsOwners?.at(-1)?.file ?? traced.comparisonKey ?? traced.file)
   if (nearestOwner) return { fileName, ...(isAutomatic(nearestOwner) && { isAutomatic: true }) }
   // Kustomize renders the chart, so no single file is applied.
-  if (traced.installer?.isRendered) return {}
+  if (traced.installerObject?.isRendered) return {}
   if (!getInstallerOperations(traced).takesValuesFile) return { fileName }
-  return traced.valuesFiles && !traced.hasUnknownInputs
-    ? { valuesFiles: traced.valuesFiles.map(getFileName) }
+  return traced.commandValuesFiles && !traced.hasUnknownInputs
+    ? { valuesFiles: traced.commandValuesFiles.map(getFileName) }
     : { areInputsKnown: false }
 }
 
 /** Checks whether Argo CD syncs automatically, or Flux remediates a failed upgrade. */
-function isAutomatic({ fields }: OwnerLink): boolean {
+function isAutomatic({ fields }: GitOpsOwner): boolean {
   if (fields.text('spec', 'syncPolicy', 'automated', 'enabled')?.value === 'false') return false
   return fields.has('spec', 'syncPolicy', 'automated') || fields.has('spec', 'upgrade', 'remediation')
 }
@@ -61,9 +68,10 @@ function isAutomatic({ fields }: OwnerLink): boolean {
  * file, nothing fills it in, and it has its namespace. The origin also differs from the file if Argo CD runs
  * in another cluster than the host, for which we know no kubectl context.
  */
-function isAppliedAsWritten({ chain, origin, getFile }: TracedClusterWithFiles): boolean {
-  const topOwner = chain?.at(-1)
-  if (!topOwner || origin !== topOwner.file || !topOwner.fields.has('metadata', 'namespace')) return false
+function isAppliedAsWritten({ gitOpsOwners, comparisonKey, getFile }: TracedClusterWithFiles): boolean {
+  const topOwner = gitOpsOwners?.at(-1)
+  if (!topOwner || comparisonKey !== topOwner.file || !topOwner.fields.has('metadata', 'namespace'))
+    return false
   const { name, text } = getFile(topOwner.file)
   // An ApplicationSet has `{{…}}` templates of its own, so only Helm's `.Values` and `.Release` count there,
   // besides `${…}`.

@@ -1,13 +1,13 @@
 import { groupItems } from '../../core/text/values/group-by.ts'
-import { equals } from '../../core/text/values/tree.ts'
+import { isSameJson } from '../../core/text/values/tree.ts'
 import { compareInstallersInRepository } from '../fields/compare-installers.ts'
 import type { InstallerComparison } from '../fields/installer-comparison.ts'
-import { emptyReport, type InstallerReport } from '../fields/installer-report.ts'
+import { emptyInstallerReport, type InstallerReport } from '../fields/installer-report.ts'
 import { type ChangedGap, findChangedGaps } from './changed-gaps.ts'
 import { dropHeaderVersions, preventHeaderDowngrade } from './header-versions.ts'
 import { type IdentityChange, compareIdentities } from './identity.ts'
 import { createUniqueLabels } from './labels.ts'
-import type { Fault } from './faults.ts'
+import type { ImportProblem } from './faults.ts'
 import type { RemovalOutcome } from './pruning.ts'
 import { findOutcomeOfMove, predictRemoval } from './removal.ts'
 import { type ReleaseSnapshot, createRepositorySnapshot, type RepositoryVersion } from './repository-state.ts'
@@ -52,7 +52,7 @@ export interface RepositoryDifference {
   /** The number of virtual clusters that stay as they are. */
   readonly unchanged: number
   /** The parts that could not be evaluated after the change. */
-  readonly faults: readonly Fault[]
+  readonly faults: readonly ImportProblem[]
   readonly gaps: readonly ChangedGap[]
 }
 
@@ -119,8 +119,8 @@ export async function compareRepositories(
  * Checks whether this is a Terraform loop without items. It is listed only so that its values are checked, so
  * its appearing or disappearing is not reported as a change.
  */
-const isEmptyBlock = ({ identity, isInstalled }: ReleaseSnapshot): boolean =>
-  identity.tool === 'terraform' && isInstalled === false
+const isEmptyBlock = ({ identity, isInstallerFound }: ReleaseSnapshot): boolean =>
+  identity.tool === 'terraform' && isInstallerFound === false
 
 /** Checks whether the file that installs a cluster has a loop whose items we could not determine. */
 const mayBeInUnknownLoop = ({ origin }: ReleaseSnapshot, others: readonly ReleaseSnapshot[]): boolean =>
@@ -136,14 +136,14 @@ function haveSameInputs(before: ReleaseSnapshot, after: ReleaseSnapshot): boolea
     unevaluatedInputs.flatMap(({ text, files }) =>
       text === '' ? [] : [text, ...files.filter(([path]) => !evaluatedPaths.has(path))],
     )
-  return equals(listInputTexts(before), listInputTexts(after))
+  return isSameJson(listInputTexts(before), listInputTexts(after))
 }
 
 // These functions return the keys by which clusters of the two versions are matched.
 const keyByName = ({ name, namespace }: ReleaseSnapshot): string => `${namespace ?? ''}/${name}`
 const keyByNameAndOrigin = (cluster: ReleaseSnapshot): string => `${keyByName(cluster)} ${cluster.origin}`
 const keyByNameAndStatus = (cluster: ReleaseSnapshot): string =>
-  `${keyByName(cluster)} ${cluster.isInstalled}`
+  `${keyByName(cluster)} ${cluster.isInstallerFound}`
 const keyByFile = ({ origin, path }: ReleaseSnapshot): string => `${origin} ${path}`
 const keyByObject = ({ identity, name, origin }: ReleaseSnapshot): string =>
   `${identity.objectNamespace ?? ''}/${identity.objectName ?? name} ${origin}`
@@ -208,7 +208,7 @@ const emptyDifference = {
   missing: [],
   identity: [],
   unknown: [],
-  installer: emptyReport,
+  installer: emptyInstallerReport,
 }
 
 function describeAddition(
@@ -216,7 +216,7 @@ function describeAddition(
   { mayBeHiddenBefore }: Pick<Uncertainty, 'mayBeHiddenBefore'>,
 ): Difference {
   const addition = { ...emptyDifference, state: cluster, after: cluster }
-  if (cluster.isInstalled === null) return { ...addition, unknown: ['new-state'] }
+  if (cluster.isInstallerFound === null) return { ...addition, unknown: ['new-state'] }
   return { ...addition, unknown: mayBeHiddenBefore ? ['old-state'] : [] }
 }
 
@@ -225,7 +225,7 @@ function describeRemoval(
   { mayBeHiddenAfter }: Pick<Uncertainty, 'mayBeHiddenAfter'>,
 ): Difference {
   const removal = { ...emptyDifference, state: cluster, before: cluster }
-  if (cluster.isInstalled === null) return { ...removal, unknown: ['old-state'] }
+  if (cluster.isInstallerFound === null) return { ...removal, unknown: ['old-state'] }
   return { ...removal, unknown: mayBeHiddenAfter ? ['new-state'] : [] }
 }
 
@@ -239,22 +239,22 @@ function compareCluster(
   uncertainty: Uncertainty,
   findRemoval: InstallerComparison['findRemoval'],
 ): readonly Difference[] {
-  const isRemoved = !after || (before.isInstalled === true && after.isInstalled === false)
+  const isRemoved = !after || (before.isInstallerFound === true && after.isInstallerFound === false)
   if (isRemoved) return [describeRemoval(before, uncertainty)]
-  const isAdded = before.isInstalled === false && after.isInstalled === true
+  const isAdded = before.isInstallerFound === false && after.isInstallerFound === true
   if (isAdded) return [describeAddition(after, uncertainty)]
 
   // A side that is not fully evaluated may lack its overlays. Comparing its values with the other side would
   // show changes that nobody made.
-  if (before.isInstalled !== null && after.isInstalled === null)
+  if (before.isInstallerFound !== null && after.isInstallerFound === null)
     return [describeRemoval(before, { mayBeHiddenAfter: true })]
-  if (before.isInstalled === null && after.isInstalled !== null)
+  if (before.isInstallerFound === null && after.isInstallerFound !== null)
     return [describeAddition(after, { mayBeHiddenBefore: true })]
 
   // With another name, namespace or host cluster, the tool installs a different release.
   const changesOfIdentity = compareIdentities(before.identity, after.identity)
   if (changesOfIdentity.length > 0) {
-    const identity = before.isInstalled === null ? [] : changesOfIdentity
+    const identity = before.isInstallerFound === null ? [] : changesOfIdentity
     return [
       { ...describeRemoval(before, { mayBeHiddenAfter: false }), identity },
       describeAddition(after, { mayBeHiddenBefore: false }),
@@ -272,7 +272,7 @@ function describeUpdate(
   { hasChangedGapInFile }: Uncertainty,
   findRemoval: InstallerComparison['findRemoval'],
 ): Difference | null {
-  const hasSameSettings = before.version === after.version && equals(before.values, after.values)
+  const hasSameSettings = before.version === after.version && isSameJson(before.values, after.values)
   const changedEncryptedValues = listChangedEncryptedValues(before, after)
 
   const unknownReasons: UnknownReason[] = []
@@ -283,7 +283,7 @@ function describeUpdate(
 
   // `isNamespacePrunable` is undefined if the Namespace is not in Git.
   const losesNamespace =
-    before.isInstalled !== false &&
+    before.isInstallerFound !== false &&
     before.isNamespacePrunable === true &&
     after.isNamespacePrunable === undefined
   const installer = compareInstallersInRepository(before, after, findRemoval)
@@ -291,7 +291,7 @@ function describeUpdate(
     hasSameSettings && unknownReasons.length === 0 && !losesNamespace && installer.changes.length === 0
   if (isUnchanged) return null
 
-  if (after.isInstalled === null) unknownReasons.push('new-state')
+  if (after.isInstallerFound === null) unknownReasons.push('new-state')
   return {
     state: after,
     before,

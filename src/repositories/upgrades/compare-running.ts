@@ -45,13 +45,14 @@ export async function compareWithRunningClusters(
   if (clusters.some(isLiveDump)) clusters = assignUniqueLabels(await mergeLiveDumps(clusters, options))
 
   const running = facts?.virtualClusters
-  if (!facts || !running) return clusters.map((cluster) => ({ ...cluster, health: null, difference: null }))
+  if (!facts || !running)
+    return clusters.map((cluster) => ({ ...cluster, runningHealth: null, driftDescription: null }))
 
   // The version that runs overrides the one in a header comment. The files may have been assessed before the
   // facts were known, so such clusters are assessed again.
   const reassessedClusters = await Promise.all(
     clusters.map(async (cluster) =>
-      cluster.headerVersion ? assessCluster(cluster, { ...options, running }) : cluster,
+      cluster.versionFromComment ? assessCluster(cluster, { ...options, runningClusters: running }) : cluster,
     ),
   )
   const clustersWithoutFiles = await assessClustersWithoutFiles(running, clusters, options)
@@ -59,14 +60,15 @@ export async function compareWithRunningClusters(
   return assignUniqueLabels([...reassessedClusters, ...clustersWithoutFiles]).map((cluster) => {
     if (isSpareCopy(cluster, clusters)) return cluster
     const runningCluster = findRunningCluster(running, cluster)
-    if (!runningCluster) return { ...cluster, health: null, difference: t`in Git, but does not run` }
+    if (!runningCluster)
+      return { ...cluster, runningHealth: null, driftDescription: t`in Git, but does not run` }
     const noFailedNodes = new Set<string>()
     const health =
       predictRunningOutcomes({ ...facts, virtualClusters: [runningCluster] }, noFailedNodes)?.[0] ?? null
     return {
       ...blockUnsafeUpgrade(markAsRunning(cluster), runningCluster.chart, health),
-      health,
-      difference: describeDifference(cluster, runningCluster.chart, clustersInFiles !== null),
+      runningHealth: health,
+      driftDescription: describeDifference(cluster, runningCluster.chart, clustersInFiles !== null),
     }
   })
 }
@@ -75,21 +77,21 @@ export async function compareWithRunningClusters(
  * Describes the health of a virtual cluster, and how it differs from its file. Returns null if neither is
  * known.
  */
-export const describeRunningState = ({ health, difference }: AssessedCluster): string | null =>
-  [health?.text, difference].filter(Boolean).join('; ') || null
+export const describeRunningState = ({ runningHealth, driftDescription }: AssessedCluster): string | null =>
+  [runningHealth?.text, driftDescription].filter(Boolean).join('; ') || null
 
-const isLiveDump = ({ input, traced }: AssessedCluster): boolean =>
-  traced === null && isLiveClusterOutput(input)
+const isLiveDump = ({ importedRelease, tracedCluster }: AssessedCluster): boolean =>
+  tracedCluster === null && isLiveClusterOutput(importedRelease)
 
 /**
  * Checks whether we did not find what installs a cluster, while the repository does install another of the
  * same name and namespace. What runs under that name says nothing about such a copy.
  */
 const isSpareCopy = (cluster: AssessedCluster, clusters: readonly AssessedCluster[]): boolean =>
-  cluster.isInstalled === false &&
+  cluster.isInstallerFound === false &&
   clusters.some(
     (other) =>
-      other.isInstalled !== false &&
+      other.isInstallerFound !== false &&
       !isLiveDump(other) &&
       other.name === cluster.name &&
       (cluster.namespace === null || other.namespace === null || other.namespace === cluster.namespace),
@@ -97,7 +99,7 @@ const isSpareCopy = (cluster: AssessedCluster, clusters: readonly AssessedCluste
 
 /** A cluster that runs is no leftover, although it remains unknown whether these files install it. */
 const markAsRunning = (cluster: AssessedCluster): AssessedCluster =>
-  cluster.isInstalled === false ? { ...cluster, isInstalled: null } : cluster
+  cluster.isInstallerFound === false ? { ...cluster, isInstallerFound: null } : cluster
 
 /** Merges each cluster from Git with its live dump, so that it is listed only once. */
 async function mergeLiveDumps(
@@ -116,9 +118,11 @@ async function mergeLiveDumps(
     const runningVersion = counterpart?.version
     if (!runningVersion) {
       mergedClusters.push(cluster)
-    } else if (cluster.version === null || cluster.headerVersion) {
+    } else if (cluster.version === null || cluster.versionFromComment) {
       // Git has no reliable version, so the upgrade is planned from that of the dump.
-      mergedClusters.push(await assessCluster(markAsRunning(cluster), { ...options, chart: runningVersion }))
+      mergedClusters.push(
+        await assessCluster(markAsRunning(cluster), { ...options, fallbackChartVersion: runningVersion }),
+      )
     } else {
       mergedClusters.push(blockUnsafeUpgrade(markAsRunning(cluster), runningVersion, null))
     }
@@ -143,15 +147,15 @@ function findCounterpart(
 /** Makes the labels unique again after clusters were added to a list or removed from it. */
 function assignUniqueLabels(clusters: readonly AssessedCluster[]): readonly AssessedCluster[] {
   const labels = createUniqueLabels(
-    clusters.map(({ name, namespace, file, traced }) => ({
+    clusters.map(({ name, namespace, file, tracedCluster }) => ({
       name,
       namespace,
-      host: traced?.destination,
-      path: traced?.file ?? file.name,
-      origin: traced?.origin,
+      host: tracedCluster?.hostCluster,
+      path: tracedCluster?.file ?? file.name,
+      origin: tracedCluster?.comparisonKey,
     })),
   )
-  return clusters.map((cluster, index) => ({ ...cluster, label: labels[index] ?? cluster.label }))
+  return clusters.map((cluster, index) => ({ ...cluster, uniqueLabel: labels[index] ?? cluster.uniqueLabel }))
 }
 
 /**
@@ -181,7 +185,7 @@ function describeDifference(
 function blockUnsafeUpgrade(
   cluster: AssessedCluster,
   runningVersion: string | null,
-  health: AssessedCluster['health'],
+  health: AssessedCluster['runningHealth'],
 ): AssessedCluster {
   if (health?.state === 'down')
     return addBlocker(cluster, t`Not running`, t`${health.text}. Repair or start it before an upgrade.`)
@@ -196,8 +200,8 @@ function blockUnsafeUpgrade(
 
 /** Adds a blocker that the user has to resolve, and removes the next upgrade step. */
 function addBlocker(cluster: AssessedCluster, title: string, text: string): AssessedCluster {
-  const blockers = [...cluster.blockers, { title, text, isOpen: true }]
-  return { ...cluster, state: 'blocked', blockers, next: null, needsDecision: true }
+  const blockers = [...cluster.blockers, { title, text, needsDecision: true }]
+  return { ...cluster, upgradeState: 'blocked', blockers, nextUpgrade: null, needsDecision: true }
 }
 
 /**
@@ -227,11 +231,18 @@ async function assessClustersWithoutFiles(
     const { name, namespace } = runningCluster
     const installer = { tool: runningCluster.installer ?? ('helm' as const) }
     const file = { name: '', text: '', encoding: null }
-    const input = { ...importedValues, version: null, release: { name, namespace }, installer }
+    const input = { ...importedValues, exactChartVersion: null, release: { name, namespace }, installer }
     clusters.push(
       await assessCluster(
-        { file, input, release: null, traced: null, label: name, isInstalled: true },
-        { ...options, chart: runningCluster.chart ?? undefined },
+        {
+          file,
+          importedRelease: input,
+          releaseIdInFile: null,
+          tracedCluster: null,
+          uniqueLabel: name,
+          isInstallerFound: true,
+        },
+        { ...options, fallbackChartVersion: runningCluster.chart ?? undefined },
       ),
     )
   }

@@ -10,7 +10,11 @@ import {
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
 import type { Plan } from '../../core/operate/plan/plan.ts'
-import { findInstallerTitle, type InstallerReport, isInconclusive } from '../fields/installer-report.ts'
+import {
+  findInstallerHeadline,
+  type InstallerReport,
+  hasUnknownOrHarmfulChange,
+} from '../fields/installer-report.ts'
 
 // Words the title and the notes for a change of a virtual cluster, for the reports of `plan`.
 
@@ -47,8 +51,8 @@ export function formatChangeTitle(change: PlannedChange, rows: readonly ChangedV
     missing.length > 0 && !hasDamage
       ? t`The effect cannot be determined from these files`
       : buildChangeHeadline(rows, effects, countUpgrades(from, to, effects)).title
-  const title = `${name}, ${formatVersions(change)}: ${findInstallerTitle(installer, hasDamage) ?? valuesTitle}`
-  const conditionCount = change.plan.conditions.length
+  const title = `${name}, ${formatVersions(change)}: ${findInstallerHeadline(installer, hasDamage) ?? valuesTitle}`
+  const conditionCount = change.plan.newHostChecks.length
   if (conditionCount === 0) return title
   return conditionCount === 1 ? t`${title} (1 condition)` : t`${title} (${conditionCount} conditions)`
 }
@@ -63,8 +67,8 @@ export function formatGroupNote(
 ): string {
   const note = formatEffectGroupNote(
     group,
-    missing.length > 0 || isInconclusive(installer)
-      ? effects.filter(({ effect }) => effect !== 'no-restart')
+    missing.length > 0 || hasUnknownOrHarmfulChange(installer)
+      ? effects.filter(({ name }) => name !== 'no-restart')
       : effects,
   )
   if (group !== 'restarts') return note
@@ -72,7 +76,7 @@ export function formatGroupNote(
   const sentences = [note]
   if (note !== '' && upgradeCount !== 1) {
     const isAboutEtcd = effects.some(
-      ({ effect, part }) => part === 'etcd' && summariseEffect(effect) === note,
+      ({ name, affectedComponent }) => affectedComponent === 'etcd' && summariseEffect(name) === note,
     )
     sentences.push(
       isAboutEtcd
@@ -80,6 +84,6 @@ export function formatGroupNote(
         : t`This applies to each of the ${upgradeCount} upgrades.`,
     )
   }
-  if (plan.conditions.length > 0) sentences.push(t`This requires the conditions in the plan.`)
+  if (plan.newHostChecks.length > 0) sentences.push(t`This requires the conditions in the plan.`)
   return sentences.join(' ').trimStart()
 }

@@ -2,19 +2,23 @@ import { privateFolder } from '../../core/exchange/installers/index.ts'
 import { secretValuesFile } from '../../core/exchange/installers/shared/private-files.ts'
 import { getBaseName, toFleetNamespace, readFileHeader, readPrivateSettingPaths } from '../../core/index.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
-import { listClusterPaths, type TracedCluster, classifyVersion } from '../evaluate/traced-cluster.ts'
+import {
+  listClusterFilePaths,
+  type TracedCluster,
+  toVersionOrRangeFields,
+} from '../evaluate/traced-cluster.ts'
 import type { EvaluatedRepository } from '../evaluate/index.ts'
-import { joinPath } from '../evaluate/repository.ts'
-import { readTracedFile } from '../evaluate/read-traced.ts'
+import { toNormalizedPath } from '../evaluate/repository.ts'
+import { parseTracedFile } from '../evaluate/read-traced.ts'
 import {
   type FileLine,
   isTracedMap,
   getTracedMap,
   mergeTraced,
-  getTracedText,
+  getTracedString,
   type TracedMap,
   createTracedMap,
-  type TracedText,
+  type TracedString,
 } from '../evaluate/traced.ts'
 
 // Recognises the files that a user has downloaded from this wizard and committed, if the download had
@@ -33,17 +37,17 @@ export function addDownloadedClusters(
   textsByPath: ReadonlyMap<string, string>,
 ): EvaluatedRepository {
   const usedPaths = new Set(
-    [...repository.clusters, ...repository.uninstalledClusters].flatMap(listClusterPaths),
+    [...repository.clusters, ...repository.unreferencedClusters].flatMap(listClusterFilePaths),
   )
   const downloadedClusters = [...textsByPath]
     .filter(([path, text]) => !usedPaths.has(path) && listsPrivateSettings(text))
     .flatMap(([valuesPath]) => traceDownload(valuesPath, textsByPath, usedPaths))
-  const downloadedPaths = new Set(downloadedClusters.flatMap(listClusterPaths))
+  const downloadedPaths = new Set(downloadedClusters.flatMap(listClusterFilePaths))
   return {
     ...repository,
     clusters: [...repository.clusters, ...downloadedClusters],
     // A file that is covered is not imported again on its own.
-    covers: (path) => downloadedPaths.has(path) || repository.covers(path),
+    isFileFullyEvaluated: (path) => downloadedPaths.has(path) || repository.isFileFullyEvaluated(path),
   }
 }
 
@@ -58,7 +62,7 @@ function traceDownload(
   const values = readYamlMap(valuesPath, textsByPath)
   if (!values) return []
 
-  const fleetFolder = joinPath(valuesPath, '../clusters')
+  const fleetFolder = toNormalizedPath(valuesPath, '../clusters')
   const parameterPaths = [...textsByPath.keys()].filter((path) => getFolderPath(path) === fleetFolder)
   const isFleet = parameterPaths.length > 0
   if (isFleet)
@@ -67,7 +71,7 @@ function traceDownload(
       .flatMap((path) => readYamlMap(path, textsByPath) ?? [])
       .flatMap((parameters) => traceFleetCluster(values, parameters) ?? [])
 
-  const secretValues = readYamlMap(joinPath(valuesPath, '..', secretValuesFile), textsByPath)
+  const secretValues = readYamlMap(toNormalizedPath(valuesPath, '..', secretValuesFile), textsByPath)
   const cluster = secretValues && traceSingleCluster(textsByPath.get(valuesPath) ?? '', values, secretValues)
   return cluster ? [cluster] : []
 }
@@ -79,12 +83,16 @@ function traceDownload(
 function readYamlMap(path: string, textsByPath: ReadonlyMap<string, string>): TracedMap | null {
   const text = textsByPath.get(path)
   if (text === undefined) return null
-  const result = readTracedFile(text, path)
+  const result = parseTracedFile(text, path)
   if (!result.ok) return null
   return result.documents.find(isTracedMap) ?? createTracedMap({ file: path, line: 1 })
 }
 
-const createTracedText = (value: string, at: FileLine): TracedText => ({ kind: 'scalar', value, at })
+const createTracedText = (value: string, at: FileLine): TracedString => ({
+  kind: 'scalar',
+  value,
+  location: at,
+})
 
 /** Takes the name, namespace and version from the header comment of the values file. */
 function traceSingleCluster(
@@ -94,18 +102,18 @@ function traceSingleCluster(
 ): TracedCluster | null {
   const header = readFileHeader(valuesText)
   if (!header) return null
-  const valuesPath = values.at.file
+  const valuesPath = values.location.file
   const headerIndex = valuesText.split('\n').findIndex((line) => line.includes(` ${header.version}`))
   const headerLine = { file: valuesPath, line: headerIndex + 1 }
   return {
     tool: 'helm',
     name: createTracedText(header.name, headerLine),
     namespace: createTracedText(header.namespace, headerLine),
-    ...classifyVersion(createTracedText(header.version, headerLine)),
+    ...toVersionOrRangeFields(createTracedText(header.version, headerLine)),
     isVersionFromHeader: true,
     values: mergeTraced(values, secretValues),
-    valuesFiles: [valuesPath, secretValues.at.file],
-    missing: [],
+    commandValuesFiles: [valuesPath, secretValues.location.file],
+    unreadableValues: [],
     file: valuesPath,
   }
 }
@@ -114,10 +122,10 @@ function traceSingleCluster(
  * Takes the version and overrides from the parameters in `clusters/NAME.yaml`, and the name from that path.
  */
 function traceFleetCluster(sharedValues: TracedMap, parameters: TracedMap): TracedCluster | null {
-  const version = getTracedText(parameters, ['version'])
+  const version = getTracedString(parameters, ['version'])
   const overrides = getTracedMap(parameters, ['overrides'])
   if (!version || !overrides) return null
-  const parametersPath = version.at.file
+  const parametersPath = version.location.file
   const name = getBaseName(parametersPath).replace(/\.yaml$/, '')
   // The wizard always gives the ApplicationSet this path, name and namespace.
   const applicationSetPath = `${privateFolder}/applicationset.yaml`
@@ -125,20 +133,20 @@ function traceFleetCluster(sharedValues: TracedMap, parameters: TracedMap): Trac
   return {
     tool: 'argo-cd',
     // No line has the name or the namespace, so both point to the line of the version.
-    name: createTracedText(name, version.at),
-    namespace: createTracedText(toFleetNamespace(name), version.at),
-    ...classifyVersion(version),
+    name: createTracedText(name, version.location),
+    namespace: createTracedText(toFleetNamespace(name), version.location),
+    ...toVersionOrRangeFields(version),
     values: mergeTraced(sharedValues, overrides),
-    valuesFiles: [sharedValues.at.file],
+    commandValuesFiles: [sharedValues.location.file],
     // The secret values are in the ApplicationSet, of which Git has no copy, not even an encrypted ("sealed")
     // one.
-    missing: [{ name: applicationSetPath, sealed: null }],
-    installer: {
+    unreadableValues: [{ name: applicationSetPath, encryptedText: null }],
+    installerObject: {
       name: toFleetNamespace(name),
       namespace: applicationSet.namespace,
       owners: [applicationSet],
     },
     file: parametersPath,
-    origin: applicationSetPath,
+    comparisonKey: applicationSetPath,
   }
 }

@@ -1,7 +1,7 @@
 import {
   evaluateRepository,
   type EvaluatedRepository,
-  joinPath,
+  toNormalizedPath,
   findRepositoryRoot,
 } from '../evaluate/index.ts'
 import { addDownloadedClusters } from './downloads.ts'
@@ -21,12 +21,12 @@ export interface RepositoryWithFiles extends EvaluatedRepository {
 
 /** Detects the root of the repository, and traces the virtual clusters of all installers below it. */
 export function evaluateFiles(files: readonly NamedFile[]): RepositoryWithFiles {
-  const textsByName = new Map(files.filter(hasText).map(({ name, text }) => [joinPath(name), text]))
+  const textsByName = new Map(files.filter(hasText).map(({ name, text }) => [toNormalizedPath(name), text]))
   const root = findRepositoryRoot(textsByName)
   const rootPrefix = root === '' ? '' : `${root}/`
-  const toPath = (fileName: string): string => joinPath(fileName).slice(rootPrefix.length)
+  const toPath = (fileName: string): string => toNormalizedPath(fileName).slice(rootPrefix.length)
 
-  const filesInRoot = files.filter(({ name }) => joinPath(name).startsWith(rootPrefix))
+  const filesInRoot = files.filter(({ name }) => toNormalizedPath(name).startsWith(rootPrefix))
   const filesByPath = new Map(filesInRoot.map((file) => [toPath(file.name), file]))
   const textsByPath = new Map([...textsByName].map(([name, text]) => [name.slice(rootPrefix.length), text]))
   const unreadFilesByPath = new Map(
@@ -48,7 +48,7 @@ const hasText = ({ encoding }: NamedFile): boolean => encoding !== null
 
 /** Returns the target of a symbolic link, and for any other file the reason why we have not read it. */
 function describeUnreadFile(
-  { target: linkTarget, unread: reason = 'other-kind' }: NamedFile,
+  { symlinkTarget: linkTarget, unreadReason: reason = 'other-kind' }: NamedFile,
   toPath: (fileName: string) => string,
 ) {
   if (linkTarget) return { target: toPath(linkTarget) }

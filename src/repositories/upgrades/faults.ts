@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import type { ImportFailure } from '../../core/exchange/import/index.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
-import { joinPath } from '../evaluate/index.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import type { RepositoryWithFiles } from './evaluate-files.ts'
 import type { NamedFile } from './identify.ts'
 import { findTokenLines, findUnevaluatedInstaller } from './unevaluated-installers.ts'
@@ -11,43 +11,53 @@ import { isBeyondLimits, mayHideCluster, describeUnreadReason } from './unread.t
 // failure to import a file, or a gap: a part that we do not evaluate, such as a remote Kustomize base.
 
 /** Line and column start at 1. */
-export interface Fault extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
+export interface ImportProblem extends Pick<ImportFailure, 'line' | 'column' | 'message'> {
   readonly file: NamedFile
-  readonly isUnevaluated?: true
+  readonly isGap?: true
   /** Nothing is known to be broken or missing: we are just unable to evaluate this part. */
-  readonly mayBeCorrect?: boolean
+  readonly isPossiblyValid?: boolean
   /** The file is a template or a copy of the chart, so no virtual cluster is missed because of it. */
-  readonly isUninstalled?: true
+  readonly hidesNoCluster?: true
   /** For a gap: the files, including `file`, in which a change has an unknown effect. */
-  readonly files?: readonly NamedFile[]
+  readonly affectedFiles?: readonly NamedFile[]
 }
 
-export const createFailureFault = (file: NamedFile, { line, column, message }: ImportFailure): Fault => ({
+export const createFailureProblem = (
+  file: NamedFile,
+  { line, column, message }: ImportFailure,
+): ImportProblem => ({
   file,
   line,
   column,
   message,
 })
 
-export const createGapFault = (file: NamedFile, message: string, details?: Partial<Fault>): Fault => ({
+export const createGapProblem = (
+  file: NamedFile,
+  message: string,
+  details?: Partial<ImportProblem>,
+): ImportProblem => ({
   file,
   line: 1,
   column: 1,
   message,
-  isUnevaluated: true,
-  mayBeCorrect: true,
+  isGap: true,
+  isPossiblyValid: true,
   ...details,
 })
 
 /** Returns a problem for each gap that the evaluation of a repository has met. */
-export function listEvaluationGaps({ unevaluated: gaps, getFile }: RepositoryWithFiles): readonly Fault[] {
+export function listGapProblems({
+  relevantGaps: gaps,
+  getFile,
+}: RepositoryWithFiles): readonly ImportProblem[] {
   return gaps.map((gap) => {
-    const affectedFilePaths = gap.files ?? [gap.file]
-    return createGapFault(getFile(gap.file), gap.reason, {
+    const affectedFilePaths = gap.usedFiles ?? [gap.file]
+    return createGapProblem(getFile(gap.file), gap.reason, {
       line: gap.line ?? 1,
-      files: affectedFilePaths.map(getFile),
+      affectedFiles: affectedFilePaths.map(getFile),
       // The evaluation also reports broken and missing files, so it must say if a part may be valid.
-      mayBeCorrect: gap.mayBeCorrect ?? false,
+      isPossiblyValid: gap.isOurLimitation ?? false,
     })
   })
 }
@@ -56,19 +66,22 @@ export function listEvaluationGaps({ unevaluated: gaps, getFile }: RepositoryWit
  * Returns a gap if a file belongs to an installer that we do not evaluate, or if we have not read it and it
  * may hide a virtual cluster.
  */
-export function findSkippedFileGap(file: NamedFile, { getPath, getFile }: RepositoryWithFiles): Fault | null {
+export function findSkippedFileProblem(
+  file: NamedFile,
+  { getPath, getFile }: RepositoryWithFiles,
+): ImportProblem | null {
   const filePath = getPath(file)
   const hasNeighbour = (relativePath: string): boolean => {
-    const neighbour = getFile(joinPath(filePath, '..', relativePath))
+    const neighbour = getFile(toNormalizedPath(filePath, '..', relativePath))
     // A file that does not exist is returned with an empty text.
     return neighbour.text !== ''
   }
   const installer = findUnevaluatedInstaller(file, hasNeighbour)
-  if (installer) return createGapFault(file, installer.message, { line: installer.line })
+  if (installer) return createGapProblem(file, installer.message, { line: installer.line })
 
-  if (!file.unread || !mayHideCluster(filePath, file.unread)) return null
-  return createGapFault(file, describeUnreadReason(file.unread), {
-    mayBeCorrect: isBeyondLimits(file.unread),
+  if (!file.unreadReason || !mayHideCluster(filePath, file.unreadReason)) return null
+  return createGapProblem(file, describeUnreadReason(file.unreadReason), {
+    isPossiblyValid: isBeyondLimits(file.unreadReason),
   })
 }
 
@@ -76,17 +89,17 @@ export function findSkippedFileGap(file: NamedFile, { getPath, getFile }: Reposi
  * Replaces the problems on lines with template placeholders, such as `__NODES__`, by one gap per file, which
  * says that the file is a template.
  */
-export function collapseTemplateFaults(problems: readonly Fault[]): readonly Fault[] {
+export function collapseTemplateProblems(problems: readonly ImportProblem[]): readonly ImportProblem[] {
   const problemsByFileName = groupItems(problems, ({ file }) => file.name)
   return [...problemsByFileName.values()].flatMap(collapseProblemsOfOneFile)
 }
 
-function collapseProblemsOfOneFile(problems: readonly Fault[]): readonly Fault[] {
+function collapseProblemsOfOneFile(problems: readonly ImportProblem[]): readonly ImportProblem[] {
   const placeholderLines = findTokenLines(problems[0]?.file.text ?? '')
   const placeholderProblem = problems.find(({ line }) => placeholderLines.has(line))
   if (!placeholderProblem) return problems
   const message = t`The virtual cluster in this template is not evaluated.`
-  const templateGap = createGapFault(placeholderProblem.file, message, { line: placeholderProblem.line })
+  const templateGap = createGapProblem(placeholderProblem.file, message, { line: placeholderProblem.line })
   const otherProblems = problems.filter(({ line }) => !placeholderLines.has(line))
   // The gap keeps `affectedFiles` and `hidesNoCluster` of the first problem that it replaces.
   return [...otherProblems, { ...placeholderProblem, ...templateGap }]

@@ -1,4 +1,4 @@
-import { joinPath } from '../evaluate/index.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
 
 // The wizard generates scripts and Terraform modules that install one virtual cluster for each values file in
@@ -59,7 +59,7 @@ export function unrollFileLoop(
   if (!loop) return [{ text, valuesPaths: [] }]
   const [loopText] = loop
   const { variable = '', folder = '', body = '' } = loop.groups ?? {}
-  const toRepositoryPath = (filePath: string): string => joinPath(getFolderPath(path), filePath)
+  const toRepositoryPath = (filePath: string): string => toNormalizedPath(getFolderPath(path), filePath)
   const valuesPaths = [...texts.keys()].filter(
     (filePath) => /\/\w[\w.-]*\.yaml$/.test(filePath) && getFolderPath(filePath) === toRepositoryPath(folder),
   )

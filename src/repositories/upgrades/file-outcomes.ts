@@ -1,5 +1,5 @@
-import { listClusterPaths } from '../evaluate/traced-cluster.ts'
-import type { Fault } from './faults.ts'
+import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
+import type { ImportProblem } from './faults.ts'
 import type { NamedFile } from './identify.ts'
 import type { UnlabelledCluster } from './import-file.ts'
 
@@ -23,11 +23,11 @@ export type FileOutcome = {
 export function listFileOutcomes(
   clusters: readonly UnlabelledCluster[],
   valuesSourceFiles: ReadonlySet<NamedFile>,
-  faults: readonly Fault[],
+  faults: readonly ImportProblem[],
 ): readonly FileOutcome[] {
-  const tracedClusters = clusters.filter(({ traced }) => traced !== null)
-  const singleFileClusters = clusters.filter(({ traced }) => traced === null)
-  const installedClusters = clusters.filter(({ isInstalled }) => isInstalled !== false)
+  const tracedClusters = clusters.filter(({ tracedCluster }) => tracedCluster !== null)
+  const singleFileClusters = clusters.filter(({ tracedCluster }) => tracedCluster === null)
+  const installedClusters = clusters.filter(({ isInstallerFound }) => isInstallerFound !== false)
   const installedFiles = new Set([...installedClusters.flatMap(listCheckedFiles), ...valuesSourceFiles])
 
   // Later entries replace earlier ones. The faults are reversed, so that the first of each file wins.
@@ -43,8 +43,8 @@ export function listFileOutcomes(
   return [...outcomeByName.values()]
 }
 
-const listCheckedFiles = ({ file, traced }: UnlabelledCluster): readonly NamedFile[] =>
-  traced ? [...new Set(listClusterPaths(traced))].map(traced.getFile) : [file]
+const listCheckedFiles = ({ file, tracedCluster }: UnlabelledCluster): readonly NamedFile[] =>
+  tracedCluster ? [...new Set(listClusterFilePaths(tracedCluster))].map(tracedCluster.getFile) : [file]
 
 /**
  * Counts the files in each state. Those for which we did not find what installs them are counted separately.

@@ -8,9 +8,9 @@ import type { ReleaseSnapshot, RepositorySnapshot } from './repository-state.ts'
 export const dropHeaderVersions = (repository: RepositorySnapshot): RepositorySnapshot => ({
   ...repository,
   clusters: repository.clusters.map((cluster) =>
-    getHeaderVersion(cluster.input) === undefined
+    getHeaderVersion(cluster.importedRelease) === undefined
       ? cluster
-      : { ...cluster, version: null, input: dropHeaderVersion(cluster.input) },
+      : { ...cluster, version: null, importedRelease: dropHeaderVersion(cluster.importedRelease) },
   ),
 })
 
@@ -22,6 +22,7 @@ export function preventHeaderDowngrade(
   before: ReleaseSnapshot,
   after: ReleaseSnapshot | null,
 ): ReleaseSnapshot | null {
-  if (!after || before.version === null || !isHeaderBehind(after.input, before.version)) return after
-  return { ...after, version: before.version, input: dropHeaderVersion(after.input) }
+  if (!after || before.version === null || !isHeaderBehind(after.importedRelease, before.version))
+    return after
+  return { ...after, version: before.version, importedRelease: dropHeaderVersion(after.importedRelease) }
 }

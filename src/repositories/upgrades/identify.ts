@@ -5,12 +5,12 @@ import {
   readInput,
 } from '../../core/exchange/import/index.ts'
 import {
-  containsVclusterRelease,
-  installsVcluster,
-  mentionsVcluster,
-  namesVcluster,
+  jsonDefinesVcluster,
+  textDefinesVcluster,
+  mayConcernVcluster,
+  hasVclusterInName,
 } from '../evaluate/about-vcluster.ts'
-import { get } from '../../core/text/values/tree.ts'
+import { getAtPath } from '../../core/text/values/tree.ts'
 import { readValues } from '../../core/text/values/yaml.ts'
 import { isObject, type JsonObject } from '../../core/text/json.ts'
 import type { FileEncoding } from '../../core/text/values/decode-file.ts'
@@ -34,9 +34,9 @@ export interface NamedFile {
   readonly encoding?: FileEncoding | null | undefined
   readonly hasByteOrderMark?: true
   /** The reason why the file was not read, if it was not. */
-  readonly unread?: UnreadReason | undefined
+  readonly unreadReason?: UnreadReason | undefined
   /** For a symbolic link: the name of the file or folder that it points to. */
-  readonly target?: string | undefined
+  readonly symlinkTarget?: string | undefined
 }
 
 /** Files that often lie next to values files, but are never one: a team's rules, and Terraform variables. */
@@ -57,19 +57,19 @@ const blockScalarMarker = ': |'
  * Checks, without parsing it, whether a file is YAML, is not a manifest, and has a section of vCluster's
  * values.
  */
-export const hasValuesKeys = ({ name, text }: NamedFile): boolean =>
+export const looksLikeValuesFile = ({ name, text }: NamedFile): boolean =>
   yamlFilePattern.test(name) && !manifestKeyPattern.test(text) && typicalSectionPattern.test(text)
 
 /** The facts about a file apart from its text. */
 export interface FileContext {
   /** The user named it as a file about vCluster. */
-  readonly isChosen?: boolean
+  readonly isNamedByUser?: boolean
   /** Its path within the repository. The file's `name` may also include folders above the repository. */
-  readonly path?: string
+  readonly filePath?: string
   /** The text of the Chart.yaml in the same folder. */
-  readonly chart?: string | undefined
+  readonly chartYamlText?: string | undefined
   /** Objects of other files, from which it may take values. */
-  readonly around?: readonly JsonObject[]
+  readonly neighbourObjects?: readonly JsonObject[]
 }
 
 /**
@@ -78,23 +78,27 @@ export interface FileContext {
  */
 export async function importIfAboutVcluster(
   file: NamedFile,
-  { isChosen = false, path = file.name, chart: chartYamlText, around = [] }: FileContext = {},
+  { isNamedByUser = false, filePath = file.name, chartYamlText, neighbourObjects = [] }: FileContext = {},
 ): Promise<ImportResult | null> {
   const { name, text, encoding } = file
-  if (ignoredFilePattern.test(name) || !mentionsVcluster(`${name}\n${text}`)) return null
+  if (ignoredFilePattern.test(name) || !mayConcernVcluster(`${name}\n${text}`)) return null
   const belongsToOtherChart =
-    !isChosen && chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
+    !isNamedByUser && chartYamlText !== undefined && !hasVclusterDependency(chartYamlText)
   // The values.yaml of a chart, even of a copy of vCluster's, holds defaults and does not describe a virtual
   // cluster.
   if (belongsToOtherChart && chartDefaultsFilePattern.test(name)) return null
   const content = parseMap(text)
-  if (arePlatformValues(content) && !containsVclusterRelease(content)) return null
+  if (arePlatformValues(content) && !jsonDefinesVcluster(content)) return null
 
-  const importResult = await readInput(text, { around, encoding, path: name })
+  const importResult = await readInput(text, {
+    objectsFromOtherFiles: neighbourObjects,
+    encoding,
+    path: name,
+  })
   // In another chart, the names of the folders say nothing about the file.
-  const baseName = path.split(/[/\\]/).at(-1) ?? ''
-  const nameHint = getFileNameHint(belongsToOtherChart ? baseName : path)
-  const evidence = { file, content, nameHint, isNamedByUser: isChosen }
+  const baseName = filePath.split(/[/\\]/).at(-1) ?? ''
+  const nameHint = getFileNameHint(belongsToOtherChart ? baseName : filePath)
+  const evidence = { file, content, nameHint, isNamedByUser: isNamedByUser }
   const isAboutVcluster = importResult.ok
     ? await shouldKeepRelease(importResult, evidence)
     : await shouldReportFailure(importResult, evidence)
@@ -120,7 +124,7 @@ async function shouldKeepRelease(
   // Embedded values that look like those of a chart before 0.20 may be another chart's, so they need a
   // section typical of vCluster.
   const hasEmbeddedValues = dataObjectTitlePattern.test(release.title) && text.includes(blockScalarMarker)
-  const hasLegacyFormat = release.converted !== null
+  const hasLegacyFormat = release.convertedFromDistro !== null
   if (hasEmbeddedValues && hasLegacyFormat) return embeddedLegacySectionPattern.test(text)
   return true
 }
@@ -137,14 +141,18 @@ async function shouldReportFailure(
       return true
     // The values look like those before 0.20, but fit the charts of several distributions.
     case 'ambiguous':
-      return installsVcluster(file.text) || isNamedByUser || areLegacyVclusterValues(content, nameHint)
+      return textDefinesVcluster(file.text) || isNamedByUser || areLegacyVclusterValues(content, nameHint)
     // The file cannot be parsed, so only its name and text can be judged.
     case 'unreadable':
-      return installsVcluster(file.text) || hasUsualName || (nameHint === 'in-path' && hasValuesKeys(file))
+      return (
+        textDefinesVcluster(file.text) ||
+        hasUsualName ||
+        (nameHint === 'in-path' && looksLikeValuesFile(file))
+      )
     // The file is valid YAML in a format that the importer does not know.
     case 'unrecognised': {
       const mayBeValuesFile = hasUsualName && !('kind' in content)
-      if (mayBeValuesFile && installsVcluster(file.text)) return true
+      if (mayBeValuesFile && textDefinesVcluster(file.text)) return true
       return areCurrentVclusterValues(content, nameHint)
     }
   }
@@ -153,7 +161,7 @@ async function shouldReportFailure(
 /** Searches a Chart.yaml as text, because it may not be valid YAML. */
 function hasVclusterDependency(chartYamlText: string): boolean {
   const dependenciesIndex = chartYamlText.indexOf('dependencies')
-  return dependenciesIndex !== -1 && installsVcluster(chartYamlText.slice(dependenciesIndex))
+  return dependenciesIndex !== -1 && textDefinesVcluster(chartYamlText.slice(dependenciesIndex))
 }
 
 /** Returns an empty map if the text is not a YAML map. */
@@ -166,10 +174,10 @@ function parseMap(text: string): JsonObject {
  * Values of vCluster Platform are often next to those of virtual clusters, and share some names with them.
  */
 const arePlatformValues = (values: JsonObject): boolean =>
-  'admin' in values || 'loftHost' in values || get(values, ['config', 'loftHost']) !== undefined
+  'admin' in values || 'loftHost' in values || getAtPath(values, ['config', 'loftHost']) !== undefined
 
 /** Checks whether these are the values of a vCluster plugin, which its authors publish as a separate file. */
 const addsPlugin = ({ plugin }: JsonObject, text: string): boolean =>
   isObject(plugin) &&
   Object.values(plugin).some((entry) => isObject(entry) && 'image' in entry) &&
-  namesVcluster(text)
+  hasVclusterInName(text)

@@ -1,5 +1,5 @@
-import type { ToolId } from '../../core/index.ts'
-import { toolNames } from '../../core/tool-names.ts'
+import type { InstallerId } from '../../core/index.ts'
+import { installerTraitsById } from '../../core/tool-names.ts'
 import { t } from '../../i18n/index.ts'
 import { findDataLocation } from '../../core/cluster/changes/index.ts'
 import { type RenderedRelease, findStoreWorkload } from '../../core/cluster/changes/state.ts'
@@ -16,7 +16,7 @@ import { read } from '../../core/text/values/tree.ts'
  * are omitted.
  */
 export interface ReleaseIdentity {
-  readonly tool?: ToolId | undefined
+  readonly tool?: InstallerId | undefined
   readonly name?: string | undefined
   readonly namespace?: string | undefined
   /** The name of the HelmRelease or Application. */
@@ -57,12 +57,12 @@ export function getReleaseIdentity(input: ImportedRelease, texts: readonly strin
   const { release, installer } = input
   if (!installer || isLiveClusterOutput(input)) return release
   const { tool, name, namespace, storageNamespace } = installer
-  if (!toolNames[tool].isGitOps) return { ...release, tool }
+  if (!installerTraitsById[tool].isGitOps) return { ...release, tool }
   const application = (tool === 'argo-cd' ? texts : [])
     .flatMap((text) => parseKubernetesObjects(text))
-    .find((object) => object['kind'] === 'Application' && read.text(object, ['metadata', 'name']) === name)
+    .find((object) => object['kind'] === 'Application' && read.string(object, ['metadata', 'name']) === name)
   const destination = ['server', 'name']
-    .map((key) => read.text(application, ['spec', 'destination', key]))
+    .map((key) => read.string(application, ['spec', 'destination', key]))
     .find(Boolean)
   return { ...release, tool, objectName: name, objectNamespace: namespace, storageNamespace, destination }
 }
@@ -80,7 +80,7 @@ function applyToolDefaults(
   // The other fields belong to one tool, so they cannot be compared between two.
   if (identity.tool !== otherIdentity.tool) return { name, namespace }
   if (destination === 'https://kubernetes.default.svc') return { ...identity, destination: 'in-cluster' }
-  if (!identity.tool || !toolNames[identity.tool].defaultsToObjectNamespace) return identity
+  if (!identity.tool || !installerTraitsById[identity.tool].defaultsToObjectNamespace) return identity
   const defaultNamespace = objectNamespace ?? otherIdentity.objectNamespace ?? null
   return {
     ...identity,
@@ -124,7 +124,7 @@ function describeDataOutcome(running: RenderedRelease, changes: readonly Identit
   const dataLocation = findDataLocation(storeWorkload).kind
   if (
     dataLocation === 'emptyDir' ||
-    (dataLocation === 'claims' && read.text(storeWorkload?.object, retentionPath) === 'Delete')
+    (dataLocation === 'claims' && read.string(storeWorkload?.object, retentionPath) === 'Delete')
   )
     return t`The data is deleted with the old release. The new virtual cluster starts empty.`
   if (dataLocation !== 'claims') return t`The data stays on your own volume, if that outlives the pod.`

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { app, appSet, fluxKustomization, holder, release } from '../evaluate/find-clusters.fixture.ts'
 import { importIfAboutVcluster } from './identify.ts'
 import { createUniqueLabels } from './labels.ts'
-import { importClusters, type ImportBatch } from './import-clusters.ts'
+import { importClustersInBatches, type ImportBatch } from './import-clusters.ts'
 import { isUpgradable, writeNextUpgrade, writeReadyUpgrades } from './cluster-change.ts'
 import { describeUncertainInstallation } from './table-texts.ts'
 import { assessClusters } from './assess-clusters.ts'
@@ -11,14 +11,18 @@ type Texts = Readonly<Record<string, string>>
 
 async function open(texts: Texts) {
   const parts: ImportBatch[] = []
-  for await (const part of importClusters(Object.entries(texts).map(([name, text]) => ({ name, text }))))
+  for await (const part of importClustersInBatches(
+    Object.entries(texts).map(([name, text]) => ({ name, text })),
+  ))
     parts.push(part)
   const clusters = parts.flatMap((part) => part.clusters)
   return {
-    installed: Object.fromEntries(clusters.map(({ label, isInstalled }) => [label, isInstalled])),
-    unknown: clusters.flatMap(({ input }) => unknownKeys(input.values)),
-    gaps: parts.flatMap(({ faults }) => faults.map(({ file }) => file.name)),
-    otherGaps: parts.reduce((sum, part) => sum + part.otherGaps, 0),
+    installed: Object.fromEntries(
+      clusters.map(({ uniqueLabel, isInstallerFound }) => [uniqueLabel, isInstallerFound]),
+    ),
+    unknown: clusters.flatMap(({ importedRelease }) => unknownKeys(importedRelease.values)),
+    gaps: parts.flatMap(({ importProblems }) => importProblems.map(({ file }) => file.name)),
+    otherGaps: parts.reduce((sum, part) => sum + part.unrelatedGapCount, 0),
     fileOutcomes: parts
       .flatMap(({ fileOutcomes }) => fileOutcomes.map(({ file, state }) => `${file.name} ${state}`))
       .toSorted(),
@@ -139,13 +143,13 @@ test('lists a release that no entry point reaches, and the template of a set, ea
     'apps/b.yaml': release('b'),
     'set.yaml': appSet('clusters: {}', 'chart: vcluster, targetRevision: 0.34.2'),
   }).map(([name, text]) => ({ name, text }))
-  const { clusters, faults } = await assessClusters(files, { today: '2026-12-22' })
+  const { clusters, importProblems } = await assessClusters(files, { today: '2026-12-22' })
   expect(clusters.map((cluster) => [cluster.file.name, describeUncertainInstallation(cluster)])).toEqual([
     ['apps/a.yaml', null],
     ['set.yaml', expect.stringContaining('template of an ApplicationSet')],
     ['apps/b.yaml', 'We did not find what installs it.'],
   ])
-  expect(faults.map(({ file }) => file.name)).toEqual(['set.yaml'])
+  expect(importProblems.map(({ file }) => file.name)).toEqual(['set.yaml'])
   const { files: changedFiles } = await writeReadyUpgrades(files, clusters)
   expect(changedFiles.map(({ name }) => name).toSorted()).toEqual(['apps/a.yaml', 'apps/b.yaml', 'set.yaml'])
 })
@@ -214,7 +218,7 @@ test.each<[boolean, string, string, string?]>([
   [false, 'capi.yaml', 'controlPlane: {replicas: 3}'],
   [false, 'mirror.yaml', 'sync: {interval: 5m}'],
 ])('is about vCluster: %s, for %s with %j', async (expected, name, text, chart) => {
-  expect((await importIfAboutVcluster({ name, text }, { chart })) !== null).toBe(expected)
+  expect((await importIfAboutVcluster({ name, text }, { chartYamlText: chart })) !== null).toBe(expected)
 })
 
 test('labels have as much as it takes to be unique', () => {
@@ -242,10 +246,12 @@ test('a copy that must first leave k3s does not hold back the version that it sh
   }).map(([name, text]) => ({ name, text }))
   const { clusters } = await assessClusters(files, { today: '2026-12-22' })
   const upgradable = clusters.filter(isUpgradable)
-  expect(upgradable.map(({ isInstalled, next }) => [isInstalled, next.kind === 'convert'])).toEqual([
+  expect(
+    upgradable.map(({ isInstallerFound, nextUpgrade }) => [isInstallerFound, nextUpgrade.kind === 'convert']),
+  ).toEqual([
     [true, false],
     [false, true],
   ])
   const results = await Promise.all(upgradable.map((cluster) => writeNextUpgrade(files, clusters, cluster)))
-  expect(results[0]?.changed.map(({ name }) => name)).toEqual(['base/a.yaml'])
+  expect(results[0]?.changedFiles.map(({ name }) => name)).toEqual(['base/a.yaml'])
 })

@@ -1,14 +1,19 @@
 import { isPlaceholder } from '../../core/text/values/placeholders.ts'
-import { listClusterPaths, type TracedCluster } from '../evaluate/index.ts'
+import { listClusterFilePaths, type TracedCluster } from '../evaluate/index.ts'
 import { evaluateFiles, type RepositoryWithFiles } from './evaluate-files.ts'
-import { collapseTemplateFaults, createFailureFault, type Fault, listEvaluationGaps } from './faults.ts'
+import {
+  collapseTemplateProblems,
+  createFailureProblem,
+  type ImportProblem,
+  listGapProblems,
+} from './faults.ts'
 import { type FileOutcome, listFileOutcomes } from './file-outcomes.ts'
 import type { NamedFile } from './identify.ts'
 import type { UnlabelledCluster } from './import-file.ts'
 import { importSingleFiles, isCandidateFile } from './import-single-files.ts'
 import { importTracedCluster } from './import-traced.ts'
 import type { ImportedCluster } from './imported-cluster.ts'
-import { isEmptyLoop } from './installer-files.ts'
+import { isEmptyLoopNote } from './installer-files.ts'
 import { guessClusterName, toNamePattern, createUniqueLabels, type LabelParts } from './labels.ts'
 
 // Imports all virtual clusters from the files that the user has opened. First the files are evaluated
@@ -22,23 +27,23 @@ export interface ImportBatch {
    * The files that cannot be imported, and the parts that we cannot evaluate (gaps) if they can hide or
    * change a virtual cluster.
    */
-  readonly faults: readonly Fault[]
+  readonly importProblems: readonly ImportProblem[]
   /** What we did with each file about vCluster. Only the last batch has them. */
   readonly fileOutcomes: readonly FileOutcome[]
   /** The number of gaps that have nothing to do with vCluster. */
-  readonly otherGaps: number
+  readonly unrelatedGapCount: number
   /** The number of files that are about something else. */
-  readonly others: number
+  readonly unrelatedFileCount: number
   /** Progress: roughly how many files are done. */
   readonly filesRead: number
 }
 
 const emptyBatch: ImportBatch = {
   clusters: [],
-  faults: [],
+  importProblems: [],
   fileOutcomes: [],
-  otherGaps: 0,
-  others: 0,
+  unrelatedGapCount: 0,
+  unrelatedFileCount: 0,
   filesRead: 0,
 }
 
@@ -46,7 +51,7 @@ const emptyBatch: ImportBatch = {
  * Finds the virtual clusters in `files`, and yields small batches so that the page can respond: first the
  * problems, then one batch for each cluster, and finally the outcome of each file.
  */
-export async function* importClusters(files: readonly NamedFile[]): AsyncGenerator<ImportBatch> {
+export async function* importClustersInBatches(files: readonly NamedFile[]): AsyncGenerator<ImportBatch> {
   const repository = evaluateFiles(files)
   const singleFiles = await importSingleFiles(files, repository)
   const clustersToImport = listClustersToImport(repository, singleFiles.clusters)
@@ -54,11 +59,16 @@ export async function* importClusters(files: readonly NamedFile[]): AsyncGenerat
   const estimateFilesRead = (clusterIndex: number): number =>
     Math.floor((files.length * (clusterIndex + 1)) / (labels.length + 1))
 
-  const problems = collapseTemplateFaults([...listEvaluationGaps(repository), ...singleFiles.faults])
-  yield { ...emptyBatch, faults: problems, otherGaps: repository.otherGaps, filesRead: estimateFilesRead(0) }
+  const problems = collapseTemplateProblems([...listGapProblems(repository), ...singleFiles.faults])
+  yield {
+    ...emptyBatch,
+    importProblems: problems,
+    unrelatedGapCount: repository.irrelevantGapCount,
+    filesRead: estimateFilesRead(0),
+  }
 
   const importedClusters: UnlabelledCluster[] = []
-  const laterProblems: Fault[] = []
+  const laterProblems: ImportProblem[] = []
   for (const [index, { runImport }] of clustersToImport.entries()) {
     const result = await runImport()
     if ('problem' in result) {
@@ -66,7 +76,7 @@ export async function* importClusters(files: readonly NamedFile[]): AsyncGenerat
       continue
     }
     importedClusters.push(result.cluster)
-    const labelledCluster = { ...result.cluster, label: labels[index] ?? '' }
+    const labelledCluster = { ...result.cluster, uniqueLabel: labels[index] ?? '' }
     yield { ...emptyBatch, clusters: [labelledCluster], filesRead: estimateFilesRead(index) }
   }
 
@@ -75,14 +85,14 @@ export async function* importClusters(files: readonly NamedFile[]): AsyncGenerat
   const unrelatedFileCount = countUnrelatedFiles(files, fileOutcomes)
   yield {
     ...emptyBatch,
-    faults: laterProblems,
+    importProblems: laterProblems,
     fileOutcomes,
-    others: unrelatedFileCount,
+    unrelatedFileCount,
     filesRead: files.length,
   }
 }
 
-type ClusterOrProblem = { readonly cluster: UnlabelledCluster } | { readonly problem: Fault }
+type ClusterOrProblem = { readonly cluster: UnlabelledCluster } | { readonly problem: ImportProblem }
 
 /** Unique labels need the names of all clusters in advance, whereas each import waits for its batch. */
 interface ClusterToImport {
@@ -100,7 +110,7 @@ function listClustersToImport(
   })
   return [
     ...repository.clusters.map((traced) => prepareTracedImport(traced, 'found')),
-    ...repository.uninstalledClusters.map((traced) => prepareTracedImport(traced, 'not-found')),
+    ...repository.unreferencedClusters.map((traced) => prepareTracedImport(traced, 'not-found')),
     ...singleFileClusters.map((cluster) => ({
       labelParts: getSingleFileLabelParts(cluster, repository),
       runImport: () => ({ cluster }),
@@ -119,32 +129,44 @@ async function importRepositoryCluster(
   const { getFile } = repository
   const file = getFile(traced.file)
   const importResult = await importTracedCluster(traced, getFile)
-  if (!importResult.ok) return { problem: createFailureFault(file, importResult) }
+  if (!importResult.ok) return { problem: createFailureProblem(file, importResult) }
   const isInstalled = decideIsInstalled(traced, installerSearch, repository)
   return {
-    cluster: { file, input: importResult, release: null, traced: { ...traced, getFile }, isInstalled },
+    cluster: {
+      file,
+      importedRelease: importResult,
+      releaseIdInFile: null,
+      tracedCluster: { ...traced, getFile },
+      isInstallerFound: isInstalled,
+    },
   }
 }
 
 function getTracedLabelParts({
   name,
   namespace,
-  destination,
+  hostCluster,
   file: path,
-  origin,
+  comparisonKey,
 }: TracedCluster): LabelParts {
   const shownName = isPlaceholder(name.value)
     ? (toNamePattern(name.value) ?? guessClusterName(path))
     : name.value
-  return { name: shownName, namespace: namespace?.value ?? null, host: destination, path, origin }
+  return {
+    name: shownName,
+    namespace: namespace?.value ?? null,
+    host: hostCluster,
+    path,
+    origin: comparisonKey,
+  }
 }
 
 const getSingleFileLabelParts = (
-  { file, input }: UnlabelledCluster,
+  { file, importedRelease }: UnlabelledCluster,
   { getPath }: RepositoryWithFiles,
 ): LabelParts => ({
-  name: input.release.name ?? input.installer?.name ?? guessClusterName(file.name),
-  namespace: input.release.namespace ?? null,
+  name: importedRelease.release.name ?? importedRelease.installer?.name ?? guessClusterName(file.name),
+  namespace: importedRelease.release.namespace ?? null,
   path: getPath(file),
 })
 
@@ -152,12 +174,12 @@ const getSingleFileLabelParts = (
 function decideIsInstalled(
   traced: TracedCluster,
   installerSearch: InstallerSearch,
-  { isInGap }: RepositoryWithFiles,
+  { isFileInRelevantGap }: RepositoryWithFiles,
 ): boolean | null {
   // Terraform installs nothing for `count = 0` or an empty `for_each`.
-  if (traced.notes?.some(isEmptyLoop)) return false
+  if (traced.importNotes?.some(isEmptyLoopNote)) return false
   if (installerSearch === 'found') return true
-  return listClusterPaths(traced).some(isInGap) ? null : false
+  return listClusterFilePaths(traced).some(isFileInRelevantGap) ? null : false
 }
 
 /** Counts the files that could have been about vCluster, but are not. */

@@ -2,9 +2,9 @@ import { t } from '../../i18n/index.ts'
 import { type ImportedRelease, type ImportResult, readInput } from '../../core/exchange/import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
-import { joinPath } from '../evaluate/index.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import type { RepositoryWithFiles } from './evaluate-files.ts'
-import { createFailureFault, createGapFault, type Fault } from './faults.ts'
+import { createFailureProblem, createGapProblem, type ImportProblem } from './faults.ts'
 import { importIfAboutVcluster, type NamedFile } from './identify.ts'
 import type { ImportedCluster } from './imported-cluster.ts'
 import { describeUnknownManifest } from './unevaluated-installers.ts'
@@ -12,11 +12,11 @@ import { describeUnknownManifest } from './unevaluated-installers.ts'
 // Imports the virtual clusters of one file that the evaluation of its repository has left out, wholly or in
 // part. Whatever cannot be imported becomes a "fault": a failure, or a "gap" that we do not evaluate.
 
-export type UnlabelledCluster = Omit<ImportedCluster, 'label'>
+export type UnlabelledCluster = Omit<ImportedCluster, 'uniqueLabel'>
 
 export interface FileImport {
   readonly clusters: readonly UnlabelledCluster[]
-  readonly faults: readonly Fault[]
+  readonly faults: readonly ImportProblem[]
 }
 
 interface ImportContext {
@@ -27,7 +27,7 @@ interface ImportContext {
 
 const nothingImported: FileImport = { clusters: [], faults: [] }
 const onlyCluster = (cluster: UnlabelledCluster): FileImport => ({ clusters: [cluster], faults: [] })
-const onlyFault = (fault: Fault): FileImport => ({ clusters: [], faults: [fault] })
+const onlyFault = (fault: ImportProblem): FileImport => ({ clusters: [], faults: [fault] })
 
 /** Imports a file of which the evaluation has used nothing. */
 export async function importWholeFile(file: NamedFile, context: ImportContext): Promise<FileImport> {
@@ -36,13 +36,13 @@ export async function importWholeFile(file: NamedFile, context: ImportContext): 
   if (!result) {
     // A chart's own files, such as its defaults and tests, install nothing.
     const message = belongsToChart(file, repository) ? null : describeUnknownManifest(file)
-    return message === null ? nothingImported : onlyFault(createGapFault(file, message))
+    return message === null ? nothingImported : onlyFault(createGapProblem(file, message))
   }
   if (isForOtherChart(result, file, repository)) return nothingImported
   if (result.ok) return onlyCluster(createCluster(file, result, null, repository))
   if (result.reason === 'several') return importSeveralReleases(file, result.options, context)
   const isTooLong = file.text.length > inputLimits.textCharacters
-  return onlyFault(isTooLong ? createGapFault(file, result.message) : createFailureFault(file, result))
+  return onlyFault(isTooLong ? createGapProblem(file, result.message) : createFailureProblem(file, result))
 }
 
 /**
@@ -58,7 +58,7 @@ export async function importRemainingReleases(
   if (!result || isForOtherChart(result, file, context.repository)) return nothingImported
   if (result.ok) return reimportFromWholeFile(file, result, context)
   if (result.reason === 'several') return importSeveralReleases(file, result.options, context)
-  return onlyFault({ ...createFailureFault(file, result), isUnevaluated: true })
+  return onlyFault({ ...createFailureProblem(file, result), isGap: true })
 }
 
 /** Imports the only remaining release again from the whole file, so that it can be edited there. */
@@ -71,7 +71,7 @@ async function reimportFromWholeFile(
   const result = await importRelease(file, releaseId, context)
   if (result.ok && result.title === title)
     return onlyCluster(createCluster(file, result, releaseId, context.repository))
-  return onlyFault(createGapFault(file, t`${title} is in a file with other releases, and is not checked.`))
+  return onlyFault(createGapProblem(file, t`${title} is in a file with other releases, and is not checked.`))
 }
 
 async function importSeveralReleases(
@@ -80,11 +80,11 @@ async function importSeveralReleases(
   context: ImportContext,
 ): Promise<FileImport> {
   const clusters: UnlabelledCluster[] = []
-  const faults: Fault[] = []
+  const faults: ImportProblem[] = []
   for (const releaseId of releaseIds.slice(0, inputLimits.releases)) {
     const result = await importRelease(file, releaseId, context)
     if (result.ok) clusters.push(createCluster(file, result, releaseId, context.repository))
-    else faults.push(createFailureFault(file, result))
+    else faults.push(createFailureProblem(file, result))
   }
   const omittedCount = releaseIds.length - inputLimits.releases
   if (omittedCount > 0)
@@ -100,9 +100,9 @@ async function importSeveralReleases(
 /** Imports `text` as the content of `file`. The result is null if it is not about vCluster. */
 const importText = (file: NamedFile, text: string, { repository, sourceObjects }: ImportContext) =>
   importIfAboutVcluster(text === file.text ? file : { ...file, text }, {
-    path: repository.getPath(file),
-    around: sourceObjects,
-    chart: findNeighbouringChartYaml(file, repository)?.text,
+    filePath: repository.getPath(file),
+    neighbourObjects: sourceObjects,
+    chartYamlText: findNeighbouringChartYaml(file, repository)?.text,
   })
 
 const importRelease = (
@@ -110,13 +110,13 @@ const importRelease = (
   releaseId: string,
   { sourceObjects }: ImportContext,
 ): Promise<ImportResult> =>
-  readInput(file.text, { release: releaseId, around: sourceObjects, path: file.name })
+  readInput(file.text, { release: releaseId, objectsFromOtherFiles: sourceObjects, path: file.name })
 
 function findNeighbouringChartYaml(
   file: NamedFile,
   { getFile, getPath }: RepositoryWithFiles,
 ): NamedFile | null {
-  const chartYaml = getFile(joinPath(getPath(file), '../Chart.yaml'))
+  const chartYaml = getFile(toNormalizedPath(getPath(file), '../Chart.yaml'))
   const isReadable = chartYaml.encoding !== null
   return isReadable ? chartYaml : null
 }
@@ -124,7 +124,7 @@ function findNeighbouringChartYaml(
 /** Checks whether a file is at the top of any chart, or in a subfolder of a copy of the vCluster chart. */
 const belongsToChart = (file: NamedFile, repository: RepositoryWithFiles): boolean =>
   findNeighbouringChartYaml(file, repository) !== null ||
-  repository.isChartCopy(joinPath(repository.getPath(file), '../../Chart.yaml'))
+  repository.isChartYamlOfVcluster(toNormalizedPath(repository.getPath(file), '../../Chart.yaml'))
 
 const createCluster = (
   file: NamedFile,
@@ -133,10 +133,10 @@ const createCluster = (
   repository: RepositoryWithFiles,
 ): UnlabelledCluster => ({
   file,
-  input,
-  release: releaseId,
-  traced: null,
-  isInstalled: guessIsInstalled(input, repository.getPath(file), repository),
+  importedRelease: input,
+  releaseIdInFile: releaseId,
+  tracedCluster: null,
+  isInstallerFound: guessIsInstalled(input, repository.getPath(file), repository),
 })
 
 /** The kinds of import that the evaluation of a repository finds by itself. */
@@ -148,12 +148,12 @@ function guessIsInstalled(
   filePath: string,
   repository: RepositoryWithFiles,
 ): boolean | null {
-  if (!repository.hasStructure) return true
-  if (repository.isInGap(filePath)) return null
+  if (!repository.definesWhatIsInstalled) return true
+  if (repository.isFileInRelevantGap(filePath)) return null
   if (!/\.ya?ml$/.test(filePath)) return true
   // The evaluation would have reached these two kinds of file if anything installed them.
   if (evaluatedKinds.has(input.kind)) return false
-  const isSpareValuesFile = input.installer === null && repository.hasUsedPeer(filePath)
+  const isSpareValuesFile = input.installer === null && repository.isLocatedLikeUsedFile(filePath)
   return !isSpareValuesFile
 }
 
@@ -162,11 +162,12 @@ function guessIsInstalled(
  * them are for vCluster.
  */
 function isForOtherChart(result: ImportResult, file: NamedFile, repository: RepositoryWithFiles): boolean {
-  if (!result.ok || result.kind !== 'argo-cd' || !repository.isInGap(repository.getPath(file))) return false
+  if (!result.ok || result.kind !== 'argo-cd' || !repository.isFileInRelevantGap(repository.getPath(file)))
+    return false
   const hasVclusterValues = /^[ \t]+vcluster:|name: ["']?vcluster\./m.test(file.text)
   if (hasVclusterValues) return false
   const sourcePath = /\bpath: ["']?(?<sourcePath>[\w./-]+)/.exec(file.text)?.groups?.['sourcePath'] ?? ''
-  const localChart = repository.getFile(joinPath(sourcePath, 'Chart.yaml'))
+  const localChart = repository.getFile(toNormalizedPath(sourcePath, 'Chart.yaml'))
   const namesRegistryChart = /^[^#\n]*\bchart:/m.test(file.text)
   return localChart.text.includes('dependencies:') && !namesRegistryChart
 }

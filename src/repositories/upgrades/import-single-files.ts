@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
-import { mentionsVcluster } from '../evaluate/about-vcluster.ts'
+import { mayConcernVcluster } from '../evaluate/about-vcluster.ts'
 import type { RepositoryWithFiles } from './evaluate-files.ts'
-import { createGapFault, type Fault, findSkippedFileGap } from './faults.ts'
+import { createGapProblem, type ImportProblem, findSkippedFileProblem } from './faults.ts'
 import { importIfAboutVcluster, type NamedFile } from './identify.ts'
 import { type FileImport, importRemainingReleases, importWholeFile } from './import-file.ts'
 import { isReadme } from './installer-files.ts'
@@ -15,8 +15,8 @@ import { listValuesSources, listSourceFiles } from './values-sources.ts'
 const releaseChartPattern = /\bvcluster(?:-k8s|-k0s|-eks|-pro)?-\d+\.\d+\.\d/
 
 /** Checks whether we have read a file, and it is of a kind that could install vCluster or list releases. */
-export function isCandidateFile({ name, text, unread }: NamedFile): boolean {
-  if (unread) return false
+export function isCandidateFile({ name, text, unreadReason }: NamedFile): boolean {
+  if (unreadReason) return false
   const isYamlOrTerraform = /\.(?:ya?ml(?:\.example|\.sample)?|tf|tfvars|gotmpl)$/i.test(name)
   const hasExtension = /\.\w+$/.test(name)
   return isYamlOrTerraform || !hasExtension || (!isReadme(name) && releaseChartPattern.test(text))
@@ -33,7 +33,7 @@ export async function importSingleFiles(
   repository: RepositoryWithFiles,
 ): Promise<SingleFileImports> {
   const candidateFiles = files.filter(isCandidateFile)
-  const usedLinesByPath = indexUsedLines([...repository.clusters, ...repository.uninstalledClusters])
+  const usedLinesByPath = indexUsedLines([...repository.clusters, ...repository.unreferencedClusters])
   const leftovers = candidateFiles.flatMap((file) => findLeftover(file, repository, usedLinesByPath) ?? [])
   const valuesSources = leftovers.length > 0 ? listValuesSources(files) : []
   const context = { repository, sourceObjects: valuesSources.map(({ object }) => object) }
@@ -52,12 +52,14 @@ export async function importSingleFiles(
   }
 
   const clusters = imports.flatMap((fileImport) => fileImport.clusters)
-  const usedSourceObjects = clusters.flatMap(({ input }) => input.taken)
+  const usedSourceObjects = clusters.flatMap(({ importedRelease }) => importedRelease.usedObjects)
   const valuesSourceFiles = listSourceFiles(usedSourceObjects, valuesSources)
   return {
     // A values file that another file refers to is not a virtual cluster of its own.
-    clusters: clusters.filter(({ file, input }) => input.installer !== null || !valuesSourceFiles.has(file)),
-    faults: [...faults, ...files.flatMap((file) => findSkippedFileGap(file, repository) ?? [])],
+    clusters: clusters.filter(
+      ({ file, importedRelease }) => importedRelease.installer !== null || !valuesSourceFiles.has(file),
+    ),
+    faults: [...faults, ...files.flatMap((file) => findSkippedFileProblem(file, repository) ?? [])],
     valuesSourceFiles,
   }
 }
@@ -71,11 +73,12 @@ interface Leftover {
 
 function findLeftover(
   file: NamedFile,
-  { covers, getPath }: RepositoryWithFiles,
+  { isFileFullyEvaluated, getPath }: RepositoryWithFiles,
   usedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
 ): Leftover | null {
   const filePath = getPath(file)
-  if (!covers(filePath)) return mentionsVcluster(`${file.name}\n${file.text}`) ? { file } : null
+  if (!isFileFullyEvaluated(filePath))
+    return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
   const usedLineNumbers = usedLinesByPath.get(filePath)
   const remainingText = usedLineNumbers && extractUnusedReleases(file.text, usedLineNumbers)
   return remainingText ? { file, remainingText } : null
@@ -85,16 +88,16 @@ function findLeftover(
 async function findTemplateOrChartGap(
   file: NamedFile,
   repository: RepositoryWithFiles,
-): Promise<Fault | null> {
+): Promise<ImportProblem | null> {
   const path = repository.getPath(file)
-  const isTemplate = path.includes('{{') && repository.covers(path)
-  if (isTemplate && (await importIfAboutVcluster(file, { path })))
-    return createGapFault(file, t`The path has a placeholder, so this template is not checked.`, {
-      isUninstalled: true,
+  const isTemplate = path.includes('{{') && repository.isFileFullyEvaluated(path)
+  if (isTemplate && (await importIfAboutVcluster(file, { filePath: path })))
+    return createGapProblem(file, t`The path has a placeholder, so this template is not checked.`, {
+      hidesNoCluster: true,
     })
 
-  if (!repository.isChartCopy(path)) return null
+  if (!repository.isChartYamlOfVcluster(path)) return null
   const message = t`This is a copy of the vCluster chart. Changes to its defaults are not checked.`
   // Without any other virtual cluster, the copy is probably installed as it is.
-  return createGapFault(file, message, repository.clusters.length > 0 ? { isUninstalled: true } : {})
+  return createGapProblem(file, message, repository.clusters.length > 0 ? { hidesNoCluster: true } : {})
 }

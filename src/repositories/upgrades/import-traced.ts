@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
-import { minorsWithCandidatesLast } from '../../core/chart/catalog/catalog.ts'
+import { chartMinorsNewestStableFirst } from '../../core/chart/catalog/catalog.ts'
 import { parseVersion, satisfiesVersionRange } from '../../core/text/go/semver.ts'
-import { TemplateError } from '../../core/text/go/template-error.ts'
+import { HelmError } from '../../core/text/go/template-error.ts'
 import {
   acceptHeaderVersion,
   type ImportResult,
@@ -10,10 +10,10 @@ import {
 } from '../../core/exchange/import/index.ts'
 import {
   type TracedCluster,
-  getTraced,
+  getTracedValue,
   toPlainJson,
-  type Traced,
-  type TracedText,
+  type TracedValue,
+  type TracedString,
 } from '../evaluate/index.ts'
 import { isPlaceholder } from '../../core/text/values/placeholders.ts'
 import type { NamedFile } from './identify.ts'
@@ -28,7 +28,7 @@ export async function importTracedCluster(
   cluster: TracedCluster,
   getFile: (path: string) => NamedFile,
 ): Promise<ImportResult> {
-  const { tool, name, namespace, version, versionRange, values, missing, installer } = cluster
+  const { tool, name, namespace, version, versionRange, values, unreadableValues, installerObject } = cluster
   const chartVersion =
     version?.value ?? (versionRange && (findNewestMinor(versionRange.value) ?? versionRange.value))
   const release = {
@@ -42,37 +42,37 @@ export async function importTracedCluster(
       ...(cluster.postRenderers && { postRenderers: [] }),
     },
   }
-  const result = await readInput(JSON.stringify(release), { isForVcluster: true })
-  if (!result.ok) return { ...result, line: name.at.line, column: 1 }
+  const result = await readInput(JSON.stringify(release), { isKnownToBeVcluster: true })
+  if (!result.ok) return { ...result, line: name.location.line, column: 1 }
   const input = cluster.isVersionFromHeader ? acceptHeaderVersion(result) : result
   return {
     ...input,
     title: name.value,
     release: { ...toFieldIfKnown('name', name), ...toFieldIfKnown('namespace', namespace) },
-    installer: { tool, ...installer },
+    installer: { tool, ...installerObject },
     ...(cluster.hasUnknownInputs && { hasUnknownInputs: true }),
     // These fields would describe the made-up HelmRelease, and not the user's files.
     definition: undefined,
     file: null,
-    origin: null,
-    text: null,
+    valuesOrigin: null,
+    valuesFileText: null,
     hasValuesFromSecret: cluster.hasValuesFromSecret === true,
     // Values that were `converted` from the format before 0.20 have other paths than those in the files.
-    find: input.converted === null ? createValueLocator(cluster, getFile) : () => null,
+    locateValue: input.convertedFromDistro === null ? createValueLocator(cluster, getFile) : () => null,
     notes: [
       ...input.notes,
-      ...(cluster.notes ?? []),
-      ...missing.map((source) => ({
+      ...(cluster.importNotes ?? []),
+      ...unreadableValues.map((source) => ({
         kind: 'not-included' as const,
         path: [],
         message: t`The values in ${source.name} are encrypted or not in the repository.`,
-        isOpen: true, // Any setting may be among them.
+        mayHideAnySetting: true, // Any setting may be among them.
       })),
     ],
   }
 }
 
-const toFieldIfKnown = (field: string, text: TracedText | null): object =>
+const toFieldIfKnown = (field: string, text: TracedString | null): object =>
   text === null || isPlaceholder(text.value) ? {} : { [field]: text.value }
 
 /** Finds the newest known minor version in a range, which is what the tools install. */
@@ -83,9 +83,9 @@ function findNewestMinor(range: string): string | null {
   const fits = (minor: string): boolean =>
     patches.some((patch) => satisfiesVersionRange(range, parseVersion(`${minor}.${patch}`)))
   try {
-    return minorsWithCandidatesLast.find(fits) ?? null
+    return chartMinorsNewestStableFirst.find(fits) ?? null
   } catch (error) {
-    if (error instanceof TemplateError) return null
+    if (error instanceof HelmError) return null
     throw error
   }
 }
@@ -94,21 +94,21 @@ function findNewestMinor(range: string): string | null {
 const createValueLocator =
   ({ values }: TracedCluster, getFile: (path: string) => NamedFile): ValueLocator =>
   (path) => {
-    let node: Traced = values
+    let node: TracedValue = values
     let depth = 0
     for (const key of path) {
-      const child = getTraced(node, [key])
+      const child = getTracedValue(node, [key])
       if (!child) break
       node = child
       depth++
     }
     if (depth === 0) return null
-    const file = getFile(node.at.file)
-    const text = file.text.split('\n')[node.at.line - 1] ?? ''
+    const file = getFile(node.location.file)
+    const text = file.text.split('\n')[node.location.line - 1] ?? ''
     const keyOffset = text.indexOf(path[depth - 1] ?? '')
     // Columns start at 1. Without the key on that line, the span starts at its first visible character.
     const start = (keyOffset < 0 ? text.search(/\S|$/) : keyOffset) + 1
     const end = Math.max(start, text.trimEnd().length + 1)
-    const [startLine, endLine] = [node.at.line, node.at.line]
+    const [startLine, endLine] = [node.location.line, node.location.line]
     return { startLine, startColumn: start, endLine, endColumn: end, depth, file: file.name }
   }

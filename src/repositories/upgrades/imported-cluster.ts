@@ -1,5 +1,5 @@
 import type { ImportedRelease } from '../../core/exchange/import/index.ts'
-import { listClusterPaths, type TracedCluster } from '../evaluate/traced-cluster.ts'
+import { listClusterFilePaths, type TracedCluster } from '../evaluate/traced-cluster.ts'
 import type { NamedFile } from './identify.ts'
 
 /** A virtual cluster from the user's files, with plain values, ready to be checked or planned. */
@@ -7,19 +7,19 @@ export interface ImportedCluster {
   /** The file that installs it. */
   readonly file: NamedFile
   /** Its name, chart version and values. */
-  readonly input: ImportedRelease
+  readonly importedRelease: ImportedRelease
   /** Identifies it in a file that installs several. */
-  readonly release: string | null
+  readonly releaseIdInFile: string | null
   /** The same cluster with the file and line that set each value; null if it was read from a single file. */
-  readonly traced: TracedClusterWithFiles | null
+  readonly tracedCluster: TracedClusterWithFiles | null
   /** Its name, plus whatever tells it apart from others of that name. Unique within one result. */
-  readonly label: string
+  readonly uniqueLabel: string
   /**
    * False does not prove that nothing installs the cluster: the installer may be commented out, but the file
    * may also be applied by hand or by a tool that we do not read. Null if a part that may install it is not
    * evaluated.
    */
-  readonly isInstalled: boolean | null
+  readonly isInstallerFound: boolean | null
 }
 
 /** A `TracedCluster` refers to files by their path in the repository. This type can also look them up. */
@@ -28,8 +28,8 @@ export interface TracedClusterWithFiles extends TracedCluster {
 }
 
 /** Lists the files that determine the name, version or values of a virtual cluster. */
-export function listClusterFiles({ file, traced }: ImportedCluster): readonly NamedFile[] {
-  if (!traced) return [file]
-  const sourceFiles = listClusterPaths(traced).map(traced.getFile)
+export function listClusterFiles({ file, tracedCluster }: ImportedCluster): readonly NamedFile[] {
+  if (!tracedCluster) return [file]
+  const sourceFiles = listClusterFilePaths(tracedCluster).map(tracedCluster.getFile)
   return [...new Set([file, ...sourceFiles])]
 }

@@ -1,12 +1,12 @@
 import { t } from '../../i18n/index.ts'
 import {
-  createFileObject,
+  wrapFileAsPseudoObject,
   type ImportNote,
   type Installation,
   findInstallationsInFile,
   findModuleCalls,
 } from '../../core/exchange/import/index.ts'
-import { mentionsVcluster } from '../evaluate/about-vcluster.ts'
+import { mayConcernVcluster } from '../evaluate/about-vcluster.ts'
 import type { JsonObject } from '../../core/text/json.ts'
 import { unrollFileLoop } from './file-loops.ts'
 import { listCandidatePaths } from './installer-paths.ts'
@@ -21,15 +21,15 @@ import { getFolderPath } from '../../core/text/basics.ts'
 /** An installation, with its location in the repository. */
 export interface InstallationInFile {
   /** What the importer has read from its command or block. */
-  readonly parsed: Installation
+  readonly parsedInstallation: Installation
   /** The lines of its command or block. */
   readonly span: FileSpan
   /** The lines of the block that calls its Terraform module. */
-  readonly call: FileSpan | null
+  readonly moduleCallSpan: FileSpan | null
   /** The arguments of that call. */
-  readonly inputs?: JsonObject
+  readonly moduleArguments?: JsonObject
   /** The files that can have its variables. */
-  readonly variablePaths: readonly string[]
+  readonly variableFilePaths: readonly string[]
 }
 
 const isTerraformFile = (filePath: string): boolean => /\.(?:tf|tfvars|hcl)$/.test(filePath)
@@ -45,19 +45,20 @@ const fixedNamePattern = /^[a-z\d-]+$/
 /** Matches the Terraform arguments `chart =` and `chart_name =`. */
 const chartArgumentPattern = /\bchart(?:_name)?[ \t]*=/
 
-const usesValuesFiles = ({ sources }: Installation): boolean =>
-  sources.layers.some((layer) => 'file' in layer)
+const usesValuesFiles = ({ unmergedInputs }: Installation): boolean =>
+  unmergedInputs.layers.some((layer) => 'file' in layer)
 
 /**
  * Checks whether an installation is in a loop whose items we know: it stands for one item, or there is none.
  */
-const isInKnownLoop = ({ sources: { loop } }: Installation): boolean => loop === 'item' || loop === 'empty'
+const isInKnownLoop = ({ unmergedInputs: { loopState } }: Installation): boolean =>
+  loopState === 'item' || loopState === 'empty'
 
-const isCommandWithoutInlineValues = ({ kind, origin: inlineValuesLocation }: Installation): boolean =>
+const isCommandWithoutInlineValues = ({ kind, valuesOrigin: inlineValuesLocation }: Installation): boolean =>
   kind === 'command' && inlineValuesLocation === null
 
 /** Checks whether a file is a script, a workflow, a Helmfile or part of a Terraform module. */
-export function canInstallRelease(filePath: string, text: string): boolean {
+export function isScriptOrModuleFile(filePath: string, text: string): boolean {
   if (
     isTerraformFile(filePath) ||
     scriptExtensionPattern.test(filePath) ||
@@ -89,7 +90,8 @@ function findNonTerraformInstallations(
 ): readonly InstallationInFile[] {
   const installations: InstallationInFile[] = []
   for (const [filePath, text] of textsByFilePath) {
-    if (isTerraformFile(filePath) || !canInstallRelease(filePath, text) || !mentionsVcluster(text)) continue
+    if (isTerraformFile(filePath) || !isScriptOrModuleFile(filePath, text) || !mayConcernVcluster(text))
+      continue
     const installationsOfFile = findScriptInstallations(filePath, text, textsByFilePath)
     const isSelfContained = yamlPattern.test(filePath) && !installationsOfFile.some(mayNeedOtherFiles)
     if (includeSelfContained || !isSelfContained) installations.push(...installationsOfFile)
@@ -104,14 +106,14 @@ function findTerraformInstallations(
   const terraformFiles = [...textsByFilePath]
     .filter(([filePath]) => isTerraformFile(filePath))
     .map(([filePath, text]) => ({ filePath, text }))
-  if (!terraformFiles.some(({ text }) => mentionsVcluster(text))) return []
+  if (!terraformFiles.some(({ text }) => mayConcernVcluster(text))) return []
   const filesByFolder = groupItems(terraformFiles, (file) => getFolderPath(file.filePath))
   const modulesByFolder = new Map([...filesByFolder].map(([folder, files]) => [folder, readModule(files)]))
   return findModuleInstallations(modulesByFolder, textsByFilePath, includeSelfContained).map(addEmptyLoopNote)
 }
 
-const mayNeedOtherFiles = ({ parsed }: InstallationInFile): boolean =>
-  usesValuesFiles(parsed) || isCommandWithoutInlineValues(parsed)
+const mayNeedOtherFiles = ({ parsedInstallation }: InstallationInFile): boolean =>
+  usesValuesFiles(parsedInstallation) || isCommandWithoutInlineValues(parsedInstallation)
 
 /** If the script loops over files, its installations are listed once for each pass of the loop. */
 const findScriptInstallations = (
@@ -126,16 +128,19 @@ const findScriptInstallations = (
   )
 
 /** Recognises the note that `addEmptyLoopNote` adds. */
-export const isEmptyLoop = (note: ImportNote): boolean =>
+export const isEmptyLoopNote = (note: ImportNote): boolean =>
   note.kind === 'changed' && note.path[0] === 'for_each'
 
 function addEmptyLoopNote(installation: InstallationInFile): InstallationInFile {
-  if (installation.parsed.sources.loop !== 'empty') return installation
+  if (installation.parsedInstallation.unmergedInputs.loopState !== 'empty') return installation
   const message = t`Terraform does not install this release, because count is 0 or for_each is empty.`
   const note: ImportNote = { kind: 'changed', path: ['for_each'], message }
   return {
     ...installation,
-    parsed: { ...installation.parsed, notes: [...installation.parsed.notes, note] },
+    parsedInstallation: {
+      ...installation.parsedInstallation,
+      notes: [...installation.parsedInstallation.notes, note],
+    },
   }
 }
 
@@ -146,7 +151,7 @@ export const findReadmeInstallations = (
   textsByFilePath: ReadonlyMap<string, string>,
 ): readonly InstallationInFile[] =>
   [...textsByFilePath]
-    .filter(([filePath, text]) => isReadme(filePath) && mentionsVcluster(text))
+    .filter(([filePath, text]) => isReadme(filePath) && mayConcernVcluster(text))
     .flatMap(([filePath, text]) =>
       findInstallationsInFile(text, { path: filePath })
         .filter(
@@ -161,10 +166,10 @@ const locateInstallation = (
   filePath: string,
   variablePaths: readonly string[],
 ): InstallationInFile => ({
-  parsed,
-  span: { filePath, line: parsed.sources.line, lastLine: parsed.sources.lastLine },
-  call: null,
-  variablePaths,
+  parsedInstallation: parsed,
+  span: { filePath, firstLine: parsed.unmergedInputs.firstLine, lastLine: parsed.unmergedInputs.lastLine },
+  moduleCallSpan: null,
+  variableFilePaths: variablePaths,
 })
 
 interface TerraformFile {
@@ -187,7 +192,7 @@ function readModule(files: readonly TerraformFile[]): TerraformModule {
   const codeFiles = files.filter(({ filePath }) => !filePath.endsWith('.tfvars'))
   return {
     filePaths: files.map(({ filePath }) => filePath),
-    fileObjects: files.map(({ filePath, text }) => createFileObject(filePath, text)),
+    fileObjects: files.map(({ filePath, text }) => wrapFileAsPseudoObject(filePath, text)),
     codeFiles,
     filesWithCharts: codeFiles.filter(({ text }) => chartArgumentPattern.test(text)),
   }
@@ -201,21 +206,27 @@ const listModuleInstallations = (
 ): readonly InstallationInFile[] =>
   filesWithCharts.flatMap(({ filePath, text }) =>
     unrollFileLoop(text, filePath, textsByFilePath).flatMap((pass) =>
-      findInstallationsInFile(pass.text, { path: filePath, around: fileObjects, inputs }).map((parsed) =>
-        locateInstallation(parsed, filePath, [...pass.valuesPaths, ...filePaths]),
+      findInstallationsInFile(pass.text, { path: filePath, objectsFromOtherFiles: fileObjects, inputs }).map(
+        (parsed) => locateInstallation(parsed, filePath, [...pass.valuesPaths, ...filePaths]),
       ),
     ),
   )
 
-const formatSpanKey = ({ filePath, line }: FileSpan): string => `${line} ${filePath}`
+const formatSpanKey = ({ filePath, firstLine }: FileSpan): string => `${firstLine} ${filePath}`
 
 /** If the call of a module has an empty or unknown loop, that also holds for the releases in the module. */
-function inheritLoop(parsed: Installation, callLoop: Installation['sources']['loop']): Installation {
-  const isInherited = (callLoop === 'empty' || callLoop === 'unknown') && parsed.sources.loop !== 'empty'
-  return isInherited ? { ...parsed, sources: { ...parsed.sources, loop: callLoop } } : parsed
+function inheritLoop(
+  parsed: Installation,
+  callLoop: Installation['unmergedInputs']['loopState'],
+): Installation {
+  const isInherited =
+    (callLoop === 'empty' || callLoop === 'unknown') && parsed.unmergedInputs.loopState !== 'empty'
+  return isInherited
+    ? { ...parsed, unmergedInputs: { ...parsed.unmergedInputs, loopState: callLoop } }
+    : parsed
 }
 
-type InstallationWithCall = InstallationInFile & { readonly call: FileSpan }
+type InstallationWithCall = InstallationInFile & { readonly moduleCallSpan: FileSpan }
 
 /** Lists the installations of the modules that `caller` calls, once for each call. */
 function listCalledInstallations(
@@ -225,7 +236,7 @@ function listCalledInstallations(
 ): readonly InstallationWithCall[] {
   const installations: InstallationWithCall[] = []
   for (const { filePath, text } of caller.codeFiles) {
-    for (const { source, inputs, loop, line, lastLine } of findModuleCalls(
+    for (const { source, inputs, loop, firstLine, lastLine } of findModuleCalls(
       text,
       filePath,
       caller.fileObjects,
@@ -235,10 +246,10 @@ function listCalledInstallations(
       for (const installation of listModuleInstallations(calledModule, inputs, textsByFilePath)) {
         installations.push({
           ...installation,
-          parsed: inheritLoop(installation.parsed, loop),
-          inputs,
-          call: { filePath, line, lastLine },
-          variablePaths: [...caller.filePaths, ...installation.variablePaths],
+          parsedInstallation: inheritLoop(installation.parsedInstallation, loop),
+          moduleArguments: inputs,
+          moduleCallSpan: { filePath, firstLine, lastLine },
+          variableFilePaths: [...caller.filePaths, ...installation.variableFilePaths],
         })
       }
     }
@@ -270,7 +281,7 @@ function findModuleInstallations(
   const calledInstallations = modules.flatMap((caller) =>
     listCalledInstallations(caller, modulesByFolder, textsByFilePath),
   )
-  const calledSpans = calledInstallations.flatMap(({ span, call }) => [span, call])
+  const calledSpans = calledInstallations.flatMap(({ span, moduleCallSpan }) => [span, moduleCallSpan])
   const calledSpanKeys = new Set(calledSpans.map(formatSpanKey))
   const uncalledInstallations = modules
     .flatMap((module) => listModuleInstallations(module, {}, textsByFilePath))
@@ -289,7 +300,7 @@ function findModuleInstallations(
 }
 
 /** Checks whether a Terraform installation cannot be left to the import of its single file. */
-function needsWholeModule({ parsed, span }: InstallationInFile): boolean {
+function needsWholeModule({ parsedInstallation, span }: InstallationInFile): boolean {
   const isTerragruntFile = span.filePath.endsWith('.hcl')
-  return usesValuesFiles(parsed) || isInKnownLoop(parsed) || isTerragruntFile
+  return usesValuesFiles(parsedInstallation) || isInKnownLoop(parsedInstallation) || isTerragruntFile
 }

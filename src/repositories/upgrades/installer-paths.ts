@@ -1,5 +1,5 @@
 import { currentFolderExpression } from '../../core/exchange/import/index.ts'
-import { joinPath } from '../evaluate/index.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import { isPlaceholder } from '../../core/text/values/placeholders.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
 
@@ -47,5 +47,5 @@ export function listCandidatePaths(
       folders.push(currentFolder)
     }
   }
-  return folders.map((folder) => joinPath(folder, path))
+  return folders.map((folder) => toNormalizedPath(folder, path))
 }

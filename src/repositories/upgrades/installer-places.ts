@@ -1,9 +1,9 @@
 import { type LineSpan, locateValues, type Installation } from '../../core/exchange/import/index.ts'
 import { chartVersionCommentPrefix } from '../../core/text/values/file-header.ts'
-import { type FileLine, type Traced, type TracedMap, traceJson } from '../evaluate/index.ts'
+import { type FileLine, type TracedValue, type TracedMap, traceJson } from '../evaluate/index.ts'
 import { isObject, type Json, type JsonObject, asList, type Path } from '../../core/text/json.ts'
 import type { Locator } from '../../core/text/values/locate.ts'
-import { equals, get } from '../../core/text/values/tree.ts'
+import { isSameJson, getAtPath } from '../../core/text/values/tree.ts'
 import { memoize } from '../evaluate/memoize.ts'
 
 // Finds the lines on which a script or Terraform module sets the name, version and values of a release. Our
@@ -14,7 +14,10 @@ export interface FileSpan extends LineSpan {
   readonly filePath: string
 }
 
-export const getSpanStart = ({ filePath, line }: FileSpan): FileLine => ({ file: filePath, line: line + 1 })
+export const getSpanStart = ({ filePath, firstLine }: FileSpan): FileLine => ({
+  file: filePath,
+  line: firstLine + 1,
+})
 
 /**
  * Maps each word of a text to its 1-based lines. Comments are skipped, except the one in which our generated
@@ -49,7 +52,7 @@ export function createWordFinder(texts: ReadonlyMap<string, string>): WordFinder
   const listWordLines = (filePath: string, word: string): readonly number[] =>
     getWordIndex(filePath).get(word) ?? []
   return (word, spans, otherPaths) => {
-    for (const { filePath, line: firstLine, lastLine } of spans) {
+    for (const { filePath, firstLine, lastLine } of spans) {
       const line = listWordLines(filePath, word).find(
         (candidate) => candidate > firstLine && candidate <= lastLine + 1,
       )
@@ -79,31 +82,32 @@ export interface ReferencedValuesFile {
 export function traceValues(
   values: JsonObject,
   files: readonly ReferencedValuesFile[],
-  { origin, find }: Installation,
+  { valuesOrigin, locateNonYamlValue }: Installation,
   start: FileLine,
 ): TracedMap {
   // `origin` is the place of values that are embedded in the installer's file. Without it, the importer's
   // `find` is used.
   const hasLegacyNames = false
-  const findInline = (origin ? null : find) ?? locateValues(origin, hasLegacyNames)
+  const findInline = (valuesOrigin ? null : locateNonYamlValue) ?? locateValues(valuesOrigin, hasLegacyNames)
   const findLine = (value: Json, path: Path): FileLine => {
     const source = files.findLast((valuesFile) => {
-      const valueInFile = get(valuesFile.values, path)
+      const valueInFile = getAtPath(valuesFile.values, path)
       return (
-        valueInFile !== undefined && (isObject(value) ? isObject(valueInFile) : equals(valueInFile, value))
+        valueInFile !== undefined &&
+        (isObject(value) ? isObject(valueInFile) : isSameJson(valueInFile, value))
       )
     })
     const position = (source?.find ?? findInline)(path)
     return position ? { file: source?.filePath ?? start.file, line: position.startLine } : start
   }
-  const trace = (value: Json, path: Path): Traced => {
+  const trace = (value: Json, path: Path): TracedValue => {
     const at = findLine(value, path)
-    if (isObject(value)) return { kind: 'map', at, entries: traceEntries(value, path) }
+    if (isObject(value)) return { kind: 'map', location: at, entries: traceEntries(value, path) }
     if (!Array.isArray(value)) return traceJson(value, at)
     const items = asList(value).map((item, index) => trace(item, [...path, String(index)]))
-    return { kind: 'list', at, items }
+    return { kind: 'list', location: at, items }
   }
   const traceEntries = (map: JsonObject, path: Path): TracedMap['entries'] =>
     new Map(Object.entries(map).map(([key, value]) => [key, trace(value, [...path, key])]))
-  return { kind: 'map', at: start, entries: traceEntries(values, []) }
+  return { kind: 'map', location: start, entries: traceEntries(values, []) }
 }

@@ -37,14 +37,14 @@ type ResolvedPaths = ReadonlyMap<string, { readonly path: string; readonly isGue
  * result for each of them.
  */
 export function resolveValuesPaths(
-  { parsed, span, call }: InstallationInFile,
+  { parsedInstallation, span, moduleCallSpan }: InstallationInFile,
   texts: ReadonlyMap<string, string>,
   guessFiles: ValuesFileGuesser,
 ): readonly ResolvedPaths[] {
-  const origin = { filePath: span.filePath, callerPath: (call ?? span).filePath }
-  const isScript = parsed.kind === 'command'
+  const origin = { filePath: span.filePath, callerPath: (moduleCallSpan ?? span).filePath }
+  const isScript = parsedInstallation.kind === 'command'
   let combinations: readonly ResolvedPaths[] = [new Map()]
-  for (const layer of parsed.sources.layers) {
+  for (const layer of parsedInstallation.unmergedInputs.layers) {
     if ('values' in layer) continue
     const { file: writtenPath } = layer
     const path = listCandidatePaths(writtenPath, origin, isScript).find((candidate) => texts.has(candidate))
@@ -67,14 +67,14 @@ const maxShownPathLength = 120
 
 /** Merges the values files and inline values of a release in order, and then its `--set` options. */
 export function mergeValuesLayers(
-  { parsed }: InstallationInFile,
+  { parsedInstallation }: InstallationInFile,
   paths: ResolvedPaths,
   readValuesFile: ValuesReader,
 ): MergedValues {
   const files: ReferencedValuesFile[] = []
   const guesses: ImportNote[] = []
   const resolvedNotes = new Set<ImportNote>()
-  const layers = parsed.sources.layers.map((layer) => {
+  const layers = parsedInstallation.unmergedInputs.layers.map((layer) => {
     if ('values' in layer) return layer.values
     const { file: writtenPath } = layer
     const resolution = paths.get(writtenPath)
@@ -88,15 +88,15 @@ export function mergeValuesLayers(
       })
     files.push(valuesFile)
     // The importer has noted that this file is missing, which no longer holds.
-    resolvedNotes.add(layer.note)
+    resolvedNotes.add(layer.missingFileNote)
     return valuesFile.values
   })
   return {
     values:
       files.length === 0
-        ? parsed.values
-        : applySetOptions(mergeValuesFiles(layers), parsed.sources.sets).values,
+        ? parsedInstallation.values
+        : applySetOptions(mergeValuesFiles(layers), parsedInstallation.unmergedInputs.setOptions).values,
     files,
-    notes: [...parsed.notes.filter((note) => !resolvedNotes.has(note)), ...guesses],
+    notes: [...parsedInstallation.notes.filter((note) => !resolvedNotes.has(note)), ...guesses],
   }
 }

@@ -10,13 +10,13 @@ const clustersIn = (files: Record<string, string>) =>
   addScriptAndModuleClusters(evaluateRepository(new Map()), new Map(Object.entries(files))).clusters
 
 const summary = (files: Record<string, string>): readonly string[] =>
-  clustersIn(files).map(({ name, namespace, version, versionRange, values: traced, notes = [] }) => {
+  clustersIn(files).map(({ name, namespace, version, versionRange, values: traced, importNotes = [] }) => {
     const chart = version ?? versionRange
     return [
       `${namespace?.value ?? '?'}/${name.value}`,
-      chart ? `${chart.value}@${formatFileLine(chart.at)}` : '?',
-      ...[...walkTracedLeaves(traced)].map(([, { at }]) => formatFileLine(at)),
-      ...notes.filter(({ isOpen }) => isOpen).map(() => 'open'),
+      chart ? `${chart.value}@${formatFileLine(chart.location)}` : '?',
+      ...[...walkTracedLeaves(traced)].map(([, { location }]) => formatFileLine(location)),
+      ...importNotes.filter(({ mayHideAnySetting }) => mayHideAnySetting).map(() => 'open'),
     ].join(' ')
   })
 
@@ -64,8 +64,8 @@ describe('scripts', () => {
   })
 
   it('lists a cluster whose only setting is unknown', async () => {
-    const { clusters, faults } = await survey({ 'up.sh': 'vcluster create a --set foo.bar=1' })
-    expect([clusters.map(({ name }) => name), faults]).toEqual([['a'], []])
+    const { clusters, importProblems } = await survey({ 'up.sh': 'vcluster create a --set foo.bar=1' })
+    expect([clusters.map(({ name }) => name), importProblems]).toEqual([['a'], []])
   })
 
   it('takes an old range as a version', async () => {
@@ -182,16 +182,16 @@ describe('whole repositories', () => {
       'eu/flux/kustomization.yaml': 'resources: [sync.yaml]',
       'eu/flux/sync.yaml': fluxKustomization('flux-system', 'eu'),
     }
-    expect((await survey(files)).clusters.map(({ label }) => label)).toEqual(['a'])
+    expect((await survey(files)).clusters.map(({ uniqueLabel }) => uniqueLabel)).toEqual(['a'])
   })
 
   it('names a template of Jinja, and is silent about those of other programs', async () => {
-    const { clusters, faults } = await survey({
+    const { clusters, importProblems } = await survey({
       'a.yaml.j2': '{% if a %}\nsync:\n  toHost: {{ b }}\n{% endif %}',
       'proxy.yaml.j2': '# for vcluster\nsyncer: {{ c }}',
     })
     expect(clusters).toEqual([])
-    expect(faults.map(({ file }) => file.name)).toEqual(['a.yaml.j2'])
+    expect(importProblems.map(({ file }) => file.name)).toEqual(['a.yaml.j2'])
   })
 
   it('follows the local addresses of idpBuilder', () => {
@@ -200,8 +200,8 @@ describe('whole repositories', () => {
       'stack/apps/a.yaml': app('a'),
     }
     expect(evaluateRepository(new Map(Object.entries(files)))).toMatchObject({
-      unevaluated: [],
-      otherGaps: 0,
+      relevantGaps: [],
+      irrelevantGapCount: 0,
     })
   })
 
@@ -211,11 +211,11 @@ describe('whole repositories', () => {
   ])('takes the name of a repository as a sign only if the folder %s is not here', (path, count) => {
     const set = appSet('clusters: {}', `repoURL: "https://example.com/vcluster-demo.git", path: ${path}`)
     const files = { 'set.yaml': set, 'dex/values.yaml': 'replicas: 1' }
-    expect(evaluateRepository(new Map(Object.entries(files))).unevaluated).toHaveLength(count)
+    expect(evaluateRepository(new Map(Object.entries(files))).relevantGaps).toHaveLength(count)
   })
 
   it('is silent about a kustomization that only has a label of vCluster', () => {
     const text = 'resources: [gone.yaml]\ncommonLabels: {vcluster.loft.sh/managed-by: a}'
-    expect(evaluateRepository(new Map([['net/kustomization.yaml', text]])).unevaluated).toEqual([])
+    expect(evaluateRepository(new Map([['net/kustomization.yaml', text]])).relevantGaps).toEqual([])
   })
 })

@@ -2,9 +2,9 @@ import {
   type EvaluatedRepository,
   type FileLine,
   type TracedCluster,
-  joinPath,
-  type TracedText,
-  classifyVersion,
+  toNormalizedPath,
+  type TracedString,
+  toVersionOrRangeFields,
 } from '../evaluate/index.ts'
 import { isPlaceholder, findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
 import { memoize } from '../evaluate/memoize.ts'
@@ -56,27 +56,28 @@ export function addScriptAndModuleClusters(
   const findWord = createWordFinder(texts)
   const getLines = memoize((filePath) => (texts.get(filePath) ?? '').split('\n'))
   const coveredPaths = new Set<string>()
-  const covers = (path: string): boolean => coveredPaths.has(path) || repository.covers(path)
+  const covers = (path: string): boolean => coveredPaths.has(path) || repository.isFileFullyEvaluated(path)
 
   const clustersByKey = new Map<string, readonly TracedCluster[]>()
   for (const installation of [...findInstallations(texts), ...findReadmeInstallations(texts)]) {
-    const { parsed, span, call } = installation
+    const { parsedInstallation, span, moduleCallSpan } = installation
     for (const resolvedPaths of resolveValuesPaths(installation, texts, guessFiles)) {
       const merged = mergeValuesLayers(installation, resolvedPaths, readValuesFile)
       if (isReadmeExample(installation, merged, covers)) continue
-      for (const { filePath } of [span, call ?? span, ...merged.files]) coveredPaths.add(filePath)
+      for (const { filePath } of [span, moduleCallSpan ?? span, ...merged.files]) coveredPaths.add(filePath)
 
       const key = formatDuplicateKey(installation, merged)
       if (clustersByKey.has(key)) continue
-      const computedVersionAt = findComputedVersionLine(call ?? span, getLines)
+      const computedVersionAt = findComputedVersionLine(moduleCallSpan ?? span, getLines)
       const cluster = {
         ...createCluster(installation, merged, findWord),
-        ...(computedVersionAt && { computedVersionAt }),
+        ...(computedVersionAt && { computedVersionLocation: computedVersionAt }),
         hasUnknownInputs:
-          parsed.kind !== 'terraform' && !isOrdinaryCommand(installation, merged, getLines(span.filePath)),
+          parsedInstallation.kind !== 'terraform' &&
+          !isOrdinaryCommand(installation, merged, getLines(span.filePath)),
       }
       const chartFolder = listChartFolders(installation).find((folder) =>
-        texts.has(joinPath(folder, 'Chart.yaml')),
+        texts.has(toNormalizedPath(folder, 'Chart.yaml')),
       )
       clustersByKey.set(
         key,
@@ -84,7 +85,11 @@ export function addScriptAndModuleClusters(
       )
     }
   }
-  return { ...repository, clusters: [repository.clusters, ...clustersByKey.values()].flat(), covers }
+  return {
+    ...repository,
+    clusters: [repository.clusters, ...clustersByKey.values()].flat(),
+    isFileFullyEvaluated: covers,
+  }
 }
 
 /** A command in a README is only an example, unless it names a values file that nothing else installs. */
@@ -103,26 +108,26 @@ function isReadmeExample(
  * has a key of its own.
  */
 const formatDuplicateKey = (
-  { parsed, span, call }: InstallationInFile,
+  { parsedInstallation, span, moduleCallSpan }: InstallationInFile,
   { files, values }: MergedValues,
 ): string =>
   JSON.stringify([
-    parsed.release,
-    parsed.release.name ?? toNamePattern(parsed.sources.writtenName ?? ''),
-    parsed.chart.version,
+    parsedInstallation.release,
+    parsedInstallation.release.name ?? toNamePattern(parsedInstallation.unmergedInputs.rawReleaseName ?? ''),
+    parsedInstallation.chart.version,
     files.map(({ filePath }) => filePath),
     values,
-    parsed.kind === 'command' ? null : (call ?? span),
+    parsedInstallation.kind === 'command' ? null : (moduleCallSpan ?? span),
   ])
 
 function findComputedVersionLine(
-  { filePath, line, lastLine }: FileSpan,
+  { filePath, firstLine, lastLine }: FileSpan,
   getLines: (filePath: string) => readonly string[],
 ): FileLine | null {
   const offset = getLines(filePath)
-    .slice(line, lastLine + 1)
+    .slice(firstLine, lastLine + 1)
     .findIndex((text) => computedVersionPattern.test(text))
-  return offset < 0 ? null : { file: filePath, line: line + offset + 1 }
+  return offset < 0 ? null : { file: filePath, line: firstLine + offset + 1 }
 }
 
 /** If a chart in the repository has vCluster as a dependency, those dependencies are the real clusters. */
@@ -144,11 +149,15 @@ function unwrapLocalChart(
 }
 
 /** Lists the folders in which the chart may be, unless it comes from a Helm repository. */
-const listChartFolders = ({ parsed: { chart, kind }, span, call }: InstallationInFile): readonly string[] =>
+const listChartFolders = ({
+  parsedInstallation: { chart, kind },
+  span,
+  moduleCallSpan,
+}: InstallationInFile): readonly string[] =>
   chart.name?.includes('/') && !chart.repository
     ? listCandidatePaths(
         chart.name,
-        { filePath: span.filePath, callerPath: (call ?? span).filePath },
+        { filePath: span.filePath, callerPath: (moduleCallSpan ?? span).filePath },
         kind === 'command',
       )
     : []
@@ -158,56 +167,65 @@ const listChartFolders = ({ parsed: { chart, kind }, span, call }: InstallationI
  * mentions one of them, it may edit that file first.
  */
 function isOrdinaryCommand(
-  { parsed, span }: InstallationInFile,
+  { parsedInstallation, span }: InstallationInFile,
   { values, files, notes }: MergedValues,
   script: readonly string[],
 ): boolean {
-  const { kind, hasOtherOptions, sources } = parsed
-  if (kind !== 'command' || hasOtherOptions || sources.sets.length > 0 || notes.length > 0) return false
-  const restOfScript = script.toSpliced(span.line, span.lastLine - span.line + 1).join('\n')
+  const { kind, hasOtherOptions, unmergedInputs } = parsedInstallation
+  if (kind !== 'command' || hasOtherOptions || unmergedInputs.setOptions.length > 0 || notes.length > 0)
+    return false
+  const restOfScript = script.toSpliced(span.firstLine, span.lastLine - span.firstLine + 1).join('\n')
   return (
     files.length > 0 &&
-    sources.layers.every((layer) => 'file' in layer || Object.keys(layer.values).length === 0) &&
+    unmergedInputs.layers.every((layer) => 'file' in layer || Object.keys(layer.values).length === 0) &&
     files.every(({ filePath }) => !restOfScript.includes(getBaseName(filePath))) &&
     findPlaceholderPaths(values).length === 0
   )
 }
 
 function createCluster(
-  { parsed, span, call, inputs = {}, variablePaths }: InstallationInFile,
+  { parsedInstallation, span, moduleCallSpan, moduleArguments = {}, variableFilePaths }: InstallationInFile,
   { values, files, notes }: MergedValues,
   findWord: WordFinder,
 ): TracedCluster {
-  const start = getSpanStart(call ?? span)
-  const traceWord = (value: string | null | undefined): TracedText | null =>
+  const start = getSpanStart(moduleCallSpan ?? span)
+  const traceWord = (value: string | null | undefined): TracedString | null =>
     value == null || value === '' || isPlaceholder(value)
       ? null
-      : { kind: 'scalar', value, at: findWord(value, [call ?? span, span], variablePaths) ?? start }
-  const name = traceWord(parsed.release.name)
-  const { tool, writtenName } = parsed.sources
+      : {
+          kind: 'scalar',
+          value,
+          location: findWord(value, [moduleCallSpan ?? span, span], variableFilePaths) ?? start,
+        }
+  const name = traceWord(parsedInstallation.release.name)
+  const { tool, rawReleaseName } = parsedInstallation.unmergedInputs
   return {
     tool,
-    ...(parsed.installer?.isProtected && { installer: { isProtected: true } }),
+    ...(parsedInstallation.installer?.isProtected && { installerObject: { isProtected: true } }),
     // An unknown name stays a placeholder.
     name: name ?? {
       kind: 'scalar',
-      value: isPlaceholder(writtenName) && writtenName ? writtenName : '${name}',
-      at: start,
+      value: isPlaceholder(rawReleaseName) && rawReleaseName ? rawReleaseName : '${name}',
+      location: start,
     },
-    namespace: traceWord(parsed.release.namespace),
-    ...classifyVersion(traceWord(parsed.chart.version)),
-    values: traceValues(values, files, parsed, getSpanStart(span)),
-    valuesFiles: files.map(({ filePath }) => filePath),
-    block: parsed.definition && {
-      definition: parsed.definition,
+    namespace: traceWord(parsedInstallation.release.namespace),
+    ...toVersionOrRangeFields(traceWord(parsedInstallation.chart.version)),
+    values: traceValues(values, files, parsedInstallation, getSpanStart(span)),
+    commandValuesFiles: files.map(({ filePath }) => filePath),
+    installingBlock: parsedInstallation.definition && {
+      definition: parsedInstallation.definition,
       file: span.filePath,
-      call: call && { file: call.filePath, line: call.line, inputs },
+      call: moduleCallSpan && {
+        file: moduleCallSpan.filePath,
+        line: moduleCallSpan.firstLine,
+        inputs: moduleArguments,
+      },
     },
-    missing: [],
-    notes,
+    unreadableValues: [],
+    importNotes: notes,
     // A release without a name is named after its `file`, for which the last values file is the better
     // choice.
-    file: name || call ? start.file : (files.at(-1)?.filePath ?? start.file),
-    origin: start.file,
+    file: name || moduleCallSpan ? start.file : (files.at(-1)?.filePath ?? start.file),
+    comparisonKey: start.file,
   }
 }

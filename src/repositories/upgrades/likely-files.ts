@@ -1,4 +1,4 @@
-import { hasValuesKeys } from './identify.ts'
+import { looksLikeValuesFile } from './identify.ts'
 
 /** Guesses which values files a path in a script means, if no file has exactly that path. */
 export type ValuesFileGuesser = (writtenPath: string, script: string) => readonly string[]
@@ -19,7 +19,9 @@ export function createValuesFileGuesser(texts: ReadonlyMap<string, string>): Val
     if (isOutsideRepository) return []
     searchCount++
     if (searchCount > maxSearches) return []
-    valuesPaths ??= [...texts].filter(([name, text]) => hasValuesKeys({ name, text })).map(([name]) => name)
+    valuesPaths ??= [...texts]
+      .filter(([name, text]) => looksLikeValuesFile({ name, text }))
+      .map(([name]) => name)
     // Drop a leading `./` or `../`, and split the path at its variables, such as `${NAME}` or `{{ name }}`.
     const parts = writtenPath.replace(/^(?:\.\.?\/)+/, '/').split(/\$?\{+[^{}]*\}+/)
     const matchingPaths = valuesPaths.filter((path) => matchesParts(`/${path}`, parts))

@@ -10,7 +10,7 @@ import {
   formatRunbookMarkdown,
   formatMarkdownTableRow,
 } from '../../core/operate/runbook/markdown.ts'
-import { hideSecrets } from '../../core/exchange/share/index.ts'
+import { redactTextAndCopies } from '../../core/exchange/share/index.ts'
 import { formatPath } from '../../core/text/values/tree.ts'
 import {
   formatGroupNote,
@@ -21,7 +21,7 @@ import {
 import {
   describeInstallerChange,
   describeUncheckedField,
-  getNotCheckedTitle,
+  getUncheckedFieldsTitle,
 } from '../fields/installer-report.ts'
 
 // Formats a change of a virtual cluster as a comment for a pull request: its effects, the diff of its files
@@ -167,14 +167,17 @@ export function formatChangeMarkdown(
   const isTooLong =
     !isHidden &&
     files.map(({ before, after }) => formatDiff(before, after)).join('').length > 2 * maxCommentLength
-  const redactSecrets = (text: string): string => hideSecrets(text, [from.overrides, to.overrides])
+  const redactSecrets = (text: string): string => redactTextAndCopies(text, [from.overrides, to.overrides])
   const diffs = (isHidden || isTooLong ? [] : files).map(({ name, before, after }) => {
     const diff = formatDiff(redactSecrets(before), redactSecrets(after))
     return diff === ''
       ? ''
       : formatCollapsible(t`Changes in ${escapeMarkdownText(name)}`, formatDiffBlock(diff))
   })
-  const sections = plan.shownSteps.map((step, index) => ({ ...step, title: `${index + 1}. ${step.title}` }))
+  const sections = plan.stepsForDisplay.map((step, index) => ({
+    ...step,
+    title: `${index + 1}. ${step.title}`,
+  }))
   const diffSection = diffs.join('')
   const planSection =
     sections.length === 0
@@ -205,7 +208,10 @@ function formatSummary(
 ): string {
   const { missing, installer } = change
   const lines = rows.slice(0, maxRows).map((row) => {
-    const explanation = [row.explanation || formatGroupNote(row.group, change), ...row.more].join(' ')
+    const explanation = [
+      row.explanation || formatGroupNote(row.group, change),
+      ...row.furtherExplanations,
+    ].join(' ')
     return formatMarkdownTableRow([
       formatEffectGroupTitle(row.group, change.effects),
       formatSettingName(row),
@@ -225,8 +231,8 @@ function formatSummary(
     ...(lines.length > 0 ? [[tableHead, '|---|---|---|---|---|', ...lines].join('\n')] : []),
     ...(omittedCount > 0 ? [t`${omittedCount} more settings change.`] : []),
     ...notes,
-    ...(installer.notChecked.length > 0 ? [`#### ${getNotCheckedTitle()}`] : []),
-    ...formatList(installer.notChecked.map(describeUncheckedField)),
+    ...(installer.uncheckedFields.length > 0 ? [`#### ${getUncheckedFieldsTitle()}`] : []),
+    ...formatList(installer.uncheckedFields.map(describeUncheckedField)),
   ]
     .join('\n\n')
     .concat('\n')

@@ -1,7 +1,7 @@
 import { getLatestPatchVersion } from '../../core/chart/catalog/later-patches.ts'
 import { t } from '../../i18n/index.ts'
 import { migrateValues } from '../../core/chart/catalog/migrate.ts'
-import { getPatchCatalog, minors } from '../../core/chart/catalog/catalog.ts'
+import { getCatalogOfExactVersion, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
 import {
   migrateRunningOverrides,
   type ChangeEffect,
@@ -13,7 +13,7 @@ import {
   summariseEffect,
   type RenderedRelease,
 } from '../../core/cluster/changes/index.ts'
-import { type Installer, type Config, defaultConfig } from '../../core/config.ts'
+import { type InstallerDetails, type Config, defaultConfig } from '../../core/config.ts'
 import { renderReleaseForComparison, type LoadedChart } from '../../core/derive.ts'
 import { compareMinors, isAtLeast, parseMinorNumber } from '../../core/text/formats/minor.ts'
 import type { FastEncodings } from '../../core/text/go/encodings.ts'
@@ -23,7 +23,7 @@ import type { JsonObject, Path } from '../../core/text/json.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
 import { type Plan, buildPlan, type PlanStep } from '../../core/operate/plan/plan.ts'
 import { resolveInstaller } from '../../core/cluster/assumptions/assume.ts'
-import { formatPath, get } from '../../core/text/values/tree.ts'
+import { formatPath, getAtPath } from '../../core/text/values/tree.ts'
 import { memoize } from '../evaluate/memoize.ts'
 
 // Finds the next safe upgrade of one virtual cluster, for the upgrade table.
@@ -35,15 +35,15 @@ export interface Blocker {
   /** Explains what is changed, or what must be decided. */
   readonly text: string
   /** A person has to decide: the fix loses something or cannot be undone, or there is no fix. */
-  readonly isOpen: boolean
+  readonly needsDecision: boolean
   /**
    * The file refers to values that we cannot read, such as those in a Secret, so any setting may be there.
    */
-  readonly isElsewhere?: true
+  readonly hasUnreadableValues?: true
 }
 
 /** The next upgrade that is safe. */
-export interface NextStep {
+export interface NextUpgrade {
   /** `convert`: k3s becomes k8s, with the running version. */
   readonly kind: 'minor' | 'patch' | 'convert'
   /** The exact chart version, `0.36.1`. */
@@ -51,9 +51,9 @@ export interface NextStep {
   /** The values after it. */
   readonly values: JsonObject
   /** The number of changes to the values. */
-  readonly fixes: number
+  readonly fixCount: number
   /** The number of further upgrades until the latest version. */
-  readonly later: number
+  readonly laterUpgradeCount: number
   readonly from: RenderedRelease
   readonly to: RenderedRelease
   readonly plan: Plan
@@ -65,16 +65,16 @@ export interface NextStep {
  */
 export interface UpgradeOutlook {
   readonly blockers: readonly Blocker[]
-  readonly next: NextStep | null
+  readonly nextUpgrade: NextUpgrade | null
   /** Notes about the rest of the upgrade path to the latest version, beyond the next step. */
-  readonly ahead: readonly string[]
+  readonly laterUpgradeNotes: readonly string[]
 }
 
 interface RunningRelease {
-  readonly input: ImportedRelease
-  readonly minor: string
+  readonly importedRelease: ImportedRelease
+  readonly chartMinor: string
   /** Replaces fields of the assumed installer, so that the commands of the plan name the user's own files. */
-  readonly commandFiles?: Partial<Installer>
+  readonly installerOverrides?: Partial<InstallerDetails>
   readonly release: Config['release']
 }
 
@@ -97,7 +97,7 @@ interface CurrentRelease extends RunningRelease {
 }
 
 interface UpgradeTarget {
-  readonly kind: NextStep['kind']
+  readonly kind: NextUpgrade['kind']
   readonly chart: LoadedChart
   readonly laterUpgradeCount: number
 }
@@ -117,31 +117,35 @@ export async function findUpgradeOutlook(
   latestMinor: string,
   codec?: FastEncodings,
 ): Promise<UpgradeOutlook> {
-  const { input, minor, release } = running
-  const minorChart = await loadChart(minor)
-  if (!minorChart) return { blockers: [], next: null, ahead: [] }
-  const runningChart = selectPatchVersion(minorChart, input.version ?? undefined)
-  const rendered = renderRelease({ release, codec }, runningChart, input.values)
-  const [rejection] = rendered.rejections
+  const { importedRelease, chartMinor, release } = running
+  const minorChart = await loadChart(chartMinor)
+  if (!minorChart) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: [] }
+  const runningChart = selectPatchVersion(minorChart, importedRelease.exactChartVersion ?? undefined)
+  const rendered = renderRelease({ release, codec }, runningChart, importedRelease.values)
+  const [rejection] = rendered.helmRejections
   if (rejection) {
-    const blocker = { title: t`Rejected by chart ${minor}`, text: rejection.message, isOpen: true }
-    return { blockers: [blocker], next: null, ahead: [] }
+    const blocker = {
+      title: t`Rejected by chart ${chartMinor}`,
+      text: rejection.message,
+      needsDecision: true,
+    }
+    return { blockers: [blocker], nextUpgrade: null, laterUpgradeNotes: [] }
   }
 
   const current: CurrentRelease = { ...running, minorChart, codec, rendered }
   // Like `minors`, this lists the newest first.
-  const newerMinors = minors.filter(
-    (other) => compareMinors(other, minor) > 0 && compareMinors(other, latestMinor) <= 0,
+  const newerMinors = chartMinorsNewestFirst.filter(
+    (other) => compareMinors(other, chartMinor) > 0 && compareMinors(other, latestMinor) <= 0,
   )
   const { kind, chart, laterUpgradeCount } = await chooseUpgrade(current, runningChart, newerMinors)
   const laterNotes = await describeLaterUpgrades(current, kind, newerMinors)
   const isUpToDate = kind === 'patch' && chart !== null && !hasNewerChartVersion(chart, rendered)
-  if (!chart || isUpToDate) return { blockers: [], next: null, ahead: laterNotes }
-  return { ...planUpgrade(current, { kind, chart, laterUpgradeCount }), ahead: laterNotes }
+  if (!chart || isUpToDate) return { blockers: [], nextUpgrade: null, laterUpgradeNotes: laterNotes }
+  return { ...planUpgrade(current, { kind, chart, laterUpgradeCount }), laterUpgradeNotes: laterNotes }
 }
 
 function selectPatchVersion(chart: LoadedChart, version: string | undefined): LoadedChart {
-  return { ...chart, catalog: getPatchCatalog(chart.catalog, version) }
+  return { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, version) }
 }
 
 function renderRelease(
@@ -153,7 +157,7 @@ function renderRelease(
   return renderReleaseForComparison(config, chart, codec)
 }
 
-const usesK3s = ({ effective }: RenderedRelease): boolean => get(effective, k3sPath) === true
+const usesK3s = ({ effective }: RenderedRelease): boolean => getAtPath(effective, k3sPath) === true
 
 /** Chooses the kind of the next upgrade and its chart, which is null if it cannot be loaded. */
 async function chooseUpgrade(
@@ -161,7 +165,7 @@ async function chooseUpgrade(
   runningChart: LoadedChart,
   newerMinors: readonly string[],
 ): Promise<Omit<UpgradeTarget, 'chart'> & { readonly chart: LoadedChart | null }> {
-  const { minor, minorChart, rendered } = current
+  const { chartMinor, minorChart, rendered } = current
   const laterUpgradeCount = newerMinors.length
   const latestPatchChart = selectPatchVersion(minorChart, getLatestPatchVersion(minorChart.catalog))
   const patchUpgrade: UpgradeTarget = { kind: 'patch', chart: latestPatchChart, laterUpgradeCount }
@@ -169,7 +173,7 @@ async function chooseUpgrade(
   if (nextMinor === undefined) return patchUpgrade
 
   const nextChart = await loadChart(nextMinor)
-  const nextMinorRemovesK3s = !isAtLeast(minor, '0.33') && isAtLeast(nextMinor, '0.33')
+  const nextMinorRemovesK3s = !isAtLeast(chartMinor, '0.33') && isAtLeast(nextMinor, '0.33')
   if (nextMinorRemovesK3s && usesK3s(rendered))
     return { kind: 'convert', chart: runningChart, laterUpgradeCount }
   if (nextChart && needsPatchFirst(current, nextChart)) return patchUpgrade
@@ -180,50 +184,52 @@ async function chooseUpgrade(
 function needsPatchFirst(current: CurrentRelease, nextChart: LoadedChart): boolean {
   const hasNewerPatch = hasNewerChartVersion(current.minorChart, current.rendered)
   if (!hasNewerPatch) return false
-  const { values } = migrateToChart(current.input.values, nextChart)
+  const { values } = migrateToChart(current.importedRelease.values, nextChart)
   return isEtcdTooOld(current.rendered, renderRelease(current, nextChart, values))
 }
 
 /** Lists the notes about the way to the latest version, which is the first of `newerMinors`. */
 async function describeLaterUpgrades(
-  { minor, minorChart, rendered }: CurrentRelease,
-  kind: NextStep['kind'],
+  { chartMinor, minorChart, rendered }: CurrentRelease,
+  kind: NextUpgrade['kind'],
   newerMinors: readonly string[],
 ): Promise<readonly string[]> {
   const notes: string[] = []
   const keepsK3s = usesK3s(rendered) && kind !== 'convert'
   if (keepsK3s && newerMinors.some((other) => isAtLeast(other, '0.33'))) notes.push(describeLaterConversion())
-  const usesK0s = get(rendered.effective, k0sPath) === true
-  if (usesK0s && !isAtLeast(minor, '0.26')) notes.push(describeK0sRemoval())
-  const latestChart = (await loadChart(newerMinors[0] ?? minor)) ?? minorChart
+  const usesK0s = getAtPath(rendered.effective, k0sPath) === true
+  if (usesK0s && !isAtLeast(chartMinor, '0.26')) notes.push(describeK0sRemoval())
+  const latestChart = (await loadChart(newerMinors[0] ?? chartMinor)) ?? minorChart
   return [...notes, ...describePinnedKubernetes(rendered, latestChart)]
 }
 
 function planUpgrade(
   current: CurrentRelease,
   target: UpgradeTarget,
-): Pick<UpgradeOutlook, 'blockers' | 'next'> {
-  const { input, rendered: from } = current
+): Pick<UpgradeOutlook, 'blockers' | 'nextUpgrade'> {
+  const { importedRelease, rendered: from } = current
   const { kind, chart } = target
   const migration =
-    kind === 'convert' ? convertK3sValues(input.values, chart) : migrateToChart(input.values, chart)
+    kind === 'convert'
+      ? convertK3sValues(importedRelease.values, chart)
+      : migrateToChart(importedRelease.values, chart)
   const plan = buildUpgradePlan(current, target, migration.values)
 
   // If some values are in sources that we cannot read, the rendered cluster is not the one that runs. The
   // plan's corrections and effects are then ignored.
-  const hasUnreadableValues = input.notes.some(({ isOpen }) => isOpen)
+  const hasUnreadableValues = importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
   const stepsWithEdits = hasUnreadableValues ? [] : plan.steps.filter(({ edits }) => edits)
   const to = hasUnreadableValues ? renderRelease(current, chart, migration.values) : plan.to
   const fixBlockers = [...migration.blockers, ...stepsWithEdits.map(createCorrectionBlocker)]
   const errorBlockers = hasUnreadableValues ? [] : listPlanErrorBlockers(from, plan)
   return {
     blockers: [...fixBlockers, ...listIntermediateVersionBlockers(plan), ...errorBlockers],
-    next: {
+    nextUpgrade: {
       kind,
       version: chart.catalog.chartVersion,
       values: to.overrides,
-      fixes: fixBlockers.length,
-      later: target.laterUpgradeCount,
+      fixCount: fixBlockers.length,
+      laterUpgradeCount: target.laterUpgradeCount,
       from,
       to,
       plan,
@@ -243,27 +249,30 @@ function buildUpgradePlan(
   { kind, chart }: UpgradeTarget,
   newValues: JsonObject,
 ): Plan {
-  const { input, minor, release, commandFiles, minorChart, codec, rendered } = current
+  const { importedRelease, chartMinor, release, installerOverrides, minorChart, codec, rendered } = current
   const assumedInstaller = resolveInstaller({
     release,
-    cluster: { ...defaultConfig.cluster, previous: buildPreviousRelease(input, minor, release) },
-    overrides: input.values,
+    cluster: {
+      ...defaultConfig.cluster,
+      previous: buildPreviousRelease(importedRelease, chartMinor, release),
+    },
+    overrides: importedRelease.values,
   })
   return buildPlan({
     config: { ...defaultConfig, release, chart: chart.catalog.minor },
-    from: rendered,
-    to: renderRelease(current, chart, newValues),
-    chart: kind === 'minor' ? { ...chart, running: minorChart } : chart,
+    runningRelease: rendered,
+    newRelease: renderRelease(current, chart, newValues),
+    chart: kind === 'minor' ? { ...chart, runningChart: minorChart } : chart,
     codec,
-    installer: { ...assumedInstaller, ...commandFiles },
+    installer: { ...assumedInstaller, ...installerOverrides },
   })
 }
 
 /** Lists a blocker for each correction of the values that is needed on the way to the plan's target. */
 function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
-  return plan.intermediate
+  return plan.intermediateUpgrades
     .flatMap(({ corrections }) => corrections)
-    .map(({ title }) => ({ title, text: title, isOpen: true }))
+    .map(({ title }) => ({ title, text: title, needsDecision: true }))
 }
 
 /**
@@ -271,7 +280,7 @@ function listIntermediateVersionBlockers(plan: Plan): readonly Blocker[] {
  * must be fixed first.
  */
 function listPlanErrorBlockers(from: RenderedRelease, plan: Plan): readonly Blocker[] {
-  const areNewValuesRejected = plan.to.rejections.length > 0
+  const areNewValuesRejected = plan.to.helmRejections.length > 0
   const effects = areNewValuesRejected ? listChangeEffects(from, plan.to) : plan.effects
   return [
     ...effects.filter(({ severity }) => severity === 'error').map(createEffectBlocker),
@@ -286,13 +295,13 @@ function listPlanErrorBlockers(from: RenderedRelease, plan: Plan): readonly Bloc
 function createCorrectionBlocker({ title, blocks: contentParts }: PlanStep): Blocker {
   const [firstPart] = contentParts
   const reasonText = firstPart && 'text' in firstPart ? firstPart.text : title
-  return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, isOpen: false }
+  return { title: stripFinalPeriod(reasonText), text: `${title}. ${reasonText}`, needsDecision: false }
 }
 
 const listRunningErrorBlockers = ({ title, blocks: contentParts }: PlanStep): readonly Blocker[] =>
   contentParts
     .flatMap((part) => (part.kind === 'list' ? part.items : []))
-    .map((text) => ({ title, text, isOpen: true }))
+    .map((text) => ({ title, text, needsDecision: true }))
 
 const hasNewerChartVersion = (
   candidate: Pick<RenderedRelease, 'catalog'>,
@@ -306,7 +315,7 @@ const hasNewerChartVersion = (
 const createConversionBlocker = (): Blocker => ({
   title: t`k3s is removed in 0.33`,
   text: t`Convert k3s to k8s before the upgrade to 0.33. This cannot be undone.`,
-  isOpen: true,
+  needsDecision: true,
 })
 
 const describeLaterConversion = (): string =>
@@ -332,25 +341,29 @@ function describePinnedKubernetes(from: RenderedRelease, { catalog }: LoadedChar
 
 /** Returns 33 for the image tag `v1.33.4`. */
 function readKubeMinor(values: JsonObject, imageTagPath: Path): number | null {
-  const imageTag = get(values, imageTagPath)
+  const imageTag = getAtPath(values, imageTagPath)
   return parseMinorNumber(typeof imageTag === 'string' ? imageTag : null)
 }
 
-const createEffectBlocker = ({ effect }: ChangeEffect): Blocker => ({
-  title: stripFinalPeriod(summariseEffect(effect)),
-  text: summariseEffect(effect),
-  isOpen: true,
+const createEffectBlocker = ({ name }: ChangeEffect): Blocker => ({
+  title: stripFinalPeriod(summariseEffect(name)),
+  text: summariseEffect(name),
+  needsDecision: true,
 })
 
 /** Migrates values to a later chart. Each moved or removed setting becomes a blocker. */
 function migrateToChart(runningValues: JsonObject, { catalog }: LoadedChart): Migration {
   const { values, moves, dropped } = migrateValues(runningValues, catalog)
   const blockers = [
-    ...moves.map((move) => ({ title: t`Moved setting`, text: describeSettingMove(move), isOpen: false })),
+    ...moves.map((move) => ({
+      title: t`Moved setting`,
+      text: describeSettingMove(move),
+      needsDecision: false,
+    })),
     ...dropped.map((path) => ({
       title: t`Removed setting`,
       text: t`Removes ${formatPath(path)}, which chart ${catalog.minor} rejects.`,
-      isOpen: true,
+      needsDecision: true,
     })),
   ]
   return { values, blockers }

@@ -8,8 +8,8 @@ import { splitDocuments } from '../../core/text/values/documents.ts'
 /** Maps each file to the lines, from 1, from which virtual clusters take their name, version or values. */
 export function indexUsedLines(clusters: readonly TracedCluster[]): ReadonlyMap<string, ReadonlySet<number>> {
   const lines = new Map<string, Set<number>>()
-  for (const { at } of clusters.flatMap((cluster) => [cluster.values, ...listClusterLeaves(cluster)]))
-    lines.set(at.file, (lines.get(at.file) ?? new Set<number>()).add(at.line))
+  for (const { location } of clusters.flatMap((cluster) => [cluster.values, ...listClusterLeaves(cluster)]))
+    lines.set(location.file, (lines.get(location.file) ?? new Set<number>()).add(location.line))
   return lines
 }
 
@@ -29,12 +29,15 @@ export function extractUnusedReleases(text: string, usedLineNumbers: ReadonlySet
   // A document's `line` is the number of lines before it.
   for (const document of documents) {
     const lines = document.text.split('\n')
-    if (!isRelease(document.text) || lines.some((_, index) => usedLineNumbers.has(document.line + index + 1)))
+    if (
+      !isRelease(document.text) ||
+      lines.some((_, index) => usedLineNumbers.has(document.linesBefore + index + 1))
+    )
       continue
-    const blankLines = '\n'.repeat(document.line - lineCount)
-    const separator = document.line > 0 ? '---' : ''
+    const blankLines = '\n'.repeat(document.linesBefore - lineCount)
+    const separator = document.linesBefore > 0 ? '---' : ''
     remainingText += blankLines + separator + document.text
-    lineCount = document.line + lines.length - 1
+    lineCount = document.linesBefore + lines.length - 1
   }
   return remainingText === '' ? null : remainingText
 }

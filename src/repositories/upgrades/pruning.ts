@@ -1,6 +1,6 @@
 import { createJsonFields, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import { read } from '../../core/text/values/tree.ts'
-import type { TracedCluster, OwnerLink } from '../evaluate/traced-cluster.ts'
+import type { TracedCluster, GitOpsOwner } from '../evaluate/traced-cluster.ts'
 
 // Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. A `link` is one
 // object in the chain that installs a virtual cluster, and its `owner` is the object that applies it.
@@ -15,33 +15,34 @@ export interface RemovalOutcome {
    * overrides the ApplicationSet's policy. `unowned`: no known object deletes it.
    */
   readonly kind: 'uninstalled' | 'kept' | 'by-hand' | 'by-policy' | 'unowned'
-  readonly by: OwnerLink
+  readonly by: GitOpsOwner
   readonly setting?: string
 }
 
-const readField = ({ fields }: OwnerLink, ...path: readonly string[]): string =>
+const readField = ({ fields }: GitOpsOwner, ...path: readonly string[]): string =>
   fields.text(...path)?.value ?? ''
-const readList = ({ fields }: OwnerLink, ...path: readonly string[]): readonly string[] =>
+const readList = ({ fields }: GitOpsOwner, ...path: readonly string[]): readonly string[] =>
   fields.items(...path).flatMap(({ text }) => text()?.value ?? [])
-const keptBecause = (by: OwnerLink, setting: string): RemovalOutcome => ({ kind: 'kept', by, setting })
+const keptBecause = (by: GitOpsOwner, setting: string): RemovalOutcome => ({ kind: 'kept', by, setting })
 
 /** For each kind of owner, the annotations or labels that stop it from pruning an object. */
-const pruneGuards: Partial<Record<OwnerLink['kind'], readonly (readonly [key: string, value: string])[]>> = {
-  Kustomization: [
-    ['kustomize.toolkit.fluxcd.io/prune', 'disabled'],
-    ['kustomize.toolkit.fluxcd.io/reconcile', 'disabled'],
-  ],
-  ResourceSet: [['fluxcd.controlplane.io/prune', 'disabled']],
-  HelmRelease: [['helm.sh/resource-policy', 'keep']],
-}
+const pruneGuards: Partial<Record<GitOpsOwner['kind'], readonly (readonly [key: string, value: string])[]>> =
+  {
+    Kustomization: [
+      ['kustomize.toolkit.fluxcd.io/prune', 'disabled'],
+      ['kustomize.toolkit.fluxcd.io/reconcile', 'disabled'],
+    ],
+    ResourceSet: [['fluxcd.controlplane.io/prune', 'disabled']],
+    HelmRelease: [['helm.sh/resource-policy', 'keep']],
+  }
 
 /**
  * Returns the outcome if an annotation or label on `link` stops `owner` from pruning or deleting it, and
  * otherwise null.
  */
 export function findPruneGuard(
-  link: OwnerLink,
-  owner: OwnerLink,
+  link: GitOpsOwner,
+  owner: GitOpsOwner,
   verb: 'Prune' | 'Delete',
 ): RemovalOutcome | null {
   if (owner.kind === 'Application') {
@@ -62,7 +63,10 @@ export function findPruneGuard(
  * Returns the outcome if the objects that `link` installed survive when `link` itself is deleted. Returns
  * null if they are deleted with it.
  */
-export function findDeletionObstacle(link: OwnerLink, owner: OwnerLink | undefined): RemovalOutcome | null {
+export function findDeletionObstacle(
+  link: GitOpsOwner,
+  owner: GitOpsOwner | undefined,
+): RemovalOutcome | null {
   if (link.kind === 'Application') {
     const finalizers = readList(link, 'metadata', 'finalizers')
     if (finalizers.some((finalizer) => finalizer.startsWith('resources-finalizer.argocd.argoproj.io')))
@@ -85,7 +89,7 @@ export function findDeletionObstacle(link: OwnerLink, owner: OwnerLink | undefin
  * Returns the outcome if `owner` does not automatically prune an object that is removed from its files.
  * Returns null if it does.
  */
-export function findPruningObstacle(owner: OwnerLink): RemovalOutcome | null {
+export function findPruningObstacle(owner: GitOpsOwner): RemovalOutcome | null {
   const readSyncPolicy = (...path: readonly string[]): string =>
     readField(owner, 'spec', 'syncPolicy', ...path)
   if (owner.kind === 'Kustomization')
@@ -123,7 +127,7 @@ export function listPrunableNamespaces(texts: readonly string[]): ReadonlyMap<st
       .flatMap((text) => (/\bkind["']?:\s*["']?Namespace\b/.test(text) ? parseKubernetesObjects(text) : []))
       .filter(({ kind }) => kind === 'Namespace')
       .map((object) => [
-        read.scalar(object, ['metadata', 'name']),
+        read.scalarAsString(object, ['metadata', 'name']),
         isPrunable({ fields: createJsonFields(object), owner }),
       ]),
   )

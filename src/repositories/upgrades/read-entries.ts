@@ -1,4 +1,4 @@
-import { mentionsVcluster, namesVcluster } from '../evaluate/about-vcluster.ts'
+import { mayConcernVcluster, hasVclusterInName } from '../evaluate/about-vcluster.ts'
 import { decodeFile } from '../../core/text/values/decode-file.ts'
 import { inputLimits } from '../../core/text/values/limits.ts'
 import type { NamedFile } from './identify.ts'
@@ -15,9 +15,9 @@ export interface FolderEntry {
    * A function that reads the content unless it has more than `limit` bytes, or the reason why the entry
    * cannot be read. Such a reason is passed on even if the file's name is of no interest.
    */
-  readonly read: UnreadReason | ((limit: number) => Promise<Uint8Array | UnreadReason>)
+  readonly readerOrUnreadReason: UnreadReason | ((limit: number) => Promise<Uint8Array | UnreadReason>)
   /** For a symbolic link: the name of the entry or folder that it points to. */
-  readonly target?: string
+  readonly symlinkTarget?: string
 }
 
 /** Folders in which tools keep their state, caches, credentials and copies of other projects. */
@@ -28,7 +28,7 @@ const toolFolderPattern =
  * Checks whether a path is, or lies in, a folder such as .git or node_modules. These are neither read nor
  * reported.
  */
-export const belongsToTool = (path: string): boolean =>
+export const isInIgnoredFolder = (path: string): boolean =>
   // macOS keeps the metadata of a file in another one that starts with `._`.
   path.split(/[/\\]/).some((part) => toolFolderPattern.test(part) || part.startsWith('._'))
 
@@ -56,7 +56,7 @@ const projectFilePattern = /^(?:Pulumi\.ya?ml|cdk8s\.yaml|cdk(?:tf)?\.json)$/
 /** A script without an extension is recognised by its name or folder. */
 const mayBeScript = (path: string): boolean =>
   /^[\w-]+$/.test(getBaseName(path)) &&
-  (namesVcluster(getBaseName(path)) || /(?:^|[/\\])(?:vclusters?|bin|scripts|hack)[/\\]/.test(path))
+  (hasVclusterInName(getBaseName(path)) || /(?:^|[/\\])(?:vclusters?|bin|scripts|hack)[/\\]/.test(path))
 
 const maxImportBytes = inputLimits.textCharacters
 
@@ -69,18 +69,25 @@ const maxManifestBytes = 16 * maxImportBytes
 const getMaxBytes = (name: string): number =>
   /\.(?:ya?ml|tf)$/i.test(name) ? maxManifestBytes : maxImportBytes
 
-export async function readEntry({ name, read, target }: FolderEntry): Promise<NamedFile> {
-  const bytesOrReason = typeof read === 'string' ? read : await read(getMaxBytes(name))
+export async function readEntry({
+  name,
+  readerOrUnreadReason,
+  symlinkTarget,
+}: FolderEntry): Promise<NamedFile> {
+  const bytesOrReason =
+    typeof readerOrUnreadReason === 'string'
+      ? readerOrUnreadReason
+      : await readerOrUnreadReason(getMaxBytes(name))
   if (typeof bytesOrReason === 'string') {
     const unreadFile = createUnreadFile(name, bytesOrReason)
-    return target === undefined ? unreadFile : { ...unreadFile, target }
+    return symlinkTarget === undefined ? unreadFile : { ...unreadFile, symlinkTarget }
   }
   const binaryContent = { text: '', encoding: null }
   return { name, ...(decodeFile(bytesOrReason) ?? binaryContent) }
 }
 
 function createUnreadFile(name: string, reason: UnreadReason): NamedFile {
-  return { name, text: '', encoding: null, unread: reason }
+  return { name, text: '', encoding: null, unreadReason: reason }
 }
 
 /** Kustomize, Flux and Argo CD read the files that they are given, whatever their extension is. */
@@ -98,13 +105,13 @@ const isLargeDataFile = ({ name, text }: NamedFile): boolean =>
   /(?<!\.schema)\.json$/.test(name) &&
   text.length > maxParameterFileLength &&
   !text.includes('"apiVersion"') &&
-  !mentionsVcluster(text)
+  !mayConcernVcluster(text)
 
 /**
  * Reads the files that can affect a virtual cluster. All others are listed without text, so that they are not
  * reported as missing.
  */
-export async function readEntries(
+export async function readRelevantEntries(
   entries: readonly FolderEntry[],
   onProgress?: (entriesRead: number) => void,
 ): Promise<readonly NamedFile[]> {
@@ -137,13 +144,16 @@ export async function readEntries(
   return allFiles
 }
 
-function shouldReadFirst({ name, read }: FolderEntry, projectFolders: ReadonlySet<string>): boolean {
-  const hasUnreadReason = typeof read === 'string'
+function shouldReadFirst(
+  { name, readerOrUnreadReason }: FolderEntry,
+  projectFolders: ReadonlySet<string>,
+): boolean {
+  const hasUnreadReason = typeof readerOrUnreadReason === 'string'
   if (hasUnreadReason || isRelevantFileName(name) || mayBeScript(name)) return true
   if (!programPattern.test(name)) return false
   const folder = getFolderPath(name)
   return (
-    namesVcluster(getBaseName(name)) ||
+    hasVclusterInName(getBaseName(name)) ||
     projectFolders.has(folder) ||
     projectFolders.has(getFolderPath(folder))
   )
@@ -160,14 +170,14 @@ function collectReferencedNames(
   const names = new Set(files.filter(canReferToAnyFile).flatMap(({ text }) => text.split(/[\s"'/=,[\]{}]+/)))
   // A script or Terraform module may install one virtual cluster for each line of a list file.
   for (const { name, text } of files) {
-    const mayInstallClusters = name.endsWith('.tf') || (!name.endsWith('.md') && mentionsVcluster(text))
+    const mayInstallClusters = name.endsWith('.tf') || (!name.endsWith('.md') && mayConcernVcluster(text))
     if (!mayInstallClusters) continue
     for (const word of text.split(/[^\w.-]+/)) {
       if (listFilePattern.test(word)) names.add(word)
     }
   }
   // If a symbolic link is named, its target is needed too.
-  for (const { name, target } of entries)
-    if (target && names.has(getBaseName(name))) names.add(getBaseName(target))
+  for (const { name, symlinkTarget } of entries)
+    if (symlinkTarget && names.has(getBaseName(name))) names.add(getBaseName(symlinkTarget))
   return names
 }

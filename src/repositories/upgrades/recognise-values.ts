@@ -1,7 +1,7 @@
-import { findNearestKey } from '../../core/chart/catalog/fields.ts'
-import { type Lifetimes, loadLifetimeTree } from '../../core/chart/catalog/lifetimes.ts'
+import { findSimilarName } from '../../core/chart/catalog/fields.ts'
+import { type KnownSettingsTree, loadKnownSettingsTree } from '../../core/chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject } from '../../core/text/json.ts'
-import { distinctiveSettings, namesVcluster } from '../evaluate/about-vcluster.ts'
+import { distinctiveSettings, hasVclusterInName } from '../evaluate/about-vcluster.ts'
 
 // Guesses whether Helm values are meant for the vCluster chart. Values files have no `kind`, so the guess
 // relies on their keys. The more the file's path suggests vCluster, the less the keys have to prove.
@@ -53,7 +53,7 @@ interface KeyComparison {
 
 export function getFileNameHint(filePath: string): FileNameHint {
   if (usualFileNamePattern.test(filePath)) return 'usual-name'
-  return namesVcluster(filePath) ? 'in-path' : 'none'
+  return hasVclusterInName(filePath) ? 'in-path' : 'none'
 }
 
 /** Checks whether values are those of a vCluster chart before 0.20. */
@@ -69,7 +69,7 @@ export function areLegacyVclusterValues(values: JsonObject, nameHint: FileNameHi
  */
 export async function areCurrentVclusterValues(values: JsonObject, nameHint: FileNameHint): Promise<boolean> {
   if ('apiVersion' in values) return false
-  const keysOfAllCharts = await loadLifetimeTree()
+  const keysOfAllCharts = await loadKnownSettingsTree()
   const { knownSections, knownSettings, unknownSettingCount, hasUnknownSection } = compareKeys(
     values,
     keysOfAllCharts,
@@ -88,7 +88,7 @@ export async function areCurrentVclusterValues(values: JsonObject, nameHint: Fil
   return areMostSettingsKnown || unknownSettingCount === 0
 }
 
-function compareKeys(values: JsonObject, keysOfAllCharts: Lifetimes): KeyComparison {
+function compareKeys(values: JsonObject, keysOfAllCharts: KnownSettingsTree): KeyComparison {
   // Every chart has `global`, so it proves nothing.
   const writtenSections = Object.entries(values).filter(([key]) => key !== 'global')
   const knownSections: string[] = []
@@ -96,10 +96,10 @@ function compareKeys(values: JsonObject, keysOfAllCharts: Lifetimes): KeyCompari
   let unknownSettingCount = 0
   for (const [writtenSection, content] of writtenSections) {
     const section = findIntendedKey(writtenSection, keysOfAllCharts)
-    const keysOfSection = keysOfAllCharts.below.get(section ?? '')
+    const keysOfSection = keysOfAllCharts.children.get(section ?? '')
     if (section === null || !keysOfSection) continue
     knownSections.push(section)
-    const allowsAnyKey = keysOfSection.below.has('*')
+    const allowsAnyKey = keysOfSection.children.has('*')
     if (allowsAnyKey || !isObject(content)) continue
     for (const writtenKey of Object.keys(content)) {
       const key = findIntendedKey(writtenKey, keysOfSection)
@@ -115,7 +115,7 @@ function compareKeys(values: JsonObject, keysOfAllCharts: Lifetimes): KeyCompari
  * Returns the known key that `key` stands for, allowing for typos, or null. Short keys must match exactly,
  * because they are too alike.
  */
-function findIntendedKey(key: string, { below: knownKeys }: Lifetimes): string | null {
+function findIntendedKey(key: string, { children: knownKeys }: KnownSettingsTree): string | null {
   if (knownKeys.has(key)) return key
-  return key.length > maxShortKeyLength ? findNearestKey(key, [...knownKeys.keys()]) : null
+  return key.length > maxShortKeyLength ? findSimilarName(key, [...knownKeys.keys()]) : null
 }

@@ -1,7 +1,7 @@
 import { createJsonFields, parseKubernetesObjects } from '../../core/exchange/import/index.ts'
 import type { JsonObject } from '../../core/text/json.ts'
-import { equals, read } from '../../core/text/values/tree.ts'
-import type { OwnerLink } from '../evaluate/traced-cluster.ts'
+import { isSameJson, read } from '../../core/text/values/tree.ts'
+import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
 import type { InstallerObject } from '../fields/installer-object.ts'
 import { findPruneGuard, type RemovalOutcome, findDeletionObstacle, findPruningObstacle } from './pruning.ts'
 import type { ReleaseSnapshot, RepositorySnapshot } from './repository-state.ts'
@@ -13,20 +13,20 @@ import type { ReleaseSnapshot, RepositorySnapshot } from './repository-state.ts'
 
 const findWrittenObject = (
   { files }: RepositorySnapshot,
-  { file: filePath, kind, name }: OwnerLink,
+  { file: filePath, kind, name }: GitOpsOwner,
 ): JsonObject | undefined =>
   parseKubernetesObjects(files.get(filePath)?.text ?? '').find(
-    (object) => object['kind'] === kind && read.text(object, ['metadata', 'name']) === name,
+    (object) => object['kind'] === kind && read.string(object, ['metadata', 'name']) === name,
   )
 
 /** Finds the same link in the new version of the repository. Returns null if it is removed as well. */
 function findSuccessor(
-  link: OwnerLink,
+  link: GitOpsOwner,
   { origin }: ReleaseSnapshot,
   oldState: RepositorySnapshot,
   newState: RepositorySnapshot,
-): OwnerLink | null {
-  const findInChains = (clusters: readonly ReleaseSnapshot[]): OwnerLink | undefined =>
+): GitOpsOwner | null {
+  const findInChains = (clusters: readonly ReleaseSnapshot[]): GitOpsOwner | undefined =>
     clusters
       .flatMap(({ chain }) => chain)
       .find(
@@ -34,16 +34,19 @@ function findSuccessor(
           kind === link.kind && name === link.name && namespace === link.namespace,
       )
   const installedLink = findInChains(
-    newState.clusters.filter((cluster) => cluster.isInstalled && cluster.origin === origin),
+    newState.clusters.filter((cluster) => cluster.isInstallerFound && cluster.origin === origin),
   )
   // The link no longer leads to an installed cluster. It remains only if its file still has it, and it is not
   // known to be uninstalled.
   if (installedLink) return installedLink
   const writtenObject = findWrittenObject(newState, link)
-  if (!writtenObject || findInChains(newState.clusters.filter(({ isInstalled }) => isInstalled === false)))
+  if (
+    !writtenObject ||
+    findInChains(newState.clusters.filter(({ isInstallerFound }) => isInstallerFound === false))
+  )
     return null
   // If the file's object is unchanged, keep the evaluated one, which also has the patches of its overlays.
-  return equals(writtenObject, findWrittenObject(oldState, link) ?? null)
+  return isSameJson(writtenObject, findWrittenObject(oldState, link) ?? null)
     ? link
     : { ...link, fields: createJsonFields(writtenObject) }
 }
@@ -86,8 +89,8 @@ export function findOutcomeOfMove(
 
 /** @param successors each link of the chain in the new version, or null if it is gone */
 function followDeletion(
-  chain: readonly OwnerLink[],
-  successors: readonly (OwnerLink | null)[],
+  chain: readonly GitOpsOwner[],
+  successors: readonly (GitOpsOwner | null)[],
 ): RemovalOutcome | null {
   const [nearestLink] = chain
   if (!nearestLink) return null

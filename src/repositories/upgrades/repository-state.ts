@@ -1,7 +1,7 @@
 import {
-  listClusterPaths,
+  listClusterFilePaths,
   type TracedCluster,
-  joinPath,
+  toNormalizedPath,
   walkTracedLeaves,
   toPlainJson,
 } from '../evaluate/index.ts'
@@ -10,8 +10,8 @@ import { findDefinition } from '../fields/find-definition.ts'
 import type { InstallerDefinition } from '../fields/installer-object.ts'
 import type { NamedFile } from './identify.ts'
 import { type ReleaseIdentity, getReleaseIdentity } from './identity.ts'
-import type { Fault } from './faults.ts'
-import { importClusters } from './import-clusters.ts'
+import type { ImportProblem } from './faults.ts'
+import { importClustersInBatches } from './import-clusters.ts'
 import type { ImportedCluster } from './imported-cluster.ts'
 import { type UnevaluatedInputs, listUnevaluatedInputs } from './unevaluated-inputs.ts'
 import { isPrunable, listPrunableNamespaces } from './pruning.ts'
@@ -27,7 +27,10 @@ export interface RepositoryVersion {
 }
 
 /** The facts about a virtual cluster that are compared between two versions of a repository. */
-export interface ReleaseSnapshot extends Pick<ImportedCluster, 'file' | 'input' | 'isInstalled'> {
+export interface ReleaseSnapshot extends Pick<
+  ImportedCluster,
+  'file' | 'importedRelease' | 'isInstallerFound'
+> {
   readonly name: string
   readonly namespace: string | null
   readonly identity: ReleaseIdentity
@@ -36,7 +39,7 @@ export interface ReleaseSnapshot extends Pick<ImportedCluster, 'file' | 'input' 
   /**
    * The Flux and Argo CD objects that install it, the nearest first, with file paths relative to the folder.
    */
-  readonly chain: NonNullable<TracedCluster['chain']>
+  readonly chain: NonNullable<TracedCluster['gitOpsOwners']>
   /** The path of its file below the folder. */
   readonly path: string
   /** Where its installation starts, which tells clusters of the same name on several host clusters apart. */
@@ -63,7 +66,7 @@ export interface ReleaseSnapshot extends Pick<ImportedCluster, 'file' | 'input' 
  */
 export interface RepositorySnapshot {
   readonly clusters: readonly ReleaseSnapshot[]
-  readonly faults: readonly Fault[]
+  readonly faults: readonly ImportProblem[]
   /** The files by their path below the folder. */
   readonly files: ReadonlyMap<string, NamedFile>
   readonly getRelativePath: (file: NamedFile) => string
@@ -73,33 +76,39 @@ export async function createRepositorySnapshot({
   folder,
   files,
 }: RepositoryVersion): Promise<RepositorySnapshot> {
-  const folderPrefix = `${joinPath(folder)}/`
+  const folderPrefix = `${toNormalizedPath(folder)}/`
   const getRelativePath = ({ name }: NamedFile): string => {
-    const path = joinPath(name)
+    const path = toNormalizedPath(name)
     return path.startsWith(folderPrefix) ? path.slice(folderPrefix.length) : path
   }
   const batches = []
-  for await (const batch of importClusters(files)) batches.push(batch)
+  for await (const batch of importClustersInBatches(files)) batches.push(batch)
   const allInputs = listUnevaluatedInputs(new Map(files.map((file) => [getRelativePath(file), file.text])))
   const namespaces = listPrunableNamespaces(files.map(({ text }) => text))
   const createSnapshot = (cluster: ImportedCluster): ReleaseSnapshot => {
-    const { traced, file, input } = cluster
-    const installerPath = getRelativePath(traced?.getFile(traced.origin ?? traced.file) ?? file)
+    const { tracedCluster, file, importedRelease } = cluster
+    const installerPath = getRelativePath(
+      tracedCluster?.getFile(tracedCluster.comparisonKey ?? tracedCluster.file) ?? file,
+    )
     const inputsOfFile = allInputs.filter((inputs) => inputs.filePath === installerPath)
-    const inputsOfRelease = inputsOfFile.filter(({ name }) => name === input.release.name)
+    const inputsOfRelease = inputsOfFile.filter(({ name }) => name === importedRelease.release.name)
     return {
       ...describeRelease(cluster, getRelativePath),
       definition: findDefinition(cluster, files),
       isNamespacePrunable: isNamespacePrunable(cluster, namespaces),
       unevaluatedInputs: inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile,
-      evaluatedPaths: traced
-        ? [...new Set(listClusterPaths(traced))].map((path) => getRelativePath(traced.getFile(path)))
+      evaluatedPaths: tracedCluster
+        ? [...new Set(listClusterFilePaths(tracedCluster))].map((path) =>
+            getRelativePath(tracedCluster.getFile(path)),
+          )
         : [],
     }
   }
   return {
     clusters: batches.flatMap(({ clusters }) => clusters.map(createSnapshot)),
-    faults: batches.flatMap(({ faults }) => faults.filter(({ isUninstalled }) => !isUninstalled)),
+    faults: batches.flatMap(({ importProblems }) =>
+      importProblems.filter(({ hidesNoCluster }) => !hidesNoCluster),
+    ),
     files: new Map(files.map((file) => [getRelativePath(file), file])),
     getRelativePath,
   }
@@ -110,57 +119,62 @@ export async function createRepositorySnapshot({
  * even if its file is still there.
  */
 function isNamespacePrunable(
-  { traced, input }: ImportedCluster,
+  { tracedCluster, importedRelease }: ImportedCluster,
   prunableByNamespace: ReadonlyMap<string, boolean>,
 ): boolean | undefined {
-  if (traced?.namespaceObject) return isPrunable(traced.namespaceObject)
+  if (tracedCluster?.namespaceObject) return isPrunable(tracedCluster.namespaceObject)
   // If only its HelmRelease installs it, nothing shows what applies the files, so any Namespace in them
   // counts.
-  const isUnowned = input.installer?.tool === 'flux' && (traced?.chain ?? []).length <= 1
-  return isUnowned ? prunableByNamespace.get(input.release.namespace ?? '') : undefined
+  const isUnowned =
+    importedRelease.installer?.tool === 'flux' && (tracedCluster?.gitOpsOwners ?? []).length <= 1
+  return isUnowned ? prunableByNamespace.get(importedRelease.release.namespace ?? '') : undefined
 }
 
 function describeRelease(
-  { file, input, release, traced, isInstalled }: ImportedCluster,
+  { file, importedRelease, releaseIdInFile, tracedCluster, isInstallerFound }: ImportedCluster,
   getRelativePath: RepositorySnapshot['getRelativePath'],
 ): Omit<ReleaseSnapshot, 'definition' | 'unevaluatedInputs' | 'evaluatedPaths' | 'isNamespacePrunable'> {
   const path = getRelativePath(file)
   const chain =
-    traced?.chain?.map((link) => ({ ...link, file: getRelativePath(traced.getFile(link.file)) })) ?? []
-  const commonFields = { chain, file, path, input, isInstalled }
-  if (!traced)
+    tracedCluster?.gitOpsOwners?.map((link) => ({
+      ...link,
+      file: getRelativePath(tracedCluster.getFile(link.file)),
+    })) ?? []
+  const commonFields = { chain, file, path, importedRelease, isInstallerFound }
+  if (!tracedCluster)
     return {
       ...commonFields,
-      name: input.release.name ?? input.installer?.name ?? release ?? path,
-      namespace: input.release.namespace ?? null,
+      name: importedRelease.release.name ?? importedRelease.installer?.name ?? releaseIdInFile ?? path,
+      namespace: importedRelease.release.namespace ?? null,
       origin: path,
-      identity: getReleaseIdentity(input, [file.text]),
+      identity: getReleaseIdentity(importedRelease, [file.text]),
       // `release` is set if the file has several releases, and `taken` lists values from other files.
-      isOneFile: release === null && input.taken.length === 0,
-      version: input.version ?? input.chart?.minor ?? null,
-      values: input.values,
+      isOneFile: releaseIdInFile === null && importedRelease.usedObjects.length === 0,
+      version: importedRelease.exactChartVersion ?? importedRelease.declaredChart?.minor ?? null,
+      values: importedRelease.values,
       encryptedTexts: new Map(),
       references: new Set(),
     }
   return {
     ...commonFields,
-    name: traced.name.value,
-    namespace: traced.namespace?.value ?? null,
-    origin: traced.origin ?? traced.file,
+    name: tracedCluster.name.value,
+    namespace: tracedCluster.namespace?.value ?? null,
+    origin: tracedCluster.comparisonKey ?? tracedCluster.file,
     identity: {
-      tool: traced.tool,
-      name: traced.name.value,
-      namespace: traced.namespace?.value,
-      objectName: traced.installer?.name,
-      objectNamespace: traced.installer?.namespace,
-      storageNamespace: traced.installer?.storageNamespace,
-      destination: traced.destination,
+      tool: tracedCluster.tool,
+      name: tracedCluster.name.value,
+      namespace: tracedCluster.namespace?.value,
+      objectName: tracedCluster.installerObject?.name,
+      objectNamespace: tracedCluster.installerObject?.namespace,
+      storageNamespace: tracedCluster.installerObject?.storageNamespace,
+      destination: tracedCluster.hostCluster,
     },
-    isOneFile: traced.missing.length === 0 && new Set(listClusterPaths(traced)).size === 1,
-    version: (traced.version ?? traced.versionRange)?.value ?? null,
-    values: toPlainJson(traced.values),
-    encryptedTexts: collectEncryptedTexts(traced),
-    references: new Set(traced.missing.map(({ name }) => name)),
+    isOneFile:
+      tracedCluster.unreadableValues.length === 0 && new Set(listClusterFilePaths(tracedCluster)).size === 1,
+    version: (tracedCluster.version ?? tracedCluster.versionRange)?.value ?? null,
+    values: toPlainJson(tracedCluster.values),
+    encryptedTexts: collectEncryptedTexts(tracedCluster),
+    references: new Set(tracedCluster.unreadableValues.map(({ name }) => name)),
   }
 }
 
@@ -168,12 +182,14 @@ function describeRelease(
  * An unreadable value is a placeholder such as `${Secret in db.yaml}`, with its encrypted text in `sealed`.
  * Maps the name in the braces to that text.
  */
-function collectEncryptedTexts({ values, missing }: TracedCluster): ReadonlyMap<string, string> {
+function collectEncryptedTexts({ values, unreadableValues }: TracedCluster): ReadonlyMap<string, string> {
   const sealed = new Map(
-    missing.flatMap((source) => (source.sealed === null ? [] : [[source.name, source.sealed] as const])),
+    unreadableValues.flatMap((source) =>
+      source.encryptedText === null ? [] : [[source.name, source.encryptedText] as const],
+    ),
   )
   for (const [, leaf] of walkTracedLeaves(values))
-    if (leaf.kind === 'scalar' && leaf.sealed)
-      sealed.set(/\$\{([^}]*)\}/.exec(String(leaf.value))?.[1] ?? String(leaf.value), leaf.sealed)
+    if (leaf.kind === 'scalar' && leaf.encryptedText)
+      sealed.set(/\$\{([^}]*)\}/.exec(String(leaf.value))?.[1] ?? String(leaf.value), leaf.encryptedText)
   return sealed
 }

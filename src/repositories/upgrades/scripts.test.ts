@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { encodeUtf8 } from '../../core/text/go/encodings.ts'
 import { appSet } from '../evaluate/find-clusters.fixture.ts'
-import { readEntries } from './read-entries.ts'
+import { readRelevantEntries } from './read-entries.ts'
 import { assessClusters } from './assess-clusters.ts'
 import { describeUncertainInstallation } from './table-texts.ts'
 
@@ -12,17 +12,17 @@ const values = 'controlPlane:\n  coredns:\n    enabled: true\n'
 async function survey(files: Files) {
   const entries = Object.entries(files).map(([name, text]) => ({
     name,
-    read: () => Promise.resolve(encodeUtf8(text)),
+    readerOrUnreadReason: () => Promise.resolve(encodeUtf8(text)),
   }))
-  return assessClusters(await readEntries(entries), { today: '2026-12-22' })
+  return assessClusters(await readRelevantEntries(entries), { today: '2026-12-22' })
 }
 
 /** The clusters with their versions, then the files that are only named. */
 async function outline(files: Files): Promise<readonly string[]> {
-  const { clusters, faults } = await survey(files)
+  const { clusters, importProblems } = await survey(files)
   return [
-    ...clusters.map(({ label, version }) => `${label} ${version ?? '?'}`).toSorted(),
-    ...faults.map(({ file, isUnevaluated }) => `${isUnevaluated ? 'named' : 'broken'} ${file.name}`),
+    ...clusters.map(({ uniqueLabel, version }) => `${uniqueLabel} ${version ?? '?'}`).toSorted(),
+    ...importProblems.map(({ file, isGap }) => `${isGap ? 'named' : 'broken'} ${file.name}`),
   ]
 }
 
@@ -49,7 +49,7 @@ describe('the values file of a command', () => {
       'other/c.yaml': values,
     }
     expect(await outline(files)).toEqual(['a 0.35.1', 'b 0.35.1', 'c ?'])
-    const notes = (await survey(files)).clusters.flatMap(({ input }) => input.notes)
+    const notes = (await survey(files)).clusters.flatMap(({ importedRelease }) => importedRelease.notes)
     expect(notes.map(({ message }) => message)).toContain('teams/${1}.yaml is assumed to be teams/a.yaml.')
   })
 })
@@ -91,7 +91,7 @@ it('takes no version from the CLI for a template of the Platform, and notes only
 it('reads the values of a Platform resource from a local', async () => {
   const text = `locals {\n  values = <<EOF\n${values}EOF\n}\nresource "loft_virtual_cluster" "a" {\n  name = "a"\n  values = local.values\n}\n`
   const [cluster] = (await survey({ 'main.tf': text })).clusters
-  expect(cluster?.input.values).toEqual({ controlPlane: { coredns: { enabled: true } } })
+  expect(cluster?.importedRelease.values).toEqual({ controlPlane: { coredns: { enabled: true } } })
 })
 
 describe('what is only named', () => {
@@ -158,7 +158,7 @@ describe('a copy of a chart before 0.20', () => {
 
   it('is named if no release uses it', async () => {
     expect(await outline(copy)).toEqual(['named charts/vcluster/Chart.yaml'])
-    expect((await survey(copy)).faults[0]?.isUninstalled).toBeUndefined()
+    expect((await survey(copy)).importProblems[0]?.hidesNoCluster).toBeUndefined()
   })
 })
 
@@ -172,7 +172,7 @@ it.each([
 it('a variable in a list of --set is a placeholder', async () => {
   const command = 'helm install shop loft/vcluster --set "controlPlane.proxy.extraSANs={${ip}}"'
   const { clusters } = await survey({ 'up.sh': command })
-  expect(clusters[0]?.input.values).toEqual({ controlPlane: { proxy: { extraSANs: ['${ip}'] } } })
+  expect(clusters[0]?.importedRelease.values).toEqual({ controlPlane: { proxy: { extraSANs: ['${ip}'] } } })
 })
 
 it('a repository whose name ends with vcluster is not the chart', async () => {

@@ -42,7 +42,9 @@ export async function createStepFile(
 ): Promise<StepFile> {
   const version = catalog.chartVersion
   const rewritten =
-    fileText === null ? null : await rewriteFile(fileText, { release, values, version, around })
+    fileText === null
+      ? null
+      : await rewriteFile(fileText, { release, values, version, objectsFromOtherFiles: around })
   const minimalValues = minimiseOverrides(catalog.defaults, values)
   // `open` lists the parts that could not be written.
   if (rewritten && !rewritten.open.includes('values'))

@@ -1,23 +1,26 @@
 import { t } from '../../i18n/index.ts'
-import { minorsWithCandidatesLast } from '../../core/chart/catalog/catalog.ts'
+import { chartMinorsNewestStableFirst } from '../../core/chart/catalog/catalog.ts'
 import {
   adviseVersion,
   type SupportContext,
-  isForNewOnly,
-  type Support,
+  isOnlyForNewClusters,
+  type SupportStatus,
 } from '../../core/chart/facts/support.ts'
 import { isPlaceholder } from '../../core/text/values/placeholders.ts'
 import { countFileOutcomes } from './file-outcomes.ts'
 import type { ClustersAssessment, AssessedCluster } from './assess-clusters.ts'
 import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles } from './imported-cluster.ts'
-import { isEmptyLoop } from './installer-files.ts'
+import { isEmptyLoopNote } from './installer-files.ts'
 
 // Words the cells and notes of the upgrade table, which lists the virtual clusters of a repository on the
 // page and in the terminal.
 
 /** Says in a few words how long a version gets fixes. `formatDate` receives a date such as `2026-12-22`. */
-export function formatSupportStatus({ state, until }: Support, formatDate: (date: string) => string): string {
+export function formatSupportStatus(
+  { state, until }: SupportStatus,
+  formatDate: (date: string) => string,
+): string {
   if (state === 'supported') return t`supported`
   if (state === 'ending') return t`ends ${formatDate(until)}`
   return state === 'security' ? t`critical fixes until ${formatDate(until)}` : t`ended ${formatDate(until)}`
@@ -27,16 +30,19 @@ export function formatSupportStatus({ state, until }: Support, formatDate: (date
 export function describeUpgradeLimit(supportContext: SupportContext): string | null {
   const isNewCluster = false
   const { minor } = adviseVersion(supportContext, { isNewCluster })
-  const newest = minorsWithCandidatesLast[0]
-  return newest !== undefined && newest !== minor && isForNewOnly(newest)
+  const newest = chartMinorsNewestStableFirst[0]
+  return newest !== undefined && newest !== minor && isOnlyForNewClusters(newest)
     ? t`Upgrades end at ${minor}, because vCluster ${newest} is recommended for new virtual clusters only.`
     : null
 }
 
 /** Describes the next step in a few words: what to do, and how. */
-export function formatNextStep({ next, state }: AssessedCluster): readonly [what: string, how: string] {
-  if (!next) return [state === 'latest' ? t`No upgrade yet` : t`Not known`, '']
-  const { kind, version, fixes: fixCount, later: laterUpgradeCount } = next
+export function formatNextStep({
+  nextUpgrade,
+  upgradeState,
+}: AssessedCluster): readonly [what: string, how: string] {
+  if (!nextUpgrade) return [upgradeState === 'latest' ? t`No upgrade yet` : t`Not known`, '']
+  const { kind, version, fixCount, laterUpgradeCount } = nextUpgrade
   if (kind === 'convert') return [t`Convert to k8s`, t`on ${version}`]
   const details: string[] = []
   if (kind === 'patch') details.push(t`patch release`)
@@ -64,23 +70,29 @@ export function formatFileCounts({ fileOutcomes }: Pick<ClustersAssessment, 'fil
  * it as it is listed.
  */
 export function describeUncertainInstallation({
-  isInstalled,
-  traced,
-  input,
+  isInstallerFound,
+  tracedCluster,
+  importedRelease,
   file,
 }: AssessedCluster): string | null {
-  if (isInstalled === false)
-    return input.notes.find(isEmptyLoop)?.message ?? t`We did not find what installs it.`
+  if (isInstallerFound === false)
+    return importedRelease.notes.find(isEmptyLoopNote)?.message ?? t`We did not find what installs it.`
   // Without a traced form, the generators of an ApplicationSet were not evaluated.
-  if (traced === null && input.kind === 'argo-cd' && input.title.includes('ApplicationSet'))
+  if (
+    tracedCluster === null &&
+    importedRelease.kind === 'argo-cd' &&
+    importedRelease.title.includes('ApplicationSet')
+  )
     return t`It is the template of an ApplicationSet, and may stand for several virtual clusters.`
-  if (isInstalled === null)
+  if (isInstallerFound === null)
     return t`It is unknown whether the repository installs it, and with which changes.`
-  return traced ? describeUncertainTracedName(traced) : describeUncertainImportedName(input, file)
+  return tracedCluster
+    ? describeUncertainTracedName(tracedCluster)
+    : describeUncertainImportedName(importedRelease, file)
 }
 
 function describeUncertainTracedName({ name, getFile }: TracedClusterWithFiles): string | null {
-  const { file: filePath } = name.at
+  const { file: filePath } = name.location
   if (/(?:^|\/)Chart\.yaml$/.test(filePath))
     return t`It is called after its chart, because the name of the release is not known.`
   return isPlaceholder(name.value) ? describeComputedName(getFile(filePath)) : null
@@ -90,7 +102,7 @@ function describeUncertainTracedName({ name, getFile }: TracedClusterWithFiles):
 const computedNamePattern = /^[ \t-]*(?:name|releaseName|release_name):.*\{\{|^kind: Composition\b/m
 
 function describeUncertainImportedName(
-  { release, installer }: AssessedCluster['input'],
+  { release, installer }: AssessedCluster['importedRelease'],
   file: NamedFile,
 ): string | null {
   const hasName = (release.name ?? installer?.name) !== undefined

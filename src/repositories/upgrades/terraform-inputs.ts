@@ -1,15 +1,15 @@
 import {
-  createFileObject,
+  wrapFileAsPseudoObject,
   findModuleCalls,
-  readOnlyTfvarsFile,
-  collectTerraformDefaults,
+  readSoleTfvarsFile,
+  collectVariablesAndLocals,
 } from '../../core/exchange/import/index.ts'
 import type { Json } from '../../core/index.ts'
 import { getBaseName, getFolderPath } from '../../core/text/basics.ts'
-import { joinPath } from '../evaluate/index.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import type { NamedFile } from './identify.ts'
-import { canInstallRelease } from './installer-files.ts'
-import type { Installer } from '../../core/config.ts'
+import { isScriptOrModuleFile } from './installer-files.ts'
+import type { InstallerDetails } from '../../core/config.ts'
 
 // Decides whether we know all inputs of a Terraform module, so that a plan can offer a complete
 // `terraform apply`.
@@ -33,17 +33,17 @@ const isEmpty = (value: Json | undefined): boolean =>
 export function findTerraformInputs(
   fileName: string,
   files: readonly NamedFile[],
-): Pick<Installer, 'areInputsKnown' | 'variableFile'> {
+): Pick<InstallerDetails, 'areInputsKnown' | 'variableFile'> {
   const folder = getFolderPath(fileName)
   const moduleFiles = files.filter(({ name }) => getFolderPath(name) === folder)
   const codeTexts = moduleFiles.filter(({ name }) => name.endsWith('.tf')).map(({ text }) => text)
   if (!fileName.endsWith('.tf') || codeTexts.length === 0 || isRunByOthers(folder, files)) return {}
   if (codeTexts.some((text) => text.includes('terraform.workspace'))) return {}
-  const fileObjects = moduleFiles.map(({ name, text }) => createFileObject(name, text))
+  const fileObjects = moduleFiles.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
   const releaseFileText = moduleFiles.find(({ name }) => name === fileName)?.text ?? ''
-  const defaults = collectTerraformDefaults(releaseFileText, fileName, fileObjects)
+  const defaults = collectVariablesAndLocals(releaseFileText, fileName, fileObjects)
   // If the folder has only one `.tfvars` file, we take those variables from it that have no other value.
-  const variablesFromFile = readOnlyTfvarsFile(fileName, fileObjects)
+  const variablesFromFile = readSoleTfvarsFile(fileName, fileObjects)
   const optionalFiles = findOptionalFiles(folder, files)
   if (optionalFiles.length > 0) {
     // A file for `-var-file` is only certain if it is the one that we have read, and overrides no default.
@@ -81,8 +81,8 @@ function findOptionalFiles(folder: string, files: readonly NamedFile[]): readonl
 const isRunByOthers = (folder: string, files: readonly NamedFile[]): boolean =>
   files.some(({ name, text }) => {
     if (getBaseName(name) === 'terragrunt.hcl') return true
-    if (!name.endsWith('.tf')) return canInstallRelease(name, text) && otherInputPattern.test(text)
+    if (!name.endsWith('.tf')) return isScriptOrModuleFile(name, text) && otherInputPattern.test(text)
     return findModuleCalls(text, name, []).some(
-      ({ source }) => joinPath(getFolderPath(name), source) === joinPath(folder),
+      ({ source }) => toNormalizedPath(getFolderPath(name), source) === toNormalizedPath(folder),
     )
   })

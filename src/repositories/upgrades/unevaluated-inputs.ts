@@ -49,16 +49,16 @@ export function listUnevaluatedInputs(texts: Texts): readonly UnevaluatedInputs[
   })
   return [
     ...installations.map((installation) => {
-      const { sources, release } = installation.parsed
+      const { unmergedInputs, release } = installation.parsedInstallation
       const text =
-        sources.tool === 'terraform'
-          ? describeModuleInputs(terraform, installation, sources)
+        unmergedInputs.tool === 'terraform'
+          ? describeModuleInputs(terraform, installation, unmergedInputs)
           : describeScriptInputs(installation, texts)
       return createInputs(
-        (installation.call ?? installation.span).filePath,
+        (installation.moduleCallSpan ?? installation.span).filePath,
         text,
         release.name,
-        sources.loop === 'unknown',
+        unmergedInputs.loopState === 'unknown',
       )
     }),
     ...filesWithObjects.map(([filePath, text]) => {
@@ -70,8 +70,8 @@ export function listUnevaluatedInputs(texts: Texts): readonly UnevaluatedInputs[
         describeModuleInputs(
           terraform,
           // No release has a block here, so the span is empty.
-          { span: { filePath, line: 0, lastLine: -1 }, call: null },
-          { open: unexpandedLoops },
+          { span: { filePath, firstLine: 0, lastLine: -1 }, moduleCallSpan: null },
+          { unevaluatedExpressions: unexpandedLoops },
         ),
       )
     }),
@@ -86,15 +86,15 @@ const hasKubernetesObjects = (text: string): boolean =>
  * Returns the rest of a script if its command has a part that we could not determine, because any line may
  * decide that part.
  */
-function describeScriptInputs({ parsed, span }: InstallationInFile, texts: Texts): string {
+function describeScriptInputs({ parsedInstallation, span }: InstallationInFile, texts: Texts): string {
   const lines = (texts.get(span.filePath) ?? '').split('\n')
-  const command = lines.splice(span.line, span.lastLine - span.line + 1).join('\n')
-  const { name, namespace } = parsed.release
-  const chartVersion = parsed.chart.version ?? ''
+  const command = lines.splice(span.firstLine, span.lastLine - span.firstLine + 1).join('\n')
+  const { name, namespace } = parsedInstallation.release
+  const chartVersion = parsedInstallation.chart.version ?? ''
   // As in `--namespace "team-$ID"` and `--version "$VERSION"`.
   const hasComputedNamespace = namespace === undefined && /(?:-n|namespace)[ =:"']+[\w-]*[${]/.test(command)
   const hasComputedVersion = !/^v?\d/.test(chartVersion) && /version[ =:"']+[${]/.test(command)
-  const hasComputedValues = findPlaceholderPaths(parsed.values).length > 0
+  const hasComputedValues = findPlaceholderPaths(parsedInstallation.values).length > 0
   const hasUnknownParts =
     name === undefined || hasComputedValues || hasComputedNamespace || hasComputedVersion
   if (!hasUnknownParts) return ''

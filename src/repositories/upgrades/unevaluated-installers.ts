@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
-import { installsVcluster } from '../evaluate/about-vcluster.ts'
+import { textDefinesVcluster } from '../evaluate/about-vcluster.ts'
 import type { NamedFile } from './identify.ts'
-import { canInstallRelease } from './installer-files.ts'
+import { isScriptOrModuleFile } from './installer-files.ts'
 
 // Recognises files that install vCluster in a way that we cannot evaluate, such as a Pulumi program or a
 // Jinja template, so that reports can name them.
@@ -57,13 +57,13 @@ export function findUnevaluatedInstaller(
   exists: (path: string) => boolean,
 ): { readonly message: string; readonly line: number } | null {
   const { name, text } = file
-  if (/\.(?:j2|jinja2?|tmpl)$/i.test(name) && installsVcluster(text))
+  if (/\.(?:j2|jinja2?|tmpl)$/i.test(name) && textDefinesVcluster(text))
     return { message: t`The virtual cluster in this template is not evaluated.`, line: 1 }
   if (programFilePattern.test(name))
     return installsInCode(text)
       ? { message: t`This program installs vCluster, and is not evaluated.`, line: 1 }
       : null
-  if (!canInstallRelease(name, text) || !otherCommandPattern.test(text)) return null
+  if (!isScriptOrModuleFile(name, text) || !otherCommandPattern.test(text)) return null
   const lineIndex = findCommandLine(text, exists)
   if (lineIndex < 0) return null
   return { message: t`This command creates a virtual cluster, and is not evaluated.`, line: lineIndex + 1 }
@@ -84,7 +84,7 @@ export function describeUnknownManifest({ name, text }: NamedFile): string | nul
   // Sources only fetch the chart.
   return /\.ya?ml$/.test(name) &&
     !/^kind: (?:HelmChart|Kustomization|\w+Repository)\s/m.test(text) &&
-    installsVcluster(text)
+    textDefinesVcluster(text)
     ? t`The virtual cluster in this manifest is not evaluated.`
     : null
 }

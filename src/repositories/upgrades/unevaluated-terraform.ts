@@ -2,8 +2,8 @@ import { listTerraformDefinitions, collectTerraformDependencies } from '../../co
 import { getFolderPath } from '../../core/text/basics.ts'
 import type { Json } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
-import { get } from '../../core/text/values/tree.ts'
-import { joinPath } from '../evaluate/index.ts'
+import { getAtPath } from '../../core/text/values/tree.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import type { InstallationInFile } from './installer-files.ts'
 import type { FileSpan } from './installer-places.ts'
 
@@ -45,27 +45,31 @@ export function indexTerraform(texts: Texts): TerraformIndex {
  */
 export function describeModuleInputs(
   terraform: TerraformIndex,
-  { span, call, inputs = {} }: Pick<InstallationInFile, 'span' | 'call' | 'inputs'>,
   {
-    open: unevaluatedExpressions = [],
-    each: loopItem,
-    loop,
-  }: Partial<InstallationInFile['parsed']['sources']>,
+    span,
+    moduleCallSpan,
+    moduleArguments = {},
+  }: Pick<InstallationInFile, 'span' | 'moduleCallSpan' | 'moduleArguments'>,
+  {
+    unevaluatedExpressions = [],
+    loopItem,
+    loopState,
+  }: Partial<InstallationInFile['parsedInstallation']['unmergedInputs']>,
 ): string {
   const { texts, definitionsByName } = terraform
-  const outerSpan = call ?? span
+  const outerSpan = moduleCallSpan ?? span
   const folder = getFolderPath(outerSpan.filePath)
   // Only the nearest call of a module is evaluated, so the calls further out are inputs too.
   const { callNames: outerCalls, callerFolders } = findOuterCalls(terraform, folder)
   const moduleFolders = new Set([folder, ...callerFolders, getFolderPath(span.filePath)])
   const isInModules = (path: string): boolean => moduleFolders.has(getFolderPath(path))
-  const loopItems = [loopItem ?? null, inputs['for_each'] ?? null]
+  const loopItems = [loopItem ?? null, moduleArguments['for_each'] ?? null]
 
   const listDefinedValues = (name: string): Json =>
     (definitionsByName.get(name) ?? []).filter(({ path }) => isInModules(path)).map(({ value }) => value)
   const resolveName = (name: string): Json => {
     if (name.startsWith('each.')) return loopItems
-    const inputValue = name.startsWith('var.') ? inputs[name.slice('var.'.length)] : undefined
+    const inputValue = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined
     const isLiteralInput = inputValue !== undefined && !JSON.stringify(inputValue).includes('${')
     return isLiteralInput ? inputValue : [inputValue ?? null, listDefinedValues(name)]
   }
@@ -79,14 +83,14 @@ export function describeModuleInputs(
     .flatMap((name) => definitionsByName.get(name) ?? [])
     .filter((definition) => needsVarFileOption(definition) && !isEvaluated(terraform, definition, folder))
   const jsonFiles = [...texts].filter(([path]) => /\.tf(?:vars)?\.json$/.test(path) && isInModules(path))
-  const unknownLoopItem = loop === 'unknown' ? ['each.value'] : []
+  const unknownLoopItem = loopState === 'unknown' ? ['each.value'] : []
   // A values file is left out, because it is compared by its values.
   const unresolvedExpressions = [...unevaluatedExpressions, ...outerCalls, ...unknownLoopItem].filter(
     (expression) => !isValuesFile(expression, texts, span.filePath),
   )
   // Under another key or index, Terraform replaces a release, unless its state is moved.
   const instanceKeys = loopItems.flatMap(
-    (item) => get(item, ['each', 'key']) ?? get(item, ['count', 'index']) ?? [],
+    (item) => getAtPath(item, ['each', 'key']) ?? getAtPath(item, ['count', 'index']) ?? [],
   )
 
   const otherInputs = [instanceKeys, optionalDefinitions, jsonFiles]
@@ -103,7 +107,7 @@ function findOuterCalls({ moduleCalls }: TerraformIndex, folder: string) {
   for (const calledFolder of callerFolders) {
     for (const { path, name, value } of moduleCalls) {
       const source = /"source":"(?<source>[^"]*)/.exec(JSON.stringify(value))?.groups?.['source'] ?? '?'
-      if (joinPath(getFolderPath(path), source) !== calledFolder) continue
+      if (toNormalizedPath(getFolderPath(path), source) !== calledFolder) continue
       callerFolders.add(getFolderPath(path))
       callNames.push(name)
     }
@@ -111,10 +115,10 @@ function findOuterCalls({ moduleCalls }: TerraformIndex, folder: string) {
   return { callNames, callerFolders }
 }
 
-const readSpan = ({ filePath, line, lastLine }: FileSpan, texts: Texts): string =>
+const readSpan = ({ filePath, firstLine, lastLine }: FileSpan, texts: Texts): string =>
   (texts.get(filePath) ?? '')
     .split('\n')
-    .slice(line, lastLine + 1)
+    .slice(firstLine, lastLine + 1)
     .join(' ')
 
 /** Terraform reads `terraform.tfvars` and `*.auto.tfvars` by itself, and others only with `-var-file`. */
@@ -141,5 +145,5 @@ const hasEmptyDefault = ({ value }: Definition): boolean =>
 /** Checks for an expression such as `${file("${path.module}/values.yaml")}` whose file exists. */
 function isValuesFile(expression: string, texts: Texts, filePath: string): boolean {
   const path = /^\$\{file\("(?:\$\{path\.module\}\/)?([\w./-]+\.ya?ml)"\)\}$/.exec(expression)?.[1]
-  return path !== undefined && texts.has(joinPath(getFolderPath(filePath), path))
+  return path !== undefined && texts.has(toNormalizedPath(getFolderPath(filePath), path))
 }

@@ -2,14 +2,19 @@ import { expect, test } from 'vitest'
 import { app, appSet, fluxKustomization, holder, object, release } from '../evaluate/find-clusters.fixture.ts'
 import { countFileOutcomes } from './file-outcomes.ts'
 import type { NamedFile } from './identify.ts'
-import { importClusters } from './import-clusters.ts'
+import { importClustersInBatches } from './import-clusters.ts'
 import { assessClusters } from './assess-clusters.ts'
 import { describeUncertainInstallation } from './table-texts.ts'
 
 const filesOf = (texts: Readonly<Record<string, string>>): readonly NamedFile[] =>
   Object.entries(texts).map(([name, text]) => ({ name, text }))
 const survey = (files: readonly NamedFile[]) => assessClusters(files, { today: '2026-12-22' })
-const brokenLink = (name: string): NamedFile => ({ name, text: '', encoding: null, unread: 'broken-link' })
+const brokenLink = (name: string): NamedFile => ({
+  name,
+  text: '',
+  encoding: null,
+  unreadReason: 'broken-link',
+})
 const values = 'sync:\n  toHost:\n    ingresses: {enabled: true}\n'
 
 test('a broken link is named only if it is about vCluster', async () => {
@@ -17,11 +22,14 @@ test('a broken link is named only if it is about vCluster', async () => {
     'a/kustomization.yaml': 'resources: [r.yaml, patch.yaml]',
     'a/r.yaml': release('a'),
   })
-  const { faults } = await survey([
+  const { importProblems } = await survey([
     ...files,
     ...['dns/main.tf', 'b/vcluster.yaml', 'a/patch.yaml'].map(brokenLink),
   ])
-  expect(faults.map(({ file }) => file.name).toSorted()).toEqual(['a/kustomization.yaml', 'b/vcluster.yaml'])
+  expect(importProblems.map(({ file }) => file.name).toSorted()).toEqual([
+    'a/kustomization.yaml',
+    'b/vcluster.yaml',
+  ])
 })
 
 test('a release that nothing installs counts the same with and without a survey', async () => {
@@ -32,7 +40,7 @@ test('a release that nothing installs counts the same with and without a survey'
     'apps/b.yaml': release('b'),
   })
   const fileOutcomes = []
-  for await (const part of importClusters(files)) fileOutcomes.push(...part.fileOutcomes)
+  for await (const part of importClustersInBatches(files)) fileOutcomes.push(...part.fileOutcomes)
   expect(countFileOutcomes(fileOutcomes)).toEqual({ cluster: 1, alone: 0, unchecked: 0, uninstalled: 1 })
   expect(countFileOutcomes((await survey(files)).fileOutcomes)).toEqual(countFileOutcomes(fileOutcomes))
 })
@@ -72,7 +80,7 @@ test('follows an Application that Cluster API applies from a ConfigMap', async (
 
 test('the address of the repository and an unused kustomization cause no fault, but a template does', async () => {
   const address = 'repoURL: https://example.com/team/vcluster-fleet.git'
-  const { clusters, faults } = await survey(
+  const { clusters, importProblems } = await survey(
     filesOf({
       'root.yaml': app('root', `${address}, path: apps`),
       'apps/a.yaml': app('a'),
@@ -81,6 +89,6 @@ test('the address of the repository and an unused kustomization cause no fault, 
       'b.yaml.tmpl': app('b'),
     }),
   )
-  expect(clusters.map(({ label }) => label)).toEqual(['a'])
-  expect(faults.map(({ file }) => file.name)).toEqual(['b.yaml.tmpl'])
+  expect(clusters.map(({ uniqueLabel }) => uniqueLabel)).toEqual(['a'])
+  expect(importProblems.map(({ file }) => file.name)).toEqual(['b.yaml.tmpl'])
 })

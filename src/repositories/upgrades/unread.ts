@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { namesVcluster } from '../evaluate/about-vcluster.ts'
+import { hasVclusterInName } from '../evaluate/about-vcluster.ts'
 
 /**
  * The reason why a file of a folder or zip file was not read. `forbidden`, `outside` and `link` also apply to
@@ -32,6 +32,6 @@ export const isBeyondLimits = (reason: UnreadReason): boolean =>
 export function mayHideCluster(path: string, reason: UnreadReason): boolean {
   if (reason === 'too-large') return /\.(?:ya?ml|tf)$/i.test(path)
   // A broken link has no content. If a virtual cluster needs it, the evaluation reports that itself.
-  if (reason === 'broken-link') return namesVcluster(path)
+  if (reason === 'broken-link') return hasVclusterInName(path)
   return reason !== 'link' && reason !== 'other-kind'
 }

@@ -9,7 +9,7 @@ const text = strToU8('a: 1\n')
 const filesIn = async (data: Uint8Array) => {
   const result = await unzip(data)
   return result.ok
-    ? Object.fromEntries(result.files.map((file) => [file.name, file.unread ?? file.text]))
+    ? Object.fromEntries(result.files.map((file) => [file.name, file.unreadReason ?? file.text]))
     : null
 }
 

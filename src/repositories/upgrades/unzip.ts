@@ -1,9 +1,9 @@
 import { t } from '../../i18n/index.ts'
 import { decodeUtf8 } from '../../core/text/go/encodings.ts'
-import { joinPath } from '../evaluate/index.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import { inflate } from '../../core/exchange/share/bytes.ts'
 import type { NamedFile } from './identify.ts'
-import { belongsToTool, type FolderEntry, readEntries } from './read-entries.ts'
+import { isInIgnoredFolder, type FolderEntry, readRelevantEntries } from './read-entries.ts'
 import type { UnreadReason } from './unread.ts'
 
 // Reads a repository from a zip file. The file is not trusted, so its sizes and counts are limited.
@@ -158,13 +158,13 @@ export async function unzip(
   }
   const names = new Set(directoryEntries.flatMap(({ name }) => [name, ...listParentFolders(name)]))
   const entries = directoryEntries.map(({ name, at }): FolderEntry => {
-    if (!isLink(view, at)) return { name, read: async (limit) => readWithinBudget(at, limit) }
+    if (!isLink(view, at)) return { name, readerOrUnreadReason: async (limit) => readWithinBudget(at, limit) }
     const content = readWithinBudget(at, maxLinkBytes)
     return typeof content === 'string'
-      ? { name, read: 'damaged' }
+      ? { name, readerOrUnreadReason: 'damaged' }
       : createLinkEntry(name, decodeUtf8(content), names)
   })
-  const files = await readEntries(entries)
+  const files = await readRelevantEntries(entries)
   return remainingBytes.usual < 0
     ? reject(t`The zip file contains more than ${toMebibytes(zipLimits.unpacked)} MiB of text.`)
     : { ok: true, files }
@@ -181,12 +181,14 @@ const listParentFolders = (name: string): readonly string[] =>
   name.split('/').map((_, index, parts) => parts.slice(0, index).join('/'))
 
 function createLinkEntry(name: string, content: string, names: ReadonlySet<string>): FolderEntry {
-  const target = joinPath(name, '..', content)
+  const target = toNormalizedPath(name, '..', content)
   if (content.startsWith('/') || target.split('/')[0] === '..')
     // A `read` that is a plain reason is always reported, and a function only if the file is needed. A name
     // without an extension may be a folder, so it is always reported.
-    return { name, read: /\.\w+$/.test(name) ? async () => 'outside' : 'outside' }
-  return names.has(target) ? { name, read: 'link', target } : { name, read: async () => 'broken-link' }
+    return { name, readerOrUnreadReason: /\.\w+$/.test(name) ? async () => 'outside' : 'outside' }
+  return names.has(target)
+    ? { name, readerOrUnreadReason: 'link', symlinkTarget: target }
+    : { name, readerOrUnreadReason: async () => 'broken-link' }
 }
 
 /** Lists the files of a zip file, sorted, without those in folders such as `.git`. */
@@ -203,7 +205,7 @@ function listEntries(data: Uint8Array, view: DataView): readonly DirectoryEntry[
     const name = decodeUtf8(data.subarray(at + recordBytes.entry, at + recordBytes.entry + nameLength))
     if (name.split('/').length > zipLimits.folders + 1)
       return reject(t`The zip file contains more than ${zipLimits.folders} levels of folders.`)
-    if (!name.endsWith('/') && !belongsToTool(name)) directoryEntries.push({ name, at })
+    if (!name.endsWith('/') && !isInIgnoredFolder(name)) directoryEntries.push({ name, at })
     at +=
       recordBytes.entry +
       nameLength +

@@ -1,5 +1,5 @@
 import {
-  createFileObject,
+  wrapFileAsPseudoObject,
   parseKubernetesObjects,
   normalizeFilePath,
 } from '../../core/exchange/import/index.ts'
@@ -32,7 +32,7 @@ export function listValuesSources(files: readonly NamedFile[]): readonly ValuesS
     const objects = sourceKindPattern.test(file.text) ? parseKubernetesObjects(file.text) : []
     return [
       ...(hasValueFiles || /\.tf(?:vars)?$/.test(file.name)
-        ? [{ object: createFileObject(normalizeFilePath(file.name), file.text), file }]
+        ? [{ object: wrapFileAsPseudoObject(normalizeFilePath(file.name), file.text), file }]
         : []),
       ...objects
         .filter(({ kind }) => typeof kind === 'string' && sourceKinds.includes(kind))

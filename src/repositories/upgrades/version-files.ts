@@ -1,7 +1,7 @@
 import { getFolderPath } from '../../core/text/basics.ts'
-import { joinPath } from '../evaluate/index.ts'
+import { toNormalizedPath } from '../evaluate/index.ts'
 import type { NamedFile } from './identify.ts'
-import { canInstallRelease } from './installer-files.ts'
+import { isScriptOrModuleFile } from './installer-files.ts'
 import { listCandidatePaths } from './installer-paths.ts'
 
 /**
@@ -9,10 +9,10 @@ import { listCandidatePaths } from './installer-paths.ts'
  * script or module that names it and mentions a version. One in the same folder is preferred.
  */
 export function findVersionFiles(files: readonly NamedFile[]): ReadonlyMap<NamedFile, NamedFile> {
-  const filesByPath = new Map(files.map((file) => [joinPath(file.name), file]))
+  const filesByPath = new Map(files.map((file) => [toNormalizedPath(file.name), file]))
   const scriptByValuesFile = new Map<NamedFile, NamedFile>()
   for (const [scriptPath, script] of filesByPath) {
-    if (!canInstallRelease(scriptPath, script.text) || !/version/i.test(script.text)) continue
+    if (!isScriptOrModuleFile(scriptPath, script.text) || !/version/i.test(script.text)) continue
     for (const valuesPath of listMentionedYamlPaths(scriptPath, script.text)) {
       const valuesFile = filesByPath.get(valuesPath)
       if (!valuesFile || valuesPath === scriptPath) continue

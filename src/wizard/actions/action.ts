@@ -1,6 +1,6 @@
 import type { JsonObject } from '../../core/index.ts'
-import type { QuestionEntry, QuestionInput } from '../form/step.ts'
-import type { Patch, Edit, Config } from '../../core/config.ts'
+import type { QuestionEntry, FormState } from '../form/step.ts'
+import type { ConfigPatch, Edit, Config } from '../../core/config.ts'
 
 /** The user answers a question of the wizard, for example by choosing a backing store. */
 export interface AnswerAction {
@@ -20,23 +20,23 @@ export interface AnswerAction {
 export type Action =
   | AnswerAction
   /** The user edits a form field. */
-  | { readonly type: 'field'; readonly edits: (input: QuestionInput) => readonly Edit[] }
+  | { readonly type: 'field'; readonly edits: (input: FormState) => readonly Edit[] }
   /** The user renames the virtual cluster. */
   | { readonly type: 'name'; readonly name: string }
   /** The user starts from the values that their team provides. */
   | { readonly type: 'team'; readonly title: string; readonly values: JsonObject }
   /** The user applies the fix of a finding. */
-  | { readonly type: 'fix'; readonly patch: Patch }
+  | { readonly type: 'fix'; readonly patch: ConfigPatch }
   /**
    * Any other change, such as a fact about the host cluster. Set-ups (features that take several settings)
    * are updated afterwards.
    */
-  | { readonly type: 'edit'; readonly patch: Patch | ((config: Config) => Patch) }
+  | { readonly type: 'edit'; readonly patch: ConfigPatch | ((config: Config) => ConfigPatch) }
   /**
    * Applied exactly as given, without updating set-ups. Used for text typed in the editor and for opened
    * files.
    */
-  | { readonly type: 'verbatim'; readonly patch: Patch | ((config: Config) => Patch) }
+  | { readonly type: 'verbatim'; readonly patch: ConfigPatch | ((config: Config) => ConfigPatch) }
 
 export const getQuestionId = (control: AnswerAction['control']): string =>
-  typeof control === 'string' ? control : control.choice
+  typeof control === 'string' ? control : control.questionId

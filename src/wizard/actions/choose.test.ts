@@ -3,9 +3,9 @@ import {
   type JsonObject,
   buildDisruptionBudgetManifest,
   defaultConfig,
-  get,
+  getAtPath,
   type Json,
-  noPresetStart,
+  emptyStartingPoint,
 } from '../../core/index.ts'
 import { redactConfig } from '../../core/exchange/share/index.ts'
 import { clicked, faultsOf, filled, firstVisit, resultOf, typed, viewOf } from './wander.fixture.ts'
@@ -86,7 +86,7 @@ test.each<[string, string, Partial<Config>, JsonObject]>([
     etcd({ deploy: { statefulSet, enabled: true } }),
   ],
 ])('%s', (_, id, changes, expected) => {
-  const config = { ...defaultConfig, start: noPresetStart, ...changes }
+  const config = { ...defaultConfig, start: emptyStartingPoint, ...changes }
   expect(clicked(config, `store: ${id}`).overrides).toEqual(expected)
 })
 
@@ -108,7 +108,7 @@ test('the disruption budget of deployed etcd goes with it, and others stay', () 
 })
 
 const etcdPods = 'controlPlane.backingStore.etcd.deploy.statefulSet'
-const at = (config: Config, path: string): Json | undefined => get(config.overrides, path.split('.'))
+const at = (config: Config, path: string): Json | undefined => getAtPath(config.overrides, path.split('.'))
 
 const claim = { size: '50Gi', storageClass: 'fast-ssd' }
 const own = typed(
@@ -214,7 +214,7 @@ test('a typed class outlasts a platform that would have written it', () => {
 
 test('settings that an older chart lacks are set aside', () => {
   const json = typed(firstVisit(), 'logging.encoding', 'json')
-  expect(viewOf(clicked(json, 'distro: k0s')).rejections).toEqual([])
+  expect(viewOf(clicked(json, 'distro: k0s')).helmRejections).toEqual([])
   expect(
     at(clicked(json, 'distro: k0s', 'chart: 0.24', 'distro: k8s', 'chart: 0.37'), 'logging.encoding'),
   ).toBe('json')
@@ -237,7 +237,7 @@ test.each(['store: external-database', 'preset: own-database'])(
   'the connection string of a file outlasts a starting point, until %s',
   (click) => {
     const overrides = database({ external: { enabled: true, dataSource: 'postgres://db.example.com/x' } })
-    const back = clicked({ ...defaultConfig, start: noPresetStart, overrides }, 'preset: try-out', click)
+    const back = clicked({ ...defaultConfig, start: emptyStartingPoint, overrides }, 'preset: try-out', click)
     expect(back.overrides).toMatchObject(overrides)
   },
 )
@@ -268,14 +268,14 @@ test('the address is set aside with a Gateway that an older chart lacks', () => 
 test('of two access methods in a file, the chosen one keeps its host', () => {
   const ingress = { enabled: true, host: 'api.example.com' }
   const overrides = { controlPlane: { ingress, service: { spec: { type: 'LoadBalancer' } } } }
-  const chosen = clicked({ ...defaultConfig, start: noPresetStart, overrides }, 'api-access: ingress')
+  const chosen = clicked({ ...defaultConfig, start: emptyStartingPoint, overrides }, 'api-access: ingress')
   expect(at(chosen, 'controlPlane')).toEqual({ ingress })
 })
 
 test('a migration to embedded etcd gets a volume as large as that of deployed etcd', () => {
   const persistence = { volumeClaim: { size: '10Gi' } }
   const overrides = etcd({ deploy: { enabled: true, statefulSet: { persistence } } })
-  const config = { ...defaultConfig, start: noPresetStart, overrides, ...upgrade }
+  const config = { ...defaultConfig, start: emptyStartingPoint, overrides, ...upgrade }
   expect(clicked(config, 'store: embedded-etcd').overrides).toMatchObject({
     controlPlane: { statefulSet: { persistence } },
   })

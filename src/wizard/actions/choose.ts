@@ -1,32 +1,32 @@
 import {
   apply,
-  applyEdit,
+  applyEditToValues,
   isNewerThanChart,
   diffValues,
-  equals,
-  get,
+  isSameJson,
+  getAtPath,
   isUneditedManifest,
   type JsonObject,
   type PathChange,
-  toEdit,
+  toSetOrUnsetEdit,
 } from '../../core/index.ts'
 import { setUps } from '../set-ups/index.ts'
-import { splitIntoItems, withoutSetUp } from '../set-ups/items.ts'
+import { splitSettingIntoItems, withoutOwnedValues } from '../set-ups/items.ts'
 import { mergeChanges, withItemsInOrder } from '../set-ups/merge.ts'
 import { listEarlierAnswers, hasSavedValues, rewriteSavedValues, withEarlierAnswers } from './aside.ts'
-import { type LoadedCharts, type Question, buildQuestionInput } from './question-input.ts'
+import { type LoadedCharts, type Question, buildFormState } from './question-input.ts'
 import { updateSetUps } from './update-set-ups.ts'
-import type { SetAside, Config } from '../../core/config.ts'
+import type { SavedAnswer, Config } from '../../core/config.ts'
 
 // Changes the answer to a question, and saves the settings that the new answer removes, so that switching
 // back restores them. A set-up is a feature that takes several settings, such as a proxy.
 //
-// A saved answer (`SetAside`) has the ID of its question in `choice`, the values that the answer writes by
+// A saved answer (`SavedAnswer`) has the ID of its question in `choice`, the values that the answer writes by
 // itself in `plain`, and the values that the user had in `wanted`. A trial is an answer that is only
 // simulated.
 
 /** A saved answer without the IDs of its question and answer. */
-type LostValues = Omit<SetAside, 'choice' | 'answer'>
+type LostValues = Omit<SavedAnswer, 'choice' | 'answer'>
 
 /**
  * How many earlier answers step 3 of `changeAnswer` recomputes, at the cost of two writes each. Older ones
@@ -50,16 +50,16 @@ export function changeAnswer(
   charts: LoadedCharts,
   rebasedConfig?: Config,
 ): Config {
-  const oldAnswer = question.read(buildQuestionInput(oldConfig, charts))
+  const oldAnswer = question.read(buildFormState(oldConfig, charts))
   if (oldAnswer === newAnswer) return oldConfig
   const savedAnswers = listEarlierAnswers(oldConfig, question.id).filter(({ answer }) => answer !== oldAnswer)
-  const trialCharts = { ...charts, isTrial: true }
+  const trialCharts = { ...charts, skipsSavedAnswerUpdate: true }
 
   // 1. Write the new answer, with the values that were saved for it.
   const newConfig = rebasedConfig ?? writeAndRestore(oldConfig, question, newAnswer, savedAnswers, charts)
 
   // 2. Save the values that would be missing after switching back to the old answer.
-  const saveAnswer = (answer: string, expectedConfig: Config): SetAside => ({
+  const saveAnswer = (answer: string, expectedConfig: Config): SavedAnswer => ({
     choice: question.id,
     answer,
     ...findLostValues(writeAnswer(newConfig, question, answer, trialCharts), expectedConfig, charts),
@@ -71,7 +71,7 @@ export function changeAnswer(
   const otherSavedAnswers = savedAnswers.flatMap((saved, index) => {
     if (saved.answer === newAnswer) return []
     if (index >= maxRecentAnswers) return hasSavedValues(saved) ? saved : []
-    if (charts.isTrial) return saved
+    if (charts.skipsSavedAnswerUpdate) return saved
     return saveAnswer(
       saved.answer,
       restoreValues(writeAnswer(oldConfig, question, saved.answer, trialCharts), saved, oldConfig, charts),
@@ -80,8 +80,8 @@ export function changeAnswer(
 
   // 4. Remove this set-up's settings from the values saved by other questions.
   // Example: restoring "Quota: on" must not undo a later "Default limits: on".
-  const { settings = [] } = setUps.find((setUp) => setUp.question?.choice === question.id) ?? {}
-  const cleanedConfig = rewriteSavedValues(newConfig, (values) => withoutSetUp(values, { settings }))
+  const { ownedPaths = [] } = setUps.find((setUp) => setUp.question?.questionId === question.id) ?? {}
+  const cleanedConfig = rewriteSavedValues(newConfig, (values) => withoutOwnedValues(values, { ownedPaths }))
   return withEarlierAnswers(cleanedConfig, question.id, [...savedOldAnswer, ...otherSavedAnswers])
 }
 
@@ -92,9 +92,9 @@ export function writeAnswer(
   answer: string,
   charts: LoadedCharts,
 ): Config {
-  const input = buildQuestionInput(config, charts)
+  const input = buildFormState(config, charts)
   if (question.read(input) === answer) return config
-  const writtenConfig = question.write(input, answer, charts)
+  const writtenConfig = question.applyAnswer(input, answer, charts)
   const overrides = withItemsInOrder(config.overrides, writtenConfig.overrides)
   return updateSetUps(config, apply(writtenConfig, { overrides }), charts)
 }
@@ -107,7 +107,7 @@ function writeAndRestore(
   config: Config,
   question: Question,
   answer: string,
-  savedAnswers: readonly SetAside[],
+  savedAnswers: readonly SavedAnswer[],
   charts: LoadedCharts,
 ): Config {
   const writtenConfig = writeAnswer(config, question, answer, charts)
@@ -123,7 +123,7 @@ function writeAndRestore(
     }
   }
   // Discard the restored values if they would make the question read as a different answer.
-  const hasAnswer = (result: Config): boolean => question.read(buildQuestionInput(result, charts)) === answer
+  const hasAnswer = (result: Config): boolean => question.read(buildFormState(result, charts)) === answer
   if (restoredConfig === writtenConfig) return writtenConfig
   const restoringChangesAnswer = !hasAnswer(restoredConfig) && hasAnswer(writtenConfig)
   return restoringChangesAnswer ? writtenConfig : restoredConfig
@@ -135,13 +135,13 @@ function writeAndRestore(
  * have directly after "Ingress".
  */
 function findInheritedValues(
-  source: SetAside,
+  source: SavedAnswer,
   config: Config,
   question: Question,
   answer: string,
   charts: LoadedCharts,
 ): LostValues {
-  const trialCharts = { ...charts, isTrial: true }
+  const trialCharts = { ...charts, skipsSavedAnswerUpdate: true }
   const withoutSaved = writeAnswer(config, question, source.answer, trialCharts)
   const withSaved = restoreValues(withoutSaved, source, config, charts)
   return findLostValues(
@@ -152,7 +152,9 @@ function findInheritedValues(
 }
 
 const collectChangedValues = (changes: readonly PathChange[], side: 'before' | 'after'): JsonObject =>
-  changes.map((change) => toEdit({ path: change.path, after: change[side] })).reduce(applyEdit, {})
+  changes
+    .map((change) => toSetOrUnsetEdit({ path: change.path, after: change[side] }))
+    .reduce(applyEditToValues, {})
 
 const pickClusterFacts = ({ cluster: { nodes, zones, tool } }: Config) => ({
   nodes,
@@ -170,7 +172,7 @@ function findLostValues(writtenConfig: Config, expectedConfig: Config, charts: L
   return {
     plain: collectChangedValues(changes, 'before'),
     wanted: collectChangedValues(changes, 'after'),
-    ...(!equals(pickClusterFacts(writtenConfig), pickClusterFacts(expectedConfig)) && {
+    ...(!isSameJson(pickClusterFacts(writtenConfig), pickClusterFacts(expectedConfig)) && {
       facts: pickClusterFacts(expectedConfig),
     }),
     ...(changes.length > 0 &&
@@ -192,12 +194,13 @@ function restoreValues(
   // not identify those values, because an earlier release of the wizard may have saved different ones.
   const isJustWritten = ({ path, after }: PathChange, key?: string): boolean => {
     // `key` is set if the conflict is about one item of a list, such as a flag or a manifest.
-    if (key === undefined) return after !== undefined && get(oldConfig.overrides, path) === undefined
+    if (key === undefined) return after !== undefined && getAtPath(oldConfig.overrides, path) === undefined
     const [oldItem, newItem] = [oldConfig, writtenConfig].map(
       ({ overrides }) =>
-        splitIntoItems(path.join('.'), get(overrides, path)).find((item) => item.key === key)?.entries[0],
+        splitSettingIntoItems(path.join('.'), getAtPath(overrides, path)).find((item) => item.key === key)
+          ?.elements[0],
     )
-    if (newItem === undefined) return get(oldConfig.overrides, path) === undefined
+    if (newItem === undefined) return getAtPath(oldConfig.overrides, path) === undefined
     return (
       oldItem === undefined ||
       (typeof newItem === 'string' && newItem !== oldItem && isUneditedManifest(newItem))
@@ -209,8 +212,8 @@ function restoreValues(
     .filter(
       ({ path }) => writtenConfig.chart === oldConfig.chart && isNewerThanChart(writtenConfig.chart, path),
     )
-    .map(toEdit)
-    .reduce(applyEdit, saved.wanted)
+    .map(toSetOrUnsetEdit)
+    .reduce(applyEditToValues, saved.wanted)
   const restoredConfig = apply(writtenConfig, {
     overrides: mergeChanges(writtenConfig.overrides, saved.plain, supportedValues, isJustWritten),
     ...(saved.facts && { cluster: saved.facts }),

@@ -64,8 +64,8 @@ describe.each(targets)('several virtual clusters for %s', (target) => {
     (_, configFor) => {
       const { files } = fleetOutput(configFor('each-vcluster'), target, fleet)
       const texts = new Map(files.map(({ name, text }) => [name, text]))
-      const { clusters, unevaluated } = addScriptAndModuleClusters(evaluateRepository(texts), texts)
-      expect(unevaluated).toEqual([])
+      const { clusters, relevantGaps } = addScriptAndModuleClusters(evaluateRepository(texts), texts)
+      expect(relevantGaps).toEqual([])
       expect(clusters.map(({ name, namespace }) => `${namespace?.value}/${name.value}`).toSorted()).toEqual(
         fleet.names.map((name) => `vcluster-${name}/${name}`).toSorted(),
       )
@@ -73,13 +73,13 @@ describe.each(targets)('several virtual clusters for %s', (target) => {
         name: { value: name },
         version,
         values,
-        notes = [],
+        importNotes = [],
       } of clusters) {
         const alone = acted(configFor(name), { type: 'name', name })
         const found = toPlainJson(values) as JsonObject
-        expect(notes).toEqual([])
+        expect(importNotes).toEqual([])
         expect(version?.value).toMatch(`${alone.chart}.`)
-        expect(withRelease(found, name)).toEqual(viewOf(alone).minimal)
+        expect(withRelease(found, name)).toEqual(viewOf(alone).minimalOverrides)
         expect(faultsOf(apply(alone, { overrides: found }))).toEqual(faultsOf(alone))
       }
       expect(files.find(({ name }) => name.endsWith('/values.yaml'))?.text).not.toMatch(

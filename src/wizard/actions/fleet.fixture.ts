@@ -1,4 +1,4 @@
-import { probe, writeFleet } from '../../core/exchange/installers/fleet/index.ts'
+import { placeholderRelease, writeFleet } from '../../core/exchange/installers/fleet/index.ts'
 import type { FleetOutput } from '../../core/exchange/installers/fleet/writer.ts'
 import { getFleetSupport, type TargetId } from '../../core/exchange/installers/index.ts'
 import { acted, charts, firstVisit, typed, viewOf } from './wander.fixture.ts'
@@ -6,8 +6,10 @@ import type { Fleet, Config } from '../../core/config.ts'
 
 /** The files that the page would offer for a fleet. */
 export function fleetOutput(config: Config, target: TargetId, fleet: Fleet): FleetOutput {
-  const probed = viewOf(acted(config, { type: 'edit', patch: { release: probe } })).minimal
-  const catalog = charts.catalogOf(config.chart)
+  const probed = viewOf(
+    acted(config, { type: 'edit', patch: { release: placeholderRelease } }),
+  ).minimalOverrides
+  const catalog = charts.getCatalog(config.chart)
   const output = writeFleet(getFleetSupport(target), {
     fleet,
     config,

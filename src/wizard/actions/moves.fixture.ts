@@ -1,7 +1,7 @@
 import {
-  describeField,
-  type Field,
-  get,
+  findChartSetting,
+  type ChartSetting,
+  getAtPath,
   type Json,
   type Path,
   buildTypedTextPatch,
@@ -12,7 +12,7 @@ import {
 import fc from 'fast-check'
 import type { Config } from '../../core/config.ts'
 import { writeField } from '../form/field-value.ts'
-import type { QuestionInput, FieldEntry } from '../form/step.ts'
+import type { FormState, FieldEntry } from '../form/step.ts'
 import {
   acted,
   type Control,
@@ -23,7 +23,7 @@ import {
   viewOf,
 } from './wander.fixture.ts'
 import { setUps } from '../set-ups/index.ts'
-import { getEntryAnchor } from '../steps/pages.ts'
+import { getEntryElementId } from '../steps/pages.ts'
 import { listScalars } from '../../core/text/values/leaves.ts'
 
 const samples: Readonly<Record<string, Json>> = {
@@ -38,13 +38,16 @@ const samples: Readonly<Record<string, Json>> = {
 }
 
 /** A value that somebody could type into a field; undefined empties it. */
-function sampleFor({ path, format, example, options, lens }: FieldEntry, facts: Field): Json | undefined {
+function sampleFor(
+  { path, format, example, options, lens }: FieldEntry,
+  facts: ChartSetting,
+): Json | undefined {
   if (lens?.type === 'integer') return 500
   if (facts.type === 'boolean') return facts.default !== true
-  if (format === 'quantity' && !(lens?.name ?? path).endsWith('cpu')) return '50Gi'
+  if (format === 'quantity' && !(lens?.partName ?? path).endsWith('cpu')) return '50Gi'
   if (format && format in samples) return samples[format]
   if (options && facts.type === 'string') return options.at(-1)
-  if (lens ? !lens.rows : facts.type === 'string') return example ?? 'mine'
+  if (lens ? !lens.rowShape : facts.type === 'string') return example ?? 'mine'
   const read = example === undefined ? null : parseYaml(example)
   return read?.ok ? read.value : undefined
 }
@@ -114,7 +117,7 @@ type Typed = readonly [path: Path, value: Json | undefined]
 function typeInField(config: Config, { which, answer }: Move): readonly [Config, string] {
   const input = inputOf(config)
   const texts = setUps
-    .flatMap((setUp) => setUp.texts ?? [])
+    .flatMap((setUp) => setUp.textInputs ?? [])
     .filter(({ when }) => when?.(config, input.view) !== false)
   const text = which % 5 === 0 ? pick(texts, answer) : undefined
   if (text) return [typedText(config, text, text.example), `type ${text.example}`]
@@ -124,11 +127,11 @@ function typeInField(config: Config, { which, answer }: Move): readonly [Config,
     ({ path, lens }) => lens ?? /volumeClaim\.s|replicas|backingStore|ingress|resources/.test(path),
   )
   const field = pick(which % 2 ? fields : usual, answer)
-  const facts = field && describeField(input.catalog, field.path.split('.'))
-  if (!field || !facts || facts.rejected) return [config, '']
+  const facts = field && findChartSetting(input.catalog, field.path.split('.'))
+  if (!field || !facts || facts.isRejectedByChart) return [config, '']
   const value = sampleFor(field, facts)
-  const edits = (now: QuestionInput) => writeField(field, facts, now, value)
-  return [acted(config, { type: 'field', edits }), `type ${getEntryAnchor(field)}`]
+  const edits = (now: FormState) => writeField(field, facts, now, value)
+  return [acted(config, { type: 'field', edits }), `type ${getEntryElementId(field)}`]
 }
 
 /** Every fix that is offered, with its finding. */
@@ -178,7 +181,7 @@ export function walkOn(walk: Walk, step: Move): Walk {
   if (next === config) return walk
   const changed = (step.kind.endsWith('type') ? [config, next] : [])
     .flatMap(({ overrides }) => listScalars(overrides))
-    .filter(([path]) => get(config.overrides, path) !== get(next.overrides, path))
-    .map(([path]): Typed => [path, get(next.overrides, path)])
+    .filter(([path]) => getAtPath(config.overrides, path) !== getAtPath(next.overrides, path))
+    .map(([path]): Typed => [path, getAtPath(next.overrides, path)])
   return { history: [next, ...history], said: [...said, words], typed: [...typed, ...changed] }
 }

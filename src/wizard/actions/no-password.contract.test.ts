@@ -7,7 +7,7 @@ import { redact, redactConfig } from '../../core/exchange/share/index.ts'
 import {
   decodeLink,
   defaultConfig,
-  encodeAddress,
+  encodeAddressBarFragment,
   encodeLink,
   type Json,
   type JsonObject,
@@ -131,7 +131,7 @@ test('nor in a link, an address, a draft, a report or a folder', { timeout: 120_
     const draft = redactConfig(config).config
     const links = [
       encodeLink(config, defaultConfig, {}, { withComments: true }).fragment,
-      encodeAddress(config, defaultConfig) ?? '',
+      encodeAddressBarFragment(config, defaultConfig) ?? '',
     ]
     const opened = links.map((link) => decodeLink(link, defaultConfig))
     const folder = fleetOutput(draft, 'helm', { kind: 'several', names: ['blue'], repository: '' })

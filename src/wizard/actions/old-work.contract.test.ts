@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { decodeLink, encodeAddress } from '../../core/exchange/share/index.ts'
+import { decodeLink, encodeAddressBarFragment } from '../../core/exchange/share/index.ts'
 import {
   findBackupJob,
   defaultConfig,
@@ -44,9 +44,11 @@ test.each(saved)('the draft, link and address $id open whole', ({ id, draft, lin
   expect(toStoredConfig(draftOf(id))).toEqual(draft)
   for (const { fragment, ...meaning } of [link, address])
     expect(decodeLink(fragment, defaultConfig)).toMatchObject(meaning)
-  expect(decodeLink(encodeAddress(draftOf(id), defaultConfig) ?? '', defaultConfig)).toMatchObject({
-    config: address.config,
-  })
+  expect(decodeLink(encodeAddressBarFragment(draftOf(id), defaultConfig) ?? '', defaultConfig)).toMatchObject(
+    {
+      config: address.config,
+    },
+  )
 })
 
 test.each(saved.flatMap(({ id, download }) => (download ? { id, ...download } : [])))(
@@ -104,6 +106,6 @@ test.each(recorded('set-aside') as { input: string; back: string[]; draft: Json 
   ({ input, back, draft }) => {
     const restored = clicked(readConfig(draft) as Config, ...back)
     expect(JSON.stringify(restored.overrides)).toContain(input)
-    expect(viewOf(restored).rejections).toEqual([])
+    expect(viewOf(restored).helmRejections).toEqual([])
   },
 )

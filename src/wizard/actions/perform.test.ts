@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, noPresetStart } from '../../core/index.ts'
-import { buildDottedEdit, getDottedValue } from '../form/conditions.ts'
+import { apply, defaultConfig, emptyStartingPoint } from '../../core/index.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import { filledIn } from '../steps/access/access.fixture.ts'
 import { proxyUrlInput } from '../steps/start/proxy.ts'
 import type { Action } from './action.ts'
@@ -43,7 +43,7 @@ test('what was set aside returns in the form of the present chart', () => {
   expect(resultOf(back)).toEqual(resultOf(clicked(own, 'chart: 0.38')))
   const newer = typed(back, 'policies.networkPolicy.workload.ingress', [{}])
   const off = clicked(newer, 'network-isolation: off', 'chart: 0.30')
-  expect(viewOf(clicked(off, 'network-isolation: on')).rejections).toEqual([])
+  expect(viewOf(clicked(off, 'network-isolation: on')).helmRejections).toEqual([])
   expect(resultOf(clicked(off, 'chart: 0.38', 'network-isolation: on'))).toEqual(resultOf(newer))
 })
 
@@ -67,7 +67,7 @@ test('a starting point keeps the list items that it did not write', () => {
   const overrides = {
     controlPlane: { distro: { k8s: { apiServer: { extraArgs } } }, statefulSet: { persistence } },
   }
-  const file = { ...defaultConfig, start: noPresetStart, overrides }
+  const file = { ...defaultConfig, start: emptyStartingPoint, overrides }
   const database = clicked(file, 'preset: own-database')
   expect(faultsOf(database)).not.toContain('flag-file-missing')
   expect(at(database, 'controlPlane.statefulSet.persistence.addVolumes')).toHaveLength(2)
@@ -139,10 +139,10 @@ const namesEtcd = (config: Config) =>
 
 test('set-ups follow an edit and a field, but not typed text', () => {
   const before = behindProxy(clicked(firstVisit(), 'store: sqlite'))
-  const edits = [buildDottedEdit('controlPlane.backingStore.etcd.deploy.enabled', true)]
+  const edits = [buildSetOrUnsetEdit('controlPlane.backingStore.etcd.deploy.enabled', true)]
   const actions: Action[] = [
     { type: 'edit', patch: { edits } },
-    { type: 'field', edits: () => [...edits, buildDottedEdit(flags, ['--a'])] },
+    { type: 'field', edits: () => [...edits, buildSetOrUnsetEdit(flags, ['--a'])] },
     { type: 'verbatim', patch: () => ({ edits }) },
   ]
   const results = actions.map((action) => acted(before, action))
@@ -175,7 +175,7 @@ test('the backup job waits while there is no etcd, also with edits that are no a
   const withEtcd = (config: Config, isOn: boolean) =>
     acted(config, {
       type: 'edit',
-      patch: { edits: [buildDottedEdit('controlPlane.backingStore.etcd.deploy.enabled', isOn)] },
+      patch: { edits: [buildSetOrUnsetEdit('controlPlane.backingStore.etcd.deploy.enabled', isOn)] },
     })
   const without = withEtcd(job, false)
   expect(JSON.stringify(without.overrides)).not.toContain('CronJob')
@@ -204,7 +204,7 @@ test('facts about the host cluster return with the answer that had them', () => 
   const place: Question = {
     id: 'place',
     read: ({ config }) => config.cluster.platform,
-    write: ({ config }, platform) =>
+    applyAnswer: ({ config }, platform) =>
       apply(config, { cluster: { platform: platform as Platform, nodes: null } }),
   }
   const known = apply(defaultConfig, { cluster: { platform: 'eks', nodes: 6 } })
@@ -217,9 +217,9 @@ test('facts about the host cluster return with the answer that had them', () => 
 
 test('after a reload, taking an answer back leaves the chart alone, because the earlier one is not loaded', () => {
   const config = clicked(firstVisit(), 'fips: on', 'chart: 0.33')
-  const reloaded = { ...charts, catalogOf: () => charts.catalogOf('0.33') }
+  const reloaded = { ...charts, getCatalog: () => charts.getCatalog('0.33') }
   const back = perform(config, { type: 'answer', control: 'fips', answer: 'off' }, reloaded)
-  expect([back.chart, JSON.stringify(back.overrides).includes('fips'), viewOf(back).rejections]).toEqual([
+  expect([back.chart, JSON.stringify(back.overrides).includes('fips'), viewOf(back).helmRejections]).toEqual([
     '0.33',
     false,
     [],

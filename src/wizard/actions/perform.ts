@@ -1,4 +1,4 @@
-import { apply, get } from '../../core/index.ts'
+import { apply, getAtPath } from '../../core/index.ts'
 import { affectsQuestions, getQuestionById } from '../questions/index.ts'
 import { chooseStoreForFix } from '../steps/backing-store/prepare-fix.ts'
 import { presetQuestion, buildTeamQuestion } from '../steps/start/choices.ts'
@@ -7,15 +7,15 @@ import { keepPurpose, withStatedPurpose } from '../steps/start/purpose.ts'
 import type { Action, AnswerAction } from './action.ts'
 import {
   type LoadedCharts,
-  toQuestion,
+  buildQuestionFromEntry,
   type Question,
-  buildQuestionInput,
-  withEdits,
+  buildFormState,
+  applyEditsToConfig,
 } from './question-input.ts'
 import { changeAnswer } from './choose.ts'
 import { updateSetUps } from './update-set-ups.ts'
 import { answerQuestion, buildSettingQuestion } from './rebase.ts'
-import type { Patch, Config } from '../../core/config.ts'
+import type { ConfigPatch, Config } from '../../core/config.ts'
 
 // The entry point of the wizard: `perform` takes a config and a user action, and returns the new config.
 //
@@ -53,13 +53,13 @@ function applyAction(config: Config, action: Action, charts: LoadedCharts): Conf
     case 'team':
       return changeAnswer(config, buildTeamQuestion(action), 'team', charts)
     case 'name':
-      return applyPatch(config, buildRenamePatch(config, action.name), charts)
+      return applyPatchWithFollowUps(config, buildRenamePatch(config, action.name), charts)
     case 'fix': {
       const [configWithStore, remainingPatch] = chooseStoreForFix(config, action.patch, charts)
-      return applyPatch(configWithStore, remainingPatch, charts)
+      return applyPatchWithFollowUps(configWithStore, remainingPatch, charts)
     }
     case 'edit':
-      return applyPatch(config, resolvePatch(action, config), charts)
+      return applyPatchWithFollowUps(config, resolvePatch(action, config), charts)
     case 'verbatim':
       return apply(config, resolvePatch(action, config))
     case 'field':
@@ -76,11 +76,13 @@ function resolveAnswer(
   control: AnswerAction['control'],
   answer: string,
 ): readonly [Question, string] {
-  if (typeof control !== 'string') return [toQuestion(control), answer]
+  if (typeof control !== 'string') return [buildQuestionFromEntry(control), answer]
   const question = getQuestionById(control)
-  const { storedAs } = question
-  // `storedAs.choice` is the other question, if one stores the answers of this one.
-  return storedAs ? [storedAs.choice, storedAs.answerFor(config, answer)] : [question, answer]
+  const { delegation } = question
+  // `delegation.choice` is the other question, if one stores the answers of this one.
+  return delegation
+    ? [delegation.targetQuestion, delegation.toTargetAnswer(config, answer)]
+    : [question, answer]
 }
 
 /** Answers a question. `control` is the question's ID, or its entry in a wizard step. */
@@ -91,14 +93,14 @@ function giveAnswer(
   charts: LoadedCharts,
 ): Config {
   // Some questions handle the click themselves, because it answers several questions at once.
-  const handleClick = typeof control === 'string' ? getQuestionById(control).click : undefined
+  const handleClick = typeof control === 'string' ? getQuestionById(control).applyCombinedAnswer : undefined
   if (handleClick) return handleClick(config, answer, charts)
 
   const [question, storedAnswer] = resolveAnswer(config, control, answer)
-  const input = buildQuestionInput(config, charts)
+  const input = buildFormState(config, charts)
   // If later edits have broken the current answer, giving it again writes it again.
-  if (question.isBroken?.(input) && question.read(input) === storedAnswer)
-    return updateSetUps(config, question.write(input, storedAnswer, charts), charts)
+  if (question.isAnswerOutdated?.(input) && question.read(input) === storedAnswer)
+    return updateSetUps(config, question.applyAnswer(input, storedAnswer, charts), charts)
   return answerQuestion(config, question, storedAnswer, charts)
 }
 
@@ -106,7 +108,11 @@ function giveAnswer(
  * Applies a patch and updates the set-ups. A new `chart` is applied as an answer, which also migrates renamed
  * settings.
  */
-function applyPatch(config: Config, { chart, ...patch }: Patch, charts: LoadedCharts): Config {
+function applyPatchWithFollowUps(
+  config: Config,
+  { chart, ...patch }: ConfigPatch,
+  charts: LoadedCharts,
+): Config {
   const newConfig = updateSetUps(config, applyPatchAndAdapt(config, patch), charts)
   return chart === undefined ? newConfig : giveAnswer(newConfig, 'chart', chart, charts)
 }
@@ -120,34 +126,34 @@ function applyFieldInput(
   action: Extract<Action, { type: 'field' }>,
   charts: LoadedCharts,
 ): Config {
-  const input = buildQuestionInput(config, charts)
+  const input = buildFormState(config, charts)
   const edits = action.edits(input)
   const [edit] = edits
   if (edit && edits.length === 1 && affectsQuestions(edit.path.join('.'))) {
-    const defaultValue = get(input.catalog.defaults, edit.path)
+    const defaultValue = getAtPath(input.catalog.defaults, edit.path)
     const newValue = edit.op === 'set' ? edit.value : defaultValue
     const isToggled =
       typeof defaultValue === 'boolean' &&
       typeof newValue === 'boolean' &&
-      get(input.view.effective, edit.path) === !newValue
+      getAtPath(input.view.effective, edit.path) === !newValue
     if (isToggled) return answerQuestion(config, buildSettingQuestion(edit.path), String(newValue), charts)
   }
 
   // Rendering the manifests is too slow for a keystroke, so the set-ups get none.
-  const chartsWithoutManifests = { ...charts, manifestsOf: () => [] }
-  const newConfig = updateSetUps(config, withEdits(input, edits), chartsWithoutManifests)
+  const chartsWithoutManifests = { ...charts, renderManifests: () => [] }
+  const newConfig = updateSetUps(config, applyEditsToConfig(input, edits), chartsWithoutManifests)
   // Apply the removals again, so that no set-up refills a field that the user has emptied to retype it.
   return apply(newConfig, { edits: edits.filter(({ op }) => op === 'unset') })
 }
 
-const resolvePatch = ({ patch }: Extract<Action, { patch: unknown }>, config: Config): Patch =>
+const resolvePatch = ({ patch }: Extract<Action, { patch: unknown }>, config: Config): ConfigPatch =>
   typeof patch === 'function' ? patch(config) : patch
 
 /** Lists the charts that must be loaded before an action is performed. */
 export function listRequiredCharts(config: Config, action: Action): readonly string[] {
   if (action.type === 'answer') {
     const [question, answer] = resolveAnswer(config, action.control, action.answer)
-    return question.chartsFor?.(config, answer) ?? []
+    return question.listRequiredCharts?.(config, answer) ?? []
   }
   const { chart } = action.type === 'edit' || action.type === 'fix' ? resolvePatch(action, config) : {}
   return chart === undefined

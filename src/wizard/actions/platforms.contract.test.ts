@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { apply, get } from '../../core/index.ts'
+import { apply, getAtPath } from '../../core/index.ts'
 import { clicked, faultsOf, firstVisit, viewOf } from './wander.fixture.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 import type { Config } from '../../core/config.ts'
@@ -45,13 +45,13 @@ test.each(['eks', 'gke', 'aks'] as const)(
     const path = ['policies', 'networkPolicy', 'controlPlane']
     expect(rulesOf(isolated)).not.toContain('netpol-node-dns')
     expect(rulesOf(apply(isolated, { edits: [{ op: 'unset', path }] }))).toContain('netpol-node-dns')
-    expect(get(clicked(isolated, 'platform: bare-metal').overrides, path)).toBeUndefined()
+    expect(getAtPath(clicked(isolated, 'platform: bare-metal').overrides, path)).toBeUndefined()
   },
 )
 
 const checksOn = (platform: Platform) =>
   viewOf(clicked(startOn(platform), 'api-access: load-balancer', 'cloud-identity: on'))
-    .checks.map(({ id }) => id)
+    .manualHostChecks.map(({ id }) => id)
     .filter((id) => /load-balancer|metadata/.test(id))
 
 test('conditions of the load balancer and of cloud identities are host checks', () => {

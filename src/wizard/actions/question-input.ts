@@ -1,6 +1,13 @@
-import { apply, type Catalog, equals, get, type Manifest, derivePartialView } from '../../core/index.ts'
+import {
+  apply,
+  type Catalog,
+  isSameJson,
+  getAtPath,
+  type Manifest,
+  deriveValuesOnly,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { AnswerOption, QuestionEntry, QuestionInput } from '../form/step.ts'
+import type { AnswerOption, QuestionEntry, FormState } from '../form/step.ts'
 import { listEarlierAnswers, hasSavedValues } from './aside.ts'
 import type { Edit, Config } from '../../core/config.ts'
 
@@ -9,18 +16,18 @@ import type { Edit, Config } from '../../core/config.ts'
 
 /** What an action needs besides the config: access to the loaded charts, and an option for how it runs. */
 export interface LoadedCharts {
-  readonly catalogOf: (chart: string) => Catalog
+  readonly getCatalog: (chart: string) => Catalog
   /**
    * Renders the manifests. Returns none if the values cannot be rendered, or the templates are not loaded
    * yet.
    */
-  readonly manifestsOf: (config: Config) => readonly Manifest[]
+  readonly renderManifests: (config: Config) => readonly Manifest[]
   /**
    * Set while an answer is only tried out, to see which values it would give. `changeAnswer` then does not
    * recompute the values saved for other answers. That would try out further answers, and the cost would
    * multiply.
    */
-  readonly isTrial?: boolean
+  readonly skipsSavedAnswerUpdate?: boolean
 }
 
 /**
@@ -28,10 +35,10 @@ export interface LoadedCharts {
  * such as the effective values. To keep clicks fast, the view has no findings, and a getter renders its
  * manifests only when they are accessed.
  */
-export function buildQuestionInput(config: Config, { catalogOf, manifestsOf }: LoadedCharts): QuestionInput {
-  const catalog = catalogOf(config.chart)
-  const view = Object.defineProperty(derivePartialView(config, catalog), 'manifests', {
-    get: () => manifestsOf(config),
+export function buildFormState(config: Config, { getCatalog, renderManifests }: LoadedCharts): FormState {
+  const catalog = getCatalog(config.chart)
+  const view = Object.defineProperty(deriveValuesOnly(config, catalog), 'manifests', {
+    get: () => renderManifests(config),
   })
   return { config, catalog, view }
 }
@@ -44,34 +51,34 @@ export interface Question {
   /** Saved drafts contain this ID and the IDs of the answers, so neither may be renamed. */
   readonly id: string
   /** Returns the current answer; null if the values match none. */
-  readonly read: (input: QuestionInput) => string | null
-  readonly write: (input: QuestionInput, answer: string, charts: LoadedCharts) => Config
+  readonly read: (input: FormState) => string | null
+  readonly applyAnswer: (input: FormState, answer: string, charts: LoadedCharts) => Config
   /**
    * Checks whether later edits have changed settings that the current answer wrote and relies on. Giving that
    * answer again then writes them again, where it would normally do nothing.
    */
-  readonly isBroken?: (input: QuestionInput) => boolean
+  readonly isAnswerOutdated?: (input: FormState) => boolean
   /** Lists the charts that must be loaded for an answer, if the current chart is not enough. */
-  readonly chartsFor?: (config: Config, answer: string) => readonly string[]
+  readonly listRequiredCharts?: (config: Config, answer: string) => readonly string[]
   /**
    * Set if this question passes its answers on to another question, which writes and saves them. For example,
    * the distribution `k3s` is passed to the version question as `k3s@0.32`.
    */
-  readonly storedAs?: {
-    readonly choice: Question
-    readonly answerFor: (config: Config, answer: string) => string
+  readonly delegation?: {
+    readonly targetQuestion: Question
+    readonly toTargetAnswer: (config: Config, answer: string) => string
   }
   /**
    * Set if one answer also answers other questions. It is then called instead of `changeAnswer`. For example,
    * choosing a platform also leaves Standalone.
    */
-  readonly click?: (config: Config, answer: string, charts: LoadedCharts) => Config
+  readonly applyCombinedAnswer?: (config: Config, answer: string, charts: LoadedCharts) => Config
 }
 
 /** Applies edits. A value that equals its default has no effect, so it is removed. */
-export function withEdits({ config, catalog }: QuestionInput, edits: readonly Edit[]): Config {
+export function applyEditsToConfig({ config, catalog }: FormState, edits: readonly Edit[]): Config {
   const unsetIfDefault = (edit: Edit): Edit => {
-    const setsDefault = edit.op === 'set' && equals(edit.value, get(catalog.defaults, edit.path))
+    const setsDefault = edit.op === 'set' && isSameJson(edit.value, getAtPath(catalog.defaults, edit.path))
     return setsDefault ? { op: 'unset', path: edit.path } : edit
   }
   return apply(config, { edits: edits.map(unsetIfDefault) })
@@ -81,23 +88,26 @@ export function withEdits({ config, catalog }: QuestionInput, edits: readonly Ed
 const customAnswer = 'custom'
 
 /** Converts a question as it is declared in a wizard step to a `Question`. */
-export const toQuestion = (entry: QuestionEntry): Question => ({
-  id: entry.choice,
+export const buildQuestionFromEntry = (entry: QuestionEntry): Question => ({
+  id: entry.questionId,
   read: (input) => entry.read(input) ?? customAnswer,
-  write: (input, answer) => withEdits(input, answer === customAnswer ? [] : entry.write(input, answer)),
+  applyAnswer: (input, answer) =>
+    applyEditsToConfig(input, answer === customAnswer ? [] : entry.applyAnswer(input, answer)),
 })
 
 /**
  * Lists the answers to offer. An answer that stands for the user's own settings, such as "Custom", is offered
  * only while it is selected or has saved values to restore.
  */
-export function listOfferedAnswers(entry: QuestionEntry, input: QuestionInput): readonly AnswerOption[] {
-  const currentAnswer = toQuestion(entry).read(input)
+export function listOfferedAnswers(entry: QuestionEntry, input: FormState): readonly AnswerOption[] {
+  const currentAnswer = buildQuestionFromEntry(entry).read(input)
   const isInUse = (answer: string): boolean =>
     answer === currentAnswer ||
-    listEarlierAnswers(input.config, entry.choice).some(
+    listEarlierAnswers(input.config, entry.questionId).some(
       (saved) => saved.answer === answer && hasSavedValues(saved),
     )
-  const customOption: AnswerOption = { value: customAnswer, title: t`Custom`, isOwn: true }
-  return [...entry.answers(input), customOption].filter(({ value, isOwn }) => !isOwn || isInUse(value))
+  const customOption: AnswerOption = { value: customAnswer, title: t`Custom`, isUserDefined: true }
+  return [...entry.answers(input), customOption].filter(
+    ({ value, isUserDefined }) => !isUserDefined || isInUse(value),
+  )
 }

@@ -8,9 +8,9 @@ afterEach(() => vi.restoreAllMocks())
 test('taking an answer back needs few writes after many clicks', { timeout: 120_000 }, () => {
   const choices = new Set([
     backingStoreQuestion,
-    ...questions.map((question) => question.storedAs?.choice ?? question),
+    ...questions.map((question) => question.delegation?.targetQuestion ?? question),
   ])
-  const spies = [...choices].map((choice) => vi.spyOn(choice, 'write'))
+  const spies = [...choices].map((choice) => vi.spyOn(choice, 'applyAnswer'))
   const countWrites = () => spies.reduce((sum, { mock }) => sum + mock.calls.length, 0)
   const costly = /^(?:preset|platform|store|failures|nodes-|zones-|take-over|quota|pod-sec|audit|real|fips)/
   let config = clicked(firstVisit(), 'option.rootless: on')

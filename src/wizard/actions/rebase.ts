@@ -1,8 +1,8 @@
-import { get, type Path, toEdit } from '../../core/index.ts'
+import { getAtPath, type Path, toSetOrUnsetEdit } from '../../core/index.ts'
 import { affectsQuestions, questions } from '../questions/index.ts'
 import type { QuestionDisplay } from '../questions/question.ts'
 import { listAnswersReplacedLater, listEarlierAnswers } from './aside.ts'
-import { type LoadedCharts, type Question, buildQuestionInput, withEdits } from './question-input.ts'
+import { type LoadedCharts, type Question, buildFormState, applyEditsToConfig } from './question-input.ts'
 import { changeAnswer } from './choose.ts'
 import type { Config } from '../../core/config.ts'
 
@@ -13,8 +13,9 @@ import type { Config } from '../../core/config.ts'
 /** Wraps the boolean setting at `path` as a question with the answers `true` and `false`. */
 export const buildSettingQuestion = (path: Path): Question => ({
   id: `setting/${path.join('.')}`,
-  read: ({ view }) => String(get(view.effective, path) === true),
-  write: (input, answer) => withEdits(input, [toEdit({ path, after: answer === 'true' })]),
+  read: ({ view }) => String(getAtPath(view.effective, path) === true),
+  applyAnswer: (input, answer) =>
+    applyEditsToConfig(input, [toSetOrUnsetEdit({ path, after: answer === 'true' })]),
 })
 
 /** A question, with the check of whether it applies to a config (`isAsked`), if it has one. */
@@ -31,8 +32,8 @@ interface GivenAnswer {
  * rebased.
  */
 const relatedQuestions: readonly RelatedQuestion[] = questions
-  .filter(({ dependsOn, paths }) => dependsOn ?? paths.some(affectsQuestions))
-  .map((question) => question.storedAs?.choice ?? question)
+  .filter(({ dependsOnPaths, paths }) => dependsOnPaths ?? paths.some(affectsQuestions))
+  .map((question) => question.delegation?.targetQuestion ?? question)
 
 const findRelatedQuestion = (id: string): RelatedQuestion | undefined =>
   id.startsWith('setting/')
@@ -42,9 +43,9 @@ const findRelatedQuestion = (id: string): RelatedQuestion | undefined =>
 function canAnswer(config: Config, { choice, answer }: GivenAnswer, charts: LoadedCharts): boolean {
   // After a page reload, the charts of earlier answers are not loaded. `catalogOf` then returns the current
   // chart.
-  const isLoaded = (chart: string): boolean => charts.catalogOf(chart).minor === chart
-  const requiredCharts = choice.chartsFor?.(config, answer) ?? []
-  return requiredCharts.every(isLoaded) && choice.isAsked?.(buildQuestionInput(config, charts)) !== false
+  const isLoaded = (chart: string): boolean => charts.getCatalog(chart).minor === chart
+  const requiredCharts = choice.listRequiredCharts?.(config, answer) ?? []
+  return requiredCharts.every(isLoaded) && choice.isAsked?.(buildFormState(config, charts)) !== false
 }
 
 /**
@@ -82,7 +83,7 @@ function rebase(
   const giveAnswer = (baseConfig: Config, { choice, answer }: GivenAnswer): Config =>
     changeAnswer(baseConfig, choice, answer, charts)
   const hasTarget = (result: Config): boolean =>
-    target.choice.read(buildQuestionInput(result, charts)) === target.answer
+    target.choice.read(buildFormState(result, charts)) === target.answer
 
   // 1. Undo the later answers.
   const undoneAnswers: GivenAnswer[] = []
@@ -90,7 +91,7 @@ function rebase(
   for (const previousAnswer of laterAnswers) {
     // The current answer, or null if the question cannot be answered now.
     const answer = canAnswer(currentConfig, previousAnswer, charts)
-      ? previousAnswer.choice.read(buildQuestionInput(currentConfig, charts))
+      ? previousAnswer.choice.read(buildFormState(currentConfig, charts))
       : null
     if (answer === null || answer === previousAnswer.answer) continue
     undoneAnswers.unshift({ ...previousAnswer, answer })
@@ -130,7 +131,7 @@ export function answerQuestion(
   const target = { choice: question, answer }
   const rebasedConfig = rebase(config, target, listAnswersToRebase(config, target), {
     ...charts,
-    isTrial: true,
+    skipsSavedAnswerUpdate: true,
   })
   return changeAnswer(config, question, answer, charts, rebasedConfig)
 }

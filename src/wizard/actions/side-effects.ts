@@ -8,14 +8,14 @@ import {
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { getReplicasPath } from '../form/components.ts'
-import type { QuestionInput } from '../form/step.ts'
+import type { FormState } from '../form/step.ts'
 import { formatQuantityWithSpace } from '../form/words.ts'
 import { setUps } from '../set-ups/index.ts'
 import { describeBackingStore } from '../steps/backing-store/choice.ts'
 import { isClaimSetting } from '../steps/backing-store/with-store.ts'
 import { zoneSwitch } from '../steps/high-availability/zones.ts'
 import { steps } from '../steps/index.ts'
-import { findFieldPlaces } from '../steps/pages.ts'
+import { findFormLocations } from '../steps/pages.ts'
 import { differsFromStart } from '../steps/start/origin.ts'
 import { allPresets } from '../steps/start/presets.ts'
 import { withComponentPrefix } from '../summary/settings.ts'
@@ -26,10 +26,10 @@ import { withComponentPrefix } from '../summary/settings.ts'
 // `before` and `after` are the states around the answer, and `current` is the state now, after any later
 // edits. The question `failures` asks how many nodes may fail, and `store` asks for the backing store.
 
-const readTopology = ({ config, view }: QuestionInput) => deriveTopology(view.effective, config.chart)
+const readTopology = ({ config, view }: FormState) => deriveTopology(view.effective, config.chart)
 
 /** Returns a text such as "3 volumes of 10 Gi", or null if the chart creates no volume for the data. */
-function describeVolumes({ config, view }: QuestionInput): string | null {
+function describeVolumes({ config, view }: FormState): string | null {
   const { location, count, size } = describeDataVolumes(findViewComponents(config.chart, view))
   if (location.kind !== 'claims') return null
   return count === 1
@@ -43,21 +43,23 @@ function describeVolumes({ config, view }: QuestionInput): string | null {
  */
 function describeStoreChanges(
   questionId: string,
-  before: QuestionInput,
-  after: QuestionInput,
-  current: QuestionInput,
+  before: FormState,
+  after: FormState,
+  current: FormState,
 ): readonly string[] {
   const [oldTopology, newTopology] = [readTopology(before), readTopology(after)]
   const clauses: string[] = []
   if (questionId === 'failures' && oldTopology.store !== newTopology.store)
     clauses.push(t`the backing store is now “${describeBackingStore(current)}”`)
 
-  const { replicas: count, etcd: hasEtcd } = readTopology(current)
+  const { controlPlaneReplicas: count, hasEtcdStatefulSet: hasEtcd } = readTopology(current)
   const replicas = count === 1 ? t`1 replica` : t`${count} replicas`
   const volumes = describeVolumes(current)
-  const hasNewReplicas = questionId === 'store' && oldTopology.replicas !== newTopology.replicas
+  const hasNewReplicas =
+    questionId === 'store' && oldTopology.controlPlaneReplicas !== newTopology.controlPlaneReplicas
   const hasNewVolumes =
-    oldTopology.etcd !== newTopology.etcd || describeVolumes(before) !== describeVolumes(after)
+    oldTopology.hasEtcdStatefulSet !== newTopology.hasEtcdStatefulSet ||
+    describeVolumes(before) !== describeVolumes(after)
   if (hasNewReplicas && hasNewVolumes && volumes !== null && !hasEtcd)
     return [t`the control plane now has ${replicas} and ${volumes}`]
 
@@ -74,18 +76,17 @@ const getStepTitle = (id: string | undefined): string =>
 const isOff = (answer: string | null): boolean => answer === 'off' || answer === 'none' || answer === ''
 
 /** Names the features that the answer has turned off, such as etcd backups after a switch to SQLite. */
-function describeDroppedFeatures(
-  questionId: string,
-  before: QuestionInput,
-  after: QuestionInput,
-): readonly string[] {
+function describeDroppedFeatures(questionId: string, before: FormState, after: FormState): readonly string[] {
   // Only features that require something can be turned off by the answer to another question.
   const features = [
     zoneSwitch,
-    ...setUps.flatMap(({ question, requires }) => (question && requires ? question : [])),
+    ...setUps.flatMap(({ question, precondition }) => (question && precondition ? question : [])),
   ]
   const titles = features
-    .filter(({ choice, read }) => choice !== questionId && read(before) !== read(after) && isOff(read(after)))
+    .filter(
+      ({ questionId: choice, read }) =>
+        choice !== questionId && read(before) !== read(after) && isOff(read(after)),
+    )
     .map(({ title }) => `“${translate(title)}”`)
   return titles.length > 0 ? [t`this answer turned off ${titles.join(', ')}`] : []
 }
@@ -103,19 +104,19 @@ const isDescribedWithStore = (questionId: string, path: Path): boolean =>
 function describeChangedEntries(
   questionId: string,
   step: string,
-  { config }: QuestionInput,
-  after: QuestionInput,
+  { config }: FormState,
+  after: FormState,
 ): readonly string[] {
   const titles = diffValues(config.overrides, after.config.overrides).flatMap(({ path, before }) => {
-    const places = findFieldPlaces(path)
+    const places = findFormLocations(path)
     const isTyped =
       before !== undefined && !isDescribedWithStore(questionId, path) && differsFromStart(config, path)
     const { entry } = places[0] ?? {}
     // An entry with a `path` is a field; the others are questions.
     const isFieldOnOtherStep =
-      entry && places.every((place) => place.step !== step && place.entry && 'path' in place.entry)
+      entry && places.every((place) => place.stepId !== step && place.entry && 'path' in place.entry)
     return isTyped && isFieldOnOtherStep
-      ? `“${withComponentPrefix(translate(entry.title), path)}” (${getStepTitle(places[0]?.step)})`
+      ? `“${withComponentPrefix(translate(entry.title), path)}” (${getStepTitle(places[0]?.stepId)})`
       : []
   })
   const uniqueTitles = [...new Set(titles)]
@@ -142,8 +143,8 @@ function joinClauses(clauses: readonly string[]): string {
 export function describeSideEffects(
   questionId: string,
   step: string,
-  before: QuestionInput,
-  after: QuestionInput,
+  before: FormState,
+  after: FormState,
   current = after,
 ): string {
   const clauses: string[] = []

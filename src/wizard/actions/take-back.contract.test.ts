@@ -23,7 +23,7 @@ const settingIn = (config: Config, path: string) => getDottedValue(inputOf(confi
 const settings = [
   ...new Set([
     ...shownEntries(inputOf(start)).flatMap((entry) =>
-      'choice' in entry && entry.choice !== 'distribution' ? entry.paths.slice(0, 1) : [],
+      'questionId' in entry && entry.questionId !== 'distribution' ? entry.paths.slice(0, 1) : [],
     ),
     ...['etcd.deploy', 'etcd.embedded', 'database.external'].map(
       (store) => `controlPlane.backingStore.${store}.enabled`,

@@ -1,11 +1,11 @@
-import { apply, equals } from '../../core/index.ts'
-import type { QuestionInput } from '../form/step.ts'
+import { apply, isSameJson } from '../../core/index.ts'
+import type { FormState } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
-import { withoutSetUp } from '../set-ups/items.ts'
+import { withoutOwnedValues } from '../set-ups/items.ts'
 import { mergeChanges } from '../set-ups/merge.ts'
 import type { SetUp } from '../set-ups/set-up.ts'
 import { listEarlierAnswers, withEarlierAnswers } from './aside.ts'
-import { type LoadedCharts, buildQuestionInput } from './question-input.ts'
+import { type LoadedCharts, buildFormState } from './question-input.ts'
 import type { Config } from '../../core/config.ts'
 
 // Keeps set-ups consistent with the rest of the config after a change. A set-up is a feature that takes
@@ -19,12 +19,12 @@ import type { Config } from '../../core/config.ts'
  * The removed settings are saved like those of an earlier answer, as the answer `met` to a question
  * `requires.<set-up>`.
  */
-function suspendOrResume(setUp: SetUp, oldInput: QuestionInput, { config, view }: QuestionInput): Config {
-  const isMet = setUp.requires?.(config, view)
-  const wasMet = setUp.requires?.(oldInput.config, oldInput.view)
+function suspendOrResume(setUp: SetUp, oldInput: FormState, { config, view }: FormState): Config {
+  const isMet = setUp.precondition?.(config, view)
+  const wasMet = setUp.precondition?.(oldInput.config, oldInput.view)
   if (isMet === wasMet) return config
 
-  const questionId = `requires.${setUp.question?.choice}`
+  const questionId = `requires.${setUp.question?.questionId}`
   const [savedAnswer] = listEarlierAnswers(config, questionId)
   const configWithoutSavedAnswer = savedAnswer ? withEarlierAnswers(config, questionId, []) : config
   if (isMet) {
@@ -33,10 +33,10 @@ function suspendOrResume(setUp: SetUp, oldInput: QuestionInput, { config, view }
     return apply(configWithoutSavedAnswer, { overrides: restoredOverrides })
   }
 
-  const remainingOverrides = withoutSetUp(config.overrides, setUp)
+  const remainingOverrides = withoutOwnedValues(config.overrides, setUp)
   // Applying the difference to an empty map gives just the removed settings.
   const removedValues = mergeChanges({}, remainingOverrides, config.overrides)
-  if (equals(removedValues, {})) return configWithoutSavedAnswer
+  if (isSameJson(removedValues, {})) return configWithoutSavedAnswer
   return withEarlierAnswers(apply(config, { overrides: remainingOverrides }), questionId, [
     { choice: questionId, answer: 'met', plain: {}, wanted: removedValues },
   ])
@@ -48,15 +48,15 @@ function suspendOrResume(setUp: SetUp, oldInput: QuestionInput, { config, view }
  */
 export function updateSetUps(oldConfig: Config, newConfig: Config, charts: LoadedCharts): Config {
   if (newConfig === oldConfig) return newConfig
-  const oldInput = buildQuestionInput(oldConfig, charts)
-  const refreshInput = (input: QuestionInput, config: Config): QuestionInput =>
-    config === input.config ? input : buildQuestionInput(config, charts)
+  const oldInput = buildFormState(oldConfig, charts)
+  const refreshInput = (input: FormState, config: Config): FormState =>
+    config === input.config ? input : buildFormState(config, charts)
 
-  let currentInput = buildQuestionInput(newConfig, charts)
+  let currentInput = buildFormState(newConfig, charts)
   for (const setUp of setUps) {
     currentInput = refreshInput(currentInput, suspendOrResume(setUp, oldInput, currentInput))
-    if (setUp.needs) {
-      const overrides = setUp.needs(oldInput, currentInput)
+    if (setUp.updateAfterChange) {
+      const overrides = setUp.updateAfterChange(oldInput, currentInput)
       currentInput = refreshInput(currentInput, apply(currentInput.config, { overrides }))
     }
   }

@@ -4,8 +4,8 @@ import { toSparseConfig } from '../../core/exchange/share/index.ts'
 import {
   defaultConfig,
   diffValues,
-  equals,
-  get,
+  isSameJson,
+  getAtPath,
   isPathPrefix,
   type Json,
   type Path,
@@ -93,7 +93,7 @@ function wander(
   return trials
 }
 
-const isValid = (config: Config): boolean => viewOf(config).rejections.length === 0
+const isValid = (config: Config): boolean => viewOf(config).helmRejections.length === 0
 
 const controlNamed = (config: Config, name: string): Control | undefined =>
   controlsOf(config).find((control) => control.name === name)
@@ -104,8 +104,8 @@ function keepsPromise(config: Config, [step]: readonly [Move, Move]): Trial {
   if (!control || answer === undefined || !isValid(config)) return null
   const next = control.click(config, answer)
   const isStart = /^(?:preset|platform|option|store|failures|chart|distro)/.test(control.name)
-  const idle = diffValues(inputOf(next).view.minimal, next.overrides).filter(
-    ({ path }) => !isStart && !equals(get(next.overrides, path), get(config.overrides, path)),
+  const idle = diffValues(inputOf(next).view.minimalOverrides, next.overrides).filter(
+    ({ path }) => !isStart && !isSameJson(getAtPath(next.overrides, path), getAtPath(config.overrides, path)),
   )
   return [
     `${control.name}: ${answer}`,
@@ -131,19 +131,22 @@ const topologyAt = (config: Config) => deriveTopology(inputOf(config).view.effec
 
 /** Size, class and retention of the volumes with the data; null if there are none. */
 function dataVolumeOf(config: Config): readonly (Json | undefined)[] | null {
-  const { store, data } = topologyAt(config)
-  const isInPod = (store === 'sqlite' || store === 'embedded-etcd') && data === 'claim'
+  const { store, dataVolumeKind } = topologyAt(config)
+  const isInPod = (store === 'sqlite' || store === 'embedded-etcd') && dataVolumeKind === 'claim'
   if (store !== 'deployed-etcd' && !isInPod) return null
   const claim = `controlPlane.${isInPod ? '' : 'backingStore.etcd.deploy.'}statefulSet.persistence.volumeClaim`
   const { effective } = inputOf(config).view
-  return ['size', 'storageClass', 'retentionPolicy'].map((key) => get(effective, [...claim.split('.'), key]))
+  return ['size', 'storageClass', 'retentionPolicy'].map((key) =>
+    getAtPath(effective, [...claim.split('.'), key]),
+  )
 }
 
 function followsStore(visited: Config, clicks: readonly Move[]): Trial {
   // An earlier visit of a store would bring its own settings back.
   const config = { ...visited, aside: [] }
   const [store, before] = [controlNamed(config, 'store'), topologyAt(config)]
-  if (!store || !isValid(config) || before.stores.length > 1 || before.store !== before.declared) return null
+  if (!store || !isValid(config) || before.enabledStores.length > 1 || before.store !== before.declaredStore)
+    return null
   const route = clicks.map(({ answer }) => pick(store.answers, answer) ?? '')
   const next = route.reduce(store.click, config)
   const after = topologyAt(next)
@@ -152,11 +155,14 @@ function followsStore(visited: Config, clicks: readonly Move[]): Trial {
   if (isTwo && !route.includes('sqlite'))
     return [route.join(', '), controlNamed(next, 'failures')?.chosen, 'two']
   const isRedundant =
-    !isTwo && before.replicas > 1 && before.store !== after.store && before.store !== 'sqlite'
+    !isTwo && before.controlPlaneReplicas > 1 && before.store !== after.store && before.store !== 'sqlite'
   return [
     route.join(', '),
-    [volumes.at(-1), isRedundant && [after.replicas, after.etcd ? after.etcdReplicas : 3]],
-    [volumes[0], isRedundant && [after.store === 'sqlite' ? 1 : before.replicas, 3]],
+    [
+      volumes.at(-1),
+      isRedundant && [after.controlPlaneReplicas, after.hasEtcdStatefulSet ? after.etcdReplicas : 3],
+    ],
+    [volumes[0], isRedundant && [after.store === 'sqlite' ? 1 : before.controlPlaneReplicas, 3]],
   ]
 }
 
@@ -234,7 +240,7 @@ function fixAddsNothing(config: Config, [step]: readonly [Move, Move], { typed }
   const known = [...faultsOf(config), ...asking, ...(hiddenBy[finding.rule] ?? [])]
   const next = acted(config, { type: 'fix', patch: fix.patch })
   // A wrong value of the user that the fix leaves alone may only now take effect.
-  const left = typed.filter(([path, value]) => get(next.overrides, path) === value)
+  const left = typed.filter(([path, value]) => getAtPath(next.overrides, path) === value)
   const revealed = viewOf(next).findings.flatMap(({ rule, paths }) =>
     paths.some((place) => left.some(([path]) => isPathPrefix(place, path))) ? rule : [],
   )

@@ -6,24 +6,24 @@ import {
   type Json,
   type JsonObject,
   minimiseOverrides,
-  minors,
-  type View,
+  chartMinorsNewestFirst,
+  type DerivedView,
 } from '../../core/index.ts'
-import { buildDottedEdit, getDottedValue } from '../form/conditions.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
 import { allFieldSets } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
-import type { QuestionInput, StepEntry, TextEntry } from '../form/step.ts'
+import type { FormState, StepEntry, MultiSettingTextInput } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
 import { defineEntryQuestion, type QuestionDisplay } from '../questions/question.ts'
 import { setUps } from '../set-ups/index.ts'
 import { buildSyncedKindQuestion, listSyncedKinds } from '../steps/workloads/synced-kinds.ts'
 import type { Action, AnswerAction } from './action.ts'
-import { type LoadedCharts, buildQuestionInput as choiceInputOf, type Question } from './question-input.ts'
+import { type LoadedCharts, buildFormState as choiceInputOf, type Question } from './question-input.ts'
 import { perform } from './perform.ts'
 import type { Config } from '../../core/config.ts'
 
 const loaded = new Map<string, LoadedChart | null>()
-for (const minor of minors) loaded.set(minor, await loadVersion(minor))
+for (const minor of chartMinorsNewestFirst) loaded.set(minor, await loadVersion(minor))
 
 function chartOf(minor: string): LoadedChart {
   const chart = loaded.get(minor)
@@ -31,11 +31,11 @@ function chartOf(minor: string): LoadedChart {
   return chart
 }
 
-const rendered = new WeakMap<Config, View['manifests']>()
+const rendered = new WeakMap<Config, DerivedView['manifests']>()
 
 export const charts: LoadedCharts = {
-  catalogOf: (chart) => chartOf(chart).catalog,
-  manifestsOf: (config) => {
+  getCatalog: (chart) => chartOf(chart).catalog,
+  renderManifests: (config) => {
     if (!rendered.has(config)) rendered.set(config, deriveManifests(config, chartOf(config.chart)))
     return rendered.get(config) ?? []
   },
@@ -47,29 +47,32 @@ export const acted = (config: Config, ...actions: readonly Action[]): Config =>
 
 /** Types into the field of a setting; undefined empties it. */
 export const typed = (config: Config, path: string, value: Json | undefined): Config =>
-  acted(config, { type: 'field', edits: () => [buildDottedEdit(path, value)] })
+  acted(config, { type: 'field', edits: () => [buildSetOrUnsetEdit(path, value)] })
 
-export const typedText = (config: Config, entry: TextEntry, text: string): Config =>
+export const typedText = (config: Config, entry: MultiSettingTextInput, text: string): Config =>
   acted(config, { type: 'field', edits: (input) => entry.write(input, text) })
 
-const views = new WeakMap<Config, View>()
+const views = new WeakMap<Config, DerivedView>()
 
-export function viewOf(config: Config): View {
+export function viewOf(config: Config): DerivedView {
   const view = views.get(config) ?? derive(config, chartOf(config.chart), { setUps })
   views.set(config, view)
   return view
 }
 
-export const inputOf = (config: Config): QuestionInput => choiceInputOf(config, charts)
+export const inputOf = (config: Config): FormState => choiceInputOf(config, charts)
 
 const syncedEntries = new Map(
-  minors.map((minor) => [minor, listSyncedKinds(charts.catalogOf(minor)).map(buildSyncedKindQuestion)]),
+  chartMinorsNewestFirst.map((minor) => [
+    minor,
+    listSyncedKinds(charts.getCatalog(minor)).map(buildSyncedKindQuestion),
+  ]),
 )
 
 /** The chart version and the values that Helm would receive, without chart defaults. */
 export const resultOf = ({ chart, overrides }: Config): JsonObject => ({
   chart,
-  values: minimiseOverrides(charts.catalogOf(chart).defaults, overrides),
+  values: minimiseOverrides(charts.getCatalog(chart).defaults, overrides),
 })
 
 /** The config that a new visitor starts with. */
@@ -89,7 +92,7 @@ export interface Control {
 
 const controlFor = (
   question: Question & QuestionDisplay,
-  input: QuestionInput,
+  input: FormState,
   control: AnswerAction['control'] = question.id,
 ): Control => ({
   name: question.id,
@@ -98,9 +101,9 @@ const controlFor = (
   click: (config, answer) => acted(config, { type: 'answer', control, answer }),
 })
 
-export function shownEntries({ config, view }: QuestionInput): readonly StepEntry[] {
+export function shownEntries({ config, view }: FormState): readonly StepEntry[] {
   return allFieldSets
-    .filter(({ when }) => when.every((holds) => holds?.(config, view) !== false))
+    .filter(({ conditions }) => conditions.every((holds) => holds?.(config, view) !== false))
     .flatMap(({ entries }) => entries)
     .filter(({ when }) => when?.(config, view) !== false)
 }
@@ -110,7 +113,7 @@ export function filled(config: Config, title: string, text: string): Config {
   const entry = shownEntries(inputOf(config)).find((stepEntry) => stepEntry.title === title)
   if (!entry || !('lens' in entry)) throw new Error(`No field ${title}`)
   const whole = entry.lens.write(getDottedValue(config.overrides, entry.path), text)
-  return acted(config, { type: 'field', edits: () => [buildDottedEdit(entry.path, whole)] })
+  return acted(config, { type: 'field', edits: () => [buildSetOrUnsetEdit(entry.path, whole)] })
 }
 
 /** Clicks answers by the name of their control: `clicked(config, 'store: sqlite', 'quota: on')`. */
@@ -134,11 +137,11 @@ export function controlsOf(config: Config): readonly Control[] {
 
 /** The rule IDs of all errors and warnings, except findings that only ask the user to fill in a value. */
 export const faultsOf = (config: Config): readonly string[] =>
-  viewOf(config).findings.flatMap(({ severity, isOpen, rule }) =>
+  viewOf(config).findings.flatMap(({ severity, isValueToFill, rule }) =>
     // No value can make the host cluster enforce network policies, or the Ingress controller of GKE pass TLS
     // through.
     severity === 'info' ||
-    isOpen ||
+    isValueToFill ||
     rule === 'netpol-cni' ||
     // This finding is caused by the chart version itself.
     rule === 'certificates-not-renewed' ||

@@ -9,8 +9,8 @@ import { targets } from '../../core/exchange/installers/shared/target-input.fixt
 import {
   apply,
   defaultConfig,
-  get,
-  isToolId,
+  getAtPath,
+  isInstallerId,
   type Json,
   type JsonObject,
   mergeValuesFiles,
@@ -135,7 +135,8 @@ const byController: Reader = ({ inGit, read }, name) => {
   return cluster && toPlainJson(cluster.values)
 }
 
-const configOf = (objects: Json[]) => objects.flatMap((object) => get(object, ['data', 'config.yaml']) ?? [])
+const configOf = (objects: Json[]) =>
+  objects.flatMap((object) => getAtPath(object, ['data', 'config.yaml']) ?? [])
 
 /** The values that each tool gives to the chart. */
 const readers: Record<string, Reader> = {
@@ -177,7 +178,7 @@ const found = findSecrets(formWith(mark, 'a'), viewOf(formWith(mark, 'a')))
 
 describe.each(ways)('%s, %s', (target, kind, names) => {
   const fleet = { kind, names, repository: 'https://github.com/acme/platform.git' }
-  const tool = isToolId(target) ? target : undefined
+  const tool = isInstallerId(target) ? target : undefined
   const choices = listSecretChoices(apply(defaultConfig, { cluster: { tool, fleet } }), target, found)
   // With placeholders, a tool gets the same files as with one of the other choices.
   const isFilledIn = sampleOf(ways, 3).some((way) => way[0] === target && way[1] === kind)
@@ -193,9 +194,9 @@ describe.each(ways)('%s, %s', (target, kind, names) => {
       expect(delivery.choice).toBe(choice)
       const host = follow(delivery)
       for (const name of names) {
-        const { minimal, manifests } = memberView(formWith(password, name), name)
+        const { minimalOverrides, manifests } = memberView(formWith(password, name), name)
         const [installed, wanted] = readers[target]
-          ? [readers[target](host, name, kind), minimal]
+          ? [readers[target](host, name, kind), minimalOverrides]
           : [configOf(host.applied('Secret')), configOf(manifests.flatMap(({ object }) => object ?? []))]
         expect(installed).toEqual(wanted)
       }

@@ -1,5 +1,5 @@
 import type { TargetId } from '../../core/exchange/installers/index.ts'
-import { apply, isToolId } from '../../core/index.ts'
+import { apply, isInstallerId } from '../../core/index.ts'
 import { acted, charts, viewOf } from '../actions/wander.fixture.ts'
 import { deliver, type Delivery } from './deliver.ts'
 import type { DeliveryRequest } from './request.ts'
@@ -20,7 +20,7 @@ export function delivered(
   target: TargetId,
   { fleet, choice, ...given }: Wanted = {},
 ): Delivery {
-  const config = apply(form, { cluster: { tool: isToolId(target) ? target : undefined, fleet } })
+  const config = apply(form, { cluster: { tool: isInstallerId(target) ? target : undefined, fleet } })
   const options = {
     parcel: 'tool',
     target,
@@ -30,7 +30,7 @@ export function delivered(
     answers: {},
     ...given,
   } as const
-  const request = { ...options, config, catalog: charts.catalogOf(config.chart), view: viewOf(config) }
+  const request = { ...options, config, catalog: charts.getCatalog(config.chart), view: viewOf(config) }
   const chart = { derive: viewOf, perform: acted }
   const usual = deliver(request, chart)
   return choice && choice !== usual.choice

@@ -9,7 +9,7 @@ import {
   buildTargetFiles,
   type TargetId,
   targetIds,
-  type TargetInput,
+  type DownloadInput,
   getTarget,
 } from '../../core/exchange/installers/index.ts'
 import { getActiveFleet } from '../../core/index.ts'
@@ -84,11 +84,11 @@ function buildTargetInput(
   request: DeliveryRequest,
   { found: foundSecrets, choices, choice }: SecretDecision,
   chart: BoundChart,
-): TargetInput {
+): DownloadInput {
   const { config, catalog, view, parcel, target, ociChart } = request
   const input = { config, catalog, view, secrets: null, options: { ociChart: ociChart || null } }
   if (choice === 'included') return input
-  const secrets = { omitted: foundSecrets.inValues }
+  const secrets = { redactedSecrets: foundSecrets.inValues }
   // Keep the real values, but use the redacted text: comments go into committed files, and may contain
   // secrets.
   if (choice === 'apart')
@@ -107,7 +107,7 @@ function buildTargetInput(
 /** Builds the files and steps that `request.parcel` asks for. */
 function buildGuide(
   request: DeliveryRequest,
-  input: TargetInput,
+  input: DownloadInput,
   decision: SecretDecision,
   chart: BoundChart,
 ): InstallGuide {

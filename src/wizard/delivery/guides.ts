@@ -1,7 +1,7 @@
 import {
   buildFleetInstallSteps,
-  probe,
-  insertProbeName,
+  placeholderRelease,
+  insertPlaceholderReleaseName,
   writeFleet,
 } from '../../core/exchange/installers/fleet/index.ts'
 import {
@@ -14,9 +14,9 @@ import {
   privateFolder,
   type TargetFile,
   buildTargetFiles,
-  type TargetInput,
+  type DownloadInput,
   getTarget,
-  buildTargetValues,
+  buildDownloadValues,
   type ValuesDelivery,
 } from '../../core/exchange/installers/index.ts'
 import { setUps } from '../set-ups/index.ts'
@@ -51,25 +51,25 @@ export const buildEmptyGuide = (problem: string | null): InstallGuide => ({
 export function buildFleetGuide(
   fleet: Fleet,
   { target, shell }: DeliveryRequest,
-  { config, catalog, view, secrets }: TargetInput,
+  { config, catalog, view, secrets }: DownloadInput,
   chart: BoundChart,
 ): InstallGuide {
   // `probe` is a stand-in name and namespace. It reveals the values that depend on the name of a virtual
   // cluster.
-  const probeConfig = chart.perform(config, { type: 'edit', patch: { release: probe } })
+  const probeConfig = chart.perform(config, { type: 'edit', patch: { release: placeholderRelease } })
   const output = writeFleet(getFleetSupport(target), {
     fleet,
     config,
     catalog,
     text: view.valuesYaml,
-    probed: chart.derive(probeConfig).minimal,
-    secretPaths: secrets?.omitted.map(({ path }) => path) ?? [],
+    probed: chart.derive(probeConfig).minimalOverrides,
+    secretPaths: secrets?.redactedSecrets.map(({ path }) => path) ?? [],
   })
   // A string is the reason why the files cannot be written.
   if (typeof output === 'string') return buildEmptyGuide(output)
 
   // Build the steps for one member of the fleet, which has the stand-in name.
-  const memberConfig = { ...probeConfig, overrides: insertProbeName(probeConfig.overrides) }
+  const memberConfig = { ...probeConfig, overrides: insertPlaceholderReleaseName(probeConfig.overrides) }
   const installInput = {
     ...chart.derive(memberConfig),
     config: memberConfig,
@@ -77,13 +77,13 @@ export function buildFleetGuide(
     files: ['values.yaml'],
     hasSecrets: false,
     setUps,
-    isOneOfSeveral: fleet.kind === 'several' && !getFleetSupport(target)?.rejectsUsedNames,
+    isOneOfSeveral: fleet.kind === 'several' && !getFleetSupport(target)?.failsIfReleaseExists,
   }
   // The steps before and after the installation are the same for all tools, so Helm's are used. Only the
   // steps for the tool's `deployInto` differ.
   const commonSteps = [
     ...buildInstallSteps(getTarget('helm'), installInput, shell),
-    ...buildDeployIntoSteps(getTarget(target).deployInto, installInput, shell),
+    ...buildDeployIntoSteps(getTarget(target).writeWorkloadDeployment, installInput, shell),
   ]
   const files = [
     ...output.files,
@@ -103,7 +103,7 @@ export function buildFleetGuide(
  */
 export function buildSingleClusterGuide(
   { config, catalog, view, target, shell, link }: DeliveryRequest,
-  input: TargetInput,
+  input: DownloadInput,
   hasSecrets: boolean,
 ): InstallGuide {
   const result = buildTargetFiles(target, input)
@@ -115,7 +115,7 @@ export function buildSingleClusterGuide(
   const guide = { ...buildEmptyGuide(null), files, notes: result.notes }
   if (config.cluster.previous) return guide
   const { valuesSource } = getTarget(target)
-  const delivery = valuesSource && chooseValuesDelivery(valuesSource, buildTargetValues(input), hasSecrets)
+  const delivery = valuesSource && chooseValuesDelivery(valuesSource, buildDownloadValues(input), hasSecrets)
   const hasSeparateSecretFiles = input.secrets !== null && files.some(({ name }) => !isPrivateFile(name))
   const installInput = {
     ...view,

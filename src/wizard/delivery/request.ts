@@ -1,5 +1,5 @@
 import type { Shell, TargetId } from '../../core/exchange/installers/index.ts'
-import type { Catalog, View } from '../../core/index.ts'
+import type { Catalog, DerivedView } from '../../core/index.ts'
 import type { Action } from '../actions/action.ts'
 import type { SecretChoice } from './secrets.ts'
 import type { Config } from '../../core/config.ts'
@@ -21,7 +21,7 @@ export type DeliveryKind =
 export interface DeliveryRequest {
   readonly config: Config
   readonly catalog: Catalog
-  readonly view: View
+  readonly view: DerivedView
   /** What the user asks for. */
   readonly parcel: DeliveryKind
   /** The selected tool, such as Helm or Flux. */
@@ -37,6 +37,6 @@ export interface DeliveryRequest {
 
 /** The functions that compute the view of a config and apply an action to it, bound to the loaded chart. */
 export interface BoundChart {
-  readonly derive: (config: Config) => View
+  readonly derive: (config: Config) => DerivedView
   readonly perform: (config: Config, action: Action) => Config
 }

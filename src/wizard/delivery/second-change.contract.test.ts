@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import {
-  getHostlessInstall,
+  findHostlessInstaller,
   isPrivateFile,
   joinScriptParts,
   type TargetFile,
@@ -10,15 +10,15 @@ import {
   apply,
   coalesceValues,
   type JsonObject,
-  noPresetStart,
+  emptyStartingPoint,
   memoizePerObject,
-  toolIds,
-  toolNames,
+  installerIds,
+  installerTraitsById,
 } from '../../core/index.ts'
 import { commandsIn } from '../../core/operate/runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../../core/operate/runbook/write.ts'
 import { afterGitApply, changeInFiles } from '../../repositories/edit/file-change.setup.ts'
-import { importAllClusters } from '../../repositories/index.ts'
+import { listClustersInFiles } from '../../repositories/index.ts'
 import { sampleOf } from '../../testing/test-depth.setup.ts'
 import { acted, charts, clicked, firstVisit, typed } from '../actions/wander.fixture.ts'
 import { delivered } from './deliver.fixture.ts'
@@ -32,10 +32,10 @@ const plain = acted(clicked(firstVisit(), 'chart: 0.35'), { type: 'name', name: 
 const withPassword = typed(plain, env, password('Zq7hunter2x'))
 const several = { kind: 'several', names: ['red', 'blue', 'green'], repository: '' } as const
 
-const downloads = toolIds
-  .filter((tool) => !getHostlessInstall(getTarget(tool)))
+const downloads = installerIds
+  .filter((tool) => !findHostlessInstaller(getTarget(tool)))
   .flatMap((tool) =>
-    [undefined, ...(toolNames[tool].hasFleet ? [several] : [])].map((fleet) => ({ tool, fleet })),
+    [undefined, ...(installerTraitsById[tool].hasFleet ? [several] : [])].map((fleet) => ({ tool, fleet })),
   )
   .flatMap((download) => [false, true].map((hasSecret) => ({ ...download, hasSecret })))
 
@@ -50,14 +50,14 @@ const changes: readonly (readonly [string, (config: Config) => Config])[] = [
 const stateOf = (label: string, chart: string, overrides: JsonObject) => [
   label,
   chart,
-  coalesceValues(charts.catalogOf(chart).defaults, overrides),
+  coalesceValues(charts.getCatalog(chart).defaults, overrides),
 ]
 
 const filesOf = memoizePerObject(
   ({ tool, fleet, hasSecret }: (typeof downloads)[number]) =>
     delivered(hasSecret ? withPassword : plain, tool, fleet && { fleet }).files,
 )
-const clustersOf = memoizePerObject((files: readonly TargetFile[]) => importAllClusters(files))
+const clustersOf = memoizePerObject((files: readonly TargetFile[]) => listClustersInFiles(files))
 
 describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', (download) => {
   const { tool, fleet, hasSecret } = download
@@ -71,16 +71,18 @@ describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', (downl
       const files = filesOf(download)
       const result = await changeInFiles(files, 'red', change, isForAll)
       expect(result.instructions).toEqual([])
-      const expected = (await clustersOf(files)).map(({ label, input }) => {
-        const before = { ...plain, start: noPresetStart, overrides: input.values }
+      const expected = (await clustersOf(files)).map(({ uniqueLabel, importedRelease }) => {
+        const before = { ...plain, start: emptyStartingPoint, overrides: importedRelease.values }
         const expectedForOthers = () => (isForAll ? change(before) : before)
-        const { chart, overrides } = label === 'red' ? result.config : expectedForOthers()
-        return stateOf(label, chart, overrides)
+        const { chart, overrides } = uniqueLabel === 'red' ? result.config : expectedForOthers()
+        return stateOf(uniqueLabel, chart, overrides)
       })
-      const after = await importAllClusters(afterGitApply(files, result.patches))
-      expect(after.map(({ label, input }) => stateOf(label, input.chart?.minor ?? '', input.values))).toEqual(
-        expected,
-      )
+      const after = await listClustersInFiles(afterGitApply(files, result.patches))
+      expect(
+        after.map(({ uniqueLabel, importedRelease }) =>
+          stateOf(uniqueLabel, importedRelease.declaredChart?.minor ?? '', importedRelease.values),
+        ),
+      ).toEqual(expected)
       const names = result.files.map((file) => file.name)
       let place = /values.yaml$/
       if (!fleet) place = /./
@@ -92,7 +94,7 @@ describe.each(downloads)('$tool, $fleet.kind, with a secret: $hasSecret', (downl
         .flatMap(({ blocks }) => listProgramCalls(blocks))
         .filter(({ program }) => /^(?:kubectl|helm|vcluster)$/.test(program))
       const missing = read
-        .flatMap(({ reads }) => reads)
+        .flatMap(({ readFiles }) => readFiles)
         .filter((file) => !file.startsWith('$work') && !files.some((own) => own.name === file))
       expect(missing).toEqual([])
     },
@@ -113,9 +115,10 @@ test.each(['argo-cd', 'flux', 'helm', 'terraform'] as const)(
   'a checkout without the private folder shows every cluster of %s',
   async (tool) => {
     const { files } = delivered(withPassword, tool, { fleet: several })
-    const clusters = await importAllClusters(files.filter(({ name }) => !isPrivateFile(name)))
+    const clusters = await listClustersInFiles(files.filter(({ name }) => !isPrivateFile(name)))
     const rows = clusters.map(
-      ({ label, input }) => `${label} ${input.version} ${input.notes.some(({ isOpen }) => isOpen)}`,
+      ({ uniqueLabel, importedRelease }) =>
+        `${uniqueLabel} ${importedRelease.exactChartVersion} ${importedRelease.notes.some(({ mayHideAnySetting }) => mayHideAnySetting)}`,
     )
     expect(rows.toSorted()).toEqual(['blue 0.35.3 true', 'green 0.35.3 true', 'red 0.35.3 true'])
   },

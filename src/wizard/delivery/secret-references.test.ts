@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { apply, defaultConfig, type JsonObject } from '../../core/index.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import { withSecretReferences } from './secret-references.ts'
-import type { Cluster } from '../../core/config.ts'
+import type { StatedClusterFacts } from '../../core/config.ts'
 
-const rewritten = (overrides: JsonObject, cluster: Partial<Cluster> = {}) =>
+const rewritten = (overrides: JsonObject, cluster: Partial<StatedClusterFacts> = {}) =>
   withSecretReferences(apply(defaultConfig, { overrides, cluster: { tool: 'argo-cd', ...cluster } }))
 const inPods = (statefulSet: JsonObject) => ({ controlPlane: { statefulSet } })
 const referring = (statefulSet: JsonObject) =>
@@ -43,7 +43,7 @@ test('the control plane and etcd get a Secret each, and other variables stay', (
 
 const fleet = { kind: 'pull-requests', names: [], repository: '' } as const
 
-test.each<[string, JsonObject, Partial<Cluster>?]>([
+test.each<[string, JsonObject, Partial<StatedClusterFacts>?]>([
   ['for Helm', inPods({ env: [password] }), { tool: 'helm' }],
   ['for pull requests', inPods({ env: [password] }), { fleet }],
   ['without a password', inPods({ env: [level] })],

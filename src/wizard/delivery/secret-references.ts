@@ -4,15 +4,15 @@ import {
   apply,
   controlPlaneEnvPath,
   listControlPlaneVariables,
-  equals,
+  isSameJson,
   getActiveFleet,
-  get,
+  getAtPath,
   resolveInstaller,
   type JsonObject,
   asList,
   passwordSecrets,
   type Path,
-  set,
+  setAtPath,
   findEnvVariableName,
 } from '../../core/index.ts'
 import { toTextOrFallback } from '../form/words.ts'
@@ -37,9 +37,9 @@ export function withSecretReferences(config: Config): JsonObject | null {
   if (!isGitOps(resolveInstaller(config)) || getActiveFleet(config.cluster)?.kind === 'pull-requests')
     return null
   // Redacting the values lists the paths of their secrets as `omitted`.
-  const variables = redact(config.overrides, config.notSecret).omitted.flatMap(({ path }) => {
+  const variables = redact(config.overrides, config.notSecret).redactedSecrets.flatMap(({ path }) => {
     const name = findEnvVariableName(config.overrides, path)
-    const value = toTextOrFallback(get(config.overrides, path), '')
+    const value = toTextOrFallback(getAtPath(config.overrides, path), '')
     // Kubernetes does not expand `$(NAME)` in the value from a Secret.
     const isLiteralValue = path.at(-1) === 'value' && !value.includes('$(')
     return name !== null && isLiteralValue && path[0] === 'controlPlane' ? [{ name, value, path }] : []
@@ -65,7 +65,7 @@ function findProxiesWithSharedLogin(
   variables: readonly PasswordVariable[],
 ): readonly PasswordVariable[] {
   const proxies = variables.filter(
-    ({ name, path }) => isProxyVariable(name) && equals(path.slice(0, -2), controlPlaneEnvPath),
+    ({ name, path }) => isProxyVariable(name) && isSameJson(path.slice(0, -2), controlPlaneEnvPath),
   )
   const urls = listControlPlaneVariables(values).flatMap(({ name, value }) =>
     isProxyVariable(name) && value ? [value] : [],
@@ -83,8 +83,8 @@ function withReference(values: JsonObject, { name, path }: PasswordVariable): Js
   const listPath = path.slice(0, -2)
   const variableIndex = Number(path.at(-2))
   const containerPath = listPath.slice(0, -1)
-  const containerName = toTextOrFallback(get(values, [...containerPath, 'name']), '')
+  const containerName = toTextOrFallback(getAtPath(values, [...containerPath, 'name']), '')
   const secretName = passwordSecrets[path.includes('etcd') ? 'etcd' : 'controlPlane']
   const reference = buildSecretVariable(name, secretName, containerName ? `${containerName}.${name}` : name)
-  return set(values, listPath, asList(get(values, listPath)).with(variableIndex, reference))
+  return setAtPath(values, listPath, asList(getAtPath(values, listPath)).with(variableIndex, reference))
 }

@@ -3,7 +3,7 @@ import { parse } from 'yaml'
 import { defaultConfig } from '../../core/index.ts'
 import { delivered } from './deliver.fixture.ts'
 import { listSecretChoices } from './secrets.ts'
-import type { Cluster } from '../../core/config.ts'
+import type { StatedClusterFacts } from '../../core/config.ts'
 
 const saved = (text: string, invalidText: string | null = null) =>
   delivered({ ...defaultConfig, text, invalidText, overrides: parse(text) ?? {} }, 'helm', {
@@ -42,7 +42,7 @@ test.each([
   // These read one file, which is never committed.
   ['helm', { previous }, 'included hidden'],
   ['docker', { tool: 'docker' }, 'included hidden'],
-] as const)('%s with %j offers: %s', (target, cluster: Partial<Cluster>, choices) => {
+] as const)('%s with %j offers: %s', (target, cluster: Partial<StatedClusterFacts>, choices) => {
   const config = { ...defaultConfig, cluster: { ...defaultConfig.cluster, ...cluster } }
   const inValues = [{ path: ['token'], reason: 'name says secret' }] as const
   expect(listSecretChoices(config, target, { inValues, isInText: false, redacted: config }).join(' ')).toBe(

@@ -1,6 +1,11 @@
 import { type TargetId, getTarget } from '../../core/exchange/installers/index.ts'
-import { type Omission, redact, redactConfig } from '../../core/exchange/share/index.ts'
-import { resolveDeploymentMode, getActiveFleet, reviseText, type View } from '../../core/index.ts'
+import { type RedactedSecret, redact, redactConfig } from '../../core/exchange/share/index.ts'
+import {
+  resolveDeploymentMode,
+  getActiveFleet,
+  writeOverridesIntoText,
+  type DerivedView,
+} from '../../core/index.ts'
 import type { Config } from '../../core/config.ts'
 
 // Finds the passwords and other secrets in a config, and decides which ways of handling them the user is
@@ -11,21 +16,24 @@ export type SecretChoice = 'apart' | 'hidden' | 'included'
 
 /** The secrets of a config. */
 export interface FoundSecrets {
-  readonly inValues: readonly Omission[]
+  readonly inValues: readonly RedactedSecret[]
   /** Whether a secret is in a YAML comment, or in editor text that cannot be parsed. */
   readonly isInText: boolean
   /** The config with placeholders. */
   readonly redacted: Config
 }
 
-export function findSecrets(config: Config, view: Pick<View, 'minimal' | 'valuesYaml'>): FoundSecrets {
+export function findSecrets(
+  config: Config,
+  view: Pick<DerivedView, 'minimalOverrides' | 'valuesYaml'>,
+): FoundSecrets {
   const redactedConfig = redactConfig({ ...config, text: view.valuesYaml }).config
   // Write the redacted values into both texts, so that any remaining difference is in the comments.
   const [originalText, redactedText] = [view.valuesYaml, redactedConfig.text].map((text) =>
-    reviseText(text, redactedConfig.overrides),
+    writeOverridesIntoText(text, redactedConfig.overrides),
   )
   return {
-    inValues: redact(view.minimal, config.notSecret).omitted,
+    inValues: redact(view.minimalOverrides, config.notSecret).redactedSecrets,
     isInText: originalText !== redactedText || redactedConfig.invalidText !== config.invalidText,
     redacted: redactedConfig,
   }
@@ -33,7 +41,7 @@ export function findSecrets(config: Config, view: Pick<View, 'minimal' | 'values
 
 /** Checks whether the install steps for a tool (`target`) commit its files to Git. */
 export const isCommittedToGit = (config: Config, target: TargetId): boolean =>
-  getActiveFleet(config.cluster) !== null || getTarget(target).commit !== null
+  getActiveFleet(config.cluster) !== null || getTarget(target).commitEffect !== null
 
 /**
  * Lists the choices that lead to a working installation, the default first. Returns none if there are no

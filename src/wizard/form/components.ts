@@ -1,4 +1,4 @@
-import { asMap, get, type Json, type JsonObject, asList, deriveTopology } from '../../core/index.ts'
+import { asMap, getAtPath, type Json, type JsonObject, asList, deriveTopology } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import {
   readAntiAffinityAnswer,
@@ -80,10 +80,10 @@ const isDataVolume = (volume: Json): boolean => asMap(volume)['name'] === 'data'
  * claim for its data.
  */
 export const existingClaimLens: Lens = {
-  name: 'claim',
+  partName: 'claim',
   type: 'string',
   read: (volumes) => {
-    const name = get(asList(volumes).find(isDataVolume) ?? null, ['persistentVolumeClaim', 'claimName'])
+    const name = getAtPath(asList(volumes).find(isDataVolume) ?? null, ['persistentVolumeClaim', 'claimName'])
     return typeof name === 'string' ? name : undefined
   },
   write: (volumes, name) => {
@@ -98,4 +98,4 @@ export const existingClaimLens: Lens = {
 
 /** Holds if the control-plane pods claim volumes for their data. */
 export const claimsDataVolumes: ConfigCondition = ({ chart }, { effective }) =>
-  deriveTopology(effective, chart).data === 'claim'
+  deriveTopology(effective, chart).dataVolumeKind === 'claim'

@@ -1,6 +1,14 @@
-import { get, isAtLeast, type Json, type JsonObject, set, toEdit, unset } from '../../core/index.ts'
+import {
+  getAtPath,
+  isAtLeast,
+  type Json,
+  type JsonObject,
+  setAtPath,
+  toSetOrUnsetEdit,
+  unsetAtPath,
+} from '../../core/index.ts'
 import type { ConfigCondition } from './step.ts'
-import type { Licence, Intent, Edit } from '../../core/config.ts'
+import type { Licence, ClusterPurpose, Edit } from '../../core/config.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // Building blocks for the wizard's steps: conditions that decide when a field is shown, helpers for dotted
@@ -10,11 +18,11 @@ interface DistroInfo {
   readonly id: 'k8s' | 'k3s' | 'k0s'
   readonly title: string
   /** Dotted path of the switch. The chart uses k8s if all switches are off. */
-  readonly enabled: string
+  readonly enabledPath: string
   /** Dotted path of its settings, which are set aside when another distribution is chosen. */
-  readonly path: string
+  readonly settingsPath: string
   /** Last minor version of the chart that has it; unset if the newest does. */
-  readonly to?: string
+  readonly lastChartMinor?: string
 }
 
 /**
@@ -25,30 +33,30 @@ export const distros: readonly DistroInfo[] = [
   {
     id: 'k8s',
     title: 'Kubernetes',
-    enabled: 'controlPlane.distro.k8s.enabled',
-    path: 'controlPlane.distro.k8s',
+    enabledPath: 'controlPlane.distro.k8s.enabled',
+    settingsPath: 'controlPlane.distro.k8s',
   },
   {
     id: 'k3s',
     title: 'k3s',
-    enabled: 'controlPlane.distro.k3s.enabled',
-    path: 'controlPlane.distro.k3s',
-    to: '0.32',
+    enabledPath: 'controlPlane.distro.k3s.enabled',
+    settingsPath: 'controlPlane.distro.k3s',
+    lastChartMinor: '0.32',
   },
   {
     id: 'k0s',
     title: 'k0s',
-    enabled: 'controlPlane.distro.k0s.enabled',
-    path: 'controlPlane.distro.k0s',
-    to: '0.25',
+    enabledPath: 'controlPlane.distro.k0s.enabled',
+    settingsPath: 'controlPlane.distro.k0s',
+    lastChartMinor: '0.25',
   },
 ]
 
 /** Returns the distribution that the values switch on. */
 export const readDistroId = (values: JsonObject): DistroInfo['id'] =>
-  distros.findLast(({ enabled }) => getDottedValue(values, enabled) === true)?.id ?? 'k8s'
+  distros.findLast(({ enabledPath }) => getDottedValue(values, enabledPath) === true)?.id ?? 'k8s'
 
-export const intents: readonly { readonly id: Intent; readonly title: string }[] = [
+export const intents: readonly { readonly id: ClusterPurpose; readonly title: string }[] = [
   { id: 'development', title: 'Development' },
   { id: 'staging', title: 'Staging' },
   { id: 'production', title: 'Production' },
@@ -75,7 +83,7 @@ export const platforms: readonly { readonly id: Platform; readonly title: string
 ]
 
 /** Holds if all conditions hold. */
-export const allHold =
+export const allOf =
   (...conditions: readonly ConfigCondition[]): ConfigCondition =>
   (config, view) =>
     conditions.every((condition) => condition(config, view))
@@ -103,25 +111,25 @@ export const sinceVersion =
 
 /** Returns the value at a dotted path, or undefined if a key is missing. */
 export const getDottedValue = (values: JsonObject, path: string): Json | undefined =>
-  get(values, path.split('.'))
+  getAtPath(values, path.split('.'))
 
 /** Builds the edit that sets a dotted path. The value undefined unsets it. */
-export const buildDottedEdit = (path: string, value: Json | undefined): Edit =>
-  toEdit({ path: path.split('.'), after: value })
+export const buildSetOrUnsetEdit = (path: string, value: Json | undefined): Edit =>
+  toSetOrUnsetEdit({ path: path.split('.'), after: value })
 
 /** Returns a copy of the values with a new value at a dotted path. The value undefined removes it. */
 export const withDottedValue = (values: JsonObject, path: string, value: Json | undefined): JsonObject =>
-  value === undefined ? unset(values, path.split('.')) : set(values, path.split('.'), value)
+  value === undefined ? unsetAtPath(values, path.split('.')) : setAtPath(values, path.split('.'), value)
 
 /** Holds if the value at a path is true, by default or set by the user. */
-export const isSettingTrue =
+export const whenSettingIsTrue =
   (path: string): ConfigCondition =>
   (_, { effective }) =>
     getDottedValue(effective, path) === true
 
-const hasDeployedEtcd = isSettingTrue('controlPlane.backingStore.etcd.deploy.enabled')
-const hasEmbeddedEtcd = isSettingTrue('controlPlane.backingStore.etcd.embedded.enabled')
-const migratesFromDeployedEtcd = isSettingTrue(
+const hasDeployedEtcd = whenSettingIsTrue('controlPlane.backingStore.etcd.deploy.enabled')
+const hasEmbeddedEtcd = whenSettingIsTrue('controlPlane.backingStore.etcd.embedded.enabled')
+const migratesFromDeployedEtcd = whenSettingIsTrue(
   'controlPlane.backingStore.etcd.embedded.migrateFromDeployedEtcd',
 )
 
@@ -130,4 +138,4 @@ export const hasEtcdPods: ConfigCondition = (config, view) =>
   hasDeployedEtcd(config, view) || (hasEmbeddedEtcd(config, view) && migratesFromDeployedEtcd(config, view))
 
 /** Holds if k3s and k0s are off. The chart then uses k8s, even if that is off too. */
-export const usesK8s: ConfigCondition = (_, { effective }) => readDistroId(effective) === 'k8s'
+export const isK8sDistroSelected: ConfigCondition = (_, { effective }) => readDistroId(effective) === 'k8s'

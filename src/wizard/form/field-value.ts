@@ -1,37 +1,42 @@
-import { type Field, get, type Json, toEdit } from '../../core/index.ts'
-import type { QuestionInput, FieldEntry } from './step.ts'
+import { type ChartSetting, getAtPath, type Json, toSetOrUnsetEdit } from '../../core/index.ts'
+import type { FormState, FieldEntry } from './step.ts'
 import type { Edit } from '../../core/config.ts'
 
 // Reads and writes the value of a form field. Most fields edit a whole setting. A field with a `lens` edits
 // one part of a map or list, and a field with `mirrors` writes its value to further settings too.
 
-type FieldBinding = Pick<FieldEntry, 'lens' | 'mirrors'>
+type FieldBinding = Pick<FieldEntry, 'lens' | 'listMirroredPaths'>
 
 /**
  * Returns the setting that a lens works on. Helm merges a map with its default but replaces a list, so a map
  * is read from the user's overrides, and a list from the effective values.
  */
-const readWholeSetting = ({ path, type }: Field, { config, view }: QuestionInput): Json | undefined =>
-  get(type === 'object' ? config.overrides : view.effective, path)
+const readWholeSetting = ({ path, type }: ChartSetting, { config, view }: FormState): Json | undefined =>
+  getAtPath(type === 'object' ? config.overrides : view.effective, path)
 
 /**
  * Returns the value of a field, or undefined if it is not set. `view.minimal` holds the values that differ
  * from the chart defaults.
  */
-export const readField = ({ lens }: FieldBinding, setting: Field, input: QuestionInput): Json | undefined =>
-  lens ? lens.read(readWholeSetting(setting, input)) : get(input.view.minimal, setting.path)
+export const readField = (
+  { lens }: FieldBinding,
+  setting: ChartSetting,
+  input: FormState,
+): Json | undefined =>
+  lens ? lens.read(readWholeSetting(setting, input)) : getAtPath(input.view.minimalOverrides, setting.path)
 
 /** Returns the edits that give a field and its mirrors a new value. The value undefined resets them. */
 export function writeField(
-  { lens, mirrors }: FieldBinding,
-  setting: Field,
-  input: QuestionInput,
+  { lens, listMirroredPaths }: FieldBinding,
+  setting: ChartSetting,
+  input: FormState,
   value: Json | undefined,
 ): readonly Edit[] {
-  if (lens && mirrors) return writeLensValue({ path: setting.path.join('.'), lens, mirrors }, input, value)
+  if (lens && listMirroredPaths)
+    return writeLensValue({ path: setting.path.join('.'), lens, listMirroredPaths }, input, value)
   const newValue = lens ? lens.write(readWholeSetting(setting, input), value) : value
-  const mirrorPaths = (mirrors?.(input.config, input.view) ?? []).map((path) => path.split('.'))
-  return [setting.path, ...mirrorPaths].map((path) => toEdit({ path, after: newValue }))
+  const mirrorPaths = (listMirroredPaths?.(input.config, input.view) ?? []).map((path) => path.split('.'))
+  return [setting.path, ...mirrorPaths].map((path) => toSetOrUnsetEdit({ path, after: newValue }))
 }
 
 /**
@@ -39,10 +44,12 @@ export function writeField(
  * rest of its own value.
  */
 export const writeLensValue = (
-  { path, lens, mirrors }: FieldBinding & Pick<FieldEntry, 'path'>,
-  { config, view }: QuestionInput,
+  { path, lens, listMirroredPaths }: FieldBinding & Pick<FieldEntry, 'path'>,
+  { config, view }: FormState,
   value: Json | undefined,
 ): readonly Edit[] =>
-  [path, ...(mirrors?.(config, view) ?? [])]
+  [path, ...(listMirroredPaths?.(config, view) ?? [])]
     .map((dottedPath) => dottedPath.split('.'))
-    .map((keys) => toEdit({ path: keys, after: lens?.write(get(config.overrides, keys), value) }))
+    .map((keys) =>
+      toSetOrUnsetEdit({ path: keys, after: lens?.write(getAtPath(config.overrides, keys), value) }),
+    )

@@ -1,5 +1,5 @@
-import { get, resolveDeploymentMode } from '../../core/index.ts'
-import type { ConfigCondition, FieldEntry, FieldSet, StepEntry } from './step.ts'
+import { getAtPath, resolveDeploymentMode } from '../../core/index.ts'
+import type { ConfigCondition, FieldEntry, FormRow, StepEntry } from './step.ts'
 
 // Shorthands for declaring the fields and rows of a wizard step, and a condition that many of those rows
 // share.
@@ -20,7 +20,7 @@ export const defineField = (
 })
 
 /** Builds a row of the form that contains a single field or question. */
-export const buildSingleEntryRow = (entry: StepEntry): FieldSet => ({ title: entry.title, entries: [entry] })
+export const toRow = (entry: StepEntry): FormRow => ({ title: entry.title, entries: [entry] })
 
 /**
  * Holds if workloads are synced to a host cluster. That is not the case for private nodes, Standalone and
@@ -28,5 +28,5 @@ export const buildSingleEntryRow = (entry: StepEntry): FieldSet => ({ title: ent
  */
 export const syncsWorkloadsToHost: ConfigCondition = (config, { effective }) => {
   const hasHostCluster = resolveDeploymentMode(config) === null
-  return hasHostCluster && get(effective, ['privateNodes', 'enabled']) !== true
+  return hasHostCluster && getAtPath(effective, ['privateNodes', 'enabled']) !== true
 }

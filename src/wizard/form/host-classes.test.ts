@@ -22,7 +22,7 @@ test('the default storage class comes first, and those that are unsuitable for e
     { value: 'general', note: 'Default class.' },
     { value: 'fast', note: 'SSD.' },
     { value: 'unknown', note: '' },
-    { value: 'shared', note: 'File share: unsuitable for etcd.', isPoor: true },
-    { value: 'slow', note: 'Default class. HDD: too slow for etcd.', isPoor: true },
+    { value: 'shared', note: 'File share: unsuitable for etcd.', isDiscouraged: true },
+    { value: 'slow', note: 'Default class. HDD: too slow for etcd.', isDiscouraged: true },
   ])
 })

@@ -1,13 +1,13 @@
 import type { HostStorageClass } from '../../core/cluster/host/index.ts'
 import { t } from '../../i18n/index.ts'
-import type { Suggest, Suggestion } from './step.ts'
+import type { SuggestionProvider, Suggestion } from './step.ts'
 
 // Suggests values for fields that name a class, such as a storage class, from what kubectl has reported about
 // the host cluster.
 
 /** Suggests the classes of a kind that were read from the host cluster. */
 export const suggestHostClasses =
-  (kind: 'ingressClasses' | 'priorityClasses' | 'runtimeClasses'): Suggest =>
+  (kind: 'ingressClasses' | 'priorityClasses' | 'runtimeClasses'): SuggestionProvider =>
   ({ host }) =>
     host?.[kind]?.map((value) => ({ value, note: '' })) ?? []
 
@@ -25,7 +25,7 @@ const unsuitableDisks: readonly HostStorageClass['disk'][] = ['hdd', 'net-file',
 function describeStorageClass({ name, disk, isDefault }: HostStorageClass): Suggestion {
   const diskDescription = disk === null ? '' : diskDescriptions[disk]()
   const note = isDefault ? t`Default class. ${diskDescription}`.trim() : diskDescription
-  return { value: name, note, ...(unsuitableDisks.includes(disk) && { isPoor: true }) }
+  return { value: name, note, ...(unsuitableDisks.includes(disk) && { isDiscouraged: true }) }
 }
 
 const ranks = { best: 0, default: 1, ordinary: 2, unsuitable: 3 }
@@ -50,6 +50,6 @@ export function suggestStorageClasses(
     .map((storageClass) =>
       isUsable(storageClass)
         ? describeStorageClass(storageClass)
-        : { value: storageClass.name, note: t`Does not work on these nodes.`, isPoor: true },
+        : { value: storageClass.name, note: t`Does not work on these nodes.`, isDiscouraged: true },
     )
 }

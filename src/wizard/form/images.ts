@@ -1,5 +1,5 @@
-import { allHold, hasEtcdPods, sinceVersion, usesK8s, getDottedValue } from './conditions.ts'
-import type { FieldEntry, FieldSet, Summariser } from './step.ts'
+import { allOf, hasEtcdPods, sinceVersion, isK8sDistroSelected, getDottedValue } from './conditions.ts'
+import type { FieldEntry, FormRow, Summariser } from './step.ts'
 import { suggestEtcdTags, suggestVclusterBuilds } from './suggest.ts'
 import { toTextOrFallback } from './words.ts'
 
@@ -45,7 +45,7 @@ export function buildImageFields(
       help: `When a node pulls the ${name} image.`,
       // If empty, Kubernetes always pulls the tag `latest`, and other tags only if they are missing.
       options: ['', 'IfNotPresent', 'Always', 'Never'],
-      names: { '': 'Default' },
+      optionLabels: { '': 'Default' },
     },
   ]
 }
@@ -69,10 +69,10 @@ export const vclusterImageFields = buildImageFields(controlPlanePath, 'vCluster'
   tag: { help: 'Leave empty to use the version tested with the chart.' },
 })
 
-export const componentImageRows: readonly FieldSet[] = [
+export const componentImageRows: readonly FormRow[] = [
   {
     title: 'Kubernetes image',
-    when: allHold(usesK8s, sinceVersion('0.25')),
+    when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
     summarise: summariseImage(k8sPath),
     entries: buildImageFields(k8sPath, 'Kubernetes'),
   },

@@ -7,8 +7,8 @@ import type { RowShape } from './row-shape.ts'
  */
 export const mountRows: RowShape = {
   type: 'array',
-  path: /\.(addVolumeMounts|volumeMounts)$/,
-  item: () => t`mount`,
+  pathPattern: /\.(addVolumeMounts|volumeMounts)$/,
+  rowNoun: () => t`mount`,
   columns: [
     { title: () => t`volume`, property: 'name' },
     { title: () => t`mount path`, property: 'mountPath', isRequired: true, isWide: true },
@@ -17,12 +17,12 @@ export const mountRows: RowShape = {
       title: () => t`access`,
       property: 'readOnly',
       options: ['true'],
-      names: { true: () => t`Read-only` },
-      none: () => t`Writable`,
+      optionLabels: { true: () => t`Read-only` },
+      emptyOptionLabel: () => t`Writable`,
     },
   ],
   // Converts between a mount and its row. If `read` returns undefined, the list is edited as YAML.
-  nested: {
+  itemConverter: {
     // `readOnly: false` is the default, so it is shown like a missing value.
     read: ({ readOnly, ...rest }) => {
       if (readOnly === undefined || readOnly === false) return rest

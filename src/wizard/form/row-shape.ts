@@ -16,15 +16,15 @@ export interface RowColumn {
    * The character shown between the previous column and this one. Typing it in an earlier column moves the
    * rest of the text here, as in `pool=infra`.
    */
-  readonly sign?: '=' | ':'
+  readonly separator?: '=' | ':'
   /** The options of the select. It also has an empty option, which leaves the property out. */
   readonly options?: readonly string[]
   /** Returns the label of the empty option. */
-  readonly none?: () => string
+  readonly emptyOptionLabel?: () => string
   /** Labels of the options, if they are not the values. */
-  readonly names?: Readonly<Record<string, () => string>>
+  readonly optionLabels?: Readonly<Record<string, () => string>>
   /** Returns a word to show in front of the column, such as "as". */
-  readonly word?: () => string
+  readonly prefixWord?: () => string
   /** Set if the texts are usually longer than those of the other columns. */
   readonly isWide?: true
   /** An example value, which is shown in the placeholder. */
@@ -40,7 +40,7 @@ export interface RowColumn {
    */
   readonly parse?: (text: string, cells: readonly string[]) => Parsed<string>
   /** Returns a placeholder that depends on the other cells of the row, or undefined for the usual one. */
-  readonly hint?: (cells: readonly string[]) => string | undefined
+  readonly getRowPlaceholder?: (cells: readonly string[]) => string | undefined
 }
 
 /**
@@ -50,19 +50,19 @@ export interface RowColumn {
 export interface RowShape {
   readonly type: 'object' | 'array'
   /** Selects the settings that are edited in this shape, by the end of their dotted path. */
-  readonly path?: RegExp
+  readonly pathPattern?: RegExp
   /**
    * Selects the settings that are edited in this shape, by the type of their values or items in the schema.
    */
-  readonly of?: 'string'
+  readonly itemType?: 'string'
   /** Returns the noun for one row, such as "label" in "Add label". */
-  readonly item: () => string
+  readonly rowNoun: () => string
   readonly columns: readonly RowColumn[]
   /**
    * Properties that follow from the columns, such as the `operator` of a toleration. `add` adds them to an
    * edited item. An item with any other property is edited as YAML.
    */
-  readonly implied?: {
+  readonly derivedProperties?: {
     readonly properties: readonly string[]
     readonly add: (item: JsonObject) => JsonObject
   }
@@ -70,18 +70,18 @@ export interface RowShape {
    * Converts an item to the flat properties that the columns edit, and back. For example, a volume mount has
    * the boolean `readOnly`, which its column edits as text.
    */
-  readonly nested?: {
+  readonly itemConverter?: {
     /** Returns undefined if the item has more than a row can show. */
     readonly read: (item: JsonObject) => JsonObject | undefined
     readonly write: (properties: JsonObject) => JsonObject
   }
   /** Sorts the items before they are written. The rows on the screen stay where they are. */
-  readonly arrange?: (items: JsonArray) => JsonArray
+  readonly sortItems?: (items: JsonArray) => JsonArray
   /**
    * Converts a whole section of the values to the map or list that the rows edit, and back. For example,
    * `{ enabled: true, mappings: { byName } }` is edited as just the map `byName`.
    */
-  readonly section?: {
+  readonly sectionConverter?: {
     /** Returns undefined if the section has more than rows can show. */
     readonly read: (section: JsonObject) => Json | undefined
     readonly write: (rows: Json) => JsonObject

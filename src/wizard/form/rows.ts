@@ -1,12 +1,12 @@
 import {
-  equals,
-  type Field,
-  get,
+  isSameJson,
+  type ChartSetting,
+  getAtPath,
   isObject,
   type Json,
   type JsonObject,
   asList,
-  unset,
+  unsetAtPath,
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { mountRows } from './mount-rows.ts'
@@ -20,13 +20,17 @@ import { envVariableRows } from './variable-rows.ts'
 // `write` converts them back. If `read` returns undefined, the section is edited as YAML.
 
 const keyColumn: RowColumn = { title: () => t`key` }
-const valueColumn: RowColumn = { title: () => t`value`, sign: '=' }
+const valueColumn: RowColumn = { title: () => t`value`, separator: '=' }
 const nameColumn: RowColumn = { title: () => t`name`, property: 'name' }
 const labelKeyColumn: RowColumn = { ...keyColumn, format: 'label-key' }
 const labelValueColumn: RowColumn = { ...valueColumn, format: 'label-value' }
 
 const originalNameColumn: RowColumn = { title: () => t`original name`, isRequired: true }
-const copyNameColumn: RowColumn = { title: () => t`name of the copy`, word: () => t`as`, isRequired: true }
+const copyNameColumn: RowColumn = {
+  title: () => t`name of the copy`,
+  prefixWord: () => t`as`,
+  isRequired: true,
+}
 
 const listObjects = (list: Json | undefined): readonly JsonObject[] => asList(list).filter(isObject)
 const hasOnly = (map: Json | undefined, ...keys: readonly string[]): boolean =>
@@ -36,7 +40,7 @@ const hasOnly = (map: Json | undefined, ...keys: readonly string[]): boolean =>
 function groupServicesByDirection(rows: Json): JsonObject {
   const lists = ['fromHost', 'toHost'].map((side) => {
     const items = listObjects(rows).filter(({ direction = 'fromHost' }) => direction === side)
-    return [side, items.map((item) => unset(item, ['direction']))] as const
+    return [side, items.map((item) => unsetAtPath(item, ['direction']))] as const
   })
   return Object.fromEntries(lists.filter(([, items]) => items.length > 0))
 }
@@ -44,24 +48,24 @@ function groupServicesByDirection(rows: Json): JsonObject {
 /** Shows both lists of replicated Services, to and from the host, in one table. */
 const replicatedServiceRows: RowShape = {
   type: 'array',
-  path: /^networking\.replicateServices$/,
-  item: () => t`Service`,
+  pathPattern: /^networking\.replicateServices$/,
+  rowNoun: () => t`Service`,
   columns: [
     {
       title: () => t`direction`,
       property: 'direction',
       options: ['toHost'],
-      names: { toHost: () => t`To the host` },
-      none: () => t`From the host`,
+      optionLabels: { toHost: () => t`To the host` },
+      emptyOptionLabel: () => t`From the host`,
     },
     { ...originalNameColumn, property: 'from', example: 'shared/db' },
     { ...copyNameColumn, property: 'to', example: 'default/db' },
   ],
-  section: {
+  sectionConverter: {
     read: (section) => {
       const toHost = listObjects(section['toHost']).map((item) => ({ direction: 'toHost', ...item }))
       const rows = [...listObjects(section['fromHost']), ...toHost]
-      return equals(groupServicesByDirection(rows), section) ? rows : undefined
+      return isSameJson(groupServicesByDirection(rows), section) ? rows : undefined
     },
     write: groupServicesByDirection,
   },
@@ -72,16 +76,16 @@ const replicatedServiceRows: RowShape = {
  */
 const buildMappingRows = (kind: string, item: () => string, example: string): RowShape => ({
   type: 'object',
-  path: new RegExp(`^sync\\.fromHost\\.${kind}$`),
-  item,
+  pathPattern: new RegExp(`^sync\\.fromHost\\.${kind}$`),
+  rowNoun: item,
   columns: [
     { ...originalNameColumn, example: `shared/${example}` },
     { ...copyNameColumn, example: `default/${example}` },
   ],
-  section: {
+  sectionConverter: {
     read: (section) =>
       hasOnly(section, 'enabled', 'mappings') && hasOnly(section['mappings'], 'byName')
-        ? (get(section, ['mappings', 'byName']) ?? {})
+        ? (getAtPath(section, ['mappings', 'byName']) ?? {})
         : undefined,
     write: (byName) => ({ enabled: true, mappings: { byName } }),
   },
@@ -89,12 +93,12 @@ const buildMappingRows = (kind: string, item: () => string, example: string): Ro
 
 const customResourceRows: RowShape = {
   type: 'array',
-  path: /^sync\.toHost\.customResources$/,
-  item: () => t`resource`,
+  pathPattern: /^sync\.toHost\.customResources$/,
+  rowNoun: () => t`resource`,
   columns: [{ title: () => t`name`, example: 'servicemonitors.monitoring.coreos.com', isRequired: true }],
-  section: {
+  sectionConverter: {
     read: (section) =>
-      Object.values(section).every((resource) => equals(resource, { enabled: true }))
+      Object.values(section).every((resource) => isSameJson(resource, { enabled: true }))
         ? Object.keys(section)
         : undefined,
     write: (names) =>
@@ -113,41 +117,41 @@ const rowShapes: readonly RowShape[] = [
   customResourceRows,
   {
     type: 'object',
-    path: /\.(nodeSelector|labels|\w+Labels)$/,
-    item: () => t`label`,
+    pathPattern: /\.(nodeSelector|labels|\w+Labels)$/,
+    rowNoun: () => t`label`,
     columns: [labelKeyColumn, labelValueColumn],
   },
   {
     type: 'object',
-    path: /\.(annotations|\w+Annotations)$/,
-    item: () => t`annotation`,
+    pathPattern: /\.(annotations|\w+Annotations)$/,
+    rowNoun: () => t`annotation`,
     columns: [keyColumn, valueColumn],
   },
   {
     type: 'object',
-    path: /\.(resources\.(requests|limits)|resourceQuota\.quota|limitRange\.(min|max))$/,
-    item: () => t`resource`,
+    pathPattern: /\.(resources\.(requests|limits)|resourceQuota\.quota|limitRange\.(min|max))$/,
+    rowNoun: () => t`resource`,
     columns: [keyColumn, { ...valueColumn, format: 'quantity', isNumeric: true }],
   },
-  { type: 'object', of: 'string', item: () => t`entry`, columns: [keyColumn, valueColumn] },
-  { type: 'array', of: 'string', item: () => t`entry`, columns: [{ title: () => t`value` }] },
+  { type: 'object', itemType: 'string', rowNoun: () => t`entry`, columns: [keyColumn, valueColumn] },
+  { type: 'array', itemType: 'string', rowNoun: () => t`entry`, columns: [{ title: () => t`value` }] },
   {
     type: 'array',
-    path: /\.tolerations$/,
-    item: () => t`toleration`,
+    pathPattern: /\.tolerations$/,
+    rowNoun: () => t`toleration`,
     columns: [
       { ...labelKeyColumn, property: 'key' },
       { ...labelValueColumn, property: 'value' },
       {
         title: () => t`effect`,
         property: 'effect',
-        sign: ':',
+        separator: ':',
         options: ['NoSchedule', 'PreferNoSchedule', 'NoExecute'],
-        none: () => t`Any effect`,
+        emptyOptionLabel: () => t`Any effect`,
       },
     ],
     // Kubernetes assumes Equal, which without a value matches only taints that have none.
-    implied: {
+    derivedProperties: {
       properties: ['operator'],
       add: (item) => ('value' in item ? item : { ...item, operator: 'Exists' }),
     },
@@ -156,8 +160,8 @@ const rowShapes: readonly RowShape[] = [
   mountRows,
   {
     type: 'array',
-    path: /\.service\.spec\.ports$/,
-    item: () => t`port`,
+    pathPattern: /\.service\.spec\.ports$/,
+    rowNoun: () => t`port`,
     columns: [
       nameColumn,
       { title: () => t`port`, property: 'port', format: 'port', isNumeric: true, isRequired: true },
@@ -165,18 +169,18 @@ const rowShapes: readonly RowShape[] = [
       { title: () => t`node port`, property: 'nodePort', format: 'port', isNumeric: true },
     ],
     // The API is served over TCP, which is the default.
-    implied: { properties: ['protocol'], add: (item) => item },
+    derivedProperties: { properties: ['protocol'], add: (item) => item },
   },
   {
     type: 'array',
-    path: /\.dnsConfig\.options$/,
-    item: () => t`option`,
+    pathPattern: /\.dnsConfig\.options$/,
+    rowNoun: () => t`option`,
     columns: [nameColumn, { ...valueColumn, property: 'value' }],
   },
   {
     type: 'array',
-    path: /\.imagePullSecrets$/,
-    item: () => t`Secret`,
+    pathPattern: /\.imagePullSecrets$/,
+    rowNoun: () => t`Secret`,
     columns: [{ ...nameColumn, format: 'dns-subdomain' }],
   },
 ]
@@ -184,10 +188,12 @@ const rowShapes: readonly RowShape[] = [
 /**
  * Returns the table for a setting, or undefined if the setting is not a map or list, or is too deep for rows.
  */
-export const findRowShape = (setting: Pick<Field, 'path' | 'type' | 'of'>): RowShape | undefined =>
-  rowShapes.find(({ type, path: pathPattern, of: itemType, section }) => {
+export const findRowShape = (
+  setting: Pick<ChartSetting, 'path' | 'type' | 'itemType'>,
+): RowShape | undefined =>
+  rowShapes.find(({ type, pathPattern, itemType, sectionConverter }) => {
     // A section is always a map in the schema, whatever its rows are.
-    const schemaType = section ? 'object' : type
+    const schemaType = sectionConverter ? 'object' : type
     if (schemaType !== setting.type) return false
-    return pathPattern ? pathPattern.test(setting.path.join('.')) : itemType === setting.of
+    return pathPattern ? pathPattern.test(setting.path.join('.')) : itemType === setting.itemType
   })

@@ -1,4 +1,4 @@
-import type { Catalog, Json, Parsed, View } from '../../core/index.ts'
+import type { Catalog, Json, Parsed, DerivedView } from '../../core/index.ts'
 import type { RowShape } from './row-shape.ts'
 import type { Edit, Config } from '../../core/config.ts'
 
@@ -13,7 +13,7 @@ import type { Edit, Config } from '../../core/config.ts'
 // and the `Catalog` of the chart version's settings. The summary is the overview of all answers.
 
 /** The title and help text of a setting, each on one line. */
-export interface HelpEntry {
+export interface SettingHelp {
   /** Only needed if no step has a field for the setting. Otherwise, the title of that field is used. */
   readonly title?: string
   readonly help: string
@@ -23,7 +23,7 @@ export interface HelpEntry {
  * Help texts by dotted path, with `[]` for list items and `*` for free keys:
  * `networking.resolveDNS[].hostname`.
  */
-export type Help = Readonly<Record<string, HelpEntry>>
+export type HelpTable = Readonly<Record<string, SettingHelp>>
 
 /** Formats that are stricter than the schema type. They also decide the input control. */
 export type FieldFormat =
@@ -41,20 +41,20 @@ export type FieldFormat =
 /**
  * A condition on the config. As a `when` property, it decides whether a field, question or group is shown.
  */
-export type ConfigCondition = (config: Config, view: View) => boolean
+export type ConfigCondition = (config: Config, view: DerivedView) => boolean
 
 /** Describes the current value in a few translated words: `0.5 to 2`, `3 flags`, `none`. */
-export type Summariser = (config: Config, view: View, catalog: Catalog) => string
+export type Summariser = (config: Config, view: DerivedView, catalog: Catalog) => string
 
 /** Lets a field edit one part of a setting instead of the whole, such as one flag in a list of arguments. */
 export interface Lens {
   /** The name of the part, unique within the setting: `--max-requests-inflight`. */
-  readonly name: string
+  readonly partName: string
   /** The value that applies if the part is not set. */
   readonly defaultValue?: Json
   readonly type: 'integer' | 'string'
   /** Set if the part is a map or list of values of `type`: the layout of the rows in which it is edited. */
-  readonly rows?: RowShape
+  readonly rowShape?: RowShape
   readonly read: (whole: Json | undefined) => Json | undefined
   /** Returns the whole value with a new part, or undefined if it would be empty. */
   readonly write: (whole: Json | undefined, part: Json | undefined) => Json | undefined
@@ -64,7 +64,7 @@ export interface Lens {
    */
   readonly isLocked?: (whole: Json | undefined) => boolean
   /** Returns the reason why a text is not valid for the part, or null if it is valid. */
-  readonly rejection?: (text: string) => string | null
+  readonly findValidationError?: (text: string) => string | null
 }
 
 /**
@@ -92,15 +92,15 @@ export interface FieldEntry {
    */
   readonly options?: readonly string[]
   /** Labels for options whose values are unclear. For example, `Retain` is shown as "kept". */
-  readonly names?: Readonly<Record<string, string>>
+  readonly optionLabels?: Readonly<Record<string, string>>
   /** Suggests values. The user may enter others. */
-  readonly suggestions?: Suggest
+  readonly suggestions?: SuggestionProvider
   readonly when?: ConfigCondition
   /**
    * The condition under which the chart renders the value as a Go template. The field then lists the
    * functions that the preview supports.
    */
-  readonly templated?: ConfigCondition
+  readonly isTemplateWhen?: ConfigCondition
   /** Adds buttons that change a number by one. */
   readonly hasStepper?: true
   readonly lens?: Lens
@@ -108,11 +108,11 @@ export interface FieldEntry {
    * Returns further dotted paths to which the field writes its value, such as the same setting of the other
    * components.
    */
-  readonly mirrors?: (config: Config, view: View) => readonly string[]
+  readonly listMirroredPaths?: (config: Config, view: DerivedView) => readonly string[]
   /** A sentence that says what the host cluster must provide. It is shown below a switch that is on. */
-  readonly needs?: string
+  readonly hostRequirementText?: string
   /** The field is shown only if its setting has a value, because few people need it. */
-  readonly rare?: true
+  readonly isHiddenUnlessSet?: true
 }
 
 /** A value that a field suggests, with a short explanation. */
@@ -120,21 +120,21 @@ export interface Suggestion {
   readonly value: string
   readonly note: string
   /** The value is not recommended, and `note` explains why. */
-  readonly isPoor?: boolean
+  readonly isDiscouraged?: boolean
   /** Once the value is chosen, `note` replaces the help text of the field. */
-  readonly isAdvice?: true
+  readonly replacesHelpText?: true
 }
 
-export type Suggest = (config: Config, catalog: Catalog) => readonly Suggestion[]
+export type SuggestionProvider = (config: Config, catalog: Catalog) => readonly Suggestion[]
 
 /** The current state of the form: the user's config, what is computed from it, and the chart's settings. */
-export interface QuestionInput {
+export interface FormState {
   readonly config: Config
-  readonly view: View
+  readonly view: DerivedView
   readonly catalog: Catalog
 }
 
-export type ConfigWithView = Pick<QuestionInput, 'config' | 'view'>
+export type ConfigWithView = Pick<FormState, 'config' | 'view'>
 
 /** One of the answers that a question offers. */
 export interface AnswerOption {
@@ -145,42 +145,42 @@ export interface AnswerOption {
    * Represents values that the user entered, like "Custom". Offered only while it is selected or has saved
    * values to restore.
    */
-  readonly isOwn?: true
+  readonly isUserDefined?: true
 }
 
 /**
  * Options for a question's row in the summary. By default, the row shows the titles of the question and of
  * its answer.
  */
-export interface SummaryRules {
+export interface SummaryOptions {
   /**
    * Lists the answer under "Operation", even if it is the same as in the starting point (the ready-made
    * configuration that the user began with). Use it for answers that reviewers look for.
    */
-  readonly isAlwaysStated?: true
+  readonly isAlwaysListed?: true
   /** A group name. If the summary lists one question of the group, it lists all of them. */
-  readonly statedWith?: string
+  readonly listedWithGroup?: string
   /** The step's own summary row already includes the answer, so the question gets no row. */
-  readonly isInStepLine?: true
+  readonly isShownInStepRow?: true
   /** Returns a text to show instead of the answer's title, or null to keep the title. */
-  readonly words?: (input: QuestionInput) => string | null
+  readonly formatAnswer?: (input: FormState) => string | null
   /**
    * The names of lenses that get no row, because `formatAnswer` or the step's row already shows their values:
    * `['SCHEDULE', 'BUCKET']`.
    */
-  readonly covers?: readonly string[]
+  readonly hiddenLensNames?: readonly string[]
   /**
    * Returns the edits that set the figures shown in the step's row, such as replica counts, so that the
    * summary's section "Also set" does not repeat them.
    */
-  readonly figures?: (input: QuestionInput) => readonly Edit[]
+  readonly listEditsShownInStepRow?: (input: FormState) => readonly Edit[]
   /** Returns a note to show below the step's row: `Control plane × 3, etcd × 3`. */
-  readonly stepNote?: (input: QuestionInput) => string
+  readonly formatStepNote?: (input: FormState) => string
   /**
    * Marks the question that selects the starting point. To find out what the answers imply, the summary
    * applies all other answers to the values of this one.
    */
-  readonly isStart?: true
+  readonly isStartingPointQuestion?: true
 }
 
 /**
@@ -189,7 +189,7 @@ export interface SummaryRules {
  */
 export interface QuestionEntry {
   /** The ID of the question, unique among all steps. */
-  readonly choice: string
+  readonly questionId: string
   /**
    * Dotted paths that the answers edit, most important first. Findings about these paths are shown at the
    * question.
@@ -199,43 +199,43 @@ export interface QuestionEntry {
    * Dotted paths of other settings that `write` reads. If the user returns to an earlier answer, related
    * questions that were answered in between are undone first, and answered again afterwards.
    */
-  readonly dependsOn?: readonly string[]
+  readonly dependsOnPaths?: readonly string[]
   /** Describes the answer in a few words for the list of steps. An empty text adds nothing. */
-  readonly brief?: (state: ConfigWithView) => string
+  readonly describeForStepList?: (state: ConfigWithView) => string
   readonly title: string
   readonly help: string
-  readonly answers: (input: QuestionInput) => readonly AnswerOption[]
+  readonly answers: (input: FormState) => readonly AnswerOption[]
   /** Returns the current answer, or null if the values match none. */
-  readonly read: (input: QuestionInput) => string | null
+  readonly read: (input: FormState) => string | null
   /** Returns the edits that give the question the answer `value`. */
-  readonly write: (input: QuestionInput, value: string) => readonly Edit[]
+  readonly applyAnswer: (input: FormState, value: string) => readonly Edit[]
   readonly when?: ConfigCondition
   /**
    * Explains why other settings make the question unavailable; null if they do not. An unavailable switch
    * stays visible, but is disabled.
    */
-  readonly obstacle?: (config: Config, view: View) => string | null
-  readonly summary?: SummaryRules
+  readonly explainUnavailable?: (config: Config, view: DerivedView) => string | null
+  readonly summary?: SummaryOptions
   /** The answers are `on` and `off`, and are shown as a switch. */
   readonly isSwitch?: true
   /** A sentence that says what the host cluster must provide. It is shown below a switch that is on. */
-  readonly needs?: string
+  readonly hostRequirementText?: string
 }
 
 /**
  * A text input whose value is written to several settings, such as the address of the API. It is declared by
  * a set-up, and is not an entry of a row.
  */
-export interface TextEntry {
+export interface MultiSettingTextInput {
   /** Returns the dotted path of the main setting. */
-  readonly path: (input: QuestionInput) => string
+  readonly path: (input: FormState) => string
   readonly example: string
   readonly when?: ConfigCondition
   /** Returns the current text, or null if the value comes from a reference, such as a Secret. */
-  readonly read: (input: QuestionInput) => string | null
-  readonly parse: (text: string, input: QuestionInput) => Parsed<string>
+  readonly read: (input: FormState) => string | null
+  readonly parse: (text: string, input: FormState) => Parsed<string>
   /** Returns the edits for a new value. `text` is the value that `parse` returned. */
-  readonly write: (input: QuestionInput, text: string) => readonly Edit[]
+  readonly write: (input: FormState, text: string) => readonly Edit[]
 }
 
 export type StepEntry = FieldEntry | QuestionEntry
@@ -243,7 +243,7 @@ export type StepEntry = FieldEntry | QuestionEntry
 /**
  * A row of the form: entries under one title. Table cells and collapsible sections have the same properties.
  */
-export interface FieldSet {
+export interface FormRow {
   readonly title: string
   readonly entries: readonly StepEntry[]
   /**
@@ -256,15 +256,15 @@ export interface FieldSet {
    * Returns a sentence about the consequence of the current answer, which is shown after the help, or null
    * for none.
    */
-  readonly note?: (config: Config, view: View) => string | null
+  readonly note?: (config: Config, view: DerivedView) => string | null
   /** Fields that apply to some answers only. They are shown below the question. */
-  readonly more?: readonly StepEntry[]
+  readonly followUpEntries?: readonly StepEntry[]
   /** Shows the follow-up entries side by side, with small labels. */
-  readonly isInline?: true
+  readonly hasInlineFollowUps?: true
 }
 
 /** A column of a `FormTable`. */
-export interface Column {
+export interface FormTableColumn {
   readonly id: string
   readonly title: string
   /** A second line of the heading: `request, limit`. */
@@ -272,29 +272,29 @@ export interface Column {
 }
 
 /** The fields of a table cell. */
-export type CellEntry = Omit<FieldSet, 'title'>
+export type FormTableCell = Omit<FormRow, 'title'>
 
 /** A table row for one component of the virtual cluster, such as etcd, or for one kind of synced object. */
-export interface ComponentRow {
+export interface FormTableRow {
   readonly id: string
   readonly title: string
   readonly when?: ConfigCondition
   /** The cells by column ID. Missing cells stay empty. */
-  readonly cells: Readonly<Record<string, CellEntry>>
+  readonly cells: Readonly<Record<string, FormTableCell>>
 }
 
 /** A table whose cells contain fields. */
-export interface ComponentTable {
+export interface FormTable {
   /** Title of the first column: `Component`. */
   readonly rowTitle: string
-  readonly columns: readonly Column[]
-  readonly rows: readonly ComponentRow[]
+  readonly columns: readonly FormTableColumn[]
+  readonly rows: readonly FormTableRow[]
 }
 
 /** A collapsible section of fields. */
-export interface FoldSet extends FieldSet {
+export interface CollapsibleSection extends FormRow {
   /** Shown above the other fields. */
-  readonly table?: ComponentTable
+  readonly table?: FormTable
 }
 
 /**
@@ -310,7 +310,7 @@ export interface ComponentTab {
  * Parts of a step that a dedicated React component renders. `app/form/StepPage.tsx` maps the names to
  * components.
  */
-export type BlockName =
+export type CustomComponentName =
   | 'chart-version' // the vCluster version, before the other rows
   | 'own-chart' // opens a chart package, after the folds
   | 'distro' // the distributions, in place of the rows
@@ -327,15 +327,15 @@ export type BlockName =
 export interface FieldGroup {
   readonly title: string
   readonly when?: ConfigCondition
-  readonly block?: BlockName
-  readonly rows?: readonly FieldSet[]
-  readonly table?: ComponentTable
+  readonly customComponent?: CustomComponentName
+  readonly rows?: readonly FormRow[]
+  readonly table?: FormTable
   readonly tabs?: readonly ComponentTab[]
-  readonly folds?: readonly FoldSet[]
+  readonly collapsibleSections?: readonly CollapsibleSection[]
   /** Returns a few words to show after the title: `3 volumes`. */
-  readonly note?: (config: Config, view: View) => string
+  readonly note?: (config: Config, view: DerivedView) => string
   /** Hides the title visually. Screen readers still read it. */
-  readonly isPlain?: true
+  readonly isTitleHidden?: true
 }
 
 /** One page of the wizard. */

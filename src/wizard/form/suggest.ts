@@ -9,7 +9,7 @@ import {
 } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import { suggestStorageClasses } from './host-classes.ts'
-import type { Suggest, Suggestion } from './step.ts'
+import type { SuggestionProvider, Suggestion } from './step.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // The values that form fields suggest for image tags, image repositories and storage classes, each with a
@@ -35,7 +35,7 @@ const listShippedTags = (catalog: Catalog, component: string): readonly ShippedT
  * `k3s`).
  */
 export const suggestKubernetesTags =
-  (...components: readonly string[]): Suggest =>
+  (...components: readonly string[]): SuggestionProvider =>
   (_, catalog) => {
     const tagsByComponent = components.map((component) => listShippedTags(catalog, component))
     const tags = tagsByComponent.find((componentTags) => componentTags.length > 0) ?? []
@@ -45,7 +45,7 @@ export const suggestKubernetesTags =
   }
 
 /** Suggests the etcd tags in the chart's image table, each with its Kubernetes versions. */
-export const suggestEtcdTags: Suggest = (_, catalog) => {
+export const suggestEtcdTags: SuggestionProvider = (_, catalog) => {
   const byTag = groupItems(listShippedTags(catalog, 'etcd'), ({ tag }) => tag)
   return [...byTag].map(([value, shipped]): Suggestion => ({
     value,
@@ -57,7 +57,7 @@ const listSelfManagedClasses = (): readonly Suggestion[] => [
   {
     value: 'longhorn',
     note: t`Longhorn. One storage replica is enough with 3 etcd members.`,
-    isAdvice: true,
+    replacesHelpText: true,
   },
   { value: 'rook-ceph-block', note: t`Ceph block storage through Rook; measure fsync latency first.` },
   { value: 'openebs-hostpath', note: t`Local disk: fast, but lost with its node.` },
@@ -137,14 +137,14 @@ function listHardDiskClasses(platform: Platform): readonly Suggestion[] {
     other: [...aws, { value: 'pd-standard', note: googleNote }, azure],
   }
   const classes = classesByPlatform[platform] ?? [{ value: 'hdd', note: t`HDD: too slow for etcd.` }]
-  return classes.map((suggestion) => ({ ...suggestion, isPoor: true }))
+  return classes.map((suggestion) => ({ ...suggestion, isDiscouraged: true }))
 }
 
 /**
  * Suggests the storage classes of the host cluster. If they are unknown, suggests the usual classes of its
  * platform or, without a platform, those of the major clouds and of self-managed clusters.
  */
-export const suggestStorageClassNames: Suggest = ({ cluster, host }) => {
+export const suggestStorageClassNames: SuggestionProvider = ({ cluster, host }) => {
   const { platform, kubeVersion } = cluster
   if (host?.storageClasses) {
     return suggestStorageClasses(
@@ -164,7 +164,7 @@ export const suggestStorageClassNames: Suggest = ({ cluster, host }) => {
  * Source: the goreleaser files of loft-sh/vcluster.
  * @checked 2026-12-17
  */
-export const suggestVclusterBuilds: Suggest = ({ chart }) => [
+export const suggestVclusterBuilds: SuggestionProvider = ({ chart }) => [
   {
     value: 'loft-sh/vcluster-pro',
     note: t`Default. Includes the features that need vCluster Platform.`,

@@ -1,7 +1,14 @@
-import { describeField, diffValues, type Json, type JsonObject, toEdit, type View } from '../../core/index.ts'
+import {
+  findChartSetting,
+  diffValues,
+  type Json,
+  type JsonObject,
+  toSetOrUnsetEdit,
+  type DerivedView,
+} from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
-import { buildDottedEdit, isSettingTrue, getDottedValue } from './conditions.ts'
-import type { AnswerOption, QuestionEntry, QuestionInput, ConfigCondition } from './step.ts'
+import { buildSetOrUnsetEdit, whenSettingIsTrue, getDottedValue } from './conditions.ts'
+import type { AnswerOption, QuestionEntry, FormState, ConfigCondition } from './step.ts'
 import type { Edit, Config } from '../../core/config.ts'
 
 // Helpers for declaring the on/off switches of the wizard. A switch is a question with the answers `on` and
@@ -10,16 +17,25 @@ import type { Edit, Config } from '../../core/config.ts'
 /** Values by dotted path. The value undefined removes a setting. */
 type ValuesByPath = Readonly<Record<string, Json | undefined>>
 
-export const buildDottedEdits = (values: ValuesByPath): readonly Edit[] =>
-  Object.entries(values).map(([path, value]) => buildDottedEdit(path, value))
+export const buildSetOrUnsetEdits = (values: ValuesByPath): readonly Edit[] =>
+  Object.entries(values).map(([path, value]) => buildSetOrUnsetEdit(path, value))
 
 /** Returns the edits that turn the current overrides into `values`. */
-export const buildEditsToReach = ({ config }: QuestionInput, values: JsonObject): readonly Edit[] =>
-  diffValues(config.overrides, values).map(toEdit)
+export const diffOverridesToEdits = ({ config }: FormState, values: JsonObject): readonly Edit[] =>
+  diffValues(config.overrides, values).map(toSetOrUnsetEdit)
 
 type SwitchDeclaration = Pick<
   QuestionEntry,
-  'choice' | 'paths' | 'title' | 'help' | 'needs' | 'when' | 'dependsOn' | 'brief' | 'obstacle' | 'summary'
+  | 'questionId'
+  | 'paths'
+  | 'title'
+  | 'help'
+  | 'hostRequirementText'
+  | 'when'
+  | 'dependsOnPaths'
+  | 'describeForStepList'
+  | 'explainUnavailable'
+  | 'summary'
 >
 
 export interface SwitchEntry extends QuestionEntry {
@@ -37,14 +53,14 @@ export const listOnOffAnswers = (): readonly AnswerOption[] => [
 export const defineSwitch = (
   declaration: SwitchDeclaration,
   isActive: ConfigCondition,
-  writeState: (input: QuestionInput, isOn: boolean) => readonly Edit[],
+  writeState: (input: FormState, isOn: boolean) => readonly Edit[],
 ): SwitchEntry => ({
   ...declaration,
   isSwitch: true,
   isActive,
   answers: listOnOffAnswers,
   read: ({ config, view }) => (isActive(config, view) ? 'on' : 'off'),
-  write: (input, answer) => writeState(input, answer === 'on'),
+  applyAnswer: (input, answer) => writeState(input, answer === 'on'),
 })
 
 interface FeatureDeclaration extends Omit<SwitchDeclaration, 'paths'> {
@@ -52,19 +68,19 @@ interface FeatureDeclaration extends Omit<SwitchDeclaration, 'paths'> {
    * The values to write when the switch is turned on, by dotted path. The switch is hidden if the chart lacks
    * one of these settings.
    */
-  readonly on: Readonly<Record<string, Json>>
+  readonly valuesWhenOn: Readonly<Record<string, Json>>
   /**
    * Dotted paths of settings that have no effect while the feature is off. Turning it off removes them. As
    * for any question, the wizard saves removed values and restores them when the user switches back.
    */
-  readonly options?: readonly string[]
+  readonly pathsRemovedWhenOff?: readonly string[]
   /** Whether the feature is on. By default, it is on if the first setting in `valuesWhenOn` is true. */
   readonly isActive?: ConfigCondition
   /**
    * Returns further values to write when the switch is toggled, if they depend on other settings. `isOn` is
    * the new state.
    */
-  readonly also?: (isOn: boolean, config: Config, view: View) => ValuesByPath
+  readonly getExtraValues?: (isOn: boolean, config: Config, view: DerivedView) => ValuesByPath
 }
 
 /**
@@ -72,24 +88,24 @@ interface FeatureDeclaration extends Omit<SwitchDeclaration, 'paths'> {
  * turned off.
  */
 export function defineFeatureSwitch({
-  on,
-  options = [],
-  also,
+  valuesWhenOn,
+  pathsRemovedWhenOff = [],
+  getExtraValues,
   isActive,
   ...declaration
 }: FeatureDeclaration): SwitchEntry {
-  const paths = Object.keys(on)
-  const offValues = Object.fromEntries([...paths, ...options].map((path) => [path, undefined]))
+  const paths = Object.keys(valuesWhenOn)
+  const offValues = Object.fromEntries([...paths, ...pathsRemovedWhenOff].map((path) => [path, undefined]))
   const entry = defineSwitch(
     { ...declaration, paths },
-    isActive ?? isSettingTrue(paths[0] ?? ''),
+    isActive ?? whenSettingIsTrue(paths[0] ?? ''),
     ({ config, view }, isOn) =>
-      buildDottedEdits({ ...(isOn ? on : offValues), ...also?.(isOn, config, view) }),
+      buildSetOrUnsetEdits({ ...(isOn ? valuesWhenOn : offValues), ...getExtraValues?.(isOn, config, view) }),
   )
-  const isSupportedByChart = ({ catalog }: QuestionInput): boolean =>
+  const isSupportedByChart = ({ catalog }: FormState): boolean =>
     paths
-      .map((path) => describeField(catalog, path.split('.')))
-      .every((setting) => setting && !setting.rejected)
+      .map((path) => findChartSetting(catalog, path.split('.')))
+      .every((setting) => setting && !setting.isRejectedByChart)
   // The form hides a question that has no answers.
   return { ...entry, answers: (input) => (isSupportedByChart(input) ? entry.answers(input) : []) }
 }
@@ -98,7 +114,7 @@ export function defineFeatureSwitch({
  * Builds the condition that the values file has a setting, which means that it differs from the chart
  * default.
  */
-export const isInValuesFile =
+export const whenInValuesFile =
   (path: string): ConfigCondition =>
   (_, view) =>
-    getDottedValue(view.minimal, path) !== undefined
+    getDottedValue(view.minimalOverrides, path) !== undefined

@@ -1,7 +1,7 @@
 import {
-  equals,
+  isSameJson,
   formatValidators,
-  get,
+  getAtPath,
   sortByVariableReferences,
   type Json,
   type JsonObject,
@@ -23,7 +23,9 @@ export const buildSecretVariable = (name: Json, secret: string, key: string): Js
 export function readSecretKeyRef(
   variable: Json,
 ): { readonly secret: string; readonly key: string } | undefined {
-  const [secret, key] = ['name', 'key'].map((part) => get(variable, ['valueFrom', 'secretKeyRef', part]))
+  const [secret, key] = ['name', 'key'].map((part) =>
+    getAtPath(variable, ['valueFrom', 'secretKeyRef', part]),
+  )
   return typeof secret === 'string' && typeof key === 'string' ? { secret, key } : undefined
 }
 
@@ -41,32 +43,32 @@ function parseSecretKey(text: string): Parsed<string> {
 /** The table of environment variables. For a variable from a Secret, the value column shows `SECRET/KEY`. */
 export const envVariableRows: RowShape = {
   type: 'array',
-  path: /\.(env|extraEnv)$/,
-  item: () => t`variable`,
+  pathPattern: /\.(env|extraEnv)$/,
+  rowNoun: () => t`variable`,
   columns: [
     { title: () => t`name`, property: 'name' },
     {
       title: () => t`value`,
       property: 'value',
-      sign: '=',
+      separator: '=',
       parse: (text, cells) => (isFromSecret(cells) ? parseSecretKey(text) : { ok: true, value: text }),
-      hint: (cells) => (isFromSecret(cells) ? 'SECRET/KEY' : undefined),
+      getRowPlaceholder: (cells) => (isFromSecret(cells) ? 'SECRET/KEY' : undefined),
     },
     {
       title: () => t`source`,
       property: 'source',
       options: ['secret'],
-      names: { secret: () => t`From a Secret` },
-      none: () => t`Plain text`,
+      optionLabels: { secret: () => t`From a Secret` },
+      emptyOptionLabel: () => t`Plain text`,
     },
   ],
   // Converts between a variable and its row. If `read` returns undefined, the list is edited as YAML.
-  nested: {
+  itemConverter: {
     read: (item) => {
       const { name = '' } = item
       const secretKeyRef = readSecretKeyRef(item)
       if (!secretKeyRef) return 'source' in item ? undefined : item
-      return equals(item, buildSecretVariable(name, secretKeyRef.secret, secretKeyRef.key))
+      return isSameJson(item, buildSecretVariable(name, secretKeyRef.secret, secretKeyRef.key))
         ? { name, value: `${secretKeyRef.secret}/${secretKeyRef.key}`, source: 'secret' }
         : undefined
     },
@@ -76,5 +78,5 @@ export const envVariableRows: RowShape = {
       return source === undefined ? plainVariable : buildSecretVariable(name, secret, key)
     },
   },
-  arrange: sortByVariableReferences,
+  sortItems: sortByVariableReferences,
 }

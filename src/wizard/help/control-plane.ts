@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import { buildJoinNodeHelp, nodeTypeSelectorHelp } from './nodes.ts'
 import {
   buildDeployedPodsHelp,
@@ -14,7 +14,7 @@ import {
 // a path.
 
 /** The tunnel between control plane and private nodes. */
-const konnectivity: Help = {
+const konnectivity: HelpTable = {
   '': {
     title: 'Konnectivity',
     help: 'The tunnel that the API server uses to reach private nodes, for example for logs and exec.',
@@ -32,7 +32,7 @@ const konnectivity: Help = {
   }),
 }
 
-const kubeVip: Help = {
+const kubeVip: HelpTable = {
   '': { title: 'kube-vip', help: 'A virtual IP for the API server, announced on the local network.' },
   enabled: {
     title: 'Announce a virtual IP',
@@ -45,7 +45,7 @@ const kubeVip: Help = {
   },
 }
 
-const registry: Help = {
+const registry: HelpTable = {
   '': { title: 'Image registry', help: 'A container registry inside the control plane.' },
   enabled: {
     title: 'Run a registry',
@@ -61,7 +61,7 @@ const registry: Help = {
   },
 }
 
-const kubeOvn: Help = {
+const kubeOvn: HelpTable = {
   '': {
     title: 'Kube-OVN',
     help: 'Load balancers and routes for private nodes, provided by Kube-OVN in the host cluster.',
@@ -90,7 +90,7 @@ const kubeOvn: Help = {
   },
 }
 
-const globalMetadata: Help = {
+const globalMetadata: HelpTable = {
   '': { title: 'Global metadata', help: 'Metadata for nearly all objects of the release.' },
   annotations: {
     help: 'Annotations for all objects that the chart creates, except the disruption budget and the Role for the platform key.',
@@ -98,7 +98,7 @@ const globalMetadata: Help = {
 }
 
 /** Accounts, metadata and optional parts of the control plane. */
-export const controlPlaneAdvancedHelp: Help = nestHelp('controlPlane.advanced', {
+export const controlPlaneAdvancedHelp: HelpTable = nestHelp('controlPlane.advanced', {
   '': { title: 'Advanced', help: 'Service accounts, metadata and optional parts of the control plane.' },
   ...nestHelp('cloudControllerManager', {
     '': {
@@ -135,13 +135,13 @@ export const controlPlaneAdvancedHelp: Help = nestHelp('controlPlane.advanced', 
   ),
 })
 
-const buildLabelsHelp = (object: string): Help => ({
+const buildLabelsHelp = (object: string): HelpTable => ({
   labels: { title: 'Labels', help: `Labels added to ${object}.` },
   annotations: { title: 'Annotations', help: `Annotations added to ${object}.` },
 })
 
 /** CoreDNS settings that the wizard has no fields for. */
-export const corednsHelp: Help = nestHelp('controlPlane.coredns', {
+export const corednsHelp: HelpTable = nestHelp('controlPlane.coredns', {
   '': { title: 'CoreDNS', help: 'DNS for the pods in the virtual cluster.' },
   overwriteConfig: {
     help: 'Replaces the generated Corefile. Settings that only change the generated file then have no effect.',
@@ -181,14 +181,14 @@ export const corednsHelp: Help = nestHelp('controlPlane.coredns', {
   ...nestHelp('service', buildLabelsHelp('the DNS Service')),
 })
 
-const buildImageHelp = (name: string): Help => ({
+const buildImageHelp = (name: string): HelpTable => ({
   image: { title: 'Image', help: `Registry, repository and version of the ${name} image.` },
 })
 
-const buildComponentHelp = (key: string, title: string, name: string, help: string): Help =>
+const buildComponentHelp = (key: string, title: string, name: string, help: string): HelpTable =>
   nestHelp(key, { '': { title, help }, ...buildImageHelp(name) })
 
-const k8s: Help = {
+const k8s: HelpTable = {
   '': { title: 'Kubernetes', help: 'Upstream Kubernetes as the distribution of the virtual cluster.' },
   enabled: {
     title: 'Use upstream Kubernetes',
@@ -215,7 +215,7 @@ const k8s: Help = {
   ),
 }
 
-const buildLegacyDistroHelp = (name: string): Help => ({
+const buildLegacyDistroHelp = (name: string): HelpTable => ({
   '': {
     title: name,
     help: `${name} as the distribution of the virtual cluster. Removed in later charts.`,
@@ -228,14 +228,14 @@ const buildLegacyDistroHelp = (name: string): Help => ({
 })
 
 /** Switches and sections of the distributions, which the wizard has no fields for. */
-export const distroHelp: Help = nestHelp('controlPlane.distro', {
+export const distroHelp: HelpTable = nestHelp('controlPlane.distro', {
   '': { title: 'Distribution', help: 'The Kubernetes distribution of the virtual cluster.' },
   ...nestHelp('k8s', k8s),
   ...nestHelp('k3s', buildLegacyDistroHelp('k3s')),
   ...nestHelp('k0s', buildLegacyDistroHelp('k0s')),
 })
 
-const service: Help = {
+const service: HelpTable = {
   '': { title: 'Service', help: 'The Service that exposes the API server.' },
   enabled: {
     title: 'Create the Service',
@@ -254,7 +254,7 @@ const service: Help = {
   ...buildMetadataHelp({ object: 'Service', wins: 'global' }),
 }
 
-const ingress: Help = {
+const ingress: HelpTable = {
   '': { title: 'Ingress', help: 'An Ingress in front of the API server.' },
   enabled: {
     title: 'Create an Ingress',
@@ -282,7 +282,7 @@ const ingress: Help = {
   },
 }
 
-const tlsRoute: Help = {
+const tlsRoute: HelpTable = {
   '': { title: 'TLS route', help: 'A Gateway API route to the API server.' },
   enabled: {
     title: 'Create a TLSRoute',
@@ -305,7 +305,7 @@ const tlsRoute: Help = {
   ...buildMetadataHelp({ object: 'TLSRoute', wins: 'own' }),
 }
 
-const proxy: Help = {
+const proxy: HelpTable = {
   '': { title: 'API proxy', help: 'The server in the control-plane pods that receives all API requests.' },
   bindAddress: { title: 'Listen address', help: 'Address in the pod that the proxy listens on.' },
   port: {
@@ -318,7 +318,7 @@ const proxy: Help = {
 }
 
 /** The ways to reach the API server: Service, Ingress and TLSRoute, and the proxy behind them. */
-export const exposureHelp: Help = {
+export const exposureHelp: HelpTable = {
   'controlPlane.service.spec.loadBalancerIP': {
     help: 'Address that the load balancer should get. Many clouds ignore it, and use an annotation instead.',
   },
@@ -334,7 +334,7 @@ export const exposureHelp: Help = {
   ...nestHelp('controlPlane.proxy', proxy),
 }
 
-const autoNodes: Help = {
+const autoNodes: HelpTable = {
   '': { title: 'Automatic nodes', help: 'Machines that a node provider creates for the control plane.' },
   provider: { title: 'Provider', help: 'Node provider that creates the machines.' },
   quantity: { title: 'Number', help: 'Number of machines.' },
@@ -343,7 +343,7 @@ const autoNodes: Help = {
 }
 
 /** A control plane that runs on its own machines, without a host cluster. */
-export const standaloneHelp: Help = nestHelp('controlPlane.standalone', {
+export const standaloneHelp: HelpTable = nestHelp('controlPlane.standalone', {
   '': {
     title: 'Standalone',
     help: 'A control plane that runs directly on a machine, without a host cluster.',

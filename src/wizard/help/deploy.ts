@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import { buildDeployedPodsHelp, buildSwitchHelp, nestHelp } from './object-settings.ts'
 import { stacksHelp } from './stacks.ts'
 
@@ -11,7 +11,7 @@ const pullPolicy = {
   help: 'When a node pulls the image: IfNotPresent, Always or Never.',
 }
 
-const kubeProxy: Help = {
+const kubeProxy: HelpTable = {
   '': { title: 'kube-proxy', help: 'Routes Service traffic on private nodes.' },
   enabled: {
     help: 'Runs kube-proxy on private nodes. If off, the network plugin must replace it.',
@@ -20,7 +20,7 @@ const kubeProxy: Help = {
   ...buildDeployedPodsHelp('kube-proxy'),
 }
 
-const flannel: Help = {
+const flannel: HelpTable = {
   '': { title: 'Flannel', help: 'The network plugin that vCluster can deploy.' },
   enabled: {
     help: 'Connects pods on private nodes. If off, install your own network plugin.',
@@ -30,7 +30,7 @@ const flannel: Help = {
   imagePullPolicy: pullPolicy,
 }
 
-const localPathProvisioner: Help = {
+const localPathProvisioner: HelpTable = {
   '': { title: 'Local path provisioner', help: 'Volumes on the local disks of private nodes.' },
   enabled: {
     help: 'Provides volumes from directories on the node that runs the pod.',
@@ -40,7 +40,7 @@ const localPathProvisioner: Help = {
   nodePath: { title: 'Directory', help: 'Directory on the nodes where volumes are created.' },
 }
 
-const kubeVirt: Help = {
+const kubeVirt: HelpTable = {
   '': {
     title: 'KubeVirt storage',
     help: 'Host cluster volumes for private nodes that are KubeVirt virtual machines.',
@@ -79,7 +79,7 @@ const kubeVirt: Help = {
   },
 }
 
-const metallb: Help = {
+const metallb: HelpTable = {
   '': { title: 'MetalLB', help: 'Addresses for Services of type LoadBalancer on private nodes.' },
   enabled: {
     title: 'Deploy MetalLB',
@@ -101,7 +101,7 @@ const metallb: Help = {
   },
 }
 
-const applications: Help = {
+const applications: HelpTable = {
   '': { title: 'Applications', help: 'Argo CD Applications. Needs the Argo CD integration.' },
   '[]': { title: 'Application', help: 'One Application, defined here or generated from a template.' },
   '[].name': { title: 'Name', help: 'Base for the names of the created objects.' },
@@ -114,7 +114,7 @@ const applications: Help = {
 }
 
 /** Components that vCluster deploys into the virtual cluster. */
-export const deployHelp: Help = nestHelp('deploy', {
+export const deployHelp: HelpTable = nestHelp('deploy', {
   '': {
     title: 'Deployed components',
     help: 'Components that vCluster deploys into the virtual cluster, mostly for private nodes.',
@@ -166,7 +166,7 @@ export const deployHelp: Help = nestHelp('deploy', {
   ...nestHelp('argoCD.applications', applications),
 })
 
-const kubeConfigContent: Help = {
+const kubeConfigContent: HelpTable = {
   context: { title: 'Context name', help: 'Name of the context, cluster and user in the kubeconfig.' },
   server: {
     title: 'Server address',
@@ -194,7 +194,7 @@ const kubeConfigContent: Help = {
   },
 }
 
-const secret: Help = {
+const secret: HelpTable = {
   name: {
     title: 'Name',
     help: 'Name of the Secret. Empty means vc- followed by the name of the virtual cluster.',
@@ -206,7 +206,7 @@ const secret: Help = {
 }
 
 /** The kubeconfig that the control plane writes into the host cluster. */
-export const exportKubeConfigHelp: Help = nestHelp('exportKubeConfig', {
+export const exportKubeConfigHelp: HelpTable = nestHelp('exportKubeConfig', {
   '': {
     title: 'Exported kubeconfig',
     help: 'Content and location of the kubeconfig that the control plane writes to a Secret.',
@@ -227,7 +227,7 @@ export const exportKubeConfigHelp: Help = nestHelp('exportKubeConfig', {
   ...nestHelp('additionalSecrets[]', { ...kubeConfigContent, ...secret }),
 })
 
-const buildCredentialHelp = (content: string): Help => ({
+const buildCredentialHelp = (content: string): HelpTable => ({
   credential: { title: 'Credentials', help: 'The Secret with the credentials for this storage.' },
   'credential.secretName': { title: 'Secret', help: `Name of the Secret ${content}.` },
   'credential.secretNamespace': {
@@ -236,7 +236,7 @@ const buildCredentialHelp = (content: string): Help => ({
   },
 })
 
-const storage: Help = {
+const storage: HelpTable = {
   '': { title: 'Storage', help: 'Where snapshots are stored.' },
   type: { title: 'Type', help: 'The type of storage.' },
   s3: { title: 'S3', help: 'A bucket of Amazon S3 or a compatible service.' },
@@ -264,7 +264,7 @@ const storage: Help = {
 }
 
 /** Automatic snapshots. */
-export const snapshotsHelp: Help = nestHelp('snapshots', {
+export const snapshotsHelp: HelpTable = nestHelp('snapshots', {
   '': { title: 'Snapshots', help: 'Scheduled snapshots of the virtual cluster.' },
   auto: {
     title: 'Automatic snapshots',
@@ -287,7 +287,7 @@ export const snapshotsHelp: Help = nestHelp('snapshots', {
 })
 
 /** The same settings before 0.32. No schema lists them, so only those with a field have help. */
-export const legacySnapshotsHelp: Help = Object.fromEntries(
+export const legacySnapshotsHelp: HelpTable = Object.fromEntries(
   Object.entries(snapshotsHelp)
     .filter(([path]) => !path.includes('azure'))
     .filter(([path]) =>
@@ -296,7 +296,7 @@ export const legacySnapshotsHelp: Help = Object.fromEntries(
     .map(([path, entry]) => [path.replace('snapshots.auto', 'external.platform.autoSnapshot'), entry]),
 )
 
-const chart: Help = {
+const chart: HelpTable = {
   '': { title: 'Chart', help: 'Which chart is installed, and where it comes from.' },
   name: { title: 'Name', help: 'Name of the chart.' },
   repo: { title: 'Repository', help: 'URL of the chart repository.' },
@@ -309,7 +309,7 @@ const chart: Help = {
   insecure: { title: 'Skip verification', help: 'Accepts any certificate from the chart repository.' },
 }
 
-const helm: Help = {
+const helm: HelpTable = {
   '': {
     help: 'Charts that the control plane installs after the manifests. It must be able to reach their repositories. Removing an entry uninstalls its release.',
   },
@@ -327,7 +327,7 @@ const helm: Help = {
 }
 
 /** Additional objects for the host cluster and the virtual cluster. */
-export const experimentalDeployHelp: Help = nestHelp('experimental.deploy', {
+export const experimentalDeployHelp: HelpTable = nestHelp('experimental.deploy', {
   '': {
     title: 'Additional objects',
     help: 'Manifests and charts that are deployed with the virtual cluster.',
@@ -346,7 +346,7 @@ export const experimentalDeployHelp: Help = nestHelp('experimental.deploy', {
   ...nestHelp('vcluster.helm', helm),
 })
 
-const buildContainerHelp = (name: string): Help => ({
+const buildContainerHelp = (name: string): HelpTable => ({
   image: { title: 'Image', help: `Image of the ${name} container.` },
   ports: { title: 'Ports', help: `Port mappings added to the ${name} container.` },
   volumes: { title: 'Volumes', help: `Volumes added to the ${name} container.` },
@@ -355,7 +355,7 @@ const buildContainerHelp = (name: string): Help => ({
 })
 
 /** Virtual clusters in Docker containers, started by the vCluster CLI. */
-export const experimentalDockerHelp: Help = nestHelp('experimental.docker', {
+export const experimentalDockerHelp: HelpTable = nestHelp('experimental.docker', {
   '': { title: 'Docker', help: 'A virtual cluster in Docker containers, without a host cluster.' },
   enabled: {
     title: 'Runs in Docker',
@@ -390,7 +390,7 @@ export const experimentalDockerHelp: Help = nestHelp('experimental.docker', {
   }),
 })
 
-const conditions: Help = {
+const conditions: HelpTable = {
   '': { title: 'Conditions', help: 'Conditions that an object must meet for the patch to apply.' },
   '[]': { title: 'Condition', help: 'One check of a field of the object.' },
   '[].path': { title: 'Field', help: 'The field to check.' },
@@ -400,7 +400,7 @@ const conditions: Help = {
   '[].empty': { title: 'Empty', help: 'Whether the field must be empty or missing.' },
 }
 
-const patch: Help = {
+const patch: HelpTable = {
   op: { title: 'Operation', help: 'What happens to the field, such as add, replace, remove or rewriteName.' },
   path: { title: 'Field', help: 'The field to change.' },
   fromPath: { title: 'Source', help: 'Field of the other object that the value is copied from.' },
@@ -424,18 +424,18 @@ const patch: Help = {
   ...nestHelp('conditions', conditions),
 }
 
-const buildPatchListHelp = (key: string, title: string, help: string): Help => ({
+const buildPatchListHelp = (key: string, title: string, help: string): HelpTable => ({
   [key]: { title, help },
   [`${key}[]`]: { title: 'Patch', help: 'One change to a field.' },
   ...nestHelp(`${key}[]`, patch),
 })
 
-const kind: Help = {
+const kind: HelpTable = {
   apiVersion: { title: 'API version', help: 'API version of the objects.' },
   kind: { title: 'Kind', help: 'Kind of the objects.' },
 }
 
-const rule: Help = {
+const rule: HelpTable = {
   ...kind,
   optional: { title: 'Optional', help: 'Does not fail if the host cluster lacks this kind.' },
   replaceOnConflict: { title: 'Replace', help: 'Recreates the object if it cannot be updated.' },
@@ -447,14 +447,14 @@ const rule: Help = {
   ),
 }
 
-const hook: Help = {
+const hook: HelpTable = {
   ...kind,
   verbs: { title: 'Verbs', help: 'Operations that trigger the patches.' },
   ...buildPatchListHelp('patches', 'Patches', 'Changes to the object before it is synced.'),
 }
 
 /** The generic sync of charts up to 0.27; custom resources under `sync` replace it. */
-export const genericSyncHelp: Help = nestHelp('experimental.genericSync', {
+export const genericSyncHelp: HelpTable = nestHelp('experimental.genericSync', {
   '': {
     title: 'Generic sync',
     help: 'Rule-based sync of any kind of object, up to 0.27. Replaced by the custom resources under sync.',
@@ -493,7 +493,7 @@ export const genericSyncHelp: Help = nestHelp('experimental.genericSync', {
   },
 })
 
-const endpoint: Help = {
+const endpoint: HelpTable = {
   '': { title: 'Endpoint', help: 'One kubelet path to scrape.' },
   path: { title: 'Path', help: 'Kubelet path, appended to the API path of the node.' },
   params: { title: 'Parameters', help: 'URL parameters of the requests.' },
@@ -508,7 +508,7 @@ const endpoint: Help = {
 }
 
 /** A ServiceMonitor per node. */
-export const nodeMonitorsHelp: Help = nestHelp('experimental.nodeMonitors', {
+export const nodeMonitorsHelp: HelpTable = nestHelp('experimental.nodeMonitors', {
   '': { title: 'Node monitors', help: 'ServiceMonitors for the kubelets of the nodes, one per node.' },
   '[]': { title: 'Node monitor', help: 'One ServiceMonitor definition, created for each node.' },
   '[].name': { title: 'Name', help: 'Name of the ServiceMonitors, followed by the node name.' },
@@ -520,7 +520,7 @@ export const nodeMonitorsHelp: Help = nestHelp('experimental.nodeMonitors', {
   ...nestHelp('[].endpoints[]', endpoint),
 })
 
-const denyProxyRequests: Help = {
+const denyProxyRequests: HelpTable = {
   '': { title: 'Denied requests', help: 'API requests that the virtual cluster denies.' },
   '[]': { title: 'Denial', help: 'One group of denied requests.' },
   '[].name': { title: 'Name', help: 'Name of the group.' },
@@ -541,7 +541,7 @@ const denyProxyRequests: Help = {
   },
 }
 
-const proxy: Help = {
+const proxy: HelpTable = {
   '': { title: 'Resource proxy', help: 'Resources that are served by another virtual cluster.' },
   customResources: {
     title: 'Custom resources',
@@ -567,7 +567,7 @@ const proxy: Help = {
   },
 }
 
-const syncSettings: Help = {
+const syncSettings: HelpTable = {
   '': { title: 'Sync settings', help: 'General settings for syncing.' },
   setOwner: {
     title: 'Set the owner',
@@ -599,7 +599,7 @@ const syncSettings: Help = {
   },
 }
 
-const certificates: Help = {
+const certificates: HelpTable = {
   '': {
     title: 'Certificate paths',
     help: 'Where the control plane finds its certificates and its kubeconfig.',
@@ -615,7 +615,7 @@ const certificates: Help = {
   },
 }
 
-const removedSettings: Help = {
+const removedSettings: HelpTable = {
   isolatedControlPlane: {
     title: 'Isolated control plane',
     help: 'A control plane in a different cluster than its workloads, up to 0.27.',
@@ -659,7 +659,7 @@ const removedSettings: Help = {
 }
 
 /** Experimental settings, including those that later charts removed. */
-export const experimentalHelp: Help = nestHelp('experimental', {
+export const experimentalHelp: HelpTable = nestHelp('experimental', {
   '': { title: 'Experimental', help: 'Settings that may change in any chart version.' },
   ...nestHelp('denyProxyRequests', denyProxyRequests),
   ...nestHelp('proxy', proxy),

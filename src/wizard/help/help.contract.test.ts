@@ -1,27 +1,27 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
-import { formatGenericPath } from '../../core/chart/catalog/schema.ts'
-import { listStepFields, formSteps } from '../steps/pages.ts'
+import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { formatWildcardPath } from '../../core/chart/catalog/schema.ts'
+import { listStepFields, valueEditingSteps } from '../steps/pages.ts'
 import { findHelpText, findHelpEntry, helpTables } from './index.ts'
 import { findTranslatedSettingTitle } from './setting-title.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
-import { listFields } from '../../core/chart/catalog/list-settings.ts'
+import { listChartSettings } from '../../core/chart/catalog/list-settings.ts'
 
 /** Settings and sections of a chart version, as catalogs write them. */
 async function placesOf(minor: string): Promise<string[]> {
   const catalog = await loadCatalog(minor)
   if (!catalog) throw new Error(`No facts of ${minor}`)
-  const places = listFields(catalog).flatMap(({ path }) =>
-    path.map((_, index) => formatGenericPath(path.slice(0, index + 1))),
+  const places = listChartSettings(catalog).flatMap(({ path }) =>
+    path.map((_, index) => formatWildcardPath(path.slice(0, index + 1))),
   )
   return [...new Set(places)]
 }
 
 const placesByMinor = new Map(
-  await Promise.all(minors.map(async (minor) => [minor, await placesOf(minor)] as const)),
+  await Promise.all(chartMinorsNewestFirst.map(async (minor) => [minor, await placesOf(minor)] as const)),
 )
-const fields = formSteps.flatMap((step) => listStepFields(step))
+const fields = valueEditingSteps.flatMap((step) => listStepFields(step))
 /** Fields can be in free-form maps of the schema. */
 const known = new Set([...[...placesByMinor.values()].flat(), ...fields.map(({ path }) => path)])
 const help = helpTables.flatMap((table) => Object.entries(table).map(([path, entry]) => ({ path, ...entry })))
@@ -78,7 +78,7 @@ describe('coverage', () => {
     expect(places?.filter((place) => !entries.has(place))).toEqual([])
   })
 
-  test.each(endsOf(minors))('everything in chart %s has help', (minor) => {
+  test.each(endsOf(chartMinorsNewestFirst))('everything in chart %s has help', (minor) => {
     expect(placesByMinor.get(minor)?.filter((place) => !entries.has(place))).toEqual([])
   })
 })

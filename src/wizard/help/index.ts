@@ -1,7 +1,7 @@
 /** Entry point of the help texts. Load it with `import()`, because the first page does not need it. */
-import { type Path, findPatternValue, buildPatternTree } from '../../core/index.ts'
+import { type Path, findDataAtPath, buildPathTree } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import type { Help, HelpEntry } from '../form/step.ts'
+import type { HelpTable, SettingHelp } from '../form/step.ts'
 import {
   controlPlaneAdvancedHelp,
   corednsHelp,
@@ -41,14 +41,14 @@ import {
   syncPodsHelp,
   syncToHostHelp,
 } from './sync.ts'
-export { type Help, type HelpEntry } from '../form/step.ts'
+export { type HelpTable, type SettingHelp } from '../form/step.ts'
 
 /**
  * Help for every setting and section, by area. No path is in two tables. Source: the values and the manual of
  * vCluster.
  * @checked 2026-12-22
  */
-export const helpTables: readonly Help[] = [
+export const helpTables: readonly HelpTable[] = [
   controlPlaneSectionsHelp,
   kubernetesComponentsHelp,
   storeSettingsHelp,
@@ -90,14 +90,14 @@ export const helpTables: readonly Help[] = [
   genericSyncHelp,
 ]
 
-const helpTree = buildPatternTree(helpTables.flatMap((table) => Object.entries(table)))
+const helpTree = buildPathTree(helpTables.flatMap((table) => Object.entries(table)))
 
 /**
  * Returns the English entry of a setting or section. The path may have list indices and actual keys, or `[]`
  * and `*` as in catalogs: `networking.resolveDNS[].hostname`.
  */
-export const findHelpEntry = (path: Path): HelpEntry | undefined =>
-  findPatternValue(helpTree, path) ?? undefined
+export const findHelpEntry = (path: Path): SettingHelp | undefined =>
+  findDataAtPath(helpTree, path) ?? undefined
 
 /** Returns the help of a setting or section in the reader's language. */
 export function findHelpText(path: Path): string | undefined {

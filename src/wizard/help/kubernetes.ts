@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import { nestHelp } from './object-settings.ts'
 
 // The help texts for the settings of the Kubernetes components in the control plane.
@@ -6,7 +6,7 @@ import { nestHelp } from './object-settings.ts'
 // key `''` for the section itself. `nestHelp(path, table)` puts a table below a path.
 
 /** The Kubernetes components of the control plane. */
-export const kubernetesComponentsHelp: Help = nestHelp('controlPlane', {
+export const kubernetesComponentsHelp: HelpTable = nestHelp('controlPlane', {
   'distro.k8s.version': {
     help: 'Overrides the tag above if it is set. Kept for values from older charts; use the tag instead.',
   },

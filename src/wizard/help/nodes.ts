@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import { nestHelp, buildPolicyRulesHelp } from './object-settings.ts'
 
 // The help texts for private nodes, automatic nodes and plugins.
@@ -6,7 +6,7 @@ import { nestHelp, buildPolicyRulesHelp } from './object-settings.ts'
 // key `''` for the section itself. `nestHelp(path, table)` puts a table below a path.
 
 /** A registry server for containerd: one of a mirror's hosts, or its fallback. */
-const buildRegistryEndpointHelp = (server: string): Help => ({
+const buildRegistryEndpointHelp = (server: string): HelpTable => ({
   server: { title: 'Server', help: server },
   caCert: { title: 'CA files', help: 'Paths of the CA certificates that are trusted for this server.' },
   skipVerify: { title: 'Skip verification', help: 'Accepts any server certificate, and plain HTTP.' },
@@ -20,7 +20,7 @@ const buildRegistryEndpointHelp = (server: string): Help => ({
   },
 })
 
-const mirrors: Help = {
+const mirrors: HelpTable = {
   '': { title: 'Mirrors', help: 'Alternative servers to pull images from, by registry, such as docker.io.' },
   '*': { title: 'Mirror', help: 'Servers for the images of one registry.' },
   ...nestHelp('*', buildRegistryEndpointHelp('Server to use if none of the hosts responds.')),
@@ -32,7 +32,7 @@ const mirrors: Help = {
   ),
 }
 
-const credentials: Help = {
+const credentials: HelpTable = {
   '': { title: 'Credentials', help: 'Credentials for containerd, by registry.' },
   '*': {
     title: 'Credentials of a registry',
@@ -51,7 +51,7 @@ const credentials: Help = {
 }
 
 /** The container runtime of a node. */
-const containerd: Help = {
+const containerd: HelpTable = {
   '': { title: 'containerd', help: 'The container runtime of the node.' },
   enabled: {
     title: 'Install containerd',
@@ -75,7 +75,7 @@ const containerd: Help = {
 }
 
 /** Taints of nodes. `nodes` as in "One taint of nodes in the pool". */
-const buildTaintsHelp = (nodes: string): Help => ({
+const buildTaintsHelp = (nodes: string): HelpTable => ({
   '': { title: 'Taints', help: `Keep pods without a matching toleration off ${nodes}.` },
   '[]': { title: 'Taint', help: `One taint of ${nodes}.` },
   '[].key': { title: 'Key', help: 'Key of the taint, which tolerations must match.' },
@@ -83,7 +83,7 @@ const buildTaintsHelp = (nodes: string): Help => ({
   '[].effect': { title: 'Effect', help: 'NoSchedule, PreferNoSchedule or NoExecute.' },
 })
 
-const registration: Help = {
+const registration: HelpTable = {
   '': { title: 'Node registration', help: 'How the kubelet registers with the API server.' },
   criSocket: { title: 'Runtime socket', help: 'Socket of the container runtime that the kubelet uses.' },
   imagePullPolicy: {
@@ -105,7 +105,7 @@ const registration: Help = {
 }
 
 /** How a machine becomes a node. `nodes` as in "How … joins the cluster". */
-export const buildJoinNodeHelp = (nodes: string): Help => ({
+export const buildJoinNodeHelp = (nodes: string): HelpTable => ({
   '': { title: 'Joining', help: `How ${nodes} joins the cluster.` },
   preInstallCommands: {
     title: 'Commands before the installation',
@@ -126,7 +126,7 @@ export const buildJoinNodeHelp = (nodes: string): Help => ({
 })
 
 /** Conditions that choose among the node types of a provider. */
-export const nodeTypeSelectorHelp: Help = {
+export const nodeTypeSelectorHelp: HelpTable = {
   '': { title: 'Node types', help: 'Conditions that a node type must meet to be used here.' },
   '[]': {
     title: 'Condition',
@@ -138,7 +138,7 @@ export const nodeTypeSelectorHelp: Help = {
   '[].values': { title: 'Values', help: 'The values to compare with.' },
 }
 
-const disruption: Help = {
+const disruption: HelpTable = {
   '': { title: 'Disruption', help: 'When nodes are removed to save resources, and how many at once.' },
   consolidateAfter: {
     title: 'Wait',
@@ -171,7 +171,7 @@ const disruption: Help = {
 }
 
 /** Settings of both kinds of pools. */
-const pool: Help = {
+const pool: HelpTable = {
   name: { title: 'Name', help: 'Unique name of the pool.' },
   profile: { title: 'Profile', help: 'Platform node profile for the nodes in the pool.' },
   nodeLabels: { title: 'Node labels', help: 'Labels for the nodes in the pool.' },
@@ -183,14 +183,14 @@ const pool: Help = {
   ...nestHelp('nodeTypeSelector', nodeTypeSelectorHelp),
 }
 
-const staticPools: Help = {
+const staticPools: HelpTable = {
   '': { title: 'Static pools', help: 'Pools with a fixed number of nodes.' },
   '[]': { title: 'Static pool', help: 'One pool with a fixed number of nodes.' },
   '[].quantity': { title: 'Number', help: 'Number of nodes in the pool.' },
   ...nestHelp('[]', pool),
 }
 
-const dynamicPools: Help = {
+const dynamicPools: HelpTable = {
   '': {
     title: 'Dynamic pools',
     help: 'Pools that Karpenter scales with the pods that need nodes.',
@@ -207,12 +207,12 @@ const dynamicPools: Help = {
 }
 
 /** Settings of pools in charts 0.28 and 0.29, where each pool has its own provider and requirements. */
-const legacyPoolSettings: Help = {
+const legacyPoolSettings: HelpTable = {
   provider: { title: 'Provider', help: 'Node provider that creates the nodes in the pool.' },
   ...nestHelp('requirements', nodeTypeSelectorHelp),
 }
 
-const pools: Help = { ...nestHelp('static', staticPools), ...nestHelp('dynamic', dynamicPools) }
+const pools: HelpTable = { ...nestHelp('static', staticPools), ...nestHelp('dynamic', dynamicPools) }
 const existsInLegacyPools = (key: string): boolean => !/\.(?:nodeTypeSelector|profile)\b/.test(key)
 
 const poolProperties = {
@@ -221,7 +221,7 @@ const poolProperties = {
 }
 
 /** Nodes that a provider creates on demand, listed by provider since 0.30. */
-export const autoNodesHelp: Help = nestHelp('privateNodes.autoNodes', {
+export const autoNodesHelp: HelpTable = nestHelp('privateNodes.autoNodes', {
   '': {
     title: 'Automatic nodes',
     help: 'Nodes that a platform node provider creates for the virtual cluster.',
@@ -240,7 +240,7 @@ export const autoNodesHelp: Help = nestHelp('privateNodes.autoNodes', {
   ...nestHelp('dynamic[]', legacyPoolSettings),
 })
 
-const plugin: Help = {
+const plugin: HelpTable = {
   '': { title: 'Plugin', help: 'One control-plane plugin.' },
   name: {
     title: 'Container name',
@@ -278,7 +278,7 @@ const plugin: Help = {
 }
 
 /** Settings that only older kinds of plugins have. */
-const legacyPluginSettings: Help = {
+const legacyPluginSettings: HelpTable = {
   version: {
     title: 'Kind',
     help: 'With v2, the plugin is copied into the control plane. Any other kind runs as a sidecar.',
@@ -303,7 +303,7 @@ const legacyPluginSettings: Help = {
 }
 
 /** Plugins of the control plane. */
-export const pluginsHelp: Help = {
+export const pluginsHelp: HelpTable = {
   plugins: { title: 'Plugins', help: 'Plugins that init containers copy into the control plane, by name.' },
   ...nestHelp('plugins.*', plugin),
   plugin: {
@@ -313,7 +313,7 @@ export const pluginsHelp: Help = {
   ...nestHelp('plugin.*', { ...plugin, ...legacyPluginSettings }),
 }
 
-const autoUpgrade: Help = {
+const autoUpgrade: HelpTable = {
   '': { title: 'Automatic upgrade', help: 'Upgrades nodes to the Kubernetes version of the control plane.' },
   enabled: {
     title: 'Upgrade nodes',
@@ -351,7 +351,7 @@ const autoUpgrade: Help = {
   },
 }
 
-const loadBalancer: Help = {
+const loadBalancer: HelpTable = {
   '': { title: 'Load balancer', help: 'How each node spreads its requests over the control-plane replicas.' },
   enabled: {
     title: 'Balance on the node',
@@ -365,7 +365,7 @@ const loadBalancer: Help = {
 }
 
 /** Nodes that belong only to the virtual cluster, without the pools of automatic nodes. */
-export const privateNodesHelp: Help = nestHelp('privateNodes', {
+export const privateNodesHelp: HelpTable = nestHelp('privateNodes', {
   '': {
     title: 'Private nodes',
     help: 'Nodes that belong only to the virtual cluster, instead of host cluster nodes.',

@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 
 // Builds the help texts for structures that occur in several places of the values, such as label selectors
 // and volume mounts. Most parameters are words that are inserted into the sentences. Each table maps the
@@ -6,7 +6,7 @@ import type { Help } from '../form/step.ts'
 // section itself. `nestHelp(path, table)` puts a table below a path.
 
 /** Location of a product's API in the host cluster. `usual` as in "Empty means …". */
-export const buildApiServiceHelp = (name: string, defaultLocation: string): Help => ({
+export const buildApiServiceHelp = (name: string, defaultLocation: string): HelpTable => ({
   '': {
     title: 'API Service',
     help: `Location of the ${name} in the host cluster. Empty means ${defaultLocation}.`,
@@ -21,7 +21,7 @@ export const buildApiServiceHelp = (name: string, defaultLocation: string): Help
  * Settings of pods that vCluster deploys into the virtual cluster. `name` as in "Taints that the pods of …
  * tolerate".
  */
-export const buildDeployedPodsHelp = (name: string): Help => ({
+export const buildDeployedPodsHelp = (name: string): HelpTable => ({
   image: {
     title: 'Image',
     help: `Full reference of the image for ${name}. If empty, vCluster chooses the image.`,
@@ -38,7 +38,7 @@ export const buildDeployedPodsHelp = (name: string): Help => ({
 })
 
 /** A selector with labels only. `help` describes the whole selector. */
-export const buildLabelMapHelp = (objects: string, help: string): Help => ({
+export const buildLabelMapHelp = (objects: string, help: string): HelpTable => ({
   selector: { title: 'Selector', help },
   'selector.labels': { title: 'Labels', help: `Selects only ${objects} with all of these labels.` },
 })
@@ -52,7 +52,7 @@ interface SelectorTexts {
 }
 
 /** A Kubernetes label selector. */
-export const buildLabelSelectorHelp = ({ title = 'Selector', objects, help }: SelectorTexts): Help => ({
+export const buildLabelSelectorHelp = ({ title = 'Selector', objects, help }: SelectorTexts): HelpTable => ({
   '': { title, help },
   matchLabels: { title: 'Labels', help: `Selects only ${objects} with all of these labels.` },
   matchExpressions: {
@@ -76,7 +76,7 @@ interface MetadataOwner {
 }
 
 /** Labels and annotations of an object that the chart creates. */
-export const buildMetadataHelp = ({ object, wins }: MetadataOwner): Help => ({
+export const buildMetadataHelp = ({ object, wins }: MetadataOwner): HelpTable => ({
   labels: { title: 'Labels', help: `Labels added to the built-in ones of the ${object}.` },
   annotations: {
     title: 'Annotations',
@@ -88,7 +88,7 @@ export const buildMetadataHelp = ({ object, wins }: MetadataOwner): Help => ({
 })
 
 /** Which objects of the host cluster are synced, and under which names. */
-export const buildNameMappingsHelp = (objects: string): Help => ({
+export const buildNameMappingsHelp = (objects: string): HelpTable => ({
   mappings: {
     title: 'Mappings',
     help: `Which ${objects} of the host cluster are synced, and to where in the virtual cluster.`,
@@ -103,7 +103,7 @@ export const buildNameMappingsHelp = (objects: string): Help => ({
  * Moves help below a path. An empty key stands for the path itself, and a key that starts with `[]` for its
  * items.
  */
-export const nestHelp = (parentPath: string, help: Help): Help =>
+export const nestHelp = (parentPath: string, help: HelpTable): HelpTable =>
   Object.fromEntries(
     Object.entries(help).map(([key, entry]) => [
       key === '' || key.startsWith('[]') ? `${parentPath}${key}` : `${parentPath}.${key}`,
@@ -117,7 +117,7 @@ interface TrafficDirection {
   readonly key: 'ingress' | 'egress'
 }
 
-const buildPeerHelp = (peerState: string): Help => ({
+const buildPeerHelp = (peerState: string): HelpTable => ({
   ...nestHelp(
     'podSelector',
     buildLabelSelectorHelp({
@@ -139,7 +139,7 @@ const buildPeerHelp = (peerState: string): Help => ({
   'ipBlock.except': { title: 'Exceptions', help: 'Parts of the range that stay blocked.' },
 })
 
-const ports: Help = {
+const ports: HelpTable = {
   '': { title: 'Ports', help: 'Ports that the rule allows. Empty means all ports.' },
   '[]': { title: 'Port', help: 'One port, or a range of ports.' },
   '[].port': { title: 'Port', help: 'Number or name of the port, or the first number of a range.' },
@@ -148,7 +148,7 @@ const ports: Help = {
 }
 
 /** NetworkPolicy rules for one direction, added to those of the chart. */
-export const buildNetworkRulesHelp = ({ who, key }: TrafficDirection): Help => {
+export const buildNetworkRulesHelp = ({ who, key }: TrafficDirection): HelpTable => {
   const isIngress = key === 'ingress'
   const peersKey = isIngress ? 'from' : 'to'
   const peerState = isIngress ? 'allowed in' : 'reachable'
@@ -177,7 +177,7 @@ export const buildNetworkRulesHelp = ({ who, key }: TrafficDirection): Help => {
 }
 
 /** Patches that change single fields during sync. `objects` is a plural. */
-export const buildPatchesHelp = (objects: string): Help => ({
+export const buildPatchesHelp = (objects: string): HelpTable => ({
   patches: { title: 'Patches', help: `Rules that change single fields of ${objects} during sync.` },
   'patches[]': {
     title: 'Patch',
@@ -224,7 +224,7 @@ export const buildPatchesHelp = (objects: string): Help => ({
 })
 
 /** A list of RBAC rules. `role` as in "added to the Role of the control plane". */
-export const buildPolicyRulesHelp = (role: string): Help => ({
+export const buildPolicyRulesHelp = (role: string): HelpTable => ({
   '': {
     title: `Extra permissions in the ${role}`,
     help: `Permissions that the plugin adds to the ${role} of the control plane.`,
@@ -254,7 +254,7 @@ export const buildPolicyRulesHelp = (role: string): Help => ({
 })
 
 /** Requests and limits of a container. `container` as in "Resource requests and limits of …". */
-export const buildResourcesHelp = (container: string): Help => ({
+export const buildResourcesHelp = (container: string): HelpTable => ({
   '': { title: 'Resources', help: `Resource requests and limits of ${container}.` },
   requests: {
     title: 'Requests',
@@ -267,7 +267,7 @@ export const buildResourcesHelp = (container: string): Help => ({
 })
 
 /** A service account in the host namespace. `user` as in "Account in the host namespace for the …". */
-export const buildServiceAccountHelp = (user: string, prefix: string): Help => ({
+export const buildServiceAccountHelp = (user: string, prefix: string): HelpTable => ({
   '': { title: 'Service account', help: `Account in the host namespace for the ${user}.` },
   enabled: {
     title: 'Create the account',
@@ -290,7 +290,7 @@ interface SectionTexts {
 }
 
 /** A section and its switch. */
-export const buildSwitchHelp = ({ title, about, action, effect }: SectionTexts): Help => ({
+export const buildSwitchHelp = ({ title, about, action, effect }: SectionTexts): HelpTable => ({
   '': { title, help: about },
   enabled: { title: action, help: effect },
 })
@@ -305,7 +305,7 @@ interface SyncedKindTexts {
 }
 
 /** Help for one synced kind: its section, switch and patches. */
-export const buildSyncedKindHelp = ({ title, objects, direction, enabled }: SyncedKindTexts): Help => ({
+export const buildSyncedKindHelp = ({ title, objects, direction, enabled }: SyncedKindTexts): HelpTable => ({
   '': {
     title,
     help:
@@ -318,7 +318,7 @@ export const buildSyncedKindHelp = ({ title, objects, direction, enabled }: Sync
 })
 
 /** One mount of a list. `container` as in "the control-plane container". */
-export const buildVolumeMountsHelp = (container: string): Help => ({
+export const buildVolumeMountsHelp = (container: string): HelpTable => ({
   '[]': { title: 'Mount', help: `One volume and where it is mounted in ${container}.` },
   '[].name': { title: 'Volume', help: 'Name of the volume. It must be one of the volumes of the pod.' },
   '[].mountPath': {
@@ -337,7 +337,7 @@ export const buildVolumeMountsHelp = (container: string): Help => ({
   },
 })
 
-const client: Help = {
+const client: HelpTable = {
   '': { title: 'Address', help: 'How to reach the webhook: a Service in the host cluster, or a URL.' },
   url: { title: 'URL', help: 'URL of a webhook that is not a Service, starting with https://.' },
   caBundle: {
@@ -351,7 +351,7 @@ const client: Help = {
   'service.port': { title: 'Port', help: 'Port of the Service. The default is 443.' },
 }
 
-const buildWebhookHelp = (allowedAction: string): Help => ({
+const buildWebhookHelp = (allowedAction: string): HelpTable => ({
   '': { title: 'Webhook', help: 'One webhook and the requests that are sent to it.' },
   name: { title: 'Name', help: 'Full name of the webhook, such as policy.example.com.' },
   rules: { title: 'Rules', help: `Operations and resources that the webhook may ${allowedAction}.` },
@@ -388,7 +388,7 @@ const buildWebhookHelp = (allowedAction: string): Help => ({
 })
 
 /** A list of webhook configurations. `does` as in "that the webhook may …". */
-export const buildWebhooksHelp = (kind: string, allowedAction: string): Help => ({
+export const buildWebhooksHelp = (kind: string, allowedAction: string): HelpTable => ({
   '': {
     title: `Webhooks: ${kind}`,
     help: `Configurations of webhooks that ${allowedAction} objects of the virtual cluster.`,

@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import {
   buildApiServiceHelp,
   buildLabelMapHelp,
@@ -14,7 +14,7 @@ import {
 // Each table maps the dotted path of a setting to its title and help. `[]` stands for a list item, and the
 // key `''` for the section itself. `nestHelp(path, table)` puts a table below a path.
 
-const buildSyncSwitchHelp = (key: string, title: string, objects: string): Help =>
+const buildSyncSwitchHelp = (key: string, title: string, objects: string): HelpTable =>
   nestHelp(
     key,
     buildSwitchHelp({
@@ -25,7 +25,7 @@ const buildSyncSwitchHelp = (key: string, title: string, objects: string): Help 
     }),
   )
 
-const metricsServer: Help = {
+const metricsServer: HelpTable = {
   '': { title: 'Metrics server', help: 'Metrics from the metrics server of the host cluster.' },
   enabled: {
     title: 'Reuse the metrics server',
@@ -39,7 +39,7 @@ const metricsServer: Help = {
   ...nestHelp('apiService', buildApiServiceHelp('metrics server', 'metrics-server in kube-system')),
 }
 
-const certManager: Help = {
+const certManager: HelpTable = {
   '': { title: 'cert-manager', help: 'Certificates from the cert-manager of the host cluster.' },
   enabled: {
     title: 'Reuse cert-manager',
@@ -67,7 +67,7 @@ const certManager: Help = {
   }),
 }
 
-const istio: Help = {
+const istio: HelpTable = {
   '': { title: 'Istio', help: 'Routing through Istio in the host cluster.' },
   enabled: {
     title: 'Reuse Istio',
@@ -83,7 +83,7 @@ const istio: Help = {
   ...buildSyncSwitchHelp('sync.toHost.virtualServices', 'VirtualServices', 'VirtualServices'),
 }
 
-const kubeVirt: Help = {
+const kubeVirt: HelpTable = {
   '': { title: 'KubeVirt', help: 'Virtual machines that run on KubeVirt in the host cluster.' },
   enabled: {
     title: 'Reuse KubeVirt',
@@ -123,13 +123,13 @@ const clusterStores = buildSwitchHelp({
   effect: 'Syncs ClusterSecretStores to the virtual cluster. Needs permissions in the whole host cluster.',
 })
 
-const buildSelectorHelp = (objects: string, does: string): Help =>
+const buildSelectorHelp = (objects: string, does: string): HelpTable =>
   nestHelp(
     'selector',
     buildLabelSelectorHelp({ objects, help: `Which ${objects} ${does}. Empty means all of them.` }),
   )
 
-const externalSecrets: Help = {
+const externalSecrets: HelpTable = {
   '': { title: 'External Secrets', help: 'Secrets from the External Secrets Operator in the host cluster.' },
   enabled: {
     title: 'Reuse the operator',
@@ -177,7 +177,7 @@ const externalSecrets: Help = {
   }),
 }
 
-const netris: Help = {
+const netris: HelpTable = {
   '': { title: 'Netris', help: 'Networks from Netris.' },
   enabled: { title: 'Use Netris', help: 'Enables the Netris integration.' },
   connector: { title: 'Connector', help: 'Platform connector for Netris.' },
@@ -188,7 +188,7 @@ const netris: Help = {
 }
 
 /** Software in the host cluster that the virtual cluster uses. */
-export const integrationsHelp: Help = nestHelp('integrations', {
+export const integrationsHelp: HelpTable = nestHelp('integrations', {
   '': {
     title: 'Integrations',
     help: 'Software in the host cluster that the virtual cluster uses instead of its own.',
@@ -227,7 +227,7 @@ export const integrationsHelp: Help = nestHelp('integrations', {
   }),
 })
 
-const access: Help = {
+const access: HelpTable = {
   apiKey: { title: 'Access key', help: 'The Secret with the access key for the platform.' },
   'apiKey.secretName': {
     title: 'Secret',
@@ -244,13 +244,13 @@ const access: Help = {
   project: { title: 'Project', help: 'Platform project that the virtual cluster belongs to.' },
 }
 
-const exclusion: Help = {
+const exclusion: HelpTable = {
   '': { title: 'Exclusions', help: 'Workloads that never sleep.' },
   selector: { title: 'Selector', help: 'Which workloads never sleep.' },
   'selector.labels': { help: 'Labels that exclude a workload from sleep.' },
 }
 
-const sleep: Help = {
+const sleep: HelpTable = {
   '': { title: 'Sleep', help: 'Stops workloads while nobody uses the virtual cluster.' },
   auto: { title: 'Automatic sleep', help: 'When workloads are put to sleep and woken.' },
   'auto.afterInactivity': {
@@ -267,7 +267,7 @@ const sleep: Help = {
   ...nestHelp('auto.exclude', exclusion),
 }
 
-const sleepMode: Help = {
+const sleepMode: HelpTable = {
   '': { title: 'Sleep mode', help: 'Stops workloads while nobody uses the virtual cluster.' },
   enabled: {
     title: 'Use sleep mode',
@@ -284,13 +284,13 @@ const sleepMode: Help = {
   ...nestHelp('autoSleep.exclude', exclusion),
 }
 
-const wakeup: Help = {
+const wakeup: HelpTable = {
   '': { title: 'Wake-up', help: 'Wakes workloads on a schedule, without waiting for activity.' },
   schedule: { help: 'When workloads are woken, as a cron expression.' },
 }
 
 /** Platform connection, sleep and deletion. Snapshots are in `deploy.ts`. */
-export const platformHelp: Help = {
+export const platformHelp: HelpTable = {
   ...nestHelp('platform', {
     '': { title: 'Platform', help: 'The connection to vCluster Platform.' },
     ...access,
@@ -315,7 +315,7 @@ export const platformHelp: Help = {
 }
 
 /** Telemetry, logging, and single settings at the top level. */
-export const generalHelp: Help = {
+export const generalHelp: HelpTable = {
   ...nestHelp('telemetry', {
     '': { title: 'Telemetry', help: 'Usage data that the control plane sends.' },
     enabled: {
@@ -363,7 +363,7 @@ export const generalHelp: Help = {
   },
 }
 
-const replicateServices: Help = {
+const replicateServices: HelpTable = {
   '': {
     help: 'Services that are replicated between the host cluster and the virtual cluster.',
   },
@@ -389,7 +389,7 @@ const replicateServices: Help = {
   'fromHost[].to': { title: 'To', help: 'The copy in the virtual cluster, as namespace/name.' },
 }
 
-const resolveDns: Help = {
+const resolveDns: HelpTable = {
   '': {
     help: 'DNS names that resolve to something else. Needs CoreDNS inside the control plane.',
   },
@@ -423,7 +423,7 @@ const resolveDns: Help = {
   },
 }
 
-const advanced: Help = {
+const advanced: HelpTable = {
   '': { title: 'Advanced', help: 'Cluster domain, host cluster DNS and access to kubelets.' },
   clusterDomain: {
     help: 'Domain suffix of Service names in the virtual cluster.',
@@ -444,7 +444,7 @@ const advanced: Help = {
 }
 
 /** Address ranges, DNS, and Services shared with the host cluster. */
-export const networkingHelp: Help = nestHelp('networking', {
+export const networkingHelp: HelpTable = nestHelp('networking', {
   '': { title: 'Networking', help: 'Address ranges, DNS, and Services shared with the host cluster.' },
   podCIDR: {
     help: 'Address range of pods on private nodes. It must not overlap with other networks in use.',
@@ -458,7 +458,7 @@ export const networkingHelp: Help = nestHelp('networking', {
 })
 
 /** Admission webhooks that tenants cannot change. */
-export const centralAdmissionHelp: Help = nestHelp('policies.centralAdmission', {
+export const centralAdmissionHelp: HelpTable = nestHelp('policies.centralAdmission', {
   '': {
     title: 'Central admission',
     help: 'Admission webhooks of the host cluster that also apply in the virtual cluster and cannot be changed there.',
@@ -472,10 +472,10 @@ export const centralAdmissionHelp: Help = nestHelp('policies.centralAdmission', 
 })
 
 /** The resources that have their own fields. */
-const buildAmountsHelp = (key: string, help: string): Help =>
+const buildAmountsHelp = (key: string, help: string): HelpTable =>
   nestHelp(key, { cpu: { help }, memory: { help }, 'ephemeral-storage': { help } })
 
-const limitRange: Help = {
+const limitRange: HelpTable = {
   '': {
     title: 'Limit range',
     help: 'Default requests and limits for containers in the host namespace.',
@@ -496,7 +496,7 @@ const limitRange: Help = {
   ...buildMetadataHelp({ object: 'LimitRange', wins: 'global' }),
 }
 
-const resourceQuota: Help = {
+const resourceQuota: HelpTable = {
   '': { title: 'Resource quota', help: 'How much the whole host namespace can use.' },
   enabled: {
     title: 'Create a ResourceQuota',
@@ -517,7 +517,7 @@ const resourceQuota: Help = {
 }
 
 /** Resource limits and the pod security standard. */
-export const limitsHelp: Help = {
+export const limitsHelp: HelpTable = {
   policies: { title: 'Policies', help: 'Limits on what the virtual cluster can use, reach and run.' },
   'policies.podSecurityStandard': {
     title: 'Pod security standard',
@@ -527,7 +527,7 @@ export const limitsHelp: Help = {
   ...nestHelp('policies.resourceQuota', resourceQuota),
 }
 
-const publicEgress: Help = {
+const publicEgress: HelpTable = {
   '': { title: 'Public destinations', help: 'What workloads can reach outside the host cluster.' },
   enabled: {
     title: 'Internet access',
@@ -539,7 +539,7 @@ const publicEgress: Help = {
   },
 }
 
-const settingsBefore031: Help = {
+const settingsBefore031: HelpTable = {
   outgoingConnections: {
     title: 'Outgoing connections',
     help: 'What workloads can reach outside the virtual cluster.',
@@ -562,7 +562,7 @@ const settingsBefore031: Help = {
 }
 
 /** Network isolation in the host cluster. */
-export const networkPolicyHelp: Help = nestHelp('policies.networkPolicy', {
+export const networkPolicyHelp: HelpTable = nestHelp('policies.networkPolicy', {
   '': {
     title: 'Network policy',
     help: 'Which traffic of the control plane and workloads is allowed in the host cluster.',
@@ -590,7 +590,7 @@ export const networkPolicyHelp: Help = nestHelp('policies.networkPolicy', {
   ...settingsBefore031,
 })
 
-const buildRoleRulesHelp = (name: string): Help => ({
+const buildRoleRulesHelp = (name: string): HelpTable => ({
   extraRules: { help: `Rules added to those that the chart creates in the ${name}.` },
   overwriteRules: {
     title: 'Custom rules',
@@ -599,7 +599,7 @@ const buildRoleRulesHelp = (name: string): Help => ({
 })
 
 /** Permissions of the control plane in the host cluster. */
-export const rbacHelp: Help = nestHelp('rbac', {
+export const rbacHelp: HelpTable = nestHelp('rbac', {
   '': { title: 'RBAC', help: 'Permissions of the control plane in the host cluster.' },
   role: { title: 'Role', help: 'Permissions in the host namespace of the virtual cluster.' },
   'role.enabled': {

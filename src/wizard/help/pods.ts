@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import { nestHelp } from './object-settings.ts'
 
 // The help texts for the pods of the control plane: images, scheduling, replicas and volumes. Each table maps
@@ -6,7 +6,7 @@ import { nestHelp } from './object-settings.ts'
 // section itself. `nestHelp(path, table)` puts a table below a path.
 
 /** Images, security contexts, probes and other settings of the control-plane pods. */
-export const podHelp: Help = nestHelp('controlPlane', {
+export const podHelp: HelpTable = nestHelp('controlPlane', {
   'advanced.defaultImageRegistry': {
     help: 'Replaces the registry of every image of this virtual cluster. Repository paths stay the same, so mirror images under their original paths.',
   },
@@ -127,7 +127,7 @@ export const podHelp: Help = nestHelp('controlPlane', {
 })
 
 /** Which nodes the pods run on. */
-export const placementHelp: Help = nestHelp('controlPlane', {
+export const placementHelp: HelpTable = nestHelp('controlPlane', {
   'statefulSet.scheduling.nodeSelector': {
     help: 'Labels that a node must have. If no node matches, the pods stay Pending.',
   },
@@ -180,7 +180,7 @@ export const placementHelp: Help = nestHelp('controlPlane', {
 })
 
 /** Replicas, resources and disruption budgets. */
-export const availabilityHelp: Help = {
+export const availabilityHelp: HelpTable = {
   'controlPlane.statefulSet.highAvailability.replicas': {
     help: 'Number of control-plane pods. All of them serve the API, and one is the leader. SQLite supports only one; with embedded etcd, use an odd number.',
   },
@@ -254,7 +254,7 @@ export const availabilityHelp: Help = {
 }
 
 /** Volumes of the pods. */
-export const volumeHelp: Help = nestHelp('controlPlane', {
+export const volumeHelp: HelpTable = nestHelp('controlPlane', {
   'statefulSet.persistence.volumeClaim.enabled': {
     help: 'With auto, a volume is claimed only if the pod stores the state: with SQLite and embedded etcd. With false and SQLite, data is lost with the pod.',
   },

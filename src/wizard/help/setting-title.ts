@@ -1,12 +1,12 @@
 import type { Path } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { wholeSettingFields } from '../steps/pages.ts'
+import { fieldsWithoutLens } from '../steps/pages.ts'
 import { findHelpEntry } from './index.ts'
 
 /** The titles of the wizard's fields. If two fields have the same path, the first one wins. */
 const fieldTitlesByPath = new Map(
   // A Map keeps the last entry for a key, so the list is reversed.
-  wholeSettingFields.map(({ path, title }) => [path, title] as const).toReversed(),
+  fieldsWithoutLens.map(({ path, title }) => [path, title] as const).toReversed(),
 )
 
 /**

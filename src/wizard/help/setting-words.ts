@@ -1,19 +1,19 @@
 import {
-  type Field,
-  type FieldType,
+  type ChartSetting,
+  type ChartSettingType,
   dumpYamlFragment,
   groupItems,
   isObject,
   type Json,
   type Lifetime,
-  minors,
+  chartMinorsNewestFirst,
   type Path,
 } from '../../core/index.ts'
 import { pluralSuffix, t } from '../../i18n/index.ts'
 import { findHelpText } from './index.ts'
 import { findTranslatedSettingTitle } from './setting-title.ts'
-import { wholeSettingFields } from '../steps/pages.ts'
-import type { QuestionInput, FieldEntry, FieldFormat } from '../form/step.ts'
+import { fieldsWithoutLens } from '../steps/pages.ts'
+import type { FormState, FieldEntry, FieldFormat } from '../form/step.ts'
 import { formatFullPath } from '../search/path-text.ts'
 
 // Describes any setting of the chart in words: its type, allowed values, default and versions. It also
@@ -36,7 +36,7 @@ const formatDescriptions: Readonly<Record<FieldFormat, () => string>> = {
  * Describes which values a setting accepts in addition to its type; null if any value of the type is valid.
  */
 export function describeAllowedValues(
-  { pattern, minLength }: Field,
+  { pattern, minLength }: ChartSetting,
   { options, format }: FieldEntry,
 ): string | null {
   const parts = [
@@ -94,7 +94,7 @@ function findKnownOptions(genericPath: readonly string[]): readonly string[] | u
 const withoutIndexes = (path: Path): Path => path.map((key) => (/^\d+$/.test(key) ? '[]' : key))
 
 /** Creates a field for a setting without one, from its help and type. Without help, the path is shown. */
-export function buildGenericField({ path, type, description = '' }: Field): FieldEntry {
+export function buildGenericField({ path, type, description = '' }: ChartSetting): FieldEntry {
   const options = type === 'string' ? findKnownOptions(withoutIndexes(path)) : undefined
   const key = path.at(-1) ?? ''
   return {
@@ -106,7 +106,7 @@ export function buildGenericField({ path, type, description = '' }: Field): Fiel
   }
 }
 
-type TypeNames = Readonly<Record<FieldType, () => string>>
+type TypeNames = Readonly<Record<ChartSettingType, () => string>>
 
 const typeNames: TypeNames = {
   boolean: () => t`true or false`,
@@ -145,9 +145,9 @@ const mapTypeNames: TypeNames = {
  * Describes the type of a setting: `integer`, `list of strings`, `map of strings`. `of` is the type of its
  * items.
  */
-export function describeSettingType({ type, of }: Pick<Field, 'type' | 'of'>): string {
-  if (of && type === 'array') return listTypeNames[of]()
-  if (of && type === 'object') return mapTypeNames[of]()
+export function describeSettingType({ type, itemType }: Pick<ChartSetting, 'type' | 'itemType'>): string {
+  if (itemType && type === 'array') return listTypeNames[itemType]()
+  if (itemType && type === 'object') return mapTypeNames[itemType]()
   return typeNames[type]()
 }
 
@@ -157,22 +157,22 @@ export function describeSettingType({ type, of }: Pick<Field, 'type' | 'of'>): s
  */
 export function describeSettingVersions({ first, last }: Lifetime): string {
   // `minors` starts with the newest version. `last` is missing if the setting still exists.
-  const newest = minors[0] ?? first
+  const newest = chartMinorsNewestFirst[0] ?? first
   const lastVersion = last ?? newest
   if (first === lastVersion) return t`in version ${first} only`
-  const isInAllVersions = first === minors.at(-1) && lastVersion === newest
+  const isInAllVersions = first === chartMinorsNewestFirst.at(-1) && lastVersion === newest
   return isInAllVersions
     ? t`in all versions, ${first} to ${lastVersion}`
     : t`in versions ${first} to ${lastVersion}`
 }
 
-const fieldsByPath = groupItems(wholeSettingFields, ({ path }) => path)
+const fieldsByPath = groupItems(fieldsWithoutLens, ({ path }) => path)
 
 /**
  * Finds the wizard's field for a path. If there are two, it takes the one that is shown for the config.
  * Returns null if no step has it.
  */
-export function findWizardField(path: Path, { config, view }: QuestionInput): FieldEntry | null {
+export function findWizardField(path: Path, { config, view }: FormState): FieldEntry | null {
   // The wizard has no keys with dots.
   const entries = path.some((key) => key.includes('.')) ? [] : (fieldsByPath.get(path.join('.')) ?? [])
   return entries.find(({ when }) => when?.(config, view) !== false) ?? entries.at(-1) ?? null

@@ -1,11 +1,11 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import { nestHelp } from './object-settings.ts'
 
 // The help texts for stacks: groups of applications that vCluster Platform deploys together. Each table maps
 // the dotted path of a setting to its title and help. `[]` stands for a list item, and the key `''` for the
 // section itself. `nestHelp(path, table)` puts a table below a path.
 
-const parameters: Help = {
+const parameters: HelpTable = {
   '': { title: 'Parameters', help: 'What the tasks can use as {{ .Values.variable }}.' },
   '[]': { title: 'Parameter', help: 'One parameter, and how users enter it.' },
   '[].variable': { title: 'Variable', help: 'Name of the parameter; dots create nested values.' },
@@ -30,7 +30,7 @@ const parameters: Help = {
 }
 
 /** What a task can deploy: a full definition, or a named template with values. */
-const buildDeployableHelp = (title: string, help: string): Help => ({
+const buildDeployableHelp = (title: string, help: string): HelpTable => ({
   '': { title, help },
   template: { title: 'Definition', help: 'The full definition, instead of a reference.' },
   templateRef: { title: 'Reference', help: 'An existing definition, by name.' },
@@ -38,7 +38,7 @@ const buildDeployableHelp = (title: string, help: string): Help => ({
   parameters: { title: 'Values', help: 'Values for the parameters of the referenced definition.' },
 })
 
-const outputs: Help = {
+const outputs: HelpTable = {
   '': { title: 'Outputs', help: 'Values from deployed objects that later tasks can use.' },
   '[]': { title: 'Output', help: 'One value, from a Secret or from another object.' },
   '[].name': { title: 'Name', help: 'Letters and digits; unique within the task.' },
@@ -58,7 +58,7 @@ const outputs: Help = {
   }),
 }
 
-const tasks: Help = {
+const tasks: HelpTable = {
   '': { title: 'Tasks', help: 'What is deployed, and in which order.' },
   '[]': { title: 'Task', help: 'Deploys one application.' },
   '[].name': { title: 'Name', help: 'Unique within the stack.' },
@@ -76,7 +76,7 @@ const tasks: Help = {
 }
 
 /** Applications that vCluster Platform deploys together, in the order of their dependencies. */
-export const stacksHelp: Help = {
+export const stacksHelp: HelpTable = {
   '': {
     title: 'Stacks',
     help: 'Applications that are deployed together, in the order of their dependencies.',

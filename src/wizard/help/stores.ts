@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import { nestHelp, buildResourcesHelp, buildVolumeMountsHelp } from './object-settings.ts'
 
 // The help texts for the backing stores, and for the sections of `controlPlane` and its StatefulSet.
@@ -6,7 +6,7 @@ import { nestHelp, buildResourcesHelp, buildVolumeMountsHelp } from './object-se
 // key `''` for the section itself. `nestHelp(path, table)` puts a table below a path.
 
 /** Settings of each backing store. */
-export const storeSettingsHelp: Help = nestHelp('controlPlane.backingStore', {
+export const storeSettingsHelp: HelpTable = nestHelp('controlPlane.backingStore', {
   'database.embedded.dataSource': {
     help: 'Location and options of the SQLite file. For any other database, use the external database instead.',
   },
@@ -135,7 +135,7 @@ export const storeSettingsHelp: Help = nestHelp('controlPlane.backingStore', {
   },
 })
 
-const database: Help = {
+const database: HelpTable = {
   '': { title: 'Database', help: 'An SQL database as the store: a SQLite file or a server that you run.' },
   embedded: {
     title: 'Embedded database',
@@ -152,7 +152,7 @@ const database: Help = {
   },
 }
 
-const statefulSet: Help = {
+const statefulSet: HelpTable = {
   '': { title: 'etcd StatefulSet', help: 'The pods of the deployed etcd, one per member.' },
   highAvailability: { title: 'Availability', help: 'How many members the deployed etcd has.' },
   image: { title: 'Image', help: 'Registry, repository and version of the etcd image.' },
@@ -171,7 +171,7 @@ const statefulSet: Help = {
   ...nestHelp('persistence.addVolumeMounts', buildVolumeMountsHelp('the etcd container')),
 }
 
-const etcd: Help = {
+const etcd: HelpTable = {
   '': {
     title: 'etcd',
     help: 'etcd as the store: in the control plane, in its own pods, or one that you run.',
@@ -210,7 +210,7 @@ const etcd: Help = {
 }
 
 /** Switches and sections of the backing stores, which the wizard has no fields for. */
-export const backingStoreHelp: Help = nestHelp('controlPlane.backingStore', {
+export const backingStoreHelp: HelpTable = nestHelp('controlPlane.backingStore', {
   '': {
     title: 'Backing store',
     help: 'Where the virtual cluster stores its objects. Only one store can be on.',
@@ -220,7 +220,7 @@ export const backingStoreHelp: Help = nestHelp('controlPlane.backingStore', {
 })
 
 /** Sections and single settings directly below `controlPlane`. */
-export const controlPlaneSectionsHelp: Help = {
+export const controlPlaneSectionsHelp: HelpTable = {
   controlPlane: {
     title: 'Control plane',
     help: 'The API server of the virtual cluster, with its store, pods, DNS and access.',
@@ -260,7 +260,7 @@ export const controlPlaneSectionsHelp: Help = {
   },
 }
 
-const dns: Help = {
+const dns: HelpTable = {
   dnsConfig: {
     title: 'DNS settings',
     help: 'Name servers, search domains and resolver options of the control-plane pods.',
@@ -276,7 +276,7 @@ const dns: Help = {
   'hostAliases[].hostnames': { title: 'Names', help: 'Names that resolve to the IP address.' },
 }
 
-const probes: Help = {
+const probes: HelpTable = {
   probes: {
     title: 'Probes',
     help: 'How the kubelet checks whether the control plane has started, is ready and is alive.',
@@ -290,7 +290,7 @@ const probes: Help = {
 }
 
 /** Sections and list items of the control-plane pods, which the wizard has no fields for. */
-export const statefulSetHelp: Help = nestHelp('controlPlane.statefulSet', {
+export const statefulSetHelp: HelpTable = nestHelp('controlPlane.statefulSet', {
   '': { title: 'Control-plane pods', help: 'The StatefulSet or Deployment that runs the control plane.' },
   highAvailability: {
     title: 'Availability',

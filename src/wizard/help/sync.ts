@@ -1,4 +1,4 @@
-import type { Help } from '../form/step.ts'
+import type { HelpTable } from '../form/step.ts'
 import {
   buildLabelSelectorHelp,
   buildNameMappingsHelp,
@@ -12,11 +12,11 @@ import {
 // Each table maps the dotted path of a setting to its title and help. `[]` stands for a list item, and the
 // key `''` for the section itself. `nestHelp(path, table)` puts a table below a path.
 
-const buildFromHostKindHelp = (key: string, objects: string, enabled: string): Help =>
+const buildFromHostKindHelp = (key: string, objects: string, enabled: string): HelpTable =>
   nestHelp(key, buildSyncedKindHelp({ title: objects, objects, direction: 'from', enabled }))
 
 /** A kind with a selector for the objects to sync. */
-const buildSelectableKindHelp = (key: string, objects: string, enabled: string): Help => ({
+const buildSelectableKindHelp = (key: string, objects: string, enabled: string): HelpTable => ({
   ...buildFromHostKindHelp(key, objects, enabled),
   ...nestHelp(
     `${key}.selector`,
@@ -27,7 +27,7 @@ const buildSelectableKindHelp = (key: string, objects: string, enabled: string):
   ),
 })
 
-const nodes: Help = {
+const nodes: HelpTable = {
   ...buildSyncedKindHelp({
     title: 'Nodes',
     objects: 'nodes',
@@ -52,7 +52,7 @@ const nodes: Help = {
   clearImageStatus: { help: 'Hides the list of images on each node.' },
 }
 
-const customResources: Help = {
+const customResources: HelpTable = {
   '': {
     help: 'Custom resources that are synced read-only from the host cluster, by plural name and group.',
   },
@@ -72,7 +72,7 @@ const customResources: Help = {
 const autoSentence = 'With auto, it is on if the virtual cluster has its own scheduler.'
 
 /** Objects synced from the host cluster, except Gateways. */
-export const syncFromHostHelp: Help = nestHelp('sync.fromHost', {
+export const syncFromHostHelp: HelpTable = nestHelp('sync.fromHost', {
   '': {
     title: 'From the host',
     help: 'Objects that are synced from the host cluster to the virtual cluster, but not back.',
@@ -148,11 +148,11 @@ export const syncFromHostHelp: Help = nestHelp('sync.fromHost', {
   ...nestHelp('customResources', customResources),
 })
 
-const buildGatewayApiKindHelp = (key: string, objects: string, enabled: string): Help =>
+const buildGatewayApiKindHelp = (key: string, objects: string, enabled: string): HelpTable =>
   nestHelp(key, buildSyncedKindHelp({ title: objects, objects, direction: 'to', enabled }))
 
 /** Gateway API objects synced to the host cluster. */
-export const syncGatewayApiHelp: Help = nestHelp('sync.toHost.gatewayApi', {
+export const syncGatewayApiHelp: HelpTable = nestHelp('sync.toHost.gatewayApi', {
   ...buildSyncedKindHelp({
     title: 'Gateway API',
     objects: 'Gateway API objects',
@@ -187,7 +187,7 @@ export const syncGatewayApiHelp: Help = nestHelp('sync.toHost.gatewayApi', {
   ),
 })
 
-const buildNamespacePolicyHelp = (what: string): Help => ({
+const buildNamespacePolicyHelp = (what: string): HelpTable => ({
   '': { title: 'Namespace policy', help: `Namespaces of the virtual cluster whose routes can use ${what}.` },
   from: { title: 'From', help: 'All, Same for the namespace of the Gateway, or Selector.' },
   ...nestHelp(
@@ -199,7 +199,7 @@ const buildNamespacePolicyHelp = (what: string): Help => ({
   ),
 })
 
-const allowedRoutes: Help = {
+const allowedRoutes: HelpTable = {
   '': {
     title: 'Allowed routes',
     help: 'Which routes of the virtual cluster can use Gateways of the host cluster.',
@@ -223,7 +223,7 @@ const allowedRoutes: Help = {
 }
 
 /** Gateways synced from the host cluster. */
-export const syncGatewaysHelp: Help = nestHelp('sync.fromHost.gateways', {
+export const syncGatewaysHelp: HelpTable = nestHelp('sync.fromHost.gateways', {
   ...buildSyncedKindHelp({
     title: 'Gateways',
     objects: 'Gateways',
@@ -258,7 +258,7 @@ export const syncGatewaysHelp: Help = nestHelp('sync.fromHost.gateways', {
   'status.exposeAddresses': { title: 'Show addresses', help: 'Shows tenants the addresses of the Gateway.' },
 })
 
-const initContainer: Help = {
+const initContainer: HelpTable = {
   '': { title: 'Init container', help: 'The init container that rewrites the hosts file.' },
   image: {
     title: 'Image',
@@ -274,7 +274,7 @@ const initContainer: Help = {
 }
 
 /** How pods are synced to the host cluster. */
-export const syncPodsHelp: Help = nestHelp('sync.toHost.pods', {
+export const syncPodsHelp: HelpTable = nestHelp('sync.toHost.pods', {
   ...buildSyncedKindHelp({
     title: 'Pods',
     objects: 'pods',
@@ -318,10 +318,10 @@ export const syncPodsHelp: Help = nestHelp('sync.toHost.pods', {
   },
 })
 
-const buildToHostKindHelp = (key: string, title: string, enabled: string, objects = title): Help =>
+const buildToHostKindHelp = (key: string, title: string, enabled: string, objects = title): HelpTable =>
   nestHelp(key, buildSyncedKindHelp({ title, objects, direction: 'to', enabled }))
 
-const namespaces: Help = {
+const namespaces: HelpTable = {
   mappings: {
     title: 'Mappings',
     help: 'Which namespaces of the virtual cluster map to which host namespaces.',
@@ -340,7 +340,7 @@ const namespaces: Help = {
   },
 }
 
-const toHostCustomResources: Help = {
+const toHostCustomResources: HelpTable = {
   '': {
     help: 'Custom resources that are synced to the host cluster, by plural name and group.',
   },
@@ -354,7 +354,7 @@ const toHostCustomResources: Help = {
 }
 
 /** Objects synced to the host cluster, except pods and the Gateway API. */
-export const syncToHostHelp: Help = {
+export const syncToHostHelp: HelpTable = {
   sync: { title: 'Sync', help: 'Which objects are synced between the virtual cluster and the host cluster.' },
   ...nestHelp('sync.toHost', {
     '': {

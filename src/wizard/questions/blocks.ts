@@ -1,4 +1,9 @@
-import { formatChartTitle, resolveDeploymentMode, isAtLeast, minors } from '../../core/index.ts'
+import {
+  formatChartTitle,
+  resolveDeploymentMode,
+  isAtLeast,
+  chartMinorsNewestFirst,
+} from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import type { Question } from '../actions/question-input.ts'
 import { workloadPaths, getReplicasPath } from '../form/components.ts'
@@ -28,7 +33,7 @@ import {
   switchDeploymentMode,
   switchPlatform,
 } from '../steps/start/choices.ts'
-import { allPresets, presetOptions } from '../steps/start/presets.ts'
+import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
 import { readStartAnswer, readStartAnswers } from '../steps/start/promises.ts'
 import { defineQuestion, defineEntryQuestion, type QuestionDisplay, delegateToQuestion } from './question.ts'
 
@@ -39,12 +44,12 @@ import { defineQuestion, defineEntryQuestion, type QuestionDisplay, delegateToQu
 // answer for the list of steps. `defineQuestion` adds the defaults.
 
 /** Possible answers. `from` is the first chart version that offers one. */
-type AnswerTable = readonly { readonly id: string; readonly title: string; readonly from?: string }[]
+type AnswerTable = readonly { readonly id: string; readonly title: string; readonly minChartMinor?: string }[]
 
 /** Converts the rows of a table to answers, without those that need a newer chart. */
 const listAvailableAnswers = (table: AnswerTable, { config }: ConfigWithView): readonly AnswerOption[] =>
   table
-    .filter(({ from }) => from === undefined || isAtLeast(config.chart, from))
+    .filter(({ minChartMinor }) => minChartMinor === undefined || isAtLeast(config.chart, minChartMinor))
     .map(({ id, title }) => ({ value: id, title: translate(title) }))
 
 function findAnswerTitle(table: AnswerTable, answer: string | null): string {
@@ -61,7 +66,7 @@ const presetOptionDetails = {
   offline: { paths: [defaultImageRegistryPath] },
   rootless: {
     paths: [`${workloadPaths.controlPlane}.security`, `${workloadPaths.etcd}.security`],
-    dependsOn: componentPaths,
+    dependsOnPaths: componentPaths,
   },
   // This option is not offered. It exists so that links and drafts from earlier releases of the wizard still
   // open.
@@ -82,16 +87,16 @@ export const blockQuestions: readonly (Question & QuestionDisplay)[] = [
       { value: 'standalone', title: 'Standalone' },
     ],
     read: ({ config }) => resolveDeploymentMode(config) ?? '',
-    write: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
-    click: switchDeploymentMode,
+    applyAnswer: ({ config }, answer, charts) => switchDeploymentMode(config, answer, charts),
+    applyCombinedAnswer: switchDeploymentMode,
   }),
   defineQuestion({
     ...presetQuestion,
     step: 'start',
     title: 'Starting point',
-    summary: { isStart: true },
+    summary: { isStartingPointQuestion: true },
     paths: [],
-    dependsOn: [...componentPaths, 'privateNodes'],
+    dependsOnPaths: [...componentPaths, 'privateNodes'],
     answers: (input) => {
       const mode = resolveDeploymentMode(input.config)
       const presets = allPresets.filter(({ deploymentMode = null }) => deploymentMode === mode)
@@ -101,22 +106,22 @@ export const blockQuestions: readonly (Question & QuestionDisplay)[] = [
         ...(ownValuesAnswer ? [{ value: ownValuesAnswer, title: t`Your own values` }] : []),
       ]
     },
-    brief: (input) => findAnswerTitle(allPresets, readStartAnswer(input)) || t`Your own values`,
+    describeForStepList: (input) => findAnswerTitle(allPresets, readStartAnswer(input)) || t`Your own values`,
   }),
   defineQuestion({
     ...platformQuestion,
     step: 'start',
     title: 'Platform',
     paths: [],
-    dependsOn: componentPaths,
+    dependsOnPaths: componentPaths,
     when: [hasHost],
     answers: (input) => listAvailableAnswers(platforms, input),
-    click: switchPlatform,
+    applyCombinedAnswer: switchPlatform,
     describe: ({ config }) => findAnswerTitle(platforms, config.cluster.platform) || t`not specified`,
-    brief: ({ config, view }) =>
+    describeForStepList: ({ config, view }) =>
       hasHost(config, view) ? findAnswerTitle(platforms, config.cluster.platform) : '',
   }),
-  ...presetOptions.map(({ id, title }) =>
+  ...availablePresetOptions.map(({ id, title }) =>
     defineQuestion({
       ...buildOptionQuestion(`option.${id}`),
       step: 'start',
@@ -130,46 +135,46 @@ export const blockQuestions: readonly (Question & QuestionDisplay)[] = [
     step: 'distro',
     title: 'Distribution',
     paths: distributionQuestion.paths,
-    dependsOn: componentPaths,
+    dependsOnPaths: componentPaths,
     answers: (input) => listAvailableAnswers(distros, input),
     read: ({ config }) => readDistroId(config.overrides),
     ...delegateToQuestion(versionQuestion, toDistroVersionAnswer),
-    brief: describeDistro,
+    describeForStepList: describeDistro,
   }),
   defineQuestion({
     id: 'chart',
     step: 'distro',
     title: 'vCluster version',
     paths: [],
-    dependsOn: componentPaths,
+    dependsOnPaths: componentPaths,
     answers: ({ config }) => {
-      const { from } = allPresets.find(({ id }) => id === config.start.presetId) ?? {}
-      return minors
-        .filter((minor) => !from || isAtLeast(minor, from))
+      const { minChartMinor } = allPresets.find(({ id }) => id === config.start.presetId) ?? {}
+      return chartMinorsNewestFirst
+        .filter((minor) => !minChartMinor || isAtLeast(minor, minChartMinor))
         .map((value) => ({ value, title: value }))
     },
     read: ({ config }) => config.chart,
     ...delegateToQuestion(versionQuestion, toChartVersionAnswer),
     describe: ({ config }) => formatChartTitle(config.chart),
-    brief: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
+    describeForStepList: ({ config }) => `vCluster ${formatChartTitle(config.chart)}`,
   }),
   defineQuestion({
     ...backingStoreQuestion,
     step: 'backing-store',
     title: 'Backing store',
     paths: backingStores.map(({ enabled }) => enabled),
-    dependsOn: [workloadPaths.controlPlane, backingStorePath],
+    dependsOnPaths: [workloadPaths.controlPlane, backingStorePath],
     answers: (input) => listAvailableAnswers(backingStores, input),
     describe: describeBackingStore,
-    brief: describeBackingStore,
+    describeForStepList: describeBackingStore,
   }),
   defineQuestion({
     id: 'failures',
     step: 'high-availability',
     title: 'Nodes that may fail',
-    summary: { figures: listFigureEdits, stepNote: describeReplicaCounts },
+    summary: { listEditsShownInStepRow: listFigureEdits, formatStepNote: describeReplicaCounts },
     paths: [getReplicasPath('controlPlane'), getReplicasPath('etcd'), getReplicasPath('coredns')],
-    dependsOn: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
+    dependsOnPaths: [...componentPaths, 'controlPlane.advanced.podDisruptionBudget'],
     when: [hasHost],
     answers: () => [
       { value: 'none', title: t`Stops if a node fails` },
@@ -179,14 +184,14 @@ export const blockQuestions: readonly (Question & QuestionDisplay)[] = [
     read: readFailuresAnswer,
     ...delegateToQuestion(nodeFailuresQuestion, toFailuresAnswer),
     describe: describeAvailability,
-    brief: describeAvailability,
+    describeForStepList: describeAvailability,
   }),
   defineQuestion({
     ...hardeningQuestion,
     step: 'isolation',
     title: 'Harden shared nodes',
     paths: [],
-    dependsOn: [
+    dependsOnPaths: [
       'sync.fromHost.nodes',
       'networking.advanced.proxyKubelets',
       'policies.resourceQuota',
@@ -199,7 +204,7 @@ export const blockQuestions: readonly (Question & QuestionDisplay)[] = [
 
 export const loadBalancerSchemeQuestion = defineEntryQuestion(
   'access',
-  { ...schemeQuestionEntry, title: 'Load balancer', summary: { isAlwaysStated: true } },
+  { ...schemeQuestionEntry, title: 'Load balancer', summary: { isAlwaysListed: true } },
   [
     ({ cluster }, { effective }) =>
       findAccessMethod(effective)?.id === 'load-balancer' && hasSchemeAnnotations(cluster.platform),

@@ -7,11 +7,13 @@ import { defineEntryQuestion, type QuestionDisplay } from './question.ts'
 // The list of all questions that the wizard asks: those with their own React component, and those that are
 // entries of a step's form.
 
-const entryQuestions = allFieldSets.flatMap(({ step, entries, when }) =>
+const entryQuestions = allFieldSets.flatMap(({ step, entries, conditions }) =>
   // An entry with an ID in `choice` is a question; the others are fields. `blockQuestions` already has a
   // question for the distribution.
   entries.flatMap((entry) =>
-    'choice' in entry && entry !== distributionQuestion ? defineEntryQuestion(step, entry, when) : [],
+    'questionId' in entry && entry !== distributionQuestion
+      ? defineEntryQuestion(step, entry, conditions)
+      : [],
   ),
 )
 
@@ -29,7 +31,7 @@ export function getQuestionById(id: string): Question & QuestionDisplay {
   return matchingQuestion
 }
 
-const dependencyPaths = questions.flatMap(({ dependsOn = [] }) => dependsOn)
+const dependencyPaths = questions.flatMap(({ dependsOnPaths = [] }) => dependsOnPaths)
 
 /** Checks whether any question depends on the setting at a dotted path. */
 export const affectsQuestions = (path: string): boolean =>

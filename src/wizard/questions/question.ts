@@ -1,12 +1,12 @@
 import { t } from '../../i18n/index.ts'
-import { listOfferedAnswers, toQuestion, type Question } from '../actions/question-input.ts'
+import { listOfferedAnswers, buildQuestionFromEntry, type Question } from '../actions/question-input.ts'
 import type {
   AnswerOption,
   QuestionEntry,
-  QuestionInput,
+  FormState,
   ConfigCondition,
   ConfigWithView,
-  TextEntry,
+  MultiSettingTextInput,
 } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
 import type { Config } from '../../core/config.ts'
@@ -16,22 +16,25 @@ import type { Config } from '../../core/config.ts'
 // and how it is shown.
 
 /** Where and how a question is shown. The list of steps, the summary and the search use it. */
-export interface QuestionDisplay extends Pick<QuestionEntry, 'paths' | 'dependsOn' | 'brief' | 'summary'> {
+export interface QuestionDisplay extends Pick<
+  QuestionEntry,
+  'paths' | 'dependsOnPaths' | 'describeForStepList' | 'summary'
+> {
   readonly help?: string
   /** The ID of the wizard step that asks the question. */
   readonly step: string
   /** The title in English. Pass it to `translate`. */
   readonly title: string
   /** Checks whether the question applies to the current config. */
-  readonly isAsked: (input: QuestionInput) => boolean
+  readonly isAsked: (input: FormState) => boolean
   /** Lists the answers to offer. */
-  readonly answers: (input: QuestionInput) => readonly AnswerOption[]
+  readonly answers: (input: FormState) => readonly AnswerOption[]
   /**
    * Returns the title of the current answer, followed by the values of `texts`: `Ingress, api.example.com`.
    */
-  readonly describe: (input: QuestionInput) => string
+  readonly describe: (input: FormState) => string
   /** The text inputs that belong to the question, such as the address for the answer "Ingress". */
-  readonly texts?: readonly TextEntry[]
+  readonly texts?: readonly MultiSettingTextInput[]
 }
 
 type QuestionDeclaration = Question &
@@ -74,25 +77,27 @@ export function defineEntryQuestion(
 ): Question & QuestionDisplay {
   // If the question turns on a set-up (a feature that takes several settings), it gets the text inputs of
   // that set-up.
-  const { texts } = setUps.find(({ question }) => question?.choice === entry.choice) ?? {}
+  const { textInputs } = setUps.find(({ question }) => question?.questionId === entry.questionId) ?? {}
   return defineQuestion({
     ...entry,
-    ...toQuestion(entry),
-    ...(texts && { texts }),
+    ...buildQuestionFromEntry(entry),
+    ...(textInputs && { texts: textInputs }),
     step,
-    when: [...when, entry.when, (config, view) => !entry.obstacle?.(config, view)],
+    when: [...when, entry.when, (config, view) => !entry.explainUnavailable?.(config, view)],
     answers: (input) => listOfferedAnswers(entry, input),
   })
 }
 
 /**
- * Returns the `write` and `storedAs` properties for a question that lets another question write its answers.
- * `answerFor` converts the answer: for example, the distribution `k3s` becomes the version `k3s@0.32`.
+ * Returns the `write` and `delegation` properties for a question that lets another question write its
+ * answers. `answerFor` converts the answer: for example, the distribution `k3s` becomes the version
+ * `k3s@0.32`.
  */
 export const delegateToQuestion = (
   storingQuestion: Question,
   answerFor: (config: Config, answer: string) => string,
-): Pick<Question, 'write' | 'storedAs'> => ({
-  storedAs: { choice: storingQuestion, answerFor },
-  write: (input, answer, charts) => storingQuestion.write(input, answerFor(input.config, answer), charts),
+): Pick<Question, 'applyAnswer' | 'delegation'> => ({
+  delegation: { targetQuestion: storingQuestion, toTargetAnswer: answerFor },
+  applyAnswer: (input, answer, charts) =>
+    storingQuestion.applyAnswer(input, answerFor(input.config, answer), charts),
 })

@@ -1,5 +1,11 @@
-import { type Catalog, describeField, listFields, memoizePerObject, type Path } from '../../core/index.ts'
-import { listStepFields, formSteps } from '../steps/pages.ts'
+import {
+  type Catalog,
+  findChartSetting,
+  listChartSettings,
+  memoizePerObject,
+  type Path,
+} from '../../core/index.ts'
+import { listStepFields, valueEditingSteps } from '../steps/pages.ts'
 
 // Arranges the settings of a chart version (its catalog) as a tree of sections, for browsing and searching.
 
@@ -42,17 +48,17 @@ function addSetting(
  * maps, such as `resources.limits.memory`.
  */
 const listFormFieldPaths = (catalog: Catalog): readonly Path[] =>
-  formSteps
+  valueEditingSteps
     .flatMap(listStepFields)
     .map(({ path }) => path.split('.'))
-    .filter((path) => describeField(catalog, path))
+    .filter((path) => findChartSetting(catalog, path))
 
 /**
  * Returns all settings of a chart version as a tree in schema order. The result is cached for each catalog.
  */
 export const buildCatalogTree = memoizePerObject((catalog: Catalog): TreeNode => {
   const root: MutableTreeNode = { path: [], isField: false, children: new Map() }
-  for (const { path } of listFields(catalog)) addSetting(root, path, { isInFreeFormMap: false })
+  for (const { path } of listChartSettings(catalog)) addSetting(root, path, { isInFreeFormMap: false })
   for (const path of listFormFieldPaths(catalog)) addSetting(root, path, { isInFreeFormMap: true })
   return root
 })

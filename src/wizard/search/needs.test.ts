@@ -1,17 +1,17 @@
 import { beforeAll, expect, test } from 'vitest'
-import { listLifetimes, loadCatalog } from '../../core/index.ts'
+import { loadSettingLifetimes, loadCatalog } from '../../core/index.ts'
 import { needPhrases } from './need-phrases.ts'
 import { buildSearchIndex, type SearchIndex, searchSettings } from './search.ts'
 
 async function indexFor(minor: string): Promise<SearchIndex> {
   const catalog = await loadCatalog(minor)
   if (!catalog) throw new Error(`No facts of ${minor}`)
-  return buildSearchIndex(catalog, await listLifetimes())
+  return buildSearchIndex(catalog, await loadSettingLifetimes())
 }
 
 let index: SearchIndex
 beforeAll(async () => void (index = await indexFor('0.38')))
-const texts = (query: string): string[] => searchSettings([index], query).map(({ text }) => text)
+const texts = (query: string): string[] => searchSettings([index], query).map(({ pathText }) => pathText)
 
 test('every need names settings that exist', () => {
   const paths = Object.keys(needPhrases).flatMap((key) => key.split(' '))
@@ -67,7 +67,7 @@ test.each([
   ['0.23', 'experimental.sleepMode'],
   ['0.30', 'sleepMode'],
 ])('answers with the name that chart %s has', async (minor, path) => {
-  expect(searchSettings([await indexFor(minor)], 'sleep when idle')[0]?.text).toBe(path)
+  expect(searchSettings([await indexFor(minor)], 'sleep when idle')[0]?.pathText).toBe(path)
 })
 
 test('lists a setting once, without its switch and its other children', () => {
@@ -79,5 +79,5 @@ test('lists a setting once, without its switch and its other children', () => {
 
 test('lists a child if a filter removes its parent', () => {
   const found = searchSettings([index], 'telemetry', ({ path }) => path.length > 1)
-  expect(found.map(({ text }) => text)).toContain('telemetry.enabled')
+  expect(found.map(({ pathText }) => pathText)).toContain('telemetry.enabled')
 })

@@ -1,34 +1,34 @@
 import MiniSearch, { type SearchOptions } from 'minisearch'
 import { legacyKeyRenames } from '../../core/exchange/import/index.ts'
 import { type Catalog, type JsonObject, memoizePerObject } from '../../core/index.ts'
-import { wholeSettingFields } from '../steps/pages.ts'
+import { fieldsWithoutLens } from '../steps/pages.ts'
 import { formatFullPath } from './path-text.ts'
 import { matchNeeds } from './match-needs.ts'
 import { removeFillerWords, isPathQuery, maxQueryLength, toSingular, splitWords } from './query.ts'
 import {
-  buildCatalogDocs,
+  buildCatalogSearchEntries,
   type Guide,
   type LoadedLifetimes,
-  buildUserPathDocs,
-  type SettingDoc,
+  buildUserPathSearchEntries,
+  type SearchEntry,
 } from './setting-docs.ts'
 import { listUpstreamTerms, synonyms } from './synonyms.ts'
 
-// The full-text search for settings, built on MiniSearch. A `SettingDoc` is the searchable data of one
+// The full-text search for settings, built on MiniSearch. A `SearchEntry` is the searchable data of one
 // setting. A need is a goal in the user's own words, such as "expose app", for which we know the setting.
 // `searchSettings` is the entry point.
 
 //
-// In a `SettingDoc`, `text` is the path as text, and `field` the path of the value to edit. `elsewhere` is
+// In a `SearchEntry`, `text` is the path as text, and `field` the path of the value to edit. `elsewhere` is
 // set if only other chart versions have the setting, and `guide` if the result is a guide, not a setting.
 /** Position of each setting among all fields of the steps, starting at 0. */
 const fieldOrderByPath = new Map(
-  wholeSettingFields.map(({ path }, order) => [path, order]).toReversed() as [string, number][],
+  fieldsWithoutLens.map(({ path }, order) => [path, order]).toReversed() as [string, number][],
 )
 
 /** Searchable settings by their path text. */
 export interface SearchIndex {
-  readonly docs: ReadonlyMap<string, SettingDoc>
+  readonly docs: ReadonlyMap<string, SearchEntry>
   readonly words: MiniSearch
 }
 
@@ -49,27 +49,35 @@ const weights = {
  * Returns the ranking weight of a setting. The wizard's fields rank highest, in their order. Other settings
  * follow by depth. Deprecated settings, and those of other chart versions, come last.
  */
-function computeWeight({ path, field, step, deprecated, elsewhere, guide }: SettingDoc): number {
+function computeWeight({
+  path,
+  editedPath,
+  stepTitle,
+  isDeprecated,
+  onlyInOtherVersions,
+  guide,
+}: SearchEntry): number {
   if (guide) return weights.guide
   // A setting that a step edits without a field of its own ranks after the last field.
   const order =
-    fieldOrderByPath.get(formatFullPath(field)) ?? (step === null ? undefined : wholeSettingFields.length)
+    fieldOrderByPath.get(formatFullPath(editedPath)) ??
+    (stepTitle === null ? undefined : fieldsWithoutLens.length)
   const wildcardCount = path.filter((key) => key === '[]' || key === '*').length
   const rank =
     order === undefined
       ? 1 / (1 + weights.otherPenaltyPerKey * path.length + weights.penaltyPerWildcard * wildcardCount)
       : weights.firstWizardField -
-        order / wholeSettingFields.length -
+        order / fieldsWithoutLens.length -
         weights.wizardPenaltyPerKey * path.length
-  if (elsewhere) return rank * weights.otherChartVersion
-  return deprecated ? rank * weights.deprecated : rank
+  if (onlyInOtherVersions) return rank * weights.otherChartVersion
+  return isDeprecated ? rank * weights.deprecated : rank
 }
 
 const oldPathsByPath = new Map<string, string>()
 for (const { from, to } of legacyKeyRenames) oldPathsByPath.set(to, `${oldPathsByPath.get(to) ?? ''} ${from}`)
 
-function indexDocs(settingDocs: readonly SettingDoc[]): SearchIndex {
-  const docs = new Map(settingDocs.map((doc) => [doc.text, doc]))
+function indexDocs(settingDocs: readonly SearchEntry[]): SearchIndex {
+  const docs = new Map(settingDocs.map((doc) => [doc.pathText, doc]))
   const words = new MiniSearch({
     idField: 'text',
     // `also` has synonyms, `old` the setting's former paths, and `renamed` the terms of vCluster's
@@ -90,19 +98,19 @@ function indexDocs(settingDocs: readonly SettingDoc[]): SearchIndex {
       boost: { key: 4, title: 4, also: 3, path: 1.5, old: 1.2, help: 0.5, renamed: 0.5 },
       // Short titles should not rank higher than long ones.
       bm25: { k: 1.2, b: 0, d: 0.5 },
-      boostDocument: (text) => computeWeight(docs.get(String(text)) as SettingDoc),
+      boostDocument: (text) => computeWeight(docs.get(String(text)) as SearchEntry),
     },
   })
   words.addAll(
-    settingDocs.map(({ text, path, title, help, guide }) => ({
-      text,
+    settingDocs.map(({ pathText, path, title, help, guide }) => ({
+      text: pathText,
       key: path.at(-1) ?? '',
       path: path.join(' '),
       title,
       help,
-      also: guide?.words ?? synonyms[text] ?? '',
+      also: guide?.keywords ?? synonyms[pathText] ?? '',
       renamed: listUpstreamTerms(`${title} ${help}`),
-      old: oldPathsByPath.get(text) ?? '',
+      old: oldPathsByPath.get(pathText) ?? '',
     })),
   )
   return { docs, words }
@@ -112,7 +120,7 @@ const listNoGuides = (): readonly Guide[] => []
 
 const getCachedIndexer = memoizePerObject((guides: typeof listNoGuides) =>
   memoizePerObject((catalog: Catalog, lifetimes: LoadedLifetimes) =>
-    indexDocs(buildCatalogDocs(catalog, lifetimes, guides())),
+    indexDocs(buildCatalogSearchEntries(catalog, lifetimes, guides())),
   ),
 )
 
@@ -131,16 +139,16 @@ export const buildUserPathIndex = (
   catalog: Catalog,
   values: JsonObject,
   chartIndex: SearchIndex,
-): SearchIndex => indexDocs(buildUserPathDocs(catalog, values, chartIndex.docs))
+): SearchIndex => indexDocs(buildUserPathSearchEntries(catalog, values, chartIndex.docs))
 
 /** A result of a search. */
-export interface FoundSetting extends SettingDoc {
+export interface FoundSetting extends SearchEntry {
   /** Set if the result has exactly the path of the query, or meets the need that the query describes. */
   readonly isAnswer?: true
 }
 
 interface Hit {
-  readonly doc: SettingDoc
+  readonly doc: SearchEntry
   readonly score: number
   /** Every word of the query is in its path, title or synonyms. */
   readonly matchesNames: boolean
@@ -148,9 +156,11 @@ interface Hit {
   readonly matchesOwnKey: boolean
 }
 
-const isSynonymQuery = ({ text, guide }: SettingDoc, query: string): boolean =>
+const isSynonymQuery = ({ pathText, guide }: SearchEntry, query: string): boolean =>
   query !== '' &&
-  ` ${guide ? `${guide.title} ${guide.words}` : (synonyms[text] ?? '')} `.toLowerCase().includes(` ${query} `)
+  ` ${guide ? `${guide.title} ${guide.keywords}` : (synonyms[pathText] ?? '')} `
+    .toLowerCase()
+    .includes(` ${query} `)
 
 const proseFields: ReadonlySet<string> = new Set(['help', 'renamed'])
 
@@ -162,7 +172,7 @@ function findHits(indexes: readonly SearchIndex[], query: string): readonly Hit[
   const search = (options: SearchOptions, requiresAllWords: boolean): readonly Hit[] =>
     indexes.flatMap(({ words, docs }) =>
       words.search(query, options).map(({ id, score, queryTerms, match }) => {
-        const doc = docs.get(String(id)) as SettingDoc
+        const doc = docs.get(String(id)) as SearchEntry
         const fieldsByTerm = Object.values(match)
         const termCount = new Set(queryTerms).size
         const termsInNames = fieldsByTerm.filter((fields) => fields.some((field) => !proseFields.has(field)))
@@ -191,9 +201,11 @@ function findHits(indexes: readonly SearchIndex[], query: string): readonly Hit[
  * Returns at most one setting from the paths of a need. It prefers one that this chart version has and does
  * not deprecate.
  */
-function findDocForNeed(indexes: readonly SearchIndex[], paths: readonly string[]): readonly SettingDoc[] {
+function findDocForNeed(indexes: readonly SearchIndex[], paths: readonly string[]): readonly SearchEntry[] {
   const candidates = paths.flatMap((path) => indexes.flatMap(({ docs }) => docs.get(path) ?? []))
-  const bestDoc = candidates.find(({ elsewhere, deprecated }) => !elsewhere && !deprecated) ?? candidates[0]
+  const bestDoc =
+    candidates.find(({ onlyInOtherVersions, isDeprecated }) => !onlyInOtherVersions && !isDeprecated) ??
+    candidates[0]
   return bestDoc ? [bestDoc] : []
 }
 
@@ -206,31 +218,31 @@ function withoutRepeats(
   hits: readonly Hit[],
 ): readonly FoundSetting[] {
   const pathsMatchingOwnKey = new Set(
-    hits.filter(({ matchesOwnKey }) => matchesOwnKey).map(({ doc }) => doc.text),
+    hits.filter(({ matchesOwnKey }) => matchesOwnKey).map(({ doc }) => doc.pathText),
   )
   const sections = new Map(
     rankedResults
-      .filter(({ path, field }) => field.length > path.length)
-      .map((doc) => [formatFullPath(doc.field), doc]),
+      .filter(({ path, editedPath }) => editedPath.length > path.length)
+      .map((doc) => [formatFullPath(doc.editedPath), doc]),
   )
-  const rankedPaths = new Set(rankedResults.map(({ text }) => text))
+  const rankedPaths = new Set(rankedResults.map(({ pathText }) => pathText))
   const resultsByPath = new Map<string, FoundSetting>()
   for (const result of rankedResults) {
-    const doc = (result.isAnswer ? undefined : sections.get(result.text)) ?? result
+    const doc = (result.isAnswer ? undefined : sections.get(result.pathText)) ?? result
     const isBelowEarlierResult = doc.path.some((_, length) =>
       resultsByPath.has(formatFullPath(doc.path.slice(0, length))),
     )
     const isItemOfListedSetting =
       !doc.isAnswer && doc.path.at(-1) === '[]' && rankedPaths.has(formatFullPath(doc.path.slice(0, -1)))
     const matchesOnlyThroughParent =
-      isBelowEarlierResult && !doc.isAnswer && !pathsMatchingOwnKey.has(doc.text)
-    if (resultsByPath.has(doc.text) || isItemOfListedSetting || matchesOnlyThroughParent) continue
-    resultsByPath.set(doc.text, doc)
+      isBelowEarlierResult && !doc.isAnswer && !pathsMatchingOwnKey.has(doc.pathText)
+    if (resultsByPath.has(doc.pathText) || isItemOfListedSetting || matchesOnlyThroughParent) continue
+    resultsByPath.set(doc.pathText, doc)
   }
   return [...resultsByPath.values()]
 }
 
-const markAsAnswer = (doc: SettingDoc): FoundSetting => ({ ...doc, isAnswer: true })
+const markAsAnswer = (doc: SearchEntry): FoundSetting => ({ ...doc, isAnswer: true })
 
 /**
  * A word such as `name` is the key of dozens of settings, which would push all other results off the screen.
@@ -240,12 +252,12 @@ const maxExactKeyResults = 3
 /**
  * Returns the settings whose path ends with the query, such as `dnsConfig` or `limits.memory`, best first.
  */
-function findExactKeys(docs: readonly SettingDoc[], query: string): readonly SettingDoc[] {
+function findExactKeys(docs: readonly SearchEntry[], query: string): readonly SearchEntry[] {
   const lowerCaseQuery = query.toLowerCase()
   const exactDocs = docs.filter(({ path }) =>
     `.${path.join('.')}`.toLowerCase().endsWith(`.${lowerCaseQuery}`),
   )
-  const docsInThisVersion = exactDocs.filter(({ elsewhere }) => !elsewhere)
+  const docsInThisVersion = exactDocs.filter(({ onlyInOtherVersions }) => !onlyInOtherVersions)
   const isPlainWord = exactDocs.every(({ path }) => path.at(-1) === lowerCaseQuery) && !isPathQuery(query)
   if (isPlainWord) return docsInThisVersion.slice(0, maxExactKeyResults)
   return docsInThisVersion.length > 0 ? docsInThisVersion : exactDocs
@@ -259,7 +271,7 @@ function findExactKeys(docs: readonly SettingDoc[], query: string): readonly Set
 export function searchSettings(
   indexes: readonly SearchIndex[],
   query: string,
-  isIncluded: (doc: SettingDoc) => boolean = () => true,
+  isIncluded: (doc: SearchEntry) => boolean = () => true,
 ): readonly FoundSetting[] {
   const trimmedQuery = query.slice(0, maxQueryLength).trim()
   const lowerCaseQuery = trimmedQuery.toLowerCase()
@@ -271,12 +283,14 @@ export function searchSettings(
   const hits = findHits(indexes, removeFillerWords(trimmedQuery))
   const hitDocs = hits.map(({ doc }) => doc)
   const needs = isPathQuery(trimmedQuery) ? [] : matchNeeds(trimmedQuery)
-  const findNeedDocs = (isWhole: boolean): readonly SettingDoc[] =>
+  const findNeedDocs = (isWhole: boolean): readonly SearchEntry[] =>
     needs.filter((need) => need.isWhole === isWhole).flatMap(({ paths }) => findDocForNeed(indexes, paths))
   const partialNeedDocs = findNeedDocs(false)
   const nameHits =
-    partialNeedDocs.length === 0 ? [] : hits.filter(({ matchesNames, doc }) => matchesNames && !doc.elsewhere)
-  const exactPaths = hitDocs.filter(({ text }) => text.toLowerCase() === lowerCaseQuery)
+    partialNeedDocs.length === 0
+      ? []
+      : hits.filter(({ matchesNames, doc }) => matchesNames && !doc.onlyInOtherVersions)
+  const exactPaths = hitDocs.filter(({ pathText }) => pathText.toLowerCase() === lowerCaseQuery)
   const rankedResults = [
     ...[...exactPaths, ...findExactKeys(hitDocs.filter(isIncluded), trimmedQuery), ...findNeedDocs(true)].map(
       markAsAnswer,
@@ -289,9 +303,12 @@ export function searchSettings(
 }
 
 /** Finds where to set a flag of a Kubernetes component: in its own field, or among the extra flags. */
-function findFlagSettings(indexes: readonly SearchIndex[], query: string): readonly SettingDoc[] {
+function findFlagSettings(indexes: readonly SearchIndex[], query: string): readonly SearchEntry[] {
   const [flag = ''] = query.split(/[=\s]/)
   const allDocs = indexes.flatMap(({ docs }) => [...docs.values()])
-  const flagFields = allDocs.filter(({ text }) => text.includes(`/${flag}`))
-  return [...flagFields, ...allDocs.filter(({ text, step }) => step !== null && text.endsWith('.extraArgs'))]
+  const flagFields = allDocs.filter(({ pathText }) => pathText.includes(`/${flag}`))
+  return [
+    ...flagFields,
+    ...allDocs.filter(({ pathText, stepTitle }) => stepTitle !== null && pathText.endsWith('.extraArgs')),
+  ]
 }

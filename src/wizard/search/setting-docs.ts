@@ -1,10 +1,10 @@
 import {
   type Catalog,
-  describeField,
+  findChartSetting,
   type Json,
   type JsonObject,
   type Lifetime,
-  type listLifetimes,
+  type loadSettingLifetimes,
   type Path,
   parseValuesPath,
 } from '../../core/index.ts'
@@ -13,7 +13,7 @@ import { buildCatalogTree, type TreeNode } from './catalog-tree.ts'
 import { findHelpText } from '../help/index.ts'
 import { findTranslatedSettingTitle } from '../help/setting-title.ts'
 import { steps } from '../steps/index.ts'
-import { findQuestionByPath, findFirstFieldPlace, lensFieldsByAnchor } from '../steps/pages.ts'
+import { findQuestionByPath, findFirstFormLocation, lensFieldsByElementId } from '../steps/pages.ts'
 import { formatFullPath } from './path-text.ts'
 import { parseSyncedKind } from '../steps/workloads/synced-kinds.ts'
 
@@ -26,42 +26,48 @@ export interface Guide {
   readonly id: string
   readonly title: string
   /** Where it is in the page; shown in place of a step's title. */
-  readonly place: string
+  readonly locationTitle: string
   readonly help: string
   /** Words that people use for it, in English and German. */
-  readonly words: string
+  readonly keywords: string
   readonly open: () => void
 }
 
 /** Something that the search can find: a setting, a section or a guide. */
-export interface SettingDoc {
+export interface SearchEntry {
   readonly path: Path
   /** The path as text: `plugins.*.image`. */
-  readonly text: string
+  readonly pathText: string
   readonly title: string
   readonly help: string
   /**
    * The path of the value to edit: the `enabled` switch of a section that has one, or else the path itself.
    */
-  readonly field: Path
+  readonly editedPath: Path
   /** The title of the wizard step that edits it; null if only "All settings" has it. */
-  readonly step: string | null
-  readonly pro: boolean
-  readonly deprecated: boolean
+  readonly stepTitle: string | null
+  readonly needsLicence: boolean
+  readonly isDeprecated: boolean
   /** The chart versions that have the setting; null if the selected version has it. */
-  readonly elsewhere: Lifetime | null
+  readonly onlyInOtherVersions: Lifetime | null
   /** Set for results that are not settings. */
   readonly guide?: Guide
 }
 
-const nonSettingDefaults = { path: [], field: [], pro: false, deprecated: false, elsewhere: null }
+const nonSettingDefaults = {
+  path: [],
+  editedPath: [],
+  needsLicence: false,
+  isDeprecated: false,
+  onlyInOtherVersions: null,
+}
 
-const buildGuideEntry = (guide: Guide): SettingDoc => ({
+const buildGuideEntry = (guide: Guide): SearchEntry => ({
   ...nonSettingDefaults,
-  text: guide.id,
+  pathText: guide.id,
   title: guide.title,
   help: guide.help,
-  step: guide.place,
+  stepTitle: guide.locationTitle,
   guide,
 })
 
@@ -69,21 +75,21 @@ const buildGuideEntry = (guide: Guide): SettingDoc => ({
  * Builds the entries for fields that edit one part of a setting, such as a single flag. A field is left out
  * if the chart lacks its setting, or if a guide has the same title.
  */
-function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): readonly SettingDoc[] {
-  const entries: SettingDoc[] = []
-  for (const [anchor, { rowTitle, entry: field }] of lensFieldsByAnchor) {
-    const setting = describeField(catalog, field.path.split('.'))
+function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): readonly SearchEntry[] {
+  const entries: SearchEntry[] = []
+  for (const [anchor, { rowTitle, entry: field }] of lensFieldsByElementId) {
+    const setting = findChartSetting(catalog, field.path.split('.'))
     const fieldTitle = translate(field.title)
     if (!setting || guides.some(({ title }) => title === fieldTitle)) continue
     // A part of a setting has no path, so the field's ID in the page (its anchor) takes that role.
     entries.push({
       ...nonSettingDefaults,
       path: [anchor],
-      field: [anchor],
-      text: anchor,
+      editedPath: [anchor],
+      pathText: anchor,
       title: `${translate(rowTitle)}: ${fieldTitle}`,
       help: translate(field.help),
-      step: findStepTitle([anchor]),
+      stepTitle: findStepTitle([anchor]),
     })
   }
   return entries
@@ -94,42 +100,42 @@ function buildLensFieldEntries(catalog: Catalog, guides: readonly Guide[]): read
  * field.
  */
 function findStepTitle(path: Path): string | null {
-  const fieldPlace = findFirstFieldPlace(path)
+  const fieldPlace = findFirstFormLocation(path)
   if (!fieldPlace) return null
   // For a mere section, the lookup returns the first field inside it. A made-up child of the path tells the
   // two apart, because only a field at or above the path also edits that child.
   const madeUpChildPath = [...path, '']
   // The places of synced kinds are built anew on each lookup, so they cannot be compared.
-  const hasField = Boolean(parseSyncedKind(path)) || findFirstFieldPlace(madeUpChildPath) === fieldPlace
+  const hasField = Boolean(parseSyncedKind(path)) || findFirstFormLocation(madeUpChildPath) === fieldPlace
   if (!hasField) return null
-  return translate(steps.find(({ id }) => id === fieldPlace.step)?.title ?? '')
+  return translate(steps.find(({ id }) => id === fieldPlace.stepId)?.title ?? '')
 }
 
 /** Builds the entry of a path. `otherVersions` is given if only other chart versions have the path. */
-function buildSettingEntry(catalog: Catalog, path: Path, otherVersions: Lifetime | null = null): SettingDoc {
-  const setting = otherVersions ? null : describeField(catalog, path)
+function buildSettingEntry(catalog: Catalog, path: Path, otherVersions: Lifetime | null = null): SearchEntry {
+  const setting = otherVersions ? null : findChartSetting(catalog, path)
   const pathText = formatFullPath(path)
-  const isSection = setting?.closed === true
+  const isSection = setting?.hasFixedKeys === true
   const switchPath = [...path, 'enabled']
-  const switchSetting = isSection ? describeField(catalog, switchPath) : null
+  const switchSetting = isSection ? findChartSetting(catalog, switchPath) : null
   const editedPath = switchSetting ? switchPath : path
   const question = findQuestionByPath(pathText)
   const title = question ? translate(question.title) : findTranslatedSettingTitle(path)
   return {
     path,
-    field: editedPath,
-    text: pathText,
+    editedPath,
+    pathText,
     title: title ?? '',
     help: findHelpText(path) ?? setting?.description ?? '',
-    step: otherVersions ? null : findStepTitle(editedPath),
-    pro: (switchSetting ?? setting)?.pro ?? false,
-    deprecated: (setting?.deprecated ?? false) || (setting?.rejected ?? false),
-    elsewhere: otherVersions,
+    stepTitle: otherVersions ? null : findStepTitle(editedPath),
+    needsLicence: (switchSetting ?? setting)?.needsLicence ?? false,
+    isDeprecated: (setting?.isDeprecated ?? false) || (setting?.isRejectedByChart ?? false),
+    onlyInOtherVersions: otherVersions,
   }
 }
 
 /** The paths of the settings of all chart versions, each with the versions that have it. */
-export type LoadedLifetimes = Awaited<ReturnType<typeof listLifetimes>>
+export type LoadedLifetimes = Awaited<ReturnType<typeof loadSettingLifetimes>>
 
 function* walkTreePaths(node: TreeNode): Generator<Path> {
   for (const child of node.children.values()) {
@@ -151,20 +157,20 @@ function* walkValuePaths(value: Json, path: Path): Generator<Path> {
  * Builds the entries for all settings and sections of a chart version, for those that only other versions
  * have, and for the guides.
  */
-export function buildCatalogDocs(
+export function buildCatalogSearchEntries(
   catalog: Catalog,
   lifetimes: LoadedLifetimes,
   guides: readonly Guide[],
-): readonly SettingDoc[] {
+): readonly SearchEntry[] {
   const schemaEntries = [...walkTreePaths(buildCatalogTree(catalog))].map((path) =>
     buildSettingEntry(catalog, path),
   )
-  const indexedPaths = new Set(schemaEntries.map(({ text }) => text))
+  const indexedPaths = new Set(schemaEntries.map(({ pathText }) => pathText))
   // Entries that the chart defaults add to free-form maps: limits, requests, annotations.
   const freeFormEntries = [...walkValuePaths(catalog.defaults, [])]
     .filter((path) => !indexedPaths.has(formatFullPath(path)))
     .map((path) => buildSettingEntry(catalog, path))
-  for (const { text } of freeFormEntries) indexedPaths.add(text)
+  for (const { pathText: text } of freeFormEntries) indexedPaths.add(text)
   const otherVersionEntries = lifetimes.flatMap(([text, lifetime]) => {
     const path = indexedPaths.has(text) ? null : parseValuesPath(text)
     return path ? [buildSettingEntry(catalog, path, lifetime)] : []
@@ -179,12 +185,12 @@ export function buildCatalogDocs(
 }
 
 /** Builds the entries for the paths that only the user's values have: custom keys and list items. */
-export function buildUserPathDocs(
+export function buildUserPathSearchEntries(
   catalog: Catalog,
   values: JsonObject,
-  indexedEntries: ReadonlyMap<string, SettingDoc>,
-): readonly SettingDoc[] {
-  const entriesByPath = new Map<string, SettingDoc>()
+  indexedEntries: ReadonlyMap<string, SearchEntry>,
+): readonly SearchEntry[] {
+  const entriesByPath = new Map<string, SearchEntry>()
   for (const path of walkValuePaths(values, [])) {
     const text = formatFullPath(path)
     if (!indexedEntries.has(text)) entriesByPath.set(text, buildSettingEntry(catalog, path))

@@ -4,7 +4,7 @@ import { nestedValues } from '../../core/cluster/changes/state.fixture.ts'
 import { derive } from '../../core/derive.ts'
 import { type TargetId, getTarget } from '../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../core/exchange/installers/shared/install.ts'
-import { defaultConfig, type JsonObject, minors } from '../../core/index.ts'
+import { defaultConfig, type JsonObject, chartMinorsNewestFirst } from '../../core/index.ts'
 import { callFaults } from '../../core/text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../core/text/shell/run-commands.setup.ts'
 import { joinScriptParts } from '../../core/text/shell/script.ts'
@@ -43,7 +43,7 @@ async function install(
   expect(calls.flatMap(callFaults)).toEqual([])
   return {
     ids: steps.map(({ id }) => id),
-    checks: view.checks.map(({ id }) => id),
+    checks: view.manualHostChecks.map(({ id }) => id),
     findings: view.findings,
     calls: calls.map(({ program, args }) => [program, ...args].join(' ')),
     text: texts.join('\n'),
@@ -130,10 +130,13 @@ test('the host path mapper is installed after the virtual cluster, unless it is 
   expect(central.checks).toContain('software/central-mapper')
 })
 
-test.each(endsOf(minors))('in %s, only the central mapper is marked as licensed', async (minor) => {
-  const marked = (await loadVersion(minor))?.catalog.pro.filter((path) => path.includes('hostPathMapper'))
-  expect(marked).toEqual(['controlPlane.hostPathMapper.central'])
-})
+test.each(endsOf(chartMinorsNewestFirst))(
+  'in %s, only the central mapper is marked as licensed',
+  async (minor) => {
+    const marked = (await loadVersion(minor))?.catalog.pro.filter((path) => path.includes('hostPathMapper'))
+    expect(marked).toEqual(['controlPlane.hostPathMapper.central'])
+  },
+)
 
 test.each([
   ['deletion.auto.afterInactivity', true],

@@ -39,8 +39,8 @@ export const setUps: readonly SetUp[] = [
   cloudIdentitySetUp,
   // These two only check and install software on the host cluster that single switches rely on. They own no
   // settings.
-  { install: listNetworkPolicyTestSteps },
-  { host: listCompanionChecks, install: listHostPathMapperSteps },
+  { listPostInstallSteps: listNetworkPolicyTestSteps },
+  { listHostChecks: listCompanionChecks, listPostInstallSteps: listHostPathMapperSteps },
   tokenSecretsSetUp,
   kubeletMetricsSetUp,
   internetAccessSetUp,

@@ -1,5 +1,5 @@
 import {
-  get,
+  getAtPath,
   type Json,
   type JsonObject,
   asList,
@@ -8,7 +8,7 @@ import {
   splitManifestTexts,
 } from '../../core/index.ts'
 import { getDottedValue, withDottedValue } from '../form/conditions.ts'
-import type { Item, Ownership } from './set-up.ts'
+import type { KeyedItem, OwnedValues } from './set-up.ts'
 
 // Edits settings that hold several items: lists of flags, variables or volumes, and texts with several
 // manifests. Each item has a key, such as the name of the flag, so that a set-up (a feature that takes
@@ -23,25 +23,25 @@ function getManifestKey(text: string): string {
 }
 
 function getElementKey(element: Json): string {
-  const name = get(element, ['name'])
+  const name = getAtPath(element, ['name'])
   return typeof name === 'string' ? name : JSON.stringify(element)
 }
 
 /** Splits the value of the setting at a dotted path into its items. */
-export function splitIntoItems(path: string, value: Json | undefined): readonly Item[] {
+export function splitSettingIntoItems(path: string, value: Json | undefined): readonly KeyedItem[] {
   if (path.endsWith('.extraArgs'))
-    return parseNamedArgs(asList(value)).map(({ name, items }) => ({ key: name, entries: items }))
+    return parseNamedArgs(asList(value)).map(({ name, items }) => ({ key: name, elements: items }))
   if (!isManifestsPath(path))
-    return asList(value).map((element) => ({ key: getElementKey(element), entries: [element] }))
+    return asList(value).map((element) => ({ key: getElementKey(element), elements: [element] }))
   return splitManifestTexts(typeof value === 'string' ? value : '').map((text) => ({
     key: getManifestKey(text),
-    entries: [text],
+    elements: [text],
   }))
 }
 
 /** Joins items into the value of a setting again. Returns undefined if there are no items. */
-export function joinItems(path: string, items: readonly Item[]): Json | undefined {
-  const entries = items.flatMap((item) => item.entries)
+export function joinItems(path: string, items: readonly KeyedItem[]): Json | undefined {
+  const entries = items.flatMap((item) => item.elements)
   if (entries.length === 0) return undefined
   return isManifestsPath(path) ? (entries as readonly string[]).join('---\n') : entries
 }
@@ -51,15 +51,15 @@ export function joinItems(path: string, items: readonly Item[]): Json | undefine
  * they go before the first item that must follow them, or else at the end.
  */
 export function replaceItems(
-  items: readonly Item[],
+  items: readonly KeyedItem[],
   key: string,
-  newItems: readonly Item[],
-  mustFollowNewItems: (item: Item) => boolean = () => false,
-): readonly Item[] {
+  newItems: readonly KeyedItem[],
+  mustFollowNewItems: (item: KeyedItem) => boolean = () => false,
+): readonly KeyedItem[] {
   let insertIndex = items.findLastIndex((item) => item.key === key)
   if (insertIndex === -1) insertIndex = items.findIndex(mustFollowNewItems)
   if (insertIndex === -1) insertIndex = items.length
-  const shouldKeep = (item: Item): boolean => item.key !== key || newItems.includes(item)
+  const shouldKeep = (item: KeyedItem): boolean => item.key !== key || newItems.includes(item)
   const itemsBefore = items.slice(0, insertIndex).filter(shouldKeep)
   const itemsAfter = items.slice(insertIndex).filter(shouldKeep)
   return [...itemsBefore, ...newItems, ...itemsAfter]
@@ -70,31 +70,32 @@ export function replaceItems(
  * so it removes the old item. Items whose keys are in `keyOrder` keep that order, and other keys rank before
  * them.
  */
-export function withItem(
+export function withKeyedItem(
   values: JsonObject,
   path: string,
-  item: Item,
+  item: KeyedItem,
   keyOrder: readonly string[] = [],
 ): JsonObject {
-  const mustFollowItem = (other: Item): boolean => keyOrder.indexOf(other.key) > keyOrder.indexOf(item.key)
-  const oldItems = splitIntoItems(path, getDottedValue(values, path))
+  const mustFollowItem = (other: KeyedItem): boolean =>
+    keyOrder.indexOf(other.key) > keyOrder.indexOf(item.key)
+  const oldItems = splitSettingIntoItems(path, getDottedValue(values, path))
   const newItems = replaceItems(oldItems, item.key, [item], mustFollowItem)
   return withDottedValue(values, path, joinItems(path, newItems))
 }
 
 /** Adds the manifests in `text` to those at `path`. They replace manifests of the same kind and name. */
 export const withManifests = (values: JsonObject, path: string, text: string): JsonObject =>
-  splitIntoItems(path, text).reduce((result, item) => withItem(result, path, item), values)
+  splitSettingIntoItems(path, text).reduce((result, item) => withKeyedItem(result, path, item), values)
 
 /** Removes the settings and list items that belong to a set-up. */
-export function withoutSetUp(
+export function withoutOwnedValues(
   originalValues: JsonObject,
-  { settings = [], items = {} }: Ownership,
+  { ownedPaths = [], ownsItemByListPath = {} }: OwnedValues,
 ): JsonObject {
   let values = originalValues
-  for (const path of settings) values = withDottedValue(values, path, undefined)
-  for (const [path, isOwned] of Object.entries(items)) {
-    const allItems = splitIntoItems(path, getDottedValue(values, path))
+  for (const path of ownedPaths) values = withDottedValue(values, path, undefined)
+  for (const [path, isOwned] of Object.entries(ownsItemByListPath)) {
+    const allItems = splitSettingIntoItems(path, getDottedValue(values, path))
     // Ownership is judged by the original values, because it may depend on settings that are removed by now.
     const remainingItems = allItems.filter((item) => !isOwned(item, originalValues))
     if (remainingItems.length < allItems.length)

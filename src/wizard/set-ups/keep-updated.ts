@@ -1,5 +1,12 @@
-import { applyEdit, diffValues, equals, get, type JsonObject, toEdit } from '../../core/index.ts'
-import type { QuestionInput } from '../form/step.ts'
+import {
+  applyEditToValues,
+  diffValues,
+  isSameJson,
+  getAtPath,
+  type JsonObject,
+  toSetOrUnsetEdit,
+} from '../../core/index.ts'
+import type { FormState } from '../form/step.ts'
 
 /**
  * Builds the `needs` function of a set-up (a feature that takes several settings), which keeps its values up
@@ -12,20 +19,20 @@ import type { QuestionInput } from '../form/step.ts'
  *   be determined now
  */
 export const keepValuesUpdated =
-  (getRequiredValues: (input: QuestionInput) => JsonObject | null) =>
-  (before: QuestionInput, after: QuestionInput): JsonObject => {
+  (getRequiredValues: (input: FormState) => JsonObject | null) =>
+  (before: FormState, after: FormState): JsonObject => {
     const { overrides } = after.config
     const requiredValues = getRequiredValues(after)
     if (!requiredValues) return overrides
     return diffValues(getRequiredValues(before) ?? {}, requiredValues)
       .filter(({ path, before: oldRequiredValue }) => {
-        const currentValue = get(overrides, path)
+        const currentValue = getAtPath(overrides, path)
         if (currentValue === undefined) return true
         return (
-          equals(currentValue, oldRequiredValue) &&
-          equals(get(before.config.overrides, path), oldRequiredValue)
+          isSameJson(currentValue, oldRequiredValue) &&
+          isSameJson(getAtPath(before.config.overrides, path), oldRequiredValue)
         )
       })
-      .map(toEdit)
-      .reduce(applyEdit, overrides)
+      .map(toSetOrUnsetEdit)
+      .reduce(applyEditToValues, overrides)
   }

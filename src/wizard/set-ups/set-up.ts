@@ -1,5 +1,5 @@
-import type { JsonArray, JsonObject, Prerequisites } from '../../core/index.ts'
-import type { QuestionEntry, QuestionInput, ConfigCondition, TextEntry } from '../form/step.ts'
+import type { JsonArray, JsonObject, InstallContributions } from '../../core/index.ts'
+import type { QuestionEntry, FormState, ConfigCondition, MultiSettingTextInput } from '../form/step.ts'
 import type { Platform } from '../../core/chart/facts/platform.ts'
 
 // A set-up is a feature that takes several settings. For example, the audit log takes API server flags, a
@@ -7,58 +7,58 @@ import type { Platform } from '../../core/chart/facts/platform.ts'
 // update and remove them together without touching the user's own settings.
 
 /** An item of a list, or one manifest in a text of several manifests. */
-export interface Item {
+export interface KeyedItem {
   /**
    * Identifies the item in its list, like a merge key in Kubernetes: `--oidc-client-id`, `HTTPS_PROXY`,
    * `CronJob/backup`.
    */
   readonly key: string
   /** The list elements of the item. Usually one, but a flag and its value can be two: `['--v', '2']`. */
-  readonly entries: JsonArray
+  readonly elements: JsonArray
 }
 
 /** The parts of the values that belong to a set-up, by dotted path. */
-export interface Ownership {
+export interface OwnedValues {
   /** Settings that the set-up owns entirely, including nested keys. */
-  readonly settings?: readonly string[]
+  readonly ownedPaths?: readonly string[]
   /**
    * For each list that is shared with the user and other set-ups, a function that checks whether an item
    * belongs to this set-up. Such lists contain flags, environment variables, volumes or manifests.
    */
-  readonly items?: Readonly<Record<string, (item: Item, values: JsonObject) => boolean>>
+  readonly ownsItemByListPath?: Readonly<Record<string, (item: KeyedItem, values: JsonObject) => boolean>>
 }
 
 /**
  * The declaration of a set-up. All set-ups are registered in the list `setUps`, and the wizard calls their
  * functions when the config changes. `Prerequisites` adds checks of the host cluster and install steps.
  */
-export interface SetUp extends Ownership, Prerequisites {
+export interface SetUp extends OwnedValues, InstallContributions {
   /**
    * The question that turns the set-up on or off, or selects a variant such as backups to a volume or to S3.
    */
   readonly question?: QuestionEntry
   /** Text inputs whose values are written to several settings, such as the proxy URL. */
-  readonly texts?: readonly TextEntry[]
+  readonly textInputs?: readonly MultiSettingTextInput[]
   /**
    * For example, the backup job requires etcd pods. When the precondition stops holding, the set-up's
    * settings are removed from the values and saved in the config. They are restored when it holds again.
    */
-  readonly requires?: ConfigCondition
+  readonly precondition?: ConfigCondition
   /**
    * Updates the set-up after a change from `before` to `after`, and returns the complete new overrides. For
    * example, the proxy adds etcd to `NO_PROXY` when etcd is turned on. Runs on every keystroke in a field, so
    * it must be fast.
    */
-  readonly needs?: (before: QuestionInput, after: QuestionInput) => JsonObject
+  readonly updateAfterChange?: (before: FormState, after: FormState) => JsonObject
   /**
    * Applies the change from `beforeChange` to `afterChange`, such as a new backup schedule, to `manifest`.
    * All three are versions of a manifest that the set-up owns. Without this function, a saved manifest is
    * restored exactly as it was saved.
    */
-  readonly carryOver?: (manifest: string, beforeChange: string, afterChange: string) => string
+  readonly mergeManifestChange?: (manifest: string, beforeChange: string, afterChange: string) => string
   /**
    * Adapts the set-up's values when the host platform changes, such as from EKS to GKE. It is also called for
    * the values that are saved for earlier answers.
    */
-  readonly move?: (values: JsonObject, from: Platform | null, to: Platform | null) => JsonObject
+  readonly adaptToPlatform?: (values: JsonObject, from: Platform | null, to: Platform | null) => JsonObject
 }

@@ -1,8 +1,14 @@
 import { expect, test } from 'vitest'
 import { loadVersion } from '../../core/chart/load-version.ts'
-import { modelInstallation, judgeWorstPlacement } from '../../core/cluster/failures/index.ts'
+import { modelInstallation, judgeWorstCaseSurvival } from '../../core/cluster/failures/index.ts'
 import { derive } from '../../core/derive.ts'
-import { apply, type Finding, filterListedFindings, assessReadiness, type View } from '../../core/index.ts'
+import {
+  apply,
+  type Finding,
+  listActionableFindings,
+  assessReadiness,
+  type DerivedView,
+} from '../../core/index.ts'
 import {
   allCombinations,
   type Combination,
@@ -19,7 +25,7 @@ import type { Config } from '../../core/config.ts'
 
 const versions = await Promise.all(combinationCharts.map((chart) => loadVersion(chart)))
 
-function viewOf(config: Config): View {
+function viewOf(config: Config): DerivedView {
   const version = versions[combinationCharts.indexOf(config.chart)]
   if (!version) throw new Error(`No chart ${config.chart}`)
   return derive(config, version)
@@ -38,8 +44,8 @@ function tried(combination: Combination) {
 }
 type Tried = ReturnType<typeof tried>
 
-const faultsIn = (view: View): readonly Finding[] =>
-  filterListedFindings(view).filter(({ severity }) => severity !== 'info')
+const faultsIn = (view: DerivedView): readonly Finding[] =>
+  listActionableFindings(view).filter(({ severity }) => severity !== 'info')
 
 function fieldsOf(part: JudgedPart, fault: JudgedFault): readonly string[] {
   const { replicas, scheduling, claim } = combinationFields[part]
@@ -104,14 +110,14 @@ function ofStatus({ config, view, parts, fatal }: Tried): readonly string[] {
 
 function ofPicture({ config, view, parts, failures }: Tried): readonly string[] {
   const installation = modelInstallation(config, view)
-  const worst = installation && judgeWorstPlacement(installation)
+  const worst = installation && judgeWorstCaseSurvival(installation)
   const isSingle = parts[0]?.replicas === 1 && !parts.some(({ faults }) => faults.includes('crowded'))
   let tone = failures > 0 ? 'ok' : 'warning'
   if (failures < 0) tone = 'error'
   else if (isSingle) tone = 'plain'
   return unless(
-    worst?.tone === tone && worst.failures === Math.max(0, failures),
-    `picture: ${worst?.tone} with ${worst?.failures}, not ${tone} with ${failures}`,
+    worst?.tone === tone && worst.toleratedNodeFailures === Math.max(0, failures),
+    `picture: ${worst?.tone} with ${worst?.toleratedNodeFailures}, not ${tone} with ${failures}`,
   )
 }
 

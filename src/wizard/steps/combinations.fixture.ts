@@ -1,13 +1,13 @@
 import { buildExampleConfig } from '../../core/checks/engine/example-config.ts'
 import { buildZonalExampleNodes } from '../../core/checks/rules/host-cluster/host-nodes.ts'
 import {
-  affinityLists,
+  affinityListKeys,
   apply,
   defaultConfig,
   getCorednsLabels,
   type Json,
   type JsonObject,
-  buildNodeAntiAffinityTerm,
+  buildOnePodPerNodeTerm,
 } from '../../core/index.ts'
 import type { JudgedNodes, JudgedPart } from './judge.fixture.ts'
 import { writeStartingPoint } from './start/write.ts'
@@ -184,13 +184,13 @@ function podEdits(part: JudgedPart, combination: Combination): readonly Edit[] {
   const app = part === 'etcd' ? 'vcluster-etcd' : 'vcluster'
   const matchLabels =
     part === 'coredns' ? getCorednsLabels(Infinity) : { app, release: defaultConfig.release.name }
-  const term = buildNodeAntiAffinityTerm(matchLabels, affinity === 'preferred' ? 100 : null)
+  const term = buildOnePodPerNodeTerm(matchLabels, affinity === 'preferred' ? 100 : null)
   const constraint = spreads[spread]
   return [
     set(path, replicas),
     set(
       `${scheduling}.affinity`,
-      affinity === 'none' ? {} : { podAntiAffinity: { [affinityLists[affinity]]: [term] } },
+      affinity === 'none' ? {} : { podAntiAffinity: { [affinityListKeys[affinity]]: [term] } },
     ),
     set(
       `${scheduling}.topologySpreadConstraints`,

@@ -1,9 +1,9 @@
 import { describe as suite, expect, test } from 'vitest'
-import { loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
-import { describeField } from '../../core/chart/catalog/fields.ts'
+import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { findChartSetting } from '../../core/chart/catalog/fields.ts'
 import { type Config, defaultConfig } from '../../core/config.ts'
-import { type JsonObject, derivePartialView } from '../../core/index.ts'
-import { formSteps } from './pages.ts'
+import { type JsonObject, deriveValuesOnly } from '../../core/index.ts'
+import { valueEditingSteps } from './pages.ts'
 import type { ConfigCondition, FieldEntry, FieldGroup, Step, Suggestion } from '../form/step.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 
@@ -16,16 +16,16 @@ async function inputOf({ minor, overrides = {} }: Setup) {
   const catalog = await loadCatalog(minor)
   if (!catalog) throw new Error(`No facts of ${minor}`)
   const config: Config = { ...defaultConfig, chart: minor, overrides }
-  const view = derivePartialView(config, catalog)
+  const view = deriveValuesOnly(config, catalog)
   const holds = (part: { readonly when?: ConfigCondition }): boolean => part.when?.(config, view) ?? true
-  const fieldSetsOf = ({ rows = [], table, tabs = [], folds = [] }: FieldGroup) => [
-    ...rows.map((row) => ({ ...row, entries: [...row.entries, ...(row.more ?? [])] })),
-    ...[table, ...folds.map((fold) => fold.table)]
+  const fieldSetsOf = ({ rows = [], table, tabs = [], collapsibleSections = [] }: FieldGroup) => [
+    ...rows.map((row) => ({ ...row, entries: [...row.entries, ...(row.followUpEntries ?? [])] })),
+    ...[table, ...collapsibleSections.map((fold) => fold.table)]
       .flatMap((componentTable) => componentTable?.rows ?? [])
       .filter(holds)
       .flatMap(({ cells }) => Object.values(cells)),
     ...tabs,
-    ...folds,
+    ...collapsibleSections,
   ]
   const shown = (step: Step): FieldEntry[] =>
     step.groups
@@ -34,14 +34,14 @@ async function inputOf({ minor, overrides = {} }: Setup) {
       .filter(holds)
       .flatMap(({ entries }) => entries)
       .filter(holds)
-      .filter((entry): entry is FieldEntry => 'path' in entry && !entry.lens && !entry.rare)
-      .filter(({ path }) => describeField(catalog, path.split('.')) !== null)
+      .filter((entry): entry is FieldEntry => 'path' in entry && !entry.lens && !entry.isHiddenUnlessSet)
+      .filter(({ path }) => findChartSetting(catalog, path.split('.')) !== null)
   return { catalog, config, shown }
 }
 
 async function pathsOf(input: Setup): Promise<string[]> {
   const { shown } = await inputOf(input)
-  return formSteps.flatMap(shown).map(({ path }) => path)
+  return valueEditingSteps.flatMap(shown).map(({ path }) => path)
 }
 
 const store = (kind: string, name: string): JsonObject => ({
@@ -49,12 +49,12 @@ const store = (kind: string, name: string): JsonObject => ({
 })
 const distro = (name: string): JsonObject => ({ controlPlane: { distro: { [name]: { enabled: true } } } })
 
-suite.each(endsOf(minors))('chart %s', (minor) => {
+suite.each(endsOf(chartMinorsNewestFirst))('chart %s', (minor) => {
   test.each([{}, store('etcd', 'deploy'), store('database', 'external'), distro('k3s')])(
     'shows each field once per step with %j',
     async (overrides) => {
       const { shown } = await inputOf({ minor, overrides })
-      for (const step of formSteps) {
+      for (const step of valueEditingSteps) {
         const paths = shown(step).map(({ path }) => path)
         expect(paths).toEqual([...new Set(paths)])
       }
@@ -142,7 +142,7 @@ test.each<{ name: string; input: Setup; path: string; shown: boolean }>([
 
 const suggestionsFor = async (path: string, minor: string, cluster: Partial<Config['cluster']> = {}) => {
   const { catalog, config, shown } = await inputOf({ minor, overrides: store('etcd', 'deploy') })
-  const field = formSteps.flatMap(shown).find((candidate) => candidate.path === path)
+  const field = valueEditingSteps.flatMap(shown).find((candidate) => candidate.path === path)
   return field?.suggestions?.({ ...config, cluster: { ...config.cluster, ...cluster } }, catalog) ?? []
 }
 const valuesOf = (suggestions: readonly Suggestion[]): string[] => suggestions.map(({ value }) => value)

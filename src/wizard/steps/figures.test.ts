@@ -2,12 +2,12 @@ import { expect, test } from 'vitest'
 import { apply, defaultConfig, type Json } from '../../core/index.ts'
 import { inputOf } from '../actions/wander.fixture.ts'
 import { workloadPaths, getReplicasPath } from '../form/components.ts'
-import { buildDottedEdit } from '../form/conditions.ts'
+import { buildSetOrUnsetEdit } from '../form/conditions.ts'
 import { listFigureEdits, describeReplicaCounts } from './figures.ts'
 
 type Settings = Readonly<Record<string, Json>>
 const editsOf = (settings: Settings) =>
-  Object.entries(settings).map(([path, value]) => buildDottedEdit(path, value))
+  Object.entries(settings).map(([path, value]) => buildSetOrUnsetEdit(path, value))
 const inputWith = (settings: Settings) => inputOf(apply(defaultConfig, { edits: editsOf(settings) }))
 
 test('with deployed etcd, the figures are all replica counts and the volumes of etcd', () => {

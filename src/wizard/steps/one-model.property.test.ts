@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { modelInstallation, computeWorstSpread } from '../../core/cluster/failures/index.ts'
+import { modelInstallation, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
 import { buildExampleConfig } from '../../core/derive.ts'
-import { apply, defaultConfig, type Json, type JsonObject, set } from '../../core/index.ts'
+import { apply, defaultConfig, type Json, type JsonObject, setAtPath } from '../../core/index.ts'
 import { isExhaustive } from '../../testing/test-depth.setup.ts'
 import { workloadPaths, getReplicasPath } from '../form/components.ts'
 import { viewOf } from '../actions/wander.fixture.ts'
@@ -46,7 +46,7 @@ const hosts = fc
   }))
 
 const valuesWith = (settings: JsonObject) =>
-  Object.entries(settings).reduce((values, [path, value]) => set(values, path.split('.'), value), {})
+  Object.entries(settings).reduce((values, [path, value]) => setAtPath(values, path.split('.'), value), {})
 
 test('the rules and the picture agree on what stays Pending, and on what shares a node', () => {
   const parts = fc.constantFrom('controlPlane', 'etcd', 'coredns')
@@ -73,9 +73,11 @@ test('the rules and the picture agree on what stays Pending, and on what shares 
       const { nodes = [], workloads = [] } = modelInstallation(config, view) ?? {}
       const says = (ids: RegExp) => view.findings.some(({ rule }) => ids.test(rule))
       const isPending = placePods(nodes, workloads).some(({ node }) => node === null)
-      expect(workloads.find((workload) => workload.part === part)?.count).toBe(replicas)
+      expect(workloads.find((workload) => workload.component === part)?.replicaCount).toBe(replicas)
       expect(says(/needs-(?:nodes|zones)|no-node-fits|node-rules-conflict|pods-pending/)).toBe(isPending)
-      const isCrowded = workloads.some((workload) => computeWorstSpread(workload, nodes).crowded.length > 0)
+      const isCrowded = workloads.some(
+        (workload) => packWorkloadTightly(workload, nodes).crowdedPodOrdinals.length > 0,
+      )
       expect(isPending || says(/antiaffinity-missing|etcd-a\w*ffinity/)).toBe(isPending || isCrowded)
     },
   )
@@ -101,6 +103,6 @@ test.each<[JsonObject, string, boolean]>([
   expect(
     [view, { ...view, manifests: [] }].map((shown) => summariseStep('persistence', shown, config)),
   ).toEqual([words, words])
-  expect(modelInstallation(config, view)?.workloads[0]?.volumeReach !== 'none').toBe(lasts)
+  expect(modelInstallation(config, view)?.workloads[0]?.persistentVolumeScope !== 'none').toBe(lasts)
   expect(view.findings.some(({ rule }) => rule === 'persistence-off-sqlite')).toBe(!lasts)
 })

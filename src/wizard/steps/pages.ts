@@ -1,12 +1,12 @@
 import type { Path } from '../../core/index.ts'
 import type {
   QuestionEntry,
-  ComponentTable,
+  FormTable,
   ConfigCondition,
   StepEntry,
   FieldEntry,
   FieldGroup,
-  FoldSet,
+  CollapsibleSection,
   Step,
 } from '../form/step.ts'
 import { accessStep } from './access/step.ts'
@@ -28,7 +28,7 @@ import { parseSyncedKind, buildSyncedKindQuestion, syncedTableTitles } from './w
 // set has entries, each of which is a field or a question.
 
 /** The steps that edit values. */
-export const formSteps: readonly Step[] = [
+export const valueEditingSteps: readonly Step[] = [
   distroStep,
   backingStoreStep,
   highAvailabilityStep,
@@ -50,7 +50,7 @@ interface PlacedFieldSet {
   /**
    * The set is shown only if all of these conditions hold. A level without a condition contributes undefined.
    */
-  readonly when: readonly (ConfigCondition | undefined)[]
+  readonly conditions: readonly (ConfigCondition | undefined)[]
 }
 
 /** Builds the ID of a field set from its group and its title, or its row and column. */
@@ -59,30 +59,34 @@ export const buildFieldSetId = (group: FieldGroup, ...idParts: readonly string[]
 
 /** Lists the field sets of a group in page order, including hidden ones. */
 export function* listFieldSets(group: FieldGroup): Generator<PlacedFieldSet> {
-  for (const { title, entries, more = [], when } of group.rows ?? [])
+  for (const { title, entries, followUpEntries = [], when } of group.rows ?? [])
     yield {
       id: buildFieldSetId(group, title),
       title,
-      entries: [...entries, ...more],
-      when: [group.when, when],
+      entries: [...entries, ...followUpEntries],
+      conditions: [group.when, when],
     }
   for (const { id, ...cell } of listTableCells(group.table))
-    yield { ...cell, id: buildFieldSetId(group, id), when: [group.when, ...cell.when] }
-  const tabsAndFolds: readonly FoldSet[] = [...(group.tabs ?? []), ...(group.folds ?? [])]
+    yield { ...cell, id: buildFieldSetId(group, id), conditions: [group.when, ...cell.conditions] }
+  const tabsAndFolds: readonly CollapsibleSection[] = [
+    ...(group.tabs ?? []),
+    ...(group.collapsibleSections ?? []),
+  ]
   for (const { title, entries, when, table } of tabsAndFolds) {
     const id = buildFieldSetId(group, title)
-    for (const cell of listTableCells(table)) yield { ...cell, id, when: [group.when, when, ...cell.when] }
-    yield { id, title, entries, when: [group.when, when] }
+    for (const cell of listTableCells(table))
+      yield { ...cell, id, conditions: [group.when, when, ...cell.conditions] }
+    yield { id, title, entries, conditions: [group.when, when] }
   }
 }
 
-export const listTableCells = (table: ComponentTable | undefined): readonly PlacedFieldSet[] =>
+export const listTableCells = (table: FormTable | undefined): readonly PlacedFieldSet[] =>
   (table?.rows ?? []).flatMap((row) =>
     Object.entries(row.cells).map(([column, cell]) => ({
       id: `${row.id}/${column}`,
       title: '',
       entries: cell.entries,
-      when: [row.when, cell.when],
+      conditions: [row.when, cell.when],
     })),
   )
 
@@ -94,8 +98,8 @@ export const listStepFields = ({ groups }: Step): readonly FieldEntry[] =>
     .filter((entry) => 'path' in entry)
 
 /** Where in the wizard a setting is edited. */
-export interface FieldPlace {
-  readonly step: string
+export interface FormLocation {
+  readonly stepId: string
   /** The ID of the field set that contains the field; null for a custom component, which is always open. */
   readonly fieldSetId: string | null
   /** The ID of the element to scroll to: that of the entry, or the name of the custom component. */
@@ -103,22 +107,22 @@ export interface FieldPlace {
   /** Unset for a custom component. */
   readonly entry?: StepEntry
   /** The conditions of the group and field set that contain the entry. */
-  readonly when: PlacedFieldSet['when']
+  readonly conditions: PlacedFieldSet['conditions']
 }
 
 /** Returns the unique ID of an entry's element in the page, which links scroll to. */
-export const getEntryAnchor = (entry: StepEntry): string => {
-  if ('choice' in entry) return entry.choice
-  return entry.lens ? `${entry.path}/${entry.lens.name}` : entry.path
+export const getEntryElementId = (entry: StepEntry): string => {
+  if ('questionId' in entry) return entry.questionId
+  return entry.lens ? `${entry.path}/${entry.lens.partName}` : entry.path
 }
 
 /** The field sets of all steps in page order. */
-export const allFieldSets = formSteps.flatMap(({ id: step, groups }) =>
+export const allFieldSets = valueEditingSteps.flatMap(({ id: step, groups }) =>
   groups.flatMap((group) => [...listFieldSets(group)]).map((fieldSet) => ({ ...fieldSet, step })),
 )
 
 /** The fields that edit a whole setting rather than a part of it, in page order. */
-export const wholeSettingFields = formSteps.flatMap(listStepFields).filter(({ lens }) => !lens)
+export const fieldsWithoutLens = valueEditingSteps.flatMap(listStepFields).filter(({ lens }) => !lens)
 
 /** A field that edits a part of a setting, such as one flag in a list of arguments. */
 interface LensField {
@@ -126,7 +130,7 @@ interface LensField {
   readonly entry: FieldEntry
 }
 
-export const lensFieldsByAnchor: ReadonlyMap<string, LensField> = indexLensFields()
+export const lensFieldsByElementId: ReadonlyMap<string, LensField> = indexLensFields()
 
 function indexLensFields(): ReadonlyMap<string, LensField> {
   const fieldsById = new Map<string, LensField>()
@@ -134,7 +138,7 @@ function indexLensFields(): ReadonlyMap<string, LensField> {
     const isTableCell = title === ''
     if (isTableCell) continue
     for (const entry of entries) {
-      if ('path' in entry && entry.lens) fieldsById.set(getEntryAnchor(entry), { rowTitle: title, entry })
+      if ('path' in entry && entry.lens) fieldsById.set(getEntryElementId(entry), { rowTitle: title, entry })
     }
   }
   return fieldsById
@@ -153,28 +157,34 @@ const slashBeforePartPattern = /\/(?=--|[A-Z]+$)/
 /** The locations at which each dotted path is edited, with the best target for a link first. */
 const locationsByPath = indexLocations()
 
-function indexLocations(): ReadonlyMap<string, readonly FieldPlace[]> {
-  const index = new Map<string, readonly FieldPlace[]>()
-  const addLocation = (path: string, location: FieldPlace): void => {
+function indexLocations(): ReadonlyMap<string, readonly FormLocation[]> {
+  const index = new Map<string, readonly FormLocation[]>()
+  const addLocation = (path: string, location: FormLocation): void => {
     const knownLocations = index.get(path) ?? []
     const isPlainField = location.anchor === path
     const comesFirst = isPlainField && isPartlyCoveredByQuestions(path)
     index.set(path, comesFirst ? [location, ...knownLocations] : [...knownLocations, location])
   }
   for (const store of backingStores) {
-    addLocation(store.enabled, { step: 'backing-store', fieldSetId: null, anchor: 'stores', when: [] })
+    addLocation(store.enabled, {
+      stepId: 'backing-store',
+      fieldSetId: null,
+      anchor: 'stores',
+      conditions: [],
+    })
   }
-  for (const { step, id: fieldSetId, entries, when } of allFieldSets) {
+  for (const { step, id: fieldSetId, entries, conditions } of allFieldSets) {
     for (const entry of putAlwaysVisibleFieldsFirst(entries)) {
-      const anchor = getEntryAnchor(entry)
-      for (const path of listLookupPaths(entry)) addLocation(path, { step, fieldSetId, anchor, entry, when })
+      const anchor = getEntryElementId(entry)
+      for (const path of listLookupPaths(entry))
+        addLocation(path, { stepId: step, fieldSetId, anchor, entry, conditions })
     }
   }
   return index
 }
 
 function isAlwaysVisibleField(entry: StepEntry): boolean {
-  return 'path' in entry && !entry.when && !entry.rare
+  return 'path' in entry && !entry.when && !entry.isHiddenUnlessSet
 }
 
 /** If several entries of a set edit the same path, links prefer a field that is always visible. */
@@ -188,14 +198,14 @@ function putAlwaysVisibleFieldsFirst(entries: readonly StepEntry[]): readonly St
  * key: `extraArgs.--oidc-client-id`.
  */
 function listLookupPaths(entry: StepEntry): Iterable<string> {
-  if ('choice' in entry) return entry.paths
-  const elementId = getEntryAnchor(entry)
+  if ('questionId' in entry) return entry.paths
+  const elementId = getEntryElementId(entry)
   return new Set([elementId, elementId.replace('/--', '.--'), elementId.replace(slashBeforePartPattern, '.')])
 }
 
 const questionEntries: readonly QuestionEntry[] = allFieldSets
   .flatMap(({ entries }) => entries)
-  .filter((entry) => 'choice' in entry)
+  .filter((entry) => 'questionId' in entry)
 
 /**
  * Finds the question whose answers describe the value at a dotted path. Only the first of a question's paths
@@ -208,13 +218,17 @@ export const findQuestionByPath = (path: string): QuestionEntry | undefined =>
  * Lists the questions whose answers may hide a field: those in its field set, then those on its step that
  * write the same setting.
  */
-export function listRelatedQuestionPlaces({ step, fieldSetId, entry }: FieldPlace): readonly FieldPlace[] {
+export function listRelatedQuestionLocations({
+  stepId,
+  fieldSetId,
+  entry,
+}: FormLocation): readonly FormLocation[] {
   const locationsInSameSet = [...locationsByPath.values()]
     .flat()
     .filter((location) => location.fieldSetId === fieldSetId)
   const locationsOfSameSetting = entry && 'path' in entry ? (locationsByPath.get(entry.path) ?? []) : []
   return [...locationsInSameSet, ...locationsOfSameSetting].filter(
-    (location) => location.step === step && location.entry && 'choice' in location.entry,
+    (location) => location.stepId === stepId && location.entry && 'questionId' in location.entry,
   )
 }
 
@@ -222,25 +236,25 @@ export function listRelatedQuestionPlaces({ step, fieldSetId, entry }: FieldPlac
  * Finds the cell for `path` in the table of synced kinds. The rows depend on the chart, so only the shape of
  * the path is checked.
  */
-function findSyncedKindLocations(path: Path): readonly FieldPlace[] {
+function findSyncedKindLocations(path: Path): readonly FormLocation[] {
   const kind = parseSyncedKind(path)
-  const group = workloadsStep.groups.find(({ block }) => block === 'synced')
+  const group = workloadsStep.groups.find(({ customComponent }) => customComponent === 'synced')
   if (!kind || !group) return []
   const entry = buildSyncedKindQuestion(kind)
   const fieldSetId = buildFieldSetId(group, syncedTableTitles.title)
   return [
     {
-      step: workloadsStep.id,
+      stepId: workloadsStep.id,
       fieldSetId,
-      anchor: getEntryAnchor(entry),
+      anchor: getEntryElementId(entry),
       entry,
-      when: [group.when],
+      conditions: [group.when],
     },
   ]
 }
 
 /** Finds the fields for a path or for its nearest ancestor, in page order. */
-export function findFieldPlaces(path: Path): readonly FieldPlace[] {
+export function findFormLocations(path: Path): readonly FormLocation[] {
   const syncedKindLocations = findSyncedKindLocations(path)
   if (syncedKindLocations.length > 0)
     return [...(locationsByPath.get(path.join('.')) ?? []), ...syncedKindLocations]
@@ -256,4 +270,4 @@ export function findFieldPlaces(path: Path): readonly FieldPlace[] {
 }
 
 /** Finds the first field for a path. Returns null if the value can only be set in the values file. */
-export const findFirstFieldPlace = (path: Path): FieldPlace | null => findFieldPlaces(path)[0] ?? null
+export const findFirstFormLocation = (path: Path): FormLocation | null => findFormLocations(path)[0] ?? null

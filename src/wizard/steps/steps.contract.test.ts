@@ -1,26 +1,28 @@
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { type Catalog, loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
-import { describeField, type Field } from '../../core/chart/catalog/fields.ts'
+import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { findChartSetting, type ChartSetting } from '../../core/chart/catalog/fields.ts'
 import { findHelpText } from '../help/index.ts'
 import { steps } from './index.ts'
-import { getEntryAnchor, listStepFields, formSteps, findFirstFieldPlace } from './pages.ts'
+import { getEntryElementId, listStepFields, valueEditingSteps, findFirstFormLocation } from './pages.ts'
 import type { FieldEntry, Step } from '../form/step.ts'
 import { backingStores } from './backing-store/stores.ts'
-import { listFields } from '../../core/chart/catalog/list-settings.ts'
+import { listChartSettings } from '../../core/chart/catalog/list-settings.ts'
 
 const catalogs = await Promise.all(
-  minors.map(async (minor) => {
+  chartMinorsNewestFirst.map(async (minor) => {
     const catalog = await loadCatalog(minor)
     if (!catalog) throw new Error(`No facts of ${minor}`)
     return catalog
   }),
 )
 
-const fields = formSteps.flatMap((step) => listStepFields(step).map((field) => ({ step: step.id, field })))
+const fields = valueEditingSteps.flatMap((step) =>
+  listStepFields(step).map((field) => ({ step: step.id, field })),
+)
 const keysOf = (path: string): string[] => path.split('.')
-const factsOf = (path: string): Field[] =>
-  catalogs.flatMap((catalog) => describeField(catalog, keysOf(path)) ?? [])
+const factsOf = (path: string): ChartSetting[] =>
+  catalogs.flatMap((catalog) => findChartSetting(catalog, keysOf(path)) ?? [])
 
 test('steps are in order', () => {
   expect(steps.map(({ id }) => id)).toEqual([
@@ -40,19 +42,19 @@ test('steps are in order', () => {
 
 /** Titles of groups, questions, columns and rows. */
 const titlesOf = ({ groups }: Step): string[] =>
-  groups.flatMap(({ title, rows = [], folds = [], tabs = [], table }) => [
+  groups.flatMap(({ title, rows = [], collapsibleSections = [], tabs = [], table }) => [
     title,
-    ...[...rows, ...folds, ...tabs, ...(table?.columns ?? []), ...(table?.rows ?? [])].map(
+    ...[...rows, ...collapsibleSections, ...tabs, ...(table?.columns ?? []), ...(table?.rows ?? [])].map(
       (item) => item.title,
     ),
   ])
 
 test('titles begin with a letter, and have no full stop', () => {
-  for (const title of [...steps.map((step) => step.title), ...formSteps.flatMap(titlesOf)])
+  for (const title of [...steps.map((step) => step.title), ...valueEditingSteps.flatMap(titlesOf)])
     expect.soft(title).toMatch(/^[A-Za-z].*[^.]$/)
 })
 
-test.each(formSteps.filter((step) => listStepFields(step).length > 0))(
+test.each(valueEditingSteps.filter((step) => listStepFields(step).length > 0))(
   'each field of $id fits the schema, and has a short title and help',
   (step) => {
     for (const field of listStepFields(step)) {
@@ -69,7 +71,7 @@ test.each(formSteps.filter((step) => listStepFields(step).length > 0))(
   },
 )
 
-function* misfits({ format, options, example }: FieldEntry, fact: Field): Generator<string> {
+function* misfits({ format, options, example }: FieldEntry, fact: ChartSetting): Generator<string> {
   const whole = format === 'natural' || format === 'positive'
   if (format && fact.type !== 'any' && fact.type !== (whole ? 'integer' : 'string'))
     yield `${format}, ${fact.type}`
@@ -81,11 +83,13 @@ function* misfits({ format, options, example }: FieldEntry, fact: Field): Genera
     yield 'YAML without an example'
 }
 
-function isExample(example: string, fact: Field): boolean {
+function isExample(example: string, fact: ChartSetting): boolean {
   if (fact.type === 'string' || fact.type === 'any') return example.length > 0
   const value: unknown = parse(example)
   if (fact.type === 'array')
-    return Array.isArray(value) && (fact.of !== 'string' || value.every((item) => typeof item === 'string'))
+    return (
+      Array.isArray(value) && (fact.itemType !== 'string' || value.every((item) => typeof item === 'string'))
+    )
   if (fact.type === 'object') return typeof value === 'object' && !Array.isArray(value)
   return fact.type === 'integer' && Number.isInteger(value)
 }
@@ -93,7 +97,7 @@ function isExample(example: string, fact: Field): boolean {
 test('every setting is edited in one step', () => {
   const places = new Map<string, Set<string>>()
   for (const { step, field } of fields)
-    places.set(getEntryAnchor(field), (places.get(getEntryAnchor(field)) ?? new Set()).add(step))
+    places.set(getEntryElementId(field), (places.get(getEntryElementId(field)) ?? new Set()).add(step))
   expect([...places].filter(([, found]) => found.size > 1).map(([path]) => path)).toEqual([])
 })
 
@@ -107,12 +111,12 @@ const covered = ['controlPlane.distro', 'controlPlane.backingStore', 'controlPla
 
 /** Keys of list items are edited with their list. */
 const settingsOf = (catalog: Catalog): string[] =>
-  listFields(catalog)
+  listChartSettings(catalog)
     .map(({ path }) => path)
     .filter((path) => !path.includes('[]') && !path.includes('*'))
     .map((path) => path.join('.'))
     .filter((path) => covered.some((prefix) => path.startsWith(`${prefix}.`)))
 
 test.each(catalogs)('every setting of distribution, store and pods has a field in $minor', (catalog) => {
-  expect(settingsOf(catalog).filter((path) => findFirstFieldPlace(keysOf(path)) === null)).toEqual([])
+  expect(settingsOf(catalog).filter((path) => findFirstFormLocation(keysOf(path)) === null)).toEqual([])
 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { derive } from '../../core/derive.ts'
 import { defaultConfig, loadCatalog, type Json, type JsonObject } from '../../core/index.ts'
 import { loadVersion } from '../../core/chart/load-version.ts'
-import { set } from '../../core/text/values/tree.ts'
+import { setAtPath } from '../../core/text/values/tree.ts'
 import { workloadPaths } from '../form/components.ts'
 import { withDottedValue } from '../form/conditions.ts'
 import { steps } from './index.ts'
@@ -79,7 +79,7 @@ test('says "Any node" only without a node selector and a rule', () => {
 })
 
 const withDns = (deployment: JsonObject) =>
-  linesOf(set(highlyAvailable, ['controlPlane', 'coredns'], { deployment }))
+  linesOf(setAtPath(highlyAvailable, ['controlPlane', 'coredns'], { deployment }))
 
 test('says "One replica per node" only if that holds for CoreDNS, too', () => {
   expect(withDns({ replicas: 2 })).toMatchObject({

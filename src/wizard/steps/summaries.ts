@@ -6,9 +6,9 @@ import {
   type JsonObject,
   poolLabels,
   deriveTopology,
-  type View,
+  type DerivedView,
 } from '../../core/index.ts'
-import { modelInstallation, computeWorstSpread } from '../../core/cluster/failures/index.ts'
+import { modelInstallation, packWorkloadTightly } from '../../core/cluster/failures/index.ts'
 import { t } from '../../i18n/index.ts'
 import { describeAccess } from './access/methods.ts'
 import { getDottedValue } from '../form/conditions.ts'
@@ -28,10 +28,10 @@ import type { Config } from '../../core/config.ts'
 
 /** Lists the control plane, and etcd if it has its own pods. */
 const listPodComponents = (effective: JsonObject, chart: string): readonly ('controlPlane' | 'etcd')[] =>
-  deriveTopology(effective, chart).etcd ? ['controlPlane', 'etcd'] : ['controlPlane']
+  deriveTopology(effective, chart).hasEtcdStatefulSet ? ['controlPlane', 'etcd'] : ['controlPlane']
 
 /** Describes the volumes that store the state: `3 × 10 Gi, gp3`. */
-function summariseDataVolumes(view: View, config: Config): string {
+function summariseDataVolumes(view: DerivedView, config: Config): string {
   const { location, count, ...claim } = describeDataVolumes(findViewComponents(config.chart, view))
   if (location.kind === 'emptyDir') return t`No volumes`
   if (location.kind === 'hostPath') return t`${location.path} on the node`
@@ -48,7 +48,7 @@ const describePool = (name: string): string => (name === '' ? t`A node pool` : t
  * Describes the node selectors as kubectl prints them, and how the pods are spread:
  * `pool=infra, one per node`.
  */
-function describePlacement(view: View, config: Config): string {
+function describePlacement(view: DerivedView, config: Config): string {
   const { effective } = view
   const components = listPodComponents(effective, config.chart)
   const schedulingPaths = [
@@ -89,42 +89,47 @@ function describePlacement(view: View, config: Config): string {
  * Checks, for each component with several pods, whether every pod has a node of its own even in the worst
  * placement.
  */
-function checkOnePodPerNode(view: View, config: Config): ReadonlyMap<string, boolean> {
+function checkOnePodPerNode(view: DerivedView, config: Config): ReadonlyMap<string, boolean> {
   const { workloads = [], nodes = [] } = modelInstallation(config, view) ?? {}
-  const replicatedWorkloads = workloads.filter(({ count }) => count > 1)
+  const replicatedWorkloads = workloads.filter(({ replicaCount }) => replicaCount > 1)
   // `together` is the highest number of its pods on one node.
   return new Map(
-    replicatedWorkloads.map((workload) => [workload.part, computeWorstSpread(workload, nodes).together <= 1]),
+    replicatedWorkloads.map((workload) => [
+      workload.component,
+      packWorkloadTightly(workload, nodes).maxPodsOnOneNode <= 1,
+    ]),
   )
 }
 
 const podStepPaths = [...new Set(listStepFields(podsAndImageStep).map(({ path }) => path))]
 
 /** The functions that summarise the fields of a step, by step ID. */
-const summarisersByStep: Readonly<Record<string, (view: View, config: Config) => string>> = {
+const summarisersByStep: Readonly<Record<string, (view: DerivedView, config: Config) => string>> = {
   access: describeAccess,
   scheduling: describePlacement,
   persistence: summariseDataVolumes,
   workloads: summariseWorkloads,
   isolation: summariseIsolation,
-  'pods-and-image': ({ minimal }) => {
-    const count = podStepPaths.filter((path) => getDottedValue(minimal, path) !== undefined).length
+  'pods-and-image': ({ minimalOverrides }) => {
+    const count = podStepPaths.filter((path) => getDottedValue(minimalOverrides, path) !== undefined).length
     if (count === 0) return t`Defaults`
     return count === 1 ? t`1 setting` : t`${count} settings`
   },
 }
 
 /** Returns the summary of a step's fields and answers, or an empty text if there is none. */
-export const summariseStep = (step: string, view: View, config: Config): string =>
+export const summariseStep = (step: string, view: DerivedView, config: Config): string =>
   [
     summarisersByStep[step]?.(view, config),
-    ...questions.filter((question) => question.step === step).map(({ brief }) => brief?.({ config, view })),
+    ...questions
+      .filter((question) => question.step === step)
+      .map(({ describeForStepList }) => describeForStepList?.({ config, view })),
   ]
     .filter(Boolean)
     .join(', ')
 
 /** Describes the config for the row "Your own values" on Start: `SQLite · One replica · 50 Gi, gp3`. */
-export const describeOwnValues = (view: View, config: Config): string =>
+export const describeOwnValues = (view: DerivedView, config: Config): string =>
   [
     describeBackingStore({ config, view }),
     ...(resolveDeploymentMode(config)

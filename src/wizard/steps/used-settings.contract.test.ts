@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
-import { loadCatalog, minors } from '../../core/chart/catalog/catalog.ts'
-import { findFieldPlaces, formSteps } from './pages.ts'
+import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
+import { findFormLocations, valueEditingSteps } from './pages.ts'
 import { listSyncedKinds } from './workloads/synced-kinds.ts'
 
 /** For each of 41 public values files, the dotted paths of what it changes. */
@@ -10,8 +10,10 @@ const files = readFileSync(new URL('used-settings.jsonl', import.meta.url), 'utf
   .split('\n')
   .map((line) => JSON.parse(line) as string[])
 
-const catalogs = await Promise.all(minors.map((minor) => loadCatalog(minor)))
-const hasTable = formSteps.some(({ groups }) => groups.some(({ block }) => block === 'synced'))
+const catalogs = await Promise.all(chartMinorsNewestFirst.map((minor) => loadCatalog(minor)))
+const hasTable = valueEditingSteps.some(({ groups }) =>
+  groups.some(({ customComponent }) => customComponent === 'synced'),
+)
 const switches = new Set(
   catalogs
     .flatMap((catalog) => (catalog && hasTable ? listSyncedKinds(catalog) : []))
@@ -24,9 +26,9 @@ const switches = new Set(
  */
 const isWritable = (path: string): boolean =>
   switches.has(path) ||
-  findFieldPlaces(path.split('.')).some(({ entry }) => {
+  findFormLocations(path.split('.')).some(({ entry }) => {
     if (!entry) return path.endsWith('.enabled')
-    return 'choice' in entry ? entry.paths.includes(path) : `${path}.`.startsWith(`${entry.path}.`)
+    return 'questionId' in entry ? entry.paths.includes(path) : `${path}.`.startsWith(`${entry.path}.`)
   })
 
 test.each([

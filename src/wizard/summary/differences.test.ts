@@ -6,7 +6,7 @@ import { buildSettingRow } from './settings.ts'
 import { rowOf, summaryWith } from './summary.fixture.ts'
 
 const linesOf = (changes: readonly RowChange[]) =>
-  changes.map(({ before, after }) => `${after.title}: ${before.words} > ${after.words}`)
+  changes.map(({ before, after }) => `${after.title}: ${before.valueText} > ${after.valueText}`)
 const compared = (from: readonly SummaryRow[], to: readonly SummaryRow[]) =>
   compareSummaries(summaryWith({ answers: from }), summaryWith({ answers: to }))
 const isImplied = true
@@ -14,7 +14,7 @@ const isImplied = true
 test.each<[string, SummaryRow[], SummaryRow[], string[]]>([
   ['the same answer', [rowOf('a', 'On')], [rowOf('a', 'On', { isImplied })], []],
   ['another answer', [rowOf('a', 'On')], [rowOf('a', 'Off')], ['a: On > Off']],
-  ['another note', [rowOf('a', 'On')], [rowOf('a', 'On', { note: 'x' })], ['a: On > On']],
+  ['another note', [rowOf('a', 'On')], [rowOf('a', 'On', { secondaryText: 'x' })], ['a: On > On']],
   ['a newly stated answer', [rowOf('a', 'On', { isImplied })], [rowOf('a', 'Off')], ['a: On > Off']],
   ['two implied answers', [rowOf('a', 'On', { isImplied })], [rowOf('a', 'Off', { isImplied })], []],
   ['a new implied answer', [], [rowOf('a', 'On', { isImplied })], []],
@@ -22,8 +22,8 @@ test.each<[string, SummaryRow[], SummaryRow[], string[]]>([
 ])('compares %s', (_, from, to, lines) => expect(linesOf(compared(from, to))).toEqual(lines))
 
 test('a missing row has no note and is not code', () =>
-  expect(compared([rowOf('a', '5Gi', { note: 'x', isCode: true })], [])).toMatchObject([
-    { after: { note: '', isCode: false } },
+  expect(compared([rowOf('a', '5Gi', { secondaryText: 'x', isCode: true })], [])).toMatchObject([
+    { after: { secondaryText: '', isCode: false } },
   ]))
 
 /** `listed`: the dotted paths under "Also set". */

@@ -1,5 +1,5 @@
 import { redact } from '../../core/cluster/secrets/index.ts'
-import { get, type JsonObject } from '../../core/index.ts'
+import { getAtPath, type JsonObject } from '../../core/index.ts'
 import { t } from '../../i18n/index.ts'
 import type { SummaryRow } from './row.ts'
 import { listDifferingParts, getSettingPartId, buildSettingRow } from './settings.ts'
@@ -21,7 +21,7 @@ const indexRows = (rows: readonly SummaryRow[]) => new Map(rows.map((row) => [ro
 function pairRows(before: readonly SummaryRow[], after: readonly SummaryRow[]): readonly RowChange[] {
   const [oldRows, newRows] = [indexRows(before), indexRows(after)]
   return [...new Map([...newRows, ...oldRows])].map(([id, row]) => {
-    const absentRow = { ...row, words: t`Not set`, note: '', isCode: false, isImplied: true }
+    const absentRow = { ...row, valueText: t`Not set`, secondaryText: '', isCode: false, isImplied: true }
     return { before: oldRows.get(id) ?? absentRow, after: newRows.get(id) ?? absentRow }
   })
 }
@@ -36,7 +36,10 @@ const listDifferingRows = (side: ConfigSummary, other: ConfigSummary): readonly 
 export function compareSummaries(from: ConfigSummary, to: ConfigSummary): readonly RowChange[] {
   const answerChanges = pairRows(from.answers, to.answers)
     .filter(({ before, after }) => !before.isImplied || !after.isImplied)
-    .filter(({ before, after }) => before.words !== after.words || before.note !== after.note)
+    .filter(
+      ({ before, after }) =>
+        before.valueText !== after.valueText || before.secondaryText !== after.secondaryText,
+    )
   const settingChanges = pairRows(listDifferingRows(from, to), listDifferingRows(to, from))
   if (answerChanges.length === 0 || hasPartialSetUp(from, to, settingChanges))
     return [...answerChanges, ...settingChanges]
@@ -75,13 +78,13 @@ function isSettingOrParentListed({ id, path = [] }: SummaryRow, listedIds: Reado
  */
 export function listChangedSecrets(from: JsonObject, to: JsonObject): readonly RowChange[] {
   const [oldRedacted, newRedacted] = [redact(from), redact(to)]
-  const newSecrets = newRedacted.omitted
+  const newSecrets = newRedacted.redactedSecrets
   // Keep the secrets that differ, but look the same after redaction.
   return newSecrets
-    .filter(({ path }) => get(from, path) !== get(to, path))
-    .filter(({ path }) => get(oldRedacted.values, path) === get(newRedacted.values, path))
+    .filter(({ path }) => getAtPath(from, path) !== getAtPath(to, path))
+    .filter(({ path }) => getAtPath(oldRedacted.values, path) === getAtPath(newRedacted.values, path))
     .map(({ path }) => {
       const row = buildSettingRow({ path, value: undefined }, {})
-      return { before: { ...row, words: t`A secret` }, after: { ...row, words: t`Another secret` } }
+      return { before: { ...row, valueText: t`A secret` }, after: { ...row, valueText: t`Another secret` } }
     })
 }

@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, noPresetStart } from '../../core/index.ts'
+import { apply, defaultConfig, emptyStartingPoint } from '../../core/index.ts'
 import { buildFactRows, listReleaseNames } from './facts.ts'
-import type { Patch, Fleet } from '../../core/config.ts'
+import type { ConfigPatch, Fleet } from '../../core/config.ts'
 
-const configOf = (patch: Patch) =>
-  apply(defaultConfig, { start: noPresetStart, release: { name: 'shop', namespace: 'team' }, ...patch })
-const rowsOf = (patch: Patch) =>
-  buildFactRows(configOf(patch)).map(({ id, step, title, words, note }) =>
-    [id, step, `${title}: ${words}`, note].filter(Boolean),
+const configOf = (patch: ConfigPatch) =>
+  apply(defaultConfig, { start: emptyStartingPoint, release: { name: 'shop', namespace: 'team' }, ...patch })
+const rowsOf = (patch: ConfigPatch) =>
+  buildFactRows(configOf(patch)).map(({ id, stepId, title, valueText, secondaryText }) =>
+    [id, stepId, `${title}: ${valueText}`, secondaryText].filter(Boolean),
   )
 
 test('lists each stated fact, with the step at which it is changed', () =>
@@ -37,7 +37,7 @@ test('lists each stated fact, with the step at which it is changed', () =>
     ['mute/no-backup', 'findings', 'Accepted finding: no-backup', 'Later'],
   ]))
 
-test.each<Patch>([
+test.each<ConfigPatch>([
   {},
   { cluster: { confirmed: ['name'] } },
   { cluster: { tool: 'docker', platform: 'kind' } },

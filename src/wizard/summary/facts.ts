@@ -1,9 +1,14 @@
-import { resolveDeploymentMode, getActiveFleet, resolveInstaller, toolNames } from '../../core/index.ts'
+import {
+  resolveDeploymentMode,
+  getActiveFleet,
+  resolveInstaller,
+  installerTraitsById,
+} from '../../core/index.ts'
 import { pluralSuffix, t, translate } from '../../i18n/index.ts'
 import { intents, licences, platforms } from '../form/conditions.ts'
-import { allPresets, presetOptions } from '../steps/start/presets.ts'
+import { allPresets, availablePresetOptions } from '../steps/start/presets.ts'
 import type { SummaryRow } from './row.ts'
-import type { Config, Cluster } from '../../core/config.ts'
+import type { Config, StatedClusterFacts } from '../../core/config.ts'
 
 // Builds the rows of the summary for everything that is not in the Helm values, such as names, host cluster,
 // installer and accepted findings.
@@ -27,7 +32,7 @@ const joinTitles = (
     .map(({ title }) => translate(title))
     .join(', ')
 
-const describeHost = ({ platform, kubeVersion, nodes, zones }: Cluster): string =>
+const describeHost = ({ platform, kubeVersion, nodes, zones }: StatedClusterFacts): string =>
   [
     joinTitles(platforms, platform),
     kubeVersion,
@@ -41,40 +46,55 @@ function buildNamesRow(config: Config): SummaryRow {
   const { name, namespace } = config.release
   const fleet = getActiveFleet(config.cluster)
   if (!fleet)
-    return { id: 'names', step: 'start', title: t`Name`, words: t`${name} in the namespace ${namespace}` }
+    return {
+      id: 'names',
+      stepId: 'start',
+      title: t`Name`,
+      valueText: t`${name} in the namespace ${namespace}`,
+    }
   const words = fleet.kind === 'several' ? fleet.names.join(', ') : t`One for each pull request`
-  return { id: 'names', step: 'install', title: t`Names`, words, note: fleet.repository }
+  return {
+    id: 'names',
+    stepId: 'install',
+    title: t`Names`,
+    valueText: words,
+    secondaryText: fleet.repository,
+  }
 }
 
 /** Builds all these rows. Those without a value are left out. */
 export function buildFactRows(config: Config): readonly SummaryRow[] {
   // `mutes` are the accepted findings: a reason for each rule. A row's `words` are its value as text.
   const { cluster, start, mutes } = config
-  const origin = joinTitles([...allPresets, ...presetOptions], start.presetId, ...start.presetOptions)
+  const origin = joinTitles(
+    [...allPresets, ...availablePresetOptions],
+    start.presetId,
+    ...start.presetOptions,
+  )
   const purpose = cluster.confirmed?.includes('purpose') ? cluster.intent : null
   return [
     buildNamesRow(config),
     {
       id: 'host',
-      step: 'host',
+      stepId: 'host',
       title: t`Host cluster`,
-      words: describeHost(resolveDeploymentMode(config) ? { ...cluster, platform: null } : cluster),
+      valueText: describeHost(resolveDeploymentMode(config) ? { ...cluster, platform: null } : cluster),
     },
-    { id: 'licence', step: 'host', title: t`Licence`, words: joinTitles(licences, cluster.licence) },
+    { id: 'licence', stepId: 'host', title: t`Licence`, valueText: joinTitles(licences, cluster.licence) },
     {
       id: 'tool',
-      step: 'install',
+      stepId: 'install',
       title: t`Install with`,
-      words: toolNames[resolveInstaller(config).tool].title,
+      valueText: installerTraitsById[resolveInstaller(config).tool].title,
     },
-    { id: 'origin', step: 'start', title: t`Closest starting point`, words: origin },
-    { id: 'purpose', step: 'findings', title: t`Purpose`, words: joinTitles(intents, purpose) },
+    { id: 'origin', stepId: 'start', title: t`Closest starting point`, valueText: origin },
+    { id: 'purpose', stepId: 'findings', title: t`Purpose`, valueText: joinTitles(intents, purpose) },
     ...Object.entries(mutes).map(([rule, note]) => ({
       id: `mute/${rule}`,
-      step: 'findings',
+      stepId: 'findings',
       title: t`Accepted finding`,
-      words: rule,
-      note,
+      valueText: rule,
+      secondaryText: note,
     })),
-  ].filter(({ words }) => words !== '')
+  ].filter(({ valueText }) => valueText !== '')
 }

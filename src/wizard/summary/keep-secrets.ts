@@ -1,5 +1,13 @@
 import { redact } from '../../core/cluster/secrets/index.ts'
-import { apply, applyEdit, equals, get, type JsonObject, type Path, toEdit } from '../../core/index.ts'
+import {
+  apply,
+  applyEditToValues,
+  isSameJson,
+  getAtPath,
+  type JsonObject,
+  type Path,
+  toSetOrUnsetEdit,
+} from '../../core/index.ts'
 import type { Config } from '../../core/config.ts'
 
 // A share link has placeholders instead of secrets. When the user opens a link that comes back to them, this
@@ -18,7 +26,7 @@ const credentialsKeyPattern = /auth|credential|login|secret/i
 function findSurroundingPath(values: JsonObject, secretPath: Path): Path {
   // The outermost parent comes first.
   const parentPaths = secretPath.map((_, depth) => secretPath.slice(0, depth))
-  const listPath = parentPaths.find((path) => Array.isArray(get(values, path)))
+  const listPath = parentPaths.find((path) => Array.isArray(getAtPath(values, path)))
   if (listPath) return listPath
   return parentPaths.findLast((path) => !credentialsKeyPattern.test(path.at(-1) ?? '')) ?? []
 }
@@ -32,12 +40,14 @@ function copyLocalSecrets(
   harmlessMarks: Config['notSecret'],
 ): JsonObject {
   // The received values have placeholders, so they are compared with local values that have them too.
-  const { values: redactedLocalValues, omitted: localSecrets } = redact(localValues, harmlessMarks)
+  const { values: redactedLocalValues, redactedSecrets: localSecrets } = redact(localValues, harmlessMarks)
   let values = receivedValues
   for (const { path } of localSecrets) {
     const surroundingPath = findSurroundingPath(localValues, path)
-    if (equals(get(receivedValues, surroundingPath), get(redactedLocalValues, surroundingPath)))
-      values = applyEdit(values, toEdit({ path, after: get(localValues, path) }))
+    if (
+      isSameJson(getAtPath(receivedValues, surroundingPath), getAtPath(redactedLocalValues, surroundingPath))
+    )
+      values = applyEditToValues(values, toSetOrUnsetEdit({ path, after: getAtPath(localValues, path) }))
   }
   return values
 }
@@ -52,7 +62,7 @@ function restoreSecrets(
   harmlessMarks: Config['notSecret'],
 ): JsonObject {
   const restoredValues = copyLocalSecrets(receivedValues, localValues, harmlessMarks)
-  const areSecretsHiddenAgain = equals(redact(restoredValues).values, redact(receivedValues).values)
+  const areSecretsHiddenAgain = isSameJson(redact(restoredValues).values, redact(receivedValues).values)
   return areSecretsHiddenAgain ? restoredValues : receivedValues
 }
 

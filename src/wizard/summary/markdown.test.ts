@@ -4,12 +4,12 @@ import { rowOf, summaryWith } from './summary.fixture.ts'
 
 test('groups the stated rows under headings, and ends with the remarks', () => {
   const answers = [
-    ...['start', 'host', 'install', 'findings'].map((step) => rowOf(step, 'Yes', { step })),
-    rowOf('Optional', 'On', { step: 'access', note: 'why' }),
-    rowOf('Reviewed', 'Off', { rules: { isAlwaysStated: true } }),
+    ...['start', 'host', 'install', 'findings'].map((step) => rowOf(step, 'Yes', { stepId: step })),
+    rowOf('Optional', 'On', { stepId: 'access', secondaryText: 'why' }),
+    rowOf('Reviewed', 'Off', { summaryOptions: { isAlwaysListed: true } }),
     rowOf('Implied', 'On', { isImplied: true }),
-    rowOf('Store', 'etcd', { step: 'backing-store' }),
-    rowOf('Other', 'On', { step: 'settings' }),
+    rowOf('Store', 'etcd', { stepId: 'backing-store' }),
+    rowOf('Other', 'On', { stepId: 'settings' }),
   ]
   expect(formatSummaryMarkdown(summaryWith({ answers }), ['One.', '*Two*'])).toBe(`## shop
 
@@ -38,7 +38,7 @@ One.
 
 test('only YAML of several lines becomes a code block, inside its list item', () => {
   const alsoSet = [
-    rowOf('List', '- a\n- b', { isCode: true, note: 'path' }),
+    rowOf('List', '- a\n- b', { isCode: true, secondaryText: 'path' }),
     rowOf('Size', '5Gi', { isCode: true }),
     rowOf('Text', 'a\nb'),
   ]

@@ -7,11 +7,11 @@ import { type ConfigSummary, groupSummaryRows } from './summarise.ts'
 /**
  * Formats a row as a list item. `words` is its value; YAML of several lines becomes an indented code block.
  */
-function formatRow({ title, words, note, isCode }: SummaryRow): string {
+function formatRow({ title, valueText, secondaryText, isCode }: SummaryRow): string {
   const label = `- **${escapeMarkdownText(title)}:**`
-  const noteText = note ? ` (${escapeMarkdownText(note)})` : ''
-  if (!isCode || !words.includes('\n')) return `${label} ${escapeMarkdownText(words)}${noteText}`
-  return `${label}${noteText}\n${formatCodeBlock(words, 'yaml').replaceAll(/^/gm, '  ')}`
+  const noteText = secondaryText ? ` (${escapeMarkdownText(secondaryText)})` : ''
+  if (!isCode || !valueText.includes('\n')) return `${label} ${escapeMarkdownText(valueText)}${noteText}`
+  return `${label}${noteText}\n${formatCodeBlock(valueText, 'yaml').replaceAll(/^/gm, '  ')}`
 }
 
 /** Returns a heading, one list for each section of the summary, and then the sentences in `remarks`. */

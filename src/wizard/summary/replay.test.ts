@@ -30,10 +30,10 @@ function filled(config: Config, title: string, text: string): Config {
 function statedIn(config: Config): readonly string[] {
   const actual = inputOf(config)
   const { result, rows } = replayAnswers(actual, charts)
-  expect(result.view.minimal).toEqual(actual.view.minimal)
+  expect(result.view.minimalOverrides).toEqual(actual.view.minimalOverrides)
   return rows
     .filter(({ isImplied }) => !isImplied)
-    .map(({ title, words, isCode }) => `${title}: ${isCode ? `\`${words}\`` : words}`)
+    .map(({ title, valueText, isCode }) => `${title}: ${isCode ? `\`${valueText}\`` : valueText}`)
 }
 
 test('a starting point implies all its answers', () => expect(statedIn(start)).toEqual([]))
@@ -71,6 +71,6 @@ test('the replay leaves out what no row describes, also from the text of the fil
   const own = typed(start, 'policies.resourceQuota.quota', { 'requests.cpu': 3 })
   const config = apply(own, { text: 'logging:\n  encoding: json\n' })
   const { result, rows } = replayAnswers(inputOf(config), charts)
-  expect(result.view.minimal).toEqual(inputOf(start).view.minimal)
+  expect(result.view.minimalOverrides).toEqual(inputOf(start).view.minimalOverrides)
   expect(rows.filter(({ id }) => id === 'preset' || id.startsWith('policies.'))).toEqual([])
 })

@@ -1,13 +1,13 @@
-import { equals } from '../../core/index.ts'
+import { isSameJson } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { type LoadedCharts, buildQuestionInput, withEdits } from '../actions/question-input.ts'
+import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../actions/question-input.ts'
 import { writeAnswer } from '../actions/choose.ts'
 import { updateSetUps } from '../actions/update-set-ups.ts'
 import { getDottedValue } from '../form/conditions.ts'
 import { writeLensValue } from '../form/field-value.ts'
-import type { QuestionInput } from '../form/step.ts'
+import type { FormState } from '../form/step.ts'
 import { questions } from '../questions/index.ts'
-import { allFieldSets, getEntryAnchor } from '../steps/pages.ts'
+import { allFieldSets, getEntryElementId } from '../steps/pages.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
 import type { SummaryRow } from './row.ts'
 import { formatSettingValue, withComponentPrefix } from './settings.ts'
@@ -18,7 +18,7 @@ import type { Config } from '../../core/config.ts'
 // answer that changed something, and separately the settings that are still different.
 
 /** Returns the changed config, or the same object if there is nothing to do. */
-type ConfigChange = (input: QuestionInput) => Config
+type ConfigChange = (input: FormState) => Config
 
 /** An answer or field value of the user, with the changes that reproduce it. */
 interface Statement {
@@ -27,9 +27,9 @@ interface Statement {
   readonly changes: readonly ConfigChange[]
 }
 
-function listAnswerStatements(actualInput: QuestionInput, charts: LoadedCharts): readonly Statement[] {
+function listAnswerStatements(actualInput: FormState, charts: LoadedCharts): readonly Statement[] {
   const askedQuestions = questions.filter(
-    (question) => !question.summary?.isStart && question.isAsked(actualInput),
+    (question) => !question.summary?.isStartingPointQuestion && question.isAsked(actualInput),
   )
   return askedQuestions.map((question) => {
     const { id, step, title, paths, read, describe, summary, texts = [] } = question
@@ -41,20 +41,21 @@ function listAnswerStatements(actualInput: QuestionInput, charts: LoadedCharts):
       answer === null || read(input) === answer
         ? input.config
         : writeAnswer(input.config, question, answer, charts)
-    const setStepFigures: ConfigChange = (input) => withEdits(input, summary?.figures?.(actualInput) ?? [])
+    const setStepFigures: ConfigChange = (input) =>
+      applyEditsToConfig(input, summary?.listEditsShownInStepRow?.(actualInput) ?? [])
     const textInputChanges = visibleTextInputs.map((textInput): ConfigChange => (input) => {
       const text = textInput.read(actualInput)
       return text === null || textInput.read(input) === text
         ? input.config
-        : withEdits(input, textInput.write(input, text))
+        : applyEditsToConfig(input, textInput.write(input, text))
     })
     return {
       row: {
         id,
-        step,
+        stepId: step,
         title: withComponentPrefix(translate(title), paths.length === 1 ? paths.join().split('.') : []),
-        words: summary?.words?.(actualInput) ?? describe(actualInput),
-        rules: summary,
+        valueText: summary?.formatAnswer?.(actualInput) ?? describe(actualInput),
+        summaryOptions: summary,
       },
       changes: [giveAnswer, setStepFigures, ...textInputChanges],
     }
@@ -65,14 +66,14 @@ function listAnswerStatements(actualInput: QuestionInput, charts: LoadedCharts):
  * All fields of the form, each with the summary rules of its question. Entries with a `path` are fields, and
  * those with a `choice` are questions.
  */
-const formFields = allFieldSets.flatMap(({ step, entries, when }) =>
+const formFields = allFieldSets.flatMap(({ step, entries, conditions }) =>
   entries.flatMap((entry) => {
     if (!('path' in entry)) return []
     // A field belongs to the question beside it, or else to the one that writes its setting.
     const question =
-      entries.find((other) => 'choice' in other) ??
+      entries.find((other) => 'questionId' in other) ??
       questions.find((other) => other.step === step && other.paths.includes(entry.path))
-    return { step, entry, rules: question?.summary, when: [...when, entry.when] }
+    return { step, entry, rules: question?.summary, when: [...conditions, entry.when] }
   }),
 )
 
@@ -80,27 +81,27 @@ const formFields = allFieldSets.flatMap(({ step, entries, when }) =>
  * Lists the statements for fields with a "lens", which edit only part of a setting's value, such as one flag
  * or the schedule of the backup job.
  */
-const listLensStatements = ({ config, view }: QuestionInput): readonly Statement[] =>
+const listLensStatements = ({ config, view }: FormState): readonly Statement[] =>
   formFields.flatMap(({ step, entry, rules, when }) => {
     const { lens, path, title } = entry
     const fieldValue = lens?.read(getDottedValue(config.overrides, path))
     if (!lens || fieldValue === undefined || when.some((condition) => condition?.(config, view) === false))
       return []
-    const change = (input: QuestionInput): Config => {
+    const change = (input: FormState): Config => {
       const settingValue = getDottedValue(input.config.overrides, path)
-      return equals(lens.read(settingValue), fieldValue)
+      return isSameJson(lens.read(settingValue), fieldValue)
         ? input.config
-        : withEdits(input, writeLensValue(entry, input, fieldValue))
+        : applyEditsToConfig(input, writeLensValue(entry, input, fieldValue))
     }
     const row = {
-      id: getEntryAnchor(entry),
-      step,
+      id: getEntryElementId(entry),
+      stepId: step,
       title: withComponentPrefix(translate(title), path.split('.')),
-      words: formatSettingValue(fieldValue),
+      valueText: formatSettingValue(fieldValue),
       isCode: true,
-      rules,
+      summaryOptions: rules,
     }
-    return { row: rules?.covers?.includes(lens.name) ? null : row, changes: [change] }
+    return { row: rules?.hiddenLensNames?.includes(lens.partName) ? null : row, changes: [change] }
   })
 
 /**
@@ -108,12 +109,12 @@ const listLensStatements = ({ config, view }: QuestionInput): readonly Statement
  * describe, so any difference from the config is a setting that the rows do not explain.
  */
 export function replayAnswers(
-  actualInput: QuestionInput,
+  actualInput: FormState,
   charts: LoadedCharts,
-): { readonly result: QuestionInput; readonly rows: readonly SummaryRow[] } {
+): { readonly result: FormState; readonly rows: readonly SummaryRow[] } {
   const { config } = actualInput
   const { text, values } = writeStartingPoint(config.start, config)
-  let result = buildQuestionInput(
+  let result = buildFormState(
     { ...config, overrides: values, text, start: { ...config.start, text } },
     charts,
   )
@@ -130,17 +131,18 @@ export function replayAnswers(
 
 /** Returns the same object if none of the changes has anything to do. */
 function applyChanges(
-  initialInput: QuestionInput,
+  initialInput: FormState,
   changes: Statement['changes'],
   charts: LoadedCharts,
-): QuestionInput {
+): FormState {
   let input = initialInput
   for (const change of changes) {
     const config = updateSetUps(input.config, change(input), charts)
-    if (config !== input.config) input = buildQuestionInput(config, charts)
+    if (config !== input.config) input = buildFormState(config, charts)
   }
   return input
 }
 
 /** The first row of a step can include an answer, but not the value of a field, which is shown as code. */
-const isCoveredByStepRow = ({ rules, isCode }: SummaryRow): boolean => rules?.isInStepLine === true && !isCode
+const isCoveredByStepRow = ({ summaryOptions, isCode }: SummaryRow): boolean =>
+  summaryOptions?.isShownInStepRow === true && !isCode

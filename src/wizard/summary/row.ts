@@ -1,5 +1,5 @@
 import type { Path } from '../../core/index.ts'
-import type { SummaryRules } from '../form/step.ts'
+import type { SummaryOptions } from '../form/step.ts'
 
 /**
  * One row of the summary that describes a config in the terms of the form, such as "Backing store: Deployed
@@ -9,14 +9,14 @@ export interface SummaryRow {
   /** Stable across configs, so that two summaries can be compared row by row. */
   readonly id: string
   readonly title: string
-  readonly words: string
+  readonly valueText: string
   /** Secondary text, such as the path of a setting or the replica counts that result from an answer. */
-  readonly note?: string
+  readonly secondaryText?: string
   /** The ID of the step that has the row's control; `settings` if only "All settings" has one. */
-  readonly step: string
+  readonly stepId: string
   readonly path?: Path
   /** The summary options of the row's question, or of the question to which its field belongs. */
-  readonly rules?: SummaryRules | undefined
+  readonly summaryOptions?: SummaryOptions | undefined
   /** Whether `valueText` is YAML, to be shown as code. */
   readonly isCode?: boolean
   /**

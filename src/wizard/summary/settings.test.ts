@@ -57,20 +57,20 @@ test.each<[value: Json | undefined, usual: Json | undefined, words: string, isCo
   [undefined, { a: 1 }, 'Not set', false],
   [undefined, undefined, 'Not set', false],
 ])('%j with the default %j reads %j', (value, usual, words, isCode) =>
-  expect(rowAt('a.b', value, withDottedValue({}, 'a.b', usual))).toMatchObject({ words, isCode }),
+  expect(rowAt('a.b', value, withDottedValue({}, 'a.b', usual))).toMatchObject({ valueText: words, isCode }),
 )
 
 test.each([
   ['controlPlane.statefulSet.scheduling.nodeSelector', 'Node selector', 'scheduling'],
   ['controlPlane.coredns.deployment.nodeSelector.pool', 'CoreDNS: Node selector: pool', 'scheduling'],
 ])('%s is named by its field, with the path as a note', (path, title, step) =>
-  expect(rowAt(path, 'x')).toMatchObject({ title, step, note: path, path: path.split('.') }),
+  expect(rowAt(path, 'x')).toMatchObject({ title, stepId: step, secondaryText: path, path: path.split('.') }),
 )
 
 test.each(['no.such.setting', 'controlPlane.coredns'])(
   '%s has no field, and is named by its path',
   (path) => {
-    expect(rowAt(path, null)).toMatchObject({ title: path, step: 'settings' })
+    expect(rowAt(path, null)).toMatchObject({ title: path, stepId: 'settings' })
     expect(rowAt(path, null)).not.toHaveProperty('note')
   },
 )
@@ -82,6 +82,6 @@ test.each([
   const path = 'experimental.deploy.host.manifestsTemplate'.split('.')
   expect(buildSettingRow({ path, document, value: 'x' }, {})).toMatchObject({
     title: `Extra host manifests: ${kind}`,
-    note: document,
+    secondaryText: document,
   })
 })

@@ -1,17 +1,17 @@
 import {
   diffValues,
-  equals,
+  isSameJson,
   formatPath,
   dumpYamlFragment,
-  get,
+  getAtPath,
   isPathPrefix,
   type Json,
   type JsonObject,
   type Path,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import { splitIntoItems, joinItems } from '../set-ups/items.ts'
-import { findFieldPlaces } from '../steps/pages.ts'
+import { splitSettingIntoItems, joinItems } from '../set-ups/items.ts'
+import { findFormLocations } from '../steps/pages.ts'
 import type { SummaryRow } from './row.ts'
 
 // Builds the summary's rows for single settings that no answer of the wizard explains. A setting with several
@@ -28,12 +28,12 @@ export interface SettingPart {
 /** Splits a text into its manifests. Returns none unless they add up to the whole text. */
 function splitIntoManifests({ path, value }: SettingPart): readonly SettingPart[] {
   if (typeof value !== 'string') return []
-  const items = splitIntoItems(path.join('.'), value)
+  const items = splitSettingIntoItems(path.join('.'), value)
   const isUnique = new Set(items.map(({ key }) => key)).size === items.length
   // Joined manifests have no leading `---`, and end in a line break.
   const normalisedText = value.replace(/^---\n/, '').replace(/\n?$/, '\n')
   if (!isUnique || joinItems(path.join('.'), items) !== normalisedText) return []
-  return items.map(({ key, entries }) => ({ path, document: key, value: entries[0] }))
+  return items.map(({ key, elements }) => ({ path, document: key, value: elements[0] }))
 }
 
 export const getSettingPartId = ({ path, document }: Omit<SettingPart, 'value'>): string =>
@@ -52,7 +52,7 @@ export const listDifferingParts = (expected: JsonObject, actual: JsonObject): re
   diffValues(expected, actual).flatMap(({ path, before, after }) => {
     const [oldParts, newParts] = [indexParts({ path, value: before }), indexParts({ path, value: after })]
     const parts = [...new Map([...oldParts, ...newParts])]
-      .filter(([id]) => !equals(oldParts.get(id)?.value, newParts.get(id)?.value))
+      .filter(([id]) => !isSameJson(oldParts.get(id)?.value, newParts.get(id)?.value))
       .map(([id, part]) => ({ ...part, value: newParts.get(id)?.value }))
     // The same documents may be in another order.
     return parts.length > 0 ? parts : { path, value: after }
@@ -82,14 +82,14 @@ export function formatSettingValue(value: Json): string {
 /** Builds the row for a setting. Its title is that of the setting's field, or else its path. */
 export function buildSettingRow(part: SettingPart, defaults: JsonObject): SummaryRow {
   const { path, document, value } = part
-  const [field] = findFieldPlaces(path).flatMap(({ entry, step }) =>
+  const [field] = findFormLocations(path).flatMap(({ entry, stepId }) =>
     entry && 'path' in entry && !entry.lens && isPathPrefix(entry.path.split('.'), path)
-      ? { ...entry, step }
+      ? { ...entry, step: stepId }
       : [],
   )
   const extraKeys = field ? path.slice(field.path.split('.').length) : []
   const title = field ? withComponentPrefix(translate(field.title), path) : formatPath(path)
-  const defaultValue = get(defaults, path) ?? ''
+  const defaultValue = getAtPath(defaults, path) ?? ''
   const unsetText =
     defaultValue === '' || typeof defaultValue === 'object'
       ? t`Not set`
@@ -99,9 +99,9 @@ export function buildSettingRow(part: SettingPart, defaults: JsonObject): Summar
   return {
     id: getSettingPartId(part),
     title: [title, ...extraKeys, ...manifestKind].join(': '),
-    words: value === undefined ? unsetText : formatSettingValue(value),
-    ...(field && { note: document ?? formatPath(path) }),
-    step: field?.step ?? 'settings',
+    valueText: value === undefined ? unsetText : formatSettingValue(value),
+    ...(field && { secondaryText: document ?? formatPath(path) }),
+    stepId: field?.step ?? 'settings',
     path,
     isCode: value !== undefined && typeof value !== 'boolean',
   }

@@ -1,5 +1,12 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, diffValues, type Json, noPresetStart, toEdit } from '../../core/index.ts'
+import {
+  apply,
+  defaultConfig,
+  diffValues,
+  type Json,
+  emptyStartingPoint,
+  toSetOrUnsetEdit,
+} from '../../core/index.ts'
 import { isExhaustive, sampleOf } from '../../testing/test-depth.setup.ts'
 import { charts, clicked, controlsOf, firstVisit, resultOf, typed } from '../actions/wander.fixture.ts'
 import { getDottedValue } from '../form/conditions.ts'
@@ -17,13 +24,13 @@ const summaryOf = (config: Config) => summariseConfig(config, charts)
 const textOf = (config: Config): string => formatSummaryMarkdown(summaryOf(config))
 const changes = (from: Config, to: Config): readonly string[] =>
   compareSummaries(summaryOf(from), summaryOf(to)).map(
-    ({ before, after }) => `${after.title}: ${before.words} > ${after.words}`,
+    ({ before, after }) => `${after.title}: ${before.valueText} > ${after.valueText}`,
   )
 
 test('says what was decided, also to a reader who has only the values', () => {
   const hourly = typed(backedUp, manifests, template.replace('0 3 * * *', '0 * * * *'))
   const fleet = { kind: 'several', names: ['payments', 'search'], repository: '' } as const
-  expect(textOf(apply(hourly, { start: noPresetStart, cluster: { tool: 'flux', fleet } })))
+  expect(textOf(apply(hourly, { start: emptyStartingPoint, cluster: { tool: 'flux', fleet } })))
     .toMatchInlineSnapshot(`
     "## payments, search
 
@@ -66,7 +73,9 @@ test('states alerts even if they are off, and the anti-affinity of all component
 
 test("an answer that equals its step's line is stated once", () => {
   const { answers } = summaryOf(clicked(firstVisit(), 'store: external-etcd', 'api-access: node-port'))
-  const stated = answers.filter(({ isImplied }) => !isImplied).map(({ step, words }) => `${step}: ${words}`)
+  const stated = answers
+    .filter(({ isImplied }) => !isImplied)
+    .map(({ stepId, valueText }) => `${stepId}: ${valueText}`)
   expect(stated).toEqual([...new Set(stated)])
 })
 
@@ -109,7 +118,7 @@ test('different values never have the same summary, and a comparison lists the c
   const seen = new Map([[formatSummaryMarkdown(original), resultOf(config)]])
   for (const { path, after: value } of sampleOf(diffValues({}, config.overrides), 4))
     for (const after of [otherThan(value), undefined]) {
-      const changed = apply(config, { edits: [toEdit({ path, after })] })
+      const changed = apply(config, { edits: [toSetOrUnsetEdit({ path, after })] })
       const summary = summaryOf(changed)
       const text = formatSummaryMarkdown(summary)
       expect(seen.get(text) ?? resultOf(changed)).toEqual(resultOf(changed))
@@ -121,8 +130,8 @@ test('different values never have the same summary, and a comparison lists the c
 
 test('an edited backup job is not called ours, and nothing hides between manifests', () => {
   const edited = summaryOf(typed(backedUp, manifests, template.replace('Forbid', 'Allow')))
-  expect(edited.answers.filter(({ words }) => words.startsWith('Your own manifest'))).toMatchObject([
-    { id: 'etcd-backups', note: 'Daily at 03:00 to S3, 14 kept', isImplied: false },
+  expect(edited.answers.filter(({ valueText }) => valueText.startsWith('Your own manifest'))).toMatchObject([
+    { id: 'etcd-backups', secondaryText: 'Daily at 03:00 to S3, 14 kept', isImplied: false },
   ])
   expect(edited.alsoSet.map(({ title }) => title)).toEqual(['Extra host manifests: CronJob'])
   const hidden = template.replace('\n---\n', '\n--- {kind: Hidden}\n').replace('Forbid', 'Allow')

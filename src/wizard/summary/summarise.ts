@@ -6,10 +6,10 @@ import {
   memoizePerObject,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import { type LoadedCharts, buildQuestionInput } from '../actions/question-input.ts'
-import type { QuestionInput } from '../form/step.ts'
+import { type LoadedCharts, buildFormState } from '../actions/question-input.ts'
+import type { FormState } from '../form/step.ts'
 import { setUps } from '../set-ups/index.ts'
-import { splitIntoItems } from '../set-ups/items.ts'
+import { splitSettingIntoItems } from '../set-ups/items.ts'
 import { steps } from '../steps/index.ts'
 import { findNearestStart } from '../steps/start/recognise.ts'
 import { summariseStep } from '../steps/summaries.ts'
@@ -43,17 +43,19 @@ export interface ConfigSummary {
 /**
  * Orders the answers by step, and starts each step with a row that has its summary from the list of steps.
  */
-const withStepRows = (input: QuestionInput, answers: readonly SummaryRow[]): readonly SummaryRow[] =>
+const withStepRows = (input: FormState, answers: readonly SummaryRow[]): readonly SummaryRow[] =>
   steps.flatMap(({ id: step, title, needsHost }) => {
-    const stepAnswers = answers.filter((row) => row.step === step)
+    const stepAnswers = answers.filter((row) => row.stepId === step)
     const isSkippedWithoutHost = needsHost && resolveDeploymentMode(input.config) !== null
     const hasStepRow = !['start', 'install', 'pods-and-image'].includes(step) && !isSkippedWithoutHost
     if (!hasStepRow) return stepAnswers
     const words = summariseStep(step, input.view, input.config)
-    const note = stepAnswers.map(({ rules }) => rules?.stepNote?.(input) ?? '').join('')
+    const note = stepAnswers
+      .map(({ summaryOptions }) => summaryOptions?.formatStepNote?.(input) ?? '')
+      .join('')
     return [
-      { id: `step/${step}`, step, title: translate(title), words, note },
-      ...stepAnswers.map((row) => (row.words === words ? { ...row, isImplied: true } : row)),
+      { id: `step/${step}`, stepId: step, title: translate(title), valueText: words, secondaryText: note },
+      ...stepAnswers.map((row) => (row.valueText === words ? { ...row, isImplied: true } : row)),
     ]
   })
 
@@ -62,14 +64,14 @@ const withStepRows = (input: QuestionInput, answers: readonly SummaryRow[]): rea
  * of the wizard writes.
  */
 function hasEditedManifest(id: string, unexplainedParts: readonly SettingPart[]): boolean {
-  const { items = {} } = setUps.find(({ question }) => question?.choice === id) ?? {}
-  return Object.entries(items).some(([ownedPath, isOwned]) =>
+  const { ownsItemByListPath = {} } = setUps.find(({ question }) => question?.questionId === id) ?? {}
+  return Object.entries(ownsItemByListPath).some(([ownedPath, isOwned]) =>
     unexplainedParts.some(
       ({ path, value }) =>
         path.join('.') === ownedPath &&
         typeof value === 'string' &&
         !isUneditedManifest(value) &&
-        splitIntoItems(ownedPath, value).some((item) => isOwned(item, {})),
+        splitSettingIntoItems(ownedPath, value).some((item) => isOwned(item, {})),
     ),
   )
 }
@@ -91,25 +93,35 @@ function asNewCluster(config: Config): Config {
 /**
  * Summarises a config. Changing any value changes the summary, except for replacing one secret with another.
  */
-export function summariseConfig(fullConfig: Config, { catalogOf, manifestsOf }: LoadedCharts): ConfigSummary {
-  const charts = { catalogOf, manifestsOf: memoizePerObject(manifestsOf) }
+export function summariseConfig(
+  fullConfig: Config,
+  { getCatalog, renderManifests }: LoadedCharts,
+): ConfigSummary {
+  const charts = { getCatalog, renderManifests: memoizePerObject(renderManifests) }
   const { config } = redactConfig({ ...fullConfig, text: '', invalidText: null, aside: [] })
-  const input = buildQuestionInput(asNewCluster(config), charts)
+  const input = buildFormState(asNewCluster(config), charts)
 
   // Replay the answers. What still differs afterwards is not explained by them.
   const { result, rows } = replayAnswers(input, charts)
-  const unexplainedParts = listDifferingParts(result.view.minimal, input.view.minimal)
+  const unexplainedParts = listDifferingParts(result.view.minimalOverrides, input.view.minimalOverrides)
 
-  // Show implied answers too if they are always stated, or if another answer of their group (`statedWith`) is
-  // shown.
+  // Show implied answers too if they are always stated, or if another answer of their group
+  // (`listedWithGroup`) is shown.
   const statedGroups = new Set(
-    rows.flatMap(({ rules, isImplied }) => (isImplied ? [] : (rules?.statedWith ?? []))),
+    rows.flatMap(({ summaryOptions, isImplied }) =>
+      isImplied ? [] : (summaryOptions?.listedWithGroup ?? []),
+    ),
   )
   const answers = rows.map((row) => {
     if (hasEditedManifest(row.id, unexplainedParts))
-      return { ...row, isImplied: false, words: t`Your own manifest, under "Also set"`, note: row.words }
-    const { isAlwaysStated, statedWith = '' } = row.rules ?? {}
-    return !row.isCode && (isAlwaysStated || statedGroups.has(statedWith))
+      return {
+        ...row,
+        isImplied: false,
+        valueText: t`Your own manifest, under "Also set"`,
+        secondaryText: row.valueText,
+      }
+    const { isAlwaysListed, listedWithGroup = '' } = row.summaryOptions ?? {}
+    return !row.isCode && (isAlwaysListed || statedGroups.has(listedWithGroup))
       ? { ...row, isImplied: false }
       : row
   })
@@ -120,15 +132,15 @@ export function summariseConfig(fullConfig: Config, { catalogOf, manifestsOf }: 
     count: names.length,
     answers: [...withStepRows(input, answers), ...buildFactRows({ ...config, start: input.config.start })],
     alsoSet: unexplainedParts.map((part) => buildSettingRow(part, defaults)),
-    values: input.view.minimal,
+    values: input.view.minimalOverrides,
     defaults,
   }
 }
 
-function getSectionTitle({ step, rules }: SummaryRow): string {
-  if (['start', 'host', 'install', 'findings'].includes(step)) return t`Installation`
-  const isOptional = steps.find((other) => other.id === step)?.isOptional
-  return isOptional || rules?.isAlwaysStated ? t`Operation` : t`Control plane`
+function getSectionTitle({ stepId, summaryOptions }: SummaryRow): string {
+  if (['start', 'host', 'install', 'findings'].includes(stepId)) return t`Installation`
+  const isOptional = steps.find((other) => other.id === stepId)?.isOptional
+  return isOptional || summaryOptions?.isAlwaysListed ? t`Operation` : t`Control plane`
 }
 
 /** Groups the rows to show under their headings. */

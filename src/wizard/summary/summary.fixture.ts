@@ -5,8 +5,8 @@ import type { ConfigSummary } from './summarise.ts'
 export const rowOf = (id: string, words: string, rest: Partial<SummaryRow> = {}): SummaryRow => ({
   id,
   title: id,
-  step: 'distro',
-  words,
+  stepId: 'distro',
+  valueText: words,
   ...rest,
 })
 

@@ -4,11 +4,11 @@ import { getInstallerOfDownload } from '../../../../src/core/exchange/installers
 import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
 import {
   apply,
-  applyEdit,
+  applyEditToValues,
   toFleetNamespace,
   type Json,
   type JsonObject,
-  toEdit,
+  toSetOrUnsetEdit,
 } from '../../../../src/core/index.ts'
 import { planBetween } from '../../../../src/core/operate/plan/plan-between.fixture.ts'
 import { runbookCase } from '../../../../src/core/operate/runbook/runbook-case.fixture.ts'
@@ -38,7 +38,7 @@ import {
 } from './form.ts'
 import { kindsInUse, rememberObjects } from './host.ts'
 import { followApply, reader, upgradeTwiceAndRollBack } from './reader.ts'
-import type { Installer, Config } from '../../../../src/core/config.ts'
+import type { InstallerDetails, Config } from '../../../../src/core/config.ts'
 
 const small = {
   ...sqliteForm,
@@ -49,7 +49,10 @@ const exposed = (service: JsonObject): Config => typed(small, 'controlPlane.serv
 const selfHeal = { selfHeal: true }
 
 function edit({ read, write }: Checkout, name: string, path: string, value: Json | undefined): void {
-  const edited = applyEdit(parse(read(name)), toEdit({ path: splitDottedPath(path), after: value }))
+  const edited = applyEditToValues(
+    parse(read(name)),
+    toSetOrUnsetEdit({ path: splitDottedPath(path), after: value }),
+  )
   write([{ name, text: stringify(edited, { version: '1.1' }) }])
 }
 
@@ -63,7 +66,7 @@ async function installOne(checkout: Checkout, form: Config): Promise<string> {
 
 /** Sets each value that the user must fill in, such as the name of a volume claim, to a dummy. */
 const withOpenValues = (form: Config): Config =>
-  apply(form, { edits: viewOf(form).openValues.map(({ path }) => ({ op: 'set', path, value: 'own' })) })
+  apply(form, { edits: viewOf(form).valuesToFill.map(({ path }) => ({ op: 'set', path, value: 'own' })) })
 
 /**
  * A scenario in which the Application of each form must become Synced. All forms are published before the
@@ -86,7 +89,7 @@ const becomesSynced = (forms: readonly Config[]) => async (checkout: Checkout) =
 /** An Application with selfHeal, and functions that make the manual file edits which the plan asks for. */
 interface Arrangement {
   readonly name: string
-  readonly installer: Installer
+  readonly installer: InstallerDetails
   readonly file: string
   readonly setPaused: (isPaused: boolean) => Promise<unknown>
   readonly setVersion: (version: string) => void
@@ -97,7 +100,7 @@ async function upgradeAndGoBack(
   { name, installer, file, setPaused, setVersion }: Arrangement,
 ): Promise<void> {
   const { release, overrides } = formFor(small, name)
-  const files = { all: [file], wanted: file }
+  const files = { allFileNames: [file], newStateFile: file }
   const { steps } = await planBetween(
     [olderChart, overrides],
     [newerChart, overrides],

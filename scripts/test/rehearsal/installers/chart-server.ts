@@ -31,7 +31,7 @@ const template = `{{- $replicas := dig "controlPlane" "statefulSet" "highAvailab
 {{ .Files.Get .Release.Name | required "unknown release" | replace "@replicas@" (toString $replicas) | replace "@size@" $size }}`
 
 function rendering(config: Config): string {
-  const texts = charts.manifestsOf(config).flatMap(({ source, object }) => {
+  const texts = charts.renderManifests(config).flatMap(({ source, object }) => {
     if (!object) return []
     const text = stringify(object, { version: '1.1', aliasDuplicateObjects: false }).replace(
       /(?<=volumeClaimTemplates:[^]* storage: )\w+/,

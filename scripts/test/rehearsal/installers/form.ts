@@ -16,7 +16,7 @@ import type { Delivery } from '../../../../src/wizard/delivery/deliver.ts'
 import type { Fleet, Config } from '../../../../src/core/config.ts'
 
 export const [olderChart, newerChart] = ['0.35', '0.36'] as const
-export const exactVersion = (chart: string): string => charts.catalogOf(chart).chartVersion
+export const exactVersion = (chart: string): string => charts.getCatalog(chart).chartVersion
 
 /**
  * A highly available form with values that tools tend to lose or evaluate: a null, template syntax, and
@@ -66,5 +66,5 @@ export function assertFormValues(values: unknown, config: Config, name: string):
       ? { matchLabels: { ...value['matchLabels'], release: name } }
       : value,
   )
-  deepStrictEqual(named, structuredClone(viewOf(formFor(config, name)).minimal))
+  deepStrictEqual(named, structuredClone(viewOf(formFor(config, name)).minimalOverrides))
 }

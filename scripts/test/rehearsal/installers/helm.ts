@@ -3,7 +3,7 @@ import { parse } from 'yaml'
 import { toFleetNamespace } from '../../../../src/core/cluster/assumptions/fleet.ts'
 import { paths } from '../../../../src/core/cluster/topology/paths.ts'
 import { chartSource } from '../../../../src/core/exchange/installers/shared/commands.ts'
-import { get } from '../../../../src/core/text/values/tree.ts'
+import { getAtPath } from '../../../../src/core/text/values/tree.ts'
 import { typed } from '../../../../src/wizard/actions/wander.fixture.ts'
 import { type Checkout, commitOwnFiles, type InstallerScenarios } from './checkout.ts'
 import {
@@ -128,7 +128,9 @@ export const helmScenarios: InstallerScenarios = {
     const stillRuns = await rememberObjects(client, [name], kindsInUse)
     await sh(apply)
     await stillRuns()
-    const replicas = (await revisionsOf(client, name)).map(({ config }) => get(config, paths.replicas))
+    const replicas = (await revisionsOf(client, name)).map(({ config }) =>
+      getAtPath(config, paths.controlPlaneReplicas),
+    )
     deepStrictEqual(replicas, [1, 1, 3, 3])
   },
 

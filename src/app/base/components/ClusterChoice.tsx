@@ -1,7 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { SelectInput } from '../../../ui/Field.tsx'
-import { listFleetNames, showCluster, type DefaultFleetView, useShownName } from '../state/shown-cluster.ts'
-import { useDeepSelector } from '../state/store.ts'
+import {
+  listFleetNames,
+  showFleetMember,
+  type DefaultFleetView,
+  useShownMemberName,
+} from '../state/shown-cluster.ts'
+import { useDeepEqualSelector } from '../state/store.ts'
 
 const messages = {
   title: () => t`Virtual cluster shown`,
@@ -14,8 +19,8 @@ const messages = {
  * is also an option, with the empty name as its value.
  */
 export function ClusterChoice({ until }: { readonly until: DefaultFleetView }): React.JSX.Element | null {
-  const names = useDeepSelector(({ config }) => listFleetNames(config))
-  const shownName = useShownName(until)
+  const names = useDeepEqualSelector(({ config }) => listFleetNames(config))
+  const shownName = useShownMemberName(until)
   if (names.length === 0) return null
   const allOption = until === 'shared-values' ? [{ value: '', label: messages.all() }] : []
   return (
@@ -23,7 +28,7 @@ export function ClusterChoice({ until }: { readonly until: DefaultFleetView }): 
       aria-label={messages.title()}
       options={[...allOption, ...names.map((name) => ({ value: name, label: name }))]}
       value={shownName}
-      onChange={({ target }) => showCluster(target.value)}
+      onChange={({ target }) => showFleetMember(target.value)}
     />
   )
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { type Severity, type Finding, type Fix, formatPath } from '../../../core/index.ts'
-import type { WayForward } from '../../../core/cluster/changes/index.ts'
+import type { UpgradeWorkaround } from '../../../core/cluster/changes/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button, classNames } from '../../../ui/Button.tsx'
 import { messages, severityNames } from '../../../ui/messages.ts'
@@ -13,7 +13,7 @@ import { needsPreview } from '../state/needs-preview.ts'
 import { getWizardState } from '../state/store.ts'
 import { dispatch } from '../state/dispatch.ts'
 import styles from './FindingCard.module.css'
-import { lazyWithPreload } from '../loading/lazy-component.tsx'
+import { createLazyComponent } from '../loading/lazy-component.tsx'
 
 // Displays a finding (a violated rule) with buttons for its fixes. `FindingNote` only displays; `FindingCard`
 // also applies the fixes.
@@ -92,12 +92,15 @@ export function FindingNote(props: FindingNoteProps): React.JSX.Element {
   )
 }
 
-const FixDialog = lazyWithPreload(async () => ({ default: (await import('./FixDialog.tsx')).FixDialog }), {
-  fallback: null,
-})
+const FixDialog = createLazyComponent(
+  async () => ({ default: (await import('./FixDialog.tsx')).FixDialog }),
+  {
+    fallback: null,
+  },
+)
 
 /** Returns the label of the button that leads to the upgrade steps, or to the move to a new cluster. */
-export const formatWayForwardTitle = (forward: WayForward): string =>
+export const formatWayForwardTitle = (forward: UpgradeWorkaround): string =>
   forward === 'steps' ? t`Show the steps` : t`Move to a new cluster`
 
 interface FindingCardProps {
@@ -115,7 +118,7 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
   const [previewedFix, setPreviewedFix] = useState<Fix | null>(null)
   // `forward` is set if a running cluster cannot simply take the change: it needs upgrade steps or a new
   // cluster.
-  const { severity, title, message, team, why, docs, fix, alternatives = [], forward } = finding
+  const { severity, title, message, teamName, why, docs, fix, alternatives = [], upgradeWorkaround } = finding
   const apply = ({ patch }: Fix): void => {
     runKeepingFocus(() => {
       setPreviewedFix(null)
@@ -126,12 +129,12 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
     .filter((candidate) => candidate !== undefined)
     .map((offeredFix) => ({
       title: offeredFix.title,
-      ...(isBrief && offeredFix.short && { short: offeredFix.short }),
+      ...(isBrief && offeredFix.shortTitle && { short: offeredFix.shortTitle }),
       onClick: () =>
         needsPreview(offeredFix, getWizardState().config) ? setPreviewedFix(offeredFix) : apply(offeredFix),
     }))
-  const forwardActions = forward
-    ? [{ title: formatWayForwardTitle(forward), onClick: () => navigate('install') }]
+  const forwardActions = upgradeWorkaround
+    ? [{ title: formatWayForwardTitle(upgradeWorkaround), onClick: () => navigate('install') }]
     : []
   const purposeActions = finding.dependsOnPurpose
     ? [
@@ -143,12 +146,15 @@ export function FindingCard({ finding, links = [], isBrief = false }: FindingCar
     : []
   // The first button is the recommended one. Upgrade steps come before the fixes, a new cluster after them.
   const fixes =
-    forward === 'steps'
+    upgradeWorkaround === 'steps'
       ? [...forwardActions, ...fixActions]
       : [...fixActions, ...forwardActions, ...purposeActions]
   return (
     <>
-      <FindingNote {...{ severity, title, message, team, fixes, links }} {...(!isBrief && { why, docs })} />
+      <FindingNote
+        {...{ severity, title, message, team: teamName, fixes, links }}
+        {...(!isBrief && { why, docs })}
+      />
       {previewedFix && (
         <FixDialog
           fix={previewedFix}

@@ -5,7 +5,7 @@ import { Button } from '../../../ui/Button.tsx'
 import { Dialog } from '../../../ui/Dialog.tsx'
 import { DiffLines } from '../../../ui/DiffLines.tsx'
 import styles from './FixDialog.module.css'
-import { tryAction } from '../state/dispatch.ts'
+import { computeConfigAfterAction } from '../state/dispatch.ts'
 import { getWizardState, deriveConfigView } from '../state/store.ts'
 
 interface FixDialogProps {
@@ -19,7 +19,7 @@ export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.
   const texts = useMemo(
     () => ({
       before: getWizardState().view.valuesYaml,
-      after: deriveConfigView(tryAction({ type: 'fix', patch: fix.patch })).valuesYaml,
+      after: deriveConfigView(computeConfigAfterAction({ type: 'fix', patch: fix.patch })).valuesYaml,
     }),
     [fix],
   )

@@ -8,14 +8,14 @@ interface LazyPartProps {
   /**
    * Set this if the part has no space for an error message. A notice of the page then reports the failure.
    */
-  readonly quiet?: boolean
+  readonly shouldHideInlineError?: boolean
   /**
    * Shown while a child suspends. React hydrates a part with this fallback later than the rest of the page,
    * so the children of such a part must not contain prerendered inputs.
    */
-  readonly fallback?: React.ReactNode
+  readonly loadingFallback?: React.ReactNode
   /** Replaces the children after a failure. It is used only with `shouldHideInlineError`. */
-  readonly instead?: React.ReactNode
+  readonly errorFallback?: React.ReactNode
   readonly children: React.ReactNode
 }
 
@@ -31,15 +31,15 @@ export class LazyPart extends Component<LazyPartProps, { readonly failed: boolea
   }
 
   override componentDidCatch(error: unknown): void {
-    if (this.props.quiet) reportLoadFailure(error)
+    if (this.props.shouldHideInlineError) reportLoadFailure(error)
   }
 
   override render(): React.ReactNode {
-    const { quiet = false, fallback, instead = null, children } = this.props
+    const { shouldHideInlineError = false, loadingFallback, errorFallback = null, children } = this.props
     if (!this.state.failed) {
-      return fallback ? <Suspense fallback={fallback}>{children}</Suspense> : children
+      return loadingFallback ? <Suspense fallback={loadingFallback}>{children}</Suspense> : children
     }
-    if (quiet) return instead
+    if (shouldHideInlineError) return errorFallback
     return (
       <div role="alert" className={styles['notice']}>
         <Icon name="error" />

@@ -4,7 +4,7 @@ import { reportLoadFailure } from '../loading/load-failure.ts'
 import { useWizard } from '../state/store.ts'
 import { LabelledText, type TextControl } from './LabelledInput.tsx'
 import { LazyPart } from './LazyPart.tsx'
-import { lazyAfterPaint } from '../loading/lazy-component.tsx'
+import { createComponentLoadedAfterPaint } from '../loading/lazy-component.tsx'
 
 // The input for the name or namespace of the Helm release. It is painted before the form library loads;
 // `Connect` then attaches it to the form.
@@ -18,7 +18,7 @@ const fieldTexts = {
 }
 
 const loadForm = () => import('../form/connect.ts')
-const Connect = lazyAfterPaint(loadForm)
+const Connect = createComponentLoadedAfterPaint(loadForm)
 
 /** Writes the name or namespace as soon as the form has loaded. */
 export const writeReleaseField = (of: keyof typeof fieldTexts, text: string): void =>
@@ -41,7 +41,7 @@ export function NameField({ of }: { readonly of: keyof typeof fieldTexts }): Rea
         {...fieldTexts[of]()}
         input={input ?? { content, error: null, change }}
       />
-      <LazyPart quiet>
+      <LazyPart shouldHideInlineError>
         <Connect name={`release-${of}`} onInput={setInput} />
       </LazyPart>
     </>

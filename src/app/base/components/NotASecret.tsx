@@ -1,6 +1,6 @@
-import { createSecretPartsLookup } from '../../../core/cluster/secrets/index.ts'
+import { createSecretsAtPathLookup } from '../../../core/cluster/secrets/index.ts'
 import { listCurrentMarks, createNotSecretMark } from '../../../core/exchange/share/index.ts'
-import { equals, formatPath, memoizePerObject, type Path } from '../../../core/index.ts'
+import { isSameJson, formatPath, memoizePerObject, type Path } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
 import { dispatchEdit } from '../state/dispatch.ts'
@@ -15,7 +15,7 @@ import type { Config } from '../../../core/config.ts'
 
 /** Returns a function that lists the secrets in the value at a path of the overrides. */
 export const createSecretFinder = memoizePerObject(({ overrides, notSecret }: Config) =>
-  createSecretPartsLookup(overrides, notSecret),
+  createSecretsAtPathLookup(overrides, notSecret),
 )
 
 /**
@@ -30,7 +30,7 @@ export function NotASecret({ path }: { readonly path: Path }): React.JSX.Element
   const text = String(wholeValueMark.value)
   // The parts that are already marked and those that still count as secrets, in the order of the text.
   const shownMarks = [
-    ...marks.filter((mark) => equals(mark.path, path)),
+    ...marks.filter((mark) => isSameJson(mark.path, path)),
     ...createSecretFinder(config)(path).map((part) => ({ ...wholeValueMark, part })),
   ].toSorted((a, b) => text.indexOf(a.part ?? '') - text.indexOf(b.part ?? ''))
   return (

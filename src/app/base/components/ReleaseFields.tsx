@@ -1,4 +1,9 @@
-import { resolveInstaller, buildInstallerPatch, toolIds, toolNames } from '../../../core/index.ts'
+import {
+  resolveInstaller,
+  buildInstallerPatch,
+  installerIds,
+  installerTraitsById,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { buildFieldIds, SelectInput } from '../../../ui/Field.tsx'
 import { LabelledInput } from './LabelledInput.tsx'
@@ -24,9 +29,9 @@ function ToolField(): React.JSX.Element {
         id={id}
         aria-describedby={buildFieldIds(id).help}
         value={useWizard(({ config }) => resolveInstaller(config).tool)}
-        options={toolIds.map((value) => ({ value, label: toolNames[value].title }))}
+        options={installerIds.map((value) => ({ value, label: installerTraitsById[value].title }))}
         onChange={({ target }) => {
-          const tool = toolIds.find((toolId) => toolId === target.value)
+          const tool = installerIds.find((toolId) => toolId === target.value)
           if (tool) dispatchEdit((config) => buildInstallerPatch(config, tool))
         }}
       />

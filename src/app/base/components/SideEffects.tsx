@@ -1,7 +1,7 @@
 import { describeSideEffects } from '../../../wizard/actions/side-effects.ts'
 import { findCausedFindings } from '../routing/step-of-finding.ts'
 import type { RecentAnswer } from '../state/recent-answers.ts'
-import { useDeepSelector, useWizard } from '../state/store.ts'
+import { useDeepEqualSelector, useWizard } from '../state/store.ts'
 import { FindingCard, buildFindingKey } from './FindingCard.tsx'
 import styles from './SideEffects.module.css'
 
@@ -17,7 +17,7 @@ interface SideEffectsProps {
 export default function SideEffects({ answer, step }: SideEffectsProps): React.JSX.Element {
   const { control, before, after } = answer
   const sentence = useWizard((state) => describeSideEffects(control, step, before, after, state))
-  const findings = useDeepSelector((state) => findCausedFindings(answer, step, state))
+  const findings = useDeepEqualSelector((state) => findCausedFindings(answer, step, state))
   return (
     <>
       {findings.map((finding) => (

@@ -1,8 +1,8 @@
 import { createFormControl } from 'react-hook-form'
-import { equals, type Json } from '../../../core/index.ts'
+import { isSameJson, type Json } from '../../../core/index.ts'
 import { dispatch } from '../state/dispatch.ts'
 import { useInvalidInputs, type ValueToCorrect } from '../state/invalid-inputs.ts'
-import { getWizardState, subscribeAtOnce, type WizardState } from '../state/store.ts'
+import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
 
 // Tracks what the user has typed into form fields. Valid text is written to the config at once. Invalid text
@@ -88,14 +88,14 @@ export const discardInputs = (): void => [...fieldEdits.keys()].forEach(discardI
  */
 function isStale(name: string, { field, isWritten, baseline }: FieldEdit, state: WizardState): boolean {
   if (!baseline) return false
-  if (!equals(field.read(state), baseline.value)) return true
+  if (!isSameJson(field.read(state), baseline.value)) return true
   if (isWritten) return !mountedFields.has(name) || state.config.chart !== baseline.chart
   // Another setting has made the text valid, so it would look as if it were in the file.
   if (field.schema?.safeParse(pageForm.getValues(name)).success) return true
   if (mountedFields.has(name)) return false
   // A field without a step belongs to a dialog, which is now closed.
   if (!field.step) return true
-  return state.ready && field.isShown?.(state) === false
+  return state.areRulesLoaded && field.isShown?.(state) === false
 }
 
 export function discardStaleInputs(): void {
@@ -131,5 +131,5 @@ function publishInvalidInputs(): void {
   })
 }
 
-subscribeAtOnce(discardStaleInputs)
+subscribeBeforePaint(discardStaleInputs)
 pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publishInvalidInputs })

@@ -9,12 +9,12 @@ import {
   maxFleetSize,
   parseDns1035Label,
   parseDnsLabel,
-  toolNames,
+  installerTraitsById,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { buildDottedEdit, getDottedValue } from '../../../wizard/form/conditions.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../../wizard/form/conditions.ts'
 import { defaultImageRegistryPath } from '../../../wizard/form/images.ts'
-import type { TextEntry } from '../../../wizard/form/step.ts'
+import type { MultiSettingTextInput } from '../../../wizard/form/step.ts'
 import { toTextOrFallback } from '../../../wizard/form/words.ts'
 import {
   addressInput,
@@ -25,7 +25,7 @@ import {
 import { proxyUrlInput, proxyExemptionsInput, proxyLoginInput } from '../../../wizard/steps/start/proxy.ts'
 import { getWizardState, type WizardState } from '../state/store.ts'
 import { type FormField, createParserSchema } from './field.ts'
-import type { Patch, Fleet, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Fleet, Config } from '../../../core/config.ts'
 
 // Defines the text fields of the form that do not map to a single chart setting, such as the release name or
 // the proxy address. A "set-up" is a feature that takes several settings; a "fleet" describes the virtual
@@ -41,7 +41,7 @@ const hasProxy = (state: WizardState): boolean =>
 /** Defines a field from the `entry` of a set-up, which parses, reads and writes its text. */
 const defineSetUpField = (
   step: string,
-  entry: TextEntry,
+  entry: MultiSettingTextInput,
   title: () => string,
   isShown = hasHost,
 ): TextFieldDefinition => ({
@@ -56,7 +56,7 @@ const defineSetUpField = (
 /** Returns a patch that merges `changes` into the fleet. A fleet with only defaults is removed. */
 export const buildFleetPatch =
   (changes: Partial<Fleet>) =>
-  ({ cluster }: Config): Patch => {
+  ({ cluster }: Config): ConfigPatch => {
     const fleet: Fleet = { kind: 'one', names: [], repository: '', ...cluster.fleet, ...changes }
     const isEmpty = fleet.kind === 'one' && fleet.names.length === 0 && fleet.repository === ''
     return { cluster: { fleet: isEmpty ? undefined : fleet } }
@@ -95,7 +95,7 @@ export const textFields = {
     isShown: (state) => isNewRelease(state) && state.config.start.presetOptions.includes('offline'),
     schema: createParserSchema(formatValidators['image-registry']),
     read: ({ view }) => toTextOrFallback(getDottedValue(view.effective, defaultImageRegistryPath), ''),
-    write: (text) => ({ type: 'field', edits: () => [buildDottedEdit(defaultImageRegistryPath, text)] }),
+    write: (text) => ({ type: 'field', edits: () => [buildSetOrUnsetEdit(defaultImageRegistryPath, text)] }),
   },
   'start-proxy-url': defineSetUpField('start', proxyUrlInput, () => t`HTTP proxy`, isNewRelease),
   'start-proxy-login': defineSetUpField(
@@ -128,7 +128,7 @@ export const textFields = {
     isShown: (state) =>
       hasHost(state) &&
       getActiveFleet(state.config.cluster) !== null &&
-      toolNames[resolveInstaller(state.config).tool].needsRepository === true,
+      installerTraitsById[resolveInstaller(state.config).tool].needsRepository === true,
     schema: z.string().check(z.trim(), z.regex(fleetRepositoryPattern, { error: describeInvalidRepository })),
     read: ({ config }) => config.cluster.fleet?.repository ?? '',
     write: (repository) => ({ type: 'edit', patch: buildFleetPatch({ repository }) }),

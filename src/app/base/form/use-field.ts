@@ -3,7 +3,7 @@ import { useController } from 'react-hook-form'
 import type { Json } from '../../../core/index.ts'
 import { runAfterMouseRelease } from '../loading/when-released.ts'
 import { hasPendingActions } from '../state/dispatch.ts'
-import { useDeepSelector } from '../state/store.ts'
+import { useDeepEqualSelector } from '../state/store.ts'
 import { type FormField, buildValidationRules } from './field.ts'
 import { commitInput, discardInput, discardStaleInputs, mountedFields, pageForm, touchInput } from './form.ts'
 
@@ -23,7 +23,7 @@ export function useField<Content, Value extends Json | undefined>(
     defaultValue: null,
     rules: buildValidationRules(schema),
   })
-  const value = useDeepSelector(read)
+  const value = useDeepEqualSelector(read)
   const storedContent = useMemo(() => toContent(value), [toContent, value])
   // The form may hold content of another type from another control, such as a YAML box that these rows have
   // replaced.

@@ -11,7 +11,7 @@ export async function loadAnyChart(chart: string, running = chart): Promise<Load
   if (!version || running === chart) return version
   return {
     ...version,
-    running: await loadAnyChart(running),
-    between: await loadIntermediateVersions(running, chart),
+    runningChart: await loadAnyChart(running),
+    intermediateCharts: await loadIntermediateVersions(running, chart),
   }
 }

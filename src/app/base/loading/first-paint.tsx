@@ -1,4 +1,4 @@
-import { yieldToMain } from './scheduling.ts'
+import { yieldToEventLoop } from './scheduling.ts'
 
 // Loads the rest of the page's code after the first paint, so that the page appears quickly. All script
 // chunks are downloaded at once. Those of the form are evaluated first, then those of the rules and
@@ -25,10 +25,10 @@ export function reportFirstPaint(): void {
  * Resolves once the page is painted and the code of the form is loaded. Each caller continues in a separate
  * task.
  */
-export const waitForFirstPaint = (): Promise<void> => whenFormLoaded.then(yieldToMain)
+export const waitForFormChunks = (): Promise<void> => whenFormLoaded.then(yieldToEventLoop)
 
 /** Like `waitForFormChunks`, for code that imports rules or templates. */
-export const waitForRuleChunks = (): Promise<void> => whenRulesLoaded.then(yieldToMain)
+export const waitForRulesAndTemplates = (): Promise<void> => whenRulesLoaded.then(yieldToEventLoop)
 
 /** Returns the files that the build (`scripts/build/late-chunks.ts`) has listed in a `<meta>` element. */
 function listChunkUrls(part: 'form' | 'rules'): readonly string[] {
@@ -50,6 +50,6 @@ function downloadChunks(): void {
  */
 async function importSequentially(chunkUrls: readonly string[]): Promise<void> {
   for (const chunkUrl of chunkUrls) {
-    await import(/* @vite-ignore */ new URL(chunkUrl, location.href).href).then(yieldToMain, () => {})
+    await import(/* @vite-ignore */ new URL(chunkUrl, location.href).href).then(yieldToEventLoop, () => {})
   }
 }

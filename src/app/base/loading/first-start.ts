@@ -1,6 +1,6 @@
 import type { Config } from '../../../core/config.ts'
-import { endFirstVerdict, type FirstVerdict, setFirstVerdict } from './first-verdict.ts'
-import { newConfig, setNewConfig } from '../state/initial-config.ts'
+import { discardPrecomputedResults, type PrecomputedResults, setPrecomputedResults } from './first-verdict.ts'
+import { initialConfig, setInitialConfig } from '../state/initial-config.ts'
 
 // Provides the configuration that a new visitor starts with. The build computes it and embeds it in the page,
 // so that it can be shown before most code has loaded.
@@ -13,7 +13,7 @@ export interface FirstStart {
   /** Their values file, with its header. */
   readonly file: string
   /** The results of checking these values, computed at build time. */
-  readonly verdict?: FirstVerdict
+  readonly verdict?: PrecomputedResults
 }
 
 /**
@@ -42,20 +42,23 @@ let firstFile: string | null = null
  * complete, so no line moves later.
  */
 export const getEarlyValuesFile = (config: Config): string =>
-  (config === newConfig && firstFile) || config.text
+  (config === initialConfig && firstFile) || config.text
 
 /**
  * Lets new visitors start with "Highly available": its file shows what the page is for, and its nodes can
  * fail.
  */
 export async function applyFirstStart(firstStart = readFirstStart()): Promise<void> {
-  const isCurrent = firstStart?.values.chart === newConfig.chart
+  const isCurrent = firstStart?.values.chart === initialConfig.chart
   firstFile = isCurrent ? firstStart.file : null
-  setFirstVerdict(firstStart?.verdict)
+  setPrecomputedResults(firstStart?.verdict)
   // `data-in-doubt` is set by the build's guard script if the embedded check results may not apply to this
   // visit.
-  if (!isCurrent || globalThis.document?.querySelector('[data-in-doubt]')) endFirstVerdict()
-  setNewConfig({ ...newConfig, ...(isCurrent ? firstStart.values : await computeFirstValues(newConfig)) })
+  if (!isCurrent || globalThis.document?.querySelector('[data-in-doubt]')) discardPrecomputedResults()
+  setInitialConfig({
+    ...initialConfig,
+    ...(isCurrent ? firstStart.values : await computeFirstValues(initialConfig)),
+  })
 }
 
 /**

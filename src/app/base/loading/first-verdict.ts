@@ -5,7 +5,7 @@ import type { Readiness } from '../../../core/index.ts'
 // The build runs the checks on the values with which a new visitor starts. The page shows these precomputed
 // results until its own rules and templates have loaded, or until the results no longer apply.
 
-export interface FirstVerdict {
+export interface PrecomputedResults {
   readonly status: Readiness
   /** The summary of each step, by step ID. */
   readonly summaries: Readonly<Record<string, string>>
@@ -20,22 +20,22 @@ export interface FirstVerdict {
 export const nonCommentLinePattern = /^[ \t]*[^#\s]/m
 
 /** Setting the results does not render components again. Only discarding them does. */
-let precomputedResults: FirstVerdict | undefined
+let precomputedResults: PrecomputedResults | undefined
 const useIsDiscarded = create<boolean>()(() => false)
 
-export function setFirstVerdict(results?: FirstVerdict): void {
+export function setPrecomputedResults(results?: PrecomputedResults): void {
   precomputedResults = results
 }
 
 /** Hides the results for good. Call it when anything happens that the build could not know. */
-export const endFirstVerdict = (): void => useIsDiscarded.setState(true)
+export const discardPrecomputedResults = (): void => useIsDiscarded.setState(true)
 
 /**
  * Returns the precomputed results, or undefined once they are discarded. During hydration they never count as
  * discarded. Elements that show them need the attribute `data-first-verdict`, by which
  * `scripts/build/verdict-guard.ts` hides them.
  */
-export function useFirstVerdict(): FirstVerdict | undefined {
+export function usePrecomputedResults(): PrecomputedResults | undefined {
   const results = useIsDiscarded((isDiscarded) => (isDiscarded ? undefined : precomputedResults))
   // Deferring lets React handle input while it renders the real results in their place.
   return useDeferredValue(results)

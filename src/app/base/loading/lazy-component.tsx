@@ -1,6 +1,6 @@
 import { createElement, startTransition, useEffect, useState } from 'react'
 import { waitForLocale } from '../../../i18n/languages.ts'
-import { waitForFirstPaint } from './first-paint.tsx'
+import { waitForFormChunks } from './first-paint.tsx'
 
 // Creates React components whose code is loaded on demand. They do not use `Suspense`, which would show its
 // fallback for at least 300 ms, even if the script loads faster.
@@ -31,7 +31,7 @@ export const busyPlaceholder = <div aria-busy="true" />
  * Creates a lazily loaded component. All translations are loaded with it; if they are unavailable, it uses
  * English.
  */
-export function lazyWithPreload<Props extends object>(
+export function createLazyComponent<Props extends object>(
   importComponent: ImportComponent<Props>,
   { fallback = busyPlaceholder }: LazyOptions = {},
 ): LazyComponent<Props> {
@@ -58,11 +58,11 @@ export function lazyWithPreload<Props extends object>(
 }
 
 /** Creates a component that is loaded right after the first paint. */
-export function lazyAfterPaint<Props extends object>(
+export function createComponentLoadedAfterPaint<Props extends object>(
   importComponent: ImportComponent<Props>,
-  { fallback = null, waitBeforeImport = waitForFirstPaint }: AfterPaintOptions = {},
+  { fallback = null, waitBeforeImport = waitForFormChunks }: AfterPaintOptions = {},
 ): LazyComponent<Props> {
-  return lazyWithPreload(() => waitBeforeImport().then(importComponent), { fallback })
+  return createLazyComponent(() => waitBeforeImport().then(importComponent), { fallback })
 }
 
 /**

@@ -10,9 +10,9 @@ import {
   type LoadedChart,
 } from '../../../core/index.ts'
 import type { PackedFile } from '../../../core/chart/package/open-package.ts'
-import { languageId, t, type LanguageId } from '../../../i18n/index.ts'
+import { getLanguageId, t, type LanguageId } from '../../../i18n/index.ts'
 import { trackLoad } from '../../../ui/pending-loads.ts'
-import { type StartWorker, WorkerClient } from './worker-client.ts'
+import { type WorkerConnector, WorkerClient } from './worker-client.ts'
 
 // The main-thread side of `package.worker.ts`. A chart package that the user opens is rendered in a worker,
 // so that it can be stopped if it takes too long.
@@ -50,7 +50,7 @@ interface RenderAnswer {
   readonly result: RenderResult | null
 }
 
-type StartPackageWorker = StartWorker<PackageRequest, PackageReply>
+type StartPackageWorker = WorkerConnector<PackageRequest, PackageReply>
 
 /**
  * Renders the chart, or only opens it if the request is null. The reply is null after a failure or timeout.
@@ -74,22 +74,22 @@ function createChartClient(start: StartPackageWorker, source: PackageSource): As
   /** The request that waits for the chart to open. */
   let queuedRequest: RenderRequest | null = null
   const send = (request: RenderRequest): void => {
-    worker.setTimeout(timeoutMs)
+    worker.startFailureTimer(timeoutMs)
     worker.post(request)
   }
   const onReply = (reply: PackageReply): void => {
-    if (reply.kind === 'started') return worker.setTimeout(timeoutMs)
-    worker.clearTimeout()
+    if (reply.kind === 'started') return worker.startFailureTimer(timeoutMs)
+    worker.stopFailureTimer()
     if (reply.kind === 'opened' && queuedRequest) send(queuedRequest)
-    else worker.resolveAll(reply)
+    else worker.resolvePendingRequests(reply)
   }
   const worker = new WorkerClient<PackageRequest, PackageReply, PackageReply>(start, { onReply })
   return (request) =>
-    worker.request(() => {
+    worker.sendAndAwaitResult(() => {
       if (worker.isRunning && request) return send(request)
       queuedRequest = request
       worker.start()
-      worker.post({ kind: 'open', source, now, language: languageId() })
+      worker.post({ kind: 'open', source, now, language: getLanguageId() })
     })
 }
 
@@ -180,13 +180,13 @@ function createRemoteChart(catalog: Catalog, askChart: AskChart, onAnswer: () =>
   const buildValuesKey = (values: JsonObject): string =>
     JSON.stringify(overridesByValues.get(values) ?? values)
   return {
-    effective(overrides) {
+    mergeWithDefaults(overrides) {
       const values = coalesceValues(catalog.defaults, overrides)
       overridesByValues.set(values, overrides)
       return values
     },
     // The release does not affect schema errors.
-    rejections(values) {
+    validate(values) {
       const keyPrefix = `${buildValuesKey(values)} `
       return [...answers].findLast(([key]) => key.startsWith(keyPrefix))?.[1].rejections ?? []
     },
@@ -197,6 +197,6 @@ function createRemoteChart(catalog: Catalog, askChart: AskChart, onAnswer: () =>
       if (!answer && runningKey !== key) ask({ kind: 'render', key, overrides, release, kubeVersion })
       return answer?.result ?? lastGoodResult
     },
-    warmUp: () => [],
+    warmUpInSteps: () => [],
   }
 }

@@ -1,5 +1,9 @@
-import { traceInSteps } from '../../../core/chart/origins/index.ts'
-import { ChartRejection, openPackage, type PackageVersion } from '../../../core/chart/package/open-package.ts'
+import { streamTraceProgress } from '../../../core/chart/origins/index.ts'
+import {
+  ChartRejection,
+  openChartPackage,
+  type OpenedChartPackage,
+} from '../../../core/chart/package/open-package.ts'
 import { t } from '../../../i18n/index.ts'
 import { loadLocale } from '../../../i18n/languages.ts'
 import type { PackageReply, PackageRequest } from './package-client.ts'
@@ -13,9 +17,9 @@ const describeError = (error: unknown): string => (error instanceof Error ? erro
 /** The maximum size of a chart's catalog as JSON, in characters. That of vCluster has 200,000. */
 const maxCatalogChars = 4_000_000
 
-let openedChart: PackageVersion | null = null
+let openedChart: OpenedChartPackage | null = null
 
-let activeTrace: { readonly key: string; readonly steps: ReturnType<typeof traceInSteps> } | undefined
+let activeTrace: { readonly key: string; readonly steps: ReturnType<typeof streamTraceProgress> } | undefined
 
 async function handleRequest(request: PackageRequest): Promise<void> {
   if (request.kind === 'open') {
@@ -23,7 +27,7 @@ async function handleRequest(request: PackageRequest): Promise<void> {
     // Starts the time limit only now, so that it does not include loading the script.
     send({ kind: 'started' })
     try {
-      openedChart = await openPackage(request.source, request.now)
+      openedChart = await openChartPackage(request.source, request.now)
       if (JSON.stringify(openedChart.catalog).length > maxCatalogChars)
         throw new ChartRejection(t`The chart has too many settings.`)
       send({ kind: 'opened', catalog: openedChart.catalog })
@@ -35,13 +39,13 @@ async function handleRequest(request: PackageRequest): Promise<void> {
   const { key, overrides, ...input } = request
   if (!openedChart) return
   if (request.kind === 'trace') {
-    if (activeTrace?.key !== key) activeTrace = { key, steps: traceInSteps(openedChart, request) }
+    if (activeTrace?.key !== key) activeTrace = { key, steps: streamTraceProgress(openedChart, request) }
     send({ kind: 'traced', progress: activeTrace.steps.next().value })
     return
   }
   const { chart } = openedChart
-  const values = chart.effective(overrides)
-  const rejections = chart.rejections(values)
+  const values = chart.mergeWithDefaults(overrides)
+  const rejections = chart.validate(values)
   const result = rejections.length > 0 ? null : chart.render({ ...input, values })
   send({ kind: 'rendered', key, rejections, result })
 }

@@ -1,7 +1,7 @@
 import { type Catalog, formatChartTitle, isPackageId, type LoadedChart } from '../../../core/index.ts'
 import { messages, offerCharts, reportPackageRendered } from './offered-charts.ts'
 import { type PackageSource, openInWorker } from './package-client.ts'
-import { createPortStarter } from './worker-client.ts'
+import { createWorkerConnector } from './worker-client.ts'
 // Vite resolves this URL at build time, so the linter cannot find it.
 // oxlint-disable-next-line import/default
 import packageWorkerUrl from './package.worker.ts?worker&url'
@@ -58,7 +58,7 @@ async function storeSource(id: string, source: PackageSource): Promise<void> {
   await runStoreRequest('readwrite', (store) => store.put(source, id))
 }
 
-const startPort = createPortStarter({
+const startPort = createWorkerConnector({
   policyName: 'wizard-package',
   scriptUrl: packageWorkerUrl,
   workerName: 'package',
@@ -68,10 +68,10 @@ const startPort = createPortStarter({
 const openedCharts = new Map<string, LoadedChart>()
 
 /** Title of a chart: `0.38.0`, or name and version of a chart that has vCluster as a subchart. */
-export function formatPackageTitle({ minor, own: userChart }: Catalog): string {
+export function formatPackageTitle({ minor, userChart }: Catalog): string {
   // `below` is the path of vCluster's values within the user's chart; it is empty for vCluster's chart
   // itself.
-  const wrapsVCluster = userChart && userChart.below.length > 0
+  const wrapsVCluster = userChart && userChart.valuesPrefix.length > 0
   return wrapsVCluster ? `${userChart.name} ${userChart.version}` : formatChartTitle(minor)
 }
 
@@ -141,7 +141,7 @@ export async function loadPackageVersion(id: string): Promise<LoadedChart | null
     reportPackageRendered,
   )
   // `own` marks a chart that the user supplied. This one comes from the site, so the mark is removed.
-  const { own: _, ...catalog } = version.catalog
+  const { userChart: _, ...catalog } = version.catalog
   if (catalog.minor !== id) return null
   openedCharts.set(id, { ...version, catalog })
   return { ...version, catalog }

@@ -14,7 +14,7 @@ const maxTaskMs = 2
  * Lets the browser handle input and rendering. Timers are the second choice, because a chain of them waits 4
  * ms each.
  */
-export const yieldToMain = (): Promise<void> =>
+export const yieldToEventLoop = (): Promise<void> =>
   globalThis.scheduler?.postTask(() => {}) ?? new Promise((resolve) => setTimeout(resolve, 0))
 
 /** Calls back after the next frame has been painted. */
@@ -35,7 +35,7 @@ export async function runTimeSliced(steps: Iterable<unknown>): Promise<void> {
   let sliceStart = performance.now()
   for (const _ of steps) {
     if (performance.now() - sliceStart < maxTaskMs) continue
-    await yieldToMain()
+    await yieldToEventLoop()
     sliceStart = performance.now()
   }
 }

@@ -1,7 +1,7 @@
 import {
   compareSettings,
   loadCatalog,
-  minors,
+  chartMinorsNewestFirst,
   type Catalog,
   type SettingChange,
 } from '../../../core/index.ts'
@@ -90,7 +90,7 @@ export async function openUserChart(chart: File | FileSystemDirectoryEntry): Pro
 }
 
 async function describeOpenedChart(catalog: Catalog): Promise<Pick<Notice, 'text' | 'action'>> {
-  const [newestMinor = ''] = minors
+  const [newestMinor = ''] = chartMinorsNewestFirst
   const newestCatalog = await loadCatalog(newestMinor)
   const title = formatPackageTitle(catalog)
   if (!newestCatalog) return { text: messages.opened(title) }

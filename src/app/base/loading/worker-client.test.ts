@@ -12,7 +12,7 @@ function startClient() {
       workers.push(worker)
       return { post: (message) => void worker.sent.push(message), end: () => void (worker.isEnded = true) }
     },
-    { onReply: (reply) => client.resolveAll(reply), failure: 'failed' },
+    { onReply: (reply) => client.resolvePendingRequests(reply), failureResult: 'failed' },
   )
   client.start()
   return { client, workers }
@@ -21,11 +21,11 @@ function startClient() {
 test('a timeout terminates the worker and fails its requests, unless it is cleared', async () => {
   vi.useFakeTimers()
   const { client, workers } = startClient()
-  const result = client.request(() => client.setTimeout(100))
-  client.clearTimeout()
+  const result = client.sendAndAwaitResult(() => client.startFailureTimer(100))
+  client.stopFailureTimer()
   vi.advanceTimersByTime(100)
   expect(client.isRunning).toBe(true)
-  client.setTimeout(100)
+  client.startFailureTimer(100)
   vi.advanceTimersByTime(100)
   expect(await result).toBe('failed')
   expect([client.isRunning, workers[0]?.isEnded]).toEqual([false, true])
@@ -35,7 +35,7 @@ test('events of a terminated worker do not affect the next one', async () => {
   const { client, workers } = startClient()
   client.stop()
   client.start()
-  const result = client.request(() => client.post('ask'))
+  const result = client.sendAndAwaitResult(() => client.post('ask'))
   workers[0]?.reply('old')
   workers[0]?.fail()
   workers[1]?.reply('new')
@@ -45,8 +45,8 @@ test('events of a terminated worker do not affect the next one', async () => {
 test('only a pending request is cancelled in the worker', async () => {
   const { client, workers } = startClient()
   const controller = new AbortController()
-  const cancellation = { signal: controller.signal, message: (id: number) => `drop ${id}` }
-  const ask = () => client.request((id) => client.post(`ask ${id}`), cancellation)
+  const cancellation = { signal: controller.signal, buildCancelMessage: (id: number) => `drop ${id}` }
+  const ask = () => client.sendAndAwaitResult((id) => client.post(`ask ${id}`), cancellation)
   const results = [ask(), ask()]
   client.resolve(1, 'done')
   controller.abort()

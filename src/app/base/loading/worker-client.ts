@@ -9,7 +9,7 @@ interface WorkerConnection<Message> {
 }
 
 /** Starts a worker and passes on its replies and failures. Tests replace it with a fake. */
-export type StartWorker<Message, Reply> = (
+export type WorkerConnector<Message, Reply> = (
   onReply: (reply: Reply) => void,
   onFailure: () => void,
 ) => WorkerConnection<Message>
@@ -26,11 +26,11 @@ interface WorkerScript {
  * once per policy name. Messages between threads are not type-checked: with `unknown` and `never`, the result
  * fits a client with any message and reply types.
  */
-export function createPortStarter({
+export function createWorkerConnector({
   policyName,
   scriptUrl,
   workerName,
-}: WorkerScript): StartWorker<unknown, never> {
+}: WorkerScript): WorkerConnector<unknown, never> {
   const startWorker = createWorkerStarter(policyName, scriptUrl, workerName)
   return (onReply, onFailure) => {
     const worker = startWorker()
@@ -50,13 +50,13 @@ interface Protocol<Reply, Result> {
   /** Handles a reply, usually by resolving a request. */
   readonly onReply: (reply: Reply) => void
   /** Result of the pending requests if the worker fails or times out. The default is null. */
-  readonly failure?: Result
+  readonly failureResult?: Result
 }
 
 interface Cancellation<Message> {
   readonly signal: AbortSignal
   /** The message that tells the worker to skip the request. */
-  readonly message: (id: number) => Message
+  readonly buildCancelMessage: (id: number) => Message
 }
 
 /**
@@ -64,14 +64,14 @@ interface Cancellation<Message> {
  * and can be started again.
  */
 export class WorkerClient<Message, Reply, Result> {
-  readonly #startWorker: StartWorker<Message, Reply>
+  readonly #startWorker: WorkerConnector<Message, Reply>
   readonly #protocol: Protocol<Reply, Result>
   readonly #pending = new Map<number, (result: Result | null) => void>()
   #port: WorkerConnection<Message> | null = null
   #timer: ReturnType<typeof setTimeout> | undefined
   #lastId = 0
 
-  constructor(startWorker: StartWorker<Message, Reply>, protocol: Protocol<Reply, Result>) {
+  constructor(startWorker: WorkerConnector<Message, Reply>, protocol: Protocol<Reply, Result>) {
     this.#startWorker = startWorker
     this.#protocol = protocol
   }
@@ -87,7 +87,7 @@ export class WorkerClient<Message, Reply, Result> {
         if (this.#port === connection) this.#protocol.onReply(reply)
       },
       () => {
-        if (this.#port === connection) this.fail()
+        if (this.#port === connection) this.stopAndFailRequests()
       },
     )
     this.#port = connection
@@ -95,15 +95,15 @@ export class WorkerClient<Message, Reply, Result> {
 
   /** Terminates the worker. Its requests stay pending. */
   stop(): void {
-    this.clearTimeout()
+    this.stopFailureTimer()
     this.#port?.end()
     this.#port = null
   }
 
   /** Terminates the worker and resolves its requests as failed. */
-  fail(): void {
+  stopAndFailRequests(): void {
     this.stop()
-    this.resolveAll(this.#protocol.failure ?? null)
+    this.resolvePendingRequests(this.#protocol.failureResult ?? null)
   }
 
   post(message: Message): void {
@@ -111,14 +111,17 @@ export class WorkerClient<Message, Reply, Result> {
   }
 
   /** Adds a pending request and calls `send` with its id. The result is null if the request is cancelled. */
-  request(send: (id: number) => void, cancellation?: Cancellation<Message>): Promise<Result | null> {
+  sendAndAwaitResult(
+    send: (id: number) => void,
+    cancellation?: Cancellation<Message>,
+  ): Promise<Result | null> {
     const id = ++this.#lastId
     const result = new Promise<Result | null>((resolve) => this.#pending.set(id, resolve))
     send(id)
     cancellation?.signal.addEventListener(
       'abort',
       () => {
-        if (this.#pending.has(id)) this.post(cancellation.message(id))
+        if (this.#pending.has(id)) this.post(cancellation.buildCancelMessage(id))
         this.resolve(id, null)
       },
       { once: true },
@@ -131,17 +134,17 @@ export class WorkerClient<Message, Reply, Result> {
     this.#pending.delete(id)
   }
 
-  resolveAll(result: Result | null): void {
+  resolvePendingRequests(result: Result | null): void {
     for (const id of this.#pending.keys()) this.resolve(id, result)
   }
 
   /** The worker fails unless the timeout is cleared or set again within this time. */
-  setTimeout(timeoutMs: number): void {
-    this.clearTimeout()
-    this.#timer = setTimeout(() => this.fail(), timeoutMs)
+  startFailureTimer(timeoutMs: number): void {
+    this.stopFailureTimer()
+    this.#timer = setTimeout(() => this.stopAndFailRequests(), timeoutMs)
   }
 
-  clearTimeout(): void {
+  stopFailureTimer(): void {
     clearTimeout(this.#timer)
   }
 }

@@ -15,10 +15,11 @@ export const setMoreSectionOpen = (isOpen: boolean): void => useMoreSectionOpen.
  * Opens the input for the fact that a finding is about. Returns false, and does nothing, if the finding is
  * about values, the platform or the licence, which have fields in the form.
  */
-export function openFactInput({ field }: Finding): boolean {
-  if (field === undefined || field === 'cluster.platform' || field === 'cluster.licence') return false
-  if (field === 'chart') navigate('distro')
-  else if (field === 'cluster.intent' || field.startsWith('release.')) {
+export function openFactInput({ configField }: Finding): boolean {
+  if (configField === undefined || configField === 'cluster.platform' || configField === 'cluster.licence')
+    return false
+  if (configField === 'chart') navigate('distro')
+  else if (configField === 'cluster.intent' || configField.startsWith('release.')) {
     setMoreSectionOpen(true)
     navigate('start')
   } else openDialog({ name: 'host' })

@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { type Path, findEnvVariableName } from '../../../core/index.ts'
-import type { FieldPlace } from '../../../wizard/steps/pages.ts'
+import type { FormLocation } from '../../../wizard/steps/pages.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import type { ValueToCorrect } from '../state/invalid-inputs.ts'
 import { getWizardState } from '../state/store.ts'
@@ -43,7 +43,7 @@ export function openField(path: Path): void {
   if (isNewRelease && isProxyVariable) return openStartInput('start-proxy-url')
   // Loaded on demand, because the first page does not need the definitions of the steps.
   void import('../../../wizard/steps/pages.ts').then(
-    ({ findFirstFieldPlace }) => openFieldPlace(path, findFirstFieldPlace(path)),
+    ({ findFirstFormLocation }) => openFieldPlace(path, findFirstFormLocation(path)),
     reportLoadFailure,
   )
 }
@@ -74,14 +74,14 @@ export function openRow(step: string, anchor: string, fold: string | null = null
 }
 
 /** Opens the control at `place`. If there is no such place, opens the path under "All settings". */
-export function openFieldPlace(path: Path, place: FieldPlace | null): void {
+export function openFieldPlace(path: Path, place: FormLocation | null): void {
   if (!place) {
     openSetting(path, 'control')
     return
   }
   // A field set is shown either as a tab or as a fold, so its ID is used to open both.
   if (place.fieldSetId !== null) openPartTab(place.fieldSetId)
-  openRow(place.step, place.anchor, place.fieldSetId)
+  openRow(place.stepId, place.anchor, place.fieldSetId)
 }
 
 /** Prefer inputs; use buttons only if there are no inputs. */

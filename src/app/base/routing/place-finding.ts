@@ -20,7 +20,10 @@ const endOfLineColumn = 1000
  * Returns the position of a finding in a values text: that of the first of its paths that the text contains.
  * Returns null for findings about the release, the cluster or defaults.
  */
-export function locateFinding(locate: Locator, { paths, place: explicitPlace }: Finding): TextSpan | null {
+export function locateFinding(
+  locate: Locator,
+  { paths, filePosition: explicitPlace }: Finding,
+): TextSpan | null {
   if (explicitPlace)
     return {
       startLine: explicitPlace.line,
@@ -59,8 +62,8 @@ export function findMarkers(text: string, findings: readonly Finding[]): PlacedF
   return findings.flatMap((finding) => {
     const span = locateFinding(locate, finding)
     if (!span) return []
-    const { severity, team } = finding
-    const message = team === undefined ? finding.message : `${team}: ${finding.message}`
+    const { severity, teamName } = finding
+    const message = teamName === undefined ? finding.message : `${teamName}: ${finding.message}`
     return [{ finding, marker: { severity, message, ...limitToFirstLine(span) } }]
   })
 }

@@ -36,7 +36,7 @@ export function findUneditedLink(config: Config): ReceivedLink | null {
 export function useReceivedLink(): ReceivedLink | null {
   const link = store((state) => state.link)
   const isOpen = useWizard(
-    ({ config, past }) => link !== null && (config === link.config || past.includes(link.config)),
+    ({ config, undoStack }) => link !== null && (config === link.config || undoStack.includes(link.config)),
   )
   return isOpen ? link : null
 }

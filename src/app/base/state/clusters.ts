@@ -1,8 +1,8 @@
 import { create } from 'zustand'
 import type { ClustersAssessment, NamedFile } from '../../../repositories/index.ts'
 import { navigate } from '../routing/route.ts'
-import { getToday } from './version-advice.ts'
-import { yieldToMain } from '../loading/scheduling.ts'
+import { getTodayIsoDate } from './version-advice.ts'
+import { yieldToEventLoop } from '../loading/scheduling.ts'
 
 // The state of the table of virtual clusters, which opens when the user drops a folder, a zip file or several
 // files.
@@ -22,7 +22,7 @@ const noClusters: OpenClusters = {
   source: '',
   files: [],
   read: 0,
-  fleet: { clusters: [], faults: [], others: 0, fileOutcomes: [], otherGaps: 0 },
+  fleet: { clusters: [], importProblems: [], unrelatedFileCount: 0, fileOutcomes: [], unrelatedGapCount: 0 },
 }
 
 /** Kept while the user works on one of them, but not over a reload. */
@@ -34,13 +34,13 @@ export async function showClusters(source: string, files: readonly NamedFile[]):
   navigate('clusters')
   const { assessClusters } = await import('../../../repositories/upgrades/assess-clusters.ts')
   await assessClusters(files, {
-    today: getToday(),
+    today: getTodayIsoDate(),
     // Returns whether to go on reading.
     onProgress: async (fleet, read) => {
       // Other files may have been opened since.
       if (useClusters.getState().files !== files) return false
       useClusters.setState({ fleet, read })
-      await yieldToMain()
+      await yieldToEventLoop()
       return true
     },
   })

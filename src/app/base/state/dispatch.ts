@@ -10,7 +10,7 @@ import { trackLoad } from '../../../ui/pending-loads.ts'
 import { type Action, type AnswerAction, getQuestionId } from '../../../wizard/actions/action.ts'
 import type { LoadedCharts } from '../../../wizard/actions/question-input.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
-import { endFirstVerdict } from '../loading/first-verdict.ts'
+import { discardPrecomputedResults } from '../loading/first-verdict.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { rememberAnswer } from './recent-answers.ts'
 import {
@@ -18,10 +18,10 @@ import {
   loadConfigCharts,
   renderConfigManifests,
   showConfig,
-  showOptimistic,
-  type UndoSteps,
+  showValuesEarlyIfPossible,
+  type UndoHistory,
 } from './writer.ts'
-import type { Patch, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Config } from '../../../core/config.ts'
 
 // Applies the user's actions to the config, and implements undo and redo. The requests are queued, because
 // one may have to wait for code or a chart to load.
@@ -32,7 +32,7 @@ interface DispatchOptions {
   /** Consecutive actions with the same key, such as typing in one field, form one undo step. */
   readonly undoGroup?: string
   /** The form control that triggered the action. A note below it lists the other settings that changed. */
-  readonly control?: string
+  readonly controlId?: string
   readonly onDone?: () => void
 }
 
@@ -44,15 +44,15 @@ interface ChangeRequest extends DispatchOptions {
 interface Outcome {
   /** Undefined if the request changes nothing. */
   readonly nextConfig: Config | undefined
-  readonly history: UndoSteps
+  readonly history: UndoHistory
 }
 
 /** The code that performs actions. It is null until it has loaded, after the first paint. */
-export let actionsModule: typeof import('../../../wizard/actions/perform.ts') | null = null
+export let loadedActionsModule: typeof import('../../../wizard/actions/perform.ts') | null = null
 
 /** Charts other than the current one, which earlier or queued actions need. */
 const otherChartsById = new Map<string, LoadedChart | null>()
-const manifestsByConfig = new WeakMap<Config, ReturnType<LoadedCharts['manifestsOf']>>()
+const manifestsByConfig = new WeakMap<Config, ReturnType<LoadedCharts['renderManifests']>>()
 
 /** The unfinished requests. There is more than one only while something loads. */
 let queue: readonly ChangeRequest[] = []
@@ -66,7 +66,10 @@ let lastUndoGroup: string | undefined
 let isProcessingQueue = false
 
 /** Gives actions access to the catalogs and manifests of the loaded charts. */
-export const pageCharts: LoadedCharts = { catalogOf: getChartCatalog, manifestsOf: getConfigManifests }
+export const loadedChartAccess: LoadedCharts = {
+  getCatalog: getChartCatalog,
+  renderManifests: getConfigManifests,
+}
 
 /**
  * The only way to change the config. Several actions are one undo step. While a chart loads, they are queued.
@@ -74,15 +77,17 @@ export const pageCharts: LoadedCharts = { catalogOf: getChartCatalog, manifestsO
 export const dispatch = (actions: Action | readonly Action[], options: DispatchOptions = {}): void =>
   enqueueRequest({ ...options, actions: [actions].flat() })
 
-export const dispatchEdit = (patch: Patch | ((config: Config) => Patch), options?: DispatchOptions): void =>
-  dispatch({ type: 'edit', patch }, options)
+export const dispatchEdit = (
+  patch: ConfigPatch | ((config: Config) => ConfigPatch),
+  options?: DispatchOptions,
+): void => dispatch({ type: 'edit', patch }, options)
 
 export const dispatchAnswer = (
   question: AnswerAction['control'],
   answer: string,
   options?: DispatchOptions,
 ): void =>
-  dispatch({ type: 'answer', control: question, answer }, { control: getQuestionId(question), ...options })
+  dispatch({ type: 'answer', control: question, answer }, { controlId: getQuestionId(question), ...options })
 
 export const undo = (): void => enqueueRequest({ actions: 'undo' })
 export const redo = (): void => enqueueRequest({ actions: 'redo' })
@@ -94,7 +99,7 @@ export const hasPendingActions = (): boolean => queue.length > 0
  * Returns the answer to a question that is still queued; null if there is none. The form shows it as
  * selected, so that the next click is a change.
  */
-export const usePendingAnswer = (question: AnswerAction['control']): string | null =>
+export const useQueuedAnswer = (question: AnswerAction['control']): string | null =>
   useWaitingRequests((requests) => {
     const answerActions = requests.flatMap(listActions).filter((action) => action.type === 'answer')
     const lastAction = answerActions.findLast(
@@ -107,22 +112,37 @@ export const usePendingAnswer = (question: AnswerAction['control']): string | nu
  * Returns the config that an action produces, without storing it. Until the code of the actions has loaded,
  * it returns `config`.
  */
-export const tryAction = (action: Action, config = getWizardState().config, charts = pageCharts): Config =>
-  actionsModule?.perform(config, action, charts) ?? config
+export const computeConfigAfterAction = (
+  action: Action,
+  config = getWizardState().config,
+  charts = loadedChartAccess,
+): Config => loadedActionsModule?.perform(config, action, charts) ?? config
 
 /**
  * Like `computeConfigAfterAction` for an answer, but faster: it renders no manifests and keeps no history.
  * The size of a resource quota is computed from the manifests, so it may differ from the real result.
  */
-export function previewAnswer(question: AnswerAction['control'], answer: string, config: Config): Config {
-  const chartsWithoutManifests: LoadedCharts = { ...pageCharts, manifestsOf: () => [], isTrial: true }
-  return tryAction({ type: 'answer', control: question, answer }, config, chartsWithoutManifests)
+export function computeConfigAfterAnswer(
+  question: AnswerAction['control'],
+  answer: string,
+  config: Config,
+): Config {
+  const chartsWithoutManifests: LoadedCharts = {
+    ...loadedChartAccess,
+    renderManifests: () => [],
+    skipsSavedAnswerUpdate: true,
+  }
+  return computeConfigAfterAction(
+    { type: 'answer', control: question, answer },
+    config,
+    chartsWithoutManifests,
+  )
 }
 
 /** Replaces the state and its history. Resolves once a form can be shown; findings and outputs follow. */
 export async function initialiseState(
   config: Config = defaultConfig,
-  history: UndoSteps = { past: [], future: [] },
+  history: UndoHistory = { undoStack: [], redoStack: [] },
 ): Promise<void> {
   const isUserChartPackage = isPackageId(config.chart)
   const catalog = isUserChartPackage
@@ -130,17 +150,21 @@ export async function initialiseState(
     : await loadCatalog(config.chart)
   if (!catalog) throw new Error(`Chart ${config.chart} is not offered`)
   queue = []
-  showConfig(config, catalog, { past: history.past, future: history.future, before: null })
+  showConfig(config, catalog, {
+    undoStack: history.undoStack,
+    redoStack: history.redoStack,
+    viewBeforeEdit: null,
+  })
 }
 
-export async function loadActions(): Promise<void> {
-  actionsModule = await import('../../../wizard/actions/perform.ts')
+export async function loadActionsModule(): Promise<void> {
+  loadedActionsModule = await import('../../../wizard/actions/perform.ts')
 }
 
 function enqueueRequest(request: ChangeRequest): void {
-  endFirstVerdict()
+  discardPrecomputedResults()
   // If the user changes one control several times in a row, only the last request counts.
-  const repeatsLastControl = request.control !== undefined && queue.at(-1)?.control === request.control
+  const repeatsLastControl = request.controlId !== undefined && queue.at(-1)?.controlId === request.controlId
   const earlierRequests = repeatsLastControl ? queue.slice(0, -1) : queue
   queue = [...earlierRequests, request]
   if (isProcessingQueue) useWaitingRequests.setState(queue, true)
@@ -175,8 +199,8 @@ async function processQueue(): Promise<void> {
 
 /** Starts loading the code or charts that a request needs. Returns null if all of them are loaded. */
 function startMissingLoads(request: ChangeRequest): Promise<unknown> | null {
-  if (!actionsModule) return loadActions()
-  const { listRequiredCharts } = actionsModule
+  if (!loadedActionsModule) return loadActionsModule()
+  const { listRequiredCharts } = loadedActionsModule
   const missingChartIds = listActions(request)
     .flatMap((action) => listRequiredCharts(getWizardState().config, action))
     .filter((chartId) => !otherChartsById.has(chartId))
@@ -198,23 +222,26 @@ async function awaitLoad<Result>(request: ChangeRequest, load: Promise<Result>):
 }
 
 function computeOutcome({ actions, undoGroup }: ChangeRequest): Outcome {
-  const { config, past: undoStack, future: redoStack } = getWizardState()
+  const { config, undoStack, redoStack } = getWizardState()
   if (actions === 'undo') {
     return {
       nextConfig: undoStack.at(-1),
-      history: { past: undoStack.slice(0, -1), future: [config, ...redoStack] },
+      history: { undoStack: undoStack.slice(0, -1), redoStack: [config, ...redoStack] },
     }
   }
   if (actions === 'redo') {
-    return { nextConfig: redoStack[0], history: { past: [...undoStack, config], future: redoStack.slice(1) } }
+    return {
+      nextConfig: redoStack[0],
+      history: { undoStack: [...undoStack, config], redoStack: redoStack.slice(1) },
+    }
   }
   let nextConfig = config
-  for (const action of actions) nextConfig = tryAction(action, nextConfig)
+  for (const action of actions) nextConfig = computeConfigAfterAction(action, nextConfig)
   const continuesUndoStep = undoGroup !== undefined && undoGroup === lastUndoGroup
   const nextUndoStack = continuesUndoStep ? undoStack : [...undoStack, config].slice(-maxUndoSteps)
   return {
     nextConfig: nextConfig === config ? undefined : nextConfig,
-    history: { past: nextUndoStack, future: [] },
+    history: { undoStack: nextUndoStack, redoStack: [] },
   }
 }
 
@@ -226,16 +253,16 @@ function finishRequest(request: ChangeRequest, { nextConfig, history }: Outcome,
     lastUndoGroup = request.undoGroup
     // Changed lines are marked only after an edit: undo and replaced texts show what the user has already
     // seen.
-    const isEdit = history.future.length === 0 && nextConfig.text === stateBefore.config.text
+    const isEdit = history.redoStack.length === 0 && nextConfig.text === stateBefore.config.text
     const viewBeforeEdit = isEdit ? stateBefore.view : null
     // After a keystroke, the field and the values file are painted first. Rules and templates run after that
     // frame.
     const isFieldInput = listActions(request)[0]?.type === 'field'
     let isShown = false
-    if (isFieldInput) isShown = showOptimistic(nextConfig, history)
-    if (!isShown) showConfig(nextConfig, catalog, { ...history, before: viewBeforeEdit })
-    if (request.control)
-      rememberAnswer({ control: request.control, before: stateBefore, after: getWizardState() })
+    if (isFieldInput) isShown = showValuesEarlyIfPossible(nextConfig, history)
+    if (!isShown) showConfig(nextConfig, catalog, { ...history, viewBeforeEdit })
+    if (request.controlId)
+      rememberAnswer({ control: request.controlId, before: stateBefore, after: getWizardState() })
   }
   request.onDone?.()
 }
@@ -252,11 +279,11 @@ function getChartCatalog(chartId: string): Catalog {
   return otherChartsById.get(chartId)?.catalog ?? currentCatalog
 }
 
-function getConfigManifests(config: Config): ReturnType<LoadedCharts['manifestsOf']> {
+function getConfigManifests(config: Config): ReturnType<LoadedCharts['renderManifests']> {
   const state = getWizardState()
   // A chart package of the user renders asynchronously in a worker, so its current manifests must do.
   if (isPackageId(config.chart)) return state.view.manifests
-  const isViewLagging = Boolean(state.complete)
+  const isViewLagging = Boolean(state.stateBeforePendingEdit)
   if (config === state.config && !isViewLagging) return state.view.manifests
 
   const otherChart = otherChartsById.get(config.chart) ?? undefined

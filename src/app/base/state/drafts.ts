@@ -4,7 +4,7 @@ import {
   isObject,
   isPackageId,
   type Json,
-  minors,
+  chartMinorsNewestFirst,
   toStoredConfig,
 } from '../../../core/index.ts'
 import { redactConfig } from '../../../core/exchange/share/index.ts'
@@ -21,7 +21,7 @@ import {
   type WriteResult,
 } from './storage.ts'
 import type { Config } from '../../../core/config.ts'
-import { newConfig } from './initial-config.ts'
+import { initialConfig } from './initial-config.ts'
 
 // Reads and writes drafts: copies of the user's work in local storage, one for each browser tab.
 
@@ -76,7 +76,7 @@ export function listRecentDrafts(): readonly Draft[] {
   return listLocalStorageKeys(draftPrefix)
     .map((key) => loadDraft(key.slice(draftPrefix.length)))
     .filter((draft) => draft !== null)
-    .filter(({ config }) => minors.includes(config.chart) || isPackageId(config.chart))
+    .filter(({ config }) => chartMinorsNewestFirst.includes(config.chart) || isPackageId(config.chart))
     .toSorted((a, b) => (b.saved ?? 0) - (a.saved ?? 0))
 }
 
@@ -93,7 +93,7 @@ export type DraftResult = WriteResult | 'unreadable'
 
 /** Saves the work of a tab without its secrets. If that fails, all drafts stay as they are. */
 export function saveDraft(id: string, config: Config): DraftResult {
-  if (isSameConfig(config, newConfig)) {
+  if (isSameConfig(config, initialConfig)) {
     removeDraft(id)
     return 'kept'
   }

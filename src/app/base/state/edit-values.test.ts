@@ -1,15 +1,15 @@
 import { beforeEach, expect, test } from 'vitest'
 import { defaultConfig } from '../../../core/index.ts'
-import { loadActions, initialiseState } from './dispatch.ts'
+import { loadActionsModule, initialiseState } from './dispatch.ts'
 import { editValues } from './edit-values.ts'
-import { getWizardState, startEngine } from './store.ts'
+import { getWizardState, loadRulesAndTemplates } from './store.ts'
 
 const text = 'telemetry:\n  enabled: false\nlogging:\n  encoding: json\n'
 const presetId = (): string | null => getWizardState().config.start.presetId
 
 beforeEach(async () => {
   await initialiseState({ ...defaultConfig, start: { presetId: 'small', presetOptions: [], text: '' } })
-  await Promise.all([startEngine(), loadActions()])
+  await Promise.all([loadRulesAndTemplates(), loadActionsModule()])
 })
 
 test('a pasted file is no longer the chosen starting point', () => {

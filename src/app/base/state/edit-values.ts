@@ -1,7 +1,7 @@
-import type { Patch, Config } from '../../../core/config.ts'
-import { actionsModule, dispatch } from './dispatch.ts'
+import type { ConfigPatch, Config } from '../../../core/config.ts'
+import { loadedActionsModule, dispatch } from './dispatch.ts'
 import { getWizardState } from './store.ts'
-import { yieldToMain, runAfterNextFrame } from '../loading/scheduling.ts'
+import { yieldToEventLoop, runAfterNextFrame } from '../loading/scheduling.ts'
 
 // Applies the text that the user types into the values editor to the config.
 
@@ -20,16 +20,16 @@ let pendingText: string | null = null
 interface ParsedText {
   readonly typed: string
   readonly config: Config
-  readonly patch: Patch
+  readonly patch: ConfigPatch
 }
 let lastParsed: ParsedText | null = null
 
 /** Parses the typed text into an edit. `dispatch` calls it only once the actions are loaded. */
-function parseIntoPatch(typed: string): Patch {
+function parseIntoPatch(typed: string): ConfigPatch {
   const { config, view } = getWizardState()
   if (lastParsed?.typed === typed && lastParsed.config === config) return lastParsed.patch
-  if (!actionsModule) return {}
-  const patch = actionsModule.editFile(config, typed, view.valuesYaml)
+  if (!loadedActionsModule) return {}
+  const patch = loadedActionsModule.editFile(config, typed, view.valuesYaml)
   lastParsed = { typed, config, patch }
   return patch
 }
@@ -37,7 +37,7 @@ function parseIntoPatch(typed: string): Patch {
 /** Parses a long text and applies it in separate tasks, so that neither delays a frame. */
 async function applyLongText(): Promise<void> {
   if (pendingText !== null) parseIntoPatch(pendingText)
-  await yieldToMain()
+  await yieldToEventLoop()
   flushEditorText()
 }
 

@@ -7,19 +7,19 @@ import type { Path } from '../../../core/index.ts'
 /** Components with their own pods. */
 export type PodComponent = 'controlPlane' | 'etcd' | 'coredns'
 
-export interface FieldInUse {
+export interface LastFocusedField {
   /** Null until a field of the step gets the focus. */
   readonly path: Path | null
   /** The component that the setting affects; null for none or all. */
-  readonly part: PodComponent | null
+  readonly podComponent: PodComponent | null
   /**
    * Identifies the field's row in the form, because several rows may edit the same setting. Null without a
    * field.
    */
-  readonly anchor: string | null
+  readonly rowAnchor: string | null
 }
 
-const noField: FieldInUse = { path: null, part: null, anchor: null }
+const noField: LastFocusedField = { path: null, podComponent: null, rowAnchor: null }
 
 /** Where the settings of each component are. */
 const componentSettings: readonly { readonly component: PodComponent; readonly pathPrefix: string }[] = [
@@ -33,15 +33,20 @@ const componentSettings: readonly { readonly component: PodComponent; readonly p
  * The field is kept until another one gets the focus or the step changes, so that the user can look at the
  * output.
  */
-export const useFieldInUse = create<FieldInUse>()(() => noField)
+export const useLastFocusedField = create<LastFocusedField>()(() => noField)
 
 /** Records the field that has got the focus. Pass null to forget it when the step changes. */
-export function markFieldInUse(path: Path | null, anchor: string | null = path?.join('.') ?? null): void {
-  const lastField = useFieldInUse.getState()
+export function setLastFocusedField(
+  path: Path | null,
+  anchor: string | null = path?.join('.') ?? null,
+): void {
+  const lastField = useLastFocusedField.getState()
   // A row may offer several options, each with its own path, so the anchor alone is not enough.
-  const isSameField = lastField.anchor === anchor && lastField.path?.join('.') === path?.join('.')
+  const isSameField = lastField.rowAnchor === anchor && lastField.path?.join('.') === path?.join('.')
   if (isSameField) return
-  useFieldInUse.setState(path ? { path, part: findComponent(path), anchor } : noField)
+  useLastFocusedField.setState(
+    path ? { path, podComponent: findComponent(path), rowAnchor: anchor } : noField,
+  )
 }
 
 function findComponent(path: Path): PodComponent | null {

@@ -1,46 +1,47 @@
 import {
   adviseVersion,
-  type Cluster,
+  type StatedClusterFacts,
   type Config,
   defaultConfig,
-  defaultToolId,
-  get,
-  isToolId,
-  toolIds,
-  toolNames,
+  defaultInstallerId,
+  getAtPath,
+  isInstallerId,
+  installerIds,
+  installerTraitsById,
 } from '../../../core/index.ts'
 import { parseStoredObject, readLocalStorage } from './storage.ts'
-import { getToday } from './version-advice.ts'
+import { getTodayIsoDate } from './version-advice.ts'
 
 // The config with which the page starts if there is no draft or link. Unlike the constant `defaultConfig`, it
 // has the chart version that is recommended today, and the installer of the user's last visit.
 
-export const exportOptionsKey = 'vcluster-wizard.export'
+export const exportOptionsStorageKey = 'vcluster-wizard.export'
 
 /**
  * Converts an installer ID to the spelling that saved export options and the names of downloads use:
  * `argo-cd` becomes `argocd`. Other export formats keep their ID.
  */
-export const toStoredTargetId = (id: string): string => (isToolId(id) ? (toolNames[id].storedId ?? id) : id)
+export const toLegacyInstallerId = (id: string): string =>
+  isInstallerId(id) ? (installerTraitsById[id].storedId ?? id) : id
 
-export let newConfig: Config = {
+export let initialConfig: Config = {
   ...defaultConfig,
-  chart: adviseVersion({ today: getToday() }).minor,
+  chart: adviseVersion({ today: getTodayIsoDate() }).minor,
   cluster: { ...defaultConfig.cluster, ...readLastUsedInstaller() },
 }
 
 /** Replaces the initial config, to add the initial values or a team's cluster facts. */
-export function setNewConfig(config: Config): void {
-  newConfig = config
+export function setInitialConfig(config: Config): void {
+  initialConfig = config
 }
 
 /**
  * The installer that was chosen on the last visit; empty for first-time visitors and for Helm, the default.
  */
-function readLastUsedInstaller(): Pick<Cluster, 'tool'> {
-  const exportOptions = parseStoredObject(readLocalStorage(exportOptionsKey))
-  const storedId = get(exportOptions, ['state', 'target'])
-  const installerId = toolIds.find((id) => toStoredTargetId(id) === storedId)
-  if (installerId === undefined || installerId === defaultToolId) return {}
+function readLastUsedInstaller(): Pick<StatedClusterFacts, 'tool'> {
+  const exportOptions = parseStoredObject(readLocalStorage(exportOptionsStorageKey))
+  const storedId = getAtPath(exportOptions, ['state', 'target'])
+  const installerId = installerIds.find((id) => toLegacyInstallerId(id) === storedId)
+  if (installerId === undefined || installerId === defaultInstallerId) return {}
   return { tool: installerId }
 }

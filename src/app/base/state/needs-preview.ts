@@ -1,4 +1,12 @@
-import { apply, diffValues, equals, type Fix, get, isObject, type Json } from '../../../core/index.ts'
+import {
+  apply,
+  diffValues,
+  isSameJson,
+  type Fix,
+  getAtPath,
+  isObject,
+  type Json,
+} from '../../../core/index.ts'
 import type { Config } from '../../../core/config.ts'
 
 // Decides whether the user sees a diff before a fix is applied.
@@ -27,14 +35,14 @@ function isSingleFieldChange([first, ...others]: ReturnType<typeof diffValues>):
     ({ path, before, after }) =>
       typeof before !== 'boolean' &&
       path.at(-1) === first?.path.at(-1) &&
-      equals(before, first?.before) &&
-      equals(after, first?.after),
+      isSameJson(before, first?.before) &&
+      isSameJson(after, first?.after),
   )
 }
 
 /** Whether a fix removes the whole block of a feature, such as `sleepMode`, which is more than a field. */
 const removesFeature = ({ edits = [] }: Fix['patch'], { overrides }: Config): boolean =>
-  edits.some(({ op, path }) => op === 'unset' && get(overrides, [...path, 'enabled']) !== undefined)
+  edits.some(({ op, path }) => op === 'unset' && getAtPath(overrides, [...path, 'enabled']) !== undefined)
 
 /**
  * Checks whether a fix removes or replaces settings, so that its changes are shown first. A fix that changes

@@ -23,7 +23,7 @@ export function openOutputTab(tab: string): void {
 }
 
 /** Opens the runbook at a chapter, or at the top if it has no such chapter. */
-export function openChapter(chapter: string): void {
+export function openRunbookChapter(chapter: string): void {
   useOutputSelection.setState({ chapter })
   location.hash = 'runbook'
 }
@@ -35,7 +35,7 @@ export const clearRequestedChapter = (): void => useOutputSelection.setState({ c
 export const getOutputTab = (): string => useOutputSelection.getState().tab
 
 /** Calls back when another tab is selected or the requested chapter changes. */
-export const subscribeToOutputTab = (listener: () => void): (() => void) =>
+export const subscribeToOutputSelection = (listener: () => void): (() => void) =>
   useOutputSelection.subscribe(listener)
 
 /** Id of the selected tab. */
@@ -59,7 +59,7 @@ function subscribeToWidth(listener: () => void): () => void {
  * Whether the screen is narrow, updated when it changes. With `isEnabled: false` the result is always false,
  * which spares phones a second render while the caller does not need it.
  */
-export const useNarrowScreen = ({ isEnabled = true } = {}): boolean =>
+export const useIsNarrowScreen = ({ isEnabled = true } = {}): boolean =>
   useSyncExternalStore(
     subscribeToWidth,
     () => isEnabled && isNarrowScreen(),
@@ -67,29 +67,29 @@ export const useNarrowScreen = ({ isEnabled = true } = {}): boolean =>
   )
 
 /** Whether the output pane is beside the form or maximised, and how wide it is. */
-export interface OutputSize {
-  readonly state: 'side' | 'maximised'
+export interface OutputPaneLayout {
+  readonly mode: 'side' | 'maximised'
   /** In percent of the window width. */
-  readonly percent: number
-  readonly style: React.CSSProperties
-  readonly setPercent: (percent: number) => void
-  readonly toggle: () => void
+  readonly widthPercent: number
+  readonly gridStyle: React.CSSProperties
+  readonly setWidthPercent: (percent: number) => void
+  readonly toggleMaximised: () => void
 }
 
 /** Limits of the splitter, in percent of the window width. */
-export const outputLimits = { least: 25, most: 65 }
+export const outputWidthLimits = { minPercent: 25, maxPercent: 65 }
 
 const defaultWidthPercent = 39.7
 
 /** The layout is not part of the configuration, and is reset when the page closes. */
-export function useOutputSize(): OutputSize {
+export function useOutputPaneLayout(): OutputPaneLayout {
   const [widthPercent, setWidthPercent] = useState(defaultWidthPercent)
-  const [mode, setMode] = useState<OutputSize['state']>('side')
+  const [mode, setMode] = useState<OutputPaneLayout['mode']>('side')
   return {
-    state: mode,
-    percent: widthPercent,
-    style: { '--output-size': `${widthPercent}%` } as React.CSSProperties,
-    setPercent: (newPercent) => setWidthPercent(Math.round(newPercent)),
-    toggle: () => setMode(mode === 'side' ? 'maximised' : 'side'),
+    mode,
+    widthPercent,
+    gridStyle: { '--output-size': `${widthPercent}%` } as React.CSSProperties,
+    setWidthPercent: (newPercent) => setWidthPercent(Math.round(newPercent)),
+    toggleMaximised: () => setMode(mode === 'side' ? 'maximised' : 'side'),
   }
 }

@@ -1,11 +1,11 @@
 import { type Readiness, assessReadiness } from '../../../core/index.ts'
-import { memoSelector, useWizard, type WizardState } from './store.ts'
+import { createDeepEqualSelector, useWizard, type WizardState } from './store.ts'
 import { useValuesToCorrect } from './invalid-inputs.ts'
 
 // Computes the overall status of the configuration ("readiness") from its findings and from the number of
 // form fields with invalid text.
 
-export { filterListedFindings } from '../../../core/index.ts'
+export { listActionableFindings } from '../../../core/index.ts'
 
 /**
  * There is one memoised selector for each number of invalid fields, so that the status is computed once per
@@ -13,7 +13,7 @@ export { filterListedFindings } from '../../../core/index.ts'
  */
 const selectors: ((state: WizardState) => Readiness)[] = []
 const getReadinessSelector = (invalidFieldCount: number): ((state: WizardState) => Readiness) =>
-  (selectors[invalidFieldCount] ??= memoSelector(({ view, config }) =>
+  (selectors[invalidFieldCount] ??= createDeepEqualSelector(({ view, config }) =>
     assessReadiness(view, config, invalidFieldCount),
   ))
 

@@ -27,8 +27,8 @@ export const rememberAnswer = (answer: RecentAnswer): void =>
 export const forgetAnswers = (): void => useRecentAnswers.setState([], true)
 
 /** Whether the answer is part of the current config, which means that it was not undone. */
-export const isAnswerInEffect = ({ after }: RecentAnswer, { config, past }: WizardState): boolean =>
-  config === after.config || past.includes(after.config)
+export const isAnswerInEffect = ({ after }: RecentAnswer, { config, undoStack }: WizardState): boolean =>
+  config === after.config || undoStack.includes(after.config)
 
 /** The latest answer to one of these controls; null if there is none, or if it was undone. */
 export function useRecentAnswer(controls: readonly string[]): RecentAnswer | null {

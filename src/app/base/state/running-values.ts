@@ -1,5 +1,5 @@
-import type { Changes, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
-import { get, derivePartialView } from '../../../core/index.ts'
+import type { ChangeAnalysis, ChangedValueRow } from '../../../core/cluster/changes/index.ts'
+import { getAtPath, deriveValuesOnly } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { summariseValuesBlock } from '../../../wizard/help/block-words.ts'
 import type { WizardState } from './store.ts'
@@ -8,17 +8,17 @@ import type { WizardState } from './store.ts'
 // `20 Gi, was 10`. This file builds those texts. In `Changes`, `from` is the running configuration and `to`
 // the edited one.
 
-const runningStateCache = new WeakMap<Changes['from'], WizardState>()
+const runningStateCache = new WeakMap<ChangeAnalysis['runningRelease'], WizardState>()
 
 /** The page state for the running configuration; null if there is none. */
 function buildRunningState(state: WizardState): WizardState | null {
-  const from = state.view.changes?.from
+  const from = state.view.runningChanges?.runningRelease
   if (!from) return null
   const cachedState = runningStateCache.get(from)
   if (cachedState) return cachedState
   const config = { ...state.config, chart: from.catalog.minor, overrides: from.overrides }
   const { effective, manifests } = from
-  const view = { ...derivePartialView(config, from.catalog), effective, manifests }
+  const view = { ...deriveValuesOnly(config, from.catalog), effective, manifests }
   const running = { ...state, config, view, catalog: from.catalog }
   runningStateCache.set(from, running)
   return running
@@ -56,11 +56,14 @@ export function appendRunningValue(state: WizardState, format: (state: WizardSta
  * Summarises the changes in one step, most severe first: the first change if it is short, otherwise their
  * number.
  */
-export function summariseStepChanges({ from, to }: Changes, rows: readonly ChangedValueRow[]): string {
+export function summariseStepChanges(
+  { runningRelease, newRelease }: ChangeAnalysis,
+  rows: readonly ChangedValueRow[],
+): string {
   const path = rows[0]?.path ?? []
   // Describe the first changed setting on its own, once with its new and once with its old value.
-  const [newText, oldText] = [to, from].map(({ effective }) =>
-    summariseValuesBlock(path.slice(0, -1), { [path.at(-1) ?? '']: get(effective, path) ?? null }),
+  const [newText, oldText] = [newRelease, runningRelease].map(({ effective }) =>
+    summariseValuesBlock(path.slice(0, -1), { [path.at(-1) ?? '']: getAtPath(effective, path) ?? null }),
   )
   if (newText && oldText && newText !== oldText) return `${newText}, ${formatWasPhrase(newText, oldText)}`
   return rows.length === 1 ? t`1 change` : t`${rows.length} changes`

@@ -1,7 +1,7 @@
 import { create } from 'zustand'
-import { buildFleetMemberValues, probe } from '../../../core/exchange/installers/fleet/split.ts'
+import { buildFleetMemberValues, placeholderRelease } from '../../../core/exchange/installers/fleet/split.ts'
 import { toFleetNamespace, getActiveFleet } from '../../../core/index.ts'
-import { tryAction } from './dispatch.ts'
+import { computeConfigAfterAction } from './dispatch.ts'
 import { getWizardState, useWizard, deriveConfigView, type WizardState } from './store.ts'
 import type { Config } from '../../../core/config.ts'
 
@@ -20,24 +20,24 @@ const useSelectedName = create<string>()(() => '')
 /** The member state that was built last, and the config that it was built from. */
 let cache: { readonly fleetConfig: Config; readonly memberState: WizardState } | undefined
 
-export const showCluster = (name: string): void => useSelectedName.setState(name, true)
+export const showFleetMember = (name: string): void => useSelectedName.setState(name, true)
 
 /** Like `useWizard`, but selects from the state of the member that is shown. */
-export function useShownCluster<Selected>(
+export function useShownMemberState<Selected>(
   defaultView: DefaultFleetView,
   select: (state: WizardState) => Selected,
 ): Selected {
-  const name = useShownName(defaultView)
+  const name = useShownMemberName(defaultView)
   return useWizard((state) => select(buildMemberState(state, name)))
 }
 
 /** The name of the member that is shown; empty if the page shows the config itself. */
-export function useShownName(defaultView: DefaultFleetView): string {
+export function useShownMemberName(defaultView: DefaultFleetView): string {
   const selectedName = useSelectedName()
   return useWizard((state) => resolveShownName(state, selectedName, defaultView))
 }
 
-export function getShownClusterState(defaultView: DefaultFleetView): WizardState {
+export function getShownMemberState(defaultView: DefaultFleetView): WizardState {
   const state = getWizardState()
   const name = resolveShownName(state, useSelectedName.getState(), defaultView)
   return buildMemberState(state, name)
@@ -68,14 +68,17 @@ export function buildMemberState(state: WizardState, name: string): WizardState 
   const view = deriveConfigView(removeFleet(config))
   // Changed lines are marked against the previous view of the same member.
   const viewBeforeEdit = cachedState?.view ?? null
-  const memberState: WizardState = { ...state, config, view, before: viewBeforeEdit }
+  const memberState: WizardState = { ...state, config, view, viewBeforeEdit }
   cache = { fleetConfig: state.config, memberState }
   return memberState
 }
 
 function buildMemberConfig(fleetConfig: Config, name: string): Config {
   // The release first gets a placeholder name. The values that then contain it are rewritten for the member.
-  const placeholderConfig = tryAction({ type: 'edit', patch: { release: probe } }, fleetConfig)
+  const placeholderConfig = computeConfigAfterAction(
+    { type: 'edit', patch: { release: placeholderRelease } },
+    fleetConfig,
+  )
   return {
     ...fleetConfig,
     cluster: placeholderConfig.cluster,
@@ -91,11 +94,11 @@ function removeFleet(config: Config): Config {
 }
 
 function resolveShownName(
-  { config, ready }: WizardState,
+  { config, areRulesLoaded }: WizardState,
   selectedName: string,
   defaultView: DefaultFleetView,
 ): string {
-  const memberNames = ready ? listFleetNames(config) : []
+  const memberNames = areRulesLoaded ? listFleetNames(config) : []
   if (memberNames.includes(selectedName)) return selectedName
   if (defaultView === 'first-member') return memberNames[0] ?? ''
   return ''

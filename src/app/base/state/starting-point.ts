@@ -5,7 +5,7 @@ import { dispatch } from './dispatch.ts'
 import { notify } from './notices.ts'
 import { setResumedWork } from './resumed.ts'
 import { forgetHistory } from './tab-state.ts'
-import { newConfig } from './initial-config.ts'
+import { initialConfig } from './initial-config.ts'
 
 // Actions that replace the whole configuration: with a team's starting values, or with those of a first
 // visit.
@@ -19,7 +19,7 @@ export function chooseTeamStart({
   readonly values: JsonObject
 }): void {
   const onDone = (): void => notify({ tone: 'info', text: t`Applied ${title}`, subject: title })
-  dispatch({ type: 'team', title, values }, { control: 'preset', onDone })
+  dispatch({ type: 'team', title, values }, { controlId: 'preset', onDone })
 }
 
 /** A patch is merged into the config, so it must set each key that it removes to undefined. */
@@ -34,9 +34,9 @@ export function startOver(): void {
     {
       type: 'verbatim',
       patch: ({ release, cluster }) => ({
-        ...newConfig,
-        release: { ...unsetAllKeys(release), ...newConfig.release },
-        cluster: { ...unsetAllKeys(cluster), ...newConfig.cluster },
+        ...initialConfig,
+        release: { ...unsetAllKeys(release), ...initialConfig.release },
+        cluster: { ...unsetAllKeys(cluster), ...initialConfig.cluster },
       }),
     },
     { onDone: forgetHistory },

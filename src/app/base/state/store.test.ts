@@ -4,18 +4,18 @@ import {
   dispatch,
   dispatchAnswer,
   dispatchEdit,
-  loadActions,
+  loadActionsModule,
   redo,
   initialiseState,
   undo,
 } from './dispatch.ts'
-import { getWizardState, startEngine, waitUntilReady } from './store.ts'
+import { getWizardState, loadRulesAndTemplates, waitUntilReady } from './store.ts'
 
 const shown = (): readonly string[] => [getWizardState().config.chart, getWizardState().config.release.name]
 
 beforeEach(async () => {
   await initialiseState()
-  await Promise.all([loadActions(), startEngine()])
+  await Promise.all([loadActionsModule(), loadRulesAndTemplates()])
 })
 
 test('actions wait their turn while a chart loads, and each is an undo step', async () => {
@@ -23,7 +23,7 @@ test('actions wait their turn while a chart loads, and each is an undo step', as
   dispatch({ type: 'name', name: 'team-a' })
   expect(shown()).toEqual(['0.38', 'my-vcluster'])
   await waitUntilReady()
-  expect([...shown(), getWizardState().catalog.minor, getWizardState().ready]).toEqual([
+  expect([...shown(), getWizardState().catalog.minor, getWizardState().areRulesLoaded]).toEqual([
     '0.24',
     'team-a',
     '0.24',
@@ -58,7 +58,7 @@ test('only the last of several waiting answers counts', async () => {
   dispatchAnswer('distro', 'k3s')
   dispatchAnswer('distro', 'k8s')
   await waitUntilReady()
-  expect([getWizardState().config, getWizardState().past]).toEqual([defaultConfig, []])
+  expect([getWizardState().config, getWizardState().undoStack]).toEqual([defaultConfig, []])
 })
 
 test('does not show values for a new version with another one', async () => {
@@ -85,13 +85,13 @@ test('shows the file of an edit in a field first, and its findings after the fra
   expect(getWizardState().view.findings).toBe(view.findings)
   await waitUntilReady()
   expect(getWizardState().view.findings.map(({ severity }) => severity)).toContain('error')
-  expect(getWizardState().before).toBe(view)
+  expect(getWizardState().viewBeforeEdit).toBe(view)
 })
 
 test('derives everything for an edit that follows within that frame', () => {
   typeReplicas(3)
   dispatchEdit({ invalidText: 'a: [' })
-  expect(getWizardState().complete).toBeNull()
+  expect(getWizardState().stateBeforePendingEdit).toBeNull()
   expect(getWizardState().view.findings.map(({ severity }) => severity)).toContain('error')
 })
 

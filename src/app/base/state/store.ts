@@ -2,10 +2,10 @@ import { useDeferredValue, useMemo } from 'react'
 import { isLoading, waitForPendingLoads } from '../../../ui/pending-loads.ts'
 import { getEarlyValuesFile } from '../loading/first-start.ts'
 import {
-  completeStore,
+  settledStore,
   getWizardState,
-  engineStart,
-  firstState,
+  whenRulesLoaded,
+  hydrationState,
   type WizardState,
   wizardStore,
 } from './writer.ts'
@@ -18,7 +18,7 @@ export {
   getLoadedChart,
   buildPageEnvironment,
   setTeam,
-  startEngine,
+  loadRulesAndTemplates,
   deriveConfigView,
   type WizardState,
 } from './writer.ts'
@@ -28,19 +28,19 @@ export {
  * selector that builds its result, use `useDeepEqualSelector` or `createDeepEqualSelector`.
  */
 export const useWizard = <T>(select: (state: WizardState) => T): T =>
-  completeStore((state) => select(resolveState(state)))
+  settledStore((state) => select(resolveState(state)))
 
 /**
  * Components render only after `initialiseState`, so there always is a state. But while React hydrates the
  * prerendered page, a store reports its initial value, null. The state that this page shows is then used.
  */
 function resolveState(storedState: WizardState | null): WizardState {
-  return storedState ?? firstState ?? getWizardState()
+  return storedState ?? hydrationState ?? getWizardState()
 }
 
 /** The text of the values file. While the editor's text is invalid, it is returned as typed. */
-export function selectValuesText({ config, view, ready }: WizardState): string {
-  return config.invalidText ?? (ready ? view.valuesYaml : getEarlyValuesFile(config))
+export function selectValuesText({ config, view, areRulesLoaded }: WizardState): string {
+  return config.invalidText ?? (areRulesLoaded ? view.valuesYaml : getEarlyValuesFile(config))
 }
 
 /**
@@ -63,14 +63,14 @@ export const useStableValue = <Value>(value: Value): Value => useParsedJson(JSON
  * Selects a part of the state and compares it by its JSON text, so that the component renders again only if
  * the content changes. For small values only.
  */
-export const useDeepSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
+export const useDeepEqualSelector = <Selected>(select: (state: WizardState) => Selected): Selected =>
   useParsedJson(useWizard((state) => JSON.stringify(select(state)))) as Selected
 
 /**
  * Wraps a selector so that it runs only once per state, and returns the same object as long as its JSON text
  * does not change. Use it if several components select the same value, or for `useDeferredSelector`.
  */
-export function memoSelector<Selected>(
+export function createDeepEqualSelector<Selected>(
   select: (state: WizardState) => Selected,
 ): (state: WizardState) => Selected {
   const resultsByState = new WeakMap<WizardState, { readonly value: Selected }>()
@@ -98,13 +98,13 @@ export const useDeferredSelector = <Selected>(select: (state: WizardState) => Se
  * unsubscribe.
  */
 export const subscribe = (listener: (state: WizardState) => void): (() => void) =>
-  completeStore.subscribe((state) => state && listener(state))
+  settledStore.subscribe((state) => state && listener(state))
 
 /**
  * Like `subscribe`, but also calls `listener` before a keystroke is painted. Use it only for updates that
  * must be in that frame.
  */
-export const subscribeAtOnce: typeof subscribe = (listener) =>
+export const subscribeBeforePaint: typeof subscribe = (listener) =>
   wizardStore.subscribe((state) => state && listener(state))
 
 /** Resolves once the state meets a condition. */
@@ -127,12 +127,12 @@ export async function waitUntilReady(): Promise<void> {
   // Another load may start while this waits, so it repeats until none is left.
   do {
     await waitForPendingLoads()
-    if (!getWizardState().ready) await engineStart
+    if (!getWizardState().areRulesLoaded) await whenRulesLoaded
     await waitForState(isFullyDerived)
   } while (isLoading())
 }
 
 function isFullyDerived(state: WizardState): boolean {
-  const isViewLagging = state.complete !== null
-  return state.ready && !isViewLagging
+  const isViewLagging = state.stateBeforePendingEdit !== null
+  return state.areRulesLoaded && !isViewLagging
 }

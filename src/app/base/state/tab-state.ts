@@ -6,7 +6,7 @@ import { parseStoredObject, readSessionStorage, writeSessionStorage } from './st
 import { getWizardState } from './store.ts'
 import { useInvalidInputs } from './invalid-inputs.ts'
 import type { Config } from '../../../core/config.ts'
-import { newConfig } from './initial-config.ts'
+import { initialConfig } from './initial-config.ts'
 
 // Saves the work of this browser tab in session storage, so that a reload restores it.
 
@@ -46,19 +46,22 @@ const excludedConfigs = new WeakSet<Config>()
 
 /** Keeps the history so far, with its secrets, out of the storage. Undo still has it until a reload. */
 export function forgetHistory(): void {
-  for (const config of getWizardState().past) excludedConfigs.add(config)
+  for (const config of getWizardState().undoStack) excludedConfigs.add(config)
   saveTabState()
 }
 
 /** Saves the state of this tab. False if the user has work that could not be saved. */
 export function saveTabState(): boolean {
-  const { config: shownConfig, past } = getWizardState()
+  const { config: shownConfig, undoStack } = getWizardState()
   const link = findUneditedLink(shownConfig)?.fragment
   // While a share link is shown without edits, the user's own work is the last undo step.
-  const userConfig = link === undefined ? shownConfig : past.at(-1)
-  const config = userConfig && !isSameConfig(userConfig, newConfig) ? toStoredConfig(userConfig) : undefined
+  const userConfig = link === undefined ? shownConfig : undoStack.at(-1)
+  const config =
+    userConfig && !isSameConfig(userConfig, initialConfig) ? toStoredConfig(userConfig) : undefined
   const inputs = useInvalidInputs.getState().saved
-  const undoSteps = past.filter((pastConfig) => !excludedConfigs.has(pastConfig)).slice(-maxSavedUndoSteps)
+  const undoSteps = undoStack
+    .filter((pastConfig) => !excludedConfigs.has(pastConfig))
+    .slice(-maxSavedUndoSteps)
   const storedUndoSteps =
     link === undefined && undoSteps.length > 0 ? undoSteps.map(toStoredConfig) : undefined
   const write = (steps: typeof storedUndoSteps): boolean =>

@@ -2,13 +2,13 @@ import { confirmFacts, decodeFile } from '../../../core/index.ts'
 import { readTeamFile, type Team, buildTeamCheck, type TeamCluster } from '../../../core/checks/team/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
-import { dispatchEdit, loadActions, initialiseState, tryAction } from './dispatch.ts'
+import { dispatchEdit, loadActionsModule, initialiseState, computeConfigAfterAction } from './dispatch.ts'
 import { notify } from './notices.ts'
 import { openDialog } from './open-dialog.ts'
 import { getWizardState, setTeam } from './store.ts'
 import { type SiteTeamFile, formatTeamTitle, useTeamFile } from './team.ts'
-import type { Patch, FactId, Config } from '../../../core/config.ts'
-import { newConfig, setNewConfig } from './initial-config.ts'
+import type { ConfigPatch, AssumedFactId, Config } from '../../../core/config.ts'
+import { initialConfig, setInitialConfig } from './initial-config.ts'
 
 // Reads and activates a team file, which contains a team's own rules and defaults for facts about its
 // clusters, such as the purpose or the installer.
@@ -57,11 +57,13 @@ export const removeTeamFile = (): void => activateTeamFile(null)
  * nothing to undo.
  */
 async function applyTeamFacts({ cluster = {} }: Team): Promise<void> {
-  await loadActions()
+  await loadActionsModule()
   const { config } = getWizardState()
-  const isNew = isSameConfig(config, newConfig)
-  setNewConfig(tryAction({ type: 'edit', patch: buildFactsPatch(newConfig, cluster) }, newConfig))
-  if (isNew) await initialiseState(newConfig)
+  const isNew = isSameConfig(config, initialConfig)
+  setInitialConfig(
+    computeConfigAfterAction({ type: 'edit', patch: buildFactsPatch(initialConfig, cluster) }, initialConfig),
+  )
+  if (isNew) await initialiseState(initialConfig)
   else dispatchEdit((latestConfig) => buildFactsPatch(latestConfig, cluster))
 }
 
@@ -69,9 +71,9 @@ async function applyTeamFacts({ cluster = {} }: Team): Promise<void> {
  * Returns a patch with the team's facts that the user has not set: host facts that are null, and an
  * unconfirmed purpose or installer. The config calls those two `intent` and `tool`.
  */
-function buildFactsPatch(config: Config, { purpose, installer, ...host }: TeamCluster): Patch {
+function buildFactsPatch(config: Config, { purpose, installer, ...host }: TeamCluster): ConfigPatch {
   const { cluster } = config
-  const isUnconfirmed = (fact: FactId): boolean => cluster.confirmed?.includes(fact) !== true
+  const isUnconfirmed = (fact: AssumedFactId): boolean => cluster.confirmed?.includes(fact) !== true
   const teamFacts = {
     ...Object.fromEntries(
       Object.entries(host).filter(([fact]) => cluster[fact as keyof Config['cluster']] === null),

@@ -1,4 +1,10 @@
-import { adviseVersion, get, isForNewOnly, type Support, getSupportStatus } from '../../../core/index.ts'
+import {
+  adviseVersion,
+  getAtPath,
+  isOnlyForNewClusters,
+  type SupportStatus,
+  getSupportStatus,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { formatDisplayDate } from '../text/dates.ts'
 import type { Config } from '../../../core/config.ts'
@@ -6,7 +12,7 @@ import type { Config } from '../../../core/config.ts'
 // Recommends a chart version from the vendor's support dates, and describes how long a version is supported.
 
 /** The current UTC date: `2026-12-17`. */
-export const getToday = (): string => new Date().toISOString().slice(0, 10)
+export const getTodayIsoDate = (): string => new Date().toISOString().slice(0, 10)
 
 const platformApiKeyPaths = ['platform', 'external.platform'].map((parent) =>
   `${parent}.apiKey.secretName`.split('.'),
@@ -14,14 +20,14 @@ const platformApiKeyPaths = ['platform', 'external.platform'].map((parent) =>
 
 /** Returns what the support dates depend on: the day, and whether vCluster Platform is used. */
 const buildSupportQuery = ({ cluster: { licence }, overrides }: Config) => ({
-  today: getToday(),
+  today: getTodayIsoDate(),
   hasPlatform:
     licence === 'free' ||
     licence === 'paid' ||
-    platformApiKeyPaths.some((path) => Boolean(get(overrides, path))),
+    platformApiKeyPaths.some((path) => Boolean(getAtPath(overrides, path))),
 })
 
-function describeSupport({ state, until }: Support): string {
+function describeSupport({ state, until }: SupportStatus): string {
   const date = formatDisplayDate(until)
   if (state === 'ended') return t`no fixes since ${date}`
   // Show no date for "critical fixes only": it can be later than the end of full support of a newer version,
@@ -33,23 +39,25 @@ function describeSupport({ state, until }: Support): string {
 export function describeChartSupport(minor: string, config: Config): string | null {
   const support = getSupportStatus(minor, buildSupportQuery(config))
   if (!support) return null
-  if (minor === recommendChart(config)) return t`recommended, ${describeSupport(support)}`
-  return config.cluster.previous && isForNewOnly(minor) ? t`for new clusters` : describeSupport(support)
+  if (minor === recommendChartMinor(config)) return t`recommended, ${describeSupport(support)}`
+  return config.cluster.previous && isOnlyForNewClusters(minor)
+    ? t`for new clusters`
+    : describeSupport(support)
 }
 
 /**
  * The minor version that the page recommends today. A running virtual cluster is never advised to upgrade to
  * a version that is only for new ones, but it may stay on such a version.
  */
-export function recommendChart(config: Config): string {
+export function recommendChartMinor(config: Config): string {
   const { previous: runningRelease } = config.cluster
-  if (runningRelease && isForNewOnly(runningRelease.chart)) return runningRelease.chart
+  if (runningRelease && isOnlyForNewClusters(runningRelease.chart)) return runningRelease.chart
   const isNewCluster = !runningRelease
   return adviseVersion(buildSupportQuery(config), { isNewCluster }).minor
 }
 
 /** The sentence that names the recommended version for running virtual clusters. */
-export const formatUpgradeAdvice = (minor: string): string =>
+export const formatRecommendedMinor = (minor: string): string =>
   t`vCluster recommends ${minor} for running clusters.`
 
 /**
@@ -57,11 +65,11 @@ export const formatUpgradeAdvice = (minor: string): string =>
  * ones. Empty if it already runs such a version, because a downgrade is never advised.
  */
 export function describeUpgradeAdvice(config: Config): string {
-  const recommendedMinor = recommendChart(config)
+  const recommendedMinor = recommendChartMinor(config)
   // Such a version is recommended only to a virtual cluster that already runs it.
-  const runsVersionForNewClusters = isForNewOnly(recommendedMinor)
+  const runsVersionForNewClusters = isOnlyForNewClusters(recommendedMinor)
   if (runsVersionForNewClusters) return ''
-  const advice = formatUpgradeAdvice(recommendedMinor)
-  if (!isForNewOnly(config.chart)) return advice
+  const advice = formatRecommendedMinor(recommendedMinor)
+  if (!isOnlyForNewClusters(config.chart)) return advice
   return `${advice} ${t`Test the upgrade to ${config.chart} on a copy first.`}`
 }

@@ -1,6 +1,6 @@
-import { get } from '../../../core/index.ts'
-import type { QuestionInput, StepEntry } from '../../../wizard/form/step.ts'
-import type { FieldPlace } from '../../../wizard/steps/pages.ts'
+import { getAtPath } from '../../../core/index.ts'
+import type { FormState, StepEntry } from '../../../wizard/form/step.ts'
+import type { FormLocation } from '../../../wizard/steps/pages.ts'
 import { lookUpDottedSetting } from '../text/setting-facts.ts'
 
 // Decides which entries of a step (fields and multiple-choice questions) are visible for the current
@@ -10,21 +10,21 @@ import { lookUpDottedSetting } from '../text/setting-facts.ts'
  * Whether to show an entry: its condition must be met and, for a field, the chart must have the setting and
  * accept it.
  */
-export function isEntryShown(entry: StepEntry, state: QuestionInput): boolean {
+export function isEntryShown(entry: StepEntry, state: FormState): boolean {
   const { config, view, catalog } = state
   if (entry.when?.(config, view) === false) return false
   // A question needs at least two answers to choose from.
-  if ('choice' in entry) return entry.answers(state).length > 1
+  if ('questionId' in entry) return entry.answers(state).length > 1
   const facts = lookUpDottedSetting(catalog, entry.path)
-  if (facts === null || facts.rejected) return false
+  if (facts === null || facts.isRejectedByChart) return false
   // A rarely used setting is shown only if the user has set it.
-  return !entry.rare || get(config.overrides, facts.path) !== undefined
+  return !entry.isHiddenUnlessSet || getAtPath(config.overrides, facts.path) !== undefined
 }
 
 /** Like `isEntryShown`, but also checks `when`: the conditions of the sections around the entry. */
 export const isPlaceShown = (
-  { entry, when }: Pick<FieldPlace, 'entry' | 'when'>,
-  state: QuestionInput,
+  { entry, conditions }: Pick<FormLocation, 'entry' | 'conditions'>,
+  state: FormState,
 ): boolean =>
-  when.every((condition) => condition?.(state.config, state.view) !== false) &&
+  conditions.every((condition) => condition?.(state.config, state.view) !== false) &&
   (!entry || isEntryShown(entry, state))

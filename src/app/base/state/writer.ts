@@ -2,67 +2,67 @@ import { create } from 'zustand'
 import {
   getLatestPatchCatalog,
   type Catalog,
-  type DeriveEnvironment,
-  getInstalledCatalog,
+  type DeriveOptions,
+  getCatalogToInstall,
   type LoadedChart,
-  derivePartialView,
-  type View,
+  deriveValuesOnly,
+  type DerivedView,
 } from '../../../core/index.ts'
 import type * as Deriving from '../../../core/derive.ts'
 import type { TeamCheck } from '../../../core/checks/team/index.ts'
 import { trackLoad } from '../../../ui/pending-loads.ts'
 import type { SetUp } from '../../../wizard/set-ups/set-up.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
-import { endFirstVerdict } from '../loading/first-verdict.ts'
+import { discardPrecomputedResults } from '../loading/first-verdict.ts'
 import { setPackageRenderedHandler } from '../loading/offered-charts.ts'
 import type { Config } from '../../../core/config.ts'
-import { getToday } from './version-advice.ts'
-import { yieldToMain, runTimeSliced, runAfterNextFrame } from '../loading/scheduling.ts'
-import { newConfig } from './initial-config.ts'
+import { getTodayIsoDate } from './version-advice.ts'
+import { yieldToEventLoop, runTimeSliced, runAfterNextFrame } from '../loading/scheduling.ts'
+import { initialConfig } from './initial-config.ts'
 
 // Owns the state of the page, and is the only module that writes it. It derives the "view" (values file,
 // findings and manifests) from the config with the "engine" (rules and chart templates). Components use
 // `store.ts` and `dispatch.ts` instead.
 
-export interface UndoSteps {
-  readonly past: readonly Config[]
-  readonly future: readonly Config[]
+export interface UndoHistory {
+  readonly undoStack: readonly Config[]
+  readonly redoStack: readonly Config[]
 }
 
 /** The state of the page: the config, everything derived from it, and the undo history. */
-export interface WizardState extends UndoSteps {
+export interface WizardState extends UndoHistory {
   readonly config: Config
   /** The settings and defaults of the config's chart. */
   readonly catalog: Catalog
-  readonly view: View
+  readonly view: DerivedView
   /**
    * False until rules and templates are loaded after the first paint. Until then, there are no findings or
    * outputs.
    */
-  readonly ready: boolean
+  readonly areRulesLoaded: boolean
   /**
    * The view before the last edit, used to mark changed lines. Null after a preset, an import, typed text or
    * undo.
    */
-  readonly before: View | null
+  readonly viewBeforeEdit: DerivedView | null
   /**
    * The last fully derived state. Set only for one frame after an edit in a field, while `view` combines the
    * new values file with the findings and manifests of that state.
    */
-  readonly complete: WizardState | null
+  readonly stateBeforePendingEdit: WizardState | null
 }
 
 export const wizardStore = create<WizardState | null>()(() => null)
 
 /** The store that components read. It has the last state whose findings and manifests match its config. */
-export const completeStore = create<WizardState | null>()(() => null)
+export const settledStore = create<WizardState | null>()(() => null)
 
 wizardStore.subscribe((state, previousState) => {
   // The build has run the checks on the initial config, and the page shows those results at first. They do
   // not apply to any other state.
-  const isUnchangedStart = !previousState && state?.config === newConfig
-  if (!isUnchangedStart) endFirstVerdict()
-  completeStore.setState(state?.complete ?? state, true)
+  const isUnchangedStart = !previousState && state?.config === initialConfig
+  if (!isUnchangedStart) discardPrecomputedResults()
+  settledStore.setState(state?.stateBeforePendingEdit ?? state, true)
 })
 
 /** The current state. It throws until the start of the page has called `initialiseState`. */
@@ -75,7 +75,7 @@ export function getWizardState(): WizardState {
 /** Rules and templates. Loaded after the first paint, and again when the chart version changes. */
 interface Engine extends Pick<
   typeof Deriving,
-  'deriveIncrementally' | 'deriveOptimistic' | 'deriveManifests' | 'warmUp'
+  'deriveIncrementally' | 'deriveWithLastFindings' | 'deriveManifests' | 'warmUpDerive'
 > {
   readonly chart: LoadedChart
   /** The features that take several settings, such as a proxy. */
@@ -84,14 +84,21 @@ interface Engine extends Pick<
 let engine: Engine | null = null
 
 async function loadEngine(config: Config): Promise<Engine> {
-  const [{ deriveIncrementally, deriveOptimistic, deriveManifests, warmUp }, { setUps }, chart] =
+  const [{ deriveIncrementally, deriveWithLastFindings, deriveManifests, warmUpDerive }, { setUps }, chart] =
     await Promise.all([
       import('../../../core/derive.ts'),
       import('../../../wizard/actions/perform.ts'),
       loadAnyChart(config.chart, config.cluster.previous?.chart),
     ])
   if (!chart) throw new Error(`Chart ${config.chart} is not offered`)
-  return { chart, setUps, deriveIncrementally, deriveOptimistic, deriveManifests, warmUp }
+  return {
+    chart,
+    setUps,
+    deriveIncrementally,
+    deriveWithLastFindings,
+    deriveManifests,
+    warmUpDerive,
+  }
 }
 
 /** Returns the engine if it is loaded and has the chart of this config; otherwise null. */
@@ -102,12 +109,12 @@ function findMatchingEngine(config: Config): Engine | null {
 let team: TeamCheck | undefined
 
 /** The inputs of the rules besides the config. */
-export const buildPageEnvironment = (): DeriveEnvironment => ({
-  today: getToday(),
+export const buildPageEnvironment = (): DeriveOptions => ({
+  today: getTodayIsoDate(),
   team,
   setUps: engine?.setUps,
-  hasPlan: true,
-  isPage: true,
+  followsUpgradePlan: true,
+  isInWebPage: true,
 })
 
 /** Sets a team's rules and its handling of accepted findings, and derives the view again. */
@@ -120,11 +127,11 @@ export function setTeam(teamCheck: TeamCheck | undefined): void {
  * Derives the view of a config. Until the rules and templates of its chart are loaded, the view has no
  * findings or manifests.
  */
-export function deriveConfigView(config: Config, catalog = getWizardState().catalog): View {
+export function deriveConfigView(config: Config, catalog = getWizardState().catalog): DerivedView {
   const matchingEngine = findMatchingEngine(config)
-  if (!matchingEngine) return derivePartialView(config, catalog)
+  if (!matchingEngine) return deriveValuesOnly(config, catalog)
   const state = wizardStore.getState()
-  const lastDerivedState = state?.ready ? (state.complete ?? state) : null
+  const lastDerivedState = state?.areRulesLoaded ? (state.stateBeforePendingEdit ?? state) : null
   return matchingEngine.deriveIncrementally(
     lastDerivedState,
     config,
@@ -134,7 +141,7 @@ export function deriveConfigView(config: Config, catalog = getWizardState().cata
 }
 
 /** Empty until the templates of that chart are loaded. */
-export function renderConfigManifests(config: Config, chart = engine?.chart): View['manifests'] {
+export function renderConfigManifests(config: Config, chart = engine?.chart): DerivedView['manifests'] {
   if (!engine || chart?.catalog.minor !== config.chart) return []
   return engine.deriveManifests(config, chart)
 }
@@ -143,50 +150,69 @@ export function renderConfigManifests(config: Config, chart = engine?.chart): Vi
 export const getLoadedChart = (): LoadedChart | null => engine?.chart ?? null
 
 /** The initial state. Parts of the prerendered page may hydrate later and must start from what they show. */
-export let firstState: WizardState | null = null
+export let hydrationState: WizardState | null = null
 
 /** Replaces the state and derives its view. `catalog` must be that of the config's chart. */
 export function showConfig(
   config: Config,
   catalog: Catalog,
-  { past, future, before }: UndoSteps & Pick<WizardState, 'before'>,
+  { undoStack, redoStack, viewBeforeEdit }: UndoHistory & Pick<WizardState, 'viewBeforeEdit'>,
 ): void {
   const areRulesLoaded = findMatchingEngine(config) !== null
   const view = deriveConfigView(config, catalog)
   // A running release may have an earlier patch version of the chart, with a catalog of its own.
   const latestPatchCatalog = getLatestPatchCatalog(catalog)
-  const installedCatalog = getInstalledCatalog(config, latestPatchCatalog)
+  const installedCatalog = getCatalogToInstall(config, latestPatchCatalog)
   wizardStore.setState(
-    { config, catalog: installedCatalog, view, ready: areRulesLoaded, past, future, before, complete: null },
+    {
+      config,
+      catalog: installedCatalog,
+      view,
+      areRulesLoaded,
+      undoStack,
+      redoStack,
+      viewBeforeEdit,
+      stateBeforePendingEdit: null,
+    },
     true,
   )
-  if (!import.meta.env.SSR) firstState ??= getWizardState()
+  if (!import.meta.env.SSR) hydrationState ??= getWizardState()
 }
 
 /**
  * Shows the values and the file of a config at once, and derives findings and manifests after the next frame.
  * If rules and templates are not loaded, it does nothing and returns false.
  */
-export function showOptimistic(config: Config, history: UndoSteps): boolean {
+export function showValuesEarlyIfPossible(config: Config, history: UndoHistory): boolean {
   const state = getWizardState()
-  if (!engine || !state.ready) return false
-  const view = engine.deriveOptimistic(state.view, config, engine.chart)
-  const settledState = state.complete ?? state
+  if (!engine || !state.areRulesLoaded) return false
+  const view = engine.deriveWithLastFindings(state.view, config, engine.chart)
+  const settledState = state.stateBeforePendingEdit ?? state
   wizardStore.setState(
-    { ...state, ...history, config, view, before: settledState.view, complete: settledState },
+    {
+      ...state,
+      ...history,
+      config,
+      view,
+      viewBeforeEdit: settledState.view,
+      stateBeforePendingEdit: settledState,
+    },
     true,
   )
   runAfterNextFrame(() => {
     const latestState = getWizardState()
-    const isEditStillPending = latestState.complete !== null && latestState.config === config
+    const isEditStillPending = latestState.stateBeforePendingEdit !== null && latestState.config === config
     if (isEditStillPending) showStateAgain(latestState, latestState.catalog)
   })
   return true
 }
 
 /** Derives the view of a state again, and keeps its undo history and its marks of changed lines. */
-function showStateAgain({ config, past, future, before }: WizardState, catalog: Catalog): void {
-  showConfig(config, catalog, { past, future, before })
+function showStateAgain(
+  { config, undoStack, redoStack, viewBeforeEdit }: WizardState,
+  catalog: Catalog,
+): void {
+  showConfig(config, catalog, { undoStack, redoStack, viewBeforeEdit })
 }
 
 /** Makes a loaded chart the current one, and returns its catalog. */
@@ -213,35 +239,35 @@ function lacksRunningChart(config: Config): boolean {
   if (runningMinor === config.chart) return false
   // The first engine is yet to come, and is loaded with the running chart.
   if (!engine) return false
-  return engine.chart.running?.catalog.minor !== runningMinor
+  return engine.chart.runningChart?.catalog.minor !== runningMinor
 }
 
 /** The promise of the last call of `loadRulesAndTemplates`. It stays rejected if loading failed. */
-export let engineStart = Promise.resolve()
+export let whenRulesLoaded = Promise.resolve()
 
 /**
  * Loads the engine and derives findings and outputs, in small tasks that let input through. Call it once the
  * form is visible.
  */
-export function startEngine(): Promise<void> {
-  engineStart = trackLoad(loadAndDerive())
-  return engineStart
+export function loadRulesAndTemplates(): Promise<void> {
+  whenRulesLoaded = trackLoad(loadAndDerive())
+  return whenRulesLoaded
 }
 
 async function loadAndDerive(): Promise<void> {
   const loadedEngine = await loadEngine(getWizardState().config)
-  if (!engine) await runTimeSliced(loadedEngine.warmUp(getWizardState().config, loadedEngine.chart))
+  if (!engine) await runTimeSliced(loadedEngine.warmUpDerive(getWizardState().config, loadedEngine.chart))
   const { config, catalog } = getWizardState()
   // If another version was selected in the meantime, it has loaded its own engine.
   if (config.chart !== loadedEngine.chart.catalog.minor) return
   engine = loadedEngine
   const view = deriveConfigView(config, catalog)
-  await yieldToMain()
+  await yieldToEventLoop()
 
   const latestState = getWizardState()
   if (latestState.config === config) {
-    wizardStore.setState({ ...latestState, view, ready: true }, true)
-  } else if (!latestState.ready && latestState.config.chart === config.chart) {
+    wizardStore.setState({ ...latestState, view, areRulesLoaded: true }, true)
+  } else if (!latestState.areRulesLoaded && latestState.config.chart === config.chart) {
     // The user has edited the config during the pause, so `view` is outdated.
     showStateAgain(latestState, catalog)
   }
@@ -254,7 +280,7 @@ async function loadAndDerive(): Promise<void> {
 function deriveViewAgain(): void {
   const state = getWizardState()
   const matchingEngine = findMatchingEngine(state.config)
-  if (!matchingEngine || !state.ready) return
+  if (!matchingEngine || !state.areRulesLoaded) return
   // Without a previous state (null), nothing is reused.
   const view = matchingEngine.deriveIncrementally(
     null,
@@ -262,6 +288,6 @@ function deriveViewAgain(): void {
     matchingEngine.chart,
     buildPageEnvironment(),
   )
-  wizardStore.setState({ ...state, view, complete: null }, true)
+  wizardStore.setState({ ...state, view, stateBeforePendingEdit: null }, true)
 }
 setPackageRenderedHandler(deriveViewAgain)

@@ -1,4 +1,4 @@
-import { languageId } from '../../../i18n/index.ts'
+import { getLanguageId } from '../../../i18n/index.ts'
 
 const months = 'Jan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec'.split(' ')
 
@@ -7,7 +7,7 @@ const months = 'Jan Feb Mar Apr May Jun Jul Aug Sept Oct Nov Dec'.split(' ')
  * `Intl`, whose first use blocks a slow phone for 50 ms during the first paint.
  */
 export function formatDisplayDate(date: string, { hasYear = true } = {}): string {
-  const language = languageId()
+  const language = getLanguageId()
   if (language !== 'en')
     return new Intl.DateTimeFormat(language, {
       ...(hasYear ? { dateStyle: 'medium' } : { day: 'numeric', month: 'short' }),

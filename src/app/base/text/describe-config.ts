@@ -1,4 +1,4 @@
-import { isObject, type Json, equals } from '../../../core/index.ts'
+import { isObject, type Json, isSameJson } from '../../../core/index.ts'
 import { pluralSuffix, t } from '../../../i18n/index.ts'
 import { getWizardState } from '../state/store.ts'
 import type { Config } from '../../../core/config.ts'
@@ -30,9 +30,9 @@ export const buildDownloadBaseName = ({ config }: { readonly config: Config } = 
 const toComparableJson = (config: Config): Json =>
   ({
     ...config,
-    aside: config.aside.filter(({ plain, wanted }) => !equals(plain, wanted)),
+    aside: config.aside.filter(({ plain, wanted }) => !isSameJson(plain, wanted)),
   }) as unknown as Json
 
 /** Whether two configurations are equal. */
 export const isSameConfig = (a: Config, b: Config): boolean =>
-  equals(toComparableJson(a), toComparableJson(b))
+  isSameJson(toComparableJson(a), toComparableJson(b))

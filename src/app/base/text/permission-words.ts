@@ -1,5 +1,5 @@
 import type { Catalog, Permission } from '../../../core/index.ts'
-import { languageId, t } from '../../../i18n/index.ts'
+import { getLanguageId, t } from '../../../i18n/index.ts'
 import { formatKindTitle, listSyncedKinds } from '../../../wizard/steps/workloads/synced-kinds.ts'
 
 // Describes RBAC permissions in a sentence, such as "Lets vCluster read nodes in the whole host cluster."
@@ -25,7 +25,7 @@ const clauses = [
 const maxNames = 6
 
 const formatList = (items: readonly string[]): string =>
-  new Intl.ListFormat(languageId() === 'en' ? 'en-GB' : languageId()).format(items)
+  new Intl.ListFormat(getLanguageId() === 'en' ? 'en-GB' : getLanguageId()).format(items)
 
 /**
  * The display names of the resources. A subresource such as `nodes/status` is left out if its resource is

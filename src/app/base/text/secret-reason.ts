@@ -1,7 +1,7 @@
-import type { Omission } from '../../../core/exchange/share/index.ts'
+import type { RedactedSecret } from '../../../core/exchange/share/index.ts'
 import { t } from '../../../i18n/index.ts'
 
-const reasonTexts: Readonly<Record<Omission['reason'], () => string>> = {
+const reasonTexts: Readonly<Record<RedactedSecret['reason'], () => string>> = {
   'password in an address': () => t`password in an address`,
   'private key': () => t`private key`,
   'name says secret': () => t`name says secret`,
@@ -12,4 +12,4 @@ const reasonTexts: Readonly<Record<Omission['reason'], () => string>> = {
 }
 
 /** Explains why a value was treated as a secret. */
-export const describeSecretReason = (reason: Omission['reason']): string => reasonTexts[reason]()
+export const describeSecretReason = (reason: RedactedSecret['reason']): string => reasonTexts[reason]()

@@ -1,9 +1,15 @@
-import { type Catalog, describeField, type Field, get, type Path } from '../../../core/index.ts'
+import {
+  type Catalog,
+  findChartSetting,
+  type ChartSetting,
+  getAtPath,
+  type Path,
+} from '../../../core/index.ts'
 import { formatFullPath } from '../../../wizard/search/path-text.ts'
 
 // Looks up what the chart's schema says about a setting, such as its type and default, and caches the result.
 
-const cache = new WeakMap<Catalog, Map<string, Field | null>>()
+const cache = new WeakMap<Catalog, Map<string, ChartSetting | null>>()
 /** Limits the cache, because users can create any number of keys. */
 const maxCachedSettings = 5000
 
@@ -12,7 +18,11 @@ const maxCachedSettings = 5000
  * require.
  * @param text the path as text, if it is already known
  */
-export function lookUpSetting(catalog: Catalog, path: Path, text = formatFullPath(path)): Field | null {
+export function lookUpSetting(
+  catalog: Catalog,
+  path: Path,
+  text = formatFullPath(path),
+): ChartSetting | null {
   let factsByPath = cache.get(catalog)
   if (!factsByPath || factsByPath.size > maxCachedSettings) {
     factsByPath = new Map()
@@ -20,18 +30,18 @@ export function lookUpSetting(catalog: Catalog, path: Path, text = formatFullPat
   }
   let facts = factsByPath.get(text)
   if (facts === undefined) {
-    facts = describeField(catalog, path)
+    facts = findChartSetting(catalog, path)
     // The schema has no defaults for the keys of free-form maps, such as `requests.cpu`. List items have
     // none: Helm replaces lists.
     // A key of only digits is the index of a list item.
     const isInList = path.some((key) => /^\d+$/.test(key))
     if (facts && facts.default === undefined && !isInList)
-      facts = { ...facts, default: get(catalog.defaults, path) }
+      facts = { ...facts, default: getAtPath(catalog.defaults, path) }
     factsByPath.set(text, facts)
   }
   return facts
 }
 
 /** Like `lookUpSetting`, for a dotted path whose keys contain no dots. */
-export const lookUpDottedSetting = (catalog: Catalog, dotted: string): Field | null =>
+export const lookUpDottedSetting = (catalog: Catalog, dotted: string): ChartSetting | null =>
   lookUpSetting(catalog, dotted.split('.'), dotted)

@@ -1,7 +1,7 @@
 import { formatPath, type Path } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import { steps } from '../../../wizard/steps/index.ts'
-import { listStepFields, formSteps } from '../../../wizard/steps/pages.ts'
+import { listStepFields, valueEditingSteps } from '../../../wizard/steps/pages.ts'
 import { backingStores } from '../../../wizard/steps/backing-store/stores.ts'
 
 const etcdPrefix = 'controlPlane.backingStore.etcd.deploy.'
@@ -20,7 +20,7 @@ export function findSettingTitle(path: Path): string {
     return translate(steps.find(({ id }) => id === 'backing-store')?.title ?? '')
   const specialTitle = Object.hasOwn(specialTitles, dotted) ? specialTitles[dotted] : undefined
   if (specialTitle) return specialTitle()
-  const field = formSteps.flatMap(listStepFields).find((candidate) => candidate.path === dotted)
+  const field = valueEditingSteps.flatMap(listStepFields).find((candidate) => candidate.path === dotted)
   if (!field) return formatPath(path)
   const title = translate(field.title)
   return dotted.startsWith(etcdPrefix) && !title.includes('etcd') ? t`etcd: ${title}` : title

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react'
 import { translate } from '../../../i18n/index.ts'
 import { steps } from '../../../wizard/steps/index.ts'
-import { markFieldInUse } from '../state/field-in-use.ts'
+import { setLastFocusedField } from '../state/field-in-use.ts'
 import { forgetAnswers } from '../state/recent-answers.ts'
 
 const productName = 'vCluster Wizard'
@@ -23,7 +23,7 @@ export function useStepTitle(id: string, customTitle?: string): React.RefObject<
     document.title = title
     if (hasNavigated) heading.current?.focus()
     return () => {
-      markFieldInUse(null)
+      setLastFocusedField(null)
       forgetAnswers()
     }
   }, [title])

@@ -1,5 +1,5 @@
 import { useMemo, useState } from 'react'
-import { originLimits } from '../../../core/chart/origins/index.ts'
+import { tracingLimits } from '../../../core/chart/origins/index.ts'
 import type { LineRequest } from '../../../editor/CodePane.tsx'
 import { t } from '../../../i18n/index.ts'
 import { Button } from '../../../ui/Button.tsx'
@@ -79,7 +79,7 @@ export function ManifestLines({
     (): LineRequest | null =>
       currentRow === undefined || visit.kind === 'cursor'
         ? null
-        : { line: currentRow, place: visit.kind === 'line' ? 'top' : 'middle' },
+        : { line: currentRow, scrollOnlyAlignment: visit.kind === 'line' ? 'top' : 'middle' },
     [currentRow, visit],
   )
   const moveTo = (rowNumber: number, isClick: boolean): void => {
@@ -94,7 +94,7 @@ export function ManifestLines({
     const explainedLine = explanation?.lines[(line ?? 0) - 1]
     if (latest === 'too-large')
       return (
-        <p>{t`These values are too large to explain their lines. The limit is ${originLimits.characters} characters, or ${originLimits.settings} settings including the defaults.`}</p>
+        <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>
       )
     if (row?.folded)
       return (
@@ -105,7 +105,8 @@ export function ManifestLines({
           >{t`Show ${row.folded} lines from the chart`}</Button>
         </p>
       )
-    if (!explanation || !(explanation.isComplete || explainedLine?.isYours)) return <p aria-busy="true">…</p>
+    if (!explanation || !(explanation.areDefaultsTraced || explainedLine?.isFromUserValues))
+      return <p aria-busy="true">…</p>
     if (!explainedLine)
       return (
         <p>
@@ -129,9 +130,9 @@ export function ManifestLines({
       <TextPane
         label={messages.manifests()}
         {...editorProps}
-        markedLines={markedLines}
-        reveal={reveal}
-        onCursor={moveTo}
+        highlightedLines={markedLines}
+        lineRequest={reveal}
+        onCursorMove={moveTo}
       />
       <OriginPanelFrame>{renderPanel()}</OriginPanelFrame>
     </>
@@ -161,9 +162,11 @@ const buildEditorProps = (
 ) => ({
   text: rows.map(({ text }) => `${text}\n`).join(''),
   lineNumbers: rows.map(({ first, folded }) => (folded ? null : first)),
-  barredLines: toRowNumbers(
+  marginBarLines: toRowNumbers(
     rows,
-    explanation?.lines.filter(({ isYours }) => isYours).map(({ number: lineNumber }) => lineNumber) ?? [],
+    explanation?.lines
+      .filter(({ isFromUserValues }) => isFromUserValues)
+      .map(({ number: lineNumber }) => lineNumber) ?? [],
   ),
   markers: findings.flatMap(({ finding: { severity, message }, line }) =>
     toRowNumbers(rows, [line]).map((row) => ({

@@ -1,8 +1,14 @@
 import { useMemo, useState } from 'react'
-import { defaultKubeVersion, hasSeenChart, isAtLeast, dumpManifests, type View } from '../../../core/index.ts'
+import {
+  defaultKubeVersion,
+  hasSeenChart,
+  isAtLeast,
+  dumpManifests,
+  type DerivedView,
+} from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button, IconButton } from '../../../ui/Button.tsx'
-import { Segments } from '../../../ui/Choices.tsx'
+import { SegmentedControl } from '../../../ui/Choices.tsx'
 import { Combobox } from '../../../ui/Combobox.tsx'
 import { RichText } from '../../../ui/Text.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'
@@ -16,7 +22,7 @@ import { findManifestChanges, type ManifestChange } from './manifest-changes.ts'
 import { findKindLine, type ListedObject, listObjects } from './manifest-objects.ts'
 import styles from './ManifestsPane.module.css'
 import { messages } from '../messages.ts'
-import { useShownCluster } from '../../base/state/shown-cluster.ts'
+import { useShownMemberState } from '../../base/state/shown-cluster.ts'
 import { ClusterChoice } from '../../base/components/ClusterChoice.tsx'
 import { groupObjects } from './object-words.ts'
 import { useExplanation } from './use-explanation.ts'
@@ -36,8 +42,8 @@ const marks = {
 
 export default function ManifestsPane(): React.JSX.Element {
   // If the config describes several virtual clusters, the `first` is shown until the user selects one.
-  const { manifests, rejections, findings } = useShownCluster('first-member', (state) => state.view)
-  const previousManifests = useShownCluster('first-member', (state) => state.before?.manifests)
+  const { manifests, helmRejections, findings } = useShownMemberState('first-member', (state) => state.view)
+  const previousManifests = useShownMemberState('first-member', (state) => state.viewBeforeEdit?.manifests)
   const objects = useMemo(() => listObjects(manifests), [manifests])
   const previousObjects = useMemo(() => listObjects(previousManifests ?? []), [previousManifests])
   const changes = useMemo(
@@ -49,7 +55,7 @@ export default function ManifestsPane(): React.JSX.Element {
   const latest = useExplanation(objects)
   const explanation = latest !== 'too-large' && latest?.objects === objects ? latest : null
   const findingsAtLine = useMemo(
-    () => (explanation?.isComplete ? placeFindingsAtLines(explanation, findings) : []),
+    () => (explanation?.areDefaultsTraced ? placeFindingsAtLines(explanation, findings) : []),
     [explanation, findings],
   )
   const [visit, setVisit] = useManifestVisit(objects, changes)
@@ -66,7 +72,7 @@ export default function ManifestsPane(): React.JSX.Element {
   useCopyableText(
     useMemo(() => (manifests.length === 0 ? null : () => dumpManifests(manifests)), [manifests]),
   )
-  if (rejections.length > 0) return <RejectionNotice rejections={rejections} />
+  if (helmRejections.length > 0) return <RejectionNotice helmRejections={helmRejections} />
   return (
     <>
       <div className={styles['bar']}>
@@ -77,7 +83,7 @@ export default function ManifestsPane(): React.JSX.Element {
           changes={changes}
           onSelect={(object) => object && goToLine(findKindLine(object))}
         />
-        <Segments
+        <SegmentedControl
           name="manifest-view"
           label={t`Show`}
           options={[
@@ -243,13 +249,13 @@ function UnseenChartNote(): React.JSX.Element | null {
   )
 }
 
-function RejectionNotice({ rejections }: Pick<View, 'rejections'>): React.JSX.Element {
+function RejectionNotice({ helmRejections }: Pick<DerivedView, 'helmRejections'>): React.JSX.Element {
   return (
     <section className={styles['refused']} aria-label={messages.whyNoManifests()}>
       <h2>{messages.helmRejects()}</h2>
       <p>{messages.nothingToShow()}</p>
       <ul>
-        {rejections.map(({ kind, message, path }) => (
+        {helmRejections.map(({ kind, message, path }) => (
           <li key={`${kind} ${path?.join('.')} ${message}`}>
             {path && path.length > 0 && <code>{path.join('.')}</code>} {message}
           </li>

@@ -1,11 +1,11 @@
 import { useState } from 'react'
 import type { SettingTrace } from '../../../core/chart/origins/index.ts'
 import {
-  equals,
+  isSameJson,
   type Finding,
   formatPath,
-  get,
-  getInstalledCatalog,
+  getAtPath,
+  getCatalogToInstall,
   isEmptyValue,
   isPathPrefix,
   type Json,
@@ -18,10 +18,10 @@ import { VerdictLine } from '../../../ui/Panel.tsx'
 import { findTranslatedSettingTitle } from '../../../wizard/help/setting-title.ts'
 import { formatSettingValue, withComponentPrefix } from '../../../wizard/summary/settings.ts'
 import { openField } from '../../base/routing/open-field.ts'
-import { useShownCluster } from '../../base/state/shown-cluster.ts'
+import { useShownMemberState } from '../../base/state/shown-cluster.ts'
 import { useWizard } from '../../base/state/store.ts'
 import {
-  findConfiguredSetting,
+  findConfigYamlSetting,
   type ExplainedLine,
   type ManifestExplanation,
   findSettingLines,
@@ -68,13 +68,13 @@ export const OriginPanelFrame = ({ children }: React.PropsWithChildren): React.J
   </section>
 )
 
-function describeOriginRole(line: ExplainedLine, { role, path }: SettingTrace): string {
-  if (findConfiguredSetting(line))
+function describeOriginRole(line: ExplainedLine, { role, manifestPath }: SettingTrace): string {
+  if (findConfigYamlSetting(line))
     return t`vCluster reads this file at startup. It contains your values and the chart defaults.`
   if (role === 'absence') return t`With another value, the chart would add lines to this object.`
   if (role === 'extension') return t`The chart writes this block, and this setting adds to it.`
   if (role === 'presence')
-    return path.length === 1
+    return manifestPath.length === 1
       ? t`This setting makes the chart create this object.`
       : t`This setting makes the chart add these lines.`
   return line.path[1] === 'kind' ? describeObjectPurpose(line.object) : ''
@@ -115,18 +115,20 @@ function listOriginsToShow({
   setting,
 }: OriginPanelProps): readonly SettingTrace[] {
   const isRequested = (trace: SettingTrace): boolean =>
-    setting !== undefined && isPathPrefix(setting, trace.setting)
+    setting !== undefined && isPathPrefix(setting, trace.settingPath)
   if (setting && !line.origins.some(isRequested))
-    return [{ setting, path: line.path, role: 'absence', source: 'unset' }]
+    return [{ settingPath: setting, manifestPath: line.path, role: 'absence', source: 'unset' }]
   if (line.origins.length > 0)
     return line.origins.toSorted((a, b) => Number(isRequested(b)) - Number(isRequested(a)))
-  return traces.filter(({ role, path }) => role === 'extension' && equals(path, line.path))
+  return traces.filter(
+    ({ role, manifestPath }) => role === 'extension' && isSameJson(manifestPath, line.path),
+  )
 }
 
 export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
   const { explanation, line, finding, onPlace } = props
-  const { effective, minimal } = useShownCluster('first-member', ({ view }) => view)
-  const defaults = useWizard(({ config, catalog }) => getInstalledCatalog(config, catalog).defaults)
+  const { effective, minimalOverrides } = useShownMemberState('first-member', ({ view }) => view)
+  const defaults = useWizard(({ config, catalog }) => getCatalogToInstall(config, catalog).defaults)
   // A line may have several origins, which the user steps through. Another line starts at the first again.
   const [selection, setSelection] = useState({ line, index: 0 })
   const origins = listOriginsToShow(props)
@@ -147,24 +149,24 @@ export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
         <p className={styles['remark']}>{warning ?? describeChartLine(line)}</p>
       </>
     )
-  const { setting } = origin
-  const value = formatShortValue(get(effective, setting))
-  const source = describeSource(get(minimal, setting), get(defaults, setting))
+  const { settingPath } = origin
+  const value = formatShortValue(getAtPath(effective, settingPath))
+  const source = describeSource(getAtPath(minimalOverrides, settingPath), getAtPath(defaults, settingPath))
   // The places are the runs of lines that the setting decides.
-  const followedSetting = index === 0 ? (props.setting ?? setting) : setting
+  const followedSetting = index === 0 ? (props.setting ?? settingPath) : settingPath
   const places = findSettingLines(explanation, followedSetting)
   const place = places.findIndex((lines) => lines.includes(line.number))
   return (
     <>
       <p>
         <span>
-          <b>{[formatOriginTitle(setting), value].filter(Boolean).join(': ')}</b> ({source})
+          <b>{[formatOriginTitle(settingPath), value].filter(Boolean).join(': ')}</b> ({source})
         </span>
-        <Button variant="link" onClick={() => openField(setting)}>{t`Change`}</Button>
+        <Button variant="link" onClick={() => openField(settingPath)}>{t`Change`}</Button>
       </p>
       <p>
-        <code className={styles['path']} title={formatPath(setting)}>
-          <bdi>{formatPath(setting)}</bdi>
+        <code className={styles['path']} title={formatPath(settingPath)}>
+          <bdi>{formatPath(settingPath)}</bdi>
         </code>
         {places.length > 1 && place >= 0 && (
           <Button variant="link" onClick={() => onPlace(followedSetting, (place + 1) % places.length)}>

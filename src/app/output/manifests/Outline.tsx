@@ -1,5 +1,5 @@
 import { Fragment } from 'react'
-import { get, groupItems, asList, listHostPermissions } from '../../../core/index.ts'
+import { getAtPath, groupItems, asList, listHostPermissions } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { VerdictLine } from '../../../ui/Panel.tsx'
 import { useWizard } from '../../base/state/store.ts'
@@ -83,7 +83,7 @@ function ClusterRules({
   const catalog = useWizard((state) => state.catalog)
   // The path of a line in a rule is the object's index, `rules`, and the rule's index.
   const lines = explanation?.lines.filter((line) => line.object.id === object.id && line.path[1] === 'rules')
-  const rules = asList(get(object.object, ['rules'])).map((rule, index) => {
+  const rules = asList(getAtPath(object.object, ['rules'])).map((rule, index) => {
     const permissions = listHostPermissions([
       { source: object.source, object: { kind: object.kind, rules: [rule] } },
     ])
@@ -95,8 +95,8 @@ function ClusterRules({
   })
   function describeCause(line: ManifestExplanation['lines'][number] | undefined): string {
     if (line?.origins.length)
-      return t`Because of: ${line.origins.map(({ setting }) => formatOriginTitle(setting)).join('; ')}`
-    return explanation?.isComplete ? t`From the chart` : '…'
+      return t`Because of: ${line.origins.map(({ settingPath }) => formatOriginTitle(settingPath)).join('; ')}`
+    return explanation?.areDefaultsTraced ? t`From the chart` : '…'
   }
   return (
     <>

@@ -1,11 +1,11 @@
 import { createOriginFinder, type SettingTrace } from '../../../core/chart/origins/index.ts'
 import {
   type Finding,
-  get,
+  getAtPath,
   isPathPrefix,
   type JsonObject,
   type Path,
-  type View,
+  type DerivedView,
 } from '../../../core/index.ts'
 import { findKindLine, type ListedObject, rankObject } from './manifest-objects.ts'
 
@@ -25,7 +25,7 @@ export interface ExplainedLine {
   /** The settings that decide the line, most relevant first; empty if the line comes from the chart alone. */
   readonly origins: readonly SettingTrace[]
   /** True if one of the origins is a value that the user set. */
-  readonly isYours: boolean
+  readonly isFromUserValues: boolean
 }
 
 export interface ManifestExplanation {
@@ -33,7 +33,7 @@ export interface ManifestExplanation {
   readonly lines: readonly ExplainedLine[]
   readonly traces: readonly SettingTrace[]
   /** False while only the user's own values are traced. */
-  readonly isComplete: boolean
+  readonly areDefaultsTraced: boolean
 }
 
 export interface FindingAtLine {
@@ -41,7 +41,7 @@ export interface FindingAtLine {
   readonly line: number
 }
 
-type TracedValues = Pick<View, 'effective' | 'minimal'>
+type TracedValues = Pick<DerivedView, 'effective' | 'minimalOverrides'>
 type FindTraces = ReturnType<typeof createOriginFinder>
 
 /** The numbers of consecutive lines. */
@@ -65,7 +65,7 @@ export function explainLines(
     const linePaths = linePathsByObject[objectIndex] ?? []
     return linePaths.map((pathInObject, lineOffset): ExplainedLine => {
       const manifestPath = [String(objectIndex), ...pathInObject]
-      const configYamlPath = findConfiguredSetting({ object, path: manifestPath })
+      const configYamlPath = findConfigYamlSetting({ object, path: manifestPath })
       const origins = configYamlPath
         ? [buildConfigYamlOrigin(manifestPath, configYamlPath, values)]
         : listOrigins(manifestPath, findTraces, values.effective)
@@ -75,7 +75,7 @@ export function explainLines(
         object,
         path: manifestPath,
         origins,
-        isYours: isFromUserValues,
+        isFromUserValues,
       }
     })
   })
@@ -85,7 +85,7 @@ export function explainLines(
  * The chart copies all values into the key `config.yaml` of a Secret. For a line of that copy, this returns
  * the path of its setting; for any other line, null.
  */
-export function findConfiguredSetting({
+export function findConfigYamlSetting({
   object,
   path: manifestPath,
 }: Pick<ExplainedLine, 'object' | 'path'>): Path | null {
@@ -98,11 +98,11 @@ export function findConfiguredSetting({
 function buildConfigYamlOrigin(
   manifestPath: Path,
   configYamlPath: Path,
-  { effective, minimal: overrides }: TracedValues,
+  { effective, minimalOverrides: overrides }: TracedValues,
 ): SettingTrace {
   const settingPath = findExistingPrefix(effective, configYamlPath)
-  const source = get(overrides, settingPath) === undefined ? 'default' : 'yours'
-  return { setting: settingPath, path: manifestPath, role: 'value', source }
+  const source = getAtPath(overrides, settingPath) === undefined ? 'default' : 'yours'
+  return { settingPath, manifestPath, role: 'value', source }
 }
 
 /**
@@ -119,9 +119,9 @@ function listOrigins(
   )
   const [_objectIndex, topLevelField] = manifestPath
   if (topLevelField !== 'kind') {
-    return origins.filter((trace) => trace.path.length > objectPathLength || trace.role === 'value')
+    return origins.filter((trace) => trace.manifestPath.length > objectPathLength || trace.role === 'value')
   }
-  const startsWithWholeObjectTrace = origins[0]?.path.length === objectPathLength
+  const startsWithWholeObjectTrace = origins[0]?.manifestPath.length === objectPathLength
   if (startsWithWholeObjectTrace) return origins
   const wholeObjectTraces = findTraces(manifestPath.slice(0, objectPathLength))
   return [...wholeObjectTraces, ...origins]
@@ -136,10 +136,13 @@ function narrowTraceToLine(
   manifestPath: Path,
   effectiveValues: JsonObject,
 ): SettingTrace {
-  const suppliesParentOfLine = trace.role === 'value' && trace.path.length < manifestPath.length
+  const suppliesParentOfLine = trace.role === 'value' && trace.manifestPath.length < manifestPath.length
   if (!suppliesParentOfLine) return trace
-  const pathInValue = manifestPath.slice(trace.path.length)
-  return { ...trace, setting: findExistingPrefix(effectiveValues, [...trace.setting, ...pathInValue]) }
+  const pathInValue = manifestPath.slice(trace.manifestPath.length)
+  return {
+    ...trace,
+    settingPath: findExistingPrefix(effectiveValues, [...trace.settingPath, ...pathInValue]),
+  }
 }
 
 /**
@@ -147,7 +150,7 @@ function narrowTraceToLine(
  * or keys that the chart adds.
  */
 function findExistingPrefix(values: JsonObject, path: Path): Path {
-  return get(values, path) === undefined ? findExistingPrefix(values, path.slice(0, -1)) : path
+  return getAtPath(values, path) === undefined ? findExistingPrefix(values, path.slice(0, -1)) : path
 }
 
 /**
@@ -156,7 +159,7 @@ function findExistingPrefix(values: JsonObject, path: Path): Path {
  */
 export function findSettingLines(explanation: ManifestExplanation, settingPath: Path): readonly LineRun[] {
   const settingLines = explanation.lines.filter(({ origins }) =>
-    origins.some((trace) => isPathPrefix(settingPath, trace.setting)),
+    origins.some((trace) => isPathPrefix(settingPath, trace.settingPath)),
   )
   const hasLineOutsideConfig = settingLines.some(({ object }) => !object.isConfiguration)
   const kindLines = hasLineOutsideConfig ? [] : listTracedKindLines(explanation, settingPath)
@@ -177,9 +180,9 @@ function listTracedKindLines(
   const tracedObjects = new Set<ListedObject>()
   for (const trace of traces) {
     const concernsSetting =
-      isPathPrefix(settingPath, trace.setting) || isPathPrefix(trace.setting, settingPath)
+      isPathPrefix(settingPath, trace.settingPath) || isPathPrefix(trace.settingPath, settingPath)
     if (!concernsSetting) continue
-    const [objectIndex] = trace.path
+    const [objectIndex] = trace.manifestPath
     const object = objects[Number(objectIndex)]
     if (object) tracedObjects.add(object)
   }

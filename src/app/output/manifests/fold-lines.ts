@@ -31,7 +31,7 @@ export function listFoldedRows(
   { objects, lines }: ManifestExplanation,
   opened: ReadonlySet<number>,
 ): readonly ShownRow[] {
-  const shownLines = lines.filter(({ isYours, number }) => isYours || opened.has(number))
+  const shownLines = lines.filter(({ isFromUserValues, number }) => isFromUserValues || opened.has(number))
   // A path starts with the index of its object. A line is visible if its path is one of these, or a prefix of
   // one.
   const kindAndNamePaths = [...new Set(shownLines.map(({ path }) => path[0] ?? ''))].flatMap((index) => [

@@ -1,6 +1,6 @@
 import {
   configYamlBySecret,
-  get,
+  getAtPath,
   type Manifest,
   dumpManifests,
   memoizePerObject,
@@ -24,7 +24,7 @@ export interface ListedObject extends Manifest {
 }
 
 function readManifestName({ object }: Manifest): string {
-  const name = get(object, ['metadata', 'name'])
+  const name = getAtPath(object, ['metadata', 'name'])
   return typeof name === 'string' || typeof name === 'number' ? String(name) : ''
 }
 

@@ -1,4 +1,4 @@
-import { get } from '../../../core/index.ts'
+import { getAtPath } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ListedObject } from './manifest-objects.ts'
 
@@ -6,7 +6,7 @@ import type { ListedObject } from './manifest-objects.ts'
 // plane" and "Permissions".
 
 const formatPodCount = ({ object }: ListedObject): string => {
-  const count = Number(get(object, ['spec', 'replicas']) ?? 1)
+  const count = Number(getAtPath(object, ['spec', 'replicas']) ?? 1)
   return count === 1 ? t`1 pod` : t`${count} pods`
 }
 

@@ -2,21 +2,21 @@ import { useEffect, useState } from 'react'
 import {
   listYamlLinePaths,
   type SettingTrace,
-  traceInSteps,
+  streamTraceProgress,
   type TraceProgress,
 } from '../../../core/chart/origins/index.ts'
 import {
   defaultKubeVersion,
-  getInstalledCatalog,
+  getCatalogToInstall,
   type Path,
   removePlaceholders,
 } from '../../../core/index.ts'
 import { remoteTracers } from '../../base/loading/package-client.ts'
-import { getShownClusterState } from '../../base/state/shown-cluster.ts'
+import { getShownMemberState } from '../../base/state/shown-cluster.ts'
 import { getLoadedChart, waitUntilReady, type WizardState } from '../../base/state/store.ts'
 import { type ManifestExplanation, explainLines } from './explain-lines.ts'
 import type { ListedObject } from './manifest-objects.ts'
-import { yieldToMain } from '../../base/loading/scheduling.ts'
+import { yieldToEventLoop } from '../../base/loading/scheduling.ts'
 
 // Computes in the background which settings each line of the manifests comes from. The result is called an
 // "explanation".
@@ -37,9 +37,9 @@ function startTracing({
   // If Helm rejects the values, trace them without their placeholders, as `renderConfig` does: a placeholder
   // for a number is invalid.
   const overrides =
-    loadedChart.chart.rejections(view.effective, catalog.chartVersion).length > 0
-      ? removePlaceholders(view.minimal)
-      : view.minimal
+    loadedChart.chart.validate(view.effective, catalog.chartVersion).length > 0
+      ? removePlaceholders(view.minimalOverrides)
+      : view.minimalOverrides
   const input = {
     overrides,
     release: config.release,
@@ -48,7 +48,7 @@ function startTracing({
   // A chart from a package is traced in its worker, any other on the main thread.
   return (
     remoteTracers.get(loadedChart.chart)?.(input) ??
-    traceInSteps({ ...loadedChart, catalog: getInstalledCatalog(config, catalog) }, input)
+    streamTraceProgress({ ...loadedChart, catalog: getCatalogToInstall(config, catalog) }, input)
   )
 }
 
@@ -63,18 +63,18 @@ async function explain(
 ): Promise<void> {
   // Wait until the manifests match the values. A load failure is ignored here, because the page reports it.
   await waitUntilReady().catch(() => {})
-  const state = getShownClusterState('first-member')
+  const state = getShownMemberState('first-member')
   const paths: (readonly Path[])[] = []
   for (const { text } of objects) {
     if (signal.aborted) return
     paths.push(listYamlLinePaths(text))
-    await yieldToMain()
+    await yieldToEventLoop()
   }
   const traces: SettingTrace[] = []
   let sliceStart = performance.now()
   for await (const progress of startTracing(state)) {
     if (performance.now() - sliceStart > sliceMs) {
-      await yieldToMain()
+      await yieldToEventLoop()
       sliceStart = performance.now()
     }
     if (signal.aborted) return
@@ -87,7 +87,7 @@ async function explain(
         objects,
         traces: [...traces],
         lines: explainLines(objects, paths, traces, state.view),
-        isComplete: progress === 'all',
+        areDefaultsTraced: progress === 'all',
       })
   }
 }

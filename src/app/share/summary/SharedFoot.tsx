@@ -4,8 +4,8 @@ import { reportLoadFailure } from '../../base/loading/load-failure.ts'
 import { setReceivedLink } from '../../base/routing/received-link.ts'
 import { navigate } from '../../base/routing/route.ts'
 import { initialiseState } from '../../base/state/dispatch.ts'
-import { useNarrowScreen } from '../../base/state/output-view.ts'
-import { getWizardState, startEngine } from '../../base/state/store.ts'
+import { useIsNarrowScreen } from '../../base/state/output-view.ts'
+import { getWizardState, loadRulesAndTemplates } from '../../base/state/store.ts'
 import { messages } from './messages.ts'
 import type { Config } from '../../../core/config.ts'
 
@@ -14,13 +14,13 @@ import type { Config } from '../../../core/config.ts'
 
 /** Ends the review. The config becomes the user's work, and Undo returns to that of the link. */
 function adoptConfig(chosenConfig: Config, step: string): void {
-  const { config, past } = getWizardState()
+  const { config, undoStack } = getWizardState()
   // A copy, because the config of a link is never saved as a draft.
-  initialiseState({ ...chosenConfig }, { past: [...past, config], future: [] })
+  initialiseState({ ...chosenConfig }, { undoStack: [...undoStack, config], redoStack: [] })
     .then(() => {
       navigate(step)
       setReceivedLink(null)
-      return startEngine()
+      return loadRulesAndTemplates()
     })
     .catch(reportLoadFailure)
 }
@@ -33,7 +33,7 @@ export const KeepMyDraftButton = ({ yours }: { readonly yours: Config }): React.
  * The bar of a phone has room for only one button. "Use this version" keeps the secrets of the user's draft.
  */
 export default function SharedFoot({ yours }: { readonly yours: Config }): React.JSX.Element {
-  const isPhone = useNarrowScreen()
+  const isPhone = useIsNarrowScreen()
   return (
     <>
       {!isPhone && <KeepMyDraftButton yours={yours} />}

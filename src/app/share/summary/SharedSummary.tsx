@@ -1,18 +1,18 @@
 import { Suspense, useMemo } from 'react'
 import { buildChangeRows } from '../../../core/cluster/changes/index.ts'
 import { redact } from '../../../core/cluster/secrets/index.ts'
-import { findSettingComments, formatPath, get, type View } from '../../../core/index.ts'
+import { findSettingComments, formatPath, getAtPath, type DerivedView } from '../../../core/index.ts'
 import { VerdictLine } from '../../../ui/Panel.tsx'
 import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
 import { listReleaseNames } from '../../../wizard/summary/facts.ts'
 import { FindingCard, buildFindingKey } from '../../base/components/FindingCard.tsx'
 import { type ReceivedLink, findUneditedLink, useReceivedLink } from '../../base/routing/received-link.ts'
-import { useNarrowScreen } from '../../base/state/output-view.ts'
-import { filterListedFindings } from '../../base/state/readiness.ts'
+import { useIsNarrowScreen } from '../../base/state/output-view.ts'
+import { listActionableFindings } from '../../base/state/readiness.ts'
 import { useDeferredSelector, useWizard, type WizardState } from '../../base/state/store.ts'
 import { findSettingTitle } from '../../base/text/setting-name.ts'
 import { useStepTitle } from '../../base/text/step-title.ts'
-import { type ComparisonSides, buildRunningConfig } from '../../compare/sides.ts'
+import { type ComparisonSides, withChartAndValues } from '../../compare/sides.ts'
 import { comparePair, SummaryChanges } from '../../compare/SummaryChanges.tsx'
 import { CurrentSummary } from '../../summary/Summary.tsx'
 import { messages } from './messages.ts'
@@ -20,7 +20,7 @@ import { KeepMyDraftButton } from './SharedFoot.tsx'
 import styles from './SharedSummary.module.css'
 import type { Config } from '../../../core/config.ts'
 import { busyPlaceholder } from '../../base/loading/lazy-component.tsx'
-import { useDerivedSides } from '../../compare/render-sides.ts'
+import { useRenderedSides } from '../../compare/render-sides.ts'
 
 // The first view that a share link opens. It shows the sender's note, what the configuration is or would
 // change, and its errors and warnings. `yours` is the user's own draft of the same virtual cluster.
@@ -75,23 +75,25 @@ function SenderNotes({ note }: { readonly note: string }): React.JSX.Element | n
 }
 
 /** Errors and warnings, with their fixes. */
-const Problems = ({ view }: { readonly view: View }): React.ReactNode =>
-  filterListedFindings(view)
+const Problems = ({ view }: { readonly view: DerivedView }): React.ReactNode =>
+  listActionableFindings(view)
     .filter(({ severity }) => severity !== 'info')
     .slice(0, maxRows)
     .map((finding) => <FindingCard key={buildFindingKey(finding)} finding={finding} />)
 
 /** The worst effect on the running cluster. */
-function WorstEffect({ view: { changes } }: { readonly view: View }): React.JSX.Element | null {
+function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView }): React.JSX.Element | null {
   // The rows are sorted by severity. `take-back` must be reverted, and `refused` is rejected by Helm or
   // Kubernetes.
-  const [worst] = changes ? buildChangeRows(changes.from, changes.to, changes.effects) : []
+  const [worst] = runningChanges
+    ? buildChangeRows(runningChanges.runningRelease, runningChanges.newRelease, runningChanges.effects)
+    : []
   const isHarmful = worst?.group === 'take-back' || worst?.group === 'refused'
-  if (!changes || !worst || (changes.isUnknown && !isHarmful)) return null
+  if (!runningChanges || !worst || (runningChanges.hasMissingValues && !isHarmful)) return null
   return (
     <p>
       <VerdictLine tone={isHarmful ? 'error' : 'plain'}>
-        {worst.explanation || changes.headline().title}
+        {worst.explanation || runningChanges.describeWorstEffect().title}
       </VerdictLine>{' '}
       <a href="#start">{messages.showEffects()}</a>
     </p>
@@ -101,8 +103,8 @@ function WorstEffect({ view: { changes } }: { readonly view: View }): React.JSX.
 /** Says whether the user's secrets are kept if they take the version of the link; null if they have none. */
 function describeSecretsOutcome(config: Config, yours: Config): string | null {
   const { overrides } = withOwnSecrets(config, yours)
-  const paths = redact(yours.overrides, yours.notSecret).omitted.map(({ path }) => path)
-  const lostPaths = paths.filter((path) => get(overrides, path) !== get(yours.overrides, path))
+  const paths = redact(yours.overrides, yours.notSecret).redactedSecrets.map(({ path }) => path)
+  const lostPaths = paths.filter((path) => getAtPath(overrides, path) !== getAtPath(yours.overrides, path))
   if (lostPaths.length > 0) return messages.secretsGo(lostPaths.map(formatPath).join(', '))
   return paths.length > 0 ? messages.secretsStay() : null
 }
@@ -113,13 +115,13 @@ function chooseComparisonSides({ yours }: ReceivedLink, config: Config): Compari
   const to = { title: messages.link(), config }
   if (previous)
     return {
-      against: 'previous',
-      from: { title: messages.running(), config: buildRunningConfig(config, previous) },
+      baseline: 'previous',
+      from: { title: messages.running(), config: withChartAndValues(config, previous) },
       to,
     }
   return (
     yours && {
-      against: 'yours',
+      baseline: 'yours',
       from: { title: messages.yours(), config: yours },
       to: { ...to, config: withOwnSecrets(config, yours) },
     }
@@ -134,9 +136,9 @@ interface ComparisonProps {
 }
 
 function Comparison({ ends: sides, state, isIncomplete }: ComparisonProps): React.JSX.Element {
-  const loaded = useDerivedSides(sides, state)
-  const compared = useMemo(() => (loaded.ok ? comparePair(loaded.pair) : null), [loaded])
-  const isDraft = sides.against === 'yours'
+  const loaded = useRenderedSides(sides, state)
+  const compared = useMemo(() => (loaded.ok ? comparePair(loaded.sides) : null), [loaded])
+  const isDraft = sides.baseline === 'yours'
   if (compared && compared.changes.length > 0)
     return (
       <>
@@ -155,12 +157,12 @@ function Comparison({ ends: sides, state, isIncomplete }: ComparisonProps): Reac
 export default function SharedSummary(): React.JSX.Element | null {
   const link = useReceivedLink()
   const state = useDeferredSelector((wizardState) => wizardState)
-  const { config, view, ready } = state
+  const { config, view, areRulesLoaded } = state
   const sides = useMemo(() => link && chooseComparisonSides(link, config), [link, config])
   const formatTitle = link?.isIncomplete ? messages.fromAddress : messages.shared
   const title = formatTitle(listReleaseNames(config).join(', '))
   const heading = useStepTitle('shared', title)
-  const isPhone = useNarrowScreen()
+  const isPhone = useIsNarrowScreen()
   if (!link) return null
   const { note, notice, yours, isIncomplete } = link
   const secretsNote = yours && describeSecretsOutcome(config, yours)
@@ -168,7 +170,7 @@ export default function SharedSummary(): React.JSX.Element | null {
   const isNoticeRedundant =
     secretsNote !== null && notice?.tone === 'info' && !isIncomplete && yours?.chart === config.chart
   function renderContent(): React.JSX.Element {
-    if (!ready) return busyPlaceholder
+    if (!areRulesLoaded) return busyPlaceholder
     return sides ? <Comparison {...{ ends: sides, state, isIncomplete }} /> : <CurrentSummary />
   }
   return (

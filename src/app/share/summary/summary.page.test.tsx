@@ -5,7 +5,7 @@ import {
   defaultConfig,
   encodeLink,
   dumpYamlFragment,
-  get,
+  getAtPath,
   type Json,
   markValuesToFill,
 } from '../../../core/index.ts'
@@ -14,7 +14,7 @@ import { listRecentDrafts, saveDraft } from '../../base/state/drafts.ts'
 import { getWizardState } from '../../base/state/store.ts'
 import { type TestPage, visitPage } from '../../page.fixture.tsx'
 import type { Edit, Config } from '../../../core/config.ts'
-import { newConfig } from '../../base/state/initial-config.ts'
+import { initialConfig } from '../../base/state/initial-config.ts'
 
 const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
 const set = (path: string, value: Json): Edit => ({ op: 'set', path: path.split('.'), value })
@@ -27,7 +27,8 @@ const title = 'Shared with you: shop'
 const heading = (): string | null => screen.getByRole('heading', { level: 1 }).textContent
 const hasHeading = (text: string): Promise<void> => waitFor(() => expect(heading()).toBe(text))
 const field = (): HTMLInputElement => screen.getByRole('spinbutton', { name: 'Control-plane replicas' })
-const replicasIn = ({ config }: TestPage): Json | undefined => get(config().overrides, replicas.split('.'))
+const replicasIn = ({ config }: TestPage): Json | undefined =>
+  getAtPath(config().overrides, replicas.split('.'))
 async function rows(): Promise<readonly (string | null)[]> {
   const table = await screen.findByRole('table', { name: 'Changes' })
   return within(table)
@@ -35,7 +36,7 @@ async function rows(): Promise<readonly (string | null)[]> {
     .map(({ textContent }) => textContent.trim())
 }
 const draftReplicas = (): readonly unknown[] =>
-  listRecentDrafts().map(({ config }) => get(config.overrides, replicas.split('.')))
+  listRecentDrafts().map(({ config }) => getAtPath(config.overrides, replicas.split('.')))
 
 /** Changes the address of the open page to a link. */
 const paste = (fragment: string): void => {
@@ -160,7 +161,7 @@ test('a link that cannot be opened is reported, and the page works on', async ()
     paste(fragment)
     await screen.findByText(/link/, { selector: 'output p' })
   }
-  expect(page.config()).toEqual(newConfig)
+  expect(page.config()).toEqual(initialConfig)
   paste(linkOf({ ...shop(), chart: '0.12' }))
   await screen.findByText(/The link is for chart 0\.12/)
 })

@@ -30,21 +30,21 @@ export interface Catalog {
   /** Paths that the schema still has but the chart rejects. */
   readonly rejected: readonly string[]
   /** Only a chart that the user supplied has this; the built-in versions do not. */
-  readonly own?: OwnChart
+  readonly userChart?: UserChart
 }
 
 /**
  * A chart that the user supplied: a fork, a vCluster version that is not built in, or a wrapper chart that
  * includes vCluster.
  */
-export interface OwnChart {
+export interface UserChart {
   readonly name: string
   readonly version: string
   /**
    * The path of vCluster's settings in the chart's values, such as `['vcluster']`; empty if they are at the
    * top level.
    */
-  readonly below: Path
+  readonly valuesPrefix: Path
 }
 
 type CatalogModule = { readonly default: unknown }
@@ -73,18 +73,18 @@ const catalogImporters: Readonly<Record<string, () => Promise<CatalogModule>>> =
 }
 
 /** The chart minor versions that the wizard supports. */
-export const minors: readonly string[] = Object.keys(catalogImporters)
+export const chartMinorsNewestFirst: readonly string[] = Object.keys(catalogImporters)
 
 /**
  * The minor versions that so far exist only as release candidates; often there are none. They are offered but
  * never suggested. `scripts/generate/add-version` maintains this list.
  */
-export const candidates: readonly string[] = []
+export const releaseCandidateMinors: readonly string[] = []
 
 /** The supported minor versions, newest first, but with the release candidates moved to the end. */
-export const minorsWithCandidatesLast: readonly string[] = [
-  ...minors.filter((minor) => !candidates.includes(minor)),
-  ...candidates,
+export const chartMinorsNewestStableFirst: readonly string[] = [
+  ...chartMinorsNewestFirst.filter((minor) => !releaseCandidateMinors.includes(minor)),
+  ...releaseCandidateMinors,
 ]
 
 /** Loads the catalog of a chart minor version (`0.36`). Returns null if the version is not supported. */
@@ -109,7 +109,7 @@ export function getLatestPatchCatalog(catalog: Catalog): Catalog {
  * Returns the catalog of a patch release of the same minor version, such as `0.36.0`. If the version is not
  * known, it returns that of the latest patch release.
  */
-export function getPatchCatalog(catalog: Catalog, chartVersion: string | undefined): Catalog {
+export function getCatalogOfExactVersion(catalog: Catalog, chartVersion: string | undefined): Catalog {
   const latestCatalog = getLatestPatchCatalog(catalog)
   if (chartVersion === undefined || chartVersion === latestCatalog.chartVersion) return latestCatalog
   const catalogsByVersion = derivedCatalogsByLatest.get(latestCatalog) ?? new Map<string, Catalog>()
@@ -128,10 +128,10 @@ export function getPatchCatalog(catalog: Catalog, chartVersion: string | undefin
  * Returns the catalog of the chart that the config installs. A running cluster keeps its patch release until
  * the user selects another minor version or the latest patch release.
  */
-export function getInstalledCatalog({ cluster }: Pick<Config, 'cluster'>, catalog: Catalog): Catalog {
+export function getCatalogToInstall({ cluster }: Pick<Config, 'cluster'>, catalog: Catalog): Catalog {
   const runningRelease = cluster.previous
   const keepsMinor = runningRelease?.chart === catalog.minor
   if (!keepsMinor) return catalog
   const hasChosenLatestPatch = runningRelease.isPatched === true
-  return hasChosenLatestPatch ? catalog : getPatchCatalog(catalog, runningRelease.version)
+  return hasChosenLatestPatch ? catalog : getCatalogOfExactVersion(catalog, runningRelease.version)
 }

@@ -1,9 +1,9 @@
 import { beforeAll, describe as suite, expect, it } from 'vitest'
-import { type Catalog, loadCatalog, minors } from './catalog.ts'
-import { describeField } from './fields.ts'
-import { loadLifetimes } from './lifetimes.ts'
+import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
+import { findChartSetting } from './fields.ts'
+import { loadLifetimeLookup } from './lifetimes.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
-import { listFields } from './list-settings.ts'
+import { listChartSettings } from './list-settings.ts'
 
 let catalog: Catalog
 beforeAll(async () => {
@@ -12,32 +12,35 @@ beforeAll(async () => {
 
 suite('one path', () => {
   it.each([
-    ['controlPlane', { type: 'object', closed: true }],
-    ['controlPlane.statefulSet.highAvailability.replicas', { type: 'integer', default: 1, closed: false }],
+    ['controlPlane', { type: 'object', hasFixedKeys: true }],
+    [
+      'controlPlane.statefulSet.highAvailability.replicas',
+      { type: 'integer', default: 1, hasFixedKeys: false },
+    ],
     ['controlPlane.statefulSet.image.tag', { type: 'string', default: '' }],
     ['policies.resourceQuota.enabled', { type: 'string|boolean', default: 'auto' }],
-    ['controlPlane.statefulSet.labels', { type: 'object', of: 'string', default: {} }],
+    ['controlPlane.statefulSet.labels', { type: 'object', itemType: 'string', default: {} }],
     ['controlPlane.statefulSet.labels.mine', { type: 'string', default: undefined }],
-    ['sync.toHost.pods.patches', { type: 'array', of: 'object' }],
-    ['sync.toHost.pods.patches.0.path', { type: 'string', required: true }],
-    ['sync.toHost.pods.patches.[].path', { type: 'string', required: true }],
-    ['plugins', { type: 'object', of: 'object' }],
-    ['plugins.x.rbac.role.extraRules.3.verbs', { type: 'array', of: 'string' }],
+    ['sync.toHost.pods.patches', { type: 'array', itemType: 'object' }],
+    ['sync.toHost.pods.patches.0.path', { type: 'string', isRequired: true }],
+    ['sync.toHost.pods.patches.[].path', { type: 'string', isRequired: true }],
+    ['plugins', { type: 'object', itemType: 'object' }],
+    ['plugins.x.rbac.role.extraRules.3.verbs', { type: 'array', itemType: 'string' }],
     ['global', { type: 'any' }],
     ['global.any.thing', { type: 'any' }],
-    ['controlPlane.coredns.deployment.topologySpreadConstraints', { type: 'array', of: 'any' }],
+    ['controlPlane.coredns.deployment.topologySpreadConstraints', { type: 'array', itemType: 'any' }],
     ['controlPlane.coredns.deployment.topologySpreadConstraints.0', { type: 'any' }],
     ['controlPlane.statefulSet.scheduling.topologySpreadConstraints.[].topologyKey', { type: 'any' }],
     ['controlPlane.statefulSet.resources.limits.memory', { type: 'any' }],
-    ['controlPlane.backingStore.etcd.embedded', { pro: true }],
-    ['controlPlane.backingStore.etcd.embedded.snapshotCount', { pro: true, deprecated: false }],
-    ['controlPlane.backingStore.etcd.deploy.enabled', { pro: false }],
-    ['plugin.x.image', { deprecated: true }],
-    ['sync.toHost.volumeSnapshots.enabled', { deprecated: true, rejected: true }],
-    ['sync.toHost.volumeSnapshots.patches.0.path', { rejected: true }],
-    ['experimental.proxy.customResources.x.targetVirtualCluster.name', { minLength: 1, required: true }],
+    ['controlPlane.backingStore.etcd.embedded', { needsLicence: true }],
+    ['controlPlane.backingStore.etcd.embedded.snapshotCount', { needsLicence: true, isDeprecated: false }],
+    ['controlPlane.backingStore.etcd.deploy.enabled', { needsLicence: false }],
+    ['plugin.x.image', { isDeprecated: true }],
+    ['sync.toHost.volumeSnapshots.enabled', { isDeprecated: true, isRejectedByChart: true }],
+    ['sync.toHost.volumeSnapshots.patches.0.path', { isRejectedByChart: true }],
+    ['experimental.proxy.customResources.x.targetVirtualCluster.name', { minLength: 1, isRequired: true }],
   ])('%s', (path, expected) => {
-    expect(describeField(catalog, path.split('.'))).toMatchObject({ path: path.split('.'), ...expected })
+    expect(findChartSetting(catalog, path.split('.'))).toMatchObject({ path: path.split('.'), ...expected })
   })
 
   it.each([
@@ -49,27 +52,27 @@ suite('one path', () => {
     '__proto__',
     'constructor',
   ])('is null for %s', (path) => {
-    expect(describeField(catalog, path.split('.'))).toBeNull()
+    expect(findChartSetting(catalog, path.split('.'))).toBeNull()
   })
 
   it('distinguishes versions', async () => {
     const old = (await loadCatalog('0.24')) as Catalog
     const path = ['controlPlane', 'distro', 'k3s', 'enabled']
-    expect(describeField(old, path)).toMatchObject({ type: 'boolean' })
-    expect(describeField(catalog, path)).toBeNull()
+    expect(findChartSetting(old, path)).toMatchObject({ type: 'boolean' })
+    expect(findChartSetting(catalog, path)).toBeNull()
   })
 })
 
 suite('all fields', () => {
-  it.each(endsOf(minors))('finds every field of %s by its path', async (minor) => {
+  it.each(endsOf(chartMinorsNewestFirst))('finds every field of %s by its path', async (minor) => {
     const facts = (await loadCatalog(minor)) as Catalog
-    const fields = listFields(facts)
+    const fields = listChartSettings(facts)
     expect(new Set(fields.map((field) => field.path.join('\n'))).size).toBe(fields.length)
-    for (const field of fields) expect(describeField(facts, field.path)).toEqual(field)
+    for (const field of fields) expect(findChartSetting(facts, field.path)).toEqual(field)
   })
 
   it('covers every default', () => {
-    const paths = new Set(listFields(catalog).map((field) => field.path.join('.')))
+    const paths = new Set(listChartSettings(catalog).map((field) => field.path.join('.')))
     expect(paths).toContain('controlPlane.statefulSet.image.tag')
     expect(paths).toContain('plugins.*.image')
     expect(paths).toContain('sync.toHost.pods.patches.[].path')
@@ -77,7 +80,7 @@ suite('all fields', () => {
   })
 
   it('is computed once', () => {
-    expect(listFields(catalog)).toBe(listFields(catalog))
+    expect(listChartSettings(catalog)).toBe(listChartSettings(catalog))
   })
 })
 
@@ -91,7 +94,7 @@ suite('lifetimes', () => {
     ['__proto__', null],
     ['controlPlane.nope', null],
   ])('%s', async (path, expected) => {
-    const lifetime = await loadLifetimes()
+    const lifetime = await loadLifetimeLookup()
     expect(lifetime(path.split('.'))).toEqual(expected)
   })
 
@@ -99,8 +102,8 @@ suite('lifetimes', () => {
     ['0.36', { last: null }],
     ['0.20', { first: '0.20' }],
   ])('cover every setting of %s', async (minor, expected) => {
-    const lifetime = await loadLifetimes()
-    const fields = listFields((await loadCatalog(minor)) as Catalog)
+    const lifetime = await loadLifetimeLookup()
+    const fields = listChartSettings((await loadCatalog(minor)) as Catalog)
     expect(fields.length).toBeGreaterThan(500)
     for (const { path } of fields)
       expect([path, lifetime(path)]).toEqual([path, expect.objectContaining(expected)])

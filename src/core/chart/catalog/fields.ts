@@ -1,14 +1,14 @@
 import { type Path, asMap } from '../../text/json.ts'
 import type { Catalog } from './catalog.ts'
 import {
-  type Field,
+  type ChartSetting,
   getChildSchemaNode,
   getRootSchemaNode,
   type ChartSchemaNode,
   readItemType,
   readSchemaType,
 } from './schema.ts'
-export { type Field, type FieldType } from './schema.ts'
+export { type ChartSetting, type ChartSettingType } from './schema.ts'
 
 // Looks up settings in the schema of a chart version, and suggests the right key for a misspelt one.
 
@@ -22,26 +22,26 @@ const findSchemaNode = (catalog: Catalog, path: Path): ChartSchemaNode | null =>
  * Returns the type, default and flags of the setting at a path, which may contain indices and free keys.
  * Returns null if the chart version has no such setting.
  */
-export function describeField(catalog: Catalog, path: Path): Field | null {
+export function findChartSetting(catalog: Catalog, path: Path): ChartSetting | null {
   const node = findSchemaNode(catalog, path)
-  return node && buildField(catalog, node, path)
+  return node && buildChartSetting(catalog, node, path)
 }
 
 /** Builds the description of a setting from its node in the schema. */
-export function buildField(catalog: Catalog, node: ChartSchemaNode, path: Path): Field {
-  const { schema, pro, deprecated, rejected, required } = node
+export function buildChartSetting(catalog: Catalog, node: ChartSchemaNode, path: Path): ChartSetting {
+  const { schema, needsLicence, isDeprecated, isRejectedByChart, isRequired } = node
   const { pattern, minLength, description } = schema
   const itemType = readItemType(catalog.schema, schema)
   return {
     path,
     type: readSchemaType(schema),
-    ...(itemType && { of: itemType }),
-    closed: schema['additionalProperties'] === false,
+    ...(itemType && { itemType }),
+    hasFixedKeys: schema['additionalProperties'] === false,
     default: node.default,
-    pro,
-    deprecated,
-    rejected,
-    required,
+    needsLicence,
+    isDeprecated,
+    isRejectedByChart,
+    isRequired,
     ...(typeof pattern === 'string' && { pattern }),
     ...(typeof minLength === 'number' && { minLength }),
     ...(typeof description === 'string' && { description }),
@@ -58,9 +58,9 @@ export function listSchemaKeys(catalog: Catalog, path: Path): readonly string[] 
  * chart do not count.
  */
 export function supportsSetting(catalog: Catalog, path: Path): boolean {
-  const setting = describeField(catalog, path)
-  if (!setting || setting.rejected) return false
-  if (!setting.deprecated) return true
+  const setting = findChartSetting(catalog, path)
+  if (!setting || setting.isRejectedByChart) return false
+  if (!setting.isDeprecated) return true
   // The catalog does not mark a section as rejected if the chart rejects all its keys, but as deprecated.
   const sectionPrefix = `${path.join('.')}.`
   const containsRejectedKeys = catalog.rejected.some((rejectedPath) => rejectedPath.startsWith(sectionPrefix))
@@ -102,7 +102,7 @@ const charactersPerEdit = 3
 /**
  * Finds the valid name that a misspelt one probably means, ignoring case. Returns null if none is similar.
  */
-export function findNearestKey(typedName: string, validNames: readonly string[]): string | null {
+export function findSimilarName(typedName: string, validNames: readonly string[]): string | null {
   if (typedName.length > maxComparedNameLength) return null
   const lowerCaseName = typedName.toLowerCase()
   const maxDistance = Math.max(1, Math.floor(typedName.length / charactersPerEdit))

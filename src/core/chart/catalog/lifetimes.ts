@@ -1,5 +1,5 @@
 import { type Path } from '../../text/json.ts'
-import { type PatternNode, findPatternValue, buildPatternTree } from '../../text/values/pattern-tree.ts'
+import { type PathTreeNode, findDataAtPath, buildPathTree } from '../../text/values/pattern-tree.ts'
 
 // Loads the settings of all chart versions. The lifetime of a setting is the range of minor versions that
 // have it.
@@ -24,7 +24,9 @@ export interface Lifetime {
  * Loads every setting and section of all chart versions with its lifetime. In the paths, `[]` stands for a
  * list item and `*` for a key that the user chooses.
  */
-export async function listLifetimes(): Promise<readonly (readonly [path: string, lifetime: Lifetime])[]> {
+export async function loadSettingLifetimes(): Promise<
+  readonly (readonly [path: string, lifetime: Lifetime])[]
+> {
   const { default: storedSettings } = await import('./lifetimes.json')
   const minorsByPath: Readonly<Record<string, readonly string[]>> = {
     ...undocumentedSettings,
@@ -38,16 +40,16 @@ export async function listLifetimes(): Promise<readonly (readonly [path: string,
 }
 
 /** A node in the tree of the settings of all chart versions. Its value is the lifetime of its setting. */
-export type Lifetimes = PatternNode<Lifetime>
+export type KnownSettingsTree = PathTreeNode<Lifetime>
 
-let cachedTree: Promise<Lifetimes> | undefined
+let cachedTree: Promise<KnownSettingsTree> | undefined
 
 /** Loads the settings of all chart versions as a tree, once. */
-export const loadLifetimeTree = (): Promise<Lifetimes> =>
-  (cachedTree ??= listLifetimes().then(buildPatternTree))
+export const loadKnownSettingsTree = (): Promise<KnownSettingsTree> =>
+  (cachedTree ??= loadSettingLifetimes().then(buildPathTree))
 
 /** Loads a lookup of when a setting was added and removed; it returns null for a path that never existed. */
-export async function loadLifetimes(): Promise<(path: Path) => Lifetime | null> {
-  const tree = await loadLifetimeTree()
-  return (path) => findPatternValue(tree, path)
+export async function loadLifetimeLookup(): Promise<(path: Path) => Lifetime | null> {
+  const tree = await loadKnownSettingsTree()
+  return (path) => findDataAtPath(tree, path)
 }

@@ -1,13 +1,13 @@
 import { isObject, asMap } from '../../text/json.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
 import type { Catalog } from './catalog.ts'
-import { buildField } from './fields.ts'
+import { buildChartSetting } from './fields.ts'
 import {
-  type Field,
+  type ChartSetting,
   getChildSchemaNode,
   getRootSchemaNode,
   type ChartSchemaNode,
-  formatGenericPath,
+  formatWildcardPath,
 } from './schema.ts'
 
 // Lists the settings of a chart version, and compares them between two versions. In their paths, `[]` stands
@@ -28,15 +28,15 @@ const maxSchemaDepth = 25
  * Lists every setting of a chart version that takes a value, in schema order: scalars, lists, and maps whose
  * keys the user chooses. The result is cached per catalog.
  */
-export const listFields = memoizePerObject((catalog: Catalog): readonly Field[] => [
+export const listChartSettings = memoizePerObject((catalog: Catalog): readonly ChartSetting[] => [
   ...walkSettings(catalog, getRootSchemaNode(catalog)),
 ])
 
-function* walkSettings(catalog: Catalog, node: ChartSchemaNode): Generator<Field> {
+function* walkSettings(catalog: Catalog, node: ChartSchemaNode): Generator<ChartSetting> {
   const definedKeys = Object.keys(asMap(node.schema['properties']))
   const isSection = definedKeys.length > 0
-  if (!isSection && !isDescribedByParent(node)) yield buildField(catalog, node, node.genericPath)
-  if (node.genericPath.length >= maxSchemaDepth) return
+  if (!isSection && !isDescribedByParent(node)) yield buildChartSetting(catalog, node, node.wildcardPath)
+  if (node.wildcardPath.length >= maxSchemaDepth) return
   const childSegments = isSection ? definedKeys : listWildcardSegments(node)
   for (const segment of childSegments) {
     const child = getChildSchemaNode(catalog, node, segment)
@@ -49,7 +49,7 @@ function* walkSettings(catalog: Catalog, node: ChartSchemaNode): Generator<Field
  * an item that is a list, because it has an item type to state in turn.
  */
 function isDescribedByParent(node: ChartSchemaNode): boolean {
-  const lastSegment = node.genericPath.at(-1)
+  const lastSegment = node.wildcardPath.at(-1)
   const isItem = lastSegment === '[]' || lastSegment === '*'
   const isList = node.schema['type'] === 'array'
   return isItem && !isList
@@ -74,9 +74,9 @@ export function compareSettings(before: Catalog, after: Catalog): readonly Setti
 
 function summariseSettingsByPath(catalog: Catalog): Map<string, string> {
   const summariesByPath = new Map<string, string>()
-  for (const setting of listFields(catalog)) {
+  for (const setting of listChartSettings(catalog)) {
     const defaultSuffix = setting.default === undefined ? '' : ` = ${JSON.stringify(setting.default)}`
-    summariesByPath.set(formatGenericPath(setting.path), `${setting.type}${defaultSuffix}`)
+    summariesByPath.set(formatWildcardPath(setting.path), `${setting.type}${defaultSuffix}`)
   }
   return summariesByPath
 }

@@ -2,16 +2,24 @@ import { expect, test } from 'vitest'
 import { compareMinors } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { coalesceValues } from '../../text/values/coalesce.ts'
-import { diffValues, equals, formatPath, get, splitDottedPath, set, unset } from '../../text/values/tree.ts'
-import { type Catalog, loadCatalog, minors } from './catalog.ts'
-import { describeField, listSchemaKeys, supportsSetting } from './fields.ts'
+import {
+  diffValues,
+  isSameJson,
+  formatPath,
+  getAtPath,
+  splitDottedPath,
+  setAtPath,
+  unsetAtPath,
+} from '../../text/values/tree.ts'
+import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
+import { findChartSetting, listSchemaKeys, supportsSetting } from './fields.ts'
 import { migrateValues } from './migrate.ts'
 import { applyMove } from './moves.ts'
 import { validateValues } from './validate.ts'
 import { isExhaustive } from '../../../testing/test-depth.setup.ts'
-import { listFields } from './list-settings.ts'
+import { listChartSettings } from './list-settings.ts'
 
-const loaded = await Promise.all(minors.toSorted(compareMinors).map(loadCatalog))
+const loaded = await Promise.all(chartMinorsNewestFirst.toSorted(compareMinors).map(loadCatalog))
 const catalogs = loaded.filter((catalog) => catalog !== null)
 
 const rules = [{ ports: [{ port: 5432, protocol: 'TCP' }] }]
@@ -26,13 +34,13 @@ const examples: JsonObject = {
 
 /** A value of the setting's type that is not its default. Maps and items have all of their keys. */
 function sample(catalog: Catalog, path: Path): Json {
-  const field = describeField(catalog, path)
+  const field = findChartSetting(catalog, path)
   const keys = listSchemaKeys(catalog, path)
   if (keys.length > 0) return Object.fromEntries(keys.map((key) => [key, sample(catalog, [...path, key])]))
-  const example = get(examples, path.slice(-1))
+  const example = getAtPath(examples, path.slice(-1))
   if (example !== undefined) return example
   if (field?.type === 'array') return [sample(catalog, [...path, '0'])]
-  if (field?.type === 'object') return field.closed ? {} : { a: sample(catalog, [...path, 'a']) }
+  if (field?.type === 'object') return field.hasFixedKeys ? {} : { a: sample(catalog, [...path, 'a']) }
   if (field?.type === 'integer' || field?.type === 'number') return Number(field.default ?? 0) + 1
   if (field?.type.includes('boolean')) return field.default !== true
   return 'example'
@@ -45,14 +53,15 @@ const isValid = (catalog: Catalog, values: JsonObject): boolean =>
 /** Each setting alone, with the switches above it on, and the first chart that has it with this value. */
 const cases = new Map<string, { path: Path; values: JsonObject; first: number }>()
 for (const [first, catalog] of catalogs.entries())
-  for (const { path } of listFields(catalog)) {
+  for (const { path } of listChartSettings(catalog)) {
     if (path.includes('[]') || path.includes('*') || !supportsSetting(catalog, path)) continue
     const values = path
       .map((_, length) => [...path.slice(0, length), 'enabled'])
       .filter(
-        (above) => listSchemaKeys(catalog, above.slice(0, -1)).includes('enabled') && !equals(above, path),
+        (above) =>
+          listSchemaKeys(catalog, above.slice(0, -1)).includes('enabled') && !isSameJson(above, path),
       )
-      .reduce((all, above) => set(all, above, true), set({}, path, sample(catalog, path)))
+      .reduce((all, above) => setAtPath(all, above, true), setAtPath({}, path, sample(catalog, path)))
     const key = JSON.stringify(values)
     if (!cases.has(key)) cases.set(key, { path, values, first })
   }
@@ -74,9 +83,9 @@ test.runIf(isExhaustive)(
         const checks = {
           valid: isValid(catalog, after),
           unchanged: after === values || !isValid(catalog, values),
-          accounted: equals(dropped.reduce(unset, moves.reduce(applyMove, values)), after),
-          oldPaths: dropped.every((candidate) => get(values, candidate) !== undefined),
-          sameByHops: equals(hopped, after) || returning.test(formatPath(path)),
+          accounted: isSameJson(dropped.reduce(unsetAtPath, moves.reduce(applyMove, values)), after),
+          oldPaths: dropped.every((candidate) => getAtPath(values, candidate) !== undefined),
+          sameByHops: isSameJson(hopped, after) || returning.test(formatPath(path)),
         }
         for (const [name, holds] of Object.entries(checks))
           if (!holds) faults.push(`${formatPath(path)} in ${catalog.minor}: not ${name}`)
@@ -177,7 +186,7 @@ test.each([
 ])('the image %s stays the same image', (image, registry, repository, tag) => {
   const path = splitDottedPath('sync.toHost.pods.rewriteHosts.initContainer.image')
   for (const newest of catalogs.slice(-1))
-    expect(get(migrateValues(set({}, path, image), newest).values, path)).toEqual({
+    expect(getAtPath(migrateValues(setAtPath({}, path, image), newest).values, path)).toEqual({
       registry,
       repository,
       tag,

@@ -1,10 +1,17 @@
 import type { Edit } from '../../config.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
-import { equals, get, isPathPrefix, splitDottedPath, set, unset } from '../../text/values/tree.ts'
+import {
+  isSameJson,
+  getAtPath,
+  isPathPrefix,
+  splitDottedPath,
+  setAtPath,
+  unsetAtPath,
+} from '../../text/values/tree.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import type { Catalog } from './catalog.ts'
-import { describeField, supportsSetting } from './fields.ts'
+import { findChartSetting, supportsSetting } from './fields.ts'
 import { type MovedSetting, movedSettings, type MovedSettingPart } from './moved-settings.ts'
 import { getReleasedMinor } from './other-versions.ts'
 
@@ -46,7 +53,7 @@ export function migrateValues(overrides: JsonObject, catalog: Catalog): Migratio
   const dropped: Path[] = []
   for (const setting of movedSettings) {
     const { from } = setting
-    const value = get(values, from)
+    const value = getAtPath(values, from)
     if (value === undefined || !isOutdated(setting, value, catalog)) continue
 
     // Find the new place of each part.
@@ -56,7 +63,7 @@ export function migrateValues(overrides: JsonObject, catalog: Catalog): Migratio
     // What has no new place is lost, unless it had no effect anyway.
     const earlierPaths = [...moves.map((move) => move.from), ...dropped]
     const unhandledPaths = findUnhandledPaths(value, from, [...handledPaths, ...earlierPaths])
-    const lostPaths = unhandledPaths.filter((path) => isInEffect(setting, get(values, path) ?? null))
+    const lostPaths = unhandledPaths.filter((path) => isInEffect(setting, getAtPath(values, path) ?? null))
     const losesNothing = ![...lostPaths, ...dropped].some((path) => isPathPrefix(from, path))
 
     // Record the move. Its edits leave the lost parts alone.
@@ -66,7 +73,7 @@ export function migrateValues(overrides: JsonObject, catalog: Catalog): Migratio
     const edits: readonly Edit[] = [
       ...pathsToRemove.map((path) => ({ op: 'unset' as const, path })),
       ...newValues
-        .filter(({ path }) => isPathPrefix(from, path) || get(values, path) === undefined)
+        .filter(({ path }) => isPathPrefix(from, path) || getAtPath(values, path) === undefined)
         .map((leaf) => ({ op: 'set' as const, ...leaf })),
     ]
     const to = setting.to.filter((section) => newValues.some(({ path }) => isPathPrefix(section, path)))
@@ -75,8 +82,8 @@ export function migrateValues(overrides: JsonObject, catalog: Catalog): Migratio
 
     // Later entries of the table see the values without the old setting.
     values = edits.reduce(
-      (result, edit) => (edit.op === 'set' ? set(result, edit.path, edit.value) : result),
-      unset(values, from),
+      (result, edit) => (edit.op === 'set' ? setAtPath(result, edit.path, edit.value) : result),
+      unsetAtPath(values, from),
     )
   }
   return { values, moves, dropped }
@@ -93,10 +100,10 @@ function isOutdated(setting: MovedSetting, value: Json, catalog: Catalog): boole
   if (oldType) {
     // The setting kept its path and changed only its type.
     const hasOldType = oldType === 'object' ? isObject(value) : typeof value === 'string'
-    return hasOldType && (describeField(catalog, from)?.type ?? oldType) !== oldType
+    return hasOldType && (findChartSetting(catalog, from)?.type ?? oldType) !== oldType
   }
   // A setting that moved twice has an entry for each successor. The first that this chart has is used.
-  const entries = movedSettings.filter((other) => equals(other.from, from))
+  const entries = movedSettings.filter((other) => isSameJson(other.from, from))
   const bestEntry = entries.find(({ to }) => to.some((path) => supportsSetting(catalog, path))) ?? entries[0]
   return bestEntry === setting && !supportsSetting(catalog, from)
 }
@@ -119,7 +126,7 @@ function relocateParts(parts: readonly MovedSettingPart[], from: Path, values: J
   const newValues: PathValue[] = []
   for (const [key, to, convert] of parts) {
     const oldPath = key === '' ? from : [...from, ...splitDottedPath(key)]
-    const oldValue = get(values, oldPath)
+    const oldValue = getAtPath(values, oldPath)
     if (oldValue === undefined || oldValue === null) continue
     const isDiscarded = to === ''
     if (isDiscarded) handledPaths.push(oldPath)
@@ -128,8 +135,8 @@ function relocateParts(parts: readonly MovedSettingPart[], from: Path, values: J
     // A converted value moves as a whole, any other one key by key.
     for (const leaf of convert ? [{ path: [], value: newValue }] : listLeaves(newValue)) {
       const path = [...splitDottedPath(to), ...leaf.path]
-      const existingValue = equals(path, from) ? undefined : get(values, path)
-      const hasConflict = existingValue !== undefined && !equals(existingValue, leaf.value)
+      const existingValue = isSameJson(path, from) ? undefined : getAtPath(values, path)
+      const hasConflict = existingValue !== undefined && !isSameJson(existingValue, leaf.value)
       if (!supportsSetting(catalog, path) || hasConflict) continue
       handledPaths.push([...oldPath, ...leaf.path])
       newValues.push({ path, value: leaf.value })
@@ -154,10 +161,10 @@ function findUnhandledPaths(value: Json, valuePath: Path, handledPaths: readonly
  * switching it off does.
  */
 const isInEffect = ({ isAlwaysOn }: MovedSetting, value: Json): boolean =>
-  isAlwaysOn ? (get(value, ['enabled']) ?? value) === false : !isOff(value)
+  isAlwaysOn ? (getAtPath(value, ['enabled']) ?? value) === false : !isOff(value)
 
 /** Checks whether a section has no effect because its switch, or all of its switches, are off. */
 function isOff(value: Json): boolean {
-  if (!isObject(value)) return value === false || value === null || value === '' || equals(value, [])
+  if (!isObject(value)) return value === false || value === null || value === '' || isSameJson(value, [])
   return value['enabled'] === false || Object.values(value).every(isOff)
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { reviseText } from '../../revise-text.ts'
+import { writeOverridesIntoText } from '../../revise-text.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { coalesceValues } from '../../text/values/coalesce.ts'
 import { readValues } from '../../text/values/yaml.ts'
@@ -18,7 +18,7 @@ const [old, next] = await Promise.all([catalogOf('0.31'), catalogOf('0.37')])
 function revised(text: string): string {
   const read = readValues(text)
   if (!read.ok) throw new Error('unreadable')
-  return reviseText(text, convertOverrides(read.values, old, next), next.defaults)
+  return writeOverridesIntoText(text, convertOverrides(read.values, old, next), next.defaults)
 }
 
 test('a renamed setting keeps its place and its comments', () => {

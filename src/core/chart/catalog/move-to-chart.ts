@@ -1,7 +1,15 @@
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { equals, get, isPathPrefix, splitDottedPath, read, set, unset } from '../../text/values/tree.ts'
+import {
+  isSameJson,
+  getAtPath,
+  isPathPrefix,
+  splitDottedPath,
+  read,
+  setAtPath,
+  unsetAtPath,
+} from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
-import { describeField, supportsSetting } from './fields.ts'
+import { findChartSetting, supportsSetting } from './fields.ts'
 import { migrateValues, type SettingMove } from './migrate.ts'
 import { movedSettings } from './moved-settings.ts'
 import { applyMove } from './moves.ts'
@@ -24,12 +32,12 @@ function findLosslessMoves(overrides: JsonObject, catalog: Catalog): readonly Se
 function undoUnchangedMoves(overrides: JsonObject, runningValues: JsonObject, catalog: Catalog): JsonObject {
   return findLosslessMoves(runningValues, catalog).reduceRight((values, { from, edits }) => {
     const addedValues = edits.flatMap((edit) => (edit.op === 'set' ? [edit] : []))
-    const originalValue = get(runningValues, from)
-    const isUnchanged = addedValues.every(({ path, value }) => equals(get(values, path), value))
-    const withoutAddedValues = addedValues.reduce((result, { path }) => unset(result, path), values)
-    const isOldPathFree = get(withoutAddedValues, from) === undefined
+    const originalValue = getAtPath(runningValues, from)
+    const isUnchanged = addedValues.every(({ path, value }) => isSameJson(getAtPath(values, path), value))
+    const withoutAddedValues = addedValues.reduce((result, { path }) => unsetAtPath(result, path), values)
+    const isOldPathFree = getAtPath(withoutAddedValues, from) === undefined
     if (originalValue === undefined || !isOldPathFree || !isUnchanged) return values
-    return set(withoutAddedValues, from, originalValue)
+    return setAtPath(withoutAddedValues, from, originalValue)
   }, overrides)
 }
 
@@ -50,7 +58,7 @@ function toSleepMode(value: Json): Json {
  * default.
  */
 function joinImageReference(image: Json): Json | undefined {
-  const [registry, repository, tag] = ['registry', 'repository', 'tag'].map((key) => get(image, [key]))
+  const [registry, repository, tag] = ['registry', 'repository', 'tag'].map((key) => getAtPath(image, [key]))
   if (typeof registry !== 'string' || typeof repository !== 'string' || typeof tag !== 'string')
     return undefined
   if (registry === '') return `${repository}:${tag}`
@@ -66,11 +74,11 @@ function joinImageReference(image: Json): Json | undefined {
  */
 function ungroupNodePools(groups: Json): Json | undefined {
   let pools: JsonObject = {}
-  for (const { provider = '', ...kinds } of read.maps(groups, []))
+  for (const { provider = '', ...kinds } of read.objectList(groups, []))
     for (const kind of Object.keys(kinds)) {
       if (!Array.isArray(kinds[kind])) return undefined
       const providerPools = read
-        .maps(kinds, [kind])
+        .objectList(kinds, [kind])
         .map(({ nodeTypeSelector: requirements, ...pool }) =>
           Object.assign(pool, { provider }, requirements && { requirements }),
         )
@@ -82,10 +90,11 @@ function ungroupNodePools(groups: Json): Json | undefined {
 /** Gives settings the type that an older chart has for them. */
 const restoreOldTypes = (overrides: JsonObject, catalog: Catalog): JsonObject =>
   movedSettings.reduce((values, { from, oldType }) => {
-    const value = oldType && describeField(catalog, from)?.type === oldType ? get(values, from) : undefined
+    const value =
+      oldType && findChartSetting(catalog, from)?.type === oldType ? getAtPath(values, from) : undefined
     // Only two settings changed their type: an image that was a string, and the node pools that were a map.
     const oldValue = value && (oldType === 'string' ? joinImageReference(value) : ungroupNodePools(value))
-    return oldValue ? set(values, from, oldValue) : values
+    return oldValue ? setAtPath(values, from, oldValue) : values
   }, overrides)
 
 type ReverseMove = readonly [newer: Path, older: Path, convert?: (value: Json) => Json]
@@ -101,11 +110,11 @@ const reverseMoves: readonly ReverseMove[] = [
 /** Moves settings that an older chart has under their earlier names. */
 const restoreOldNames = (overrides: JsonObject, catalog: Catalog): JsonObject =>
   reverseMoves.reduce((values, [newer, older, convert]) => {
-    const value = get(values, newer)
+    const value = getAtPath(values, newer)
     if (value === undefined || supportsSetting(catalog, newer) || !supportsSetting(catalog, older))
       return values
-    if (get(values, older) !== undefined) return values
-    return set(unset(values, newer), older, convert ? convert(value) : value)
+    if (getAtPath(values, older) !== undefined) return values
+    return setAtPath(unsetAtPath(values, newer), older, convert ? convert(value) : value)
   }, overrides)
 
 /**

@@ -3,7 +3,7 @@ import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, isPathPrefix } from '../../text/values/tree.ts'
 import { loadCatalog } from './catalog.ts'
-import { listLifetimes } from './lifetimes.ts'
+import { loadSettingLifetimes } from './lifetimes.ts'
 import { movedSettings } from './moved-settings.ts'
 import { applyMove, findSettingMove, findSuccessors } from './moves.ts'
 
@@ -19,7 +19,7 @@ const isListed = ({ path, gone }: { path: Path; gone: number }): boolean =>
   )
 
 test('has every removed setting, with the version that removed it', async () => {
-  const ended = (await listLifetimes()).flatMap(([path, { last }]) =>
+  const ended = (await loadSettingLifetimes()).flatMap(([path, { last }]) =>
     last === null
       ? []
       : [{ path: splitDottedPath(path.replaceAll('[]', '')), gone: (parseMinorNumber(last) ?? 0) + 1 }],

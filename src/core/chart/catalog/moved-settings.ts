@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
-import { equals, get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
 import { findShippedImageTag } from './validate.ts'
 
@@ -86,7 +86,7 @@ const toSleepMode = (): readonly MovedSettingPart[] => [
  * `autoSleep` and `autoWakeup` became one section without a switch, so the switch alone has no equivalent.
  */
 const toSleep = (value: Json): readonly MovedSettingPart[] =>
-  read.flag(value, ['enabled']) && Object.keys(read.map(value, [])).length > 1
+  read.isTrue(value, ['enabled']) && Object.keys(read.object(value, [])).length > 1
     ? [
         discardKey('enabled'),
         ...moveKeys('sleep.auto', 'afterInactivity schedule', 'autoSleep.'),
@@ -116,7 +116,7 @@ const splitPlatformSettings = (value: Json): readonly MovedSettingPart[] => [
   ...moveKeys('sleep.auto', 'schedule timezone', 'autoSleep.'),
   ['autoSleep.autoWakeup', 'sleep.auto.wakeup'],
   ['autoDelete.afterInactivity', 'deletion.auto.afterInactivity', toDuration],
-  ...(read.flag(value, ['autoSnapshot', 'enabled']) ? snapshotParts : []),
+  ...(read.isTrue(value, ['autoSnapshot', 'enabled']) ? snapshotParts : []),
 ]
 
 const k8s = 'controlPlane.distro.k8s'
@@ -138,16 +138,16 @@ const toKubernetesTag = (tag: Json, catalog: Catalog): Json | undefined =>
 /** Discards the registry and repository of a component if they are those of Kubernetes itself. */
 const discardDefaultImageKeys = (image: Json): readonly MovedSettingPart[] =>
   ['registry', 'repository']
-    .filter((key) => /^(?:registry\.k8s\.io|kube-[a-z-]+)$/.test(read.text(image, [key])))
+    .filter((key) => /^(?:registry\.k8s\.io|kube-[a-z-]+)$/.test(read.string(image, [key])))
     .map(discardKey)
 
 const matchesApiServer = (value: Json | undefined, overrides: JsonObject, key: string): boolean =>
-  equals(value, get(overrides, splitDottedPath(`${k8s}.apiServer.${key}`)))
+  isSameJson(value, getAtPath(overrides, splitDottedPath(`${k8s}.apiServer.${key}`)))
 
 /** The other components now use the image of the API server. */
 const mergeComponentImage = (component: string): readonly MovedSetting[] => [
   move(25, `${k8s}.${component}.image`, `${k8s}.image`, (image, overrides) =>
-    matchesApiServer(get(image, ['tag']), overrides, 'image.tag')
+    matchesApiServer(getAtPath(image, ['tag']), overrides, 'image.tag')
       ? [...discardDefaultImageKeys(image), discardKey('tag')]
       : [],
   ),
@@ -164,14 +164,14 @@ function toImage(value: Json): Json | undefined {
   // Matches `ghcr.io/org/app:1.2`, where the registry and the tag are optional.
   const reference =
     /^(?:([\w-]+[.:][\w.:-]+|localhost)\/(?=.*\/))?((?:[\w.:-]+\/)*[\w.@-]+)(?::([\w.@:-]+))?$/
-  const [, registry = '', repository, tag = 'latest'] = reference.exec(read.text(value, [])) ?? []
+  const [, registry = '', repository, tag = 'latest'] = reference.exec(read.string(value, [])) ?? []
   return repository === undefined ? undefined : { registry, repository, tag }
 }
 
 /** Since 0.30, node pools are grouped by their provider, and `requirements` is called `nodeTypeSelector`. */
 function toProviders(value: Json): Json | undefined {
   const groups = new Map<Json, JsonObject>()
-  for (const [kind, pools] of Object.entries(read.map(value, []))) {
+  for (const [kind, pools] of Object.entries(read.object(value, []))) {
     if (!['static', 'dynamic'].includes(kind) || !Array.isArray(pools)) return undefined
     for (const entry of read.list(pools, [])) {
       const { provider, requirements, ...pool }: JsonObject = isObject(entry) ? entry : {}
@@ -242,7 +242,7 @@ export const movedSettings: readonly MovedSetting[] = [
   ...removeSettings(36, 'sync.toHost.volumeSnapshots', 'sync.toHost.volumeSnapshotContents'),
   ...removeSettings(36, 'sync.fromHost.volumeSnapshotClasses'),
   move(36, 'rbac.enableVolumeSnapshotRules', '', (value) =>
-    get(value, ['enabled']) === 'auto' ? [discardKey('enabled')] : [],
+    getAtPath(value, ['enabled']) === 'auto' ? [discardKey('enabled')] : [],
   ),
   move(29, `${stores}.stores`, `${stores}.toHost.stores`),
   markAlwaysOn(29, `${stores}.externalSecrets`),

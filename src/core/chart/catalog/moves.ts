@@ -1,6 +1,6 @@
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { equals, get, isPathPrefix } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
 import { listSchemaKeys, supportsSetting } from './fields.ts'
 import { migrateValues, type SettingMove } from './migrate.ts'
@@ -19,7 +19,7 @@ export function findSettingMove(
   path: Path,
   catalog: Catalog,
 ): (SettingMove & { readonly isLossy?: boolean }) | null {
-  const value = get(overrides, path)
+  const value = getAtPath(overrides, path)
   if (value === undefined) return null
   const removal = { op: 'unset', path } as const
 
@@ -41,7 +41,7 @@ export function findSettingMove(
     ? null
     : findKeyInSubsections(catalog, path)
   if (!rightPath || changesComponent(path, rightPath)) return null
-  const isFree = get(overrides, rightPath) === undefined
+  const isFree = getAtPath(overrides, rightPath) === undefined
   return {
     from: path,
     to: [rightPath],
@@ -51,13 +51,13 @@ export function findSettingMove(
 
 /** Applies the edits of a move to the overrides. */
 export const applyMove = (overrides: JsonObject, { edits }: SettingMove): JsonObject =>
-  edits.reduce(applyEdit, overrides)
+  edits.reduce(applyEditToValues, overrides)
 
 /** Finds the paths that replace a removed setting, or the nearest removed section around it. */
 export function findSuccessors(catalog: Catalog, removedPath: Path): readonly Path[] {
   for (let length = removedPath.length; length > 0; length--) {
     const ancestor = removedPath.slice(0, length)
-    const entries = movedSettings.filter(({ from }) => equals(from, ancestor))
+    const entries = movedSettings.filter(({ from }) => isSameJson(from, ancestor))
     const entry = entries.find(({ to }) => to.some((successor) => supportsSetting(catalog, successor)))
     if (!entry) continue
     // Of several successors, prefer the one with the same key: `platform.apiKey` for
@@ -78,7 +78,7 @@ function classifyComponent(path: Path): 'store' | 'dns' | 'other' {
  * of the control plane. Correcting the spelling of a key within its section never counts.
  */
 export const changesComponent = (from: Path, to: Path): boolean =>
-  classifyComponent(from) !== classifyComponent(to) && !equals(from.slice(0, -1), to.slice(0, -1))
+  classifyComponent(from) !== classifyComponent(to) && !isSameJson(from.slice(0, -1), to.slice(0, -1))
 
 /** How many levels `findKeyInSubsections` searches below the section in which the user wrote the key. */
 const maxLevels = 3

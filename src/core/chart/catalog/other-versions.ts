@@ -5,7 +5,7 @@ import type { Json, Path } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import type { Catalog } from './catalog.ts'
 import type { Lifetime } from './lifetimes.ts'
-import { findPatternChild, type PatternNode, buildPatternTree } from '../../text/values/pattern-tree.ts'
+import { findChildForSegment, type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
 import spans from './setting-spans.json'
 
 // When a chart version does not know a setting, finds out which other versions have it, so that the message
@@ -27,7 +27,7 @@ export interface OtherVersions extends SettingLifetime {
   readonly newest: SettingLifetime | null
 }
 
-type LifetimeNode = PatternNode<Lifetime>
+type LifetimeNode = PathTreeNode<Lifetime>
 
 let cachedTree: LifetimeNode | undefined
 
@@ -36,7 +36,7 @@ let cachedTree: LifetimeNode | undefined
  * `0.30-` if it is still open) to the paths of its settings, separated by spaces.
  */
 const getLifetimeTree = (): LifetimeNode =>
-  (cachedTree ??= buildPatternTree(
+  (cachedTree ??= buildPathTree(
     Object.entries(spans).flatMap(([span, paths]) => {
       const [first = '', last] = span.split('-')
       return paths.split(' ').map((path) => [path, { first, last: last || null }] as const)
@@ -59,11 +59,11 @@ export const getReleasedMinor = ({ minor }: Catalog): string | undefined =>
 export function findOtherVersions(minor: string | undefined, path: Path, value?: Json): OtherVersions | null {
   if (minor === undefined) return null
   const node = path.reduce<LifetimeNode | undefined>(
-    (parent, key) => parent && findPatternChild(parent, key),
+    (parent, key) => parent && findChildForSegment(parent, key),
     getLifetimeTree(),
   )
-  if (!node?.value) return null
-  const { first, last } = node.value
+  if (!node?.data) return null
+  const { first, last } = node.data
   const isAddedLater = !isAtLeast(minor, first)
   const isRemoved = last !== null && !isAtLeast(last, minor)
   if (!isAddedLater && !isRemoved) return null
@@ -84,8 +84,8 @@ function* listNestedLifetimes(
 ): Generator<SettingLifetime> {
   if (typeof value !== 'object' || value === null) return
   for (const [key, child] of Object.entries(value)) {
-    const node = findPatternChild(parent, key)
-    if (node?.value) yield { path: [...path, key], ...node.value }
+    const node = findChildForSegment(parent, key)
+    if (node?.data) yield { path: [...path, key], ...node.data }
     if (node) yield* listNestedLifetimes(node, [...path, key], child)
   }
 }

@@ -1,6 +1,6 @@
 import { isLaterPatch } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { splitDottedPath, set } from '../../text/values/tree.ts'
+import { splitDottedPath, setAtPath } from '../../text/values/tree.ts'
 
 // We store only the defaults of each minor version's latest patch release. This file lists how those of
 // earlier patch releases differ.
@@ -39,7 +39,7 @@ export const applyPatchDefaults = (latestDefaults: JsonObject, chartVersion: str
   changedDefaults.reduce(
     (defaults, [path, value, ...until]) =>
       until.some((release) => isLaterPatch(release, chartVersion))
-        ? set(defaults, splitDottedPath(path), value)
+        ? setAtPath(defaults, splitDottedPath(path), value)
         : defaults,
     latestDefaults,
   )

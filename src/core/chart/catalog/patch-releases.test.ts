@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadVersion } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
-import { getPatchCatalog } from './catalog.ts'
+import { getCatalogOfExactVersion } from './catalog.ts'
 
 // What the recorded output of Helm cannot show about patch releases.
 
@@ -10,7 +10,7 @@ async function renderRelease(chartRelease: string, text: string, chartVersion?: 
   if (!version) throw new Error(`no chart ${chartRelease}`)
   const release = { name: 'shop', namespace: 'team', isUpgrade: false }
   return renderValues(
-    { ...version, catalog: getPatchCatalog(version.catalog, chartRelease) },
+    { ...version, catalog: getCatalogOfExactVersion(version.catalog, chartRelease) },
     { text, release, kubeVersion: '1.34.0', ...(chartVersion && { chartVersion }) },
   )
 }

@@ -1,7 +1,7 @@
 import { isLaterPatch } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
-import { get, set, unset } from '../../text/values/tree.ts'
+import { getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { removedInPatch } from '../facts/patch-settings.ts'
 import type { Catalog } from './catalog.ts'
 
@@ -36,7 +36,7 @@ const wildcardKeywords: Readonly<Record<string, string>> = { '*': 'additionalPro
 /** Finds the place in a schema that defines a setting, following references such as `#/$defs/2`. */
 function locateDefinition(schema: JsonObject, dottedPath: string): Path {
   return dottedPath.split('.').reduce<Path>((place, segment) => {
-    const reference = get(schema, [...place, '$ref'])
+    const reference = getAtPath(schema, [...place, '$ref'])
     const parent = typeof reference === 'string' ? reference.split('/').slice(1) : place
     const keyword = wildcardKeywords[segment]
     return keyword ? [...parent, keyword] : [...parent, 'properties', segment]
@@ -56,11 +56,11 @@ export const findReleaseAddingKey = (catalog: Catalog, key: string): string | un
 
 /** Returns the schema of the catalog's exact release. It is the stored object if the two do not differ. */
 export const getReleaseSchema = /* @__PURE__ */ memoizePerObject((catalog: Catalog): JsonObject => {
-  if (catalog.own) return catalog.schema
+  if (catalog.userChart) return catalog.schema
   const schema = addedSettings
     .filter(({ since }) => findLaterPatch(catalog, since))
-    .reduce((rest, { path }) => unset(rest, locateDefinition(rest, path)), catalog.schema)
+    .reduce((rest, { path }) => unsetAtPath(rest, locateDefinition(rest, path)), catalog.schema)
   return findLaterPatch(catalog, removedInPatch.releases)
-    ? set(schema, locateDefinition(schema, removedInPatch.path), { type: 'boolean' })
+    ? setAtPath(schema, locateDefinition(schema, removedInPatch.path), { type: 'boolean' })
     : schema
 })

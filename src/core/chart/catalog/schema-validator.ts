@@ -8,7 +8,7 @@ import {
   Validator,
 } from '@cfworker/json-schema'
 import { quoteMeta, Regex } from '../../text/go/regex/regex.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-budget.ts'
 
@@ -22,7 +22,7 @@ const limits = { ...defaultRenderLimits, steps: 5_000_000 }
 let budget = new WorkBudget(limits)
 
 const matchesGoPattern = (pattern: string, text: string): boolean =>
-  new Regex(pattern, (steps) => budget.spend(steps)).matches(text)
+  new Regex(pattern, (steps) => budget.chargeSteps(steps)).matches(text)
 
 /**
  * Checks whether a string matches a schema's pattern. A pattern that Go cannot parse matches everything: the
@@ -33,7 +33,7 @@ export function fitsPattern(pattern: string, text: string): boolean {
   try {
     return matchesGoPattern(pattern, text)
   } catch (error) {
-    if (error instanceof TemplateError) return true
+    if (error instanceof HelmError) return true
     throw error
   }
 }

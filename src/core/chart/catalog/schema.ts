@@ -4,7 +4,7 @@ import type { Catalog } from './catalog.ts'
 // Navigates the values.schema.json of a chart. A "free key" is a key that the user chooses, such as the name
 // of a label. A "wildcard path" has `*` for such a key and `[]` for a list index.
 
-export type FieldType =
+export type ChartSettingType =
   | 'boolean'
   | 'string'
   | 'integer'
@@ -18,21 +18,21 @@ export type FieldType =
  * Describes one setting of a chart version. The children of a setting that needs a licence, is deprecated or
  * is rejected inherit that flag.
  */
-export interface Field {
+export interface ChartSetting {
   /** The path that was looked up. In lists of all settings, it is a wildcard path. */
   readonly path: Path
-  readonly type: FieldType
+  readonly type: ChartSettingType
   /** Type of a list's items, or of the values of a map with free keys. */
-  readonly of?: FieldType
+  readonly itemType?: ChartSettingType
   /** A map that allows only its defined keys. */
-  readonly closed: boolean
+  readonly hasFixedKeys: boolean
   readonly default: Json | undefined
-  readonly pro: boolean
-  readonly deprecated: boolean
+  readonly needsLicence: boolean
+  readonly isDeprecated: boolean
   /** The schema accepts it, but the chart fails to render. */
-  readonly rejected: boolean
+  readonly isRejectedByChart: boolean
   /** The parent map must contain it. */
-  readonly required: boolean
+  readonly isRequired: boolean
   readonly pattern?: string
   readonly minLength?: number
   /** Only a chart that the user supplied has descriptions here; the built-in catalogs have none. */
@@ -58,14 +58,14 @@ export function resolveSchema(root: JsonObject, schema: Json | undefined): JsonO
 
 const simpleTypes: readonly string[] = ['boolean', 'string', 'integer', 'number', 'object', 'array']
 
-const isSimpleType = (type: Json | undefined): type is Exclude<FieldType, 'any' | 'string|boolean'> =>
+const isSimpleType = (type: Json | undefined): type is Exclude<ChartSettingType, 'any' | 'string|boolean'> =>
   typeof type === 'string' && simpleTypes.includes(type)
 
 /**
  * Returns the type of a resolved subschema. The charts use `oneOf` only for "string or boolean", and `anyOf`
  * only for maps.
  */
-export function readSchemaType(schema: JsonObject): FieldType {
+export function readSchemaType(schema: JsonObject): ChartSettingType {
   if (isSimpleType(schema['type'])) return schema['type']
   if (Array.isArray(schema['oneOf'])) return 'string|boolean'
   return Array.isArray(schema['anyOf']) ? 'object' : 'any'
@@ -75,7 +75,7 @@ export function readSchemaType(schema: JsonObject): FieldType {
  * Returns the type of a list's items or of a map's free values, or undefined if the schema does not define
  * it.
  */
-export function readItemType(root: JsonObject, schema: JsonObject): FieldType | undefined {
+export function readItemType(root: JsonObject, schema: JsonObject): ChartSettingType | undefined {
   if (readSchemaType(schema) === 'array') return readSchemaType(resolveSchema(root, schema['items']) ?? {})
   const valueSchema = schema['additionalProperties']
   return isObject(valueSchema) ? readSchemaType(resolveSchema(root, valueSchema) ?? {}) : undefined
@@ -83,28 +83,28 @@ export function readItemType(root: JsonObject, schema: JsonObject): FieldType | 
 
 /** A node of a chart's schema, with the default and the flags that apply to it. */
 export interface ChartSchemaNode extends Pick<
-  Field,
-  'default' | 'pro' | 'deprecated' | 'rejected' | 'required'
+  ChartSetting,
+  'default' | 'needsLicence' | 'isDeprecated' | 'isRejectedByChart' | 'isRequired'
 > {
   /** The subschema with its reference resolved. */
   readonly schema: JsonObject
-  readonly genericPath: readonly string[]
+  readonly wildcardPath: readonly string[]
 }
 
 export function getRootSchemaNode(catalog: Catalog): ChartSchemaNode {
   return {
     schema: catalog.schema,
-    genericPath: [],
+    wildcardPath: [],
     default: catalog.defaults,
-    pro: false,
-    deprecated: false,
-    rejected: false,
-    required: false,
+    needsLicence: false,
+    isDeprecated: false,
+    isRejectedByChart: false,
+    isRequired: false,
   }
 }
 
 /** Formats a wildcard path as catalogs write it: `plugins.*.rbac`, `taints[].key`. */
-export function formatGenericPath(wildcardPath: readonly string[]): string {
+export function formatWildcardPath(wildcardPath: readonly string[]): string {
   return wildcardPath.join('.').replaceAll('.[]', '[]')
 }
 
@@ -134,18 +134,18 @@ export function getChildSchemaNode(
   }
   const resolvedSchema = resolveSchema(catalog.schema, childSchema)
   if (!resolvedSchema) return null
-  const wildcardPath = [...parent.genericPath, wildcardSegment]
-  const formattedPath = formatGenericPath(wildcardPath)
+  const wildcardPath = [...parent.wildcardPath, wildcardSegment]
+  const formattedPath = formatWildcardPath(wildcardPath)
   const parentDefault = parent.default
   const hasDefault = isObject(parentDefault) && isDefinedKey && Object.hasOwn(parentDefault, segment)
   return {
     schema: resolvedSchema,
-    genericPath: wildcardPath,
+    wildcardPath,
     default: hasDefault ? parentDefault[segment] : undefined,
-    pro: parent.pro || catalog.pro.includes(formattedPath),
-    deprecated: parent.deprecated || catalog.deprecated.includes(formattedPath),
-    rejected: parent.rejected || catalog.rejected.includes(formattedPath),
-    required: Array.isArray(schema['required']) && schema['required'].includes(segment),
+    needsLicence: parent.needsLicence || catalog.pro.includes(formattedPath),
+    isDeprecated: parent.isDeprecated || catalog.deprecated.includes(formattedPath),
+    isRejectedByChart: parent.isRejectedByChart || catalog.rejected.includes(formattedPath),
+    isRequired: Array.isArray(schema['required']) && schema['required'].includes(segment),
   }
 }
 

@@ -38,7 +38,7 @@ const finalRelease = /^\d+\.\d+\.(\d+)$/
  */
 export function hasSeenChart(catalog: Catalog): boolean {
   const builtInVersion = getLatestPatchCatalog(catalog).chartVersion
-  if (catalog.own || catalog.chartVersion === builtInVersion) return true
+  if (catalog.userChart || catalog.chartVersion === builtInVersion) return true
   const patch = finalRelease.exec(catalog.chartVersion)?.[1]
   const lastPatch = lastComparedPatches[catalog.minor]
   return patch !== undefined && lastPatch !== undefined && Number(patch) <= lastPatch

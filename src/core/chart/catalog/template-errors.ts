@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { formatPath, get } from '../../text/values/tree.ts'
+import { formatPath, getAtPath } from '../../text/values/tree.ts'
 
 // Turns the error of a chart template into a message that names the user's settings.
 
@@ -21,7 +21,7 @@ function findSuspectPaths(value: Json, path: Path = []): readonly Path[] {
  */
 function findPossibleCauses(overrides: JsonObject, path: Path | undefined): readonly Path[] {
   if (path === undefined || path.length === 0) return findSuspectPaths(overrides)
-  const nullIndex = path.findIndex((_, index) => get(overrides, path.slice(0, index + 1)) === null)
+  const nullIndex = path.findIndex((_, index) => getAtPath(overrides, path.slice(0, index + 1)) === null)
   return [nullIndex < 0 ? path : path.slice(0, nullIndex + 1)]
 }
 
@@ -37,7 +37,7 @@ export function explainTemplateError(
   if (!path) return { paths, message: t`Helm cannot render the chart: ${reason}.` }
   const names = paths.map((suspectPath) => formatPath(suspectPath)).join(', ')
   if (paths.length > 1) return { paths, message: t`Helm cannot render one of ${names}: ${reason}.` }
-  return get(overrides, path) === null
+  return getAtPath(overrides, path) === null
     ? { paths, message: t`${names} is null, but the chart needs the settings in it.` }
     : { paths, message: t`Helm cannot render ${names}: ${reason}.` }
 }

@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, it } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
 import { coalesceValues } from '../../text/values/coalesce.ts'
-import { type Catalog, loadCatalog, minors } from './catalog.ts'
+import { type Catalog, loadCatalog, chartMinorsNewestFirst } from './catalog.ts'
 import { validateValues } from './validate.ts'
 import { endsOf, isExhaustive } from '../../../testing/test-depth.setup.ts'
 
@@ -12,12 +12,15 @@ beforeAll(async () => {
 const check = (overrides: JsonObject): ReturnType<typeof validateValues> =>
   validateValues(catalog, coalesceValues(catalog.defaults, overrides))
 
-it.each(endsOf(minors))('accepts the defaults of %s and leaves its schema unchanged', async (minor) => {
-  const facts = (await loadCatalog(minor)) as Catalog
-  const before = JSON.stringify(facts.schema)
-  expect(validateValues(facts, facts.defaults)).toEqual([])
-  expect(JSON.stringify(facts.schema)).toBe(before)
-})
+it.each(endsOf(chartMinorsNewestFirst))(
+  'accepts the defaults of %s and leaves its schema unchanged',
+  async (minor) => {
+    const facts = (await loadCatalog(minor)) as Catalog
+    const before = JSON.stringify(facts.schema)
+    expect(validateValues(facts, facts.defaults)).toEqual([])
+    expect(JSON.stringify(facts.schema)).toBe(before)
+  },
+)
 
 const target = (name: string): JsonObject => ({
   experimental: {

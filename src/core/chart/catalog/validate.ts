@@ -1,12 +1,12 @@
 import type { OutputUnit } from '@cfworker/json-schema'
 import { t } from '../../../i18n/index.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
-import { put, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { formatPath, get, read } from '../../text/values/tree.ts'
+import { HelmError } from '../../text/go/template-error.ts'
+import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { formatPath, getAtPath, read } from '../../text/values/tree.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
 import type { Catalog } from './catalog.ts'
-import { describeField, findNearestKey } from './fields.ts'
+import { findChartSetting, findSimilarName } from './fields.ts'
 import { describeVersions, findOtherVersions, getReleasedMinor } from './other-versions.ts'
 import { findReleaseAddingKey, getReleaseSchema } from './patch-schema.ts'
 import { SchemaValidator } from './schema-validator.ts'
@@ -25,7 +25,7 @@ function findSubschema(root: JsonObject, location: string): Json | undefined {
   let node: Json | undefined = root
   for (const part of location.split('/').slice(1)) {
     const key = decodePointerKey(part)
-    node = key === '$ref' ? resolveSchema(root, node) : get(node, [key])
+    node = key === '$ref' ? resolveSchema(root, node) : getAtPath(node, [key])
   }
   return node
 }
@@ -65,7 +65,7 @@ function describeViolation(violation: Violation, path: Path): string | null {
     case 'type':
     case 'oneOf':
     case 'anyOf':
-      return t`${settingName} must be ${describeExpectedType(rule)}, but this is ${describeValue(get(values, path))}.`
+      return t`${settingName} must be ${describeExpectedType(rule)}, but this is ${describeValue(getAtPath(values, path))}.`
     case 'minLength':
       return t`${settingName} must not be empty.`
     case 'format':
@@ -94,7 +94,7 @@ function describeFormatViolation({ schema, unit }: Violation, settingName: strin
 }
 
 function describeUnknownKey({ schema, values, parent, minor }: Violation, path: Path): string {
-  const otherVersions = findOtherVersions(minor, path, get(values, path))
+  const otherVersions = findOtherVersions(minor, path, getAtPath(values, path))
   if (otherVersions) return describeVersions(otherVersions)
   const key = path.at(-1) ?? ''
   const quotedKey = JSON.stringify(key.slice(0, 60))
@@ -103,7 +103,7 @@ function describeUnknownKey({ schema, values, parent, minor }: Violation, path: 
     schema,
     parent?.keywordLocation.replace(/\/additionalProperties$/, '') ?? '',
   )
-  const suggestion = findNearestKey(key, Object.keys(read.map(parentSchema, ['properties'])))
+  const suggestion = findSimilarName(key, Object.keys(read.object(parentSchema, ['properties'])))
   const message = parentName
     ? t`${parentName} has no setting ${quotedKey} in this version.`
     : t`There is no setting ${quotedKey} in this version.`
@@ -138,7 +138,7 @@ function omitSharedDefaults(defaults: JsonObject, values: JsonObject): JsonObjec
     const value = values[key] ?? null
     const defaultValue = Object.hasOwn(defaults, key) ? defaults[key] : undefined
     if (value === defaultValue) continue
-    put(
+    setOwnProperty(
       changedValues,
       key,
       isObject(value) && isObject(defaultValue) ? omitSharedDefaults(defaultValue, value) : value,
@@ -230,7 +230,7 @@ export function validateValues(catalog: Catalog, values: JsonObject): HelmReject
     // The library spreads its list of errors into a call, which fails for some hundred thousand.
     if (error instanceof RangeError)
       return [{ kind: 'schema', message: t`The values violate the schema in too many places to list.` }]
-    if (error instanceof TemplateError) return [{ kind: 'schema', message: error.message }]
+    if (error instanceof HelmError) return [{ kind: 'schema', message: error.message }]
     throw error
   }
 }
@@ -239,9 +239,9 @@ export function validateValues(catalog: Catalog, values: JsonObject): HelmReject
 function nameLaterPatch(catalog: Catalog, rejection: HelmRejection): HelmRejection {
   const { path = [] } = rejection
   const since = findReleaseAddingKey(catalog, path.at(-1) ?? '')
-  if (!since || !describeField(catalog, path)) return rejection
+  if (!since || !findChartSetting(catalog, path)) return rejection
   // Another setting may end in the same key, and be rejected for its type.
-  if (describeField({ ...catalog, schema: getReleaseSchema(catalog) }, path)) return rejection
+  if (findChartSetting({ ...catalog, schema: getReleaseSchema(catalog) }, path)) return rejection
   const message = t`${formatPath(path)} exists from chart ${since}, but this release uses ${catalog.chartVersion}.`
   return { ...rejection, message }
 }

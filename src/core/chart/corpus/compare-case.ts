@@ -3,7 +3,7 @@ import { encodeBase64 } from '../../text/go/encodings.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { renderValues, type RenderedValues } from '../render-values.ts'
 import type { Manifest } from '../render/chart.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 
 // Tests our renderer against the real Helm. A recorded case is a values file together with the output of
 // `helm template` for it.
@@ -101,7 +101,7 @@ function describeFirstDifferentLine(actual: string, expected: string): string {
 }
 
 function identifyManifest({ source, object }: Manifest): string {
-  const name = get(object, ['metadata', 'name'])
+  const name = getAtPath(object, ['metadata', 'name'])
   return `${source} ${JSON.stringify(object?.['kind'])} ${JSON.stringify(name)}`
 }
 

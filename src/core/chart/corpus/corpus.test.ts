@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { brotliDecompressSync, gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { getPatchCatalog, minors } from '../catalog/catalog.ts'
+import { getCatalogOfExactVersion, chartMinorsNewestFirst } from '../catalog/catalog.ts'
 import { loadVersion } from '../load-version.ts'
 import { compareCase, type CorpusCase } from './compare-case.ts'
 
@@ -10,7 +10,7 @@ const folder = join(import.meta.dirname, 'cases')
 const files = readdirSync(folder).toSorted()
 
 test('every chart version has recorded cases', () =>
-  expect(files.map((file) => file.replace('.jsonl.gz', ''))).toEqual(minors.toSorted()))
+  expect(files.map((file) => file.replace('.jsonl.gz', ''))).toEqual(chartMinorsNewestFirst.toSorted()))
 
 describe.each(files)('%s', async (file) => {
   const version = await loadVersion(file.replace('.jsonl.gz', ''))
@@ -35,7 +35,10 @@ test('the releases before and after each change in a patch release render as hel
     .map((line) => JSON.parse(line) as CorpusCase)
   for (const record of records) {
     const version = await loadVersion(record.chartVersion.replace(/\.\d+$/, ''))
-    const release = version && { ...version, catalog: getPatchCatalog(version.catalog, record.chartVersion) }
+    const release = version && {
+      ...version,
+      catalog: getCatalogOfExactVersion(version.catalog, record.chartVersion),
+    }
     expect.soft(release && compareCase(release, record), `case ${record.id}`).toEqual([])
   }
 })

@@ -12,7 +12,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { minors } from '../catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
 import type { Manifest } from '../render/chart.ts'
 import type { Json } from '../../text/json.ts'
 import { loadVersion } from '../load-version.ts'
@@ -174,12 +174,12 @@ async function checkVersion(minor: string): Promise<Problem[]> {
   })
 }
 
-const problems = (await Promise.all(minors.map(checkVersion))).flat()
+const problems = (await Promise.all(chartMinorsNewestFirst.map(checkVersion))).flat()
 const isQuirk = ({ kinds, path }: Quirk, problem: Problem): boolean =>
   kinds.includes(problem.kind) && path.test(problem.path)
 
 describe("rendered objects match Kubernetes' schemas", () => {
-  test.each(endsOf(minors))('%s, except for known quirks of the chart', (minor) => {
+  test.each(endsOf(chartMinorsNewestFirst))('%s, except for known quirks of the chart', (minor) => {
     const unknown = problems.filter(
       (problem) => problem.minor === minor && !quirks.some((quirk) => isQuirk(quirk, problem)),
     )

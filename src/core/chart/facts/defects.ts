@@ -1,6 +1,6 @@
 import { parseMinorNumber, parsePatchNumber } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { get, splitDottedPath } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 
 // Lists the known bugs of vCluster releases, so that we can warn users whose version and values are affected.
 
@@ -182,7 +182,7 @@ export function findTriggeredDefects(
   values: JsonObject,
   context: DefectContext = {},
 ): readonly (Defect & { readonly warning: DefectWarning })[] {
-  const setting = (path: string): Json | undefined => get(values, splitDottedPath(path))
+  const setting = (path: string): Json | undefined => getAtPath(values, splitDottedPath(path))
   return Object.values<Defect>(defects).flatMap(({ warning, ...defect }) =>
     warning && isAffected(defect, version) && warning.applies(setting, context)
       ? [{ ...defect, warning }]

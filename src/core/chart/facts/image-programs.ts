@@ -1,4 +1,4 @@
-import { innerCommand, type Option, type Word } from '../../text/shell/command.ts'
+import { commandAfterDoubleDash, type ShellOption, type ShellWord } from '../../text/shell/command.ts'
 
 // Records which programs each container image has, so that our jobs and `kubectl exec` commands call only
 // programs that exist.
@@ -72,5 +72,5 @@ export const listImagePrograms = (image: string): readonly string[] | null =>
 export const buildImageCommand = <Image extends keyof typeof images>(
   _: Image,
   program: (typeof images)[Image]['programs'][number],
-  ...parts: readonly (Word | Option)[]
-) => innerCommand(program, ...parts)
+  ...parts: readonly (ShellWord | ShellOption)[]
+) => commandAfterDoubleDash(program, ...parts)

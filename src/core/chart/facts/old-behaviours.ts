@@ -36,6 +36,6 @@ const oldBehaviours = {
 
 /** Checks whether the templates of the release that is being rendered have an old behaviour. */
 export const hasOldBehaviour = (
-  { chartRelease }: { readonly chartRelease: string },
+  { templatesVersion }: { readonly templatesVersion: string },
   name: keyof typeof oldBehaviours,
-): boolean => isAffected(oldBehaviours[name], chartRelease)
+): boolean => isAffected(oldBehaviours[name], templatesVersion)

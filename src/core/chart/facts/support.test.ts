@@ -21,7 +21,10 @@ test.each([
   ['for a running cluster', today, false, false, '0.37', null],
   ['the longest fixes, when all support has ended', '2027-04-01', false, true, '0.38', 'new'],
 ])('advises a version: %s', (_, date, hasPlatform, isNew, minor, only) => {
-  expect(adviseVersion({ today: date, hasPlatform }, { isNewCluster: isNew })).toMatchObject({ minor, only })
+  expect(adviseVersion({ today: date, hasPlatform }, { isNewCluster: isNew })).toMatchObject({
+    minor,
+    limitedTo: only,
+  })
 })
 
 test('the command line starts with the version that was right when the facts were collected', () => {

@@ -7,7 +7,7 @@ import facts from './support.json'
  * Support dates, and the Kubernetes versions with which a chart minor version was tested. Source: the
  * vCluster documentation.
  */
-export interface ReleaseFacts {
+export interface ChartMinorFacts {
   readonly released: string
   /** Until this date, bugs are fixed. */
   readonly endOfSupport: string
@@ -24,7 +24,7 @@ export interface ReleaseFacts {
   readonly kubernetes?: readonly string[]
 }
 
-const builtInFactsByMinor: Readonly<Record<string, ReleaseFacts>> = facts.releases
+const builtInFactsByMinor: Readonly<Record<string, ChartMinorFacts>> = facts.releases
 
 /** The date on which the facts were collected. Support dates after it may still change. */
 export const supportFactsDate = facts.checked
@@ -46,7 +46,7 @@ export interface SupportContext {
 export type SupportState = 'supported' | 'ending' | 'security' | 'ended'
 
 /** The support status of a minor version. */
-export interface Support {
+export interface SupportStatus {
   readonly state: SupportState
   /** The date on which this state ends, or has ended. */
   readonly until: string
@@ -55,7 +55,7 @@ export interface Support {
 interface AdviceOptions {
   /** False if the advice is for an upgrade. The default is true. */
   readonly isNewCluster?: boolean
-  readonly factsByMinor?: Readonly<Record<string, ReleaseFacts>>
+  readonly factsByMinor?: Readonly<Record<string, ChartMinorFacts>>
 }
 
 const millisecondsPerDay = 24 * 60 * 60 * 1000
@@ -69,7 +69,7 @@ export function getSupportStatus(
   minor: string,
   { today, hasPlatform = false }: SupportContext,
   factsByMinor = builtInFactsByMinor,
-): Support | null {
+): SupportStatus | null {
   const minorFacts = Object.hasOwn(factsByMinor, minor) ? factsByMinor[minor] : undefined
   if (!minorFacts) return null
   const longTermDates = hasPlatform ? minorFacts.longTerm : undefined
@@ -83,12 +83,12 @@ export function getSupportStatus(
 /** A recommended minor version. */
 export interface VersionAdvice {
   readonly minor: string
-  readonly support: Support
+  readonly support: SupportStatus
   /** Limits the advice: `new` to new virtual clusters, `platform` to users of vCluster Platform. */
-  readonly only: 'new' | 'platform' | null
+  readonly limitedTo: 'new' | 'platform' | null
 }
 
-const isInSupport = ({ state }: Support): boolean => state === 'supported' || state === 'ending'
+const isInSupport = ({ state }: SupportStatus): boolean => state === 'supported' || state === 'ending'
 
 /**
  * Recommends the newest supported minor version, preferring those that are not limited to new virtual
@@ -103,14 +103,14 @@ export function adviseVersion(
     const limitedTo = findAdviceLimit(minorFacts, context)
     if (limitedTo === 'new' && !isNewCluster) continue
     const support = getSupportStatus(minor, context, factsByMinor)
-    if (support) possibleAdvice.push({ minor, support, only: limitedTo })
+    if (support) possibleAdvice.push({ minor, support, limitedTo })
   }
   const [bestAdvice] = possibleAdvice.toSorted(compareBestFirst)
   if (!bestAdvice) throw new Error('no releases')
   return bestAdvice
 }
 
-function findAdviceLimit(minorFacts: ReleaseFacts, context: SupportContext): VersionAdvice['only'] {
+function findAdviceLimit(minorFacts: ChartMinorFacts, context: SupportContext): VersionAdvice['limitedTo'] {
   if (minorFacts.isLimited) return 'new'
   return minorFacts.longTerm && context.hasPlatform ? 'platform' : null
 }
@@ -126,11 +126,11 @@ function compareBestFirst(a: VersionAdvice, b: VersionAdvice): number {
 /** Ranks unsupported versions lowest, then those that are only for new virtual clusters. */
 function rankAdvice(advice: VersionAdvice): number {
   if (!isInSupport(advice.support)) return 0
-  return advice.only === 'new' ? 1 : 2
+  return advice.limitedTo === 'new' ? 1 : 2
 }
 
 /** Checks whether a minor version is recommended for new virtual clusters only. */
-export const isForNewOnly = (minor: string): boolean =>
+export const isOnlyForNewClusters = (minor: string): boolean =>
   Object.hasOwn(builtInFactsByMinor, minor) && builtInFactsByMinor[minor]?.isLimited === true
 
 /**

@@ -235,8 +235,8 @@ export const isAlertRules = (manifest: string): boolean =>
 
 /** Reads the settings from a PrometheusRule, which the user may have edited. */
 export function readAlertRules(manifest: string): AlertSettings {
-  const labels = read.map(readEmbeddedManifest(manifest).object, labelsPath)
-  const pairs = Object.keys(labels).map((key) => `${key}=${read.scalar(labels, [key])}`)
+  const labels = read.object(readEmbeddedManifest(manifest).object, labelsPath)
+  const pairs = Object.keys(labels).map((key) => `${key}=${read.scalarAsString(labels, [key])}`)
   return { labels: pairs.join(','), backupPeriod: Number(periodPattern.exec(manifest)?.[2]) }
 }
 

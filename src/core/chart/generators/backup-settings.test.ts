@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { readEmbeddedManifest } from '../../text/values/manifest-text.ts'
-import { get, splitDottedPath } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { type BackupJob, buildBackupJobManifest, type BackupSetting, defaultBackupJob } from './backup-job.ts'
 import {
   isBackupSettingLocked,
@@ -15,7 +15,10 @@ import {
 const s3: BackupJob = { ...defaultBackupJob, storage: 's3', bucket: 's3://ab', secret: 'keys' }
 const [toVolume, toS3] = [buildBackupJobManifest(defaultBackupJob), buildBackupJobManifest(s3)]
 const inPod = (manifest: string, path: string) =>
-  get(readEmbeddedManifest(manifest).object, splitDottedPath(`spec.jobTemplate.spec.template.spec.${path}`))
+  getAtPath(
+    readEmbeddedManifest(manifest).object,
+    splitDottedPath(`spec.jobTemplate.spec.template.spec.${path}`),
+  )
 
 test.each([
   ['a sidecar before the container', '- name: store', '- {name: sidecar}\n          - name: store'],

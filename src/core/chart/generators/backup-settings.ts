@@ -4,7 +4,7 @@ import {
   readEmbeddedManifest,
   setManifestValue,
 } from '../../text/values/manifest-text.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import type { Platform } from '../facts/platform.ts'
 import {
   backupAppLabel,
@@ -13,7 +13,7 @@ import {
   chooseS3Provider,
   formatSecretEnvSources,
 } from './backup-job.ts'
-import { writeFlowValue } from '../../text/values/format-value.ts'
+import { formatFlowValue } from '../../text/values/format-value.ts'
 
 // Reads and edits the settings of the etcd backup CronJob in the text of its manifest. The user may have
 // changed that text by hand, so each edit touches only the lines that it must.
@@ -31,14 +31,14 @@ const variableNames = {
 }
 
 const readText = (manifest: string, path: Path): string =>
-  read.scalar(readEmbeddedManifest(manifest).object, path)
+  read.scalarAsString(readEmbeddedManifest(manifest).object, path)
 const readList = (manifest: string, path: Path) => read.list(readEmbeddedManifest(manifest).object, path)
 const hasValue = (manifest: string, path: Path): boolean =>
-  get(readEmbeddedManifest(manifest).object, path) !== undefined
+  getAtPath(readEmbeddedManifest(manifest).object, path) !== undefined
 
 /** Returns the path of the list item with a name. If there is none, returns the path after the last item. */
 function findItemPath(manifest: string, list: Path, name: string): Path {
-  const names = readList(manifest, list).map((item) => read.text(item, ['name']))
+  const names = readList(manifest, list).map((item) => read.string(item, ['name']))
   return [...list, String(names.includes(name) ? names.lastIndexOf(name) : names.length)]
 }
 
@@ -85,7 +85,7 @@ export function readBackupJob(manifest: string): BackupJob {
     ? hasValue(manifest, findSettingPath(manifest, 'bucket'))
     : manifest.includes(variableNames.bucket)
   const secrets = readList(manifest, findSettingPath(manifest, 'secret')).map((source) =>
-    read.scalar(source, ['secretRef', 'name']),
+    read.scalarAsString(source, ['secretRef', 'name']),
   )
   return {
     storage: isS3 ? 's3' : 'volume',
@@ -117,7 +117,7 @@ export function isBackupSettingLocked(manifest: string, setting: BackupSetting):
   if (setting === 'schedule') return false
   // The form can edit only a single source, which must be a Secret.
   if (setting === 'secret')
-    return readList(manifest, path).some((source, index) => index > 0 || !get(source, ['secretRef']))
+    return readList(manifest, path).some((source, index) => index > 0 || !getAtPath(source, ['secretRef']))
   const envPath = path.slice(0, -1)
   return hasValue(manifest, [...path, 'valueFrom']) || readList(manifest, envPath).length === 0
 }
@@ -153,14 +153,14 @@ export function setBackupSetting(manifest: string, setting: BackupSetting, text:
 /** Adds our fixed user ID, or removes it for OpenShift. A user ID that the user chose is kept. */
 export function setBackupUser(manifest: string, isOpenShift: boolean): string {
   const user = { runAsUser: 65532, fsGroup: 65532 }
-  const { runAsNonRoot, runAsUser, fsGroup, ...rest } = read.map(
+  const { runAsNonRoot, runAsUser, fsGroup, ...rest } = read.object(
     readEmbeddedManifest(manifest).object,
     securityContextPath,
   )
   const hasCustomId = [runAsUser, fsGroup].some((id) => id !== undefined && id !== user.runAsUser)
   if (!runAsNonRoot || hasCustomId) return manifest
   const context = { runAsNonRoot, ...(!isOpenShift && user), ...rest }
-  const contextYaml = writeFlowValue(context, { isJson: false, lineStart: null, step: '' })
+  const contextYaml = formatFlowValue(context, { isJson: false, newlineWithIndent: null, indentStep: '' })
   return setManifestValue(manifest, securityContextPath, context, contextYaml)
 }
 

@@ -1,5 +1,5 @@
 import { readEmbeddedManifest } from '../../text/values/manifest-text.ts'
-import { equals, get, splitDottedPath } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 
 // Generates the PodDisruptionBudgets that we add to the values as extra manifests, and recognises them later.
 
@@ -46,5 +46,7 @@ export function isBudgetManifest(manifest: string, app: BudgetedApp): boolean {
   const generatedBudget = readEmbeddedManifest(buildDisruptionBudgetManifest(app)).object
   const limitField = app === 'coredns' ? 'spec.minAvailable' : 'spec.maxUnavailable'
   const comparedPaths = ['kind', 'metadata', limitField, 'spec.selector'].map(splitDottedPath)
-  return comparedPaths.every((path) => equals(get(userBudget, path), get(generatedBudget, path)))
+  return comparedPaths.every((path) =>
+    isSameJson(getAtPath(userBudget, path), getAtPath(generatedBudget, path)),
+  )
 }

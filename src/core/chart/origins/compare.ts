@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
-import { equals, get } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 import type { Manifest } from '../render/chart.ts'
 import { type ItemPairing, pairItems } from './pair-items.ts'
 
@@ -27,11 +27,11 @@ export interface TrialDifference {
 export type Trial = (overrides: JsonObject) => readonly TrialDifference[] | null
 
 function* findDifferences(before: Json, after: Json | undefined, path: Path): Generator<TrialDifference> {
-  if (equals(before, after)) return
+  if (isSameJson(before, after)) return
   if (after === undefined) yield { path, kind: 'gone', before }
   else if (isObject(before) && isObject(after)) {
     for (const [key, value] of Object.entries(before))
-      yield* findDifferences(value, get(after, [key]), [...path, key])
+      yield* findDifferences(value, getAtPath(after, [key]), [...path, key])
     for (const [key, value] of Object.entries(after))
       if (!Object.hasOwn(before, key)) yield { path, kind: 'added', after: { [key]: value } }
   } else if (Array.isArray(before) && Array.isArray(after)) yield* findListDifferences(before, after, path)
@@ -79,7 +79,7 @@ export function compareTrial(
   return [...realEntriesBySource].flatMap(([source, entries]) => {
     const before = entries.map(([, { object }]) => object)
     const after = (trialsBySource.get(source) ?? []).map(({ object }) => object)
-    if (equals(before, after)) return []
+    if (isSameJson(before, after)) return []
     const hasOneObjectEach = before.length === 1 && after.length === 1
     const pairing = hasOneObjectEach
       ? { partners: [0], ambiguousIndexes: new Set<number>() }

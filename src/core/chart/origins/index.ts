@@ -9,10 +9,10 @@ export {
   attachOrigins,
 } from './origins.ts'
 export {
-  originLimits,
+  tracingLimits,
   type SettingTrace,
   type TraceInput,
-  traceInSteps,
+  streamTraceProgress,
   type TraceProgress,
   traceSettings,
 } from './trace.ts'

@@ -1,6 +1,6 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { PathSet } from '../../text/values/path-set.ts'
-import { read, unset } from '../../text/values/tree.ts'
+import { read, unsetAtPath } from '../../text/values/tree.ts'
 import type { Trial, TrialDifference } from './compare.ts'
 
 // Finds the causes that changing one setting cannot reveal. If two settings each add the same RBAC rule,
@@ -34,7 +34,7 @@ type Search<Result> = Generator<null, Result>
 type ResetTest = (settings: readonly Path[], path: Path) => Search<Outcome>
 
 const resetSettings = (overrides: JsonObject, settings: readonly Path[]): JsonObject =>
-  settings.reduce((values, setting) => unset(values, setting), overrides)
+  settings.reduce((values, setting) => unsetAtPath(values, setting), overrides)
 
 /** Lists the paths of the list items that contain a path, or have it. A whole object is no list item. */
 const listEnclosingItems = (path: Path): readonly Path[] =>

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
 import type { JsonObject } from '../../text/json.ts'
-import { splitDottedPath, read, set } from '../../text/values/tree.ts'
+import { splitDottedPath, read, setAtPath } from '../../text/values/tree.ts'
 import { dumpManifests } from '../../text/values/write-yaml.ts'
 import { loadVersion } from '../load-version.ts'
 import { renderValues } from '../render-values.ts'
@@ -14,7 +14,7 @@ const etcd = 'controlPlane.backingStore.etcd.deploy'
 
 async function explained(settings: JsonObject, minor = '0.36') {
   const overrides = Object.entries(settings).reduce(
-    (values, [path, value]) => set(values, splitDottedPath(path), value),
+    (values, [path, value]) => setAtPath(values, splitDottedPath(path), value),
     {},
   )
   const version = await loadVersion(minor)
@@ -102,13 +102,15 @@ test.each([
   [`${pod}.persistence.addVolumes`, 'extension spec.template.spec.volumes'],
   [`${pod}.scheduling.affinity`, 'absence spec.template.spec'],
 ])('the empty %s knows where it would write', (name, expected) => {
-  const own = usual.traces.filter(({ setting }) => setting.join('.') === name)
-  expect(own.map(({ role, path }) => `${role} ${path.slice(1).join('.')}`)).toEqual([expected])
+  const own = usual.traces.filter(({ settingPath }) => settingPath.join('.') === name)
+  expect(own.map(({ role, manifestPath }) => `${role} ${manifestPath.slice(1).join('.')}`)).toEqual([
+    expected,
+  ])
 })
 
 test('a switch that is off is never why something exists', () => {
   expect(
-    usual.traces.filter(({ setting, role }) => setting[0] === 'privateNodes' && role === 'presence'),
+    usual.traces.filter(({ settingPath, role }) => settingPath[0] === 'privateNodes' && role === 'presence'),
   ).toEqual([])
 })
 
@@ -118,7 +120,9 @@ test('a role that either of two switches causes names both, and each rule only i
     Object.fromEntries([...switches, 'sync.fromHost.ingressClasses.enabled'].map((name) => [name, true])),
     '0.24',
   )
-  const rules = read.maps(docs.find(({ source }) => source.endsWith('clusterrole.yaml'))?.object, ['rules'])
+  const rules = read.objectList(docs.find(({ source }) => source.endsWith('clusterrole.yaml'))?.object, [
+    'rules',
+  ])
   const originOf = (resource: string) =>
     of('clusterrole')[`rules.${rules.findIndex((rule) => read.list(rule, ['resources']).includes(resource))}`]
   expect(originOf('ingressclasses')).toBe('presence sync.fromHost.ingressClasses.enabled!')

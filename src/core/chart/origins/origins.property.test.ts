@@ -2,8 +2,15 @@ import { type Arbitrary, array, assert, constant, constantFrom, property, record
 import { expect, test } from 'vitest'
 import { endsOf, runsOf } from '../../../testing/test-depth.setup.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { equals, formatPath, get, set, splitDottedPath, unset } from '../../text/values/tree.ts'
-import { minors } from '../catalog/catalog.ts'
+import {
+  isSameJson,
+  formatPath,
+  getAtPath,
+  setAtPath,
+  splitDottedPath,
+  unsetAtPath,
+} from '../../text/values/tree.ts'
+import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
 import { loadVersion } from '../load-version.ts'
 import { createValuesMerger, type LoadedChart } from '../render-config.ts'
 import type { Manifest } from '../render/chart.ts'
@@ -63,7 +70,7 @@ function generateOverrides(defaults: JsonObject): Arbitrary<JsonObject> {
     [
       ...names.map((name) => ({ path: splitDottedPath(name), value: values[name] ?? null })),
       ...flipped.map(({ path, value }) => ({ path, value: value !== true })),
-    ].reduce<JsonObject>((overrides, { path, value }) => set(overrides, path, value), {}),
+    ].reduce<JsonObject>((overrides, { path, value }) => setAtPath(overrides, path, value), {}),
   )
 }
 
@@ -87,25 +94,30 @@ function checkOrigins(version: LoadedChart, overrides: JsonObject, counts: Recor
     const key = JSON.stringify(values)
     if (!rendered.has(key)) {
       const { chartVersion } = version.catalog
-      const result = version.chart.render({ ...target, chartVersion, values: merge(values), isTrial: true })
+      const result = version.chart.render({
+        ...target,
+        chartVersion,
+        values: merge(values),
+        canSkipConfigYaml: true,
+      })
       rendered.set(key, result.ok ? result.manifests : null)
     }
     return rendered.get(key) ?? null
   }
   const manifests = render(overrides) ?? []
   const reset = (settings: readonly Path[]) =>
-    render(settings.reduce((all, path) => unset(all, path), overrides))
+    render(settings.reduce((all, path) => unsetAtPath(all, path), overrides))
   const change = (setting: Path) =>
-    listTrialValues(get(overrides, setting) ?? null)
+    listTrialValues(getAtPath(overrides, setting) ?? null)
       .flat()
-      .map((value) => render(set(overrides, setting, value)))
+      .map((value) => render(setAtPath(overrides, setting, value)))
 
   const traces = [...(traceSettings(version, { ...target, overrides })?.yours ?? [])].flat()
   const findOrigins = createOriginFinder(traces)
-  return traces.flatMap(({ path, setting }) => {
-    const named = findOrigins(path).filter((trace) => equals(trace.path, path))
-    if (!named.some((trace) => equals(trace.setting, setting))) return []
-    const [index, ...field] = path
+  return traces.flatMap(({ manifestPath, settingPath }) => {
+    const named = findOrigins(manifestPath).filter((trace) => isSameJson(trace.manifestPath, manifestPath))
+    if (!named.some((trace) => isSameJson(trace.settingPath, settingPath))) return []
+    const [index, ...field] = manifestPath
     const { source, object } = manifests[Number(index)] ?? {}
     const isFewer = (trial: readonly Manifest[], part: Path, isAnyIndex: boolean): boolean => {
       const [node] = listNodes(object, part, false)
@@ -115,7 +127,7 @@ function checkOrigins(version: LoadedChart, overrides: JsonObject, counts: Recor
           .flatMap((manifest) =>
             manifest.source === source ? listNodes(manifest.object, part, isAnyIndex) : [],
           )
-          .filter((other) => part.length === 0 || equals(other, node)).length
+          .filter((other) => part.length === 0 || isSameJson(other, node)).length
       return count(trial) < count(manifests)
     }
     const isOutOfPlace = (trial: readonly Manifest[] | null) => trial !== null && isFewer(trial, field, false)
@@ -129,21 +141,21 @@ function checkOrigins(version: LoadedChart, overrides: JsonObject, counts: Recor
 
     const findProof = (): string | undefined => {
       // Changing a value in a list moves nothing, so it must alter this very item and not an equal one.
-      if (setting.some(isIndex)) return change(setting).some(isOutOfPlace) ? 'item' : undefined
-      if ([reset([setting]), ...change(setting)].some(isAltered)) return 'alone'
-      const settings = named.map((trace) => trace.setting)
-      const withoutOthers = reset(settings.filter((other) => !equals(other, setting)))
+      if (settingPath.some(isIndex)) return change(settingPath).some(isOutOfPlace) ? 'item' : undefined
+      if ([reset([settingPath]), ...change(settingPath)].some(isAltered)) return 'alone'
+      const settings = named.map((trace) => trace.settingPath)
+      const withoutOthers = reset(settings.filter((other) => !isSameJson(other, settingPath)))
       const isNeeded = withoutOthers !== null && !isAltered(withoutOthers)
       return isNeeded && isAltered(reset(settings)) ? 'together' : undefined
     }
     const proof = findProof()
-    if (!proof) return [`${formatPath(setting)} for ${source} ${formatPath(field)}`]
+    if (!proof) return [`${formatPath(settingPath)} for ${source} ${formatPath(field)}`]
     counts[proof] = (counts[proof] ?? 0) + 1
     return []
   })
 }
 
-test.each(endsOf(minors))(
+test.each(endsOf(chartMinorsNewestFirst))(
   'in %s, a named setting alters its line, alone or together with the other named settings',
   async (minor) => {
     const version = await loadVersion(minor)

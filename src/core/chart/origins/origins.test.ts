@@ -12,7 +12,7 @@ import type { SettingTrace } from './trace.ts'
 /** A trace from `source setting role path`. */
 function traceOf(words: string): SettingTrace {
   const [source, setting = '', role, path = ''] = words.split(' ')
-  return { source, setting: setting.split('.'), role, path: path.split('.') } as SettingTrace
+  return { source, settingPath: setting.split('.'), role, manifestPath: path.split('.') } as SettingTrace
 }
 
 describe('the settings of a field', () => {
@@ -36,7 +36,7 @@ describe('the settings of a field', () => {
     ['are not those of another object', ['yours a presence 1', 'yours b value 1.x'], ''],
   ])('%s', (_, traces, expected) => {
     const found = createOriginFinder(traces.map(traceOf))(['0', 'x'])
-    expect(found.map(({ setting }) => setting.join('.')).join(' ')).toBe(expected)
+    expect(found.map(({ settingPath }) => settingPath.join('.')).join(' ')).toBe(expected)
   })
 })
 

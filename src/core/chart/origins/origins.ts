@@ -1,7 +1,7 @@
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
-import { equals, formatPath, get, isPathPrefix } from '../../text/values/tree.ts'
+import { isSameJson, formatPath, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
 import { dumpManifests } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import type { Manifest } from '../render/chart.ts'
@@ -33,8 +33,8 @@ function rankTraces(traces: readonly SettingTrace[]): readonly SettingTrace[] {
   const chosenTraces: SettingTrace[] = []
   for (const trace of sortedTraces)
     if (
-      (chosenTraces.length < maxSettings || trace.isJoint) &&
-      !chosenTraces.some(({ setting }) => isPathPrefix(trace.setting, setting))
+      (chosenTraces.length < maxSettings || trace.isOneOfSeveralCauses) &&
+      !chosenTraces.some(({ settingPath }) => isPathPrefix(trace.settingPath, settingPath))
     )
       chosenTraces.push(trace)
   return chosenTraces
@@ -47,7 +47,7 @@ function rankTraces(traces: readonly SettingTrace[]): readonly SettingTrace[] {
 export function createOriginFinder(traces: readonly SettingTrace[]): (path: Path) => readonly SettingTrace[] {
   const byPath = groupItems(
     traces.filter(({ role }) => role === 'value' || role === 'presence'),
-    ({ path }) => toPathKey(path),
+    ({ manifestPath }) => toPathKey(manifestPath),
   )
   const findOrigins = (path: Path): readonly SettingTrace[] => {
     const pathTraces = byPath.get(toPathKey(path))
@@ -124,28 +124,30 @@ export function attachOrigins(
   manifests: readonly Manifest[],
   traces: readonly SettingTrace[],
 ): readonly ExplainedManifest[] {
-  const byManifest = groupItems(traces, ({ path }) => path[0] ?? '')
+  const byManifest = groupItems(traces, ({ manifestPath }) => manifestPath[0] ?? '')
   return manifests.map((manifest, index) => {
     // The JSON output addresses fields, so a trace of one line in a multi-line string is attributed to the
     // whole string.
     const manifestTraces = (byManifest.get(String(index)) ?? [])
       .filter(({ role }) => role === 'value' || role === 'presence')
       .map((trace) =>
-        typeof get(manifest.object, trace.path.slice(1, -1)) === 'string'
-          ? { ...trace, path: trace.path.slice(0, -1) }
+        typeof getAtPath(manifest.object, trace.manifestPath.slice(1, -1)) === 'string'
+          ? { ...trace, manifestPath: trace.manifestPath.slice(0, -1) }
           : trace,
       )
     const findOrigins = createOriginFinder(manifestTraces)
-    const uniquePaths = [...new Map(manifestTraces.map(({ path }) => [toPathKey(path), path])).values()]
+    const uniquePaths = [
+      ...new Map(manifestTraces.map(({ manifestPath }) => [toPathKey(manifestPath), manifestPath])).values(),
+    ]
     const origins = uniquePaths.flatMap((path): readonly FieldOrigin[] => {
       const fieldTraces = findOrigins(path)
-      const settings = fieldTraces.map(({ setting }) => setting)
+      const settings = fieldTraces.map(({ settingPath }) => settingPath)
       // A field needs no entry of its own if the entry of its block already implies the same settings.
       const inheritedSettings = findOrigins(path.slice(0, -1)).map((parentTrace) => [
-        ...parentTrace.setting,
-        ...path.slice(parentTrace.path.length),
+        ...parentTrace.settingPath,
+        ...path.slice(parentTrace.manifestPath.length),
       ])
-      if (equals(settings, inheritedSettings)) return []
+      if (isSameJson(settings, inheritedSettings)) return []
       return [
         {
           path: path.slice(1),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Json } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { isOffOrEmptyValue, markScalars, listTrialValues, listTracedSettings } from './other-values.ts'
 
 test('a list or free-form map is one setting, and a section is split', () => {
@@ -58,7 +58,7 @@ test('marks keep the types, and leave switches, empty values and scripts as they
 
 test('a mark leads back to its setting, wherever it is rendered', () => {
   expect(pathsIn(marked).map((path) => path.join('.'))).toEqual(['list.0.key', 'list.0.n', 'list.1'])
-  expect(pathsIn(`--n=${JSON.stringify(get(marked, ['0', 'n']))}s`)).toEqual([['list', '0', 'n']])
+  expect(pathsIn(`--n=${JSON.stringify(getAtPath(marked, ['0', 'n']))}s`)).toEqual([['list', '0', 'n']])
 })
 
 test.each([undefined, 'gpu', 65_535, 799_999, 7_000_001])('%j is not a mark', (rendered) =>

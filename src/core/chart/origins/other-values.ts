@@ -1,5 +1,5 @@
 import { isObject, type Json, type JsonArray, asList, type Path } from '../../text/json.ts'
-import { equals, get } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 
 // To trace which fields of the manifests a setting affects, we render the chart with another value for it.
 // This file lists the settings and chooses those trial values.
@@ -24,7 +24,7 @@ export function* listTracedSettings(
   const isSection = path.length === 0 || (isObject(defaultValue) && Object.keys(defaultValue).length > 0)
   if (isObject(value) && isSection)
     for (const [key, child] of Object.entries(value))
-      yield* listTracedSettings(child, get(defaultValue, [key]), [...path, key])
+      yield* listTracedSettings(child, getAtPath(defaultValue, [key]), [...path, key])
   else yield { path, value, defaultValue }
 }
 
@@ -34,7 +34,7 @@ export const isMultilineText = (value: Json): boolean => typeof value === 'strin
  * Checks whether a value is off or empty. Such a value usually renders nothing, although another value would.
  */
 export const isOffOrEmptyValue = (value: Json | undefined): boolean =>
-  value === undefined || [false, null, '', {}, []].some((empty) => equals(value, empty))
+  value === undefined || [false, null, '', {}, []].some((empty) => isSameJson(value, empty))
 
 /**
  * Groups of values to try in place of a scalar or empty value. Of each group, only the first value that

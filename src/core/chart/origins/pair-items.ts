@@ -31,7 +31,8 @@ const listUnpaired = (items: readonly Item[]): readonly Item[] =>
   items.filter(({ partner }) => partner === undefined)
 
 const getKindAndName = ({ value }: Item): string =>
-  read.text(value, ['kind']) + (read.scalar(value, ['name']) || read.scalar(value, ['metadata', 'name']))
+  read.string(value, ['kind']) +
+  (read.scalarAsString(value, ['name']) || read.scalarAsString(value, ['metadata', 'name']))
 
 /** Items whose key is empty match nothing. */
 function findMatches([oldItems, newItems]: Match, getKey: (item: Item) => string): readonly Match[] {

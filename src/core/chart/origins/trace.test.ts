@@ -6,14 +6,14 @@ import type { LoadedChart } from '../render-config.ts'
 import type { Chart, RenderInput } from '../render/chart.ts'
 import { maxJointTrials } from './joint-causes.ts'
 import { createOriginFinder } from './origins.ts'
-import { originLimits, traceInSteps, traceSettings } from './trace.ts'
+import { tracingLimits, streamTraceProgress, traceSettings } from './trace.ts'
 
 /** One object for each template file, or false if the file renders nothing. Null rejects the values. */
 type Templates = (values: JsonObject, input: RenderInput) => readonly (JsonObject | false)[] | null
 
 function chartOf(defaults: JsonObject, templates: Templates, own = true): LoadedChart {
-  const chart: Pick<Chart, 'effective' | 'render'> = {
-    effective: (overrides) => coalesceValues(defaults, overrides),
+  const chart: Pick<Chart, 'mergeWithDefaults' | 'render'> = {
+    mergeWithDefaults: (overrides) => coalesceValues(defaults, overrides),
     render(input) {
       const manifests = templates(input.values, input)?.flatMap((object, file) =>
         object ? [{ source: String(file), object }] : [],
@@ -32,7 +32,10 @@ function allTraces(defaults: JsonObject, overrides: JsonObject, templates: Templ
   if (!steps) throw new Error('too large')
   return [...steps.yours, ...steps.defaults]
     .flat()
-    .map(({ source, setting, role, path }) => `${source} ${setting.join('.')}: ${role} ${path.join('.')}`)
+    .map(
+      ({ source, settingPath, role, manifestPath }) =>
+        `${source} ${settingPath.join('.')}: ${role} ${manifestPath.join('.')}`,
+    )
 }
 
 const traces: typeof allTraces = (...given) => [...new Set(allTraces(...given))]
@@ -55,7 +58,7 @@ describe('a chart default', () => {
     ['whose next value is rejected', 1, (a) => (a === 2 ? null : { a }), ['default a: value 0.a']],
     ['whose other values are all rejected', 1, (a) => (a === 1 ? { a } : null), []],
     ['whose marked items are rejected', [1], (a) => (read.number(a, ['0']) === 1 ? { a } : null), []],
-    ['whose item becomes a key', ['x'], (a) => ({ [read.text(a, ['0'])]: 1 }), []],
+    ['whose item becomes a key', ['x'], (a) => ({ [read.string(a, ['0'])]: 1 }), []],
     [
       'beside a number that looks like a mark',
       ['x'],
@@ -219,11 +222,11 @@ test.each([
     return []
   }
   traceSettings(chartOf({}, templates, own), { ...target, overrides: {} })
-  expect(inputs[0]).toEqual({ ...target, chartVersion, values: {}, isTrial: true })
+  expect(inputs[0]).toEqual({ ...target, chartVersion, values: {}, canSkipConfigYaml: true })
 })
 
 const stepsOf = (defaults: JsonObject, overrides: JsonObject) =>
-  traceInSteps(
+  streamTraceProgress(
     chartOf(defaults, ({ a = null, b = null }) => [{ a, b }]),
     { ...target, overrides },
   )
@@ -231,16 +234,16 @@ const stepsOf = (defaults: JsonObject, overrides: JsonObject) =>
 test("the steps begin with an empty one, and the user's settings come before the defaults", () => {
   const steps = [...stepsOf({ a: 1, b: false }, { b: true })]
   expect(
-    steps.map((step) => (typeof step === 'string' ? step : step.map(({ setting }) => setting[0]))),
+    steps.map((step) => (typeof step === 'string' ? step : step.map(({ settingPath }) => settingPath[0]))),
   ).toEqual([[], ['b'], 'yours', ['a'], 'all'])
 })
 
 test.each<[string, (excess: number) => JsonObject]>([
-  ['characters', (excess) => ({ a: 'x'.repeat(originLimits.characters - '{"a":""}'.length + excess) })],
+  ['characters', (excess) => ({ a: 'x'.repeat(tracingLimits.characters - '{"a":""}'.length + excess) })],
   [
     'settings',
     (excess) =>
-      Object.fromEntries(Array.from({ length: originLimits.settings + excess }, (_, key) => [key, 1])),
+      Object.fromEntries(Array.from({ length: tracingLimits.settings + excess }, (_, key) => [key, 1])),
   ],
 ])('values are traced up to the limit of %s', (_, valuesWith) => {
   expect(stepsOf({}, valuesWith(0)).next().value).toEqual([])

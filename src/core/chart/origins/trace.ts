@@ -1,6 +1,6 @@
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { PathSet } from '../../text/values/path-set.ts'
-import { equals, set, unset } from '../../text/values/tree.ts'
+import { isSameJson, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { type LoadedChart, createValuesMerger } from '../render-config.ts'
 import type { Manifest, RenderInput } from '../render/chart.ts'
 import { compareTrial, type Trial, type TrialDifference } from './compare.ts'
@@ -20,12 +20,12 @@ import {
 
 /** How one setting affects one field or block of the manifests. */
 export interface SettingTrace {
-  readonly setting: Path
+  readonly settingPath: Path
   /**
    * The affected field. Begins with the index of the manifest; a line of a multi-line string counts as a list
    * item.
    */
-  readonly path: Path
+  readonly manifestPath: Path
   /**
    * `value`: the setting decides the field's value, or the block is a copy of the setting.
    * `presence`: the block or object exists because of the setting.
@@ -42,7 +42,7 @@ export interface SettingTrace {
    * True if several settings each suffice to produce the field, so that it only changes when all of them
    * change.
    */
-  readonly isJoint?: boolean
+  readonly isOneOfSeveralCauses?: boolean
 }
 
 export interface TraceInput extends Pick<RenderInput, 'release' | 'kubeVersion'> {
@@ -77,7 +77,7 @@ interface Tracer {
  * Tracing time grows with the number of settings times the size of the values, so both are limited. The chart
  * has about 470 settings.
  */
-export const originLimits = { settings: 1000, characters: 100_000 }
+export const tracingLimits = { settings: 1000, characters: 100_000 }
 
 /** No template reads this key, so it changes only what depends on the values as a whole. */
 const meaninglessOverride = { trial: true }
@@ -91,16 +91,16 @@ export function traceSettings(loadedChart: LoadedChart, input: TraceInput): Lazy
   const mergeWithDefaults = createValuesMerger(loadedChart)
   const settings = [...listTracedSettings(mergeWithDefaults(overrides), mergeWithDefaults({}))]
   const isTooLarge =
-    settings.length > originLimits.settings || JSON.stringify(overrides).length > originLimits.characters
+    settings.length > tracingLimits.settings || JSON.stringify(overrides).length > tracingLimits.characters
   if (isTooLarge) return null
   const tracer = { runTrial: createTrialRunner(loadedChart, input), overrides }
-  const userSettings = settings.filter(({ value, defaultValue }) => !equals(value, defaultValue))
+  const userSettings = settings.filter(({ value, defaultValue }) => !isSameJson(value, defaultValue))
   const defaultSettings = settings.filter((setting) => !userSettings.includes(setting))
   return { yours: traceUserSettings(tracer, userSettings), defaults: traceDefaults(tracer, defaultSettings) }
 }
 
 /** Runs `traceSettings` as one sequence of plain data, which a worker can send. */
-export function* traceInSteps(
+export function* streamTraceProgress(
   loadedChart: LoadedChart,
   input: TraceInput,
 ): Generator<TraceProgress, undefined> {
@@ -124,10 +124,15 @@ export function* traceInSteps(
 function createTrialRunner(loadedChart: LoadedChart, { overrides, ...input }: TraceInput): Trial {
   const { chart, catalog } = loadedChart
   // A chart that the user supplied keeps the version in its Chart.yaml.
-  const chartVersion = catalog.own ? undefined : catalog.chartVersion
+  const chartVersion = catalog.userChart ? undefined : catalog.chartVersion
   const mergeWithDefaults = createValuesMerger(loadedChart)
   const render = (values: JsonObject): readonly Manifest[] | null => {
-    const result = chart.render({ ...input, chartVersion, values: mergeWithDefaults(values), isTrial: true })
+    const result = chart.render({
+      ...input,
+      chartVersion,
+      values: mergeWithDefaults(values),
+      canSkipConfigYaml: true,
+    })
     return result.ok ? result.manifests : null
   }
   const realManifests = render(overrides) ?? []
@@ -182,13 +187,13 @@ function traceByMarking(
   source: SettingTrace['source'],
 ): readonly SettingTrace[] {
   const { marked: markedValue, pathsIn: findMarkedSettings } = markScalars(setting)
-  const differences = runTrial(set(overrides, setting.path, markedValue)) ?? []
+  const differences = runTrial(setAtPath(overrides, setting.path, markedValue)) ?? []
   const traces: SettingTrace[] = []
   for (const { kind, path: manifestPath, before, after } of differences) {
     const isChangeOfUnmarkedValue = kind === 'changed' && findMarkedSettings(before).length === 0
     if (!isChangeOfUnmarkedValue) continue
     for (const settingPath of findMarkedSettings(after)) {
-      traces.push({ setting: settingPath, path: manifestPath, role: 'value', source })
+      traces.push({ settingPath, manifestPath, role: 'value', source })
     }
   }
   return traces
@@ -202,13 +207,13 @@ function traceFirstAcceptedValue(
   source: SettingTrace['source'],
 ): readonly SettingTrace[] {
   for (const trialValue of alternatives) {
-    const differences = runTrial(set(overrides, settingPath, trialValue))
+    const differences = runTrial(setAtPath(overrides, settingPath, trialValue))
     if (!differences) continue
     return differences
       .filter((difference) => isUsefulDifference(difference, source))
       .map((difference) => ({
-        setting: settingPath,
-        path: difference.path,
+        settingPath,
+        manifestPath: difference.path,
         role: deduceRole(difference, trialValue),
         source,
       }))
@@ -229,7 +234,7 @@ function isUsefulDifference({ kind }: TrialDifference, source: SettingTrace['sou
 function deduceRole({ kind, after }: TrialDifference, trialValue?: Json): SettingTrace['role'] {
   if (kind === 'changed') return 'value'
   if (kind !== 'added') return 'presence'
-  const wasTrialValueAdded = equals(after, trialValue)
+  const wasTrialValueAdded = isSameJson(after, trialValue)
   return wasTrialValueAdded ? 'extension' : 'absence'
 }
 
@@ -246,16 +251,16 @@ function traceByRemoving(
   if (typeof value === 'boolean' && defaultValue === !value) return []
   // If one of several equal list items is gone, it is the one whose value this setting is known to decide.
   const decidedPaths = new PathSet(
-    changeTraces.filter(({ role }) => role === 'value').map((trace) => trace.path),
+    changeTraces.filter(({ role }) => role === 'value').map((trace) => trace.manifestPath),
   )
-  const differences = runTrial(unset(overrides, settingPath)) ?? []
+  const differences = runTrial(unsetAtPath(overrides, settingPath)) ?? []
   return differences
     .filter(({ kind, path }) => kind !== 'ambiguous' || decidedPaths.overlaps(path))
     .map((difference) => {
       const isCopyOfSetting =
-        difference.kind === 'gone' && (isMultilineText(value) || equals(difference.before, value))
+        difference.kind === 'gone' && (isMultilineText(value) || isSameJson(difference.before, value))
       const role = isCopyOfSetting ? 'value' : deduceRole(difference)
-      return { setting: settingPath, path: difference.path, role, source: 'yours' }
+      return { settingPath, manifestPath: difference.path, role, source: 'yours' }
     })
 }
 
@@ -270,7 +275,7 @@ function* traceUnexplainedParts(
   knownTraces: readonly SettingTrace[],
 ): TraceSteps {
   const explainingTraces = knownTraces.filter(({ role }) => role !== 'absence')
-  const explainedPaths = new Set(explainingTraces.map((trace) => JSON.stringify(trace.path)))
+  const explainedPaths = new Set(explainingTraces.map((trace) => JSON.stringify(trace.manifestPath)))
   const isExplained = (path: Path): boolean => explainedPaths.has(JSON.stringify(path))
   const settingPaths = userSettings.map(({ path }) => path)
   for (const cause of findJointCauses(runTrial, overrides, settingPaths, isExplained)) {
@@ -280,11 +285,11 @@ function* traceUnexplainedParts(
       continue
     }
     yield cause.settings.map((settingPath) => ({
-      setting: settingPath,
-      path: cause.difference.path,
+      settingPath,
+      manifestPath: cause.difference.path,
       role: deduceRole(cause.difference),
       source: 'yours',
-      isJoint: cause.settings.length > 1,
+      isOneOfSeveralCauses: cause.settings.length > 1,
     }))
   }
 }

@@ -1,6 +1,6 @@
 import type { Catalog } from '../catalog/catalog.ts'
 import {
-  formatGenericPath,
+  formatWildcardPath,
   getChildSchemaNode,
   getRootSchemaNode,
   type ChartSchemaNode,
@@ -8,7 +8,7 @@ import {
 import { isObject, type Json, type JsonObject, asMap } from '../../text/json.ts'
 import type { PackedChart } from './chart.ts'
 import { resolveChartValues } from './values.ts'
-import { listFields } from '../catalog/list-settings.ts'
+import { listChartSettings } from '../catalog/list-settings.ts'
 
 // Builds a catalog (defaults, schema and flags of the settings) for a chart package that the user supplied.
 
@@ -48,8 +48,8 @@ function findRejectedPaths(catalog: Catalog, templates: readonly string[]): stri
   const removedPaths = templates.flatMap((text) =>
     [...text.matchAll(/fail "([\w.]+) was removed in /g)].map((match) => match[1] ?? ''),
   )
-  return listFields(catalog)
-    .map(({ path }) => formatGenericPath(path))
+  return listChartSettings(catalog)
+    .map(({ path }) => formatWildcardPath(path))
     .filter((path) =>
       removedPaths.some((removedPath) => path === removedPath || path.startsWith(`${removedPath}.`)),
     )
@@ -67,12 +67,12 @@ function findFlaggedPaths(
   hasFlag: (entry: JsonObject) => boolean,
   node = getRootSchemaNode(catalog),
 ): string[] {
-  if (node.genericPath.length >= maxSchemaDepth) return []
+  if (node.wildcardPath.length >= maxSchemaDepth) return []
   return listChildSchemas(node).flatMap(([segment, entry]) => {
     const child = getChildSchemaNode(catalog, node, segment)
     if (!child) return []
     return isObject(entry) && hasFlag(entry)
-      ? [formatGenericPath(child.genericPath)]
+      ? [formatWildcardPath(child.wildcardPath)]
       : findFlaggedPaths(catalog, hasFlag, child)
   })
 }

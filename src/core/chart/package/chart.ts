@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { decodeUtf8 } from '../../text/go/encodings.ts'
 import { toGoString } from '../../text/go/print.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import type { PackedFile } from '../../text/go/template/built-in.ts'
 import { type JsonObject, isObject, type Json, asMap, asList, parseJson } from '../../text/json.ts'
 import { ChartRejection, readTgz } from './archive.ts'
@@ -90,7 +90,7 @@ function readYaml(name: string, text: string): JsonObject {
     const value = fromYaml(text) ?? {}
     if (isObject(value)) return value
   } catch (error) {
-    if (!(error instanceof TemplateError)) throw error
+    if (!(error instanceof HelmError)) throw error
     throw new ChartRejection(`${name}: ${error.message}`)
   }
   throw new ChartRejection(t`${name} is not a map.`)

@@ -1,27 +1,27 @@
 import { gzipSync } from 'fflate'
 import { describe, expect, test } from 'vitest'
-import { describeField } from '../catalog/fields.ts'
+import { findChartSetting } from '../catalog/fields.ts'
 import { validateValues } from '../catalog/validate.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import { formatChartTitle } from '../../text/formats/minor.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { type ChartTexts, around, packedFiles, packed, small } from './charts.fixture.ts'
-import { openPackage, extractVclusterSection } from './open-package.ts'
+import { openChartPackage, extractVclusterSection } from './open-package.ts'
 import { isExhaustive } from '../../../testing/test-depth.setup.ts'
 
-const open = (texts: ChartTexts) => openPackage(packedFiles(texts), 0)
+const open = (texts: ChartTexts) => openChartPackage(packedFiles(texts), 0)
 
 const show = async (texts: ChartTexts, overrides: JsonObject = {}, outer: JsonObject = {}) =>
-  derive({ ...defaultConfig, overrides }, (await open(texts)).with(outer))
+  derive({ ...defaultConfig, overrides }, (await open(texts)).withWrapperValues(outer))
 
 const names = (view: Awaited<ReturnType<typeof show>>) =>
-  view.manifests.map(({ source, object }) => [source, get(object, ['metadata', 'name'])])
+  view.manifests.map(({ source, object }) => [source, getAtPath(object, ['metadata', 'name'])])
 
 test('a package and its folder are read as the same chart', async () => {
-  const [folder, file] = [await open(small()), await openPackage(packed(small()), 0)]
+  const [folder, file] = [await open(small()), await openChartPackage(packed(small()), 0)]
   expect(file.catalog.minor).toBe(folder.catalog.minor)
   expect(file.catalog.minor).toMatch(/^0\.99\.0@[0-9a-f]{16}$/)
   expect((await open(small({ 'templates/x.yaml': '' }))).catalog.minor).not.toBe(folder.catalog.minor)
@@ -33,7 +33,7 @@ test('a package and its folder are read as the same chart', async () => {
 
 test('a setting that only the package has is known, can be set and is rendered', async () => {
   const { catalog } = await open(small())
-  expect(describeField(catalog, ['courage', 'level'])).toMatchObject({ type: 'integer', default: 3 })
+  expect(findChartSetting(catalog, ['courage', 'level'])).toMatchObject({ type: 'integer', default: 3 })
   const view = await show(small(), { courage: { enabled: true, level: 7 } })
   expect(names(view)).toEqual([
     ['templates/statefulset.yaml', 'courage'],
@@ -48,14 +48,14 @@ test.each<[string, JsonObject, string, readonly string[]]>([
   ['a bound', { courage: { level: 0 } }, 'courage.level', ['courage', 'level']],
   ['a pattern', { courage: { name: 'A1' } }, '"^[a-z]+$"', ['courage', 'name']],
 ])("the package's schema rejects %s", async (_, overrides, message, path) => {
-  const { rejections } = await show(small(), overrides)
-  expect(rejections).toMatchObject([{ kind: 'schema', message: expect.stringContaining(message), path }])
+  const { helmRejections } = await show(small(), overrides)
+  expect(helmRejections).toMatchObject([{ kind: 'schema', message: expect.stringContaining(message), path }])
 })
 
 describe('a chart that contains vCluster', () => {
   test('is edited below its key, with its own defaults and objects', async () => {
     const chart = await open(around())
-    expect([chart.name, chart.version, chart.below]).toEqual(['acme', '1.2.3', ['tenant']])
+    expect([chart.name, chart.version, chart.valuesPrefix]).toEqual(['acme', '1.2.3', ['tenant']])
     expect(chart.catalog.defaults['courage']).toEqual({ enabled: false, level: 5 })
     const view = await show(around(), { courage: { enabled: true } }, { team: 'blue' })
     expect(names(view)).toEqual([
@@ -71,13 +71,13 @@ describe('a chart that contains vCluster', () => {
   })
 
   test('reports its own messages', async () => {
-    const { rejections } = await show(around(), {}, { team: '' })
-    expect(rejections).toEqual([{ kind: 'fail', message: 'name a team' }])
+    const { helmRejections } = await show(around(), {}, { team: '' })
+    expect(helmRejections).toEqual([{ kind: 'fail', message: 'name a team' }])
   })
 
   test('reports rejections relative to the vCluster part', async () => {
-    const { rejections } = await show(around(), { courage: { lvl: 1 } })
-    expect(rejections).toMatchObject([{ path: ['courage', 'lvl'] }])
+    const { helmRejections } = await show(around(), { courage: { lvl: 1 } })
+    expect(helmRejections).toMatchObject([{ path: ['courage', 'lvl'] }])
   })
 })
 
@@ -87,20 +87,20 @@ describe('invalid or malicious packages', () => {
   test.runIf(isExhaustive)(
     'the limit of an archive is exactly 50 MiB, so a bomb is not unpacked',
     async () => {
-      await expect(openPackage(zeros(50 * 1024 ** 2), 0)).rejects.toThrow('no Chart.yaml')
-      await expect(openPackage(zeros(50 * 1024 ** 2 + 1), 0)).rejects.toThrow('more than 50 MiB')
+      await expect(openChartPackage(zeros(50 * 1024 ** 2), 0)).rejects.toThrow('no Chart.yaml')
+      await expect(openChartPackage(zeros(50 * 1024 ** 2 + 1), 0)).rejects.toThrow('more than 50 MiB')
     },
   )
 
   test.each<[string, () => Promise<unknown>, string]>([
-    ['no archive', () => openPackage(new Uint8Array(100), 0), 'gzip'],
-    ['an archive of nothing', () => openPackage(packed({}), 0), 'no Chart.yaml'],
+    ['no archive', () => openChartPackage(new Uint8Array(100), 0), 'gzip'],
+    ['an archive of nothing', () => openChartPackage(packed({}), 0), 'no Chart.yaml'],
     ['another chart', () => open({ 'Chart.yaml': 'name: nginx\nversion: 1.0.0' }), 'nginx'],
-    ['a file from outside', () => openPackage(packed({ '../x': '' }), 0), '../x'],
-    ['a file of 5 MiB', () => openPackage(packed({ a: 'x'.repeat(5 * 1024 ** 2) }), 0), 'no Chart.yaml'],
+    ['a file from outside', () => openChartPackage(packed({ '../x': '' }), 0), '../x'],
+    ['a file of 5 MiB', () => openChartPackage(packed({ a: 'x'.repeat(5 * 1024 ** 2) }), 0), 'no Chart.yaml'],
     [
       'a longer file',
-      () => openPackage(packed({ a: 'x'.repeat(5 * 1024 ** 2 + 1) }), 0),
+      () => openChartPackage(packed({ a: 'x'.repeat(5 * 1024 ** 2 + 1) }), 0),
       'larger than 5 MiB',
     ],
     ['charts without end', () => open({ 'Chart.yaml': 'a: [' }), 'Chart.yaml'],
@@ -127,10 +127,10 @@ describe('invalid or malicious packages', () => {
     ['brackets without end', `a: ${'['.repeat(200_000)}`],
     ['parentheses without end', `{{ ${'('.repeat(100_000)} }}`],
   ])('stops %s with a message', async (_, text) => {
-    const { rejections, manifests } = await show(small({ 'templates/x.yaml': text }))
+    const { helmRejections, manifests } = await show(small({ 'templates/x.yaml': text }))
     expect(manifests).toEqual([])
-    expect(rejections).toHaveLength(1)
-    expect(rejections[0]?.message.length).toBeLessThan(400)
+    expect(helmRejections).toHaveLength(1)
+    expect(helmRejections[0]?.message.length).toBeLessThan(400)
   })
 
   test('schema patterns take time proportional to the text', async () => {
@@ -142,8 +142,8 @@ describe('invalid or malicious packages', () => {
       },
     }
     const chart = small({ 'values.schema.json': JSON.stringify(schema) })
-    const { rejections } = await show(chart, { bad: text, keys: { [text]: 'x', aaa: 'x', 'ok/': 'x' } })
-    expect(rejections.map(({ path, message }) => [path, message])).toEqual([
+    const { helmRejections } = await show(chart, { bad: text, keys: { [text]: 'x', aaa: 'x', 'ok/': 'x' } })
+    expect(helmRejections.map(({ path, message }) => [path, message])).toEqual([
       [['bad'], expect.stringContaining('"^(a+)+$"')],
       [['keys', 'aaa'], expect.stringContaining('a number')],
       [['keys', 'ok/'], expect.stringContaining('a number')],
@@ -183,15 +183,15 @@ const values = (text: string): unknown => {
 describe('a part of the values', () => {
   test('the part keeps its line numbers and can be put back', () => {
     const part = extractVclusterSection(file, ['vcluster'])
-    expect(part.outer).toEqual({ team: 'red', region: 'eu' })
+    expect(part.wrapperValues).toEqual({ team: 'red', region: 'eu' })
     expect(part.text.split('\n')[4]).toBe('# three members')
     expect(part.text.split('\n')[8]).toBe('            enabled: true # all')
     expect(values(part.text)).toEqual({
       sync: { toHost: { pods: { enabled: true } } },
       controlPlane: { statefulSet: {} },
     })
-    expect(part.restore(part.text)).toBe(file)
-    const changed = part.restore(`${part.text.trimEnd()}\nsleep:\n  auto: {}\n`)
+    expect(part.replaceInWholeFile(part.text)).toBe(file)
+    const changed = part.replaceInWholeFile(`${part.text.trimEnd()}\nsleep:\n  auto: {}\n`)
     const added = '        statefulSet: {}\n    sleep:\n        auto: {}\n'
     expect(changed).toBe(file.replace('        statefulSet: {}\n', added))
   })
@@ -211,10 +211,10 @@ describe('a part of the values', () => {
     ['no level', 'sync: {}', [], { sync: {} }, {}],
   ])('%s', (_, text, below, inner, outer) => {
     const part = extractVclusterSection(text, below)
-    expect([values(part.text), part.outer]).toEqual([inner, outer])
-    const set = part.restore('sync:\n  b: 2\n')
+    expect([values(part.text), part.wrapperValues]).toEqual([inner, outer])
+    const set = part.replaceInWholeFile('sync:\n  b: 2\n')
     const wanted = below.reduceRight<object>((value, key) => ({ [key]: value }), { sync: { b: 2 } })
     expect(values(set)).toMatchObject({ ...wanted })
-    expect(extractVclusterSection(set, below).outer).toEqual(outer)
+    expect(extractVclusterSection(set, below).wrapperValues).toEqual(outer)
   })
 })

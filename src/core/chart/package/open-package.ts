@@ -3,10 +3,10 @@ import { bytesToHex } from '@noble/hashes/utils.js'
 import { t } from '../../../i18n/index.ts'
 import {
   type Catalog,
-  minorsWithCandidatesLast,
+  chartMinorsNewestStableFirst,
   loadCatalog,
-  minors,
-  type OwnChart,
+  chartMinorsNewestFirst,
+  type UserChart,
 } from '../catalog/catalog.ts'
 import type { HelmRejection } from '../catalog/validate.ts'
 import type { Chart, Manifest } from '../render/chart.ts'
@@ -35,9 +35,9 @@ export { extractVclusterSection } from './vcluster-section.ts'
  * A chart from a package, with the same functions as the built-in versions. Its `catalog.minor` is an ID for
  * configs, drafts and links: vCluster's version and a digest of the contents.
  */
-export interface PackageVersion extends LoadedChart, OwnChart {
+export interface OpenedChartPackage extends LoadedChart, UserChart {
   /** Returns the same chart with the given values outside the vCluster section. */
-  with(wrapperValues: JsonObject): PackageVersion
+  withWrapperValues(wrapperValues: JsonObject): OpenedChartPackage
 }
 
 /** The vCluster chart in a package, and the path of its section in the values. */
@@ -58,11 +58,11 @@ const digestLength = 16
  * @throws ChartRejection with a message for the user, for example if the package does not contain vCluster
  *   and `acceptsAnyChart` is not set
  */
-export async function openPackage(
+export async function openChartPackage(
   source: Uint8Array | readonly PackedFile[],
   nowMs: number,
   { acceptsAnyChart = false }: { readonly acceptsAnyChart?: boolean | undefined } = {},
-): Promise<PackageVersion> {
+): Promise<OpenedChartPackage> {
   const files = source instanceof Uint8Array ? readTgz(source) : applyHelmIgnore(source)
   const rootChart = readChart(files)
   const { chart: resolvedChart, values: defaultValues } = resolveChartValues(rootChart, {})
@@ -74,17 +74,17 @@ export async function openPackage(
 
   const { versionLabel, kubernetesVersionSupport } = await guessVersionFacts(vclusterChart.version)
   const packageId = `${versionLabel}@${hashFiles(files)}`
-  const userChart: OwnChart = { name: rootChart.name, version: rootChart.version, below: sectionPath }
+  const userChart: UserChart = { name: rootChart.name, version: rootChart.version, valuesPrefix: sectionPath }
   const catalog: Catalog = {
     ...buildPackageCatalog(vclusterChart, { minor: packageId, kubernetesVersionSupport }),
     defaults: readSection(defaultValues, sectionPath),
-    own: userChart,
+    userChart,
   }
-  const withWrapperValues = (wrapperValues: JsonObject): PackageVersion => ({
+  const withWrapperValues = (wrapperValues: JsonObject): OpenedChartPackage => ({
     ...userChart,
     catalog,
     chart: createPackageChart(rootChart, sectionPath, wrapperValues, nowMs),
-    with: withWrapperValues,
+    withWrapperValues,
   })
   return withWrapperValues({})
 }
@@ -105,8 +105,8 @@ function findVcluster(chart: PackedChart): VclusterLocation | null {
  * version does not look like one of vCluster, its label appends it to the newest built-in one: `0.38+1.2.3`.
  */
 async function guessVersionFacts(packageVersion: string) {
-  const [newestMinor = ''] = minorsWithCandidatesLast
-  const oldestMinor = minors.at(-1) ?? ''
+  const [newestMinor = ''] = chartMinorsNewestStableFirst
+  const oldestMinor = chartMinorsNewestFirst.at(-1) ?? ''
   const bareVersion = vclusterVersionPattern.exec(packageVersion)?.groups?.['bareVersion']
   const isVclusterVersion = bareVersion !== undefined && isAtLeast(bareVersion, oldestMinor)
   const nearestMinor = isVclusterVersion ? `0.${parseMinorNumber(bareVersion)}` : newestMinor
@@ -153,7 +153,7 @@ function createPackageChart(
     resolvedChartsByValues.get(values) ?? resolveOverrides(values)
   const vclusterFolder = `${[rootChart.name, ...sectionPath].join('/charts/')}/`
   return {
-    effective(overrides) {
+    mergeWithDefaults(overrides) {
       try {
         const resolvedChart = resolveOverrides(overrides)
         const values = readSection(resolvedChart.values, sectionPath)
@@ -165,7 +165,7 @@ function createPackageChart(
         return overrides
       }
     },
-    rejections(values) {
+    validate(values) {
       try {
         const { chart, values: allValues } = getResolvedChart(values)
         return validateWithSubcharts(chart, allValues).map((rejection) =>
@@ -190,7 +190,7 @@ function createPackageChart(
       }
     },
     // A package renders in one piece, so its warm-up has a single step.
-    *warmUp(input) {
+    *warmUpInSteps(input) {
       this.render(input)
       yield
     },

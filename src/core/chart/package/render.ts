@@ -2,7 +2,7 @@ import type { Manifest, RenderInput, RenderResult } from '../render/chart.ts'
 import { sortManifests, splitManifests } from '../render/manifests.ts'
 import { parseKubeVersion } from '../render/render.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import {
   buildCapabilitiesObject,
   buildFilesObject,
@@ -16,7 +16,7 @@ import {
   type SourceFile,
   type TemplateSet,
 } from '../../text/go/template/template-set.ts'
-import { deepCopyGoValue, isGoMap, assignGoType, type GoMap } from '../../text/go/template/value.ts'
+import { deepCopyGoValue, isGoMap, registerGoTypeName, type GoMap } from '../../text/go/template/value.ts'
 import { ChartRejection } from './archive.ts'
 import type { PackedChart } from './chart.ts'
 import { satisfiesVersionConstraint } from './values.ts'
@@ -52,7 +52,7 @@ export function renderPackage(chart: PackedChart, input: RenderInput, now: numbe
  * is thrown again.
  */
 export function convertToRenderFailure(error: unknown): RenderResult & { readonly ok: false } {
-  if (error instanceof TemplateError) return { ok: false, kind: error.kind, message: error.message }
+  if (error instanceof HelmError) return { ok: false, kind: error.kind, message: error.message }
   if (error instanceof ChartRejection) return { ok: false, kind: 'render', message: error.message }
   if (error instanceof RangeError)
     return { ok: false, kind: 'render', message: 'the templates nest too deeply' }
@@ -110,7 +110,7 @@ function compareDeepestFirst({ name: a }: SourceFile, { name: b }: SourceFile): 
 }
 
 function buildChartObject({ metadata }: PackedChart, isRoot: boolean): GoMap {
-  const annotations = assignGoType('map[string]string', { ...(metadata['Annotations'] as GoMap) })
+  const annotations = registerGoTypeName('map[string]string', { ...(metadata['Annotations'] as GoMap) })
   return { ...(metadata as GoMap), Annotations: annotations, IsRoot: isRoot }
 }
 
@@ -131,7 +131,7 @@ function collectTemplateFiles(
     ...sharedData,
     Chart: buildChartObject(chart, parentPath === ''),
     Files: buildFilesObject(chart.files),
-    Values: assignGoType('common.Values', values),
+    Values: registerGoTypeName('common.Values', values),
     Subcharts: subcharts,
   }
   for (const subchart of chart.subcharts) {
@@ -181,7 +181,7 @@ function parseManifests(outputs: readonly TemplateOutput[], budget: WorkBudget):
     .map(({ source, document }) => {
       const object = previousObjects.get(document) ?? (fromYaml(document) as Manifest['object'])
       // A few lines with aliases can expand beyond the available memory.
-      budget.visit(object)
+      budget.chargeForValue(object)
       currentObjects.set(document, object)
       return { source, object }
     })

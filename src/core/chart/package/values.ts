@@ -5,8 +5,8 @@ import {
   getThoroughValidator,
 } from '../catalog/validate.ts'
 import { parseVersion, satisfiesVersionRange } from '../../text/go/semver.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
-import { put, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { HelmError } from '../../text/go/template-error.ts'
+import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { ChartRejection } from './archive.ts'
 import type { PackedChart, Dependency } from './chart.ts'
 
@@ -26,7 +26,7 @@ function copyMaps(map: JsonObject): MutableValues {
   const copy: MutableValues = {}
   for (const key of Object.keys(map)) {
     const value = map[key] ?? null
-    put(copy, key, isObject(value) ? copyMaps(value) : value)
+    setOwnProperty(copy, key, isObject(value) ? copyMaps(value) : value)
   }
   return copy
 }
@@ -39,7 +39,7 @@ function fillInDefaults(values: MutableValues, defaults: JsonObject, keepNulls: 
   for (const key of Object.keys(defaults)) {
     const defaultValue = defaults[key] ?? null
     const value = values[key]
-    if (!Object.hasOwn(values, key)) put(values, key, defaultValue)
+    if (!Object.hasOwn(values, key)) setOwnProperty(values, key, defaultValue)
     else if (value === null && !keepNulls && defaultValue !== null) delete values[key]
     else if (isMap(value) && isMap(defaultValue)) fillInDefaults(value, defaultValue, keepNulls)
   }
@@ -60,14 +60,14 @@ function coalesceInPlace(chart: PackedChart, values: MutableValues, keepNulls: b
   for (const key of Object.keys(defaults)) {
     const defaultValue = defaults[key] ?? null
     const value = values[key]
-    if (!Object.hasOwn(values, key)) put(values, key, defaultValue)
+    if (!Object.hasOwn(values, key)) setOwnProperty(values, key, defaultValue)
     else if (value === null && !keepNulls) delete values[key]
     else if (isMap(value) && isMap(defaultValue))
       fillInDefaults(value, defaultValue, keepNulls || chart.subcharts.some(({ name }) => name === key))
   }
   for (const subchart of chart.subcharts) {
     const { name } = subchart
-    if (!Object.hasOwn(values, name)) put(values, name, {})
+    if (!Object.hasOwn(values, name)) setOwnProperty(values, name, {})
     const subchartValues = values[name]
     if (!isMap(subchartValues)) throw new ChartRejection(`type mismatch on ${name}`)
     passGlobals(values, subchartValues)
@@ -86,10 +86,10 @@ function passGlobals(parentValues: MutableValues, subchartValues: MutableValues)
     const subchartValue = subchartGlobals[key]
     // Two maps are merged. If only one of the two values is a map, the subchart keeps its value.
     if (!isMap(value)) {
-      if (!isMap(subchartValue)) put(subchartGlobals, key, value)
-    } else if (!Object.hasOwn(subchartGlobals, key)) put(subchartGlobals, key, { ...value })
+      if (!isMap(subchartValue)) setOwnProperty(subchartGlobals, key, value)
+    } else if (!Object.hasOwn(subchartGlobals, key)) setOwnProperty(subchartGlobals, key, { ...value })
     else if (isMap(subchartValue))
-      put(subchartGlobals, key, fillInDefaults({ ...value }, subchartValue, alwaysKeepNulls))
+      setOwnProperty(subchartGlobals, key, fillInDefaults({ ...value }, subchartValue, alwaysKeepNulls))
   }
   subchartValues['global'] = subchartGlobals
 }
@@ -99,7 +99,7 @@ export function satisfiesVersionConstraint(constraint: string, version: string):
   try {
     return satisfiesVersionRange(constraint, parseVersion(version))
   } catch (error) {
-    if (error instanceof TemplateError) return false
+    if (error instanceof HelmError) return false
     throw error
   }
 }

@@ -2,7 +2,7 @@ import { measureIndent } from '../../text/basics.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { patchValuesText } from '../../text/values/patch-text.ts'
-import { set } from '../../text/values/tree.ts'
+import { setAtPath } from '../../text/values/tree.ts'
 import { dumpYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 
@@ -13,9 +13,9 @@ export interface VclusterSection {
   /** The section as a separate file, with the same line numbers as in the whole file. */
   readonly text: string
   /** The other values in the file. */
-  readonly outer: JsonObject
+  readonly wrapperValues: JsonObject
   /** Returns the whole file, with the section replaced by the given text. */
-  readonly restore: (sectionText: string) => string
+  readonly replaceInWholeFile: (sectionText: string) => string
 }
 
 /** Matches a line such as `vcluster:` or `vcluster: # comment`, whose value follows on the next lines. */
@@ -33,21 +33,22 @@ export function extractVclusterSection(fileText: string, sectionPath: Path): Vcl
     const file = readValues(fileText)
     const section = readValues(sectionText)
     if (!file.ok || !section.ok) return sectionText
-    return patchValuesText(fileText, set(file.values, sectionPath, section.values))
+    return patchValuesText(fileText, setAtPath(file.values, sectionPath, section.values))
   }
-  return { ...findSection(fileText, sectionPath), restore: replaceInWholeFile }
+  return { ...findSection(fileText, sectionPath), replaceInWholeFile }
 }
 
 /** Descends one key of the path at a time, and collects the values beside it. */
-function findSection(text: string, sectionPath: Path): Pick<VclusterSection, 'text' | 'outer'> {
+function findSection(text: string, sectionPath: Path): Pick<VclusterSection, 'text' | 'wrapperValues'> {
   const [key, ...remainingKeys] = sectionPath
   const parsedFile = readValues(text)
-  if (key === undefined || !parsedFile.ok) return { text, outer: {} }
+  if (key === undefined || !parsedFile.ok) return { text, wrapperValues: {} }
   const { [key]: value = null, ...siblingValues } = parsedFile.values
   const innerSection = findSection(extractKeyText(text, key, value), remainingKeys)
   return {
     text: innerSection.text,
-    outer: remainingKeys.length === 0 ? siblingValues : { ...siblingValues, [key]: innerSection.outer },
+    wrapperValues:
+      remainingKeys.length === 0 ? siblingValues : { ...siblingValues, [key]: innerSection.wrapperValues },
   }
 }
 

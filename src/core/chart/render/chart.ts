@@ -1,7 +1,7 @@
 import type { HelmRejection } from '../catalog/validate.ts'
 import type { Release } from '../../config.ts'
 import type { FastEncodings } from '../../text/go/encodings.ts'
-import type { TemplateErrorKind } from '../../text/go/template-error.ts'
+import type { HelmErrorKind } from '../../text/go/template-error.ts'
 import type { JsonObject } from '../../text/json.ts'
 
 // The interface of a chart: how to merge, validate and render values as Helm would.
@@ -29,21 +29,21 @@ export interface RenderInput {
    * The version whose templates a built-in chart runs, such as `0.36.0`. If it is missing, `chartVersion` is
    * used. If the chart does not know that version either, it runs its latest templates.
    */
-  readonly chartRelease?: string | undefined
+  readonly templatesVersion?: string | undefined
   /** Replaces the built-in encoding and hash functions with faster ones, such as those of Node.js. */
-  readonly codec?: FastEncodings | undefined
+  readonly encodings?: FastEncodings | undefined
   /**
    * Lets the chart leave `config.yaml` and its hash empty. It is set when many renders are only compared with
    * each other, to find out which setting affects which field.
    */
-  readonly isTrial?: true
+  readonly canSkipConfigYaml?: true
 }
 
 export type RenderResult =
   | { readonly ok: true; readonly manifests: readonly Manifest[] }
   | {
       readonly ok: false
-      readonly kind: TemplateErrorKind
+      readonly kind: HelmErrorKind
       readonly message: string
       readonly path?: readonly string[]
     }
@@ -55,16 +55,16 @@ export type RenderResult =
  */
 export interface Chart {
   /** Returns the values that templates see. */
-  effective(overrides: JsonObject, templatesVersion?: string): JsonObject
+  mergeWithDefaults(overrides: JsonObject, templatesVersion?: string): JsonObject
   /** Lists the violations of the schema; there are none if the values are valid. */
-  rejections(effectiveValues: JsonObject, templatesVersion?: string): readonly HelmRejection[]
+  validate(effectiveValues: JsonObject, templatesVersion?: string): readonly HelmRejection[]
   /** Works like `helm template`. If the chart rejects the values, the result says so; nothing is thrown. */
   render(input: RenderInput): RenderResult
   /**
    * Runs the rendering code once, so that the JavaScript engine compiles it. Each iteration of the result
    * runs one small step, so that the page can respond in between.
    */
-  warmUp(input: RenderInput): Iterable<undefined>
+  warmUpInSteps(input: RenderInput): Iterable<undefined>
 }
 
 /** Returns the first object that a chart template (`service.yaml`) renders, or null. */

@@ -9,7 +9,7 @@ it.each<[Json, Json | undefined]>([
   [{ a: { b: null } }, undefined],
   [{ a: {} }, undefined],
 ])('reads a.b of %j as %j', async (own, expected) =>
-  expect((await contextWith(own)).value('own.a.b')).toBe(expected),
+  expect((await contextWith(own)).getValue('own.a.b')).toBe(expected),
 )
 
 it.each<[Json, string]>([
@@ -19,21 +19,24 @@ it.each<[Json, string]>([
   [{ a: [] }, "can't evaluate field b in type interface {}"],
 ])('fails like Go to read a.b of %j, and names the parent', async (own, message) => {
   const context = await contextWith(own)
-  expect(() => context.value('own.a.b')).toThrow(
+  expect(() => context.getValue('own.a.b')).toThrow(
     expect.objectContaining({ kind: 'render', message, path: ['own', 'a'] }),
   )
 })
 
 it('finds no inherited property among the values or the named templates', async () => {
   const context = await contextWith({})
-  expect([context.value('own.constructor'), context.named('constructor')]).toEqual([undefined, undefined])
+  expect([context.getValue('own.constructor'), context.includeTemplate('constructor')]).toEqual([
+    undefined,
+    undefined,
+  ])
 })
 
 it('shows written and shared values to later templates, and keeps the earlier values intact', async () => {
   const context = await contextWith({ a: 1 })
   const before = context.values
-  context.write('own.b.c', 2)
-  expect([before['own'], context.value('own')]).toEqual([{ a: 1 }, { a: 1, b: { c: 2 } }])
-  context.share({ own: 3 })
-  expect(context.value('own')).toBe(3)
+  context.setValue('own.b.c', 2)
+  expect([before['own'], context.getValue('own')]).toEqual([{ a: 1 }, { a: 1, b: { c: 2 } }])
+  context.replaceValues({ own: 3 })
+  expect(context.getValue('own')).toBe(3)
 })

@@ -2,9 +2,9 @@ import type { DeploymentStrategy } from 'kubernetes-types/apps/v1'
 import type { ServicePort, Container, EnvVar, Probe, Volume, VolumeMount } from 'kubernetes-types/core/v1'
 import type { PolicyRule } from 'kubernetes-types/rbac/v1'
 import { builtInEncodings, type FastEncodings } from '../../text/go/encodings.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import type { JsonObject, Json } from '../../text/json.ts'
-export { TemplateError, type TemplateErrorKind } from '../../text/go/template-error.ts'
+export { HelmError, type HelmErrorKind } from '../../text/go/template-error.ts'
 
 // The Helm templates of the vCluster chart are ported to TypeScript functions. This file defines the context
 // that those functions get, including the pieces of templates that differ between chart minor versions. Only
@@ -30,7 +30,7 @@ export type Template = (context: TemplateContext) => readonly (KubernetesObject 
  */
 export interface ChartTemplates {
   readonly templates: Readonly<Record<string, Template>>
-  readonly parts: VersionSpecificParts
+  readonly versionSpecific: VersionSpecificParts
 }
 
 /**
@@ -39,17 +39,17 @@ export interface ChartTemplates {
  */
 interface OlderChartChanges {
   readonly templates?: Readonly<Record<string, Template | null>>
-  readonly parts?: Partial<VersionSpecificParts>
+  readonly versionSpecific?: Partial<VersionSpecificParts>
 }
 
 /** Builds an older chart minor version from the next later one, by replacing some templates and parts. */
-export function overlay(newer: ChartTemplates, changes: OlderChartChanges): ChartTemplates {
+export function deriveOlderChart(newer: ChartTemplates, changes: OlderChartChanges): ChartTemplates {
   const templates: Record<string, Template> = { ...newer.templates }
   for (const [file, template] of Object.entries(changes.templates ?? {})) {
     if (template) templates[file] = template
     else delete templates[file]
   }
-  return { templates, parts: { ...newer.parts, ...changes.parts } }
+  return { templates, versionSpecific: { ...newer.versionSpecific, ...changes.versionSpecific } }
 }
 
 /** The host's Kubernetes version as templates see it: `v1.31.1`, `1`, `31`. */
@@ -66,31 +66,31 @@ interface TemplateData {
   readonly release: { readonly name: string; readonly namespace: string; readonly isUpgrade: boolean }
   readonly chart: { readonly name: string; readonly version: string }
   /** The exact version whose templates run (`0.31.1`). Unlike `chart.version`, it cannot be overridden. */
-  readonly chartRelease: string
+  readonly templatesVersion: string
   readonly kubeVersion: KubeVersion
-  readonly parts: VersionSpecificParts
+  readonly versionSpecific: VersionSpecificParts
 }
 
 /** The data and the functions that a template gets. */
 export interface TemplateContext extends TemplateData {
   /** The functions for Base64 and hashes. */
-  readonly codec: FastEncodings
+  readonly encodings: FastEncodings
   /**
    * Reads `.Values.a.b.c` by a dotted path of fixed keys (never a user's key, which may contain dots). A
    * missing or null leaf is `undefined`; a missing or null parent throws the same template error as Go.
    */
-  value(path: string): Json | undefined
+  getValue(path: string): Json | undefined
   /**
    * Runs one of the chart's `define` blocks, like Helm's `include`. Returns undefined if it is not supported.
    */
-  named(name: string): string | undefined
+  includeTemplate(name: string): string | undefined
   /** Works like sprig's `set`: templates that run later see the change. */
-  write(path: string, value: Json): void
+  setValue(path: string, value: Json): void
   /**
    * Replaces the values for all templates that run later, after a template in the values may have changed
    * them.
    */
-  share(values: JsonObject): void
+  replaceValues(values: JsonObject): void
 }
 
 const keysByPath = new Map<string, readonly string[]>()
@@ -110,9 +110,9 @@ function lookUpValue(values: JsonObject, path: string): Json | undefined {
   for (let i = 0; i < keys.length; i++) {
     const key = keys[i] as string
     if (node === null || node === undefined)
-      throw new TemplateError('render', `nil pointer evaluating interface {}.${key}`, keys.slice(0, i))
+      throw new HelmError('render', `nil pointer evaluating interface {}.${key}`, keys.slice(0, i))
     if (typeof node !== 'object' || Array.isArray(node))
-      throw new TemplateError('render', `can't evaluate field ${key} in type interface {}`, keys.slice(0, i))
+      throw new HelmError('render', `can't evaluate field ${key} in type interface {}`, keys.slice(0, i))
     node = Object.hasOwn(node, key) ? (node as JsonObject)[key] : undefined
   }
   return node ?? undefined
@@ -128,7 +128,7 @@ function copyWithValue(node: Json | undefined, keys: readonly string[], value: J
 
 interface ContextInput extends TemplateData {
   /** The default is the built-in encodings. */
-  readonly codec?: FastEncodings | undefined
+  readonly encodings?: FastEncodings | undefined
 }
 
 /**
@@ -138,17 +138,19 @@ export function createContext(input: ContextInput): TemplateContext {
   let values = input.values
   const context: TemplateContext = {
     ...input,
-    codec: input.codec ?? builtInEncodings,
+    encodings: input.encodings ?? builtInEncodings,
     get values() {
       return values
     },
-    value: (path) => lookUpValue(values, path),
-    named: (name) =>
-      Object.hasOwn(input.parts.named, name) ? input.parts.named[name]?.(context) : undefined,
-    write: (path, value) => {
+    getValue: (path) => lookUpValue(values, path),
+    includeTemplate: (name) =>
+      Object.hasOwn(input.versionSpecific.namedTemplates, name)
+        ? input.versionSpecific.namedTemplates[name]?.(context)
+        : undefined,
+    setValue: (path, value) => {
       values = copyWithValue(values, splitPath(path), value) as JsonObject
     },
-    share: (newValues) => {
+    replaceValues: (newValues) => {
       values = newValues
     },
   }
@@ -163,14 +165,14 @@ interface VersionSpecificParts extends NamingParts, RbacParts, WorkloadParts, Ne
 
 interface NamingParts {
   /** The value of the `chart` label (`vcluster.version.label`). */
-  chartLabel(context: TemplateContext): string
+  formatChartLabel(context: TemplateContext): string
 }
 
 /** A metrics path of the control plane for Prometheus. */
 export interface MetricsEndpoint {
   readonly path: string
   /** Whether the component runs. */
-  readonly when: TemplateCondition
+  readonly isServed: TemplateCondition
 }
 
 /** Differences in Services, routes, monitoring and policies. */
@@ -179,33 +181,33 @@ export interface NetworkParts {
    * Returns the release name for the selectors of Services, policies and budgets; older charts omit the
    * quotes.
    */
-  releaseSelector(context: TemplateContext): string
+  getSelectorReleaseName(context: TemplateContext): string
   /** Whether the control-plane pods run in the release's namespace. */
-  runsWorkload(context: TemplateContext): boolean
+  deploysControlPlanePods(context: TemplateContext): boolean
   /** The ports of the Service between `https` and `kubelet`. */
-  extraServicePorts(context: TemplateContext): readonly ServicePort[]
+  buildExtraServicePorts(context: TemplateContext): readonly ServicePort[]
   /** The metrics endpoint of each component, in the order of the output. */
   readonly metricsEndpoints: Readonly<Record<string, MetricsEndpoint>>
   /** How often Prometheus reads the metrics, as YAML reads it. */
-  scrapeInterval(context: TemplateContext): Json
+  getScrapeInterval(context: TemplateContext): Json
   /** Combines the user's Ingress spec with the fields that the chart adds. */
-  ingressSpec(context: TemplateContext, userSpec: Json | undefined, chartFields: JsonObject): Json
+  buildIngressSpec(context: TemplateContext, userSpec: Json | undefined, chartFields: JsonObject): Json
   /** Returns the namespace of the quota, the limits, and the network policy for the tenants' pods. */
-  policyNamespace(context: TemplateContext): string
+  getPolicyNamespace(context: TemplateContext): string
   /** Fields of a LimitRange besides its defaults. */
   readonly limitRangeBounds: readonly ('min' | 'max')[]
   /** The chart's `define` blocks that strings in the values can include, and their output, by name. */
-  readonly named: Readonly<Record<string, (context: TemplateContext) => string>>
+  readonly namedTemplates: Readonly<Record<string, (context: TemplateContext) => string>>
 }
 
 /** A condition on the values (and the host) for adding a feature's rules. */
 export type TemplateCondition = (context: TemplateContext) => boolean
 
 /** Returns the RBAC rules that a feature adds to a Role or ClusterRole; none if it is disabled. */
-export type RuleSource = (context: TemplateContext) => readonly PolicyRule[]
+export type PolicyRulesBuilder = (context: TemplateContext) => readonly PolicyRule[]
 
 /** Locates the Secret with the API key by which the virtual cluster connects to vCluster Platform. */
-export interface PlatformKey {
+export interface PlatformKeyLocation {
   readonly createsRbac: boolean
   readonly namespace: string
   /** Null only if an older chart gets an explicit null. */
@@ -215,71 +217,71 @@ export interface PlatformKey {
 /** Differences in roles and their bindings. The entries of each record are in the order of the output. */
 export interface RbacParts {
   /** The rules of role.yaml, by feature. */
-  readonly roleRules: Readonly<Record<string, RuleSource>>
+  readonly roleRules: Readonly<Record<string, PolicyRulesBuilder>>
   /** The rules of clusterrole.yaml, by feature. */
-  readonly clusterRoleRules: Readonly<Record<string, RuleSource>>
+  readonly clusterRoleRules: Readonly<Record<string, PolicyRulesBuilder>>
   /**
    * Conditions under which `rbac.clusterRole.enabled: auto` creates a ClusterRole
    * (`vcluster.createClusterRole`).
    */
-  readonly clusterRoleTriggers: Readonly<Record<string, TemplateCondition>>
+  readonly conditionsNeedingClusterRole: Readonly<Record<string, TemplateCondition>>
   /** Whether the Role and its binding must cover all namespaces of the host. */
   readonly spansNamespaces: TemplateCondition
-  platformKey(context: TemplateContext): PlatformKey
+  readPlatformKeyLocation(context: TemplateContext): PlatformKeyLocation
 }
 
 /** The Kubernetes distribution of the virtual cluster. */
 export interface ChartDistro {
   readonly name: 'k8s' | 'k3s' | 'k0s'
   /** The init containers that provide its binaries. */
-  containers(context: TemplateContext): readonly Container[]
+  buildInitContainers(context: TemplateContext): readonly Container[]
   /** Empty volumes that only this distribution needs. */
-  readonly scratchMounts: readonly VolumeMount[]
+  readonly emptyDirMounts: readonly VolumeMount[]
 }
 
 /**
  * A place where the release name appears as a label: on the control plane's StatefulSet or Deployment, in its
  * selector, on its pods, or anywhere in deployed etcd.
  */
-export type ReleasePlace = 'workload' | 'selector' | 'pods' | 'etcd'
+export type ReleaseLabelPlace = 'workload' | 'selector' | 'pods' | 'etcd'
 
 /** Differences in the workload, which is the control plane's StatefulSet or Deployment. */
 export interface WorkloadParts {
   /** These run before the workload is rendered. Each throws a TemplateError if the values are invalid. */
-  readonly checks: readonly ((context: TemplateContext) => void)[]
+  readonly valueValidators: readonly ((context: TemplateContext) => void)[]
   /** `vcluster.kind`: the kind of the control plane's workload. */
-  kind(context: TemplateContext): 'StatefulSet' | 'Deployment'
+  chooseWorkloadKind(context: TemplateContext): 'StatefulSet' | 'Deployment'
   /** How the pods of a Deployment are replaced. */
-  strategy(context: TemplateContext): DeploymentStrategy
+  buildDeploymentStrategy(context: TemplateContext): DeploymentStrategy
   /** `vcluster.persistence.volumeClaim.enabled`: whether the control plane has its own volume claim. */
-  volumeClaimEnabled(context: TemplateContext): boolean
+  isVolumeClaimEnabled(context: TemplateContext): boolean
   /** The backing stores that are considered, as paths below `controlPlane.backingStore`. */
   readonly backingStores: readonly string[]
   /** `vcluster.distro`: the name of the distribution in use. */
-  distro(context: TemplateContext): ChartDistro['name']
-  distroInUse(context: TemplateContext): ChartDistro
+  getDistroName(context: TemplateContext): ChartDistro['name']
+  chooseDistro(context: TemplateContext): ChartDistro
   /** The init containers of the k8s distribution. */
-  kubernetesContainers(context: TemplateContext): readonly Container[]
+  buildKubernetesInitContainers(context: TemplateContext): readonly Container[]
   /** `vcluster.k8s.image.tag` */
-  kubernetesTag(context: TemplateContext): string
+  formatKubernetesImageTag(context: TemplateContext): string
   /** `vcluster.vClusterConfigHash` */
-  configHash(context: TemplateContext): string
-  readonly unquotedReleases: readonly ReleasePlace[]
+  computeConfigHash(context: TemplateContext): string
+  readonly placesWithUnquotedReleaseName: readonly ReleaseLabelPlace[]
   /** The timings and thresholds of a probe. */
-  probeNumbers(
+  buildProbeTimings(
     context: TemplateContext,
     probe: 'livenessProbe' | 'readinessProbe' | 'startupProbe',
   ): Omit<Probe, 'httpGet'>
-  containerSecurityContext(context: TemplateContext): Pick<Container, 'securityContext'>
+  buildContainerSecurityContext(context: TemplateContext): Pick<Container, 'securityContext'>
   /** Maps the name of an environment variable to the path of the pod's field that it contains. */
-  readonly podFields: Readonly<Record<string, string>>
-  userEnv(context: TemplateContext): readonly EnvVar[]
+  readonly podFieldVariables: Readonly<Record<string, string>>
+  buildUserEnv(context: TemplateContext): readonly EnvVar[]
   /** The chart's own volumes after those for binaries, and their mounts. */
-  baseVolumes(context: TemplateContext): readonly Volume[]
-  baseMounts(context: TemplateContext): readonly VolumeMount[]
+  buildBaseVolumes(context: TemplateContext): readonly Volume[]
+  buildBaseVolumeMounts(context: TemplateContext): readonly VolumeMount[]
   /** Mount path of the config Secret. */
   readonly configFolder: string
   /** The volumes added by `persistence.addVolumes`. */
-  addedVolumes(context: TemplateContext): readonly Volume[]
+  buildAddedVolumes(context: TemplateContext): readonly Volume[]
   readonly etcdProbePaths: { readonly liveness: string; readonly startup: string }
 }

@@ -1,4 +1,4 @@
-import { printValue, isTruthyInGo } from '../../text/go/print.ts'
+import { toGoStringOrEmpty, isTruthyInGo } from '../../text/go/print.ts'
 import { quoteGoString } from '../../text/go/template/printf.ts'
 import { toYaml } from '../../text/go/to-yaml.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
@@ -20,8 +20,8 @@ export interface CoreDnsShape {
 
 /** Returns the virtual cluster's domain after a space, or '' if it is the default. */
 export function formatClusterZone(context: TemplateContext): string {
-  const domain = context.value('networking.advanced.clusterDomain')
-  return isTruthyInGo(domain) && domain !== 'cluster.local' ? ` ${printValue(domain)}` : ''
+  const domain = context.getValue('networking.advanced.clusterDomain')
+  return isTruthyInGo(domain) && domain !== 'cluster.local' ? ` ${toGoStringOrEmpty(domain)}` : ''
 }
 
 /**
@@ -57,7 +57,7 @@ const formatProbe = (
 /** Writes the CoreDNS container, as text. The control plane replaces the placeholders in double braces. */
 const formatContainer = (context: TemplateContext): string => `        - name: coredns
           image: ${formatImage(context)}
-          imagePullPolicy: IfNotPresent${formatBlockIfSet(context.value(`${deploymentSection}.resources`), 12, '          resources:')}
+          imagePullPolicy: IfNotPresent${formatBlockIfSet(context.getValue(`${deploymentSection}.resources`), 12, '          resources:')}
           args: [ "-conf", "/etc/coredns/Corefile" ]
           volumeMounts:
             - name: config-volume
@@ -79,12 +79,12 @@ const formatContainer = (context: TemplateContext): string => `        - name: c
             readOnlyRootFilesystem: true${formatProbe('livenessProbe', '/health', 8080, 60, 10)}${formatProbe('readinessProbe', '/ready', 8181, 0, 2)}`
 
 function formatImage(context: TemplateContext): string {
-  const customImage = context.value(`${deploymentSection}.image`)
+  const customImage = context.getValue(`${deploymentSection}.image`)
   if (!isTruthyInGo(customImage)) return '{{.IMAGE}}'
-  const registry = context.value('controlPlane.advanced.defaultImageRegistry')
+  const registry = context.getValue('controlPlane.advanced.defaultImageRegistry')
   return isTruthyInGo(registry)
-    ? `${printValue(registry)}/${printValue(customImage)}`
-    : printValue(customImage)
+    ? `${toGoStringOrEmpty(registry)}/${toGoStringOrEmpty(customImage)}`
+    : toGoStringOrEmpty(customImage)
 }
 
 // templates/_coredns.tpl, vcluster.corefile
@@ -94,13 +94,13 @@ function formatImage(context: TemplateContext): string {
  * spaces.
  */
 function formatCorefile(context: TemplateContext, shape: CoreDnsShape): string {
-  const customCorefile = context.value('controlPlane.coredns.overwriteConfig')
-  if (isTruthyInGo(customCorefile)) return indentEveryLine(8, printValue(customCorefile))
-  const isEmbedded = isTruthyInGo(context.value('controlPlane.coredns.embedded'))
+  const customCorefile = context.getValue('controlPlane.coredns.overwriteConfig')
+  if (isTruthyInGo(customCorefile)) return indentEveryLine(8, toGoStringOrEmpty(customCorefile))
+  const isEmbedded = isTruthyInGo(context.getValue('controlPlane.coredns.embedded'))
   return `  .:1053 {
       errors
       health
-      ready${isEmbedded && isTruthyInGo(context.value('networking.resolveDNS')) ? '\n      vcluster' : ''}${formatNodeRewrite(context)}
+      ready${isEmbedded && isTruthyInGo(context.getValue('networking.resolveDNS')) ? '\n      vcluster' : ''}${formatNodeRewrite(context)}
       kubernetes${shape.zones(context)} cluster.local in-addr.arpa ip6.arpa {${isEmbedded ? '\n          kubeconfig /data/vcluster/admin.conf' : ''}
           pods insecure
           fallthrough ${fallsBackToHostDns(context) ? 'cluster.local ' : ''}in-addr.arpa ip6.arpa
@@ -121,12 +121,12 @@ function formatCorefile(context: TemplateContext, shape: CoreDnsShape): string {
 }
 
 const formatNodeRewrite = (context: TemplateContext): string =>
-  isTruthyInGo(context.value('networking.advanced.proxyKubelets.byHostname'))
+  isTruthyInGo(context.getValue('networking.advanced.proxyKubelets.byHostname'))
     ? '\n      rewrite name regex .*\\.nodes\\.vcluster\\.com kubernetes.default.svc.cluster.local'
     : ''
 
 const fallsBackToHostDns = (context: TemplateContext): boolean =>
-  isTruthyInGo(context.value('networking.advanced.fallbackHostCluster'))
+  isTruthyInGo(context.getValue('networking.advanced.fallbackHostCluster'))
 
 /**
  * Chooses the resolvers for names outside the cluster. Network policies may block the host's own resolver, so
@@ -134,8 +134,8 @@ const fallsBackToHostDns = (context: TemplateContext): boolean =>
  */
 function formatForwardRule(context: TemplateContext): string {
   if (fallsBackToHostDns(context)) return 'forward . {{.HOST_CLUSTER_DNS}}'
-  if (!isTruthyInGo(context.value('policies.networkPolicy.enabled'))) return 'forward . /etc/resolv.conf'
-  return `forward . /etc/resolv.conf ${printValue(context.value('policies.networkPolicy.fallbackDns'))} {
+  if (!isTruthyInGo(context.getValue('policies.networkPolicy.enabled'))) return 'forward . /etc/resolv.conf'
+  return `forward . /etc/resolv.conf ${toGoStringOrEmpty(context.getValue('policies.networkPolicy.fallbackDns'))} {
           policy sequential
       }`
 }
@@ -158,7 +158,7 @@ const volumesYaml = `
 
 /** Writes the manifest of the CoreDNS Deployment, as text. */
 function formatDeployment(context: TemplateContext, { label, scheduling }: CoreDnsShape): string {
-  const setting = (path: string): Json | undefined => context.value(`${deploymentSection}.${path}`)
+  const setting = (path: string): Json | undefined => context.getValue(`${deploymentSection}.${path}`)
   const schedulingYaml = scheduling.map((key) => formatBlockIfSet(setting(key), 8, `      ${key}:`)).join('')
   return `apiVersion: apps/v1
 kind: Deployment
@@ -169,7 +169,7 @@ metadata:
     k8s-app: ${label}
     kubernetes.io/name: "CoreDNS"${formatBlockIfSet(setting('labels'), 4)}
 spec:
-  replicas: ${printValue(setting('replicas'))}
+  replicas: ${toGoStringOrEmpty(setting('replicas'))}
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -192,12 +192,12 @@ ${formatContainer(context)}${volumesYaml}`
 
 /** Returns the quoted name of the priority class, or '' if it is missing. */
 function formatPriorityClass(context: TemplateContext): string {
-  const name = context.value('controlPlane.coredns.priorityClassName')
-  return name === undefined ? '' : quoteGoString(printValue(name))
+  const name = context.getValue('controlPlane.coredns.priorityClassName')
+  return name === undefined ? '' : quoteGoString(toGoStringOrEmpty(name))
 }
 
 const formatSecurityContext = (context: TemplateContext): string =>
-  isTruthyInGo(context.value('policies.podSecurityStandard'))
+  isTruthyInGo(context.getValue('policies.podSecurityStandard'))
     ? '\n      securityContext:\n        seccompProfile:\n          type: RuntimeDefault'
     : ''
 
@@ -219,7 +219,7 @@ const servicePortsYaml = `
 
 /** Writes the manifest of the DNS Service, as text. Without its own pods, it has no selector. */
 function formatService(context: TemplateContext, label: string, hasPods: boolean): string {
-  const needsSelector = hasPods && !isTruthyInGo(context.value(`${serviceSection}.spec.selector`))
+  const needsSelector = hasPods && !isTruthyInGo(context.getValue(`${serviceSection}.spec.selector`))
   const selector = needsSelector ? `\n  selector:\n    k8s-app: ${label}` : ''
   return `apiVersion: v1
 kind: Service
@@ -228,13 +228,13 @@ metadata:
   namespace: kube-system
   annotations:
     prometheus.io/port: "9153"
-    prometheus.io/scrape: "true"${formatBlockIfSet(context.value(`${serviceSection}.annotations`), 4)}
+    prometheus.io/scrape: "true"${formatBlockIfSet(context.getValue(`${serviceSection}.annotations`), 4)}
   labels:
     k8s-app: ${label}
     kubernetes.io/cluster-service: "true"
-    kubernetes.io/name: "CoreDNS"${formatBlockIfSet(context.value(`${serviceSection}.labels`), 4)}
+    kubernetes.io/name: "CoreDNS"${formatBlockIfSet(context.getValue(`${serviceSection}.labels`), 4)}
 spec:
-${indentEveryLine(2, toYaml(context.value(`${serviceSection}.spec`)))}${selector}${isTruthyInGo(context.value(`${serviceSection}.spec.ports`)) ? '' : servicePortsYaml}`
+${indentEveryLine(2, toYaml(context.getValue(`${serviceSection}.spec`)))}${selector}${isTruthyInGo(context.getValue(`${serviceSection}.spec.ports`)) ? '' : servicePortsYaml}`
 }
 
 const serviceAccountYaml = `apiVersion: v1
@@ -315,10 +315,10 @@ const manifestsKey = 'coredns.yaml'
  * embedded CoreDNS with its Corefile.
  */
 export function buildCoreDnsConfigData(context: TemplateContext, shape: CoreDnsShape): JsonObject {
-  const customManifests = context.value('controlPlane.coredns.overwriteManifests')
+  const customManifests = context.getValue('controlPlane.coredns.overwriteManifests')
   if (isTruthyInGo(customManifests))
-    return parseBlockScalars({ [manifestsKey]: indentEveryLine(2, printValue(customManifests)) })
-  if (!isTruthyInGo(context.value('controlPlane.coredns.embedded')))
+    return parseBlockScalars({ [manifestsKey]: indentEveryLine(2, toGoStringOrEmpty(customManifests)) })
+  if (!isTruthyInGo(context.getValue('controlPlane.coredns.embedded')))
     return parseBlockScalars({ [manifestsKey]: indentEveryLine(2, formatAllManifests(context, shape)) })
   return parseBlockScalars({
     Corefile: formatCorefile(context, shape),

@@ -1,5 +1,5 @@
 import { toGoString } from '../../text/go/print.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import type { Manifest } from './chart.ts'
 
@@ -44,13 +44,13 @@ const emptyMap: JsonObject = {}
 function requireMap(value: Json | undefined, fieldName: string): JsonObject {
   if (value === null || value === undefined) return emptyMap
   if (isObject(value)) return value
-  throw new TemplateError('manifest', `${fieldName} must be a map`)
+  throw new HelmError('manifest', `${fieldName} must be a map`)
 }
 
 function requireText(value: Json | undefined, fieldName: string): string {
   if (typeof value === 'string') return value
   if (value === null || value === undefined) return ''
-  if (typeof value === 'object') throw new TemplateError('manifest', `${fieldName} must be a string`)
+  if (typeof value === 'object') throw new HelmError('manifest', `${fieldName} must be a string`)
   return toGoString(value)
 }
 

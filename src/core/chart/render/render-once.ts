@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../text/json.ts'
-import { equals } from '../../text/values/tree.ts'
+import { isSameJson } from '../../text/values/tree.ts'
 import type { RenderResult } from './chart.ts'
 import type { ChartTemplates } from './context.ts'
 import { renderTemplates, type TemplatesInput } from './render.ts'
@@ -22,12 +22,12 @@ const maxKeyLength = 100_000
 const cache = new Map<string, CacheEntry>()
 
 export function renderTemplatesCached(input: TemplatesInput): RenderResult {
-  const { chart, chartVersion, chartRelease, kubeVersion, release, values } = input
-  const key = JSON.stringify([chartVersion, chartRelease, kubeVersion, release, values])
+  const { chart, chartVersion, templatesVersion, kubeVersion, release, values } = input
+  const key = JSON.stringify([chartVersion, templatesVersion, kubeVersion, release, values])
   const cacheEntry = cache.get(key)
   // The values are compared too, because null, NaN and infinity have the same JSON text.
   const result =
-    cacheEntry?.chart === chart && equals(cacheEntry.values, values)
+    cacheEntry?.chart === chart && isSameJson(cacheEntry.values, values)
       ? cacheEntry.result
       : renderTemplates(input)
   if (key.length > maxKeyLength) cache.clear()

@@ -13,8 +13,8 @@ import {
   tuple,
 } from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { minors } from '../catalog/catalog.ts'
-import type { Field, FieldType } from '../catalog/schema.ts'
+import { chartMinorsNewestFirst } from '../catalog/catalog.ts'
+import type { ChartSetting, ChartSettingType } from '../catalog/schema.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { loadVersion } from '../load-version.ts'
 import { renderValues, type RenderValuesResult } from '../render-values.ts'
@@ -22,7 +22,7 @@ import { coalesceValues, minimiseOverrides } from '../../text/values/coalesce.ts
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { endsOf, runsOf } from '../../../testing/test-depth.setup.ts'
-import { listFields } from '../catalog/list-settings.ts'
+import { listChartSettings } from '../catalog/list-settings.ts'
 
 /** Valid names, and strings that YAML, Go or the templates could misread. */
 const text = constantFrom(
@@ -77,7 +77,7 @@ const anything: Arbitrary<Json> = oneof(
   constantFrom<Json>({ name: 'a', value: 'b' }, [{ name: 'a' }], { requests: { cpu: '1' } }),
 )
 
-const byType: Readonly<Record<FieldType, Arbitrary<Json>>> = {
+const byType: Readonly<Record<ChartSettingType, Arbitrary<Json>>> = {
   boolean: boolean(),
   string: text,
   integer: integer(),
@@ -89,8 +89,8 @@ const byType: Readonly<Record<FieldType, Arbitrary<Json>>> = {
 }
 
 /** Usually a valid value; sometimes a null, which deletes the default. */
-function valueOf({ type, of }: Field): Arbitrary<Json> {
-  const inner = of && byType[of]
+function valueOf({ type, itemType }: ChartSetting): Arbitrary<Json> {
+  const inner = itemType && byType[itemType]
   let fitting = byType[type]
   if (inner && type === 'array') fitting = array(inner, { maxLength: 2 })
   else if (inner && type === 'object') fitting = dictionary(freeKey, inner, { maxKeys: 2 })
@@ -106,7 +106,7 @@ function nest(path: Path, key: string, value: Json): Json {
 }
 
 /** Overrides that set a field. */
-const write = (field: Field, given: Arbitrary<Json>): Arbitrary<JsonObject> =>
+const write = (field: ChartSetting, given: Arbitrary<Json>): Arbitrary<JsonObject> =>
   tuple(freeKey, given).map(([key, value]) => nest(field.path, key, value) as JsonObject)
 
 const isPlain = (result: RenderValuesResult): boolean =>
@@ -114,12 +114,12 @@ const isPlain = (result: RenderValuesResult): boolean =>
     ? result.manifests.every(({ source }) => source.startsWith('templates/')) && result.config !== ''
     : result.kind !== 'values' && result.message !== ''
 
-describe.each(endsOf(minors))('%s with any values', async (minor) => {
+describe.each(endsOf(chartMinorsNewestFirst))('%s with any values', async (minor) => {
   const version = await loadVersion(minor)
   if (!version) throw new Error(`no chart ${minor}`)
   const { catalog } = version
   const { defaults } = catalog
-  const fields = listFields(catalog)
+  const fields = listChartSettings(catalog)
   const edit = constantFrom(...fields).chain((field) => write(field, valueOf(field)))
   // Most settings have no effect until something is enabled.
   const switches = fields.filter(({ path, default: given }) => path.at(-1) === 'enabled' && given === false)

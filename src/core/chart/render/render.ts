@@ -8,7 +8,7 @@ import {
   type TemplateContext,
   createContext,
   type KubeVersion,
-  TemplateError,
+  HelmError,
 } from './context.ts'
 import { sortManifests } from './manifests.ts'
 
@@ -49,17 +49,17 @@ export function renderTemplates(input: TemplatesInput): RenderResult {
     values: input.values,
     release: input.release,
     chart: { name: 'vcluster', version: input.chartVersion },
-    chartRelease: input.chartRelease ?? input.chartVersion,
+    templatesVersion: input.templatesVersion ?? input.chartVersion,
     kubeVersion,
-    parts: input.chart.parts,
-    codec: input.codec,
+    versionSpecific: input.chart.versionSpecific,
+    encodings: input.encodings,
   })
   try {
     return { ok: true, manifests: sortManifests(listManifests(runTemplates(input.chart, context))) }
   } catch (error) {
-    if (!(error instanceof TemplateError)) throw error
-    const { kind, message, path } = error
-    return path ? { ok: false, kind, message, path } : { ok: false, kind, message }
+    if (!(error instanceof HelmError)) throw error
+    const { kind, message, valuesPath } = error
+    return valuesPath ? { ok: false, kind, message, path: valuesPath } : { ok: false, kind, message }
   }
 }
 
@@ -71,13 +71,13 @@ type ObjectsByFile = Map<string, readonly (KubernetesObject | null)[]>
  */
 function runTemplates(chart: ChartTemplates, context: TemplateContext): ObjectsByFile {
   const objectsByFile: ObjectsByFile = new Map()
-  let firstYamlError: TemplateError | null = null
+  let firstYamlError: HelmError | null = null
   for (const [file, template] of sortTemplates(chart).toReversed())
     try {
       objectsByFile.set(file, template(context))
     } catch (error) {
       // The kind `manifest` means that the output is not valid YAML.
-      if (!(error instanceof TemplateError) || error.kind !== 'manifest') throw error
+      if (!(error instanceof HelmError) || error.kind !== 'manifest') throw error
       firstYamlError ??= error
     }
   if (firstYamlError) throw firstYamlError

@@ -1,5 +1,5 @@
 import { memoizePerObject } from '../../text/once-for.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import type { ChartTemplates, Template } from './context.ts'
 
 // To find out which setting produces which field, we render the chart hundreds of times with one setting
@@ -12,13 +12,13 @@ import type { ChartTemplates, Template } from './context.ts'
 function memoiseHostManifests(template: Template): Template {
   let lastRun: { readonly inputs: readonly unknown[]; readonly objects: ReturnType<Template> } | undefined
   return (context) => {
-    const host = read.map(context.values, ['experimental', 'deploy', 'host'])
+    const host = read.object(context.values, ['experimental', 'deploy', 'host'])
     // Find what the user's template reads. `.Values.a.b` gives the path `a.b`. `include` and `template` may
     // read any value, so they give the empty path, which stands for all values.
     const references =
-      read.text(host, ['manifestsTemplate']).match(/\bValues(?:\.\w+)*|\binclude\b|\btemplate "/g) ?? []
+      read.string(host, ['manifestsTemplate']).match(/\bValues(?:\.\w+)*|\binclude\b|\btemplate "/g) ?? []
     const inputs = [
-      ...references.map((reference) => get(context.values, reference.split('.').slice(1))),
+      ...references.map((reference) => getAtPath(context.values, reference.split('.').slice(1))),
       host['manifests'],
       host['manifestsTemplate'],
       context.release,
@@ -39,7 +39,7 @@ export const createTrialTemplates = memoizePerObject((chart: ChartTemplates): Ch
   const { 'config-secret.yaml': secret, 'manifests.yaml': manifests } = chart.templates
   return {
     ...chart,
-    parts: { ...chart.parts, configHash: () => '' },
+    versionSpecific: { ...chart.versionSpecific, computeConfigHash: () => '' },
     templates: {
       ...chart.templates,
       ...(secret && { 'config-secret.yaml': (context) => secret({ ...context, values: {} }) }),

@@ -1,11 +1,11 @@
-import { printValue, isTruthyInGo } from '../../text/go/print.ts'
-import { type NetworkParts, type RbacParts, type WorkloadParts, overlay } from './context.ts'
+import { toGoStringOrEmpty, isTruthyInGo } from '../../text/go/print.ts'
+import { type NetworkParts, type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.21.ts'
 import { type ComponentTag, createComponentContainers } from './v0.24.ts'
 import { createCoreDnsTemplate } from './v0.25.ts'
-import { whenEnabled } from './templates/conditions.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { whenTruthy } from './templates/conditions.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.20, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -18,24 +18,24 @@ const networkParts = { limitRangeBounds: [] } satisfies Partial<NetworkParts>
 // The roles have no rules for integrations or custom resources, and one switch covers all snapshot resources.
 
 const snapshotApiGroup = 'snapshot.storage.k8s.io'
-const syncsVolumeSnapshots = whenEnabled('sync.toHost.volumeSnapshots.enabled')
+const syncsVolumeSnapshots = whenTruthy('sync.toHost.volumeSnapshots.enabled')
 
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
     kubeVirt: null,
     externalSecrets: null,
     secretStores: null,
     customResources: null,
   }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     runtimeClasses: null,
     priorityClasses: grantRulesWhen(
-      whenEnabled('sync.toHost.priorityClasses.enabled'),
+      whenTruthy('sync.toHost.priorityClasses.enabled'),
       buildPolicyRule('scheduling.k8s.io', ['priorityclasses'], rbacVerbs.all),
     ),
     snapshotClasses: grantRulesWhen(
       syncsVolumeSnapshots,
-      buildPolicyRule(snapshotApiGroup, ['volumesnapshotclasses'], rbacVerbs.read),
+      buildPolicyRule(snapshotApiGroup, ['volumesnapshotclasses'], rbacVerbs.getListWatch),
     ),
     snapshotContents: grantRulesWhen(
       syncsVolumeSnapshots,
@@ -46,16 +46,19 @@ const rbacParts = {
     clusterSecretStores: null,
     customResources: null,
   }),
-  clusterRoleTriggers: reviseEntries(newer.parts.clusterRoleTriggers, {
-    priorityClassesFromHost: null,
-    snapshotContents: syncsVolumeSnapshots,
-    snapshotClasses: null,
-    runtimeClasses: null,
-    customResourcesToHost: null,
-    customResourcesFromHost: null,
-    kubeVirt: null,
-    externalSecrets: null,
-  }),
+  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
+    newer.versionSpecific.conditionsNeedingClusterRole,
+    {
+      priorityClassesFromHost: null,
+      snapshotContents: syncsVolumeSnapshots,
+      snapshotClasses: null,
+      runtimeClasses: null,
+      customResourcesToHost: null,
+      customResourcesFromHost: null,
+      kubeVirt: null,
+      externalSecrets: null,
+    },
+  ),
 } satisfies Partial<RbacParts>
 
 const defaultTag = 'v1.30.2'
@@ -64,20 +67,21 @@ const defaultTag = 'v1.30.2'
  * Returns a component's image tag. The distribution's version is used only if the tag is the chart's default.
  */
 const chooseComponentTag: ComponentTag = (context, component) => {
-  const version = context.value('controlPlane.distro.k8s.version')
-  const configuredTag = context.value(`controlPlane.distro.k8s.${component}.image.tag`)
-  return printValue(isTruthyInGo(version) && configuredTag === defaultTag ? version : configuredTag)
+  const version = context.getValue('controlPlane.distro.k8s.version')
+  const configuredTag = context.getValue(`controlPlane.distro.k8s.${component}.image.tag`)
+  return toGoStringOrEmpty(isTruthyInGo(version) && configuredTag === defaultTag ? version : configuredTag)
 }
 
 // templates/_persistence.tpl, _init-containers.tpl, statefulset.yaml
 const workloadParts = {
-  kind: (context) => (context.parts.volumeClaimEnabled(context) ? 'StatefulSet' : 'Deployment'),
-  kubernetesContainers: createComponentContainers(chooseComponentTag),
-  unquotedReleases: ['selector', 'pods', 'etcd'],
+  chooseWorkloadKind: (context) =>
+    context.versionSpecific.isVolumeClaimEnabled(context) ? 'StatefulSet' : 'Deployment',
+  buildKubernetesInitContainers: createComponentContainers(chooseComponentTag),
+  placesWithUnquotedReleaseName: ['selector', 'pods', 'etcd'],
 } satisfies Partial<WorkloadParts>
 
 /** Chart 0.20, as changes to 0.21. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {
     'coredns-configmap.yaml': createCoreDnsTemplate({
       label: 'kube-dns',
@@ -85,5 +89,5 @@ export const chart = overlay(newer, {
       zones: () => '',
     }),
   },
-  parts: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
 })

@@ -1,18 +1,18 @@
 import type { Container } from 'kubernetes-types/core/v1'
-import { printDoubleQuoted, isTruthyInGo, printValue } from '../../text/go/print.ts'
+import { printAndParseInQuotes, isTruthyInGo, toGoStringOrEmpty } from '../../text/go/print.ts'
 import {
   type NetworkParts,
   type RbacParts,
   type TemplateContext,
   type WorkloadParts,
-  overlay,
+  deriveOlderChart,
 } from './context.ts'
 import { formatControlPlaneImage, formatChartImage, buildBinaryCopyContainer } from './templates/container.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.25.ts'
 import { createEgressPolicyTemplate } from './v0.30.ts'
 import { needsCustomResources } from './v0.34.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.24, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -20,18 +20,24 @@ import { reviseEntries } from './templates/older-entries.ts'
 // `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
 
 // The Service has no port for Istio yet.
-const networkParts = { extraServicePorts: () => [] } satisfies Partial<NetworkParts>
+const networkParts = { buildExtraServicePorts: () => [] } satisfies Partial<NetworkParts>
 
 // The roles have no rules for Istio yet.
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, { istio: null, istioGrants: null }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
+    istio: null,
+    istioGrants: null,
+  }),
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     customResourceDefinitions: grantRulesWhen(
       needsCustomResources,
-      buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.read),
+      buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
     ),
   }),
-  clusterRoleTriggers: reviseEntries(newer.parts.clusterRoleTriggers, { istio: null }),
+  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
+    newer.versionSpecific.conditionsNeedingClusterRole,
+    { istio: null },
+  ),
 } satisfies Partial<RbacParts>
 
 /** Chooses a component's image tag from its section below `controlPlane.distro.k8s`. */
@@ -70,18 +76,20 @@ export const createComponentContainers =
       image: formatControlPlaneImage(context),
       command: ['/bin/sh'],
       args: ['-c', 'cp /vcluster /binaries/vcluster'],
-      imagePullPolicy: context.value('controlPlane.statefulSet.imagePullPolicy'),
+      imagePullPolicy: context.getValue('controlPlane.statefulSet.imagePullPolicy'),
     }),
     ...components
-      .filter(({ enabled }) => isTruthyInGo(context.value(enabled)))
+      .filter(({ enabled }) => isTruthyInGo(context.getValue(enabled)))
       .map(({ section, name, binary }) => {
         const path = `controlPlane.distro.k8s.${section}`
         return buildBinaryCopyContainer(context, 'k8s', {
           name,
-          image: printDoubleQuoted(formatChartImage(context, `${path}.image`, chooseTag(context, section))),
+          image: printAndParseInQuotes(
+            formatChartImage(context, `${path}.image`, chooseTag(context, section)),
+          ),
           command: ['/binaries/vcluster'],
           args: ['cp', `/usr/local/bin/${binary}`, `/binaries/${binary}`],
-          imagePullPolicy: context.value(`${path}.imagePullPolicy`),
+          imagePullPolicy: context.getValue(`${path}.imagePullPolicy`),
         })
       }),
   ]
@@ -93,10 +101,10 @@ export const createComponentContainers =
 export const createHostVersionTagChooser =
   (defaultTag: string): ComponentTag =>
   (context, component) => {
-    const version = context.value('controlPlane.distro.k8s.version')
-    const configuredTag = context.value(`controlPlane.distro.k8s.${component}.image.tag`)
-    if (configuredTag !== defaultTag) return printValue(configuredTag)
-    return isTruthyInGo(version) ? printValue(version) : (readHostVersion(context) ?? defaultTag)
+    const version = context.getValue('controlPlane.distro.k8s.version')
+    const configuredTag = context.getValue(`controlPlane.distro.k8s.${component}.image.tag`)
+    if (configuredTag !== defaultTag) return toGoStringOrEmpty(configuredTag)
+    return isTruthyInGo(version) ? toGoStringOrEmpty(version) : (readHostVersion(context) ?? defaultTag)
   }
 
 /**
@@ -111,11 +119,11 @@ function readHostVersion({ chart, kubeVersion }: TemplateContext): string | unde
 // templates/_init-containers.tpl, _backingstore.tpl
 const workloadParts = {
   backingStores: ['etcd.embedded', 'etcd.deploy', 'database.embedded', 'database.external'],
-  kubernetesContainers: createComponentContainers(createHostVersionTagChooser('v1.32.1')),
+  buildKubernetesInitContainers: createComponentContainers(createHostVersionTagChooser('v1.32.1')),
 } satisfies Partial<WorkloadParts>
 
 /** Chart 0.24, as changes to 0.25. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: { 'networkpolicy.yaml': createEgressPolicyTemplate(() => []) },
-  parts: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
 })

@@ -1,24 +1,24 @@
 import type { Volume, VolumeMount, Probe } from 'kubernetes-types/core/v1'
-import { isTruthyInGo, printValue } from '../../text/go/print.ts'
+import { isTruthyInGo, toGoStringOrEmpty } from '../../text/go/print.ts'
 import {
   type NetworkParts,
   type RbacParts,
   type TemplateContext,
   type WorkloadParts,
   type Template,
-  overlay,
+  deriveOlderChart,
 } from './context.ts'
 import { buildCoreDnsConfigData, type CoreDnsShape, formatClusterZone } from './coredns-manifests.ts'
 import { k8sDistro } from './templates/container.ts'
-import { renderYamlIfSet, renderUnquoted } from './templates/raw.ts'
+import { emulateToYamlIfSet, emulateUnquotedValue } from './templates/raw.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { buildWakePorts } from './templates/services.ts'
+import { buildSleepModeWakePorts } from './templates/services.ts'
 import { buildBaseVolumeMounts, buildBaseVolumes } from './templates/volumes.ts'
 import { chart as newer } from './v0.26.ts'
 import { usesK8sDistro, defineSingleBinaryDistro, createDistroChooser, k3sDistro } from './v0.32.ts'
 import { hasOldBehaviour } from '../facts/old-behaviours.ts'
-import { hasSeveralReplicas, whenEnabled, unconditional, whenAll } from './templates/conditions.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { hasSeveralReplicas, whenTruthy, alwaysTrue, whenAll } from './templates/conditions.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.25, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -27,35 +27,35 @@ import { reviseEntries } from './templates/older-entries.ts'
 
 // The Service and the ServiceMonitor do not know private nodes or the scheduler of the k8s distribution yet.
 const networkParts = {
-  extraServicePorts: buildWakePorts,
+  buildExtraServicePorts: buildSleepModeWakePorts,
   metricsEndpoints: {
-    apiserver: { path: '/metrics', when: unconditional },
-    'controller-manager': { path: '/controller-manager/metrics', when: usesK8sDistro },
+    apiserver: { path: '/metrics', isServed: alwaysTrue },
+    'controller-manager': { path: '/controller-manager/metrics', isServed: usesK8sDistro },
     scheduler: {
       path: '/scheduler/metrics',
-      when: whenAll(usesK8sDistro, whenEnabled('controlPlane.advanced.virtualScheduler.enabled')),
+      isServed: whenAll(usesK8sDistro, whenTruthy('controlPlane.advanced.virtualScheduler.enabled')),
     },
   },
 } satisfies Partial<NetworkParts>
 
 // The roles support multi-namespace mode, which synced namespaces replaced in 0.26.
 
-const multiNamespaceMode = whenEnabled('experimental.multiNamespaceMode.enabled')
+const multiNamespaceMode = whenTruthy('experimental.multiNamespaceMode.enabled')
 
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
     leases: grantRulesWhen(
       hasSeveralReplicas,
       buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all),
     ),
   }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     scheduler: grantRulesWhen(
-      whenEnabled('controlPlane.advanced.virtualScheduler.enabled'),
+      whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
       buildPolicyRule(
         'storage.k8s.io',
         ['storageclasses', 'csinodes', 'csidrivers', 'csistoragecapacities'],
-        rbacVerbs.readCluster,
+        rbacVerbs.getWatchList,
       ),
     ),
     namespaces: grantRulesWhen(
@@ -63,21 +63,24 @@ const rbacParts = {
       buildPolicyRule(
         coreApiGroup,
         ['namespaces', 'serviceaccounts'],
-        ['create', 'delete', ...rbacVerbs.change, ...rbacVerbs.readCluster],
+        ['create', 'delete', ...rbacVerbs.patchAndUpdate, ...rbacVerbs.getWatchList],
       ),
     ),
   }),
-  clusterRoleTriggers: reviseEntries(newer.parts.clusterRoleTriggers, {
-    scheduler: null,
-    hybridScheduling: null,
-    multiNamespaceMode: { after: 'nodeMetrics', add: multiNamespaceMode },
-    namespaces: null,
-  }),
+  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
+    newer.versionSpecific.conditionsNeedingClusterRole,
+    {
+      scheduler: null,
+      hybridScheduling: null,
+      multiNamespaceMode: { after: 'nodeMetrics', add: multiNamespaceMode },
+      namespaces: null,
+    },
+  ),
   spansNamespaces: multiNamespaceMode,
 } satisfies Partial<RbacParts>
 
 const isCoreDnsEnabled = (context: TemplateContext): boolean =>
-  isTruthyInGo(context.value('controlPlane.coredns.enabled'))
+  isTruthyInGo(context.getValue('controlPlane.coredns.enabled'))
 
 /** The ConfigMap with the CoreDNS manifests, which the control plane applies. */
 const coreDnsVolume = {
@@ -92,7 +95,7 @@ const coreDnsVolume = {
 type ProbeTimings = Omit<Probe, 'httpGet'>
 
 /** Builds the timings of a probe, which cannot be configured yet. */
-const buildFixedProbeTimings: WorkloadParts['probeNumbers'] = (context, probe) => ({
+const buildFixedProbeTimings: WorkloadParts['buildProbeTimings'] = (context, probe) => ({
   ...timingsByProbe[probe],
   ...(!hasOldBehaviour(context, 'probes-without-timeout') && { timeoutSeconds: 3 }),
 })
@@ -112,19 +115,21 @@ const k0sDistro = defineSingleBinaryDistro({
 
 /** Ports `vcluster.k8s.image.tag`, which has no suffix for private nodes yet. */
 function formatKubernetesTag(context: TemplateContext): string {
-  const version = context.value('controlPlane.distro.k8s.version')
-  return printValue(isTruthyInGo(version) ? version : context.value('controlPlane.distro.k8s.image.tag'))
+  const version = context.getValue('controlPlane.distro.k8s.version')
+  return toGoStringOrEmpty(
+    isTruthyInGo(version) ? version : context.getValue('controlPlane.distro.k8s.image.tag'),
+  )
 }
 
 // templates/statefulset.yaml, _distro.tpl, _init-containers.tpl
 const workloadParts = {
-  distroInUse: createDistroChooser([k3sDistro, k0sDistro, k8sDistro]),
-  kubernetesTag: formatKubernetesTag,
-  probeNumbers: buildFixedProbeTimings,
-  podFields: { POD_NAME: 'metadata.name', POD_IP: 'status.podIP', NODE_NAME: 'spec.nodeName' },
+  chooseDistro: createDistroChooser([k3sDistro, k0sDistro, k8sDistro]),
+  formatKubernetesImageTag: formatKubernetesTag,
+  buildProbeTimings: buildFixedProbeTimings,
+  podFieldVariables: { POD_NAME: 'metadata.name', POD_IP: 'status.podIP', NODE_NAME: 'spec.nodeName' },
   configFolder: '/var/vcluster',
-  baseVolumes: (context) => [...buildBaseVolumes(context), ...coreDnsVolume.volumes(context)],
-  baseMounts: (context) => [...buildBaseVolumeMounts(context), ...coreDnsVolume.mounts(context)],
+  buildBaseVolumes: (context) => [...buildBaseVolumes(context), ...coreDnsVolume.volumes(context)],
+  buildBaseVolumeMounts: (context) => [...buildBaseVolumeMounts(context), ...coreDnsVolume.mounts(context)],
 } satisfies Partial<WorkloadParts>
 
 // templates/coredns-configmap.yaml
@@ -136,15 +141,21 @@ const workloadParts = {
 export const createCoreDnsTemplate =
   (shape: CoreDnsShape): Template =>
   (context) => {
-    if (!isTruthyInGo(context.value('controlPlane.coredns.enabled')) || !context.parts.runsWorkload(context))
+    if (
+      !isTruthyInGo(context.getValue('controlPlane.coredns.enabled')) ||
+      !context.versionSpecific.deploysControlPlanePods(context)
+    )
       return []
     const object = {
       apiVersion: 'v1',
       kind: 'ConfigMap',
       metadata: {
         name: `vc-coredns-${context.release.name}`,
-        namespace: renderUnquoted<string>(context.release.namespace),
-        ...renderYamlIfSet('annotations', context.value('controlPlane.advanced.globalMetadata.annotations')),
+        namespace: emulateUnquotedValue<string>(context.release.namespace),
+        ...emulateToYamlIfSet(
+          'annotations',
+          context.getValue('controlPlane.advanced.globalMetadata.annotations'),
+        ),
       },
       data: buildCoreDnsConfigData(context, shape),
     }
@@ -152,7 +163,7 @@ export const createCoreDnsTemplate =
   }
 
 /** Chart 0.25, as changes to 0.26. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {
     'coredns-configmap.yaml': createCoreDnsTemplate({
       label: 'vcluster-kube-dns',
@@ -160,5 +171,5 @@ export const chart = overlay(newer, {
       zones: formatClusterZone,
     }),
   },
-  parts: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
 })

@@ -1,18 +1,18 @@
-import { printValue, isTruthyInGo } from '../../text/go/print.ts'
+import { toGoStringOrEmpty, isTruthyInGo } from '../../text/go/print.ts'
 import {
   type NetworkParts,
   type RbacParts,
   type TemplateContext,
   type WorkloadParts,
-  overlay,
+  deriveOlderChart,
 } from './context.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
-import { buildWakePorts } from './templates/services.ts'
+import { buildSleepModeWakePorts } from './templates/services.ts'
 import { hostNodeRules, createCustomResourceRules } from './templates/shared-rules.ts'
 import { chart as newer } from './v0.27.ts'
 import { buildKonnectivityPorts } from './v0.30.ts'
-import { whenEnabled, whenAll } from './templates/conditions.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { whenTruthy, whenAll } from './templates/conditions.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.26, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -23,7 +23,10 @@ import { reviseEntries } from './templates/older-entries.ts'
 const ports = { 'kon-agent': 8132, 'kon-admin': 8133, 'kon-health': 8134 }
 
 const networkParts = {
-  extraServicePorts: (context) => [...buildKonnectivityPorts(context, ports), ...buildWakePorts(context)],
+  buildExtraServicePorts: (context) => [
+    ...buildKonnectivityPorts(context, ports),
+    ...buildSleepModeWakePorts(context),
+  ],
 } satisfies Partial<NetworkParts>
 
 // The Role grants full rights even with private nodes, and the keys of custom resources have no `/version`
@@ -31,46 +34,50 @@ const networkParts = {
 
 const externalSecretsGroup = 'external-secrets.io'
 const syncSection = 'integrations.externalSecrets.sync'
-const hasExternalSecrets = whenEnabled('integrations.externalSecrets.enabled')
+const hasExternalSecrets = whenTruthy('integrations.externalSecrets.enabled')
 const useWholeKey = (key: string): string => key
 
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
     core: () => hostNodeRules,
     externalSecrets: grantRulesWhen(
-      whenAll(hasExternalSecrets, whenEnabled(`${syncSection}.externalSecrets.enabled`)),
+      whenAll(hasExternalSecrets, whenTruthy(`${syncSection}.externalSecrets.enabled`)),
       buildPolicyRule(externalSecretsGroup, ['externalsecrets'], rbacVerbs.all),
     ),
     secretStores: grantRulesWhen(
-      whenAll(hasExternalSecrets, whenEnabled(`${syncSection}.stores.enabled`)),
+      whenAll(hasExternalSecrets, whenTruthy(`${syncSection}.stores.enabled`)),
       buildPolicyRule(externalSecretsGroup, ['secretstores'], rbacVerbs.all),
     ),
     customResources: createCustomResourceRules('sync.toHost.customResources', rbacVerbs.all, useWholeKey),
   }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     clusterSecretStores: grantRulesWhen(
-      whenAll(hasExternalSecrets, whenEnabled(`${syncSection}.clusterStores.enabled`)),
-      buildPolicyRule(externalSecretsGroup, ['clustersecretstores'], rbacVerbs.read),
+      whenAll(hasExternalSecrets, whenTruthy(`${syncSection}.clusterStores.enabled`)),
+      buildPolicyRule(externalSecretsGroup, ['clustersecretstores'], rbacVerbs.getListWatch),
     ),
-    customResources: createCustomResourceRules('sync.fromHost.customResources', rbacVerbs.read, useWholeKey),
+    customResources: createCustomResourceRules(
+      'sync.fromHost.customResources',
+      rbacVerbs.getListWatch,
+      useWholeKey,
+    ),
   }),
 } satisfies Partial<RbacParts>
 
 /** Ports `vcluster.k8s.image.tag`: the image includes node binaries only if private nodes import them. */
 function formatKubernetesTag(context: TemplateContext): string {
-  const version = context.value('controlPlane.distro.k8s.version')
+  const version = context.getValue('controlPlane.distro.k8s.version')
   const needsFullImage =
-    isTruthyInGo(context.value('privateNodes.enabled')) &&
-    isTruthyInGo(context.value('privateNodes.importNodeBinaries'))
-  const tag = isTruthyInGo(version) ? version : context.value('controlPlane.distro.k8s.image.tag')
-  return `${printValue(tag)}${needsFullImage ? '-full' : ''}`
+    isTruthyInGo(context.getValue('privateNodes.enabled')) &&
+    isTruthyInGo(context.getValue('privateNodes.importNodeBinaries'))
+  const tag = isTruthyInGo(version) ? version : context.getValue('controlPlane.distro.k8s.image.tag')
+  return `${toGoStringOrEmpty(tag)}${needsFullImage ? '-full' : ''}`
 }
 
 // templates/_init-containers.tpl
-const workloadParts = { kubernetesTag: formatKubernetesTag } satisfies Partial<WorkloadParts>
+const workloadParts = { formatKubernetesImageTag: formatKubernetesTag } satisfies Partial<WorkloadParts>
 
 /** Chart 0.26, as changes to 0.27. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {},
-  parts: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
 })

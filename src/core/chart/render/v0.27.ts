@@ -2,11 +2,11 @@ import { isTruthyInGo } from '../../text/go/print.ts'
 import { isObject } from '../../text/json.ts'
 import {
   type NetworkParts,
-  type RuleSource,
+  type PolicyRulesBuilder,
   type RbacParts,
   type WorkloadParts,
   type Template,
-  overlay,
+  deriveOlderChart,
 } from './context.ts'
 import { etcdStatefulSetTemplate } from './templates/etcd.ts'
 import {
@@ -23,8 +23,8 @@ import {
 } from './templates/services.ts'
 import { renderConfigYaml, controlPlaneTemplate } from './templates/statefulset.ts'
 import { chart as newer } from './v0.28.ts'
-import { whenEnabled, whenAny } from './templates/conditions.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { whenTruthy, whenAny } from './templates/conditions.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.27, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -33,51 +33,55 @@ import { reviseEntries } from './templates/older-entries.ts'
 
 // With a headless isolated control plane, the control plane's pods run in another cluster.
 const networkParts = {
-  runsWorkload: (context) => !isTruthyInGo(context.value('experimental.isolatedControlPlane.headless')),
+  deploysControlPlanePods: (context) =>
+    !isTruthyInGo(context.getValue('experimental.isolatedControlPlane.headless')),
 } satisfies Partial<NetworkParts>
 
 // templates/_rbac.tpl, vcluster.generic.roleExtraRules and clusterRoleExtraRules
 
 /** Returns the extra rules that the user has configured for generic sync. */
 const createGenericSyncRules =
-  (kind: 'role' | 'clusterRole'): RuleSource =>
+  (kind: 'role' | 'clusterRole'): PolicyRulesBuilder =>
   (context) => {
-    const section = context.value(`experimental.genericSync.${kind}`)
+    const section = context.getValue(`experimental.genericSync.${kind}`)
     return isObject(section) ? renderUserRules(section['extraRules']) : []
   }
 
 // The roles have rules for generic sync and for the isolated control plane.
 
-const isIsolated = whenEnabled('experimental.isolatedControlPlane.enabled')
+const isIsolated = whenTruthy('experimental.isolatedControlPlane.enabled')
 const genericClusterRules = createGenericSyncRules('clusterRole')
 
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
     endpoints: grantRulesWhen(
       whenAny(
-        whenEnabled('sync.toHost.endpoints.enabled'),
-        whenEnabled('experimental.isolatedControlPlane.headless'),
+        whenTruthy('sync.toHost.endpoints.enabled'),
+        whenTruthy('experimental.isolatedControlPlane.headless'),
       ),
-      buildPolicyRule(coreApiGroup, ['endpoints'], ['create', 'delete', ...rbacVerbs.change]),
+      buildPolicyRule(coreApiGroup, ['endpoints'], ['create', 'delete', ...rbacVerbs.patchAndUpdate]),
     ),
     genericSync: { after: 'plugins', add: createGenericSyncRules('role') },
   }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     isolatedNodes: {
       after: 'nodes',
-      add: grantRulesWhen(isIsolated, buildPolicyRule(coreApiGroup, ['nodes'], rbacVerbs.readCluster)),
+      add: grantRulesWhen(isIsolated, buildPolicyRule(coreApiGroup, ['nodes'], rbacVerbs.getWatchList)),
     },
     genericSync: { after: 'plugins', add: genericClusterRules },
   }),
-  clusterRoleTriggers: reviseEntries(newer.parts.clusterRoleTriggers, {
-    genericSync: { after: 'plugins', add: (context) => genericClusterRules(context).length > 0 },
-    isolatedControlPlane: { after: 'storageClassesToHost', add: isIsolated },
-  }),
+  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
+    newer.versionSpecific.conditionsNeedingClusterRole,
+    {
+      genericSync: { after: 'plugins', add: (context) => genericClusterRules(context).length > 0 },
+      isolatedControlPlane: { after: 'storageClassesToHost', add: isIsolated },
+    },
+  ),
 } satisfies Partial<RbacParts>
 
 // templates/statefulset.yaml, etcd-statefulset.yaml
 const workloadParts = {
-  configHash: ({ values, codec }) => codec.sha256(codec.base64(renderConfigYaml(values))),
+  computeConfigHash: ({ values, encodings }) => encodings.sha256(encodings.base64(renderConfigYaml(values))),
   etcdProbePaths: { liveness: '/health', startup: '/health' },
 } satisfies Partial<WorkloadParts>
 
@@ -88,19 +92,19 @@ const workloadParts = {
 const skipIfHeadless =
   (template: Template): Template =>
   (context) =>
-    isTruthyInGo(context.value('experimental.isolatedControlPlane.headless')) ? [] : template(context)
+    isTruthyInGo(context.getValue('experimental.isolatedControlPlane.headless')) ? [] : template(context)
 
 // templates/statefulset.yaml validates the values even if the control plane runs elsewhere.
 
 const controlPlaneUnlessHeadless = skipIfHeadless(controlPlaneTemplate)
 
 const checkedStatefulSet: Template = (context) => {
-  for (const check of context.parts.checks) check(context)
+  for (const check of context.versionSpecific.valueValidators) check(context)
   return controlPlaneUnlessHeadless(context)
 }
 
 /** Chart 0.27, as changes to 0.28. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {
     'etcd-headless-service.yaml': skipIfHeadless(etcdHeadlessServiceTemplate),
     'etcd-service.yaml': skipIfHeadless(etcdServiceTemplate),
@@ -108,5 +112,5 @@ export const chart = overlay(newer, {
     'headless-service.yaml': skipIfHeadless(headlessServiceTemplate),
     'statefulset.yaml': checkedStatefulSet,
   },
-  parts: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
 })

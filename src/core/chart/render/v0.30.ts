@@ -5,31 +5,31 @@ import type {
   NetworkPolicyPeer,
   NetworkPolicySpec,
 } from 'kubernetes-types/networking/v1'
-import { isTruthyInGo, printUnquoted, printValue } from '../../text/go/print.ts'
+import { isTruthyInGo, printAndParseUnquoted, toGoStringOrEmpty } from '../../text/go/print.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
 import { isObject, type Json } from '../../text/json.ts'
 import {
   type TemplateContext,
   type NetworkParts,
-  TemplateError,
+  HelmError,
   type KubernetesObject,
   type Template,
-  overlay,
+  deriveOlderChart,
 } from './context.ts'
 import { policyPeers } from './templates/policies.ts'
-import { renderUnquoted, renderYamlItems } from './templates/raw.ts'
-import { buildWakePorts } from './templates/services.ts'
+import { emulateUnquotedValue, emulateToYamlItems } from './templates/raw.ts'
+import { buildSleepModeWakePorts } from './templates/services.ts'
 import { chart as newer } from './v0.31.ts'
 import { hasOldBehaviour } from '../facts/old-behaviours.ts'
-import { whenEnabled, whenAll } from './templates/conditions.ts'
+import { whenTruthy, whenAll } from './templates/conditions.ts'
 import { buildChartMetadata, mergeAnnotations } from './templates/metadata.ts'
 
 // The templates of vCluster chart 0.30, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions.
 
 const runsKonnectivity = whenAll(
-  whenEnabled('privateNodes.enabled'),
-  whenEnabled('controlPlane.advanced.konnectivity.server.enabled'),
+  whenTruthy('privateNodes.enabled'),
+  whenTruthy('controlPlane.advanced.konnectivity.server.enabled'),
 )
 
 /** Builds the ports of the konnectivity server for private nodes, by name. */
@@ -43,9 +43,9 @@ export const buildKonnectivityPorts = (
 
 // The Service has a port for konnectivity.
 const networkParts = {
-  extraServicePorts: (context) => [
+  buildExtraServicePorts: (context) => [
     ...buildKonnectivityPorts(context, { konnectivity: 8132 }),
-    ...buildWakePorts(context),
+    ...buildSleepModeWakePorts(context),
   ],
 } satisfies Partial<NetworkParts>
 
@@ -67,7 +67,7 @@ const buildControlPlaneEgress = (context: TemplateContext): NetworkPolicyEgressR
     to: [
       { podSelector: {} },
       buildHostDnsPeer(context),
-      ...(isTruthyInGo(context.value('policies.networkPolicy.outgoingConnections.platform'))
+      ...(isTruthyInGo(context.getValue('policies.networkPolicy.outgoingConnections.platform'))
         ? [policyPeers.platform]
         : []),
     ],
@@ -91,12 +91,12 @@ function renderUnquotedItems<T>(list: Json | undefined): T {
  * Parses the item in front of a second one. If the list then does not have two items, the text has broken it.
  */
 function renderUnquotedItem(value: Json): Json {
-  const text = printValue(value)
-  if (simpleWord.test(text)) return printUnquoted(text)
+  const text = toGoStringOrEmpty(value)
+  if (simpleWord.test(text)) return printAndParseUnquoted(text)
   const document = fromYaml(`list:\n  - ${text}\n  - next\n`)
   const items = isObject(document) ? document['list'] : null
   if (!Array.isArray(items) || items.length !== 2)
-    throw new TemplateError('manifest', `${JSON.stringify(text)} is not a valid list item`)
+    throw new HelmError('manifest', `${JSON.stringify(text)} is not a valid list item`)
   return items[0] as Json
 }
 
@@ -119,8 +119,8 @@ const buildWorkloadEgress = (context: TemplateContext): NetworkPolicyEgressRule[
       policyPeers.workloads(context),
       {
         ipBlock: {
-          cidr: renderUnquoted(context.value(`${ipBlockSection}.cidr`)),
-          except: renderUnquotedItems(context.value(`${ipBlockSection}.except`)),
+          cidr: emulateUnquotedValue(context.getValue(`${ipBlockSection}.cidr`)),
+          except: renderUnquotedItems(context.getValue(`${ipBlockSection}.except`)),
         },
       },
     ],
@@ -141,13 +141,13 @@ type ExtraRules = (
 export const createEgressPolicyTemplate =
   (extraRules: ExtraRules): Template =>
   (context) => {
-    if (!isTruthyInGo(context.value(`${policySection}.enabled`))) return []
+    if (!isTruthyInGo(context.getValue(`${policySection}.enabled`))) return []
     return [
-      buildEgressPolicy(context, 'vc-work', context.parts.policyNamespace(context), {
+      buildEgressPolicy(context, 'vc-work', context.versionSpecific.getPolicyNamespace(context), {
         ...policyPeers.workloads(context),
         egress: [...buildWorkloadEgress(context), ...extraRules(context, 'Workload')],
       }),
-      buildEgressPolicy(context, 'vc-cp', renderUnquoted(context.release.namespace), {
+      buildEgressPolicy(context, 'vc-cp', emulateUnquotedValue(context.release.namespace), {
         ...policyPeers.controlPlane(context),
         egress: [...buildControlPlaneEgress(context), ...extraRules(context, 'ControlPlane')],
       }),
@@ -167,21 +167,21 @@ const buildEgressPolicy = (
   metadata: buildChartMetadata(context, {
     name: `${name}-${context.release.name}`,
     namespace,
-    labels: context.value(`${policySection}.labels`),
-    annotations: mergeAnnotations.globalFirst(context, `${policySection}.annotations`),
+    labels: context.getValue(`${policySection}.labels`),
+    annotations: mergeAnnotations.preferGlobal(context, `${policySection}.annotations`),
   }),
   spec: { ...spec, policyTypes: ['Egress'] },
 })
 
 /** The user's rules at the end of a policy. */
 const readUserEgressRules: ExtraRules = (context, policy) =>
-  renderYamlItems(context.value(`policies.networkPolicy.extra${policy}Rules`))
+  emulateToYamlItems(context.getValue(`policies.networkPolicy.extra${policy}Rules`))
 
 /** Chart 0.30, as changes to 0.31. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {
     'networkpolicy.yaml': createEgressPolicyTemplate(readUserEgressRules),
     'pod-disruption-budget.yaml': null,
   },
-  parts: networkParts,
+  versionSpecific: networkParts,
 })

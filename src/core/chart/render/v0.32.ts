@@ -1,5 +1,5 @@
 import type { VolumeMount, EnvVar } from 'kubernetes-types/core/v1'
-import { isTruthyInGo, printDoubleQuoted } from '../../text/go/print.ts'
+import { isTruthyInGo, printAndParseInQuotes } from '../../text/go/print.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
 import { toYaml } from '../../text/go/to-yaml.ts'
 import {
@@ -7,9 +7,9 @@ import {
   type NetworkParts,
   type RbacParts,
   type ChartDistro,
-  TemplateError,
+  HelmError,
   type WorkloadParts,
-  overlay,
+  deriveOlderChart,
 } from './context.ts'
 import {
   formatChartImage,
@@ -17,11 +17,11 @@ import {
   k8sDistro,
   buildBinaryCopyContainer,
 } from './templates/container.ts'
-import { renderUnquoted, renderYamlValue } from './templates/raw.ts'
+import { emulateUnquotedValue, emulateToYaml } from './templates/raw.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.33.ts'
-import { whenEnabled, whenAny, unconditional, whenAll } from './templates/conditions.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { whenTruthy, whenAny, alwaysTrue, whenAll } from './templates/conditions.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.32, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -29,49 +29,56 @@ import { reviseEntries } from './templates/older-entries.ts'
 // `clusterRoleTriggers` are the conditions under which the chart creates a ClusterRole.
 
 /** Checks whether the distribution is plain Kubernetes, whose components can be configured separately. */
-export const usesK8sDistro = (context: TemplateContext): boolean => context.parts.distro(context) === 'k8s'
+export const usesK8sDistro = (context: TemplateContext): boolean =>
+  context.versionSpecific.getDistroName(context) === 'k8s'
 
 // Selectors have the release name without quotes, and some metrics exist only with the k8s distribution.
 
 const hasScheduler = whenAny(
-  whenEnabled('controlPlane.distro.k8s.scheduler.enabled'),
-  whenEnabled('controlPlane.advanced.virtualScheduler.enabled'),
+  whenTruthy('controlPlane.distro.k8s.scheduler.enabled'),
+  whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
 )
 
 const networkParts = {
-  releaseSelector: (context) => renderUnquoted(context.release.name),
+  getSelectorReleaseName: (context) => emulateUnquotedValue(context.release.name),
   metricsEndpoints: {
-    apiserver: { path: '/metrics', when: unconditional },
-    'controller-manager': { path: '/controller-manager/metrics', when: usesK8sDistro },
-    scheduler: { path: '/scheduler/metrics', when: whenAll(usesK8sDistro, hasScheduler) },
+    apiserver: { path: '/metrics', isServed: alwaysTrue },
+    'controller-manager': { path: '/controller-manager/metrics', isServed: usesK8sDistro },
+    scheduler: { path: '/scheduler/metrics', isServed: whenAll(usesK8sDistro, hasScheduler) },
   },
-  named: { ...newer.parts.named, 'vcluster.distro': (context) => context.parts.distro(context) },
+  namedTemplates: {
+    ...newer.versionSpecific.namedTemplates,
+    'vcluster.distro': (context) => context.versionSpecific.getDistroName(context),
+  },
 } satisfies Partial<NetworkParts>
 
 // `controlPlane.distro.k8s.scheduler` counts only if the k8s distribution is in use.
 
 const hasK8sScheduler = whenAll(
-  (context) => context.parts.distro(context) === 'k8s',
-  whenEnabled('controlPlane.distro.k8s.scheduler.enabled'),
+  (context) => context.versionSpecific.getDistroName(context) === 'k8s',
+  whenTruthy('controlPlane.distro.k8s.scheduler.enabled'),
 )
 const needsSchedulerRules = whenAny(
   hasK8sScheduler,
-  whenEnabled('controlPlane.advanced.virtualScheduler.enabled'),
-  whenEnabled('sync.toHost.pods.hybridScheduling.enabled'),
+  whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
+  whenTruthy('sync.toHost.pods.hybridScheduling.enabled'),
 )
 
 const rbacParts = {
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     scheduler: grantRulesWhen(
       needsSchedulerRules,
       buildPolicyRule(
         'storage.k8s.io',
         ['storageclasses', 'csinodes', 'csidrivers', 'csistoragecapacities'],
-        rbacVerbs.readCluster,
+        rbacVerbs.getWatchList,
       ),
     ),
   }),
-  clusterRoleTriggers: reviseEntries(newer.parts.clusterRoleTriggers, { scheduler: hasK8sScheduler }),
+  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
+    newer.versionSpecific.conditionsNeedingClusterRole,
+    { scheduler: hasK8sScheduler },
+  ),
 } satisfies Partial<RbacParts>
 
 /**
@@ -83,10 +90,10 @@ export const createDistroChooser =
   (distros: readonly ChartDistro[]) =>
   (context: TemplateContext): ChartDistro => {
     const enabledDistros = distros.filter(({ name }) =>
-      isTruthyInGo(context.value(`controlPlane.distro.${name}.enabled`)),
+      isTruthyInGo(context.getValue(`controlPlane.distro.${name}.enabled`)),
     )
     if (enabledDistros.length > 1)
-      throw new TemplateError(
+      throw new HelmError(
         'fail',
         `only one distro can be enabled, not ${enabledDistros.map(({ name }) => name).join(' and ')}`,
         ['controlPlane', 'distro'],
@@ -105,21 +112,21 @@ interface SingleBinary {
 /** Defines a distribution with a single binary, which an init container copies. */
 export const defineSingleBinaryDistro = ({ name, binary, scratch }: SingleBinary): ChartDistro => ({
   name,
-  containers: (context) => {
+  buildInitContainers: (context) => {
     const section = `controlPlane.distro.${name}`
     return [
       buildBinaryCopyContainer(context, name, {
         name: 'vcluster',
-        image: printDoubleQuoted(
-          formatChartImage(context, `${section}.image`, context.value(`${section}.image.tag`)),
+        image: printAndParseInQuotes(
+          formatChartImage(context, `${section}.image`, context.getValue(`${section}.image.tag`)),
         ),
         command: ['/bin/sh'],
         args: ['-c', `cp ${binary} /binaries/${name}`],
-        imagePullPolicy: context.value(`${section}.imagePullPolicy`),
+        imagePullPolicy: context.getValue(`${section}.imagePullPolicy`),
       }),
     ]
   },
-  scratchMounts: [scratch],
+  emptyDirMounts: [scratch],
 })
 
 /** `vcluster.k3s.initContainers` */
@@ -134,24 +141,24 @@ export const k3sDistro = defineSingleBinaryDistro({
  * line after them, which matters if the last value ends with several newlines.
  */
 function buildUserEnv(context: TemplateContext): readonly EnvVar[] {
-  const section = `controlPlane.distro.${context.parts.distroInUse(context).name}`
-  const env = context.value('controlPlane.statefulSet.env')
-  if (!isTruthyInGo(env) || isTruthyInGo(context.value(`${section}.env`))) return newerUserEnv(context)
+  const section = `controlPlane.distro.${context.versionSpecific.chooseDistro(context).name}`
+  const env = context.getValue('controlPlane.statefulSet.env')
+  if (!isTruthyInGo(env) || isTruthyInGo(context.getValue(`${section}.env`))) return newerUserEnv(context)
   const text = toYaml(env)
   // `|+` starts a block scalar that keeps its trailing newlines, so the blank line becomes part of it.
   const keepsTrailingNewlines = text.includes('+\n')
-  return renderYamlValue(keepsTrailingNewlines ? fromYaml(`${text}\n\n`) : env)
+  return emulateToYaml(keepsTrailingNewlines ? fromYaml(`${text}\n\n`) : env)
 }
 
 // k3s exists as a second distribution, and several labels have the release name without quotes.
 const workloadParts = {
-  distroInUse: createDistroChooser([k3sDistro, k8sDistro]),
-  userEnv: buildUserEnv,
-  unquotedReleases: ['workload', 'pods', 'etcd'],
+  chooseDistro: createDistroChooser([k3sDistro, k8sDistro]),
+  buildUserEnv,
+  placesWithUnquotedReleaseName: ['workload', 'pods', 'etcd'],
 } satisfies Partial<WorkloadParts>
 
 /** Chart 0.32, as changes to 0.33. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {},
-  parts: { ...networkParts, ...rbacParts, ...workloadParts },
+  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
 })

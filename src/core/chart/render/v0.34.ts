@@ -1,8 +1,8 @@
-import { type NetworkParts, type RbacParts, overlay } from './context.ts'
+import { type NetworkParts, type RbacParts, deriveOlderChart } from './context.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.35.ts'
-import { hasSeveralReplicas, whenEnabled, whenAny } from './templates/conditions.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { hasSeveralReplicas, whenTruthy, whenAny } from './templates/conditions.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.34, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -10,27 +10,27 @@ import { reviseEntries } from './templates/older-entries.ts'
 
 // The ServiceMonitor has no metrics of Kine yet.
 
-const { kine: _, ...metricsEndpoints } = newer.parts.metricsEndpoints
+const { kine: _, ...metricsEndpoints } = newer.versionSpecific.metricsEndpoints
 
 const networkParts = { metricsEndpoints } satisfies Partial<NetworkParts>
 
 // The roles have no rules for the Gateway API yet.
 
-const hasIstio = whenEnabled('integrations.istio.enabled')
+const hasIstio = whenTruthy('integrations.istio.enabled')
 
 /** Whether a feature needs CustomResourceDefinitions, except Istio. */
 export const needsCustomResources = whenAny(
-  whenEnabled('integrations.kubeVirt.enabled'),
-  whenEnabled('integrations.externalSecrets.enabled'),
-  whenEnabled('integrations.certManager.enabled'),
-  whenEnabled('sync.toHost.customResources'),
-  whenEnabled('sync.fromHost.customResources'),
+  whenTruthy('integrations.kubeVirt.enabled'),
+  whenTruthy('integrations.externalSecrets.enabled'),
+  whenTruthy('integrations.certManager.enabled'),
+  whenTruthy('sync.toHost.customResources'),
+  whenTruthy('sync.fromHost.customResources'),
 )
 
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
     leases: grantRulesWhen(
-      whenAny(whenEnabled('privateNodes.enabled'), hasSeveralReplicas),
+      whenAny(whenTruthy('privateNodes.enabled'), hasSeveralReplicas),
       buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all),
     ),
     gateways: null,
@@ -46,18 +46,18 @@ const rbacParts = {
       ),
     },
   }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     gatewayClasses: null,
     gatewaysFromHost: null,
     customResourceDefinitions: grantRulesWhen(
       whenAny(needsCustomResources, hasIstio),
-      buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.read),
+      buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
     ),
   }),
 } satisfies Partial<RbacParts>
 
 /** Chart 0.34, as changes to 0.35. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {},
-  parts: { ...networkParts, ...rbacParts },
+  versionSpecific: { ...networkParts, ...rbacParts },
 })

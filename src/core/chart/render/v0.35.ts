@@ -1,4 +1,4 @@
-import { type RbacParts, type WorkloadParts, overlay } from './context.ts'
+import { type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
 import { validateExportKubeConfig } from './templates/checks.ts'
 import {
   readPersistentVolumesRules,
@@ -9,7 +9,7 @@ import {
   needsVolumeSnapshotRules,
 } from './templates/volume-snapshots.ts'
 import { chart as newer } from './v0.36.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.35, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -22,38 +22,41 @@ const { volumeSnapshots, volumeSnapshotsWatch } = snapshotRoleRules
 const clusterRules = snapshotClusterRoleRules
 
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
     volumeSnapshots: { after: 'networkPolicies', add: volumeSnapshots },
     volumeSnapshotsWatch: { after: 'volumeSnapshots', add: volumeSnapshotsWatch },
   }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     persistentVolumesRead: readPersistentVolumesRules,
     snapshotClasses: { after: 'deviceClasses', add: clusterRules.snapshotClasses },
     snapshotClassesWatch: { after: 'snapshotClasses', add: clusterRules.snapshotClassesWatch },
     snapshotContents: { after: 'snapshotClassesWatch', add: clusterRules.snapshotContents },
     snapshotContentsWatch: { after: 'snapshotContents', add: clusterRules.snapshotContentsWatch },
   }),
-  clusterRoleTriggers: reviseEntries(newer.parts.clusterRoleTriggers, {
-    snapshotContents: { after: 'priorityClassesFromHost', add: syncsSnapshotContents },
-    snapshotClasses: { after: 'snapshotContents', add: syncsSnapshotClasses },
-    gatewayClasses: null,
-    gatewaysFromHost: null,
-    gatewayApi: null,
-    gateways: null,
-    httpRoutes: null,
-    tlsRoutes: null,
-    backendTlsPolicies: null,
-    snapshotsVolumes: { after: 'namespaces', add: needsVolumeSnapshotRules },
-  }),
+  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
+    newer.versionSpecific.conditionsNeedingClusterRole,
+    {
+      snapshotContents: { after: 'priorityClassesFromHost', add: syncsSnapshotContents },
+      snapshotClasses: { after: 'snapshotContents', add: syncsSnapshotClasses },
+      gatewayClasses: null,
+      gatewaysFromHost: null,
+      gatewayApi: null,
+      gateways: null,
+      httpRoutes: null,
+      tlsRoutes: null,
+      backendTlsPolicies: null,
+      snapshotsVolumes: { after: 'namespaces', add: needsVolumeSnapshotRules },
+    },
+  ),
 } satisfies Partial<RbacParts>
 
 // templates/statefulset.yaml accepts the settings of volume snapshots, which 0.36 rejects.
 const workloadParts = {
-  checks: [validateExportKubeConfig],
+  valueValidators: [validateExportKubeConfig],
 } satisfies Partial<WorkloadParts>
 
 /** Chart 0.35, as changes to 0.36. */
-export const chart = overlay(newer, {
+export const chart = deriveOlderChart(newer, {
   templates: {},
-  parts: { ...rbacParts, ...workloadParts },
+  versionSpecific: { ...rbacParts, ...workloadParts },
 })

@@ -1,10 +1,10 @@
-import { type NetworkParts, overlay, type RbacParts, type WorkloadParts } from './context.ts'
+import { type NetworkParts, deriveOlderChart, type RbacParts, type WorkloadParts } from './context.ts'
 import { validateExportKubeConfig, createRemovedSettingsCheck } from './templates/checks.ts'
 import { chart as newer } from './v0.37.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { buildRollingUpdateStrategy } from './templates/statefulset.ts'
-import { hasSeveralReplicas, whenEnabled, whenAny } from './templates/conditions.ts'
-import { reviseEntries } from './templates/older-entries.ts'
+import { hasSeveralReplicas, whenTruthy, whenAny } from './templates/conditions.ts'
+import { replaceRemoveOrInsertEntries } from './templates/older-entries.ts'
 
 // The templates of vCluster chart 0.36, written as their differences from the next minor version (`newer`).
 // `parts` are the pieces of templates that vary between versions. In the tables of RBAC rules, `null` removes
@@ -13,18 +13,18 @@ import { reviseEntries } from './templates/older-entries.ts'
 
 // The ServiceMonitor has no metrics of the syncer, and a fixed interval.
 
-const { syncer: _, ...metricsEndpoints } = newer.parts.metricsEndpoints
+const { syncer: _, ...metricsEndpoints } = newer.versionSpecific.metricsEndpoints
 
-const networkParts = { metricsEndpoints, scrapeInterval: () => '30s' } satisfies Partial<NetworkParts>
+const networkParts = { metricsEndpoints, getScrapeInterval: () => '30s' } satisfies Partial<NetworkParts>
 
 // The roles have no rules for volume snapshots, storage from KubeVirt or load balancers of Kube-OVN.
 const rbacParts = {
-  roleRules: reviseEntries(newer.parts.roleRules, {
+  roleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.roleRules, {
     leases: grantRulesWhen(
       whenAny(
-        whenEnabled('privateNodes.enabled'),
+        whenTruthy('privateNodes.enabled'),
         hasSeveralReplicas,
-        whenEnabled('controlPlane.backingStore.etcd.embedded.enabled'),
+        whenTruthy('controlPlane.backingStore.etcd.embedded.enabled'),
       ),
       buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all),
     ),
@@ -33,9 +33,9 @@ const rbacParts = {
     kubeOvn: null,
     kubeVirtStorage: null,
   }),
-  clusterRoleRules: reviseEntries(newer.parts.clusterRoleRules, {
+  clusterRoleRules: replaceRemoveOrInsertEntries(newer.versionSpecific.clusterRoleRules, {
     persistentVolumesRead: grantRulesWhen(
-      whenEnabled('sync.toHost.persistentVolumes.enabled'),
+      whenTruthy('sync.toHost.persistentVolumes.enabled'),
       buildPolicyRule(coreApiGroup, ['persistentvolumes'], ['get', 'list']),
     ),
     snapshotClasses: null,
@@ -45,16 +45,19 @@ const rbacParts = {
     kubeOvn: null,
     kubeOvnRoutes: null,
   }),
-  clusterRoleTriggers: reviseEntries(newer.parts.clusterRoleTriggers, {
-    snapshotContents: null,
-    snapshotClasses: null,
-    snapshotsVolumes: null,
-    kubeOvn: null,
-  }),
+  conditionsNeedingClusterRole: replaceRemoveOrInsertEntries(
+    newer.versionSpecific.conditionsNeedingClusterRole,
+    {
+      snapshotContents: null,
+      snapshotClasses: null,
+      snapshotsVolumes: null,
+      kubeOvn: null,
+    },
+  ),
 } satisfies Partial<RbacParts>
 
 const workloadParts = {
-  checks: [
+  valueValidators: [
     validateExportKubeConfig,
     createRemovedSettingsCheck(
       'sync.toHost.volumeSnapshots',
@@ -64,8 +67,10 @@ const workloadParts = {
       'rbac.enableVolumeSnapshotRules',
     ),
   ],
-  strategy: buildRollingUpdateStrategy,
+  buildDeploymentStrategy: buildRollingUpdateStrategy,
 } satisfies Partial<WorkloadParts>
 
 /** Chart 0.36, as changes to 0.37. */
-export const chart = overlay(newer, { parts: { ...networkParts, ...rbacParts, ...workloadParts } })
+export const chart = deriveOlderChart(newer, {
+  versionSpecific: { ...networkParts, ...rbacParts, ...workloadParts },
+})

@@ -1,6 +1,13 @@
 import type { Edit } from '../../config.ts'
-import { type Json, type Path, type JsonArray, type JsonObject, isObject, put } from '../../text/json.ts'
-import { equals, get } from '../../text/values/tree.ts'
+import {
+  type Json,
+  type Path,
+  type JsonArray,
+  type JsonObject,
+  isObject,
+  setOwnProperty,
+} from '../../text/json.ts'
+import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 
 // Helpers that find out what the edits of a fix do to the values, without looking at the rest of a long file.
 
@@ -24,11 +31,11 @@ export function findUnmatchedValues(
   if (Object.is(value, otherValue)) return []
   if (isObject(value) && (isObject(otherValue) || otherValue === undefined)) {
     return Object.entries(value).flatMap(([key, child]) =>
-      findUnmatchedValues(child, otherValue && get(otherValue, [key]), [...path, key]),
+      findUnmatchedValues(child, otherValue && getAtPath(otherValue, [key]), [...path, key]),
     )
   }
   if (Array.isArray(value) && Array.isArray(otherValue)) return findUnmatchedItems(value, otherValue, path)
-  return equals(value, otherValue) ? [] : [{ path, value, otherValue }]
+  return isSameJson(value, otherValue) ? [] : [{ path, value, otherValue }]
 }
 
 function findUnmatchedItems(list: JsonArray, otherList: JsonArray, path: Path): readonly UnmatchedValue[] {
@@ -84,7 +91,7 @@ function pickBranches(values: JsonObject, branchPaths: readonly Path[]): JsonObj
     const value = Object.hasOwn(values, key) ? values[key] : undefined
     if (value === undefined) continue
     const childPaths = branchPaths.filter(([firstKey]) => firstKey === key).map((path) => path.slice(1))
-    put(branches, key, isObject(value) ? pickBranches(value, childPaths) : value)
+    setOwnProperty(branches, key, isObject(value) ? pickBranches(value, childPaths) : value)
   }
   return branches
 }

@@ -1,4 +1,4 @@
-import { minorsWithCandidatesLast } from '../../chart/catalog/catalog.ts'
+import { chartMinorsNewestStableFirst } from '../../chart/catalog/catalog.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import type { HostFacts } from '../../cluster/host/host-facts.ts'
 import type { RuleExample, Rule } from './rule.ts'
@@ -32,7 +32,7 @@ export const buildExampleConfig = (
   example: RuleExample,
 ): Config => ({
   ...defaultConfig,
-  chart: example.chart ?? versions.to ?? minorsWithCandidatesLast[0] ?? defaultConfig.chart,
+  chart: example.chart ?? versions.to ?? chartMinorsNewestStableFirst[0] ?? defaultConfig.chart,
   release: { ...defaultConfig.release, ...example.release },
   cluster: { ...defaultConfig.cluster, ...example.cluster },
   host: example.host ? { ...emptyHostFacts, ...example.host } : null,

@@ -11,36 +11,41 @@ export const ruleExample = {
     overrides: { controlPlane, ...otherSections },
   }),
   statefulSet: (statefulSet: JsonObject): RuleExample => ruleExample.controlPlane({ statefulSet }),
-  claim: (volumeClaim: JsonObject): RuleExample => ruleExample.statefulSet({ persistence: { volumeClaim } }),
+  volumeClaim: (volumeClaim: JsonObject): RuleExample =>
+    ruleExample.statefulSet({ persistence: { volumeClaim } }),
   env: (...env: JsonArray): RuleExample => ruleExample.statefulSet({ env }),
 
   distro: (distro: JsonObject): RuleExample => ruleExample.controlPlane({ distro }),
   k8s: (k8s: JsonObject): RuleExample => ruleExample.distro({ k8s }),
-  apiArgs: (...extraArgs: JsonArray): RuleExample => ruleExample.k8s({ apiServer: { extraArgs } }),
+  apiServerArgs: (...extraArgs: JsonArray): RuleExample => ruleExample.k8s({ apiServer: { extraArgs } }),
 
-  store(backingStore: JsonObject, controlPlaneStatefulSet?: JsonObject): RuleExample {
+  storeAndStatefulSet(backingStore: JsonObject, controlPlaneStatefulSet?: JsonObject): RuleExample {
     if (!controlPlaneStatefulSet) return ruleExample.controlPlane({ backingStore })
     return ruleExample.controlPlane({ backingStore, statefulSet: controlPlaneStatefulSet })
   },
   externalDatabase: (settings: JsonObject, controlPlaneStatefulSet?: JsonObject): RuleExample =>
-    ruleExample.store({ database: { external: { enabled: true, ...settings } } }, controlPlaneStatefulSet),
-  etcd: (statefulSet: JsonObject): RuleExample =>
-    ruleExample.store({ etcd: { deploy: { enabled: true, statefulSet } } }),
-  etcdClaim: (volumeClaim: JsonObject): RuleExample => ruleExample.etcd({ persistence: { volumeClaim } }),
+    ruleExample.storeAndStatefulSet(
+      { database: { external: { enabled: true, ...settings } } },
+      controlPlaneStatefulSet,
+    ),
+  etcdStatefulSet: (statefulSet: JsonObject): RuleExample =>
+    ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true, statefulSet } } }),
+  etcdVolumeClaim: (volumeClaim: JsonObject): RuleExample =>
+    ruleExample.etcdStatefulSet({ persistence: { volumeClaim } }),
 
   policies: (policies: JsonObject, otherSections?: JsonObject): RuleExample => ({
     overrides: { policies, ...otherSections },
   }),
   networkPolicy: (settings: JsonObject, otherSections?: JsonObject): RuleExample =>
     ruleExample.policies({ networkPolicy: { enabled: true, ...settings } }, otherSections),
-  quota: (quota: JsonObject, otherSections?: JsonObject): RuleExample =>
+  resourceQuota: (quota: JsonObject, otherSections?: JsonObject): RuleExample =>
     ruleExample.policies({ resourceQuota: { enabled: true, quota } }, otherSections),
 
-  toHost: (toHost: JsonObject, otherSections?: JsonObject): RuleExample => ({
+  syncToHost: (toHost: JsonObject, otherSections?: JsonObject): RuleExample => ({
     overrides: { sync: { toHost }, ...otherSections },
   }),
-  fromHost: (fromHost: JsonObject, otherSections?: JsonObject): RuleExample => ({
+  syncFromHost: (fromHost: JsonObject, otherSections?: JsonObject): RuleExample => ({
     overrides: { sync: { fromHost }, ...otherSections },
   }),
-  kubeConfig: (exportKubeConfig: JsonObject): RuleExample => ({ overrides: { exportKubeConfig } }),
+  exportKubeConfig: (exportKubeConfig: JsonObject): RuleExample => ({ overrides: { exportKubeConfig } }),
 }

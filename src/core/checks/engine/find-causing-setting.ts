@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
 import type { ApiServerRejection } from '../kubernetes/validate.ts'
-import { equals, get } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 
 // When Kubernetes would reject a rendered object, finds the user's setting that causes the fault. It removes
 // one setting at a time, renders again (a "probe"), and sees whether the fault is gone.
@@ -47,12 +47,12 @@ function createSimilarityScorer({
 }: ApiServerRejection): (candidate: PathValue) => number {
   // If the faulty field is missing, take the nearest section around it that exists.
   const existingDepth =
-    faultPath.findLastIndex((_, index) => get(object, faultPath.slice(0, index + 1)) !== undefined) + 1
-  const faultyValue = get(object, faultPath.slice(0, existingDepth))
+    faultPath.findLastIndex((_, index) => getAtPath(object, faultPath.slice(0, index + 1)) !== undefined) + 1
+  const faultyValue = getAtPath(object, faultPath.slice(0, existingDepth))
   const faultKeys = faultPath.filter((key) => !isListIndex(key))
   return ({ path, value }) => {
     let valueScore = 0
-    if (equals(value, faultyValue)) valueScore = 5
+    if (isSameJson(value, faultyValue)) valueScore = 5
     else if (typeof value === 'string' && typeof faultyValue === 'string' && faultyValue.includes(value))
       valueScore = 1
     const keys = path.filter((key) => !isListIndex(key))
@@ -119,7 +119,8 @@ export function findCausingSetting(
   if (cause) return cause.path
   if (probe.isSpent()) return likelySettings[0]?.path ?? null
   // Names that contain the name of the release are wrong because of it, even if a setting creates the object.
-  const invalidName = rejection.path.at(-1) === 'name' ? get(rejection.object, rejection.path) : undefined
+  const invalidName =
+    rejection.path.at(-1) === 'name' ? getAtPath(rejection.object, rejection.path) : undefined
   if (typeof invalidName === 'string' && invalidName.includes(releaseName)) return null
   // Descend from the root for as long as removing a child also removes the fault.
   let suspect: PathValue = { path: [], value: overrides }

@@ -1,13 +1,13 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { minors } from '../../chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { paths } from '../../cluster/topology/paths.ts'
-import { type Cluster, type Release, defaultConfig } from '../../config.ts'
+import { type StatedClusterFacts, type Release, defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { buildRuleInput } from '../rule-input.ts'
-import { set } from '../../text/values/tree.ts'
+import { setAtPath } from '../../text/values/tree.ts'
 import { runRules } from './findings.ts'
 import type { Finding } from './rule.ts'
 import { endsOf, runsOf } from '../../../testing/test-depth.setup.ts'
@@ -15,7 +15,7 @@ import { endsOf, runsOf } from '../../../testing/test-depth.setup.ts'
 interface Setup {
   readonly chart?: string
   readonly release?: Partial<Release>
-  readonly cluster?: Partial<Cluster>
+  readonly cluster?: Partial<StatedClusterFacts>
 }
 
 async function run(
@@ -114,7 +114,7 @@ test('hides findings that depend on the store if several are enabled', async () 
 })
 
 test('hides advice about high availability for SQLite with several replicas', async () => {
-  const overrides = set(replicas(3), paths.leaseDuration, 30)
+  const overrides = setAtPath(replicas(3), paths.leaseDuration, 30)
   const found = await ids(overrides)
   expect(found).toContain('ha-sqlite-replicas')
   for (const id of ['cp-antiaffinity-missing', 'pdb-missing', 'coredns-single', 'ha-lease-order'])
@@ -160,7 +160,7 @@ test('offers to undo a change that breaks the running virtual cluster', async ()
   })
 })
 
-test.each(endsOf(minors))('reports nothing for a new configuration of %s', async (chart) => {
+test.each(endsOf(chartMinorsNewestFirst))('reports nothing for a new configuration of %s', async (chart) => {
   const found = await run({}, { chart })
   const named = (severity: string): readonly string[] =>
     found.filter((finding) => finding.severity === severity).map(({ rule }) => rule)
@@ -224,7 +224,7 @@ test('checks values of any type without a crash', async () => {
       fc.constantFrom('0.20', '0.24', '0.30', '0.36'),
       fc.boolean(),
       async (edits, chart, isUpgrade) => {
-        const overrides = edits.reduce<JsonObject>((tree, [path, value]) => set(tree, path, value), {})
+        const overrides = edits.reduce<JsonObject>((tree, [path, value]) => setAtPath(tree, path, value), {})
         const previous = isUpgrade ? { chart: '0.24', values: overrides } : null
         for (const { message } of await run(overrides, {
           chart,

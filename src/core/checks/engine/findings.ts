@@ -14,23 +14,25 @@ import { memoizePerObject } from '../../text/once-for.ts'
 import { checkSafeFixes } from './fix-results.ts'
 import { rules } from '../rules/index.ts'
 import { removeRedundantFindings } from './redundant.ts'
-import type { Finding, Fix, DeployedCluster, Problem, Rule, RuleContext, RuleInput } from './rule.ts'
+import type { Finding, Fix, RunningClusterValues, RawFinding, Rule, RuleContext, RuleInput } from './rule.ts'
 import { adaptFixesToRunningCluster } from './running-fixes.ts'
-import { maxFixes } from './fixes.ts'
+import { maxFixesPerRule } from './fixes.ts'
 import { findDisabledMoveTarget } from './switched-parts.ts'
 import { legacyValuesFormatRule } from '../rules/values/legacy-format.ts'
-import { downgradeUnsoundFix } from './fix-safety.ts'
+import { requireConfirmationIfUnsafe } from './fix-safety.ts'
 
 // The rule engine. It runs the rules on a configuration, and checks that the offered fixes are safe. A rule
 // reports "problems"; a "finding" is a problem together with the ID, title and severity of its rule. A
 // "placeholder" is a value that a tool fills in later, such as `${REPLICAS}`.
 
 /** These rules use facts about the host cluster to replace rules that can only guess. */
-const supersedingRules = rules.filter(({ supersedes }) => supersedes)
+const supersedingRules = rules.filter(({ skipsGuessingRules }) => skipsGuessingRules)
 
 /** Checks whether all host cluster facts that a rule needs are known. */
-const hasFacts = ({ facts = [] }: Pick<Rule, 'facts'>, { host }: RuleInput): boolean =>
-  facts.every((fact) => host !== undefined && host[fact] !== null)
+const hasFacts = (
+  { requiredHostFacts = [] }: Pick<Rule, 'requiredHostFacts'>,
+  { host }: RuleInput,
+): boolean => requiredHostFacts.every((fact) => host !== undefined && host[fact] !== null)
 
 /**
  * Checks whether a rule applies in a deployment mode (Standalone or Docker). A team's own rules apply in
@@ -38,20 +40,22 @@ const hasFacts = ({ facts = [] }: Pick<Rule, 'facts'>, { host }: RuleInput): boo
  */
 const supportsDeploymentMode = (
   mode: RuleInput['deploymentMode'],
-  { team, alsoRunsIn = [] }: Rule,
+  { teamName, alsoInDeploymentModes = [] }: Rule,
 ): boolean => {
   const runsOnHostCluster = !mode
-  return runsOnHostCluster || team !== undefined || alsoRunsIn.includes(mode)
+  return runsOnHostCluster || teamName !== undefined || alsoInDeploymentModes.includes(mode)
 }
 
-const backingStoreRuleIds = new Set(rules.filter(({ isAboutStore }) => isAboutStore).map(({ id }) => id))
+const backingStoreRuleIds = new Set(
+  rules.filter(({ isSkippedIfStoreUnknown }) => isSkippedIfStoreUnknown).map(({ id }) => id),
+)
 
 /** Runs the rules and returns their findings, sorted by severity and then by rule ID. */
 export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rules): readonly Finding[] {
   const context = buildRuleContext(input)
   const placeholderPaths = new PathSet(context.placeholderPaths)
   const supersededIds = new Set<string>(
-    supersedingRules.flatMap((rule) => (hasFacts(rule, input) ? (rule.supersedes ?? []) : [])),
+    supersedingRules.flatMap((rule) => (hasFacts(rule, input) ? (rule.skipsGuessingRules ?? []) : [])),
   )
   const rawFindings = selectedRules
     .filter(
@@ -63,17 +67,18 @@ export function runRules(input: RuleInput, selectedRules: readonly Rule[] = rule
     .flatMap((rule) => runRule(rule, context))
     .filter((finding) => holdsDespitePlaceholders(finding, placeholderPaths))
 
-  const allOverrides = input.allOverrides ?? input.overrides
+  const allOverrides = input.overridesAsWritten ?? input.overrides
   // A vCluster Platform instance without values gets them from a template that we cannot see, so its backing
   // store is unknown.
   const isNewCluster = !input.cluster.previous
-  const usesPlatformTemplate = input.hasPlatform && isNewCluster && Object.keys(allOverrides).length === 0
+  const usesPlatformTemplate =
+    input.hasVclusterPlatform && isNewCluster && Object.keys(allOverrides).length === 0
   const findings = removeRedundantFindings(rawFindings, allOverrides)
     .filter(({ rule }) => !usesPlatformTemplate || !backingStoreRuleIds.has(rule))
     .map((finding) => removeUnsoundFixes(finding, context, placeholderPaths))
 
   const hasLegacyFormat =
-    Boolean(input.convertedFrom) || findings.some(({ rule }) => rule === legacyValuesFormatRule.id)
+    Boolean(input.convertedFromDistro) || findings.some(({ rule }) => rule === legacyValuesFormatRule.id)
   if (hasLegacyFormat) return findings.map(requireConfirmation).toSorted(compareSeverity)
   return checkSafeFixes(adaptFixesToRunningCluster(findings, context), context).toSorted(compareSeverity)
 }
@@ -99,9 +104,9 @@ function buildRuleContext(input: RuleInput): RuleContext {
   return {
     ...literalInput,
     ...(input.deploymentMode && { values: coalesceValues(literalInput.values, impliedValues) }),
-    rejections: input.rejections ?? validateValues(input.catalog, input.values),
-    minor: parseMinorNumber(input.catalog.minor) ?? 0,
-    deployed: describeRunningCluster(input),
+    schemaRejections: input.schemaRejections ?? validateValues(input.catalog, input.values),
+    chartMinor: parseMinorNumber(input.catalog.minor) ?? 0,
+    runningCluster: describeRunningCluster(input),
     placeholderPaths,
   }
 }
@@ -116,7 +121,7 @@ function replacePlaceholders(input: RuleInput): RuleInput {
   const overrides = removePlaceholders(input.overrides, [], keepsListItems)
   const values = coalesceValues(catalog.defaults, overrides)
   return {
-    allOverrides: input.overrides,
+    overridesAsWritten: input.overrides,
     ...input,
     overrides,
     values,
@@ -136,11 +141,11 @@ function holdsDespitePlaceholders({ rule, paths }: Finding, placeholderPaths: Pa
   return !paths.some((path) => placeholderPaths.overlaps(path))
 }
 
-function describeRunningCluster({ cluster, catalog }: RuleInput): DeployedCluster | null {
+function describeRunningCluster({ cluster, catalog }: RuleInput): RunningClusterValues | null {
   if (!cluster.previous) return null
   const { chart } = cluster.previous
   const values = coalesceValues(catalog.defaults, cluster.previous.values)
-  return { minor: parseMinorNumber(chart) ?? 0, values, topology: deriveTopology(values, chart) }
+  return { chartMinor: parseMinorNumber(chart) ?? 0, values, topology: deriveTopology(values, chart) }
 }
 
 /** Returns the first and last chart minor version of a rule as numbers. */
@@ -151,24 +156,24 @@ const getMinorRange = memoizePerObject(({ versions }: Rule): readonly [from: num
 
 function runRule(rule: Rule, context: RuleContext): readonly Finding[] {
   const [from, to] = getMinorRange(rule)
-  if (context.minor < from || context.minor > to) return []
+  if (context.chartMinor < from || context.chartMinor > to) return []
   const problems = rule.check(context)
   if (problems.length === 0) return []
-  const { id, title, why, docs, needs, team } = rule
+  const { id, title, why, docs, skipIfAmbiguous, teamName } = rule
   const ruleFields = {
     rule: id,
     title: translate(title),
     why: translate(why),
     docs,
-    ...(needs ? { needs } : {}),
-    ...(team === undefined ? {} : { team }),
+    ...(skipIfAmbiguous ? { skipIfAmbiguous } : {}),
+    ...(teamName === undefined ? {} : { teamName }),
   }
   const ruleSeverity = resolveSeverity(rule, context)
   // A rule may warn only because the cluster is for production. If we merely guessed that purpose, such a
   // warning is downgraded. If the user can change it on the page, the warning is marked.
-  const isPurposeAssumed = context.assumedFacts?.includes('purpose') === true
+  const isPurposeAssumed = context.assumedInputs?.includes('purpose') === true
   const canChangePurpose =
-    context.isPage === true && context.cluster.intent !== 'development' && team === undefined
+    context.isInWebPage === true && context.cluster.intent !== 'development' && teamName === undefined
   const developmentSeverities =
     ruleSeverity === 'warning' && (isPurposeAssumed || canChangePurpose)
       ? rateForDevelopment(rule, context)
@@ -181,7 +186,7 @@ function runRule(rule: Rule, context: RuleContext): readonly Finding[] {
       : severity
     const dependsOnPurpose = !isPurposeAssumed && severity === 'warning' && developmentSeverity === 'info'
     return {
-      ...(index < maxFixes ? problem : replaceFixes(problem, [])),
+      ...(index < maxFixesPerRule ? problem : replaceFixes(problem, [])),
       ...ruleFields,
       ...(problem.title !== undefined && { title: problem.title }),
       severity: isPurposeAssumed ? developmentSeverity : severity,
@@ -191,7 +196,7 @@ function runRule(rule: Rule, context: RuleContext): readonly Finding[] {
 }
 
 /** Names the component in messages that would otherwise be the same for several of them. */
-function prefixComponentNames(problems: readonly Problem[]): readonly Problem[] {
+function prefixComponentNames(problems: readonly RawFinding[]): readonly RawFinding[] {
   if (problems.length < 2) return problems
   const ambiguousMessages = new Set(
     [...groupItems(problems, ({ message }) => message)]
@@ -204,10 +209,10 @@ function prefixComponentNames(problems: readonly Problem[]): readonly Problem[] 
   })
 }
 
-function findComponentName({ paths: [path = []] }: Problem): string | null {
-  if (isPathPrefix(places.etcd, path)) return 'etcd'
+function findComponentName({ paths: [path = []] }: RawFinding): string | null {
+  if (isPathPrefix(places.etcdStatefulSet, path)) return 'etcd'
   if (isPathPrefix(places.coredns, path)) return 'CoreDNS'
-  return isPathPrefix(places.controlPlane, path) ? t`Control plane` : null
+  return isPathPrefix(places.controlPlaneStatefulSet, path) ? t`Control plane` : null
 }
 
 const resolveSeverity = ({ severity }: Rule, context: RuleContext): Severity =>
@@ -239,11 +244,13 @@ function removeUnsoundFixes(finding: Finding, context: RuleContext, placeholderP
   const fixes = [finding.fix, ...(finding.alternatives ?? [])].filter((fix) => fix !== undefined)
   const isApplicable = ({ patch: { edits = [] } }: Fix): boolean =>
     !edits.some(({ path }) => placeholderPaths.overlaps(path)) && !findDisabledMoveTarget(context, edits)
-  const checkedFixes = fixes.filter(isApplicable).map((fix) => downgradeUnsoundFix(fix, finding, context))
+  const checkedFixes = fixes
+    .filter(isApplicable)
+    .map((fix) => requireConfirmationIfUnsafe(fix, finding, context))
   return replaceFixes(finding, checkedFixes)
 }
 
-function replaceFixes<T extends Problem>(problem: T, [fix, ...alternatives]: readonly Fix[]) {
+function replaceFixes<T extends RawFinding>(problem: T, [fix, ...alternatives]: readonly Fix[]) {
   const { fix: _fix, alternatives: _alternatives, ...rest } = problem
   return { ...rest, ...(fix && { fix }), ...(alternatives.length > 0 && { alternatives }) }
 }

@@ -1,16 +1,16 @@
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import { changesComponent } from '../../chart/catalog/moves.ts'
 import { isInReleaseNamespace } from '../../cluster/topology/quota-share.ts'
 import { matchesLabelSelector } from '../../cluster/topology/selector.ts'
-import { type Labels, toWorkload } from '../../cluster/topology/workloads.ts'
+import { type Labels, readAsWorkload } from '../../cluster/topology/workloads.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { PathSet } from '../../text/values/path-set.ts'
 import { removePlaceholders } from '../../text/values/placeholders.ts'
-import { diffValues, equals, get, read, unset } from '../../text/values/tree.ts'
+import { diffValues, isSameJson, getAtPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
-import { removeRejectedSettings } from './schema-valid-edits.ts'
+import { removeSchemaViolations } from './schema-valid-edits.ts'
 
 /**
  * Verifies the fixes that rules call `safe` by looking at their result, because a rule sees only its own
@@ -48,7 +48,7 @@ const movesToOtherComponent = (fix: Fix, { overrides }: RuleContext): boolean =>
       listEdits(fix).some(
         (addition) =>
           addition.op === 'set' &&
-          equals(addition.value, get(overrides, removal.path)) &&
+          isSameJson(addition.value, getAtPath(overrides, removal.path)) &&
           changesComponent(removal.path, addition.path),
       ),
   )
@@ -60,13 +60,13 @@ const movesToOtherComponent = (fix: Fix, { overrides }: RuleContext): boolean =>
  */
 function mayOverrideUnseen(
   fix: Fix,
-  { unseen = [], overrides, allOverrides = overrides }: RuleContext,
+  { unreadablePaths = [], overrides, overridesAsWritten = overrides }: RuleContext,
 ): boolean {
-  if (unseen.length === 0) return false
-  const unseenPaths = new PathSet(unseen)
+  if (unreadablePaths.length === 0) return false
+  const unseenPaths = new PathSet(unreadablePaths)
   const isInList = (path: Path): boolean =>
-    path.some((_, end) => Array.isArray(get(allOverrides, path.slice(0, end))))
-  return diffValues(allOverrides, listEdits(fix).reduce(applyEdit, allOverrides)).some(
+    path.some((_, end) => Array.isArray(getAtPath(overridesAsWritten, path.slice(0, end))))
+  return diffValues(overridesAsWritten, listEdits(fix).reduce(applyEditToValues, overridesAsWritten)).some(
     ({ path, before }) => before === undefined && !isInList(path) && unseenPaths.overlaps(path),
   )
 }
@@ -90,9 +90,12 @@ function groupIndependentFixes(fixes: readonly Fix[]): readonly (readonly Fix[])
 
 /** Finds the fixes of a batch that remove a rendered object, or add a duplicate of one. */
 function findHarmfulFixes(batch: readonly Fix[], context: RuleContext): readonly Fix[] {
-  const objectsBefore = context.rendering?.objects ?? renderObjects(context, context.overrides)
+  const objectsBefore = context.renderedChart?.objects ?? renderObjects(context, context.overrides)
   const isHarmful = (...fixes: readonly Fix[]): boolean => {
-    const objectsAfter = renderObjects(context, fixes.flatMap(listEdits).reduce(applyEdit, context.overrides))
+    const objectsAfter = renderObjects(
+      context,
+      fixes.flatMap(listEdits).reduce(applyEditToValues, context.overrides),
+    )
     const beforeById = groupItems(objectsBefore, formatObjectId)
     const afterById = groupItems(objectsAfter, formatObjectId)
     // Several objects can have the same ID. Those beyond the earlier count are new.
@@ -111,14 +114,14 @@ function findHarmfulFixes(batch: readonly Fix[], context: RuleContext): readonly
  * settings are removed first.
  */
 function renderObjects(context: RuleContext, overrides: JsonObject): readonly JsonObject[] {
-  if (context.renderObjects) return context.renderObjects(overrides)
-  if (!context.render) return []
-  const { manifests } = context.render(removeRejectedSettings(context, overrides))
+  if (context.renderObjectsForOverrides) return context.renderObjectsForOverrides(overrides)
+  if (!context.renderRelease) return []
+  const { manifests } = context.renderRelease(removeSchemaViolations(context, overrides))
   return manifests.flatMap(({ object }) => (object ? [object] : []))
 }
 
 const formatObjectId = (object: JsonObject): string =>
-  `${read.text(object, ['kind'])}/${read.scalar(object, ['metadata', 'name'])}`
+  `${read.string(object, ['kind'])}/${read.scalarAsString(object, ['metadata', 'name'])}`
 
 /**
  * Checks whether an object has the name of another one, or is a second disruption budget for the same pods,
@@ -127,24 +130,24 @@ const formatObjectId = (object: JsonObject): string =>
 function isDuplicate(
   object: JsonObject,
   renderedObjects: readonly JsonObject[],
-  { objectsBeside, release, assumedFacts }: RuleContext,
+  { findObjectsInFolder, release, assumedInputs }: RuleContext,
 ): boolean {
-  const kind = read.text(object, ['kind'])
+  const kind = read.string(object, ['kind'])
   // `objectsBeside` finds the objects in other files of the user's folder.
   const sameKindObjects = [
     ...renderedObjects.filter((other) => other['kind'] === kind),
-    ...(objectsBeside?.(kind) ?? []),
+    ...(findObjectsInFolder?.(kind) ?? []),
   ]
   const podLabelSets = renderedObjects
-    .map((other) => toWorkload(other).labels)
+    .map((other) => readAsWorkload(other).podLabels)
     .filter((labels) => Object.keys(labels).length > 0)
   // If the release name is only assumed, a selector with any `release` label may mean this release, so that
   // label is ignored.
-  const isReleaseNameKnown = !assumedFacts?.includes('name')
+  const isReleaseNameKnown = !assumedInputs?.includes('name')
   const selectsPods = (budget: JsonObject, labels: Labels): boolean => {
-    const selector = removePlaceholders(read.map(budget, ['spec', 'selector']))
+    const selector = removePlaceholders(read.object(budget, ['spec', 'selector']))
     return matchesLabelSelector(
-      isReleaseNameKnown ? selector : unset(selector, ['matchLabels', 'release']),
+      isReleaseNameKnown ? selector : unsetAtPath(selector, ['matchLabels', 'release']),
       labels,
     )
   }

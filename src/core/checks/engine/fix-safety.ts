@@ -1,12 +1,12 @@
-import { applyEdit } from '../../apply.ts'
-import { describeField, supportsSetting } from '../../chart/catalog/fields.ts'
+import { applyEditToValues } from '../../apply.ts'
+import { findChartSetting, supportsSetting } from '../../chart/catalog/fields.ts'
 import { migrateValues } from '../../chart/catalog/migrate.ts'
-import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../cluster/topology/resources.ts'
 import { defaultConfig, type Edit } from '../../config.ts'
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { equals, get, isPathPrefix } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, isPathPrefix } from '../../text/values/tree.ts'
 import { findUnmatchedValues, pickEditedBranches, type UnmatchedValue } from './edited-values.ts'
 import type { RuleContext, Fix, Finding } from './rule.ts'
 
@@ -29,7 +29,7 @@ const deliberateKeyPattern =
 const insignificantCharacterPattern = /^v(?=\d)|[^a-z0-9.]/g
 
 /** Changes the kind of a fix from `safe` to `confirm` unless it is safe to apply. */
-export function downgradeUnsoundFix(fix: Fix, finding: Finding, context: RuleContext): Fix {
+export function requireConfirmationIfUnsafe(fix: Fix, finding: Finding, context: RuleContext): Fix {
   if (fix.kind === 'confirm' || isSafeToApply(fix, finding, context)) return fix
   return { ...fix, kind: 'confirm' }
 }
@@ -48,8 +48,8 @@ function isSafeToApply({ patch }: Fix, finding: Finding, context: RuleContext): 
 }
 
 function computeFixDiff(edits: readonly Edit[], context: RuleContext): FixDiff {
-  const oldOverrides = pickEditedBranches(context.allOverrides ?? context.overrides, edits)
-  const newOverrides = edits.reduce(applyEdit, oldOverrides)
+  const oldOverrides = pickEditedBranches(context.overridesAsWritten ?? context.overrides, edits)
+  const newOverrides = edits.reduce(applyEditToValues, oldOverrides)
   return {
     oldOverrides,
     removals: findUnmatchedValues(oldOverrides, newOverrides),
@@ -94,7 +94,7 @@ function addsOnlyQuotes(
   { path, value, otherValue: newValue }: UnmatchedValue,
   context: RuleContext,
 ): boolean {
-  return typeof newValue === 'string' && context.written?.(path, value) === newValue
+  return typeof newValue === 'string' && context.findScalarSpelling?.(path, value) === newValue
 }
 
 /**
@@ -107,10 +107,10 @@ function isMovedFromObsoleteKey(
   { catalog }: RuleContext,
 ): boolean {
   const isCurrentKey =
-    supportsSetting(catalog, removal.path) && !describeField(catalog, removal.path)?.deprecated
+    supportsSetting(catalog, removal.path) && !findChartSetting(catalog, removal.path)?.isDeprecated
   if (isCurrentKey) return false
   const hasSameValue = ({ value }: UnmatchedValue): boolean =>
-    equals(value, removal.value) || differOnlyInSpelling(value, removal.value)
+    isSameJson(value, removal.value) || differOnlyInSpelling(value, removal.value)
   const additionCount = additions.filter(hasSameValue).length
   return additionCount > 0 && additionCount >= removals.filter(hasSameValue).length
 }
@@ -140,8 +140,8 @@ function isObsoleteWithoutEffect(
  */
 function scalesOrDisables(edit: Edit, { values }: RuleContext): boolean {
   if (edit.op === 'unset') return false
-  const currentValue = get(values, edit.path)
-  if (equals(edit.value, currentValue)) return false
+  const currentValue = getAtPath(values, edit.path)
+  if (isSameJson(edit.value, currentValue)) return false
   const isScaling = edit.path.at(-1) === 'replicas'
   const isDisabling = edit.value === false && currentValue === true
   return isScaling || isDisabling
@@ -155,10 +155,11 @@ function writesAssumedName(addition: UnmatchedValue, { removals }: FixDiff, cont
 }
 
 /** Checks whether the release name is only the default, so that a fix must not write it into the values. */
-export function isNameUnknown({ assumedFacts, isPage, release, deployed }: RuleContext): boolean {
-  const isDefaultName = assumedFacts?.includes('name') === true && release.name === defaultConfig.release.name
+export function isNameUnknown({ assumedInputs, isInWebPage, release, runningCluster }: RuleContext): boolean {
+  const isDefaultName =
+    assumedInputs?.includes('name') === true && release.name === defaultConfig.release.name
   // A new virtual cluster in the web page will be installed under the name that the page shows.
-  const isNewInWebPage = isPage === true && !release.isUpgrade && deployed === null
+  const isNewInWebPage = isInWebPage === true && !release.isUpgrade && runningCluster === null
   return isDefaultName && !isNewInWebPage
 }
 
@@ -173,9 +174,9 @@ function tightensLimit(
 ): boolean {
   const newAmount = isResourceLimitPath(path) ? quantityToNumber(value) : null
   if (newAmount === null) return false
-  const isOnlyMoved = removals.some((removal) => equals(removal.value, value))
+  const isOnlyMoved = removals.some((removal) => isSameJson(removal.value, value))
   if (isOnlyMoved) return false
-  const currentLimit = get(context.values, path) ?? findLimitRangeDefault(path, context)
+  const currentLimit = getAtPath(context.values, path) ?? findLimitRangeDefault(path, context)
   const currentAmount = currentLimit === undefined ? Infinity : (quantityToNumber(currentLimit) ?? 0)
   return newAmount < currentAmount
 }
@@ -183,11 +184,11 @@ function tightensLimit(
 /** Checks for a path that ends like `resources.limits.memory`. */
 function isResourceLimitPath(path: Path): boolean {
   const parentPath = path.slice(0, -1)
-  return equals(parentPath.slice(-2), ['resources', 'limits'])
+  return isSameJson(parentPath.slice(-2), ['resources', 'limits'])
 }
 
 function findLimitRangeDefault(limitPath: Path, context: RuleContext): Json | undefined {
-  const hasLimitRange = isPolicyRendered(context, quotaSwitches.limits)
+  const hasLimitRange = isPolicyRendered(context, policyEnabledPaths.limitRange)
   if (!hasLimitRange) return undefined
-  return get(context.values, ['policies', 'limitRange', 'default', ...limitPath.slice(-1)])
+  return getAtPath(context.values, ['policies', 'limitRange', 'default', ...limitPath.slice(-1)])
 }

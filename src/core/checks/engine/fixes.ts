@@ -1,7 +1,7 @@
 import { paths } from '../../cluster/topology/paths.ts'
 import { type Edit } from '../../config.ts'
 import { type Json, type Path, type JsonArray, type JsonObject } from '../../text/json.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import type { RuleContext, Fix } from './rule.ts'
 import { updateManifests } from '../../text/values/manifest-text.ts'
 
@@ -11,7 +11,7 @@ import { updateManifests } from '../../text/values/manifest-text.ts'
  * The most findings of one rule that get a fix, because checking each fix takes time in proportion to the
  * size of its list or file. The remaining findings get their fixes once the first ones are resolved.
  */
-export const maxFixes = 100
+export const maxFixesPerRule = 100
 
 /** Builds edits that set or remove one value. */
 export const editValue = {
@@ -26,7 +26,7 @@ export const editValue = {
 export const editList = {
   replace(context: RuleContext, itemPath: Path, item: Json): Edit {
     const listPath = itemPath.slice(0, -1)
-    const isListInOverrides = Array.isArray(get(context.overrides, listPath))
+    const isListInOverrides = Array.isArray(getAtPath(context.overrides, listPath))
     if (isListInOverrides) return editValue.set(itemPath, item)
     const index = Number(itemPath.at(-1))
     return editValue.set(listPath, read.list(context.values, listPath).with(index, item))
@@ -59,12 +59,16 @@ export const editList = {
  */
 export const fix = {
   safe: (title: string, ...edits: readonly Edit[]): Fix => ({ kind: 'safe', title, patch: { edits } }),
-  confirm: (title: string, ...edits: readonly Edit[]): Fix => ({ kind: 'confirm', title, patch: { edits } }),
+  toConfirm: (title: string, ...edits: readonly Edit[]): Fix => ({
+    kind: 'confirm',
+    title,
+    patch: { edits },
+  }),
 }
 
 /** Adds a manifest to those that the chart deploys on the host cluster. */
-export function addHostManifest(values: JsonObject, manifest: string): Edit {
-  const currentManifests = read.text(values, paths.hostManifestsTemplate).replace(/\s+$/, '')
+export function buildAddHostManifestEdit(values: JsonObject, manifest: string): Edit {
+  const currentManifests = read.string(values, paths.hostManifestsTemplate).replace(/\s+$/, '')
   return editValue.set(
     paths.hostManifestsTemplate,
     currentManifests === '' ? manifest : `${currentManifests}\n---\n${manifest}`,
@@ -75,14 +79,14 @@ export function addHostManifest(values: JsonObject, manifest: string): Edit {
  * Replaces one document in a setting that holds several YAML documents. By default, that setting is the one
  * with the manifests for the host cluster.
  */
-export function changeHostManifest(
+export function buildManifestReplacementEdit(
   values: JsonObject,
   oldManifest: string,
   newManifest: string,
   path = paths.hostManifestsTemplate,
 ): Edit {
   const isOldManifest = (text: string): boolean => text.trim() === oldManifest.trim()
-  const newText = updateManifests(read.text(values, path), isOldManifest, () => newManifest)
+  const newText = updateManifests(read.string(values, path), isOldManifest, () => newManifest)
   return editValue.set(path, newText)
 }
 
@@ -91,8 +95,8 @@ export function changeHostManifest(
  * protect nothing.
  */
 export function buildSingleReplicaEdits(values: JsonObject): readonly Edit[] {
-  const edits = [editValue.set(paths.replicas, 1)]
-  const hasBudget = read.flag(values, [...paths.podDisruptionBudget, 'enabled'])
+  const edits = [editValue.set(paths.controlPlaneReplicas, 1)]
+  const hasBudget = read.isTrue(values, [...paths.podDisruptionBudget, 'enabled'])
   if (hasBudget) edits.push(editValue.unset(paths.podDisruptionBudget))
   return edits
 }
@@ -101,7 +105,7 @@ export function buildSingleReplicaEdits(values: JsonObject): readonly Edit[] {
  * Converts a text to a Kubernetes name of lowercase letters, digits and dashes. Adds `prefix` if it would not
  * start with a letter: `My_Team` becomes `my-team`, and `1st` becomes `vc-1st`.
  */
-export function toServiceName(name: string, prefix = 'vc-'): string {
+export function toValidObjectName(name: string, prefix = 'vc-'): string {
   const cleanName = name
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-')

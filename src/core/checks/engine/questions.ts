@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Cluster, Fact } from '../../config.ts'
+import type { StatedClusterFacts, OptionalFactId } from '../../config.ts'
 import type { Finding } from './rule.ts'
 
 // Some findings depend on a fact about the host cluster, such as its number of nodes. While that fact is
@@ -7,22 +7,22 @@ import type { Finding } from './rule.ts'
 
 /** A question about a fact that the user has not stated yet. */
 export interface OpenQuestion {
-  readonly fact: Fact
+  readonly fact: OptionalFactId
   readonly title: string
   readonly why: string
   /** Number of findings that depend on the answer. */
   readonly settles: number
 }
 
-const facts: readonly Fact[] = ['platform', 'nodes', 'zones', 'kubeVersion', 'licence']
+const facts: readonly OptionalFactId[] = ['platform', 'nodes', 'zones', 'kubeVersion', 'licence']
 
 /** Returns the ID under which the answer "not sure" is stored in `confirmedChecks`. */
-export const getUnsureAnswerId = (fact: Fact): string => `unsure/${fact}`
+export const getUnsureAnswerId = (fact: OptionalFactId): string => `unsure/${fact}`
 
 /** Answers all questions with "not sure". Used where nobody can be asked, as on the command line. */
 export const allUnsureAnswerIds: readonly string[] = facts.map(getUnsureAnswerId)
 
-const questionTexts: Readonly<Record<Fact, () => Pick<OpenQuestion, 'title' | 'why'>>> = {
+const questionTexts: Readonly<Record<OptionalFactId, () => Pick<OpenQuestion, 'title' | 'why'>>> = {
   platform: () => ({
     title: t`Where will it run?`,
     why: t`Platforms have different storage classes.`,
@@ -56,15 +56,16 @@ export interface AskedQuestions {
  */
 export function splitQuestions(
   allFindings: readonly Finding[],
-  cluster: Cluster,
+  cluster: StatedClusterFacts,
   confirmedChecks: readonly string[],
 ): AskedQuestions {
-  const isUnanswered = (fact: Fact): boolean =>
+  const isUnanswered = (fact: OptionalFactId): boolean =>
     cluster[fact] === null && !confirmedChecks.includes(getUnsureAnswerId(fact))
-  const awaitsAnswer = ({ fact }: Finding): boolean => fact !== undefined && isUnanswered(fact)
+  const awaitsAnswer = ({ missingFact }: Finding): boolean =>
+    missingFact !== undefined && isUnanswered(missingFact)
   const pendingFindings = allFindings.filter(awaitsAnswer)
   const questions = facts.flatMap((fact) => {
-    const dependentFindings = pendingFindings.filter((finding) => finding.fact === fact)
+    const dependentFindings = pendingFindings.filter((finding) => finding.missingFact === fact)
     const isWorthAsking = dependentFindings.some(({ severity }) => severity !== 'info')
     return isWorthAsking ? [{ fact, ...questionTexts[fact](), settles: dependentFindings.length }] : []
   })
@@ -72,7 +73,7 @@ export function splitQuestions(
     // If the fact of a remaining finding is unknown, the user has answered "not sure".
     .filter((finding) => !awaitsAnswer(finding))
     .map((finding) =>
-      finding.fact !== undefined && cluster[finding.fact] === null
+      finding.missingFact !== undefined && cluster[finding.missingFact] === null
         ? { ...finding, severity: 'info' as const }
         : finding,
     )

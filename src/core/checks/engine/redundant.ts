@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { PathSet } from '../../text/values/path-set.ts'
-import { formatPath, get } from '../../text/values/tree.ts'
+import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { rules } from '../rules/index.ts'
 import { rejectedObjectRules } from '../rules/manifests/rejected-objects.ts'
 import type { RuleId } from './rule-ids.ts'
@@ -16,7 +16,7 @@ const unknownKeyRuleId: RuleId = 'value-key-unknown'
 const chartRejectsValueRuleId: RuleId = 'value-refused'
 const startupRejectsRuleId: RuleId = 'start-refused'
 const kubernetesSchemaRuleId: RuleId = 'kubernetes-rejects'
-const multipleEnabledRuleIds: Readonly<Record<NonNullable<Rule['needs']>, RuleId>> = {
+const multipleEnabledRuleIds: Readonly<Record<NonNullable<Rule['skipIfAmbiguous']>, RuleId>> = {
   store: 'store-multiple',
   distro: 'distro-multiple',
 }
@@ -26,9 +26,11 @@ const rulesById: ReadonlyMap<string, Rule> = new Map(rules.map((rule) => [rule.i
 /**
  * Returns how a finding's rule relates to others. It `replaces` the findings of some rules at the same
  * setting, `hides` those of others everywhere, and reports only if the user set one of the settings in
- * `onlyIfChanged`. A team's rule has none of these fields.
+ * `onlyIfSetByUser`. A team's rule has none of these fields.
  */
-const getPrecedence = ({ rule }: Finding): Pick<Rule, 'onlyIfChanged' | 'hides' | 'replaces'> =>
+const getPrecedence = ({
+  rule,
+}: Finding): Pick<Rule, 'onlyIfSetByUser' | 'hidesAllFindingsOf' | 'hidesSameSettingFindingsOf'> =>
   rulesById.get(rule) ?? {}
 
 /**
@@ -37,13 +39,13 @@ const getPrecedence = ({ rule }: Finding): Pick<Rule, 'onlyIfChanged' | 'hides' 
  */
 function indexLocations(findings: Findings) {
   const paths = new PathSet(findings.flatMap((finding) => finding.paths))
-  const fields = new Set(findings.flatMap(({ field }) => field ?? []))
+  const fields = new Set(findings.flatMap(({ configField }) => configField ?? []))
   return {
     /** Checks whether another finding is about one of these settings, or a setting inside one. */
     cover: (other: Finding): boolean => other.paths.some((path) => paths.covers(path)),
     /** Like `cover`, but a section around one of the settings or the same form field counts too. */
     touch: (other: Finding): boolean =>
-      (other.field !== undefined && fields.has(other.field)) ||
+      (other.configField !== undefined && fields.has(other.configField)) ||
       other.paths.some((path) => paths.overlaps(path)),
   }
 }
@@ -62,7 +64,8 @@ function dropRejectedKeyDuplicates(findings: Findings): Findings {
   return findings.filter((finding) => {
     if (finding.rule === chartRejectsValueRuleId) return !explainedErrors.cover(finding)
     const isAboutKey =
-      finding.rule === unknownKeyRuleId || getPrecedence(finding).replaces?.includes(unknownKeyRuleId)
+      finding.rule === unknownKeyRuleId ||
+      getPrecedence(finding).hidesSameSettingFindingsOf?.includes(unknownKeyRuleId)
     return isAboutKey === true || !unknownKeys.cover(finding)
   })
 }
@@ -70,7 +73,7 @@ function dropRejectedKeyDuplicates(findings: Findings): Findings {
 /** Drops findings that another rule replaces. */
 function dropReplacedFindings(findings: Findings): Findings {
   const pairs = findings.flatMap((replacement) =>
-    (getPrecedence(replacement).replaces ?? []).map((id) => ({ id, replacement })),
+    (getPrecedence(replacement).hidesSameSettingFindingsOf ?? []).map((id) => ({ id, replacement })),
   )
   const replacementLocations = new Map(
     [...groupItems(pairs, ({ id }) => id)].map(([id, replacements]) => [
@@ -118,12 +121,17 @@ const dropGenericApiErrors = createPreferenceStep(
 /** With several stores or distributions enabled, drops findings that depend on which one is used. */
 function dropAmbiguousFindings(findings: Findings): Findings {
   const ids = new Set(findings.map(({ rule }) => rule))
-  return findings.filter(({ needs }) => needs === undefined || !ids.has(multipleEnabledRuleIds[needs]))
+  return findings.filter(
+    ({ skipIfAmbiguous }) =>
+      skipIfAmbiguous === undefined || !ids.has(multipleEnabledRuleIds[skipIfAmbiguous]),
+  )
 }
 
 /** Drops findings that another rule hides. */
 function dropHiddenFindings(findings: Findings): Findings {
-  const hiddenRuleIds = new Set<string>(findings.flatMap((finding) => getPrecedence(finding).hides ?? []))
+  const hiddenRuleIds = new Set<string>(
+    findings.flatMap((finding) => getPrecedence(finding).hidesAllFindingsOf ?? []),
+  )
   return findings.filter(({ rule }) => !hiddenRuleIds.has(rule))
 }
 
@@ -171,5 +179,6 @@ export const removeRedundantFindings = (findings: Findings, allOverrides: JsonOb
     .reduce((remainingFindings, step) => step(remainingFindings), findings)
     .filter(
       (finding) =>
-        getPrecedence(finding).onlyIfChanged?.some((path) => get(allOverrides, path) !== undefined) ?? true,
+        getPrecedence(finding).onlyIfSetByUser?.some((path) => getAtPath(allOverrides, path) !== undefined) ??
+        true,
     )

@@ -13,7 +13,7 @@ test('muting an old rule ID hides only what that rule reported', () => {
     controlPlane: { coredns: { embedded: true }, backingStore: { etcd: { embedded: { enabled: true } } } },
   }
   const muted = (rule: string): number =>
-    derive(apply(defaultConfig, { overrides, mutes: { [rule]: 'known' } }), version).muted.length
+    derive(apply(defaultConfig, { overrides, mutes: { [rule]: 'known' } }), version).mutedFindings.length
   expect([muted('embedded-licence'), muted('coredns-embedded-licence'), muted('db-licence')]).toEqual([
     1, 1, 0,
   ])

@@ -1,17 +1,17 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { validateValues } from '../../chart/catalog/validate.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
-import type { WayForward } from '../../cluster/changes/corrections.ts'
-import type { Changes } from '../../cluster/changes/effects.ts'
+import type { UpgradeWorkaround } from '../../cluster/changes/corrections.ts'
+import type { ChangeAnalysis } from '../../cluster/changes/effects.ts'
 import type { Severity } from '../../cluster/topology/severity.ts'
 import type { Topology } from '../../cluster/topology/topology.ts'
 import type { DeploymentMode } from '../../cluster/topology/without-host.ts'
-import type { Cluster, Fact, Patch, Release } from '../../config.ts'
+import type { StatedClusterFacts, OptionalFactId, ConfigPatch, Release } from '../../config.ts'
 import type { HostFacts } from '../../cluster/host/host-facts.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import type { WrittenScalar } from '../../text/values/written.ts'
 import type { KubernetesCheck } from '../language/rejected-values.ts'
-import type { HostNeed } from '../../cluster/needs/check.ts'
+import type { RequiredHostObject } from '../../cluster/needs/check.ts'
 import type { ValueToFill } from '../values-to-fill.ts'
 import type { RuleId } from './rule-ids.ts'
 
@@ -34,9 +34,9 @@ export interface Rule {
   /** Public sources: URLs, or `repository path@tag`. */
   readonly docs: readonly string[]
   /** The team that added the rule; missing for built-in rules. */
-  readonly team?: string
+  readonly teamName?: string
   /** Returns the violations of the rule, or an empty list. */
-  check(context: RuleContext): readonly Problem[]
+  check(context: RuleContext): readonly RawFinding[]
   /**
    * Inputs that the rule reports (`bad`) and does not report (`good`). They are tested, and shown by
    * `explain`.
@@ -51,45 +51,45 @@ export interface Rule {
    * The modes without a host cluster (Standalone, Docker) in which the rule also runs. Default: none, as most
    * rules are about pods.
    */
-  readonly alsoRunsIn?: readonly DeploymentMode[]
+  readonly alsoInDeploymentModes?: readonly DeploymentMode[]
   /** The rule is skipped unless these facts about the host cluster are known. */
-  readonly facts?: readonly (keyof HostFacts)[]
+  readonly requiredHostFacts?: readonly (keyof HostFacts)[]
   /**
    * The rule judges the backing store or its storage class. Its findings are dropped for a vCluster Platform
    * instance without values, which gets its store from a template that we cannot see.
    */
-  readonly isAboutStore?: true
+  readonly isSkippedIfStoreUnknown?: true
   /**
    * The rule must know which backing store or distribution is used, so its findings are hidden if several are
    * enabled.
    */
-  readonly needs?: 'store' | 'distro'
+  readonly skipIfAmbiguous?: 'store' | 'distro'
   /**
    * Hides the finding until the user changes one of these settings, so that a new configuration has no
    * findings.
    */
-  readonly onlyIfChanged?: readonly Path[]
+  readonly onlyIfSetByUser?: readonly Path[]
 
   // The following fields keep several rules from reporting the same fault.
 
   /** If this rule has a finding, the listed rules report nothing, whichever settings they are about. */
-  readonly hides?: readonly RuleId[]
+  readonly hidesAllFindingsOf?: readonly RuleId[]
   /**
    * This rule explains the fault better than the listed rules, so their findings about the same setting are
    * dropped.
    */
-  readonly replaces?: readonly RuleId[]
+  readonly hidesSameSettingFindingsOf?: readonly RuleId[]
   /**
    * The listed rules only guess what this rule can tell from its `requiredHostFacts`. They are skipped if
    * those facts are known.
    */
-  readonly supersedes?: readonly RuleId[]
+  readonly skipsGuessingRules?: readonly RuleId[]
 
   /**
    * The rule's fixes can at most restart pods, so they are not simulated on a running virtual cluster. That
    * saves a render, which matters for a rule that reports the defaults.
    */
-  readonly hasHarmlessFixes?: true
+  readonly skipsFixSimulation?: true
 }
 
 /**
@@ -110,21 +110,21 @@ export interface RuleExample {
   readonly text?: string
   readonly chart?: string
   readonly release?: Partial<Release>
-  readonly cluster?: Partial<Cluster>
+  readonly cluster?: Partial<StatedClusterFacts>
   readonly host?: Partial<HostFacts>
 }
 
 /** One violation of a rule, as the rule's `check` returns it. */
-export interface Problem {
+export interface RawFinding {
   /** The settings that cause the violation, the main one first. Empty if it is about a `configField`. */
   readonly paths: readonly Path[]
   /** The form field at which the finding is shown, if it is not about the values. */
-  readonly field?: ContextField
+  readonly configField?: ConfigField
   /**
    * Something that the user has not stated, such as the number of nodes, and that decides whether this really
    * is a fault.
    */
-  readonly fact?: Fact
+  readonly missingFact?: OptionalFactId
   /** Replaces the severity of the rule. */
   readonly severity?: Severity
   /** Replaces the title of the rule where that would be wrong. */
@@ -140,21 +140,21 @@ export interface Problem {
    * What to do if a plain upgrade cannot make the change. Set only in the web page, which explains it in its
    * Apply step.
    */
-  readonly forward?: WayForward
+  readonly upgradeWorkaround?: UpgradeWorkaround
 }
 
 /** A violation together with the ID, severity and texts of the rule that found it. */
-export interface Finding extends Problem {
+export interface Finding extends RawFinding {
   /** The ID of the rule. This field and the next six are copied from the `Rule`. */
   readonly rule: string
   readonly severity: Severity
-  readonly needs?: 'store' | 'distro'
+  readonly skipIfAmbiguous?: 'store' | 'distro'
   readonly title: string
   readonly why: string
   readonly docs: readonly string[]
-  readonly team?: string
+  readonly teamName?: string
   /** The team lists the rule under `neverAccept`, so the user cannot accept this finding. */
-  readonly isBinding?: boolean
+  readonly isEnforcedByTeam?: boolean
   /**
    * This warning would have the severity `info`, or disappear, if the purpose were development. Set only in
    * the web page.
@@ -164,9 +164,9 @@ export interface Finding extends Problem {
    * The finding only reports a value that the user has yet to fill in, which is not a fault of the
    * configuration.
    */
-  readonly isOpen?: boolean
+  readonly isValueToFill?: boolean
   /** The 1-based position of a finding that `paths` cannot locate. */
-  readonly place?: { readonly line: number; readonly column: number; readonly file?: string }
+  readonly filePosition?: { readonly line: number; readonly column: number; readonly file?: string }
 }
 
 /**
@@ -178,12 +178,12 @@ export interface Fix {
   /** The label of the button: `Use 3 replicas`. */
   readonly title: string
   /** The label next to the form field that the fix changes: `Use 3`. */
-  readonly short?: string
-  readonly patch: Patch
+  readonly shortTitle?: string
+  readonly patch: ConfigPatch
 }
 
 /** A field of the configuration outside the values: chart version, release or host cluster. */
-export type ContextField =
+export type ConfigField =
   | 'chart'
   | 'release.name'
   | 'release.namespace'
@@ -206,20 +206,20 @@ export interface RuleInput {
    * All values that the user set, including those that repeat a chart default. If this is missing, use
    * `overrides`.
    */
-  readonly allOverrides?: JsonObject
+  readonly overridesAsWritten?: JsonObject
   /** Looks up a scalar as the user spelt it in the file, such as `1.10` for the number 1.1. */
-  readonly written?: WrittenScalar
+  readonly findScalarSpelling?: WrittenScalar
   /**
    * Missing values that only a "TO FILL IN" comment in the file asks for, and that no other setting requires.
    */
-  readonly markedValues?: readonly ValueToFill[]
+  readonly valuesMarkedToFill?: readonly ValueToFill[]
   /**
    * Settings that may be in a source that we cannot read, such as a Secret. The empty path stands for all
    * settings.
    */
-  readonly unseen?: readonly Path[]
+  readonly unreadablePaths?: readonly Path[]
   /** If the values were converted from a chart before 0.20, that chart's distribution, such as `k3s`. */
-  readonly convertedFrom?: string
+  readonly convertedFromDistro?: string
   /** Store, workload kind, replicas and data location, as derived from the values. */
   readonly topology: Topology
 
@@ -228,45 +228,45 @@ export interface RuleInput {
   /** The defaults and schema of the chart version. */
   readonly catalog: Catalog
   /** The result of `validateValues(catalog, values)`, if the caller already has it. */
-  readonly rejections?: readonly SchemaRejection[]
+  readonly schemaRejections?: readonly SchemaRejection[]
   /** Missing if the schema rejects the values, or the caller does not render. */
-  readonly rendering?: Rendering
+  readonly renderedChart?: RenderedChartSummary
   /**
    * Renders the chart again with other overrides, and returns no objects if it rejects them. Missing if the
    * caller does not render.
    */
-  readonly renderObjects?: (overrides: JsonObject) => readonly JsonObject[]
+  readonly renderObjectsForOverrides?: (overrides: JsonObject) => readonly JsonObject[]
   /** Finds values that Kubernetes rejects. Missing if its schemas are not loaded. */
-  readonly kubernetes?: KubernetesCheck
+  readonly findKubernetesRejections?: KubernetesCheck
 
   // The release, and where it runs.
 
   /** The name and namespace of the Helm release. */
   readonly release: Release
   /** What the user has stated about the host cluster and the purpose of the virtual cluster. */
-  readonly cluster: Cluster
+  readonly cluster: StatedClusterFacts
   /** Tells whether the release name and the purpose are only assumed, because the user did not state them. */
-  readonly assumedFacts?: readonly ('name' | 'purpose')[]
+  readonly assumedInputs?: readonly ('name' | 'purpose')[]
   /** Standalone or Docker, which have no host cluster. Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode
   /** Facts about the host cluster, parsed from kubectl output. */
   readonly host?: HostFacts
   /** The requirements on the host cluster that the user has confirmed. */
-  readonly confirmedChecks?: readonly string[]
+  readonly confirmedRequirementIds?: readonly string[]
   /** The requirements that the host cluster does not meet, according to `hostFacts`. */
-  readonly unmetHostNeeds?: readonly HostNeed[]
+  readonly unmetHostRequirements?: readonly RequiredHostObject[]
   /** Whether vCluster Platform runs the virtual cluster, which then has a licence. */
-  readonly hasPlatform?: boolean
+  readonly hasVclusterPlatform?: boolean
   /**
    * How this configuration differs from the running virtual cluster. Missing for a new installation or
    * without a render.
    */
-  readonly changes?: Changes
+  readonly changes?: ChangeAnalysis
   /**
    * Renders the release with other overrides, to judge what a fix would do to a running virtual cluster. It
    * is set only if one may be running. If the running values are unknown, those of the file are used instead.
    */
-  readonly render?: Changes['render']
+  readonly renderRelease?: ChangeAnalysis['render']
 
   // The surroundings of the check.
 
@@ -274,11 +274,11 @@ export interface RuleInput {
    * Returns the objects of a kind that other files in the user's folder define, so that a fix does not add a
    * duplicate.
    */
-  readonly objectsBeside?: ((kind: string) => readonly JsonObject[]) | undefined
+  readonly findObjectsInFolder?: ((kind: string) => readonly JsonObject[]) | undefined
   /** Today as `2026-12-17`. The default is the day on which the support dates were collected. */
   readonly today?: string
   /** In the web page, the chart version is chosen from a list. */
-  readonly isPage?: boolean
+  readonly isInWebPage?: boolean
 }
 
 /**
@@ -286,22 +286,22 @@ export interface RuleInput {
  * instead of rendering again.
  */
 export interface RuleContext extends RuleInput {
-  readonly rejections: readonly SchemaRejection[]
+  readonly schemaRejections: readonly SchemaRejection[]
   /** For example 36 for chart `0.36`. */
-  readonly minor: number
+  readonly chartMinor: number
   /**
    * Paths of placeholders, such as `${REPLICAS}`, that another tool fills in before Helm runs. `values` has
    * the chart defaults there.
    */
   readonly placeholderPaths: readonly Path[]
   /** Null for a new installation. */
-  readonly deployed: DeployedCluster | null
+  readonly runningCluster: RunningClusterValues | null
 }
 
 /** The running virtual cluster that the user changes. */
-export interface DeployedCluster {
+export interface RunningClusterValues {
   /** For example 24 for chart `0.24`. */
-  readonly minor: number
+  readonly chartMinor: number
   /**
    * The running overrides, merged into the defaults of the new chart version. That is safe because the
    * settings that rules compare have the same default in all versions.
@@ -314,7 +314,7 @@ export interface DeployedCluster {
 export type SchemaRejection = ReturnType<typeof validateValues>[number]
 
 /** The result of rendering the chart. */
-export interface Rendering {
+export interface RenderedChartSummary {
   /** The error of the templates; null if the chart renders. */
   readonly rejection: TemplateRejection | null
   /** The rendered objects; empty if the chart does not render. */

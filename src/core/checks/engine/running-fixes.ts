@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import { compareManifests } from '../../cluster/changes/compare-manifests.ts'
 import { type ChangeEffect, getEffectGroup } from '../../cluster/changes/effect.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
@@ -8,11 +8,11 @@ import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { equals } from '../../text/values/tree.ts'
+import { isSameJson } from '../../text/values/tree.ts'
 import type { Finding, Fix, RuleContext } from './rule.ts'
 import { rules } from '../rules/index.ts'
 import { runningClusterRuleIds } from '../rules/release/running-cluster.ts'
-import { removeRejectedSettings } from './schema-valid-edits.ts'
+import { removeSchemaViolations } from './schema-valid-edits.ts'
 
 // A fix that is right for a new installation can harm a virtual cluster that is already running. This file
 // simulates the upgrade that each fix would cause, and downgrades or removes risky fixes.
@@ -24,7 +24,7 @@ import { removeRejectedSettings } from './schema-valid-edits.ts'
 type Outcome = 'fine' | 'manual' | 'harmful' | 'unknown'
 
 const unsimulatedRuleIds = new Set(
-  rules.filter(({ hasHarmlessFixes }) => hasHarmlessFixes).map(({ id }) => id),
+  rules.filter(({ skipsFixSimulation }) => skipsFixSimulation).map(({ id }) => id),
 )
 
 /**
@@ -36,7 +36,7 @@ export function adaptFixesToRunningCluster(
   findings: readonly Finding[],
   context: RuleContext,
 ): readonly Finding[] {
-  const isRunning = context.deployed !== null || context.release.isUpgrade
+  const isRunning = context.runningCluster !== null || context.release.isUpgrade
   const needsClassifying = ({ kind }: Fix): boolean => isRunning || kind === 'safe'
   const simulatedFindings = findings.filter(({ rule }) => !unsimulatedRuleIds.has(rule))
   if (
@@ -83,18 +83,18 @@ interface ClassifiedFix {
 function applyOutcomes(
   finding: Finding,
   classifiedFixes: readonly ClassifiedFix[],
-  { deployed, release }: RuleContext,
+  { runningCluster, release }: RuleContext,
 ): Finding {
   // A harmful fix is removed only if the running values are known. Otherwise the harm is a guess, and the fix
   // needs confirmation.
-  const areRunningValuesKnown = deployed !== null
+  const areRunningValuesKnown = runningCluster !== null
   const remainingFixes = classifiedFixes.filter(
     ({ outcome }) => outcome !== 'harmful' || !areRunningValuesKnown,
   )
   const [first, ...others] = remainingFixes.map(({ fix, outcome }): Fix => {
     const isSafe = outcome === 'fine' || (outcome === 'unknown' && finding.severity === 'error')
     // Under another name, Helm installs a second release.
-    const installsSecondRelease = fix.patch.release && (deployed || release.isUpgrade)
+    const installsSecondRelease = fix.patch.release && (runningCluster || release.isUpgrade)
     return isSafe && !installsSecondRelease ? fix : { ...fix, kind: 'confirm' }
   })
   const { fix: _fix, alternatives: _alternatives, message, ...rest } = finding
@@ -119,19 +119,19 @@ function appendCaution(message: string, outcome: Outcome | undefined): string {
  */
 function createEditClassifier(context: RuleContext): ((edits: readonly Edit[]) => Outcome) | null {
   const { changes, overrides } = context
-  const render = changes?.render ?? context.render
+  const render = changes?.render ?? context.renderRelease
   if (!render) return null
-  const removeRejected = (values: JsonObject): JsonObject => removeRejectedSettings(context, values)
+  const removeRejected = (values: JsonObject): JsonObject => removeSchemaViolations(context, values)
   const currentRelease = render(removeRejected(overrides))
   // Without the values of the running release, assume that it runs the current file.
-  const runningRelease = changes?.from ?? currentRelease
+  const runningRelease = changes?.runningRelease ?? currentRelease
   const risksBefore = findUpgradeRisks(runningRelease, currentRelease)
   return (edits) => {
     if (edits.length === 0) return 'fine'
-    if (currentRelease.rejections.length > 0) return 'unknown'
+    if (currentRelease.helmRejections.length > 0) return 'unknown'
     const risksAfter = findUpgradeRisks(
       runningRelease,
-      render(removeRejected(edits.reduce(applyEdit, overrides))),
+      render(removeRejected(edits.reduce(applyEditToValues, overrides))),
     )
     const newEffects = risksAfter.effects.filter(
       (effect) => !risksBefore.effects.some((other) => isSameEffect(effect, other)),
@@ -145,11 +145,13 @@ function createEditClassifier(context: RuleContext): ((edits: readonly Edit[]) =
 }
 
 const isSameEffect = (first: ChangeEffect, second: ChangeEffect): boolean =>
-  first.effect === second.effect && first.part === second.part && equals(first.paths, second.paths)
+  first.name === second.name &&
+  first.affectedComponent === second.affectedComponent &&
+  isSameJson(first.paths, second.paths)
 
 /** Checks whether Kubernetes refuses the change as an update, although the new value itself is valid. */
 const isManual = (effect: ChangeEffect): boolean =>
-  getEffectGroup(effect.effect) === 'refused' && !needsValueCorrection(effect)
+  getEffectGroup(effect.name) === 'refused' && !needsValueCorrection(effect)
 
 interface UpgradeRisks {
   readonly effects: readonly ChangeEffect[]
@@ -175,7 +177,7 @@ const permanentEffects: ReadonlySet<EffectName> = new Set([
 
 const findUpgradeRisks = (from: RenderedRelease, to: RenderedRelease): UpgradeRisks => ({
   effects: listChangeEffects(from, to).filter(
-    ({ effect, severity }) => severity === 'error' || permanentEffects.has(effect),
+    ({ name, severity }) => severity === 'error' || permanentEffects.has(name),
   ),
   rejectedFields: compareManifests(from.manifests, to.manifests).changed.flatMap(
     ({ after, rejectedFields }) =>

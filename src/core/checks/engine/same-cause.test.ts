@@ -14,7 +14,7 @@ async function listWarnings(settings: Record<string, Json>, isPage: boolean, cha
   })
   const version = await loadVersion(chart)
   if (!version) throw new Error(`No chart ${chart}`)
-  const { findings } = derive(config, version, { isPage, today: '2026-12-29' })
+  const { findings } = derive(config, version, { isInWebPage: isPage, today: '2026-12-29' })
   return findings.filter(({ severity }) => severity === 'warning')
 }
 

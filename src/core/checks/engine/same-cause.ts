@@ -1,5 +1,5 @@
 import { groupItems } from '../../text/values/group-by.ts'
-import { equals } from '../../text/values/tree.ts'
+import { isSameJson } from '../../text/values/tree.ts'
 import type { RuleId } from './rule-ids.ts'
 import type { Finding } from './rule.ts'
 
@@ -65,11 +65,11 @@ export function mergeWarningsByCause(findings: readonly Finding[]): readonly Fin
  * Checks whether a warning may be hidden. It is always shown if a team added it or insists on it
  * (`isBinding`), or if it asks for a value to fill in (`isOpen`).
  */
-const isMergeable = ({ severity, team, isBinding, isOpen }: Finding): boolean =>
-  severity === 'warning' && team === undefined && !isBinding && !isOpen
+const isMergeable = ({ severity, teamName, isEnforcedByTeam, isValueToFill }: Finding): boolean =>
+  severity === 'warning' && teamName === undefined && !isEnforcedByTeam && !isValueToFill
 
 const isSameSection = (first: Finding, second: Finding): boolean =>
-  equals(first.paths[0]?.slice(0, -1), second.paths[0]?.slice(0, -1))
+  isSameJson(first.paths[0]?.slice(0, -1), second.paths[0]?.slice(0, -1))
 
 /**
  * Lists the warnings whose fix another rule offers too. The one that stays is about the setting that the fix
@@ -83,7 +83,7 @@ function findRepeatedFixes(warnings: readonly Finding[]): readonly Finding[] {
   )
   return [...warningsByFix.values()].flatMap((group) => {
     const shownWarning =
-      group.find(({ paths, fix }) => equals(paths[0], fix?.patch.edits?.[0]?.path)) ?? group[0]
+      group.find(({ paths, fix }) => isSameJson(paths[0], fix?.patch.edits?.[0]?.path)) ?? group[0]
     return group.filter(({ rule }) => rule !== shownWarning?.rule)
   })
 }

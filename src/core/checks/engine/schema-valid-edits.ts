@@ -1,10 +1,10 @@
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { coalesceValues } from '../../text/values/coalesce.ts'
-import { formatPath, unset } from '../../text/values/tree.ts'
+import { formatPath, unsetAtPath } from '../../text/values/tree.ts'
 import { pickEditedBranches } from './edited-values.ts'
 import { editValue } from './fixes.ts'
 import type { RuleContext } from './rule.ts'
@@ -16,17 +16,17 @@ import type { RuleContext } from './rule.ts'
  * schema would still reject the result, because a fix must not cause another error.
  * @param validOverrides the overrides without unknown keys
  */
-export function fitEditsToSchema(
-  { catalog, rejections }: RuleContext,
+export function tryFitEditsToSchema(
+  { catalog, schemaRejections }: RuleContext,
   validOverrides: JsonObject,
   edits: readonly Edit[],
 ): readonly Edit[] | null {
   // Whether a setting is valid does not depend on other settings, so the rest of a long file need not be
   // validated again.
   const editedBranches = pickEditedBranches(validOverrides, edits)
-  const alreadyRejectedPaths = new Set(rejections.map(({ path = [] }) => formatPath(path)))
+  const alreadyRejectedPaths = new Set(schemaRejections.map(({ path = [] }) => formatPath(path)))
   const findNewlyRejectedPaths = (candidateEdits: readonly Edit[]): readonly Path[] => {
-    const newOverrides = candidateEdits.reduce(applyEdit, editedBranches)
+    const newOverrides = candidateEdits.reduce(applyEditToValues, editedBranches)
     const newRejections = validateValues(catalog, coalesceValues(catalog.defaults, newOverrides))
     return newRejections
       .map(({ path = [] }) => path)
@@ -42,11 +42,11 @@ export function fitEditsToSchema(
 }
 
 /** Removes the settings that the schema rejects, so that the chart can be rendered with the rest. */
-export function removeRejectedSettings({ rejections }: RuleContext, values: JsonObject): JsonObject {
+export function removeSchemaViolations({ schemaRejections }: RuleContext, values: JsonObject): JsonObject {
   let remainingValues = values
   // Going backwards keeps the indexes of earlier list items valid.
-  for (const { path = [] } of rejections.toReversed()) {
-    if (path.length > 0) remainingValues = unset(remainingValues, path)
+  for (const { path = [] } of schemaRejections.toReversed()) {
+    if (path.length > 0) remainingValues = unsetAtPath(remainingValues, path)
   }
   return remainingValues
 }

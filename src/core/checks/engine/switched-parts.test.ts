@@ -3,7 +3,7 @@ import { loadVersion } from '../../chart/load-version.ts'
 import { renderConfig } from '../../chart/render-config.ts'
 import { defaultConfig } from '../../config.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { formatPath, get, splitDottedPath, set } from '../../text/values/tree.ts'
+import { formatPath, getAtPath, splitDottedPath, setAtPath } from '../../text/values/tree.ts'
 import { editValue } from './fixes.ts'
 import { findDisabledSection, findDisabledMoveTarget } from './switched-parts.ts'
 
@@ -12,15 +12,15 @@ async function chartOf(chart: string) {
   if (!version) throw new Error(`no chart ${chart}`)
   const render = (overrides: JsonObject) => renderConfig({ ...defaultConfig, chart, overrides }, version)
   const contextOf = (overrides: JsonObject) => ({
-    values: render(overrides).effective,
+    values: render(overrides).effectiveValues,
     catalog: version.catalog,
-    minor: Number(chart.slice(2)),
+    chartMinor: Number(chart.slice(2)),
   })
   /** The objects without the config Secret and its hash, which contain every value. */
   function objectsOf(overrides: JsonObject): string | null {
-    const { result } = render(overrides)
-    if (!result?.ok) return null
-    const objects = result.manifests.filter(({ source }) => !source.endsWith('config-secret.yaml'))
+    const { renderResult } = render(overrides)
+    if (!renderResult?.ok) return null
+    const objects = renderResult.manifests.filter(({ source }) => !source.endsWith('config-secret.yaml'))
     return JSON.stringify(objects).replace(/"vClusterConfigHash":"\w+"/, '')
   }
   return { defaults: version.catalog.defaults, contextOf, objectsOf }
@@ -55,11 +55,11 @@ describe.each(['0.24', '0.36'])('the table of switches and the templates of %s',
       const section = `${formatPath(toggle.slice(0, -1))}.`
       const inside = leaves.filter((path) => path !== toggle && formatPath(path).startsWith(section))
       if (inside.length === 0) continue
-      const [off, on] = [set({}, toggle, false), set({}, toggle, true)]
+      const [off, on] = [setAtPath({}, toggle, false), setAtPath({}, toggle, true)]
       const [context, whenOff, whenOn] = [contextOf(off), objectsOf(off), objectsOf(on)]
       for (const path of inside) {
         const changes = (base: JsonObject, before: string | null): boolean =>
-          ![null, before].includes(objectsOf(set(base, path, another(get(defaults, path)))))
+          ![null, before].includes(objectsOf(setAtPath(base, path, another(getAtPath(defaults, path)))))
         const isListed = findDisabledSection(context, path) !== undefined
         if (changes(off, whenOff)) {
           if (isListed) wrong.push(`${formatPath(path)} applies without ${formatPath(toggle)}`)
@@ -75,7 +75,7 @@ describe.each(['0.24', '0.36'])('the table of switches and the templates of %s',
 
 describe('a move into a part that is switched off', () => {
   const etcd = 'controlPlane.backingStore.etcd'
-  const migrating = set({}, splitDottedPath(`${etcd}.embedded`), {
+  const migrating = setAtPath({}, splitDottedPath(`${etcd}.embedded`), {
     enabled: true,
     migrateFromDeployedEtcd: true,
   })

@@ -1,7 +1,7 @@
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { resolveDistro } from '../../cluster/topology/distro.ts'
-import { isPolicyRendered, quotaSwitches } from '../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../cluster/topology/resources.ts'
 import { deriveTopology } from '../../cluster/topology/topology.ts'
 import type { Edit } from '../../config.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
@@ -13,7 +13,7 @@ import type { RuleContext } from './rule.ts'
 // Many sections of the values have a switch, the key `enabled`. While it is off, the other settings in the
 // section have no effect. This file lists those sections, so that rules can report ignored settings.
 
-type ValuesContext = Pick<RuleContext, 'values' | 'catalog' | 'minor'>
+type ValuesContext = Pick<RuleContext, 'values' | 'catalog' | 'chartMinor'>
 
 /** A section of the values that is read only while its key `enabled` is true. */
 export interface SwitchedSection {
@@ -51,7 +51,7 @@ const quotaOrLimits = ['policies.resourceQuota.enabled', 'policies.limitRange.en
 export const switchedSections: readonly SwitchedSection[] = [
   ...['k8s', 'k3s', 'k0s'].map((distro): SwitchedSection => ({
     part: `controlPlane.distro.${distro}`,
-    isOn: ({ values, minor }) => resolveDistro(values, minor) === distro,
+    isOn: ({ values, chartMinor }) => resolveDistro(values, chartMinor) === distro,
     rule: 'distro-settings-unused',
   })),
   {
@@ -62,7 +62,7 @@ export const switchedSections: readonly SwitchedSection[] = [
   ...listSections('controlPlane.distro.k8s', 'apiServer controllerManager'),
   {
     part: `${store}.database.embedded`,
-    isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).declared === 'sqlite',
+    isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).declaredStore === 'sqlite',
     isDecision: true,
   },
   ...listSections(store, 'database.external etcd.external etcd.embedded', { isDecision: true }),
@@ -76,7 +76,7 @@ export const switchedSections: readonly SwitchedSection[] = [
   {
     part: 'controlPlane.statefulSet.persistence.volumeClaim',
     except: ['retentionPolicy'],
-    isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).data === 'claim',
+    isOn: ({ values, catalog }) => deriveTopology(values, catalog.minor).dataVolumeKind === 'claim',
     isDecision: true,
   },
   ...listSections('controlPlane.statefulSet.probes', 'livenessProbe readinessProbe startupProbe'),
@@ -91,12 +91,12 @@ export const switchedSections: readonly SwitchedSection[] = [
   {
     part: 'policies.resourceQuota',
     otherSwitches: quotaOrLimits,
-    isOn: (context) => isPolicyRendered(context, quotaSwitches.quota),
+    isOn: (context) => isPolicyRendered(context, policyEnabledPaths.resourceQuota),
   },
   {
     part: 'policies.limitRange',
     otherSwitches: quotaOrLimits,
-    isOn: (context) => isPolicyRendered(context, quotaSwitches.limits),
+    isOn: (context) => isPolicyRendered(context, policyEnabledPaths.limitRange),
   },
   { part: 'policies.networkPolicy', except: ['fallbackDns'] },
   { part: 'policies.networkPolicy.workload.publicEgress' },
@@ -123,7 +123,8 @@ export const switchedSections: readonly SwitchedSection[] = [
   { part: 'rbac.role' },
   {
     part: 'rbac.clusterRole',
-    isOn: ({ values }) => read.word(values, splitDottedPath('rbac.clusterRole.enabled')) !== 'false',
+    isOn: ({ values }) =>
+      read.switchAsString(values, splitDottedPath('rbac.clusterRole.enabled')) !== 'false',
   },
   { part: 'sleepMode', isDecision: true },
 ]
@@ -136,7 +137,7 @@ function isOff(context: ValuesContext, entry: SwitchedSection): boolean {
   if (isOn) return !isOn(context)
   return (
     !isFeatureEnabled(context.values, part) &&
-    !otherSwitches.some((other) => read.flag(context.values, splitDottedPath(other)))
+    !otherSwitches.some((other) => read.isTrue(context.values, splitDottedPath(other)))
   )
 }
 
@@ -165,7 +166,7 @@ export function findDisabledMoveTarget(
   const removedPaths = edits.flatMap(({ op, path }) => (op === 'unset' ? [path] : []))
   const isMove = removedPaths.length > 0 && removedPaths.length < edits.length
   if (!isMove) return undefined
-  const editedContext = { ...context, values: edits.reduce(applyEdit, context.values) }
+  const editedContext = { ...context, values: edits.reduce(applyEditToValues, context.values) }
   const isMovedIntoSection = (entry: SwitchedSection): boolean =>
     !removedPaths.some((path) => isPathPrefix(splitDottedPath(entry.part), path)) &&
     !edits.some(({ path }) => isPathPrefix(path, getSwitchPath(entry)))

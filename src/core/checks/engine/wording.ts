@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import type { SizedContainer } from '../../cluster/topology/resources.ts'
-import type { Claim } from '../../cluster/topology/volumes.ts'
+import type { ContainerWithResources } from '../../cluster/topology/resources.ts'
+import type { VolumeClaimSettings } from '../../cluster/topology/volumes.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 
 // Formats names and values for the messages of rules.
@@ -26,7 +26,7 @@ export const appendFixedReleases = (message: string, ...releases: readonly strin
   `${message} ${t`Fixed in vCluster ${joinNamesWithAnd(releases)}.`}`
 
 /** Names the owner of a volume claim, request or limit for a message: `the control plane`, `etcd`. */
-export function formatComponentName({ name }: Claim | SizedContainer): string {
-  if (name === 'control plane') return t`the control plane`
-  return name === 'init container' ? t`the init container` : name
+export function formatComponentName({ componentName }: VolumeClaimSettings | ContainerWithResources): string {
+  if (componentName === 'control plane') return t`the control plane`
+  return componentName === 'init container' ? t`the init container` : componentName
 }

@@ -4,9 +4,9 @@ import { t } from '../../../i18n/index.ts'
 import { isProperSubrange, parseIpAddress, parseIpRange } from '../../text/formats/ip.ts'
 import { checkCidrFormat } from './addresses.ts'
 import type { ChecksByType, ReportFault } from './checks.ts'
-import type { Decoded } from './decode.ts'
+import type { ApiServerDecoded } from './decode.ts'
 import {
-  type FormatContext,
+  type ValidationContext,
   checkHostNameFormat,
   checkPathSegmentName,
   checkPortName,
@@ -29,10 +29,10 @@ import {
 const rbacApiGroup = 'rbac.authorization.k8s.io'
 
 function checkBackend(
-  { service, resource }: Decoded<Networking.IngressBackend>,
+  { service, resource }: ApiServerDecoded<Networking.IngressBackend>,
   field: string,
   reportFault: ReportFault,
-  context: FormatContext,
+  context: ValidationContext,
 ): void {
   const hasBothOrNeither = Boolean(service) === Boolean(resource)
   if (hasBothOrNeither) reportFault(exactlyOneReason(['service', 'resource']), field)
@@ -47,16 +47,20 @@ function checkBackend(
 }
 
 const ingressChecks: ChecksByType = {
-  IngressSpec({ rules = [], defaultBackend }: Decoded<Networking.IngressSpec>, reportFault, context) {
+  IngressSpec(
+    { rules = [], defaultBackend }: ApiServerDecoded<Networking.IngressSpec>,
+    reportFault,
+    context,
+  ) {
     if (rules.length === 0 && !defaultBackend) reportFault(requiredValueReason(), 'rules')
     if (defaultBackend) checkBackend(defaultBackend, 'defaultBackend', reportFault, context)
   },
-  IngressRule({ host = '' }: Decoded<Networking.IngressRule>, reportFault) {
+  IngressRule({ host = '' }: ApiServerDecoded<Networking.IngressRule>, reportFault) {
     if (parseIpAddress(host)) reportFault(t`use a DNS name instead of an IP address`, 'host')
     else if (host) reportFault(checkHostNameFormat(host), 'host')
   },
   HTTPIngressPath(
-    { path = '', pathType, backend = {} }: Decoded<Networking.HTTPIngressPath>,
+    { path = '', pathType, backend = {} }: ApiServerDecoded<Networking.HTTPIngressPath>,
     reportFault,
     context,
   ) {
@@ -68,7 +72,7 @@ const ingressChecks: ChecksByType = {
       reportFault(t`the path contains "//", "/./", "/../" or "%2f"`, 'path')
     checkBackend(backend, 'backend', reportFault, context)
   },
-  Ingress({ metadata, spec }: Decoded<Networking.Ingress>, reportFault) {
+  Ingress({ metadata, spec }: ApiServerDecoded<Networking.Ingress>, reportFault) {
     const annotatedClass = metadata?.annotations?.['kubernetes.io/ingress.class']
     if (
       annotatedClass !== undefined &&
@@ -85,18 +89,18 @@ const ingressChecks: ChecksByType = {
 }
 
 const networkPolicyChecks: ChecksByType = {
-  NetworkPolicySpec({ policyTypes = [] }: Decoded<Networking.NetworkPolicySpec>, reportFault) {
+  NetworkPolicySpec({ policyTypes = [] }: ApiServerDecoded<Networking.NetworkPolicySpec>, reportFault) {
     if (policyTypes.length > 2) reportFault(allowedValuesReason(['Ingress', 'Egress']), 'policyTypes')
   },
   NetworkPolicyPeer(
-    { ipBlock, podSelector, namespaceSelector }: Decoded<Networking.NetworkPolicyPeer>,
+    { ipBlock, podSelector, namespaceSelector }: ApiServerDecoded<Networking.NetworkPolicyPeer>,
     reportFault,
   ) {
     if (!ipBlock && !podSelector && !namespaceSelector) reportFault(requiredValueReason())
     if (ipBlock && (podSelector || namespaceSelector))
       reportFault(t`ipBlock cannot be combined with selectors`)
   },
-  IPBlock({ cidr: blockCidr = '', except = [] }: Decoded<Networking.IPBlock>, reportFault, context) {
+  IPBlock({ cidr: blockCidr = '', except = [] }: ApiServerDecoded<Networking.IPBlock>, reportFault, context) {
     const blockRange = parseIpRange(blockCidr)
     if (blockCidr) reportFault(checkCidrFormat(blockCidr, context), 'cidr')
     for (const [index, text] of except.entries()) {
@@ -107,7 +111,7 @@ const networkPolicyChecks: ChecksByType = {
         reportFault(t`${text} must be a smaller range inside ${blockCidr}`, 'except', String(index))
     }
   },
-  NetworkPolicyPort({ port, endPort }: Decoded<Networking.NetworkPolicyPort>, reportFault) {
+  NetworkPolicyPort({ port, endPort }: ApiServerDecoded<Networking.NetworkPolicyPort>, reportFault) {
     if (endPort === undefined) return
     if (typeof port !== 'number') reportFault(t`port must be a number`, 'endPort')
     else if (endPort < port || checkPortNumber(endPort))
@@ -117,7 +121,12 @@ const networkPolicyChecks: ChecksByType = {
 
 const roleChecks: ChecksByType = {
   PolicyRule(
-    { apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] }: Decoded<PolicyRule>,
+    {
+      apiGroups = [],
+      resources = [],
+      resourceNames = [],
+      nonResourceURLs = [],
+    }: ApiServerDecoded<PolicyRule>,
     reportFault,
     { isNamespaced },
   ) {
@@ -130,16 +139,16 @@ const roleChecks: ChecksByType = {
     if (apiGroups.length + resources.length + resourceNames.length > 0)
       reportFault(conflictsReason('resources'), 'nonResourceURLs')
   },
-  ClusterRole({ aggregationRule }: Decoded<ClusterRole>, reportFault) {
+  ClusterRole({ aggregationRule }: ApiServerDecoded<ClusterRole>, reportFault) {
     if (aggregationRule && !aggregationRule.clusterRoleSelectors?.length)
       reportFault(requiredValueReason(), 'aggregationRule')
   },
-  RoleRef({ apiGroup, name = '' }: Decoded<RoleRef>, reportFault) {
+  RoleRef({ apiGroup, name = '' }: ApiServerDecoded<RoleRef>, reportFault) {
     if (apiGroup && apiGroup !== rbacApiGroup) reportFault(allowedValuesReason([rbacApiGroup]), 'apiGroup')
     reportFault(checkPathSegmentName(name), 'name')
   },
   Subject(
-    { apiGroup = '', kind = '', name = '', namespace }: Decoded<Subject>,
+    { apiGroup = '', kind = '', name = '', namespace }: ApiServerDecoded<Subject>,
     reportFault,
     { isNamespaced },
   ) {

@@ -7,10 +7,10 @@ import type { FormatCheck } from './formats.ts'
 
 const firstStrictKubeMinor = 36
 
-export const checkIpAddressFormat: FormatCheck = (text, { kube }) =>
-  parseIpAddress(text, kube >= firstStrictKubeMinor) ? '' : t`use an IP address without leading zeros`
+export const checkIpAddressFormat: FormatCheck = (text, { kubeMinor }) =>
+  parseIpAddress(text, kubeMinor >= firstStrictKubeMinor) ? '' : t`use an IP address without leading zeros`
 
-export const checkCidrFormat: FormatCheck = (text, { kube }) =>
-  parseIpRange(text, kube >= firstStrictKubeMinor)
+export const checkCidrFormat: FormatCheck = (text, { kubeMinor }) =>
+  parseIpRange(text, kubeMinor >= firstStrictKubeMinor)
     ? ''
     : t`use a range such as 10.9.8.0/24, with the first address of the range`

@@ -4,7 +4,7 @@ import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../text/json.ts'
 import { type ExactAmounts, billionthsPerUnit } from './amounts.ts'
 import type { DecodedPod } from './containers.ts'
-import type { RejectionStage, Decoded } from './decode.ts'
+import type { RejectionStage, ApiServerDecoded } from './decode.ts'
 import { missingCompanionReason, notFoundReason } from './reasons.ts'
 import { resolveLimitRangeDefaults } from './resources.ts'
 
@@ -16,10 +16,10 @@ import { resolveLimitRangeDefaults } from './resources.ts'
 export interface ValidObject {
   readonly kind?: string
   readonly metadata?: { readonly name?: string }
-  readonly spec?: Decoded<StatefulSetSpec> &
-    Decoded<Core.LimitRangeSpec> &
-    Decoded<Core.ResourceQuotaSpec> &
-    Decoded<Core.ServiceSpec>
+  readonly spec?: ApiServerDecoded<StatefulSetSpec> &
+    ApiServerDecoded<Core.LimitRangeSpec> &
+    ApiServerDecoded<Core.ResourceQuotaSpec> &
+    ApiServerDecoded<Core.ServiceSpec>
 }
 export type ReportAdmissionFault = (
   object: ValidObject,
@@ -55,8 +55,8 @@ interface ContainerResources {
 
 /** Returns the resources of a container after the defaults of all limit ranges are applied. */
 function resolveResources(
-  { name = '', resources = {} }: Decoded<Core.Container>,
-  limitRangeItems: readonly Decoded<Core.LimitRangeItem>[],
+  { name = '', resources = {} }: ApiServerDecoded<Core.Container>,
+  limitRangeItems: readonly ApiServerDecoded<Core.LimitRangeItem>[],
 ): ContainerResources {
   const { limits: declaredLimits, requests: declaredRequests } = resources
   const defaults = limitRangeItems.map(resolveLimitRangeDefaults)
@@ -85,7 +85,7 @@ function resolveResources(
 /** Returns why a LimitRange rejects a container, or '' if none does. */
 function findLimitRangeViolation(
   { limits, requests }: ContainerResources,
-  limitRangeItems: readonly Decoded<Core.LimitRangeItem>[],
+  limitRangeItems: readonly ApiServerDecoded<Core.LimitRangeItem>[],
 ): string {
   for (const [name, amount] of Object.entries(requests)) {
     const limit = limits[name]

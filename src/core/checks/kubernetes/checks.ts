@@ -1,6 +1,6 @@
 import {
   checkAnnotationKeyFormat,
-  type FormatContext,
+  type ValidationContext,
   checkLabelKeyFormat,
   checkLabelValueFormat,
 } from './formats.ts'
@@ -36,7 +36,7 @@ export const createNestedReporter = (
  * whose types match the schema.
  */
 export type ChecksByType = Readonly<
-  Record<string, (value: never, reportFault: ReportFault, context: FormatContext) => void>
+  Record<string, (value: never, reportFault: ReportFault, context: ValidationContext) => void>
 >
 
 export type ObjectLabels = Readonly<Record<string, string>>

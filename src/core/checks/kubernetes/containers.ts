@@ -2,8 +2,8 @@ import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { isValidResourceDivisor } from './amounts.ts'
 import { type ChecksByType, hasDuplicateKeys, createNestedReporter, type ReportFault } from './checks.ts'
-import type { Decoded } from './decode.ts'
-import { type FormatContext, createRangeCheck } from './formats.ts'
+import type { ApiServerDecoded } from './decode.ts'
+import { type ValidationContext, createRangeCheck } from './formats.ts'
 import {
   duplicateValueReason,
   exactlyOneReason,
@@ -16,17 +16,17 @@ import {
 // Repeats the API server's validation of containers: names, probes, ports, mounts and environment variables.
 // The reporters ignore an empty reason, which means that the value is valid.
 
-export interface DecodedPod extends Omit<Decoded<Core.PodSpec>, 'volumes'> {
+export interface DecodedPod extends Omit<ApiServerDecoded<Core.PodSpec>, 'volumes'> {
   /** Volumes that a claim replaces are undefined. */
-  readonly volumes?: readonly (Decoded<Core.Volume> | undefined)[]
+  readonly volumes?: readonly (ApiServerDecoded<Core.Volume> | undefined)[]
   /** This field is newer than the type definitions that we import. */
-  readonly resources?: Decoded<Core.ResourceRequirements>
+  readonly resources?: ApiServerDecoded<Core.ResourceRequirements>
 }
 
 const mainContainersScope = ''
 const defaultGracePeriodSeconds = 30
 
-export function checkContainers(pod: DecodedPod, reportFault: ReportFault, context: FormatContext): void {
+export function checkContainers(pod: DecodedPod, reportFault: ReportFault, context: ValidationContext): void {
   const volumes = (pod.volumes ?? []).filter((volume) => volume !== undefined)
   const names = new Set<string>()
   const hostPorts = new Set<string>()
@@ -46,18 +46,18 @@ export function checkContainers(pod: DecodedPod, reportFault: ReportFault, conte
 }
 
 function checkLifecycle(
-  container: Decoded<Core.Container>,
+  container: ApiServerDecoded<Core.Container>,
   list: 'containers' | 'initContainers',
   pod: DecodedPod,
   reportInContainer: ReportFault,
-  { kube }: FormatContext,
+  { kubeMinor }: ValidationContext,
 ): void {
   const { restartPolicy, lifecycle, readinessProbe } = container
   const isLongRunning = list === 'containers' || restartPolicy === 'Always'
   // Other restart policies came with 1.34. That version has them behind a gate that is off, so it removes the
   // field instead of rejecting it (1.34.3).
   const isSidecar = list === 'initContainers' && restartPolicy === 'Always'
-  if (kube < 34 && restartPolicy && !isSidecar)
+  if (kubeMinor < 34 && restartPolicy && !isSidecar)
     reportInContainer(
       t`Kubernetes before 1.34 allows only Always, and only for init containers`,
       'restartPolicy',
@@ -84,7 +84,7 @@ function checkLifecycle(
 }
 
 function checkPorts(
-  container: Decoded<Core.Container>,
+  container: ApiServerDecoded<Core.Container>,
   portScope: string,
   pod: DecodedPod,
   usedHostPorts: Set<string>,
@@ -104,8 +104,8 @@ function checkPorts(
 }
 
 function checkMounts(
-  container: Decoded<Core.Container>,
-  volumes: readonly Decoded<Core.Volume>[],
+  container: ApiServerDecoded<Core.Container>,
+  volumes: readonly ApiServerDecoded<Core.Volume>[],
   reportInContainer: ReportFault,
 ): void {
   const mountPaths = new Set<string>()
@@ -145,7 +145,7 @@ export const containerChecksByType: ChecksByType = {
   Probe: checkHandler,
   LifecycleHandler: checkHandler,
   SecurityContext(
-    { allowPrivilegeEscalation, privileged, capabilities }: Decoded<Core.SecurityContext>,
+    { allowPrivilegeEscalation, privileged, capabilities }: ApiServerDecoded<Core.SecurityContext>,
     reportFault,
   ) {
     if (allowPrivilegeEscalation !== false) return
@@ -153,7 +153,7 @@ export const containerChecksByType: ChecksByType = {
     if (capabilities?.add?.includes('CAP_SYS_ADMIN'))
       reportFault(conflictsReason('allowPrivilegeEscalation: false'), 'capabilities')
   },
-  EnvVar({ value, valueFrom }: Decoded<Core.EnvVar>, reportFault) {
+  EnvVar({ value, valueFrom }: ApiServerDecoded<Core.EnvVar>, reportFault) {
     if (!valueFrom) return
     const sourceCount = Object.keys(valueFrom).length
     if (sourceCount !== 1)
@@ -166,7 +166,7 @@ export const containerChecksByType: ChecksByType = {
     if (path && !envFieldPathPattern.test(path))
       reportFault(t`pods have no field "${path}" for variables`, 'valueFrom', 'fieldRef')
   },
-  EnvFromSource({ configMapRef, secretRef }: Decoded<Core.EnvFromSource>, reportFault) {
+  EnvFromSource({ configMapRef, secretRef }: ApiServerDecoded<Core.EnvFromSource>, reportFault) {
     const hasBothOrNeither = Boolean(configMapRef) === Boolean(secretRef)
     if (hasBothOrNeither) reportFault(exactlyOneReason(['configMapRef', 'secretRef']))
   },

@@ -10,7 +10,7 @@ import {
   type ReportFault,
   createNestedReporter,
 } from './checks.ts'
-import type { Decoded } from './decode.ts'
+import type { ApiServerDecoded } from './decode.ts'
 import { checkDataKeyFormat, checkLabelKeyFormat } from './formats.ts'
 import { duplicateValueReason, requiredValueReason, conflictsReason } from './reasons.ts'
 
@@ -49,7 +49,7 @@ export function checkFinalizers(finalizers: readonly string[] = [], reportFault:
 }
 
 export const dataChecksByType: ChecksByType = {
-  ObjectMeta({ annotations = {}, ownerReferences = [] }: Decoded<ObjectMeta>, reportFault) {
+  ObjectMeta({ annotations = {}, ownerReferences = [] }: ApiServerDecoded<ObjectMeta>, reportFault) {
     checkAnnotations(annotations, reportFault, 'annotations')
     if (countTextBytes(annotations) + sum(Object.keys(annotations).map(countBytes)) > maxAnnotationBytes)
       reportFault(t`all annotations together can have at most ${256} KiB`, 'annotations')
@@ -62,10 +62,10 @@ export const dataChecksByType: ChecksByType = {
         'controller',
       )
   },
-  PodTemplateSpec({ metadata }: Decoded<PodTemplateSpec>, reportFault) {
+  PodTemplateSpec({ metadata }: ApiServerDecoded<PodTemplateSpec>, reportFault) {
     checkFinalizers(metadata?.finalizers, createNestedReporter(reportFault, 'metadata').pod)
   },
-  Secret({ data = {}, stringData = {}, type = '', metadata }: Decoded<Secret>, reportFault) {
+  Secret({ data = {}, stringData = {}, type = '', metadata }: ApiServerDecoded<Secret>, reportFault) {
     const allData = { ...data, ...stringData }
     for (const key of Object.keys(allData)) reportFault(checkDataKeyFormat(key), 'data', key)
     const encodedEntries = Object.entries(data).filter(([key]) => !Object.hasOwn(stringData, key))
@@ -92,7 +92,7 @@ export const dataChecksByType: ChecksByType = {
     if (!isJsonMap(stringData[jsonKey] ?? decodeBase64(data[jsonKey] ?? '') ?? ''))
       reportFault(t`it must contain a JSON object`, 'data', jsonKey)
   },
-  ConfigMap({ data = {}, binaryData = {} }: Decoded<ConfigMap>, reportFault) {
+  ConfigMap({ data = {}, binaryData = {} }: ApiServerDecoded<ConfigMap>, reportFault) {
     for (const key of Object.keys(data)) {
       const duplicateReason = Object.hasOwn(binaryData, key) ? t`binaryData contains the same key` : ''
       reportFault(checkDataKeyFormat(key) || duplicateReason, 'data', key)

@@ -24,8 +24,8 @@ type QuantityMapKey = 'limits' | 'requests' | 'overhead' | 'hard' | Exclude<keyo
  * A Kubernetes type after decoding: any field may be missing, and maps of quantities are parsed into exact
  * numbers.
  */
-export type Decoded<Type> = Type extends readonly (infer Item)[]
-  ? readonly Decoded<Item>[]
+export type ApiServerDecoded<Type> = Type extends readonly (infer Item)[]
+  ? readonly ApiServerDecoded<Item>[]
   : DecodedObject<Type>
 
 /** A map, which allows any string as a key, stays as it is. In a struct, each field is decoded. */
@@ -36,7 +36,7 @@ type DecodedObject<Type> = string extends keyof Type
 /** A field holds quantities if both its key and its type fit. The tuple tests both at once. */
 type DecodedField<Key, Value> = [Key, Value] extends [QuantityMapKey, Record<string, string>]
   ? ExactAmounts
-  : Decoded<Value>
+  : ApiServerDecoded<Value>
 
 /** The fields of a struct, each with the text of its type. */
 type FieldTypes = Readonly<Record<string, string>>

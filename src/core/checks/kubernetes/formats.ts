@@ -5,19 +5,19 @@ import { outOfRangeReason, tooLongReason, allowedValuesReason, type Reason } fro
 // pkg/apis/core/validation). Each check returns the reason why a value is invalid, or '' if it is valid.
 
 /** What checks need to know about the cluster, and about the object that contains a value. */
-export interface FormatContext {
+export interface ValidationContext {
   /** Minor version of the host cluster's Kubernetes: 36 for 1.36. */
-  readonly kube: number
+  readonly kubeMinor: number
   /** Labels of the pod template around the value. */
-  readonly labels: Readonly<Record<string, string>>
+  readonly podTemplateLabels: Readonly<Record<string, string>>
   readonly isNamespaced: boolean
   /** Whether label values in node affinity are free text, as in preferred terms. */
-  readonly allowsAnyLabelValue?: boolean
+  readonly allowsFreeTextAffinityValues?: boolean
   /** The names of the pod's resource claims. */
-  readonly claims?: readonly string[]
+  readonly resourceClaimNames?: readonly string[]
 }
 
-export type FormatCheck<Value = string> = (value: Value, context: FormatContext) => Reason
+export type FormatCheck<Value = string> = (value: Value, context: ValidationContext) => Reason
 
 const dnsLabelPattern = '[a-z0-9](?:[-a-z0-9]*[a-z0-9])?'
 const dnsNamePattern = `${dnsLabelPattern}(?:\\.${dnsLabelPattern})*`
@@ -64,14 +64,14 @@ const checkNameWithUnderscores = createPatternCheck(
   invalidDnsNameReason,
 )
 /** A search domain of a pod. Kubernetes 1.33 allows underscores. */
-export const checkSearchDomain: FormatCheck = (text, { kube }) => {
+export const checkSearchDomain: FormatCheck = (text, { kubeMinor }) => {
   const name = text.replace(/\.$/, '')
-  if (kube < 33) return checkDnsSubdomain(name)
+  if (kubeMinor < 33) return checkDnsSubdomain(name)
   return text === '.' || checkNameWithUnderscores(name) === '' ? '' : invalidDnsNameReason()
 }
 /** Names of Services may start with a digit from Kubernetes 1.36 on. */
-export const checkServiceNameFormat: FormatCheck = (text, { kube }) =>
-  kube >= 36 ? checkDnsLabel(text) : checkRfc1035Label(text)
+export const checkServiceNameFormat: FormatCheck = (text, { kubeMinor }) =>
+  kubeMinor >= 36 ? checkDnsLabel(text) : checkRfc1035Label(text)
 
 export const checkLabelValueFormat = createPatternCheck(
   '(?:[A-Za-z0-9](?:[-A-Za-z0-9_.]*[A-Za-z0-9])?)?',
@@ -111,7 +111,7 @@ export const checkPathSegmentName = (text: string): Reason =>
  * Adapts the check of a name to the start of a generated name, which may end with a dash. Like Kubernetes, it
  * replaces that dash and the character before it with a letter.
  */
-export const createPrefixCheck =
+export const createGenerateNameCheck =
   (checkName: (text: string) => Reason) =>
   (text: string): Reason =>
     checkName(text.replace(/.-$/, 'a'))
@@ -141,7 +141,7 @@ export function checkCountOrPercentage(value: number | string): Reason {
   if (typeof value === 'number') return createRangeCheck(0)(value)
   return /^\d+%$/.test(value) ? '' : t`use a number or a percentage such as 50%`
 }
-export function checkBoundedPercentage(value: number | string): Reason {
+export function checkCountOrMax100Percent(value: number | string): Reason {
   const formatReason = checkCountOrPercentage(value)
   if (formatReason !== '') return formatReason
   return typeof value === 'string' && Number.parseInt(value) > 100 ? t`a percentage is at most 100%` : ''
@@ -152,23 +152,23 @@ export const checkNoParentFolder = (path: string): Reason =>
 export const checkRelativePath = (path: string): Reason =>
   path.startsWith('/') ? t`the path must be relative` : checkNoParentFolder(path)
 /** Checks for a relative path whose first name does not even start with two dots, as `..data` does. */
-export function checkFilePathFormat(path: string): Reason {
+export function checkProjectedFilePath(path: string): Reason {
   const relativePathReason = checkRelativePath(path)
   if (relativePathReason !== '') return relativePathReason
   return path.startsWith('..') ? t`a path must not contain ".."` : ''
 }
 
 /** Checks the key in a field path such as `metadata.labels['app']`, if it has one. */
-export function checkFieldPathKey(fieldPath: string): Reason {
+export function checkMetadataKeyInFieldPath(fieldPath: string): Reason {
   const { section, key } = metadataFieldPattern.exec(fieldPath)?.groups ?? {}
   if (key === undefined) return ''
   return section === 'labels' ? checkLabelKeyFormat(key) : checkAnnotationKeyFormat(key)
 }
 
 /** Kubernetes 1.32 relaxed the names of environment variables. */
-export const checkEnvVariableName: FormatCheck = (text, { kube }) => {
+export const checkEnvVariableName: FormatCheck = (text, { kubeMinor }) => {
   const isValid =
-    kube >= 32
+    kubeMinor >= 32
       ? relaxedEnvNamePattern.test(text)
       : strictEnvNamePattern.test(text) && !text.startsWith('..') && text !== '.'
   return isValid ? '' : t`this is not a valid name of an environment variable`

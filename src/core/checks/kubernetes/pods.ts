@@ -4,9 +4,9 @@ import { t } from '../../../i18n/index.ts'
 import { checkIpAddressFormat } from './addresses.ts'
 import { checkLabels, type ChecksByType, hasDuplicateKeys, type ReportFault } from './checks.ts'
 import { checkContainers, type DecodedPod } from './containers.ts'
-import type { Decoded } from './decode.ts'
+import type { ApiServerDecoded } from './decode.ts'
 import {
-  type FormatContext,
+  type ValidationContext,
   checkLabelKeyFormat,
   checkLabelValueFormat,
   checkSearchDomain,
@@ -30,7 +30,7 @@ import { checkResources, isHugePagesResource } from './resources.ts'
 function checkDns(
   { dnsPolicy, dnsConfig = {} }: DecodedPod,
   reportFault: ReportFault,
-  context: FormatContext,
+  context: ValidationContext,
 ): void {
   const { nameservers = [], searches = [] } = dnsConfig
   if (dnsPolicy === 'None' && nameservers.length === 0)
@@ -93,9 +93,9 @@ function checkPodResources({ resources = {}, containers = [] }: DecodedPod, repo
 }
 
 function checkRequirement(
-  { operator = '', values = [] }: Decoded<Core.NodeSelectorRequirement>,
+  { operator = '', values = [] }: ApiServerDecoded<Core.NodeSelectorRequirement>,
   reportFault: ReportFault,
-  { allowsAnyLabelValue }: FormatContext,
+  { allowsFreeTextAffinityValues }: ValidationContext,
 ): void {
   if (['In', 'NotIn'].includes(operator) && values.length === 0)
     reportFault(t`the operator ${operator} needs values`, 'values')
@@ -103,7 +103,7 @@ function checkRequirement(
     reportFault(conflictsReason(`operator: ${operator}`), 'values')
   else if (['Gt', 'Lt'].includes(operator) && values.length !== 1)
     reportFault(t`the operator ${operator} needs one value`, 'values')
-  reportFault(allowsAnyLabelValue ? '' : values.map(checkLabelValueFormat).find(Boolean), 'values')
+  reportFault(allowsFreeTextAffinityValues ? '' : values.map(checkLabelValueFormat).find(Boolean), 'values')
 }
 
 /**
@@ -111,7 +111,11 @@ function checkRequirement(
  */
 const createLabelKeysCheck =
   ({ isSpread }: { readonly isSpread: boolean }) =>
-  (term: Decoded<Core.PodAffinityTerm>, reportFault: ReportFault, { kube, labels }: FormatContext): void => {
+  (
+    term: ApiServerDecoded<Core.PodAffinityTerm>,
+    reportFault: ReportFault,
+    { kubeMinor, podTemplateLabels }: ValidationContext,
+  ): void => {
     const { matchLabelKeys = [], mismatchLabelKeys = [], labelSelector } = term
     for (const [field, keys] of Object.entries({ matchLabelKeys, mismatchLabelKeys }))
       if (keys.length > 0)
@@ -129,16 +133,18 @@ const createLabelKeysCheck =
     ]
     // The selector may have such a key once, except in a spread constraint before 1.34. If the pods also have
     // that label, the workload is accepted, but its pods are not created.
-    const maxOccurrences = isSpread && kube < 34 ? 0 : 1
+    const maxOccurrences = isSpread && kubeMinor < 34 ? 0 : 1
     const duplicateReason = t`labelSelector contains the same key`
     if (matchLabelKeys.some((key) => selectorKeys.filter((other) => other === key).length > maxOccurrences))
       reportFault(duplicateReason, 'matchLabelKeys')
-    else if (matchLabelKeys.some((key) => selectorKeys.includes(key) && Object.hasOwn(labels, key)))
+    else if (
+      matchLabelKeys.some((key) => selectorKeys.includes(key) && Object.hasOwn(podTemplateLabels, key))
+    )
       reportFault.pod(duplicateReason, 'matchLabelKeys')
   }
 
 function checkProfile(
-  { type, localhostProfile }: Decoded<Core.SeccompProfile>,
+  { type, localhostProfile }: ApiServerDecoded<Core.SeccompProfile>,
   reportFault: ReportFault,
 ): void {
   if (type === 'Localhost' && localhostProfile === undefined)
@@ -151,7 +157,7 @@ const isNodeNameRequirement = ({
   key,
   operator = '',
   values,
-}: Decoded<Core.NodeSelectorRequirement>): boolean =>
+}: ApiServerDecoded<Core.NodeSelectorRequirement>): boolean =>
   key === 'metadata.name' && operator.endsWith('In') && values?.length === 1
 
 export const podChecksByType: ChecksByType = {
@@ -187,7 +193,7 @@ export const podChecksByType: ChecksByType = {
       reportFault(duplicateValueReason(), 'topologySpreadConstraints')
   },
   SeccompProfile: checkProfile,
-  AppArmorProfile(profile: Decoded<Core.AppArmorProfile>, reportFault) {
+  AppArmorProfile(profile: ApiServerDecoded<Core.AppArmorProfile>, reportFault) {
     checkProfile(profile, reportFault)
     if (profile.type === 'Localhost' && profile.localhostProfile === '')
       reportFault(requiredValueReason(), 'localhostProfile')
@@ -195,19 +201,19 @@ export const podChecksByType: ChecksByType = {
   PodResourceClaim(
     { resourceClaimName, resourceClaimTemplateName }: Readonly<Record<string, string>>,
     reportFault,
-    { kube },
+    { kubeMinor },
   ) {
     // Older versions ignore claims unless a feature gate is on.
-    if (kube >= 34 && Boolean(resourceClaimName) === Boolean(resourceClaimTemplateName))
+    if (kubeMinor >= 34 && Boolean(resourceClaimName) === Boolean(resourceClaimTemplateName))
       reportFault(exactlyOneReason(['resourceClaimName', 'resourceClaimTemplateName']))
   },
-  LabelSelector({ matchLabels }: Decoded<LabelSelector>, reportFault) {
+  LabelSelector({ matchLabels }: ApiServerDecoded<LabelSelector>, reportFault) {
     checkLabels(matchLabels, reportFault, 'matchLabels')
   },
-  LabelSelectorRequirement: (entry: Decoded<LabelSelectorRequirement>, reportFault, context) =>
-    checkRequirement(entry, reportFault, { ...context, allowsAnyLabelValue: false }),
+  LabelSelectorRequirement: (entry: ApiServerDecoded<LabelSelectorRequirement>, reportFault, context) =>
+    checkRequirement(entry, reportFault, { ...context, allowsFreeTextAffinityValues: false }),
   NodeSelectorRequirement: checkRequirement,
-  NodeSelectorTerm({ matchFields = [] }: Decoded<Core.NodeSelectorTerm>, reportFault) {
+  NodeSelectorTerm({ matchFields = [] }: ApiServerDecoded<Core.NodeSelectorTerm>, reportFault) {
     if (!matchFields.every(isNodeNameRequirement))
       reportFault(t`only metadata.name with one value is possible`, 'matchFields')
     else
@@ -217,14 +223,18 @@ export const podChecksByType: ChecksByType = {
       )
   },
   PodAffinityTerm: createLabelKeysCheck({ isSpread: false }),
-  TopologySpreadConstraint(constraint: Decoded<Core.TopologySpreadConstraint>, reportFault, context) {
+  TopologySpreadConstraint(
+    constraint: ApiServerDecoded<Core.TopologySpreadConstraint>,
+    reportFault,
+    context,
+  ) {
     createLabelKeysCheck({ isSpread: true })(constraint, reportFault, context)
     if ((constraint.maxSkew ?? 0) < 0) reportFault(t`it must not be negative`, 'maxSkew')
     if (constraint.minDomains !== undefined && constraint.whenUnsatisfiable !== 'DoNotSchedule')
       reportFault(requiresConditionReason('whenUnsatisfiable: DoNotSchedule'), 'minDomains')
   },
   Toleration(
-    { key = '', operator = '', value = '', effect, tolerationSeconds }: Decoded<Core.Toleration>,
+    { key = '', operator = '', value = '', effect, tolerationSeconds }: ApiServerDecoded<Core.Toleration>,
     reportFault,
   ) {
     if (operator === 'Exists' && value) reportFault(conflictsReason('operator: Exists'), 'value')

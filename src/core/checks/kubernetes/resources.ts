@@ -2,8 +2,8 @@ import type * as Core from 'kubernetes-types/core/v1'
 import { t } from '../../../i18n/index.ts'
 import { type ExactAmounts, parseAmount, roundUpToMillis, billionthsPerUnit } from './amounts.ts'
 import { type ChecksByType, hasDuplicateKeys, createNestedReporter, type ReportFault } from './checks.ts'
-import type { Decoded } from './decode.ts'
-import { type FormatContext, checkLabelKeyFormat } from './formats.ts'
+import type { ApiServerDecoded } from './decode.ts'
+import { type ValidationContext, checkLabelKeyFormat } from './formats.ts'
 import {
   maximumReason,
   duplicateValueReason,
@@ -54,9 +54,9 @@ function checkAmount(name: string, amount: bigint): string {
 }
 
 export function checkResources(
-  { limits = {}, requests = {}, claims = [] }: Decoded<Core.ResourceRequirements>,
+  { limits = {}, requests = {}, claims = [] }: ApiServerDecoded<Core.ResourceRequirements>,
   reportFault: ReportFault,
-  context: FormatContext,
+  context: ValidationContext,
 ): void {
   for (const [list, map] of Object.entries({ limits, requests }))
     for (const [name, amount] of Object.entries(map)) {
@@ -80,7 +80,8 @@ export function checkResources(
   if (names.some(isHugePagesResource) && !names.includes('cpu') && !names.includes('memory'))
     reportFault(missingCompanionReason('cpu, memory'))
   for (const { name = '' } of claims)
-    if (!context.claims?.includes(name)) reportFault(notFoundReason(`resourceClaims "${name}"`), 'claims')
+    if (!context.resourceClaimNames?.includes(name))
+      reportFault(notFoundReason(`resourceClaims "${name}"`), 'claims')
 }
 
 const podResources = [
@@ -106,7 +107,7 @@ const scopesWithValues = ['PriorityClass', 'VolumeAttributesClass']
 
 /** Checks one scope of a quota against `hard`, the amounts that the quota limits. */
 function checkScope(
-  { scopeName = '', operator = '', values = [] }: Decoded<Core.ScopedResourceSelectorRequirement>,
+  { scopeName = '', operator = '', values = [] }: ApiServerDecoded<Core.ScopedResourceSelectorRequirement>,
   hard: ExactAmounts,
 ): string {
   const allowedResources = Object.hasOwn(resourcesByScope, scopeName)
@@ -129,7 +130,7 @@ function checkScope(
  * Returns the default limits and requests of a LimitRange item. For containers, the API server derives
  * missing ones from `max` and `min`.
  */
-export function resolveLimitRangeDefaults(item: Decoded<Core.LimitRangeItem>): {
+export function resolveLimitRangeDefaults(item: ApiServerDecoded<Core.LimitRangeItem>): {
   readonly limit: ExactAmounts
   readonly request: ExactAmounts
 } {
@@ -140,7 +141,7 @@ export function resolveLimitRangeDefaults(item: Decoded<Core.LimitRangeItem>): {
 
 const limitFields = ['max', 'min', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 
-function checkLimits(item: Decoded<Core.LimitRangeItem>, reportFault: ReportFault): void {
+function checkLimits(item: ApiServerDecoded<Core.LimitRangeItem>, reportFault: ReportFault): void {
   const { type = '', max = {}, min = {}, maxLimitRequestRatio: ratios = {} } = item
   const { limit, request } = resolveLimitRangeDefaults(item)
   // In each pair, the first amounts must not be larger than the second.
@@ -178,7 +179,10 @@ function checkLimits(item: Decoded<Core.LimitRangeItem>, reportFault: ReportFaul
 
 export const resourceChecksByType: ChecksByType = {
   ResourceRequirements: checkResources,
-  ResourceQuotaSpec({ hard = {}, scopes = [], scopeSelector }: Decoded<Core.ResourceQuotaSpec>, reportFault) {
+  ResourceQuotaSpec(
+    { hard = {}, scopes = [], scopeSelector }: ApiServerDecoded<Core.ResourceQuotaSpec>,
+    reportFault,
+  ) {
     for (const [name, amount] of Object.entries(hard)) {
       const isKnown =
         name.includes('/') || quotaResources.includes(name) || /^(requests\.)?hugepages-/.test(name)
@@ -195,7 +199,7 @@ export const resourceChecksByType: ChecksByType = {
         if (names.has(name) && names.has(`Not${name}`)) reportFault(conflictsReason(`Not${name}`), field)
     }
   },
-  LimitRangeSpec({ limits = [] }: Decoded<Core.LimitRangeSpec>, reportFault) {
+  LimitRangeSpec({ limits = [] }: ApiServerDecoded<Core.LimitRangeSpec>, reportFault) {
     if (hasDuplicateKeys(limits, ({ type }) => type)) reportFault(duplicateValueReason(), 'limits')
     for (const [index, item] of limits.entries()) {
       const { type = '', min = {}, max = {} } = item

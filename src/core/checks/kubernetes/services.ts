@@ -3,8 +3,13 @@ import { t } from '../../../i18n/index.ts'
 import { isLocalAddress, parseIpAddress } from '../../text/formats/ip.ts'
 import { checkIpAddressFormat, checkCidrFormat } from './addresses.ts'
 import { checkLabels, type ChecksByType, hasDuplicateKeys, type ReportFault } from './checks.ts'
-import type { Decoded } from './decode.ts'
-import { type FormatContext, checkLabelKeyFormat, createRangeCheck, checkDnsSubdomain } from './formats.ts'
+import type { ApiServerDecoded } from './decode.ts'
+import {
+  type ValidationContext,
+  checkLabelKeyFormat,
+  createRangeCheck,
+  checkDnsSubdomain,
+} from './formats.ts'
 import {
   duplicateValueReason,
   requiredValueReason,
@@ -15,10 +20,10 @@ import {
 // Repeats the API server's validation of Services: their addresses, ports and load balancer settings.
 // `reportFault` ignores an empty reason, which means that the value is valid.
 
-const listClusterIps = ({ clusterIP, clusterIPs }: Decoded<ServiceSpec>): readonly string[] =>
+const listClusterIps = ({ clusterIP, clusterIPs }: ApiServerDecoded<ServiceSpec>): readonly string[] =>
   clusterIPs ?? (clusterIP ? [clusterIP] : [])
 
-function checkExternalName(spec: Decoded<ServiceSpec>, reportFault: ReportFault): void {
+function checkExternalName(spec: ApiServerDecoded<ServiceSpec>, reportFault: ReportFault): void {
   const { externalName = '', ipFamilies = [], ipFamilyPolicy } = spec
   const conflictReason = conflictsReason('type: ExternalName')
   if (listClusterIps(spec).length > 0) reportFault(conflictReason, 'clusterIP')
@@ -30,7 +35,11 @@ function checkExternalName(spec: Decoded<ServiceSpec>, reportFault: ReportFault)
   )
 }
 
-function checkClusterIps(spec: Decoded<ServiceSpec>, reportFault: ReportFault, context: FormatContext): void {
+function checkClusterIps(
+  spec: ApiServerDecoded<ServiceSpec>,
+  reportFault: ReportFault,
+  context: ValidationContext,
+): void {
   const { clusterIP = '', ipFamilies = [], ipFamilyPolicy, selector } = spec
   const ips = listClusterIps(spec)
   const isHeadless = ips[0] === 'None'
@@ -59,11 +68,15 @@ function checkClusterIps(spec: Decoded<ServiceSpec>, reportFault: ReportFault, c
 }
 
 const formatPortKey = (
-  { protocol }: Decoded<ServicePort>,
+  { protocol }: ApiServerDecoded<ServicePort>,
   portValue: number | undefined,
 ): string | undefined => (portValue ? `${protocol || 'TCP'}/${portValue}` : undefined)
 
-function checkPorts(ports: readonly Decoded<ServicePort>[], type: string, reportFault: ReportFault): void {
+function checkPorts(
+  ports: readonly ApiServerDecoded<ServicePort>[],
+  type: string,
+  reportFault: ReportFault,
+): void {
   const checkNodePort = createRangeCheck(30_000, 32_767)
   for (const [index, { name, nodePort }] of ports.entries()) {
     if (ports.length > 1 && !name)
@@ -84,10 +97,10 @@ function checkPorts(ports: readonly Decoded<ServicePort>[], type: string, report
 }
 
 function checkBalancer(
-  spec: Decoded<ServiceSpec>,
+  spec: ApiServerDecoded<ServiceSpec>,
   type: string,
   reportFault: ReportFault,
-  context: FormatContext,
+  context: ValidationContext,
 ): void {
   const {
     externalIPs = [],
@@ -120,7 +133,7 @@ function checkBalancer(
 const rangesAnnotation = 'service.beta.kubernetes.io/load-balancer-source-ranges'
 
 export const serviceChecksByType: ChecksByType = {
-  ServiceSpec(spec: Decoded<ServiceSpec>, reportFault, context) {
+  ServiceSpec(spec: ApiServerDecoded<ServiceSpec>, reportFault, context) {
     const { ports = [], externalIPs = [] } = spec
     const type = spec.type || 'ClusterIP'
     const isHeadless = listClusterIps(spec)[0] === 'None'
@@ -150,7 +163,7 @@ export const serviceChecksByType: ChecksByType = {
         reportFault(t`this address is only valid on one machine`, 'externalIPs', String(index))
     }
   },
-  Service({ metadata, spec }: Decoded<Service>, reportFault, context) {
+  Service({ metadata, spec }: ApiServerDecoded<Service>, reportFault, context) {
     // The annotation counts only if the field `loadBalancerSourceRanges` is empty.
     const text = metadata?.annotations?.[rangesAnnotation]
     if (text === undefined || spec?.loadBalancerSourceRanges?.length) return

@@ -4,7 +4,7 @@ import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import { set } from '../../text/values/tree.ts'
+import { setAtPath } from '../../text/values/tree.ts'
 import { validateObjects } from './validate.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
 
@@ -29,7 +29,7 @@ const places = objects.flatMap((object) => placesIn(object).map((path) => ({ obj
 test('any value in any place of an object is accepted, or rejected with a reason', () => {
   fc.assert(
     fc.property(fc.constantFrom(...places), fc.jsonValue({ maxDepth: 3 }), ({ object, path }, value) => {
-      const found = validateObjects([set(object, path, value as Json)], 36)
+      const found = validateObjects([setAtPath(object, path, value as Json)], 36)
       expect(found.filter(({ reason }) => reason === '')).toEqual([])
     }),
     { numRuns: runsOf(3000) },

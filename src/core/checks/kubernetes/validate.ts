@@ -1,6 +1,6 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
-import { languageId, t } from '../../../i18n/index.ts'
+import { getLanguageId, t } from '../../../i18n/index.ts'
 import { isKnownKind, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { accessChecksByType } from './access.ts'
@@ -14,13 +14,18 @@ import {
 } from './checks.ts'
 import { containerChecksByType } from './containers.ts'
 import { checkFinalizers, dataChecksByType } from './data.ts'
-import { decodeKubernetesValue, type ReportRejection, type RejectionStage, type Decoded } from './decode.ts'
+import {
+  decodeKubernetesValue,
+  type ReportRejection,
+  type RejectionStage,
+  type ApiServerDecoded,
+} from './decode.ts'
 import { findFieldFormatCheck, listRequiredFields } from './fields.ts'
 import {
-  type FormatContext,
+  type ValidationContext,
   checkDnsLabel,
   checkPathSegmentName,
-  createPrefixCheck,
+  createGenerateNameCheck,
   checkServiceNameFormat,
   checkDnsSubdomain,
 } from './formats.ts'
@@ -67,16 +72,16 @@ function createReporter(path: Path, report: ReportRejection): ReportFault {
 }
 
 /** Adds to the context what the checks of nested values need to know about this object. */
-function extendContext(type: string, value: Fields, context: FormatContext): FormatContext {
+function extendContext(type: string, value: Fields, context: ValidationContext): ValidationContext {
   if (type === 'PodSpec') {
     const claims = (value['resourceClaims'] ?? []) as readonly { readonly name?: string }[]
-    return { ...context, claims: claims.map(({ name = '' }) => name) }
+    return { ...context, resourceClaimNames: claims.map(({ name = '' }) => name) }
   }
   if (type === 'PodTemplateSpec') {
     const { labels = {} } = (value['metadata'] ?? {}) as { readonly labels?: ObjectLabels }
-    return { ...context, labels }
+    return { ...context, podTemplateLabels: labels }
   }
-  return type === 'PreferredSchedulingTerm' ? { ...context, allowsAnyLabelValue: true } : context
+  return type === 'PreferredSchedulingTerm' ? { ...context, allowsFreeTextAffinityValues: true } : context
 }
 
 /**
@@ -96,7 +101,7 @@ function checkRecursively(
   value: unknown,
   path: Path,
   report: ReportRejection,
-  parentContext: FormatContext,
+  parentContext: ValidationContext,
 ): void {
   if (value === undefined || value === null) return
   const type = parseKubernetesType(typeText)
@@ -132,9 +137,9 @@ function checkRecursively(
   }
 }
 
-type Metadata = Decoded<ObjectMeta>
+type Metadata = ApiServerDecoded<ObjectMeta>
 
-function chooseNameCheck(kind: string): (text: string, context: FormatContext) => string {
+function chooseNameCheck(kind: string): (text: string, context: ValidationContext) => string {
   if (kind === 'Service') return checkServiceNameFormat
   if (['StatefulSet', 'Namespace'].includes(kind)) return checkDnsLabel
   return /^(PodDisruptionBudget|(Cluster)?Role(Binding)?)$/.test(kind)
@@ -146,7 +151,7 @@ function checkMetadata(
   metadata: Metadata,
   kind: string,
   report: ReportRejection,
-  context: FormatContext,
+  context: ValidationContext,
 ): void {
   const reportFault = createReporter(['metadata'], report)
   const { name = '', generateName = '', namespace = '', labels } = metadata
@@ -154,7 +159,7 @@ function checkMetadata(
   // The API server accepts a LimitRange without a name.
   if (name) reportFault(checkName(name), 'name')
   else if (!generateName && kind !== 'LimitRange') reportFault(requiredValueReason(), 'name')
-  if (generateName) reportFault(createPrefixCheck(checkName)(generateName), 'generateName')
+  if (generateName) reportFault(createGenerateNameCheck(checkName)(generateName), 'generateName')
   if (namespace && !kind.startsWith('Cluster')) reportFault(checkDnsLabel(namespace), 'namespace')
   checkLabels(labels, reportFault, 'labels')
   checkFinalizers(metadata.finalizers, reportFault)
@@ -166,7 +171,7 @@ function checkMetadata(
  * which replace others of the same name. The controller sets their host names.
  */
 function addClaimVolumes(object: Fields): Fields {
-  const spec = object['spec'] as Decoded<StatefulSetSpec> | undefined
+  const spec = object['spec'] as ApiServerDecoded<StatefulSetSpec> | undefined
   if (!spec?.template?.spec) return object
   const names = [...new Set((spec.volumeClaimTemplates ?? []).map(({ metadata }) => metadata?.name))]
   const claims = names.map((name) => ({ name, persistentVolumeClaim: { claimName: name } }))
@@ -193,7 +198,7 @@ function validateObject(object: JsonObject, kube: number): ObjectResult {
     report('decode', [], t`apiVersion and kind are required`)
     return { rejections, decoded: null }
   }
-  const context = { kube, labels: {}, isNamespaced: !kind.startsWith('Cluster') }
+  const context = { kubeMinor: kube, podTemplateLabels: {}, isNamespaced: !kind.startsWith('Cluster') }
   if (!isKindServed(apiVersion, kind, kube)) {
     report('decode', ['kind'], t`Kubernetes has no ${kind} in ${apiVersion}`)
     return { rejections, decoded: null }
@@ -242,7 +247,7 @@ const resultCache = new Map<string, ObjectResult>()
 const maxCachedResults = 300
 
 function validateCached(object: JsonObject, kube: number): ObjectResult {
-  const key = `${languageId()} ${kube} ${JSON.stringify(object)}`
+  const key = `${getLanguageId()} ${kube} ${JSON.stringify(object)}`
   const cachedResult = resultCache.get(key)
   if (cachedResult) return cachedResult
   const result = validateObject(object, kube)

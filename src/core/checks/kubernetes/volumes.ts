@@ -7,7 +7,7 @@ import {
   isUnsetField,
   type ObjectLabels,
 } from './checks.ts'
-import type { Decoded } from './decode.ts'
+import type { ApiServerDecoded } from './decode.ts'
 import { checkDnsSubdomain } from './formats.ts'
 import { duplicateValueReason, exactlyOneReason, requiredValueReason, conflictsReason } from './reasons.ts'
 
@@ -21,7 +21,7 @@ type Fields = Readonly<Record<string, unknown>>
  * snapshot, but only from a claim itself, not from a template.
  */
 export function dropUnsupportedDataSource(object: Fields): Fields {
-  const { dataSource, ...spec } = object['spec'] as Decoded<Core.PersistentVolumeClaimSpec>
+  const { dataSource, ...spec } = object['spec'] as ApiServerDecoded<Core.PersistentVolumeClaimSpec>
   const source = `${dataSource?.apiGroup ?? ''}/${dataSource?.kind}`
   const isSupported = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'].includes(source)
   return isSupported || spec.dataSourceRef ? object : { ...object, spec }
@@ -35,14 +35,17 @@ export const volumeChecksByType: ChecksByType = {
   VolumeProjection(source: Fields, reportFault) {
     if (Object.keys(source).length > 1) reportFault(exactlyOneReason(Object.keys(source)))
   },
-  ProjectedVolumeSource({ sources = [] }: Decoded<Core.ProjectedVolumeSource>, reportFault) {
+  ProjectedVolumeSource({ sources = [] }: ApiServerDecoded<Core.ProjectedVolumeSource>, reportFault) {
     const files = sources
       .flatMap(({ secret, configMap, downwardAPI }) => [secret, configMap, downwardAPI])
       .flatMap((projection) => projection?.items ?? [])
     if (new Set(files.map(({ path }) => path)).size < files.length)
       reportFault(duplicateValueReason(), 'sources')
   },
-  DownwardAPIVolumeFile({ fieldRef, resourceFieldRef }: Decoded<Core.DownwardAPIVolumeFile>, reportFault) {
+  DownwardAPIVolumeFile(
+    { fieldRef, resourceFieldRef }: ApiServerDecoded<Core.DownwardAPIVolumeFile>,
+    reportFault,
+  ) {
     const hasBothOrNeither = Boolean(fieldRef) === Boolean(resourceFieldRef)
     if (hasBothOrNeither) reportFault(exactlyOneReason(['fieldRef', 'resourceFieldRef']))
     if (resourceFieldRef && !resourceFieldRef.containerName)
@@ -51,11 +54,11 @@ export const volumeChecksByType: ChecksByType = {
     if (fieldRef && !/^metadata\.(name|namespace|uid|(labels|annotations)(\['.*'\])?)$/.test(path))
       reportFault(t`pods have no field "${path}" for volumes`, 'fieldRef', 'fieldPath')
   },
-  ImageVolumeSource({ reference }: { readonly reference?: string }, reportFault, { kube }) {
+  ImageVolumeSource({ reference }: { readonly reference?: string }, reportFault, { kubeMinor }) {
     // Before Kubernetes 1.35, image volumes are ignored unless a feature gate is on.
-    if (kube >= 35 && !reference) reportFault.pod(requiredValueReason(), 'reference')
+    if (kubeMinor >= 35 && !reference) reportFault.pod(requiredValueReason(), 'reference')
   },
-  CSIVolumeSource({ nodePublishSecretRef: secret }: Decoded<Core.CSIVolumeSource>, reportFault) {
+  CSIVolumeSource({ nodePublishSecretRef: secret }: ApiServerDecoded<Core.CSIVolumeSource>, reportFault) {
     if (secret)
       reportFault(
         secret.name ? checkDnsSubdomain(secret.name) : requiredValueReason(),
@@ -71,7 +74,7 @@ export const volumeChecksByType: ChecksByType = {
     checkLabels(labels as ObjectLabels, reportFault, 'metadata', 'labels')
     checkAnnotations(annotations as ObjectLabels, reportFault, 'metadata', 'annotations')
   },
-  PersistentVolumeClaimSpec(claim: Decoded<Core.PersistentVolumeClaimSpec>, reportFault) {
+  PersistentVolumeClaimSpec(claim: ApiServerDecoded<Core.PersistentVolumeClaimSpec>, reportFault) {
     const { accessModes = [], resources = {}, dataSource, dataSourceRef } = claim
     if (accessModes.length === 0) reportFault(requiredValueReason(), 'accessModes')
     else if (accessModes.includes('ReadWriteOncePod') && new Set(accessModes).size > 1)

@@ -13,7 +13,7 @@ import {
   type ObjectLabels,
   type ReportFault,
 } from './checks.ts'
-import type { Decoded } from './decode.ts'
+import type { ApiServerDecoded } from './decode.ts'
 import {
   outOfRangeReason,
   requiredValueReason,
@@ -25,10 +25,10 @@ import {
 // Repeats the API server's validation of StatefulSets, Deployments, Jobs, disruption budgets and autoscalers.
 // `reportFault` ignores an empty reason, which means that the value is valid.
 
-type Workload = Decoded<DeploymentSpec & StatefulSetSpec>
+type Workload = ApiServerDecoded<DeploymentSpec & StatefulSetSpec>
 
 function matchesRequirement(
-  { key = '', operator = '', values = [] }: Decoded<LabelSelectorRequirement>,
+  { key = '', operator = '', values = [] }: ApiServerDecoded<LabelSelectorRequirement>,
   labels: ObjectLabels,
 ): boolean {
   const value = Object.hasOwn(labels, key) ? labels[key] : undefined
@@ -94,7 +94,7 @@ const maxNameLength = 52
 export const workloadChecksByType: ChecksByType = {
   StatefulSetSpec: createWorkloadCheck('updateStrategy', 'OnDelete'),
   DeploymentSpec: createWorkloadCheck('strategy', 'Recreate'),
-  StatefulSet({ metadata, spec }: Decoded<StatefulSet>, reportFault) {
+  StatefulSet({ metadata, spec }: ApiServerDecoded<StatefulSet>, reportFault) {
     if ((metadata?.name?.length ?? 0) > maxNameLength)
       reportFault.pod(
         t`a StatefulSet can have at most ${maxNameLength} characters in its name`,
@@ -113,17 +113,20 @@ export const workloadChecksByType: ChecksByType = {
       checkAnnotations(claim.metadata?.annotations, reportPodFault, 'annotations')
     }
   },
-  JobSpec({ template }: Decoded<JobSpec>, reportFault) {
+  JobSpec({ template }: ApiServerDecoded<JobSpec>, reportFault) {
     // The default of a pod, Always, is not valid here.
     if ((template?.spec?.restartPolicy || 'Always') === 'Always')
       reportFault(allowedValuesReason(['OnFailure', 'Never']), 'template', 'spec', 'restartPolicy')
   },
-  PodDisruptionBudgetSpec({ minAvailable, maxUnavailable }: Decoded<PodDisruptionBudgetSpec>, reportFault) {
+  PodDisruptionBudgetSpec(
+    { minAvailable, maxUnavailable }: ApiServerDecoded<PodDisruptionBudgetSpec>,
+    reportFault,
+  ) {
     if (minAvailable !== undefined && maxUnavailable !== undefined)
       reportFault(conflictsReason('minAvailable'), 'maxUnavailable')
   },
   HorizontalPodAutoscalerSpec(
-    { minReplicas = 1, maxReplicas = 0 }: Decoded<HorizontalPodAutoscalerSpec>,
+    { minReplicas = 1, maxReplicas = 0 }: ApiServerDecoded<HorizontalPodAutoscalerSpec>,
     reportFault,
   ) {
     if (minReplicas < 1) reportFault(outOfRangeReason(1, Infinity), 'minReplicas')

@@ -74,8 +74,8 @@ function completeKeys(request: CompletionRequest, spot: Spot, dash: '' | '- '): 
       range,
       detail: formatSpotDetail(language, child),
       documentation: language.help(child.path) ?? '',
-      ...(child.chart.deprecated && { deprecated: true as const }),
-      ...(child.chart.pro && { pro: true as const }),
+      ...(child.chart.isDeprecated && { deprecated: true as const }),
+      ...(child.chart.needsLicence && { pro: true as const }),
       isOpen: context.follows === 'nothing',
     }
   })
@@ -204,7 +204,7 @@ function findHoveredWord(text: string, offset: number): Pick<CursorContext, 'pat
     return { path: kind === 'key' ? [...path, key] : path, start, end }
   }
   const node = findNodeAtOffset(parseTolerantly(text), offset)
-  if (!node || (node.value === 'flow' && offset > node.valueStart)) return null
+  if (!node || (node.valueKind === 'flow' && offset > node.valueStart)) return null
   return { path: getTolerantNodePath(node), start: node.start, end: node.end }
 }
 
@@ -213,9 +213,9 @@ function findNodeAtOffset({ lines, lineStarts }: TolerantTree, offset: number): 
   if (line?.kind !== 'entries') return null
   const covers = (node: TolerantNode): boolean =>
     (offset >= node.start && offset <= node.end) ||
-    (node.value !== 'none' && offset >= node.valueStart && offset <= Math.min(node.valueEnd, line.end))
+    (node.valueKind !== 'none' && offset >= node.valueStart && offset <= Math.min(node.valueEnd, line.end))
   const node = line.nodes.findLast(covers)
-  return node?.isItem && node.value === 'none' ? null : (node ?? null)
+  return node?.isItem && node.valueKind === 'none' ? null : (node ?? null)
 }
 
 function describeSetting(language: LanguageData, spot: Spot): readonly string[] {
@@ -234,8 +234,8 @@ function describeSetting(language: LanguageData, spot: Spot): readonly string[] 
     defaultValue === null ? undefined : t`Default: ${defaultValue}`,
     lifetime ? formatSettingLifetime(lifetime) : undefined,
     owner ? `Kubernetes ${kubernetesSchemaVersion}: ${owner}` : undefined,
-    chart.pro ? t`Needs a licence (Pro).` : undefined,
-    chart.deprecated ? t`Deprecated.` : undefined,
+    chart.needsLicence ? t`Needs a licence (Pro).` : undefined,
+    chart.isDeprecated ? t`Deprecated.` : undefined,
     isSpotRejected(language, spot)
       ? t`The schema still contains it, but chart ${language.catalog.minor} rejects it.`
       : undefined,

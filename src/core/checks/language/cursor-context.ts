@@ -2,7 +2,7 @@ import type { Path } from '../../text/json.ts'
 import { findLineIndex } from '../../text/values/positions.ts'
 import { parseTolerantly } from '../../text/values/tolerant-reader.ts'
 import { findClosingQuote } from '../../text/values/scan-line.ts'
-import type { TolerantTree, Line, TolerantNode } from '../../text/values/tolerant-tree.ts'
+import type { TolerantTree, TolerantLine, TolerantNode } from '../../text/values/tolerant-tree.ts'
 
 // Finds out which key or value the cursor is in, so that an editor can complete it. It must work while the
 // user types, so it uses a tolerant parser that accepts invalid YAML. Start with `findCursorContext`. "Flow"
@@ -150,7 +150,7 @@ function describeFlowPlace(
 export function getTolerantNodePath(node: TolerantNode): Path {
   const path: string[] = []
   for (let ancestor: TolerantNode | null = node; ancestor?.parent; ancestor = ancestor.parent)
-    path.push(ancestor.segment)
+    path.push(ancestor.keyOrIndex)
   return path.toReversed()
 }
 
@@ -165,7 +165,7 @@ export function findCursorContext(source: string, offset: number): CursorContext
   if (offset < 0 || offset > text.length) return null
   const index = findLineIndex(lineStarts, offset)
   const line = lines[index]
-  if (!line || offset > line.end || (line.comment < line.end && offset > line.comment)) return null
+  if (!line || offset > line.end || (line.commentStart < line.end && offset > line.commentStart)) return null
   switch (line.kind) {
     case 'blank':
     case 'comment':
@@ -190,13 +190,13 @@ export function findCursorContext(source: string, offset: number): CursorContext
 function findLooseWordContext(
   tree: TolerantTree,
   index: number,
-  line: Line,
+  line: TolerantLine,
   offset: number,
 ): CursorContext | null {
   const { text } = tree
   const start = line.start + line.indent
   if (offset < start || /["'&*!|>%@`[\]{}]/.test(text[start] ?? '')) return null
-  const end = start + text.slice(start, line.comment).trimEnd().length
+  const end = start + text.slice(start, line.commentStart).trimEnd().length
   if (offset > end) return null
   return findLineContext(tree, index, line.indent, start, end)
 }
@@ -237,11 +237,11 @@ function findParentNode({ root, lines }: TolerantTree, index: number, column: nu
   const { children } = parent
   if (children.some((child) => child.column === column)) return parent
   // Keys below that are indented deeper belong to the word being typed.
-  const isFirst = children.every((child) => child.line > index && child.column > column)
-  return isFirst && parent.value === 'none' ? parent : null
+  const isFirst = children.every((child) => child.lineIndex > index && child.column > column)
+  return isFirst && parent.valueKind === 'none' ? parent : null
 }
 
-function findEntryContext(tree: TolerantTree, line: Line, offset: number): CursorContext | null {
+function findEntryContext(tree: TolerantTree, line: TolerantLine, offset: number): CursorContext | null {
   for (const node of line.nodes.toReversed()) {
     if (offset < node.start) continue
     if (node.isItem) return offset > node.end ? findItemContext(tree, line, node, offset) : null
@@ -271,7 +271,7 @@ function buildKeyContext(node: TolerantNode): CursorContext | null {
 /** Returns the context after a dash whose item has no key on this line. */
 function findItemContext(
   tree: TolerantTree,
-  line: Line,
+  line: TolerantLine,
   item: TolerantNode,
   offset: number,
 ): CursorContext | null {
@@ -283,16 +283,16 @@ function findItemContext(
 
 function findValueContext(
   tree: TolerantTree,
-  line: Line,
+  line: TolerantLine,
   node: TolerantNode,
   offset: number,
 ): CursorContext | null {
-  const { value, valueStart, valueEnd } = node
-  if (value === 'flow' && offset > valueStart) return findFlowContext(tree, node, offset)
-  if (value === 'block' && offset >= valueStart) return null
-  const isInside = value !== 'none' && offset >= valueStart
+  const { valueKind, valueStart, valueEnd } = node
+  if (valueKind === 'flow' && offset > valueStart) return findFlowContext(tree, node, offset)
+  if (valueKind === 'block' && offset >= valueStart) return null
+  const isInside = valueKind !== 'none' && offset >= valueStart
   if (isInside && (offset > valueEnd || valueEnd > line.end)) return null
-  if (!isInside && value !== 'none') return null
+  if (!isInside && valueKind !== 'none') return null
   const start = isInside ? valueStart : offset
   return {
     kind: 'value',
@@ -319,4 +319,4 @@ function findFlowContext({ text }: TolerantTree, node: TolerantNode, offset: num
 }
 
 const listKeys = (nodes: readonly TolerantNode[]): readonly string[] =>
-  nodes.filter((node) => !node.isItem).map((node) => node.segment)
+  nodes.filter((node) => !node.isItem).map((node) => node.keyOrIndex)

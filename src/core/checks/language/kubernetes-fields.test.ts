@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest'
-import { loadCatalog, minors, type Catalog } from '../../chart/catalog/catalog.ts'
-import { describeField } from '../../chart/catalog/fields.ts'
+import { loadCatalog, chartMinorsNewestFirst, type Catalog } from '../../chart/catalog/catalog.ts'
+import { findChartSetting } from '../../chart/catalog/fields.ts'
 import {
-  formatGenericPath,
+  formatWildcardPath,
   getChildSchemaNode,
   getRootSchemaNode,
   type ChartSchemaNode,
@@ -35,12 +35,12 @@ const leftFree: readonly (readonly [pattern: RegExp, why: string])[] = [
 
 /** Every place of a chart version that its schema does not restrict. */
 function* freePlaces(catalog: Catalog, place: ChartSchemaNode): Generator<string> {
-  const { schema, genericPath } = place
+  const { schema, wildcardPath } = place
   const type = readSchemaType(schema)
   const properties = isObject(schema['properties']) ? Object.keys(schema['properties']) : []
   const isOpen = type === 'object' && properties.length === 0 && schema['additionalProperties'] !== false
   if (type === 'any' || (isOpen && !isObject(schema['additionalProperties'])))
-    yield formatGenericPath(genericPath)
+    yield formatWildcardPath(wildcardPath)
   const unnamed: string[] = []
   if (type === 'array') unnamed.push('[]')
   else if (isObject(schema['additionalProperties'])) unnamed.push('*')
@@ -55,7 +55,7 @@ const isDecided = (place: string): boolean =>
     (field) => place === field || place.startsWith(`${field}.`) || place.startsWith(`${field}[`),
   )
 
-it.each(endsOf(minors))('covers every free-form place of %s', async (minor) => {
+it.each(endsOf(chartMinorsNewestFirst))('covers every free-form place of %s', async (minor) => {
   const catalog = (await loadCatalog(minor)) as Catalog
   const places = [...freePlaces(catalog, getRootSchemaNode(catalog))]
   expect(places.length).toBeGreaterThan(40)
@@ -64,7 +64,7 @@ it.each(endsOf(minors))('covers every free-form place of %s', async (minor) => {
 })
 
 it('uses only existing types and paths', async () => {
-  const catalogs = await Promise.all(minors.map((minor) => loadCatalog(minor)))
+  const catalogs = await Promise.all(chartMinorsNewestFirst.map((minor) => loadCatalog(minor)))
   const fields = Object.entries(kubernetesTypesBySetting)
   const isKnown = (type: string): boolean => {
     const { name, item } = parseKubernetesType(type)
@@ -73,7 +73,7 @@ it('uses only existing types and paths', async () => {
   expect(fields.filter(([, type]) => !isKnown(resolveKubernetesTypeName(type) ?? 'any'))).toEqual([])
   const isTaken = (field: string): boolean => {
     const path = field.replaceAll('[]', '.0').split('.')
-    return catalogs.some((catalog) => catalog && describeField(catalog, path))
+    return catalogs.some((catalog) => catalog && findChartSetting(catalog, path))
   }
   expect(fields.filter(([field]) => !isTaken(field))).toEqual([])
 })

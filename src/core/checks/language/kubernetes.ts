@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { findNearestKey } from '../../chart/catalog/fields.ts'
-import { type PatternNode, buildPatternTree } from '../../text/values/pattern-tree.ts'
+import { findSimilarName } from '../../chart/catalog/fields.ts'
+import { type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
 import {
   type KubernetesType,
   parseKubernetesType,
@@ -128,7 +128,7 @@ function visitMap(
 
 function describeUnknownField(fieldNames: readonly string[], path: Path, owner: string): KubernetesProblem {
   const key = path.at(-1) ?? ''
-  const suggestion = findNearestKey(key, fieldNames)
+  const suggestion = findSimilarName(key, fieldNames)
   const quotedKey = JSON.stringify(key.slice(0, 60))
   const baseMessage = t`Kubernetes ${kubernetesSchemaVersion} has no field ${quotedKey} in ${owner}.`
   const message = suggestion === null ? baseMessage : `${baseMessage} ${t`Did you mean "${suggestion}"?`}`
@@ -142,7 +142,7 @@ function visitString(problems: KubernetesProblem[], type: KubernetesType, value:
   if (!type.enumValues || value === '' || type.enumValues.includes(value)) return
   const words = type.enumValues.filter((word) => word !== '')
   const allowedValues = words.length > 12 ? `${words.slice(0, 12).join(', ')} …` : words.join(', ')
-  const suggestion = findNearestKey(value, words)
+  const suggestion = findSimilarName(value, words)
   const message = t`${JSON.stringify(value.slice(0, 60))} is not a valid value here: use one of ${allowedValues}.`
   report(problems, { kind: 'wrong-word', path, message, suggestion })
 }
@@ -198,7 +198,7 @@ function report(problems: KubernetesProblem[], problem: KubernetesProblem): void
 }
 
 /** Paths in the values that take Kubernetes types, as a tree. */
-export const kubernetesTypeTree: PatternNode<string> = buildPatternTree(
+export const kubernetesTypeTree: PathTreeNode<string> = buildPathTree(
   Object.entries(kubernetesTypesBySetting),
 )
 

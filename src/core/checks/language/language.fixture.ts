@@ -1,5 +1,5 @@
 import { loadCatalog } from '../../chart/catalog/catalog.ts'
-import { loadLifetimeTree, loadLifetimes } from '../../chart/catalog/lifetimes.ts'
+import { loadKnownSettingsTree, loadLifetimeLookup } from '../../chart/catalog/lifetimes.ts'
 import type { LanguageData } from './spot.ts'
 
 /** The language services of a chart minor version, without help texts. */
@@ -8,8 +8,8 @@ export async function languageOf(minor: string): Promise<LanguageData> {
   if (!catalog) throw new Error(`no facts for ${minor}`)
   return {
     catalog,
-    lifetimes: await loadLifetimes(),
-    settings: await loadLifetimeTree(),
+    lifetimes: await loadLifetimeLookup(),
+    settings: await loadKnownSettingsTree(),
     help: (path) => (path.at(-1) === 'replicas' ? 'How many pods run.' : undefined),
   }
 }

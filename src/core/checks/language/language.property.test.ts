@@ -2,7 +2,7 @@ import { assert, constantFrom, nat, property } from 'fast-check'
 import { readFileSync } from 'node:fs'
 import { gunzipSync } from 'node:zlib'
 import { beforeAll, expect, it } from 'vitest'
-import { minors } from '../../chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
 import type { Completion } from './complete.ts'
 import { findCursorContext } from './cursor-context.ts'
@@ -22,7 +22,7 @@ interface Sample extends CorpusCase {
   readonly language: LanguageData
 }
 
-const tested = minors.filter((_, index) => index % 4 === 0)
+const tested = chartMinorsNewestFirst.filter((_, index) => index % 4 === 0)
 const recorded: Sample[] = []
 beforeAll(async () => {
   for (const minor of tested) {

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { describeField, findNearestKey } from '../../chart/catalog/fields.ts'
+import { findChartSetting, findSimilarName } from '../../chart/catalog/fields.ts'
 import { findSuccessors } from '../../chart/catalog/moves.ts'
 import { describeVersions, findOtherVersions, getReleasedMinor } from '../../chart/catalog/other-versions.ts'
 import { type HelmRejection, validateValues } from '../../chart/catalog/validate.ts'
@@ -7,13 +7,13 @@ import { resolveScalar } from '../../text/go/read-yaml.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { coalesceValues, minimiseOverrides } from '../../text/values/coalesce.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
-import type { Damage } from '../../text/paste/step.ts'
+import type { PasteProblem } from '../../text/paste/step.ts'
 import { extractFirstDocument } from '../../text/values/documents.ts'
 import { indexTextPositions, type TextSpan, type Extent } from '../../text/values/positions.ts'
 import type { TextFix } from '../../text/values/mistakes.ts'
 import { type YamlNode, findRepeatedKeys } from '../../text/values/nodes.ts'
 import { parseYamlRoots } from '../../text/values/read-nodes.ts'
-import { formatPath, get } from '../../text/values/tree.ts'
+import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { type Unreadable, readValues } from '../../text/values/yaml.ts'
 import type { KubernetesProblem } from './kubernetes.ts'
 import { findValuesKubernetesRejects } from './rejected-values.ts'
@@ -56,12 +56,12 @@ export interface TextProblem {
 
 /** Finds duplicate keys in maps. Helm uses the last one and ignores the others without a message. */
 const findDuplicateKeys = ({ root, span }: ParsedFile): readonly TextProblem[] =>
-  findRepeatedKeys(root).map(({ path, key }) => ({
+  findRepeatedKeys(root).map(({ path, earlierKeyNode }) => ({
     code: 'duplicate-key',
     severity: 'warning',
     message: t`${formatPath(path)} is repeated further down; only the last one takes effect.`,
     path,
-    range: span(getYamlNodeRange(key)),
+    range: span(getYamlNodeRange(earlierKeyNode)),
   }))
 
 /** Renames a key; null if the key is not in the text, or a sibling already has the new name. */
@@ -82,9 +82,9 @@ const resolvedTypes: Readonly<Record<string, readonly string[]>> = {
 /** Adds or removes the quotes of a scalar if that gives it the expected type; null if it does not. */
 function buildQuotingFix(file: ParsedFile, node: YamlNode, path: Path, type?: string): TextFix | null {
   const { text, language, span } = file
-  const expectedType = type ?? describeField(language.catalog, path)?.type
+  const expectedType = type ?? findChartSetting(language.catalog, path)?.type
   if (node.kind !== 'scalar') return null
-  const sourceText = text.slice(node.body, node.end)
+  const sourceText = text.slice(node.startAfterAnchorAndTag, node.end)
   const range = span(getYamlNodeRange(node))
   const isQuoted = node.quote !== ''
   if (!isQuoted && expectedType === 'string' && resolveScalar(sourceText).type !== 'null')
@@ -147,7 +147,7 @@ function describeKeyOfOtherVersions(
   { language: { catalog }, values }: ParsedFile,
   path: Path,
 ): Pick<TextProblem, 'code' | 'message'> | null {
-  const otherVersions = findOtherVersions(getReleasedMinor(catalog), path, get(values, path))
+  const otherVersions = findOtherVersions(getReleasedMinor(catalog), path, getAtPath(values, path))
   if (!otherVersions) return null
   const versions = describeVersions(otherVersions)
   if (otherVersions.isTooNew) return { code: 'later-key', message: versions }
@@ -157,7 +157,7 @@ function describeKeyOfOtherVersions(
 
 function buildSpellingFix(file: ParsedFile, path: Path): TextFix | null {
   const parentSpot = findSpot(file.language, path.slice(0, -1))
-  const suggestedKey = parentSpot && findNearestKey(path.at(-1) ?? '', listSpotKeys(parentSpot))
+  const suggestedKey = parentSpot && findSimilarName(path.at(-1) ?? '', listSpotKeys(parentSpot))
   return suggestedKey ? buildRenameFix(file, path, suggestedKey) : null
 }
 
@@ -173,7 +173,7 @@ function listPasteProblems(
   return damage.map((damagedLine) => ({ ...describePasteDamage(input, damagedLine), fix }))
 }
 
-function describePasteDamage(input: string, { message, line }: Damage): TextProblem {
+function describePasteDamage(input: string, { message, line }: PasteProblem): TextProblem {
   const length = input.split('\n')[line - 1]?.length ?? 0
   const range = { startLine: line, startColumn: 1, endLine: line, endColumn: length + 1 }
   return { code: 'unreadable', severity: 'error', message, path: [], range }
@@ -249,7 +249,7 @@ function validateAgainstSchema({ catalog }: LanguageData, values: JsonObject): r
 function describeRejection(file: ParsedFile, rejection: HelmRejection): TextProblem {
   const { text, root, language, span } = file
   const { path = [], message } = rejection
-  if (path.length > 0 && describeField(language.catalog, path) === null)
+  if (path.length > 0 && findChartSetting(language.catalog, path) === null)
     return describeUnknownKey(file, rejection)
   const place = locateSettingInText(root, path)
   const fix = place.isExact ? buildQuotingFix(file, place.value, path) : null

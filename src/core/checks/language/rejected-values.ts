@@ -1,6 +1,6 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
-import { describeField } from '../../chart/catalog/fields.ts'
-import { type PatternNode, findPatternChild } from '../../text/values/pattern-tree.ts'
+import { findChartSetting } from '../../chart/catalog/fields.ts'
+import { type PathTreeNode, findChildForSegment } from '../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { checkAgainstKubernetesType, kubernetesTypeTree, type KubernetesProblem } from './kubernetes.ts'
 
@@ -15,17 +15,17 @@ export function findValuesKubernetesRejects(
   const problems: KubernetesProblem[] = []
   // Walks the values together with the tree of Kubernetes types. A node's `value` is the type of its setting,
   // if it has one, and `below` holds its children.
-  const visit = (value: Json, path: Path, typeNode: PatternNode<string>): void => {
-    if (typeNode.value !== null && describeField(catalog, path))
-      for (const problem of checkAgainstKubernetesType(typeNode.value, value)) {
+  const visit = (value: Json, path: Path, typeNode: PathTreeNode<string>): void => {
+    if (typeNode.data !== null && findChartSetting(catalog, path))
+      for (const problem of checkAgainstKubernetesType(typeNode.data, value)) {
         const fullPath = [...path, ...problem.path]
         const isReportedByChart = problem.kind === 'wrong-type' && problem.path.length === 0
-        if (!isReportedByChart && describeField(catalog, fullPath))
+        if (!isReportedByChart && findChartSetting(catalog, fullPath))
           problems.push({ ...problem, path: fullPath })
       }
-    if (typeof value !== 'object' || value === null || typeNode.below.size === 0) return
+    if (typeof value !== 'object' || value === null || typeNode.children.size === 0) return
     for (const [segment, item] of Object.entries(value)) {
-      const childTypeNode = findPatternChild(typeNode, segment)
+      const childTypeNode = findChildForSegment(typeNode, segment)
       if (childTypeNode) visit(item, [...path, segment], childTypeNode)
     }
   }

@@ -1,9 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
-import type { Lifetime, Lifetimes } from '../../chart/catalog/lifetimes.ts'
-import { type PatternNode, findPatternChild } from '../../text/values/pattern-tree.ts'
+import type { Lifetime, KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { type PathTreeNode, findChildForSegment } from '../../text/values/pattern-tree.ts'
 import {
-  type FieldType,
+  type ChartSettingType,
   readSchemaType,
   readItemType,
   getChildSchemaNode,
@@ -13,7 +13,7 @@ import {
 import { type KubernetesType, parseKubernetesType } from '../../chart/facts/kubernetes-types.ts'
 import { getNextMinor } from '../../text/formats/minor.ts'
 import { type Path, type Json, isObject } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import {
   kubernetesTypeTree,
   getKubernetesForm,
@@ -38,16 +38,16 @@ export interface Spot {
    * The remaining subtree of the table that maps settings to Kubernetes types; undefined inside a Kubernetes
    * type.
    */
-  readonly fields: PatternNode<string> | undefined
+  readonly fields: PathTreeNode<string> | undefined
 }
 
 /** The data that completions, hover texts and problems are based on. */
 export interface LanguageData {
   readonly catalog: Catalog
-  /** When a setting was added and removed, from `loadLifetimes`. */
+  /** When a setting was added and removed, from `loadLifetimeLookup`. */
   readonly lifetimes: (path: Path) => Lifetime | null
   /** All settings of all chart versions. */
-  readonly settings: Lifetimes
+  readonly settings: KnownSettingsTree
   /** Help for a setting in the reader's language; undefined if there is none. */
   readonly help: (path: Path) => string | undefined
   /** Suggested values beyond those in the schemas, in display order. */
@@ -56,7 +56,7 @@ export interface LanguageData {
 
 /** Returns the chart's default, also inside free-form fields. */
 export const getSpotDefault = ({ catalog }: LanguageData, { path }: Spot): Json | undefined =>
-  get(catalog.defaults, path)
+  getAtPath(catalog.defaults, path)
 
 const maxDefaultLength = 60
 
@@ -76,7 +76,7 @@ function formatValue(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value)
 }
 
-export type SpotType = FieldType | KubernetesForm
+export type SpotType = ChartSettingType | KubernetesForm
 
 /** Returns the type that the chart defines, or else that of Kubernetes. */
 export function getSpotType({ chart, kubernetes }: Spot): SpotType {
@@ -153,7 +153,7 @@ export function findSpot(language: LanguageData, path: Path): Spot | null {
 export function findChildSpot(language: LanguageData, parent: Spot, segment: string): Spot | null {
   const chart = getChildSchemaNode(language.catalog, parent.chart, segment)
   if (!chart) return null
-  const fields = parent.fields && findPatternChild(parent.fields, segment)
+  const fields = parent.fields && findChildForSegment(parent.fields, segment)
   const typeInfo = findChildKubernetesType(parent, segment, fields)
   if (typeInfo === undefined) return null
   return {
@@ -161,7 +161,7 @@ export function findChildSpot(language: LanguageData, parent: Spot, segment: str
     chart,
     kubernetes: typeInfo?.type ?? null,
     owner: typeInfo?.owner ?? null,
-    isRequired: chart.required || (parent.kubernetes !== null && typeInfo?.type.isRequired === true),
+    isRequired: chart.isRequired || (parent.kubernetes !== null && typeInfo?.type.isRequired === true),
     fields,
   }
 }
@@ -173,7 +173,7 @@ export function findChildSpot(language: LanguageData, parent: Spot, segment: str
 function findChildKubernetesType(
   parent: Spot,
   segment: string,
-  fields: PatternNode<string> | undefined,
+  fields: PathTreeNode<string> | undefined,
 ): { type: KubernetesType; owner: string | null } | null | undefined {
   if (parent.kubernetes) {
     const childType = getChildKubernetesType(parent.kubernetes, segment)
@@ -181,7 +181,7 @@ function findChildKubernetesType(
     const type = parseKubernetesType(childType)
     return { type, owner: type.fields ? type.name : parent.owner }
   }
-  const name = fields?.value ?? null
+  const name = fields?.data ?? null
   const text = name === null ? undefined : resolveKubernetesTypeName(name)
   if (name === null || text === undefined) return null
   // Both `[]Toleration` and `Toleration.key` have the owner `Toleration`. Only a struct can be an owner.
@@ -196,8 +196,8 @@ function findChildKubernetesType(
 export function isSpotRejected(language: LanguageData, spot: Spot): boolean {
   const keys = spot.kubernetes ? [] : listSpotKeys(spot)
   const areAllKeysRejected =
-    keys.length > 0 && keys.every((key) => findChildSpot(language, spot, key)?.chart.rejected)
-  return spot.chart.rejected || areAllKeysRejected
+    keys.length > 0 && keys.every((key) => findChildSpot(language, spot, key)?.chart.isRejectedByChart)
+  return spot.chart.isRejectedByChart || areAllKeysRejected
 }
 
 /** Says which chart versions have a setting. */

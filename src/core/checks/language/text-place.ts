@@ -1,5 +1,5 @@
 import type { Path } from '../../text/json.ts'
-import { findPathEntries, type Child, type YamlNode } from '../../text/values/nodes.ts'
+import { findChildrenAlongPath, type YamlChild, type YamlNode } from '../../text/values/nodes.ts'
 import type { Extent } from '../../text/values/positions.ts'
 
 // Locates a setting in the text of a values file, so that an editor can underline it.
@@ -12,11 +12,11 @@ export interface TextPlace {
   readonly key: YamlNode | null
   readonly value: YamlNode
   /** The entries of the map that contains it. */
-  readonly siblings: readonly Child[]
+  readonly siblings: readonly YamlChild[]
 }
 
 export function locateSettingInText(root: YamlNode, path: Path): TextPlace {
-  const entries = findPathEntries(root, path)
+  const entries = findChildrenAlongPath(root, path)
   const entry = entries.at(-1)
   return {
     isExact: entries.length === path.length,
@@ -39,4 +39,7 @@ export function getUnderlineRange(text: string, { key, value }: TextPlace, part:
 }
 
 /** Returns the range of a key or value, with its quotes but without anchor and tag. */
-export const getYamlNodeRange = ({ body, end }: YamlNode): Extent => ({ start: body, end })
+export const getYamlNodeRange = ({ startAfterAnchorAndTag, end }: YamlNode): Extent => ({
+  start: startAfterAnchorAndTag,
+  end,
+})

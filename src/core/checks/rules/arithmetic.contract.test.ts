@@ -22,7 +22,7 @@ function idsOf(
     cluster: defaultConfig.cluster,
     release: { ...defaultConfig.release, ...release },
     topology: deriveTopology(values, '0.36'),
-    rendering: { rejection: null, kinds, objects: [] },
+    renderedChart: { rejection: null, kinds, objects: [] },
   }).map(({ rule }) => rule)
 }
 

@@ -1,9 +1,9 @@
-import { type Catalog, getInstalledCatalog, minors } from '../../chart/catalog/catalog.ts'
+import { type Catalog, getCatalogToInstall, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { type LoadedChart, renderConfig, type RenderedConfig } from '../../chart/render-config.ts'
 import type { Config } from '../../config.ts'
-import { derivePartialView } from '../../derive-values.ts'
+import { deriveValuesOnly } from '../../derive-values.ts'
 import { derive } from '../../derive.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { isObject, type JsonObject } from '../../text/json.ts'
@@ -15,7 +15,7 @@ import { rejectedObjectRules } from './manifests/rejected-objects.ts'
 import type { RuleExample, Finding, Fix, Rule } from '../engine/rule.ts'
 
 const versions = new Map<string, LoadedChart>()
-for (const minor of minors) {
+for (const minor of chartMinorsNewestFirst) {
   const version = await loadVersion(minor)
   if (version) versions.set(minor, version)
 }
@@ -28,7 +28,7 @@ export function chartsOf(rule: Rule, example: RuleExample): readonly string[] {
   if (example.chart !== undefined) return [example.chart]
   const from = parseMinorNumber(rule.versions?.from ?? null) ?? 0
   const to = parseMinorNumber(rule.versions?.to ?? null) ?? Infinity
-  return minors.filter(
+  return chartMinorsNewestFirst.filter(
     (chart) => (parseMinorNumber(chart) ?? 0) >= from && (parseMinorNumber(chart) ?? 0) <= to,
   )
 }
@@ -45,15 +45,23 @@ export const derivedFindings = (config: Config, asked: readonly Rule[]): readonl
     { ...config, confirmedChecks: [...config.confirmedChecks, ...allUnsureAnswerIds] },
     versionOf(config),
     {
-      kubernetes,
-      only: asked,
+      findKubernetesRejections: kubernetes,
+      rulesToRun: asked,
     },
   ).findings
 
 /** The findings without the slow parts of `derive`. */
 export function quickFindings(config: Config, asked: readonly Rule[]): readonly Finding[] {
   const version = versionOf(config)
-  return runRules(buildRuleInput(config, version, { kubernetes }, renderedWhereUsed(config, version)), asked)
+  return runRules(
+    buildRuleInput(
+      config,
+      version,
+      { findKubernetesRejections: kubernetes },
+      renderedWhereUsed(config, version),
+    ),
+    asked,
+  )
 }
 
 function loaded(chart: string): LoadedChart {
@@ -64,19 +72,19 @@ function loaded(chart: string): LoadedChart {
 
 const versionOf = ({ chart, cluster }: Config): LoadedChart => ({
   ...loaded(chart),
-  running: versions.get(cluster.previous?.chart ?? '') ?? null,
+  runningChart: versions.get(cluster.previous?.chart ?? '') ?? null,
 })
 
 function renderedWhereUsed(config: Config, version: LoadedChart): RenderedConfig {
   if (needsRender(config)) return renderConfig(config, version)
-  const catalog = getInstalledCatalog(config, version.catalog)
-  const { minimal, effective } = derivePartialView(config, catalog)
+  const catalog = getCatalogToInstall(config, version.catalog)
+  const { minimalOverrides, effective } = deriveValuesOnly(config, catalog)
   return {
     catalog,
-    minimal,
-    effective,
+    minimalOverrides,
+    effectiveValues: effective,
     rejections: validateValues(catalog, touched(effective, config.overrides)),
-    result: null,
+    renderResult: null,
   }
 }
 

@@ -2,7 +2,7 @@ import { apply } from '../../apply.ts'
 import type { Config } from '../../config.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { groupItems } from '../../text/values/group-by.ts'
-import { diffValues, equals, formatPath } from '../../text/values/tree.ts'
+import { diffValues, isSameJson, formatPath } from '../../text/values/tree.ts'
 import { buildExampleConfig } from '../engine/example-config.ts'
 import { fixesOf } from './examples.fixture.ts'
 import type { Finding, Rule } from '../engine/rule.ts'
@@ -44,8 +44,8 @@ const reportsOf = (rule: Rule, run: Run): readonly Report[] =>
 const entryOf = ({ config, finding }: Report): string =>
   [
     `${finding.severity}: ${finding.message}`,
-    ...fixesOf(finding).flatMap(({ kind, title, short, patch }) => [
-      `    ${kind}: ${title}${short === undefined ? '' : ` (${short})`}`,
+    ...fixesOf(finding).flatMap(({ kind, title, shortTitle, patch }) => [
+      `    ${kind}: ${title}${shortTitle === undefined ? '' : ` (${shortTitle})`}`,
       ...changesOf(config, apply(config, patch)).map((change) => `      ${change}`),
     ]),
   ].join('\n')
@@ -62,7 +62,7 @@ const asJson = (fields: object): JsonObject => JSON.parse(JSON.stringify(fields)
 
 /** A line for each changed value. Lists and texts of several lines show only the part that differs. */
 function linesOf(path: Path, before: Json | undefined, after: Json | undefined): readonly string[] {
-  if (equals(before, after)) return []
+  if (isSameJson(before, after)) return []
   if (isObject(before) && isObject(after))
     return diffValues(before, after).flatMap((value) =>
       linesOf([...path, ...value.path], value.before, value.after),
@@ -84,7 +84,7 @@ function splice(place: string, unit: string, before: readonly Json[], after: rea
 }
 
 function sharedLength(first: readonly Json[], other: readonly Json[]): number {
-  const at = first.findIndex((item, index) => !equals(item, other[index]))
+  const at = first.findIndex((item, index) => !isSameJson(item, other[index]))
   return at === -1 ? first.length : at
 }
 

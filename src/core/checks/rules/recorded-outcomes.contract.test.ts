@@ -3,8 +3,8 @@ import type { HelmRejection } from '../../chart/catalog/validate.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import type { View } from '../../derive-values.ts'
-import { read, formatPath, get } from '../../text/values/tree.ts'
+import type { DerivedView } from '../../derive-values.ts'
+import { read, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { allUnsureAnswerIds } from '../engine/questions.ts'
 import type { Finding } from '../engine/rule.ts'
@@ -189,16 +189,16 @@ const counted = ['PodDisruptionBudget', 'ResourceQuota', 'LimitRange']
 /**
  * The outcome in the format of the table: workloads by name and policies by kind, or what rejects the values.
  */
-function outcomeOf({ rejections, manifests }: View): string {
-  const [rejection] = rejections
+function outcomeOf({ helmRejections, manifests }: DerivedView): string {
+  const [rejection] = helmRejections
   if (rejection)
     return rejection.kind === 'schema' ? `schema: ${formatPath(rejection.path ?? [])}` : rejection.kind
   const names = manifests.flatMap(({ object }) => {
-    const kind = read.text(object ?? null, ['kind'])
+    const kind = read.string(object ?? null, ['kind'])
     if (counted.includes(kind)) return [kind]
     // If the release name looks like a number, YAML reads it as one.
     return named.includes(kind)
-      ? [`${kind} ${formatValueForMessage(get(object ?? null, ['metadata', 'name']))}`]
+      ? [`${kind} ${formatValueForMessage(getAtPath(object ?? null, ['metadata', 'name']))}`]
       : []
   })
   return names.join(', ')
@@ -239,7 +239,7 @@ test.each(cases)('$chart, $rule: $values', ({ values, name, index, outcome, rule
   expect(sorted(outcomeOf(view))).toEqual(sorted(outcome))
   const rules = view.findings.map((finding) => finding.rule)
   expect(rule === '-' || rules.includes(rule)).toBe(true)
-  expect(rule === '-' && view.rejections.length > 0).toBe(false)
-  for (const rejection of view.rejections)
+  expect(rule === '-' && view.helmRejections.length > 0).toBe(false)
+  for (const rejection of view.helmRejections)
     expect(view.findings.filter((finding) => isAbout(finding, rejection))).toHaveLength(1)
 })

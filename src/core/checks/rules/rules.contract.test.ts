@@ -1,7 +1,7 @@
 import { describe as suite, expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import type { Catalog } from '../../chart/catalog/catalog.ts'
-import { describeField } from '../../chart/catalog/fields.ts'
+import { findChartSetting } from '../../chart/catalog/fields.ts'
 import type { Config } from '../../config.ts'
 import type { Path } from '../../text/json.ts'
 import { buildExampleConfig } from '../engine/example-config.ts'
@@ -58,18 +58,18 @@ const errors = (config: Config): readonly string[] =>
 /** Whether the chart version has this setting. Maps and lists of any content have every key. */
 function exists(catalog: Catalog, path: Path): boolean {
   return path.some((_, end) => {
-    const field = describeField(catalog, path.slice(0, path.length - end))
-    return field !== null && (end === 0 || field.of === 'any')
+    const field = findChartSetting(catalog, path.slice(0, path.length - end))
+    return field !== null && (end === 0 || field.itemType === 'any')
   })
 }
 
 /** Only errors may refer to settings that the chart version does not have. */
 function faultsOfPaths(rule: Rule, config: Config): readonly string[] {
-  return own(rule, config).flatMap(({ paths, severity, field }) => [
+  return own(rule, config).flatMap(({ paths, severity, configField }) => [
     ...paths
       .filter((path) => severity !== 'error' && !exists(catalogOf(config.chart), path))
       .map((path) => `${config.chart} has no ${path.join('.')}`),
-    ...(field !== undefined && paths.length > 0 ? [`${rule.id} names both a field and paths`] : []),
+    ...(configField !== undefined && paths.length > 0 ? [`${rule.id} names both a field and paths`] : []),
   ])
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { type Cluster, defaultConfig } from '../../config.ts'
+import { type StatedClusterFacts, defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { readValues } from '../../text/values/yaml.ts'
@@ -15,7 +15,7 @@ const replicated =
 const cases: readonly {
   readonly values: string
   readonly chart?: string
-  readonly cluster?: Partial<Cluster>
+  readonly cluster?: Partial<StatedClusterFacts>
   readonly output: readonly string[]
 }[] = [
   // Licences: one finding for each feature

@@ -3,10 +3,10 @@ import type { Json, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseLabelKey } from '../../text/formats/names.ts'
 import { isGoUrl } from './go-url.ts'
-import { isLabelValue, isNamespace } from './grammars.ts'
+import { isLabelValue, isValidNamespaceName } from './grammars.ts'
 import {
-  matchSettingPattern,
-  readSettingText,
+  findSettingEntries,
+  readScalarAtDottedPath,
   convertScalarToText,
   readTextEntries,
   type StartupRejection,
@@ -28,10 +28,10 @@ const scopes = ['Cluster', 'Namespaced', '*']
 /** Checks the rules that deny requests to the virtual cluster. */
 export function* checkDeniedProxyRequests({ values }: StartupInput): Generator<StartupRejection> {
   const root = 'experimental.denyProxyRequests.[]'
-  for (const [path, namespace] of matchSettingPattern(values, `${root}.namespaces.[]`))
-    if (!isNamespace(convertScalarToText(namespace)))
+  for (const [path, namespace] of findSettingEntries(values, `${root}.namespaces.[]`))
+    if (!isValidNamespaceName(convertScalarToText(namespace)))
       yield { path, message: invalidNamespaceMessage(convertScalarToText(namespace)) }
-  for (const [rulePath, rule] of matchSettingPattern(values, `${root}.rules.[]`)) {
+  for (const [rulePath, rule] of findSettingEntries(values, `${root}.rules.[]`)) {
     for (const key of ['operations', 'apiGroups', 'apiVersions']) {
       const items = read.list(rule, [key]).map(convertScalarToText)
       const path = [...rulePath, key]
@@ -41,21 +41,24 @@ export function* checkDeniedProxyRequests({ values }: StartupInput): Generator<S
         key === 'operations' ? items.find((item) => item !== '*' && !verbs.includes(item)) : undefined
       if (unknownVerb !== undefined) yield { path, message: notAllowedValueMessage(unknownVerb, verbs) }
     }
-    for (const [path, scope] of matchSettingPattern(rule, 'scope', rulePath))
+    for (const [path, scope] of findSettingEntries(rule, 'scope', rulePath))
       if (!scopes.includes(convertScalarToText(scope)))
         yield { path, message: notAllowedValueMessage(convertScalarToText(scope), scopes) }
   }
 }
 
 const hasNameOrNamespace = (secret: Json): boolean =>
-  readSettingText(secret, 'name') !== '' || readSettingText(secret, 'namespace') !== ''
+  readScalarAtDottedPath(secret, 'name') !== '' || readScalarAtDottedPath(secret, 'namespace') !== ''
 
 /** Checks the Secrets to which the kubeconfig of the virtual cluster is exported. */
-export function* checkExportedKubeConfig({ values, minor }: StartupInput): Generator<StartupRejection> {
-  if (minor < 24) return
+export function* checkExportedKubeConfig({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  if (chartMinor < 24) return
   const additionalSecretsPath = splitDottedPath('exportKubeConfig.additionalSecrets')
   const secrets = read.list(values, additionalSecretsPath)
-  if (secrets.length > 0 && hasNameOrNamespace(read.map(values, splitDottedPath('exportKubeConfig.secret'))))
+  if (
+    secrets.length > 0 &&
+    hasNameOrNamespace(read.object(values, splitDottedPath('exportKubeConfig.secret')))
+  )
     yield {
       path: additionalSecretsPath,
       message: t`exportKubeConfig.secret and additionalSecrets exclude each other: move it to this list.`,
@@ -63,8 +66,8 @@ export function* checkExportedKubeConfig({ values, minor }: StartupInput): Gener
   for (const [index, secret] of secrets.entries())
     if (!hasNameOrNamespace(secret))
       yield { path: [...additionalSecretsPath, String(index)], message: missingSettingMessage('name') }
-  const server = readSettingText(values, 'exportKubeConfig.server')
-  if (minor >= 29 && server !== '' && !(/^https?:\/\//.test(server) && isGoUrl(server, minor)))
+  const server = readScalarAtDottedPath(values, 'exportKubeConfig.server')
+  if (chartMinor >= 29 && server !== '' && !(/^https?:\/\//.test(server) && isGoUrl(server, chartMinor)))
     yield {
       path: splitDottedPath('exportKubeConfig.server'),
       message: invalidFormatMessage(server, 'https://HOST:PORT'),
@@ -75,9 +78,9 @@ const classKinds = ['runtimeClasses', 'ingressClasses', 'gatewayClasses', 'prior
 const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
 
 /** Checks the selectors for classes of the host cluster, even if their sync is off. */
-export const checkClassSelectors = ({ values, minor }: StartupInput): readonly StartupRejection[] =>
+export const checkClassSelectors = ({ values, chartMinor }: StartupInput): readonly StartupRejection[] =>
   classKinds
-    .filter((kind) => minor >= (kind === 'gatewayClasses' ? 35 : 26))
+    .filter((kind) => chartMinor >= (kind === 'gatewayClasses' ? 35 : 26))
     .flatMap((kind) => [...checkSelector(values, ['sync', 'fromHost', kind, 'selector'])])
 
 function* checkSelector(values: Json, selectorPath: Path): Generator<StartupRejection> {
@@ -95,7 +98,7 @@ function* checkSelector(values: Json, selectorPath: Path): Generator<StartupReje
 }
 
 function findTermFault(term: Json): string | null {
-  const [key, operator] = [readSettingText(term, 'key'), readSettingText(term, 'operator')]
+  const [key, operator] = [readScalarAtDottedPath(term, 'key'), readScalarAtDottedPath(term, 'operator')]
   const values = read.list(term, ['values']).map(convertScalarToText)
   if (!operators.includes(operator)) return notAllowedValueMessage(operator, operators)
   if (!parseLabelKey(key).ok) return describeInvalidLabel(key)

@@ -2,9 +2,9 @@ import { t } from '../../../i18n/index.ts'
 import type { Json } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import {
-  isSectionActive,
-  matchSettingPattern,
-  readSettingText,
+  isSectionEnabled,
+  findSettingEntries,
+  readScalarAtDottedPath,
   type StartupRejection,
   type StartupInput,
 } from './rejection.ts'
@@ -25,36 +25,36 @@ const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist', 'Gt', 'Lt']
  * Checks the pools of private nodes that are created automatically. Until 0.29, there was one group, and each
  * pool had its own provider.
  */
-export function* checkAutoNodes({ values, minor }: StartupInput): Generator<StartupRejection> {
-  if (minor < 28 || !isSectionActive(values, 'privateNodes')) return
-  const isGrouped = minor >= 30
+export function* checkAutoNodes({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  if (chartMinor < 28 || !isSectionEnabled(values, 'privateNodes')) return
+  const isGrouped = chartMinor >= 30
   const [names, providers] = [new Set<string>(), new Set<string>()]
-  for (const [groupPath, group] of matchSettingPattern(
+  for (const [groupPath, group] of findSettingEntries(
     values,
     `privateNodes.autoNodes${isGrouped ? '.[]' : ''}`,
   )) {
     if (isGrouped)
       yield* checkUniqueName(
-        readSettingText(group, 'provider'),
+        readScalarAtDottedPath(group, 'provider'),
         'provider',
         [...groupPath, 'provider'],
         providers,
       )
     for (const [path, pool] of ['static', 'dynamic'].flatMap((kind) =>
-      matchSettingPattern(group, `${kind}.[]`, groupPath),
+      findSettingEntries(group, `${kind}.[]`, groupPath),
     )) {
       // Before 0.30, names may repeat, so each pool gets a set of its own.
       yield* checkUniqueName(
-        readSettingText(pool, 'name'),
+        readScalarAtDottedPath(pool, 'name'),
         'name',
         [...path, 'name'],
         isGrouped ? names : new Set(),
       )
-      if (!isGrouped && readSettingText(pool, 'provider') === '')
+      if (!isGrouped && readScalarAtDottedPath(pool, 'provider') === '')
         yield { path: [...path, 'provider'], message: missingSettingMessage('provider') }
       if (path.at(-2) === 'static' && (read.number(pool, ['quantity']) ?? 0) < 0)
         yield { path: [...path, 'quantity'], message: t`The quantity must not be negative.` }
-      for (const [termPath, term] of matchSettingPattern(
+      for (const [termPath, term] of findSettingEntries(
         pool,
         `${isGrouped ? 'nodeTypeSelector' : 'requirements'}.[]`,
         path,
@@ -79,12 +79,12 @@ function* checkUniqueName(
 
 /** Returns what is wrong with a requirement for the type of a node, or null. */
 function findTermFault(term: Json): string | null {
-  const operator = readSettingText(term, 'operator')
+  const operator = readScalarAtDottedPath(term, 'operator')
   const valueFieldCount = [
-    readSettingText(term, 'value') !== '',
+    readScalarAtDottedPath(term, 'value') !== '',
     read.list(term, ['values']).length > 0,
   ].filter(Boolean).length
-  if (readSettingText(term, 'property') === '') return missingSettingMessage('property')
+  if (readScalarAtDottedPath(term, 'property') === '') return missingSettingMessage('property')
   if (operator !== '' && !operators.includes(operator)) return notAllowedValueMessage(operator, operators)
   if (operator !== 'Exists' && operator !== 'DoesNotExist')
     return valueFieldCount === 1 ? null : exactlyOneMessage(['value', 'values'])

@@ -5,7 +5,12 @@ import { parseCustomResourceGroup } from './grammars.ts'
 import { findSyncingIntegration } from './integrations.ts'
 import { checkResourceMappings } from './mappings.ts'
 import { checkPatchList } from './patches.ts'
-import { readSettingText, readTextEntries, type StartupRejection, type StartupInput } from './rejection.ts'
+import {
+  readScalarAtDottedPath,
+  readTextEntries,
+  type StartupRejection,
+  type StartupInput,
+} from './rejection.ts'
 import { missingSettingMessage, notAllowedValueMessage } from './wording.ts'
 
 // Repeats the checks of synced custom resources that the vCluster control plane runs at startup. Each
@@ -15,8 +20,8 @@ const getSyncPath = (side: string): Path => ['sync', side, 'customResources']
 const proxyPath: Path = ['experimental', 'proxy', 'customResources']
 
 const listEnabledKeys = (values: JsonObject, mapPath: Path): readonly string[] =>
-  Object.entries(read.map(values, mapPath))
-    .filter(([, item]) => read.flag(item, ['enabled']))
+  Object.entries(read.object(values, mapPath))
+    .filter(([, item]) => read.isTrue(item, ['enabled']))
     .map(([key]) => key)
 
 function listAllowedScopes(side: string, minor: number): readonly string[] {
@@ -25,23 +30,23 @@ function listAllowedScopes(side: string, minor: number): readonly string[] {
 }
 
 export function* checkSyncedCustomResources(input: StartupInput): Generator<StartupRejection> {
-  const { values, minor } = input
-  if (minor < 21) return
+  const { values, chartMinor } = input
+  if (chartMinor < 21) return
   yield* findConflicts(input)
   for (const side of ['toHost', 'fromHost'])
-    for (const [key, item] of Object.entries(read.map(values, getSyncPath(side)))) {
+    for (const [key, item] of Object.entries(read.object(values, getSyncPath(side)))) {
       const path = [...getSyncPath(side), key]
-      const scope = readSettingText(item, 'scope')
-      const allowedScopes = listAllowedScopes(side, minor)
+      const scope = readScalarAtDottedPath(item, 'scope')
+      const allowedScopes = listAllowedScopes(side, chartMinor)
       if (scope !== '' && !allowedScopes.includes(scope))
         yield {
           path: [...path, 'scope'],
           message: notAllowedValueMessage(scope, allowedScopes),
-          ...(side === 'toHost' && { remove: [...path, 'scope'] }),
+          ...(side === 'toHost' && { pathToRemove: [...path, 'scope'] }),
         }
-      else if (side === 'fromHost' && minor >= 23)
+      else if (side === 'fromHost' && chartMinor >= 23)
         yield* checkMappings(readTextEntries(item, ['mappings', 'byName']), scope, path)
-      yield* checkPatchList(values, [...path, 'patches'], minor)
+      yield* checkPatchList(values, [...path, 'patches'], chartMinor)
     }
 }
 
@@ -63,20 +68,21 @@ function* checkMappings(
 }
 
 /** Finds resources that an integration, the other direction or the proxy already handles. */
-function* findConflicts({ values, minor }: StartupInput): Generator<StartupRejection> {
-  const proxiedGroups = minor >= 31 ? listEnabledKeys(values, proxyPath).map(parseCustomResourceGroup) : []
+function* findConflicts({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  const proxiedGroups =
+    chartMinor >= 31 ? listEnabledKeys(values, proxyPath).map(parseCustomResourceGroup) : []
   const keysFromHost = listEnabledKeys(values, getSyncPath('fromHost'))
   for (const side of ['toHost', 'fromHost'] as const)
     for (const key of listEnabledKeys(values, getSyncPath(side))) {
       const path = [...getSyncPath(side), key]
-      const integration = findSyncingIntegration(values, minor, side, key)
+      const integration = findSyncingIntegration(values, chartMinor, side, key)
       if (integration !== null)
         yield {
           path,
-          remove: path,
+          pathToRemove: path,
           message: t`The integration ${integration} already syncs ${key}: remove it here.`,
         }
-      if (minor >= 31 && side === 'toHost' && keysFromHost.includes(key))
+      if (chartMinor >= 31 && side === 'toHost' && keysFromHost.includes(key))
         yield { path, message: t`${key} is synced both to and from the host cluster: remove one of them.` }
       if (proxiedGroups.includes(parseCustomResourceGroup(key)))
         yield { path, message: t`The API group of ${key} is also in experimental.proxy: remove one of them.` }

@@ -3,7 +3,7 @@ import { parseDuration } from '../../text/formats/duration.ts'
 import { isObject, type Json } from '../../text/json.ts'
 import { isBase64 } from '../../text/go/encodings.ts'
 import {
-  matchSettingPattern,
+  findSettingEntries,
   convertScalarToText,
   type StartupRejection,
   type StartupInput,
@@ -71,10 +71,10 @@ const strictSettings: readonly StrictSetting[] = [
 ]
 
 /** Finds values that the control plane cannot decode. It then exits before any other check. */
-export function* checkValueDecoding({ values, minor }: StartupInput): Generator<StartupRejection> {
+export function* checkValueDecoding({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   for (const { at: pattern, fault: findFault, from = 0, to = Infinity } of strictSettings) {
-    if (minor < from || minor > to) continue
-    for (const [path, value] of matchSettingPattern(values, pattern)) {
+    if (chartMinor < from || chartMinor > to) continue
+    for (const [path, value] of findSettingEntries(values, pattern)) {
       const message = findFault(value)
       if (message !== null) yield { path, message }
     }

@@ -2,10 +2,10 @@ import { t } from '../../../i18n/index.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { isNamespace, isObjectName } from './grammars.ts'
+import { isValidNamespaceName, isValidObjectName } from './grammars.ts'
 import {
-  isSectionActive,
-  readSettingText,
+  isSectionEnabled,
+  readScalarAtDottedPath,
   convertScalarToText,
   readTextEntries,
   type StartupRejection,
@@ -35,11 +35,11 @@ interface Reference {
 }
 
 /** Checks the mappings and the allowed routes. */
-export function checkSyncedGateways({ values, minor }: StartupInput): readonly StartupRejection[] {
-  if (minor < 35 || !isSectionActive(values, 'sync.fromHost.gateways')) return []
+export function checkSyncedGateways({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
+  if (chartMinor < 35 || !isSectionEnabled(values, 'sync.fromHost.gateways')) return []
   const mappings = readTextEntries(values, mappingsPath)
   if (mappings.length === 0)
-    return [{ path: mappingsPath, message: noMappingsMessage(), disable: gatewaysPath }]
+    return [{ path: mappingsPath, message: noMappingsMessage(), sectionToDisable: gatewaysPath }]
   const hostKeys = new Set(mappings.map(([host]) => host))
   const repeatedIndexes = findDuplicateIndexes(mappings, ([, tenant]) => tenant)
   const wildcardMappings = indexMappings(mappings)
@@ -54,7 +54,7 @@ export function checkSyncedGateways({ values, minor }: StartupInput): readonly S
           : findOverlapFault(host, tenant, wildcardMappings))
       return message === null ? [] : [{ path: [...mappingsPath, host], message }]
     }),
-    ...checkNamespacePolicy(read.map(values, defaultPolicyPath), defaultPolicyPath),
+    ...checkNamespacePolicy(read.object(values, defaultPolicyPath), defaultPolicyPath),
     ...read
       .list(values, overridesPath)
       .flatMap((item, index) => checkOverride(item, [...overridesPath, String(index)], hostKeys)),
@@ -64,10 +64,11 @@ export function checkSyncedGateways({ values, minor }: StartupInput): readonly S
 /** Finds mappings to the namespace of the release. Only the vCluster CLI checks that. */
 export function checkGatewaysInOwnNamespace({
   values,
-  minor,
+  chartMinor,
   release,
 }: StartupInput): readonly StartupRejection[] {
-  if (minor < 35 || !isSectionActive(values, 'sync.fromHost.gateways') || release.namespace === '') return []
+  if (chartMinor < 35 || !isSectionEnabled(values, 'sync.fromHost.gateways') || release.namespace === '')
+    return []
   return readTextEntries(values, mappingsPath)
     .filter(([, tenant]) => parseReference(tenant)?.namespace === release.namespace)
     .map(([host]) => ({
@@ -81,7 +82,8 @@ const describeReservedNamespace = (namespace: string): string =>
 
 function parseReference(text: string): Reference | null {
   const [namespace = '', name = '', ...rest] = text.split('/')
-  const isValid = rest.length === 0 && isNamespace(namespace) && (name === '*' || isObjectName(name))
+  const isValid =
+    rest.length === 0 && isValidNamespaceName(namespace) && (name === '*' || isValidObjectName(name))
   return isValid ? { namespace, isWildcard: name === '*' } : null
 }
 
@@ -123,11 +125,11 @@ function findOverlapFault(
 }
 
 function checkNamespacePolicy(value: Json, path: Path): readonly StartupRejection[] {
-  const from = readSettingText(value, 'from')
+  const from = readScalarAtDottedPath(value, 'from')
   const allowedSources = ['All', 'Same', 'Selector']
   if (from !== '' && !allowedSources.includes(from))
     return [{ path: [...path, 'from'], message: notAllowedValueMessage(from, allowedSources) }]
-  const labels = Object.keys(read.map(value, ['selector', 'matchLabels']))
+  const labels = Object.keys(read.object(value, ['selector', 'matchLabels']))
   const terms = read.list(value, ['selector', 'matchExpressions'])
   return from === 'Selector' && labels.length + terms.length === 0
     ? [{ path, message: t`Add a selector, or use ${'from: All'}.` }]
@@ -139,7 +141,10 @@ function checkNamespacePolicy(value: Json, path: Path): readonly StartupRejectio
  * with `*.`.
  */
 function checkOverride(item: Json, path: Path, hostKeys: ReadonlySet<string>): readonly StartupRejection[] {
-  const [namespace, name] = [readSettingText(item, 'hostNamespace'), readSettingText(item, 'name')]
+  const [namespace, name] = [
+    readScalarAtDottedPath(item, 'hostNamespace'),
+    readScalarAtDottedPath(item, 'name'),
+  ]
   const isMapped = hostKeys.has(`${namespace}/${name}`) || hostKeys.has(`${namespace}/*`)
   const isNamed = namespace !== '' && name !== ''
   const message = isNamed
@@ -147,10 +152,13 @@ function checkOverride(item: Json, path: Path, hostKeys: ReadonlySet<string>): r
     : t`This override needs both hostNamespace and name of a Gateway.`
   const hosts = read.list(item, ['allowedHostnames']).map(convertScalarToText)
   return [
-    ...checkNamespacePolicy(read.map(item, ['virtualNamespacePolicy']), [...path, 'virtualNamespacePolicy']),
+    ...checkNamespacePolicy(read.object(item, ['virtualNamespacePolicy']), [
+      ...path,
+      'virtualNamespacePolicy',
+    ]),
     ...(isNamed && isMapped ? [] : [{ path, message }]),
     ...hosts.flatMap((host, index) =>
-      isObjectName(host.toLowerCase().trim().replace(/^\*\./, ''))
+      isValidObjectName(host.toLowerCase().trim().replace(/^\*\./, ''))
         ? []
         : [
             {

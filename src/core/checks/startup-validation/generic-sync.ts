@@ -2,9 +2,9 @@ import { t } from '../../../i18n/index.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import {
-  isSectionActive,
-  matchSettingPattern,
-  readSettingText,
+  isSectionEnabled,
+  findSettingEntries,
+  readScalarAtDottedPath,
   convertScalarToText,
   type StartupRejection,
   type StartupInput,
@@ -34,31 +34,31 @@ const isUsed = (values: JsonObject): boolean =>
   sections.some((section) => read.list(values, splitDottedPath(`${root}.${section}`)).length > 0)
 
 /** Checks the generic sync, which 0.28 removed. */
-export function* checkGenericSync({ values, minor }: StartupInput): Generator<StartupRejection> {
-  if (minor > 27 || !isUsed(values)) return
+export function* checkGenericSync({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  if (chartMinor > 27 || !isUsed(values)) return
   const path = splitDottedPath(root)
   const customResourcePaths = ['toHost', 'fromHost'].map((side) =>
     splitDottedPath(`sync.${side}.customResources`),
   )
   if (
-    minor >= 23 &&
-    customResourcePaths.some((resourcePath) => Object.keys(read.map(values, resourcePath)).length > 0)
+    chartMinor >= 23 &&
+    customResourcePaths.some((resourcePath) => Object.keys(read.object(values, resourcePath)).length > 0)
   )
     yield { path, message: describeConflict('sync.*.customResources') }
-  if (minor >= 26 && isSectionActive(values, 'sync.toHost.namespaces'))
+  if (chartMinor >= 26 && isSectionEnabled(values, 'sync.toHost.namespaces'))
     yield { path, message: describeConflict('sync.toHost.namespaces') }
   yield* checkResources(values)
   for (const section of sections)
     for (const [patchPath, patch] of ['patches', 'reversePatches'].flatMap((key) =>
-      matchSettingPattern(values, `${root}.${section}.[].${key}.[]`),
+      findSettingEntries(values, `${root}.${section}.[].${key}.[]`),
     )) {
       const message = findPatchFault(patch)
       if (message !== null) yield { path: patchPath, message }
     }
-  for (const [verbPath, verb] of matchSettingPattern(values, `${root}.hooks.*.[].verbs.[]`))
+  for (const [verbPath, verb] of findSettingEntries(values, `${root}.hooks.*.[].verbs.[]`))
     if (!verbs.includes(convertScalarToText(verb)))
       yield { path: verbPath, message: notAllowedValueMessage(convertScalarToText(verb), verbs) }
-  yield* checkImports({ values, minor })
+  yield* checkImports({ values, chartMinor })
 }
 
 const describeConflict = (other: string): string =>
@@ -67,9 +67,9 @@ const describeConflict = (other: string): string =>
 function* checkResources(values: JsonObject): Generator<StartupRejection> {
   for (const section of ['export', 'import']) {
     const seenKinds = new Set<string>()
-    for (const [path, item] of matchSettingPattern(values, `${root}.${section}.[]`)) {
-      const missingKey = ['apiVersion', 'kind'].find((key) => readSettingText(item, key) === '')
-      const name = `${readSettingText(item, 'apiVersion')} ${readSettingText(item, 'kind')}`
+    for (const [path, item] of findSettingEntries(values, `${root}.${section}.[]`)) {
+      const missingKey = ['apiVersion', 'kind'].find((key) => readScalarAtDottedPath(item, key) === '')
+      const name = `${readScalarAtDottedPath(item, 'apiVersion')} ${readScalarAtDottedPath(item, 'kind')}`
       if (missingKey !== undefined) yield { path, message: missingSettingMessage(missingKey) }
       else if (seenKinds.has(name)) yield { path, message: usedTwiceMessage(name) }
       seenKinds.add(name)
@@ -78,10 +78,11 @@ function* checkResources(values: JsonObject): Generator<StartupRejection> {
 }
 
 function findPatchFault(patch: Json): string | null {
-  const operation = readSettingText(patch, 'op')
+  const operation = readScalarAtDottedPath(patch, 'op')
   const needsFromPath = operations.get(operation)
   if (needsFromPath === undefined) return notAllowedValueMessage(operation, [...operations.keys()])
-  if (needsFromPath === null || needsFromPath === (readSettingText(patch, 'fromPath') !== '')) return null
+  if (needsFromPath === null || needsFromPath === (readScalarAtDottedPath(patch, 'fromPath') !== ''))
+    return null
   return needsFromPath
     ? missingSettingMessage('fromPath')
     : t`Remove fromPath: the operation ${operation} does not use it.`
@@ -90,12 +91,12 @@ function findPatchFault(patch: Json): string | null {
 /** The control plane checks imports only after its API is available, and not with private nodes. */
 function* checkImports({
   values,
-  minor,
-}: Pick<StartupInput, 'values' | 'minor'>): Generator<StartupRejection> {
+  chartMinor,
+}: Pick<StartupInput, 'values' | 'chartMinor'>): Generator<StartupRejection> {
   const path = splitDottedPath(`${root}.import`)
-  if (read.list(values, path).length === 0 || isSectionActive(values, 'privateNodes')) return
+  if (read.list(values, path).length === 0 || isSectionEnabled(values, 'privateNodes')) return
   const needs = [splitDottedPath('experimental.multiNamespaceMode')]
-  if (minor > 25) yield { path, message: t`Imports do not work in this version: remove them.` }
-  else if (!isSectionActive(values, 'experimental.multiNamespaceMode'))
-    yield { path, needs, message: t`Imports need experimental.multiNamespaceMode: enable it.` }
+  if (chartMinor > 25) yield { path, message: t`Imports do not work in this version: remove them.` }
+  else if (!isSectionEnabled(values, 'experimental.multiNamespaceMode'))
+    yield { path, relatedPaths: needs, message: t`Imports need experimental.multiNamespaceMode: enable it.` }
 }

@@ -1,4 +1,4 @@
-import { isGoAddress } from './grammars.ts'
+import { isIpAddressForGo } from './grammars.ts'
 
 /**
  * Checks whether Go's `net/url`, which the vCluster control plane uses, can parse a text. It accepts nearly
@@ -45,7 +45,7 @@ function isAuthority(text: string, isStrict: boolean): boolean {
 function isBracketedIpv6(host: string): boolean {
   const closingIndex = host.lastIndexOf(']')
   const [address = '', zone] = host.slice(1, closingIndex).split('%25')
-  const isIPv6 = address.includes(':') && isGoAddress(address)
+  const isIPv6 = address.includes(':') && isIpAddressForGo(address)
   return closingIndex > 0 && /^(?::\d*)?$/.test(host.slice(closingIndex + 1)) && zone !== '' && isIPv6
 }
 

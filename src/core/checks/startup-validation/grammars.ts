@@ -9,9 +9,9 @@ const quantityPattern = /^[-+]?\d*(?:\.\d*)?(?:[numkMGTPE]|[KMGTPE]i|[eE][-+]?\d
 /** Matches `Pi` or `Ei` without digits. */
 const bareHugeUnitPattern = /^[-+]?\.?[PE]i$/
 
-export const isNamespace = (text: string): boolean => parseDnsLabel(text).ok
+export const isValidNamespaceName = (text: string): boolean => parseDnsLabel(text).ok
 
-export const isObjectName = (text: string): boolean => parseDnsSubdomain(text).ok
+export const isValidObjectName = (text: string): boolean => parseDnsSubdomain(text).ok
 
 export const isLabelValue = (text: string): boolean => parseLabelValue(text).ok
 
@@ -53,7 +53,7 @@ export function isHostPort(text: string): boolean {
  * Checks for an IP address without an IPv6 zone such as `%eth0`. Go rejects leading zeros in IPv4, but
  * accepts them if the address is mapped to IPv6.
  */
-export function isGoAddress(text: string): boolean {
+export function isIpAddressForGo(text: string): boolean {
   const rejectsLeadingZeros = !text.includes(':')
   return parseIpAddress(text, rejectsLeadingZeros) !== null
 }
@@ -66,7 +66,7 @@ export function countHostBits(text: string): number | null {
   const [address = '', mask = '', ...extraParts] = text.split('/')
   const addressBits = address.includes(':') ? 128 : 32
   const isRange = extraParts.length === 0 && /^\d{1,3}$/.test(mask) && Number(mask) <= addressBits
-  return isGoAddress(address) && isRange ? addressBits - Number(mask) : null
+  return isIpAddressForGo(address) && isRange ? addressBits - Number(mask) : null
 }
 
 /**

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../text/json.ts'
-import { isSectionActive } from './rejection.ts'
+import { isSectionEnabled } from './rejection.ts'
 
 // Integrations such as Istio or cert-manager sync certain custom resources themselves. The control plane
 // refuses to start if the user lists one of those as a custom resource too.
@@ -75,7 +75,8 @@ export function findSyncingIntegration(
       const section = `integrations.${integration}`
       const isAlwaysSynced = sync === ''
       return (
-        isSectionActive(values, section) && (isAlwaysSynced || isSectionActive(values, `${section}.${sync}`))
+        isSectionEnabled(values, section) &&
+        (isAlwaysSynced || isSectionEnabled(values, `${section}.${sync}`))
       )
     },
   )

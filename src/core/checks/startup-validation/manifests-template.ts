@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import { parseGoTemplate } from '../../text/go/template/parser.ts'
 
 // The control plane runs the `manifestsTemplate` for the virtual cluster as a plain Go template, without the
@@ -24,7 +24,7 @@ export function findManifestsTemplateFault(text: string): string | null {
     parseGoTemplate(withoutPlaceholders, (name) => goFunction.test(name))
     return null
   } catch (error) {
-    if (!(error instanceof TemplateError)) throw error
+    if (!(error instanceof HelmError)) throw error
     const name = helmFunction.exec(error.message)?.[1]
     if (name) return t`This is not a Helm template: the function ${name} does not exist here.`
     if (error.message.startsWith('function '))

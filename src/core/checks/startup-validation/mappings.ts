@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Path } from '../../text/json.ts'
-import { isNamespace, isObjectName } from './grammars.ts'
-import { isSectionActive, readTextEntries, type StartupRejection, type StartupInput } from './rejection.ts'
+import { isValidNamespaceName, isValidObjectName } from './grammars.ts'
+import { isSectionEnabled, readTextEntries, type StartupRejection, type StartupInput } from './rejection.ts'
 import {
   noMappingsMessage,
   invalidFormatMessage,
@@ -16,14 +16,16 @@ import {
  * Checks the mappings of ConfigMaps and Secrets that are synced from the host cluster, which exist since
  * chart 0.23.
  */
-export function checkObjectMappings({ values, minor }: StartupInput): readonly StartupRejection[] {
-  if (minor < 23) return []
+export function checkObjectMappings({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
+  if (chartMinor < 23) return []
   return ['configMaps', 'secrets'].flatMap((kind) => {
     const mappingsPath = ['sync', 'fromHost', kind, 'mappings', 'byName']
-    if (!isSectionActive(values, `sync.fromHost.${kind}`)) return []
+    if (!isSectionEnabled(values, `sync.fromHost.${kind}`)) return []
     const mappings = readTextEntries(values, mappingsPath)
     if (mappings.length === 0)
-      return [{ path: mappingsPath, message: noMappingsMessage(), disable: ['sync', 'fromHost', kind] }]
+      return [
+        { path: mappingsPath, message: noMappingsMessage(), sectionToDisable: ['sync', 'fromHost', kind] },
+      ]
     return mappings.flatMap(([host, tenant]) =>
       toRejections([...mappingsPath, host], findObjectFault(host, tenant) ?? findMappingFault(host, tenant)),
     )
@@ -57,10 +59,11 @@ function findMappingFault(host: string, tenant: string): string | null {
   const [namespace = '', name = '', ...rest] = tenant.split('/')
   if (hostRest.length > 0) return invalidFormatMessage(host, 'NAMESPACE/NAME')
   if (rest.length > 0) return invalidFormatMessage(tenant, 'NAMESPACE/NAME')
-  if (hostNamespace !== '' && !isNamespace(hostNamespace)) return invalidNamespaceMessage(hostNamespace)
+  if (hostNamespace !== '' && !isValidNamespaceName(hostNamespace))
+    return invalidNamespaceMessage(hostNamespace)
   if (!isObjectOrAll(hostName)) return invalidObjectNameMessage(hostName)
-  if (!isNamespace(namespace)) return invalidNamespaceMessage(namespace)
+  if (!isValidNamespaceName(namespace)) return invalidNamespaceMessage(namespace)
   return isObjectOrAll(name) ? null : invalidObjectNameMessage(name)
 }
 
-const isObjectOrAll = (name: string): boolean => name === '' || name === '*' || isObjectName(name)
+const isObjectOrAll = (name: string): boolean => name === '' || name === '*' || isValidObjectName(name)

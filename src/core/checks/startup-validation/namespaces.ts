@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
-import { countSubstring, isNamespace } from './grammars.ts'
-import { isSectionActive, readTextEntries, type StartupRejection, type StartupInput } from './rejection.ts'
+import { countSubstring, isValidNamespaceName } from './grammars.ts'
+import { isSectionEnabled, readTextEntries, type StartupRejection, type StartupInput } from './rejection.ts'
 import {
   noMappingsMessage,
   usedTwiceMessage,
@@ -23,13 +23,13 @@ const namePlaceholder = '${name}'
 
 export function checkNamespaceMappings({
   values,
-  minor,
+  chartMinor,
   release,
 }: StartupInput): readonly StartupRejection[] {
-  if (minor < 26 || !isSectionActive(values, 'sync.toHost.namespaces')) return []
+  if (chartMinor < 26 || !isSectionEnabled(values, 'sync.toHost.namespaces')) return []
   const mappings = readTextEntries(values, mappingsPath)
   if (mappings.length === 0)
-    return [{ path: mappingsPath, message: noMappingsMessage(), disable: sectionPath }]
+    return [{ path: mappingsPath, message: noMappingsMessage(), sectionToDisable: sectionPath }]
   const repeatedIndexes = findDuplicateIndexes(mappings, ([, host]) => host)
   return mappings.flatMap(([tenant, host], index) => {
     const message = repeatedIndexes.has(index)
@@ -42,10 +42,11 @@ export function checkNamespaceMappings({
 /** Finds mappings to the namespace that the virtual cluster itself runs in. */
 export function checkMappingsToOwnNamespace({
   values,
-  minor,
+  chartMinor,
   release,
 }: StartupInput): readonly StartupRejection[] {
-  if (minor < 26 || !isSectionActive(values, 'sync.toHost.namespaces') || release.namespace === '') return []
+  if (chartMinor < 26 || !isSectionEnabled(values, 'sync.toHost.namespaces') || release.namespace === '')
+    return []
   return readTextEntries(values, mappingsPath).flatMap(([tenant, host]) => {
     const resolvedName = host.replaceAll(namePlaceholder, () => release.name)
     const includesReleaseNamespace = resolvedName.endsWith('*')
@@ -72,7 +73,7 @@ function findSideFault(side: string, releaseName: string): string | null {
   const resolvedName = literalPart.replaceAll(namePlaceholder, () => releaseName)
   if (resolvedName.includes('${') && resolvedName.includes('}'))
     return t`"${side}" is not valid: ${namePlaceholder} is the only placeholder.`
-  if (!isPattern) return isNamespace(resolvedName) ? null : invalidNamespaceMessage(resolvedName)
+  if (!isPattern) return isValidNamespaceName(resolvedName) ? null : invalidNamespaceMessage(resolvedName)
   if (resolvedName.length > 32)
     return t`"${resolvedName}" is too long: use at most 32 characters before the wildcard.`
   return resolvedName === '' || isNamespacePrefix(resolvedName) ? null : invalidNamespaceMessage(resolvedName)
@@ -80,4 +81,4 @@ function findSideFault(side: string, releaseName: string): string | null {
 
 /** vCluster replaces the last two characters by a letter before it checks a prefix that ends in a hyphen. */
 const isNamespacePrefix = (text: string): boolean =>
-  isNamespace(text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text)
+  isValidNamespaceName(text.length > 1 && text.endsWith('-') ? `${text.slice(0, -2)}a` : text)

@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json, Path } from '../../text/json.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
-import { get, splitDottedPath, read } from '../../text/values/tree.ts'
-import { readSettingText, type StartupRejection, type StartupInput } from './rejection.ts'
+import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
+import { readScalarAtDottedPath, type StartupRejection, type StartupInput } from './rejection.ts'
 import { exactlyOneMessage } from './wording.ts'
 
 // Repeats the checks of `sync.*.*.patches` that the vCluster control plane runs at startup. Each rejection is
@@ -63,12 +63,12 @@ const patchableResources: readonly PatchableResource[] = [
 /**
  * Checks the patches of all resources, even if their sync is off. Paths and expressions are not validated.
  */
-export function checkSyncPatches({ values, minor }: StartupInput): readonly StartupRejection[] {
+export function checkSyncPatches({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
   const checkedResources = patchableResources.filter(
-    ([, from = 23, to = Infinity]) => minor >= from && minor <= to,
+    ([, from = 23, to = Infinity]) => chartMinor >= from && chartMinor <= to,
   )
   return checkedResources.flatMap(([resource]) =>
-    checkPatchList(values, splitDottedPath(`sync.${resource}.patches`), minor),
+    checkPatchList(values, splitDottedPath(`sync.${resource}.patches`), chartMinor),
   )
 }
 
@@ -77,14 +77,14 @@ export function checkPatchList(values: Json, listPath: Path, minor: number): rea
   if (minor < 23) return []
   const patches = read.list(values, listPath)
   const repeatedIndexes = findDuplicateIndexes(patches, (patch) =>
-    countOperations(patch) === 1 ? readSettingText(patch, 'path') : null,
+    countOperations(patch) === 1 ? readScalarAtDottedPath(patch, 'path') : null,
   )
   return patches.flatMap((patch, index) => {
     const path = [...listPath, String(index)]
     const operationCount = countOperations(patch)
     if (operationCount !== 1)
       return [{ path, message: exactlyOneMessage(['expression', 'labels', 'reference']) }]
-    const target = readSettingText(patch, 'path')
+    const target = readScalarAtDottedPath(patch, 'path')
     if (minor < 25 || !repeatedIndexes.has(index)) return []
     return [{ path: [...path, 'path'], message: t`"${target}" has several patches: merge them into one.` }]
   })
@@ -93,7 +93,8 @@ export function checkPatchList(values: Json, listPath: Path, minor: number): rea
 /** Counts the operations of a patch. An empty map counts as set. */
 function countOperations(patch: Json): number {
   const hasExpression =
-    readSettingText(patch, 'expression') !== '' || readSettingText(patch, 'reverseExpression') !== ''
-  const isSet = (key: string): boolean => (get(patch, [key]) ?? null) !== null
+    readScalarAtDottedPath(patch, 'expression') !== '' ||
+    readScalarAtDottedPath(patch, 'reverseExpression') !== ''
+  const isSet = (key: string): boolean => (getAtPath(patch, [key]) ?? null) !== null
   return [hasExpression, isSet('labels'), isSet('reference')].filter(Boolean).length
 }

@@ -4,9 +4,9 @@ import type { JsonObject } from '../../text/json.ts'
 import { findShapeMismatches, securityShapes } from './free-form.ts'
 import { isHostPort } from './grammars.ts'
 import {
-  isSectionActive,
-  matchSettingPattern,
-  readSettingText,
+  isSectionEnabled,
+  findSettingEntries,
+  readScalarAtDottedPath,
   type StartupRejection,
   type StartupInput,
 } from './rejection.ts'
@@ -35,57 +35,57 @@ export const listSharedNodeFeatures = (minor: number): readonly string[] => [
 
 /** Lists the settings that Kube-OVN requires. Its routes to pods require two more. */
 export function listRequiredKubeOvnSettings(values: JsonObject): readonly string[] {
-  const podRouteSettings = isSectionActive(values, `${kubeOvnPath}.podRoutes`)
+  const podRouteSettings = isSectionEnabled(values, `${kubeOvnPath}.podRoutes`)
     ? ['networking.podCIDR', `${kubeOvnPath}.loadBalancers.backendSubnet`]
     : []
   return [`${kubeOvnPath}.vpc`, `${kubeOvnPath}.loadBalancers.externalSubnet`, ...podRouteSettings]
 }
 
 export function* checkPrivateNodeSettings(input: StartupInput): Generator<StartupRejection> {
-  if (input.minor < 26) return
-  yield* isSectionActive(input.values, 'privateNodes')
+  if (input.chartMinor < 26) return
+  yield* isSectionEnabled(input.values, 'privateNodes')
     ? checkWithPrivateNodes(input)
     : checkWithoutPrivateNodes(input)
 }
 
-function* checkWithoutPrivateNodes({ values, minor }: StartupInput): Generator<StartupRejection> {
+function* checkWithoutPrivateNodes({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
   const privateOnlyPaths = [
-    ...(readSettingText(values, 'controlPlane.endpoint') === '' ? [] : ['controlPlane.endpoint']),
+    ...(readScalarAtDottedPath(values, 'controlPlane.endpoint') === '' ? [] : ['controlPlane.endpoint']),
     ...['deploy.csi.kubeVirt', kubeOvnPath].flatMap((path) =>
-      minor >= 37 && isSectionActive(values, path) ? [`${path}.enabled`] : [],
+      chartMinor >= 37 && isSectionEnabled(values, path) ? [`${path}.enabled`] : [],
     ),
-    ...(minor >= 29 && minor <= 35 && isSectionActive(values, 'deploy.volumeSnapshotController')
+    ...(chartMinor >= 29 && chartMinor <= 35 && isSectionEnabled(values, 'deploy.volumeSnapshotController')
       ? ['deploy.volumeSnapshotController.enabled']
       : []),
   ]
   for (const path of privateOnlyPaths)
     yield {
       path: splitDottedPath(path),
-      needs: privateNodesSwitch,
-      remove: splitDottedPath(path),
+      relatedPaths: privateNodesSwitch,
+      pathToRemove: splitDottedPath(path),
       message: t`${path} needs private nodes: enable them, or remove it.`,
     }
 }
 
-function* checkWithPrivateNodes({ values, minor }: StartupInput): Generator<StartupRejection> {
-  const endpoint = readSettingText(values, 'controlPlane.endpoint')
+function* checkWithPrivateNodes({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  const endpoint = readScalarAtDottedPath(values, 'controlPlane.endpoint')
   if (endpoint !== '' && !isHostPort(endpoint))
     yield {
       path: splitDottedPath('controlPlane.endpoint'),
       message: invalidFormatMessage(endpoint, 'HOST:PORT'),
     }
-  if (minor >= 37 && isSectionActive(values, kubeOvnPath))
+  if (chartMinor >= 37 && isSectionEnabled(values, kubeOvnPath))
     for (const path of listRequiredKubeOvnSettings(values))
-      if (readSettingText(values, path) === '')
+      if (readScalarAtDottedPath(values, path) === '')
         yield { path: splitDottedPath(path), message: missingSettingMessage(path) }
-  for (const path of listSharedNodeFeatures(minor))
-    if (readSettingText(values, path) === 'true')
+  for (const path of listSharedNodeFeatures(chartMinor))
+    if (readScalarAtDottedPath(values, path) === 'true')
       yield {
         path: splitDottedPath(path),
         message: t`${path} cannot be used with private nodes: disable it.`,
       }
-  if (minor >= 34)
+  if (chartMinor >= 34)
     for (const [key, shape] of Object.entries(securityShapes))
-      for (const [path, context] of matchSettingPattern(values, `privateNodes.autoUpgrade.${key}`))
+      for (const [path, context] of findSettingEntries(values, `privateNodes.autoUpgrade.${key}`))
         yield* findShapeMismatches(shape, context, path)
 }

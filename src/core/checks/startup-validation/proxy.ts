@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseCustomResourceGroup } from './grammars.ts'
-import { readSettingText, type StartupRejection, type StartupInput } from './rejection.ts'
+import { readScalarAtDottedPath, type StartupRejection, type StartupInput } from './rejection.ts'
 import { missingSettingMessage, notAllowedValueMessage, invalidFormatMessage } from './wording.ts'
 
 const proxyPath = splitDottedPath('experimental.proxy.customResources')
@@ -18,33 +18,35 @@ interface Entry {
  * `vcluster create` rejects these faults, and it does so even for disabled entries. `minor` is the chart's
  * minor version: 35 for 0.35.
  */
-export function* checkProxiedResources({ values, minor }: StartupInput): Generator<StartupRejection> {
-  if (minor < 31) return
+export function* checkProxiedResources({ values, chartMinor }: StartupInput): Generator<StartupRejection> {
+  if (chartMinor < 31) return
   const firstEntryByGroup = new Map<string, Entry>()
-  const entries = Object.entries(read.map(values, proxyPath)).toSorted(([a], [b]) => (a < b ? -1 : 1))
+  const entries = Object.entries(read.object(values, proxyPath)).toSorted(([a], [b]) => (a < b ? -1 : 1))
   for (const [key, item] of entries) {
     const path = [...proxyPath, key]
     const [resource = '', version, ...extraParts] = key.split('/')
-    const access = readSettingText(item, 'accessResources')
+    const access = readScalarAtDottedPath(item, 'accessResources')
     const hasValidName =
-      !resource.startsWith('.') && resource !== '' && (minor < 35 || parseCustomResourceGroup(key) !== '')
+      !resource.startsWith('.') &&
+      resource !== '' &&
+      (chartMinor < 35 || parseCustomResourceGroup(key) !== '')
     if (version === undefined || extraParts.length > 0 || !hasValidName)
       yield { path, message: invalidFormatMessage(key, 'RESOURCE.GROUP/VERSION') }
-    else if (readSettingText(item, 'targetVirtualCluster.name') === '')
+    else if (readScalarAtDottedPath(item, 'targetVirtualCluster.name') === '')
       yield {
         path: [...path, 'targetVirtualCluster'],
         message: missingSettingMessage('targetVirtualCluster.name'),
       }
     else if (access !== '' && access !== 'owned' && access !== 'all')
       yield { path: [...path, 'accessResources'], message: notAllowedValueMessage(access, ['owned', 'all']) }
-    else if (minor >= 35 && read.flag(item, ['enabled'])) {
+    else if (chartMinor >= 35 && read.isTrue(item, ['enabled'])) {
       // The enabled entries of one API group and version must agree with the first of them.
       const group = `${parseCustomResourceGroup(key)}/${version}`
       const targetSettings = ['targetVirtualCluster.name', 'targetVirtualCluster.project', 'accessResources']
       const entry = {
         key,
         isWildcard: resource.startsWith('*.'),
-        target: targetSettings.map((name) => readSettingText(item, name)).join('/'),
+        target: targetSettings.map((name) => readScalarAtDottedPath(item, name)).join('/'),
       }
       const earlierEntry = firstEntryByGroup.get(group)
       if (earlierEntry === undefined) firstEntryByGroup.set(group, entry)

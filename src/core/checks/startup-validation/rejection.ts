@@ -10,7 +10,7 @@ export interface StartupInput {
   /** The chart defaults merged with the user's settings: the control plane reads and checks all of them. */
   readonly values: JsonObject
   /** For example 36 for chart `0.36`. */
-  readonly minor: number
+  readonly chartMinor: number
   readonly release: { readonly name: string; readonly namespace: string }
 }
 
@@ -20,35 +20,35 @@ export interface StartupRejection {
   /** What is wrong, and what to write instead. */
   readonly message: string
   /** Other settings that decide whether this is a fault. */
-  readonly needs?: readonly Path[]
+  readonly relatedPaths?: readonly Path[]
   /** A setting whose removal fixes the problem. */
-  readonly remove?: Path
+  readonly pathToRemove?: Path
   /** A feature that can be disabled instead. */
-  readonly disable?: Path
+  readonly sectionToDisable?: Path
 }
 
 export type StartupCheck = (input: StartupInput) => Iterable<StartupRejection>
 
 /** Finds all values that match a dotted pattern, in which `[]` is any list item and `*` any key. */
-export const matchSettingPattern = (
+export const findSettingEntries = (
   value: Json | undefined,
   pattern: string,
   basePath: Path = [],
 ): readonly ValueAtPath[] => findValuesByPattern(value, splitDottedPath(pattern), basePath)
 
-export const isSectionActive = (values: Json | undefined, dottedPath: string): boolean =>
-  read.flag(values, [...splitDottedPath(dottedPath), 'enabled'])
+export const isSectionEnabled = (values: Json | undefined, dottedPath: string): boolean =>
+  read.isTrue(values, [...splitDottedPath(dottedPath), 'enabled'])
 
 /** Returns a string, number or boolean as text, or '' if there is none. */
-export const readSettingText = (values: Json | undefined, dottedPath: string): string =>
-  read.scalar(values, splitDottedPath(dottedPath))
+export const readScalarAtDottedPath = (values: Json | undefined, dottedPath: string): string =>
+  read.scalarAsString(values, splitDottedPath(dottedPath))
 
 /** Returns the entries of the map at a path, with their values as text. */
 export const readTextEntries = (
   values: Json | undefined,
   path: Path,
 ): readonly (readonly [string, string])[] =>
-  Object.entries(read.map(values, path)).map(([key, value]) => [key, convertScalarToText(value)])
+  Object.entries(read.object(values, path)).map(([key, value]) => [key, convertScalarToText(value)])
 
 /** Returns a scalar as text, and '' for anything else. The empty path selects the value itself. */
-export const convertScalarToText = (value: Json | undefined): string => read.scalar(value, [])
+export const convertScalarToText = (value: Json | undefined): string => read.scalarAsString(value, [])

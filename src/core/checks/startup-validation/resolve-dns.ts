@@ -3,8 +3,8 @@ import type { Json } from '../../text/json.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import { countSubstring } from './grammars.ts'
 import {
-  matchSettingPattern,
-  readSettingText,
+  findSettingEntries,
+  readScalarAtDottedPath,
   type StartupRejection,
   type StartupInput,
 } from './rejection.ts'
@@ -20,9 +20,9 @@ const targetKeys = ['hostname', 'ip', 'hostNamespace', 'hostService', 'vClusterS
 /** A fault of an entry. `key` is the dotted path of the faulty field, or empty for the entry as a whole. */
 type Fault = readonly [key: string, message: string]
 
-export const checkResolveDns = ({ values, minor }: StartupInput): readonly StartupRejection[] =>
-  matchSettingPattern(values, 'networking.resolveDNS.[]').flatMap(([path, entry]) => {
-    const fault = findEntryFault(entry, minor)
+export const checkResolveDns = ({ values, chartMinor }: StartupInput): readonly StartupRejection[] =>
+  findSettingEntries(values, 'networking.resolveDNS.[]').flatMap(([path, entry]) => {
+    const fault = findEntryFault(entry, chartMinor)
     if (!fault) return []
     const [key, message] = fault
     return [{ path: key ? [...path, ...splitDottedPath(key)] : [...path], message }]
@@ -30,7 +30,7 @@ export const checkResolveDns = ({ values, minor }: StartupInput): readonly Start
 
 /** Returns only the first fault of an entry, because vCluster stops there too. */
 function findEntryFault(entry: Json, minor: number): Fault | null {
-  const readText = (key: string): string => readSettingText(entry, key)
+  const readText = (key: string): string => readScalarAtDottedPath(entry, key)
   if (readText('service') !== '' && countSubstring(readText('service'), '/') !== 1)
     return ['service', invalidFormatMessage(readText('service'), 'NAMESPACE/NAME')]
   const wildcard = minor >= 21 ? findWildcardFault(readText('hostname'), readText('target.hostname')) : null

@@ -2,9 +2,9 @@ import { t } from '../../../i18n/index.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import { countSubstring, countHostBits, isQuantity } from './grammars.ts'
 import {
-  isSectionActive,
-  matchSettingPattern,
-  readSettingText,
+  isSectionEnabled,
+  findSettingEntries,
+  readScalarAtDottedPath,
   type StartupRejection,
   type StartupInput,
 } from './rejection.ts'
@@ -13,12 +13,14 @@ import { invalidFormatMessage } from './wording.ts'
 // Finds values that the vCluster control plane accepts in its validation, but fails on later during startup.
 
 /** Checks the range of Service addresses, which the certificates of a new virtual cluster need. */
-export function checkServiceRange({ values, minor }: StartupInput): readonly StartupRejection[] {
+export function checkServiceRange({ values, chartMinor }: StartupInput): readonly StartupRejection[] {
   // Since chart 0.26, private nodes have a setting of their own, which counts if the general one is empty.
   const usesNetworkingKey =
-    minor >= 26 && isSectionActive(values, 'privateNodes') && readSettingText(values, 'serviceCIDR') === ''
+    chartMinor >= 26 &&
+    isSectionEnabled(values, 'privateNodes') &&
+    readScalarAtDottedPath(values, 'serviceCIDR') === ''
   const path = usesNetworkingKey ? 'networking.serviceCIDR' : 'serviceCIDR'
-  const configuredRanges = readSettingText(values, path)
+  const configuredRanges = readScalarAtDottedPath(values, path)
   const hostBitCounts = configuredRanges.split(',').map(countHostBits)
   // Null marks an invalid range. The first range must also contain more than one address.
   const areRangesValid = !hostBitCounts.includes(null) && hostBitCounts[0] !== 0
@@ -37,32 +39,32 @@ const resourcesPath = 'sync.toHost.pods.rewriteHosts.initContainer.resources'
  * exits. With private nodes, they are not read.
  */
 export function* checkLateSettings({ values }: StartupInput): Generator<StartupRejection> {
-  if (isSectionActive(values, 'privateNodes')) return
+  if (isSectionEnabled(values, 'privateNodes')) return
   for (const [path, value] of ['limits', 'requests'].flatMap((kind) =>
-    matchSettingPattern(values, `${resourcesPath}.${kind}.*`),
+    findSettingEntries(values, `${resourcesPath}.${kind}.*`),
   ))
     if (typeof value !== 'string' || !isQuantity(value))
       yield {
         path,
-        needs: privateNodesSwitch,
+        relatedPaths: privateNodesSwitch,
         message: t`This value must be a quantity in quotes, such as "100m" or "64Mi".`,
       }
 
-  for (const [path, item] of matchSettingPattern(values, 'networking.replicateServices.fromHost.[]')) {
-    const [from, to] = [readSettingText(item, 'from'), readSettingText(item, 'to')]
+  for (const [path, item] of findSettingEntries(values, 'networking.replicateServices.fromHost.[]')) {
+    const [from, to] = [readScalarAtDottedPath(item, 'from'), readScalarAtDottedPath(item, 'to')]
     if (countSlashes(from) > 1)
-      yield { path, needs: privateNodesSwitch, message: invalidFormatMessage(from, 'NAMESPACE/NAME') }
+      yield { path, relatedPaths: privateNodesSwitch, message: invalidFormatMessage(from, 'NAMESPACE/NAME') }
     else if (countSlashes(to) !== 1)
-      yield { path, needs: privateNodesSwitch, message: invalidFormatMessage(to, 'NAMESPACE/NAME') }
+      yield { path, relatedPaths: privateNodesSwitch, message: invalidFormatMessage(to, 'NAMESPACE/NAME') }
   }
-  for (const [path, item] of matchSettingPattern(values, 'networking.replicateServices.toHost.[]')) {
-    const [from, to] = [readSettingText(item, 'from'), readSettingText(item, 'to')]
+  for (const [path, item] of findSettingEntries(values, 'networking.replicateServices.toHost.[]')) {
+    const [from, to] = [readScalarAtDottedPath(item, 'from'), readScalarAtDottedPath(item, 'to')]
     if (countSlashes(from) !== 1)
-      yield { path, needs: privateNodesSwitch, message: invalidFormatMessage(from, 'NAMESPACE/NAME') }
+      yield { path, relatedPaths: privateNodesSwitch, message: invalidFormatMessage(from, 'NAMESPACE/NAME') }
     else if (countSlashes(to) > 0)
       yield {
         path,
-        needs: privateNodesSwitch,
+        relatedPaths: privateNodesSwitch,
         message: t`"${to}" is not valid: use only the name, because the Service stays in the namespace of the virtual cluster.`,
       }
   }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../../text/json.ts'
-import { splitDottedPath, set } from '../../text/values/tree.ts'
+import { splitDottedPath, setAtPath } from '../../text/values/tree.ts'
 import {
   findCreateCommandRejections,
   checkSyncedCustomResources,
@@ -15,10 +15,10 @@ import type { StartupInput } from './rejection.ts'
 type Case = readonly [setting: string, value: Json, minor?: number, also?: Readonly<Record<string, Json>>]
 
 const startOf = ([setting, value, minor = 36, also = {}]: Case): StartupInput => ({
-  minor,
+  chartMinor: minor,
   release: { name: 'my-vcluster', namespace: 'team-x' },
   values: Object.entries({ [setting]: value, ...also }).reduce(
-    (values, [path, item]) => set(values, splitDottedPath(path), item),
+    (values, [path, item]) => setAtPath(values, splitDottedPath(path), item),
     {},
   ),
 })

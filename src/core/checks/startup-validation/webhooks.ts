@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { decodeBase64, isBase64 } from '../../text/go/encodings.ts'
 import type { Json, Path } from '../../text/json.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import { findShapeMismatches, webhookShape } from './free-form.ts'
 import { isGoUrl } from './go-url.ts'
 import {
-  matchSettingPattern,
-  readSettingText,
+  findSettingEntries,
+  readScalarAtDottedPath,
   type StartupRejection,
   type StartupInput,
 } from './rejection.ts'
@@ -19,30 +19,30 @@ const ignoresKeyCase = true
  * Checks the webhooks in `policies.centralAdmission` as the vCluster control plane does at startup. Each
  * rejection would make it exit.
  */
-export const checkAdmissionWebhooks = ({ values, minor }: StartupInput): readonly StartupRejection[] =>
+export const checkAdmissionWebhooks = ({ values, chartMinor }: StartupInput): readonly StartupRejection[] =>
   ['validatingWebhooks', 'mutatingWebhooks']
-    .flatMap((kind) => matchSettingPattern(values, `policies.centralAdmission.${kind}.[].webhooks.[]`))
+    .flatMap((kind) => findSettingEntries(values, `policies.centralAdmission.${kind}.[].webhooks.[]`))
     .flatMap(([path, webhook]) => [
       ...findShapeMismatches(webhookShape, webhook, path, ignoresKeyCase),
-      ...checkClientConfig(read.map(webhook, ['clientConfig']), [...path, 'clientConfig'], minor),
+      ...checkClientConfig(read.object(webhook, ['clientConfig']), [...path, 'clientConfig'], chartMinor),
     ])
 
 function checkClientConfig(config: Json, path: Path, minor: number): readonly StartupRejection[] {
-  const bundle = readSettingText(config, 'caBundle')
+  const bundle = readScalarAtDottedPath(config, 'caBundle')
   if (bundle !== '' && isBase64(bundle) && !hasCertificate(bundle))
     return [{ path: [...path, 'caBundle'], message: t`This CA bundle contains no PEM certificate.` }]
-  const service = get(config, ['service']) ?? null
-  const url = get(config, ['url']) ?? null
+  const service = getAtPath(config, ['service']) ?? null
+  const url = getAtPath(config, ['url']) ?? null
   if (service === null && url === null) return [{ path, message: exactlyOneMessage(['service', 'url']) }]
-  const missingKey = ['name', 'namespace'].find((key) => readSettingText(service ?? {}, key) === '')
+  const missingKey = ['name', 'namespace'].find((key) => readScalarAtDottedPath(service ?? {}, key) === '')
   if (service !== null && missingKey !== undefined)
     return [{ path: [...path, 'service'], message: missingSettingMessage(missingKey) }]
-  return url === null || isGoUrl(readSettingText(config, 'url'), minor)
+  return url === null || isGoUrl(readScalarAtDottedPath(config, 'url'), minor)
     ? []
     : [
         {
           path: [...path, 'url'],
-          message: invalidFormatMessage(readSettingText(config, 'url'), 'https://HOST:PORT/PATH'),
+          message: invalidFormatMessage(readScalarAtDottedPath(config, 'url'), 'https://HOST:PORT/PATH'),
         },
       ]
 }

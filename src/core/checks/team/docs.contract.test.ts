@@ -26,10 +26,10 @@ test('the examples in the documentation work', async () => {
     })
     return derive(config, version, { today: '2027-01-01', team: buildTeamCheck(read.team) })
   }
-  const { findings, accepted } = found(values)
+  const { findings, acceptedFindings } = found(values)
   const ids = findings.map(({ rule }) => rule)
   expect(ids).toEqual(expect.arrayContaining([...rules.map(({ id }) => id), ...Object.keys(severities)]))
-  expect(accepted.map(({ finding }) => finding.rule)).toEqual(
+  expect(acceptedFindings.map(({ finding }) => finding.rule)).toEqual(
     expect.arrayContaining(['etcd-antiaffinity-soft', ...accept.map(({ rule }) => rule)]),
   )
   expect(ids).not.toContain('accept-unused')

@@ -3,12 +3,12 @@ import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
 import { explainErrors } from '../../chart/catalog/validate.ts'
 import type { Edit } from '../../config.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import { isObject, type Json, type JsonObject, type Path, type PathValue } from '../../text/json.ts'
-import type { Fix, Problem, Rule, RuleContext } from '../engine/rule.ts'
+import type { Fix, RawFinding, Rule, RuleContext } from '../engine/rule.ts'
 import { findPlaceholderPaths } from '../../text/values/placeholders.ts'
 import { parseValuesPath } from '../../text/values/read-path.ts'
-import { formatPath, get, isPathPrefix, read } from '../../text/values/tree.ts'
+import { formatPath, getAtPath, isPathPrefix, read } from '../../text/values/tree.ts'
 import type { TeamRule } from './team.ts'
 
 // A team writes its own rules as JSON Schemas for the values or for the rendered objects. This file converts
@@ -42,7 +42,7 @@ export function convertTeamRule(teamRule: TeamRule, team: string, budget: TeamRu
     title,
     why: reason,
     docs: link === undefined ? [] : [link],
-    team,
+    teamName: team,
     check(context) {
       if (purpose !== undefined && purpose !== context.cluster.intent) return []
       return findProblems(context)
@@ -62,7 +62,7 @@ function convertFix({ fix }: TeamRule): Fix | null {
   return { kind: 'safe', title: fix.title, patch: { edits } }
 }
 
-type ProblemFinder = (context: RuleContext) => readonly Problem[]
+type ProblemFinder = (context: RuleContext) => readonly RawFinding[]
 
 /**
  * Creates the check of a rule about the values. It applies the schema to each setting that matches the path
@@ -78,12 +78,15 @@ function createValuesCheck(
   return ({ values, catalog }) => {
     if (!supportsSetting(catalog, fixedPrefix))
       return [{ paths: [], message: t`${reason} Chart ${catalog.minor} has no setting ${formatPath(root)}.` }]
-    return expandPath(values, root).flatMap((field): readonly Problem[] => {
+    return expandPath(values, root).flatMap((field): readonly RawFinding[] => {
       const violations = findViolations(field.value)
       if (!violations) return [buildUncheckedProblem(reason, [field.path])]
       return violations.map((path) => {
         const fullPath = [...field.path, ...path]
-        return { paths: [fullPath], message: `${reason}${describeRejectedValue(get(values, fullPath))}` }
+        return {
+          paths: [fullPath],
+          message: `${reason}${describeRejectedValue(getAtPath(values, fullPath))}`,
+        }
       })
     })
   }
@@ -97,10 +100,10 @@ function createObjectsCheck(teamRule: TeamRule, budget: TeamRuleBudget): Problem
   const { reason, setting, kind, field = '', objects: schema = true } = teamRule
   const paths = setting === undefined ? [] : [parseValuesPath(setting) ?? []]
   const findViolations = createViolationFinder(schema, budget)
-  return ({ rendering }) =>
-    (rendering?.objects ?? [])
+  return ({ renderedChart }) =>
+    (renderedChart?.objects ?? [])
       .filter((object) => kind === undefined || object['kind'] === kind)
-      .flatMap((object): readonly Problem[] => {
+      .flatMap((object): readonly RawFinding[] => {
         const placeholderPaths = findPlaceholderPaths(object)
         const violationsPerField = expandPath(object, parseValuesPath(field) ?? []).map(
           (match) => findViolations(match.value)?.map((path) => [...match.path, ...path]) ?? null,
@@ -115,9 +118,11 @@ function createObjectsCheck(teamRule: TeamRule, budget: TeamRuleBudget): Problem
               !placeholderPaths.some((placeholderPath) => isPathPrefix(violation, placeholderPath)),
           )
         if (!path) return []
-        const name = `${read.scalar(object, ['kind'])} ${read.scalar(object, ['metadata', 'name'])}`
+        const name = `${read.scalarAsString(object, ['kind'])} ${read.scalarAsString(object, ['metadata', 'name'])}`
         const location = path.length === 0 ? name : `${name}, ${formatPath(path)}`
-        return [{ paths, message: `${reason}${describeRejectedValue(get(object, path))} (${location})` }]
+        return [
+          { paths, message: `${reason}${describeRejectedValue(getAtPath(object, path))} (${location})` },
+        ]
       })
 }
 
@@ -130,7 +135,7 @@ function expandPath(value: Json, [key, ...rest]: Path, parentPath: Path = []): r
   const isWildcard = key === '*' ? isObject(value) : key === '[]' && Array.isArray(value)
   return (isWildcard ? Object.keys(value as JsonObject) : [key]).flatMap((childKey) => {
     const path = [...parentPath, childKey]
-    const child = get(value, [childKey])
+    const child = getAtPath(value, [childKey])
     if (child !== undefined) return expandPath(child, rest, path)
     return rest.length === 0 && isObject(value) ? [{ path, value: null }] : []
   })
@@ -143,7 +148,7 @@ function describeRejectedValue(value: Json | undefined): string {
   return ` ${t`${text.length > 80 ? `${text.slice(0, 80)}…` : text} is not allowed.`}`
 }
 
-const buildUncheckedProblem = (reason: string, paths: readonly Path[]): Problem => ({
+const buildUncheckedProblem = (reason: string, paths: readonly Path[]): RawFinding => ({
   paths,
   message: t`${reason} This could not be checked, because the values are too large.`,
 })
@@ -174,7 +179,7 @@ function createViolationFinder(
       return [...new Map(paths.map((path) => [formatPath(path), path])).values()]
     } catch (error) {
       // A pattern takes too much work, or there are hundreds of thousands of violations.
-      if (error instanceof TemplateError || error instanceof RangeError) return null
+      if (error instanceof HelmError || error instanceof RangeError) return null
       throw error
     }
   }

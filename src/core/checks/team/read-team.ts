@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { findNearestKey } from '../../chart/catalog/fields.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import { findSimilarName } from '../../chart/catalog/fields.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { SchemaValidator } from '../../chart/catalog/schema-validator.ts'
 import { explainErrors, type HelmRejection } from '../../chart/catalog/validate.ts'
 import { Regex } from '../../text/go/regex/regex.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { cleanPaste } from '../../text/paste/clean-paste.ts'
 import { rules } from '../rules/index.ts'
@@ -33,7 +33,7 @@ export type ReadTeamResult =
   | { readonly ok: false; readonly problems: readonly TeamProblem[] }
 
 /** `cleanPaste` restores lost indentation from known chart settings, and this file has none of them. */
-const noKnownSettings: Lifetimes = { value: null, below: new Map() }
+const noKnownSettings: KnownSettingsTree = { data: null, children: new Map() }
 
 let validator: SchemaValidator | null = null
 
@@ -126,7 +126,7 @@ function findSemanticFaults(team: Team): readonly Fault[] {
 }
 
 function describeUnknownRule(id: string, ids: readonly string[], path: Path): Fault {
-  const suggestion = findNearestKey(id, ids)
+  const suggestion = findSimilarName(id, ids)
   const message = t`There is no rule "${id}".`
   return { message: suggestion === null ? message : `${message} ${t`Did you mean "${suggestion}"?`}`, path }
 }
@@ -158,7 +158,7 @@ function isValidPattern(text: string): boolean {
     new Regex(text, () => {}).matches('')
     return true
   } catch (error) {
-    if (error instanceof TemplateError) return false
+    if (error instanceof HelmError) return false
     throw error
   }
 }

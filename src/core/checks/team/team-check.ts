@@ -74,12 +74,12 @@ export function buildTeamCheck(team: Team | null, origin?: ValuesOrigin): TeamCh
   const applyTeamSeverity = (finding: Finding): readonly Finding[] => {
     const [, severity] = severityOverrides.find(([id]) => doesRuleIdMatchFinding(id, finding)) ?? []
     if (severity === 'ignore') return []
-    const markedFinding = { ...finding, ...(isBinding(finding) && { isBinding: true }) }
+    const markedFinding = { ...finding, ...(isBinding(finding) && { isEnforcedByTeam: true }) }
     if (!severity) return [markedFinding]
     // A severity set by the team applies even if facts about the host cluster are unknown.
-    const { fact: _, ...unconditionalFinding } = markedFinding
+    const { missingFact: _, ...unconditionalFinding } = markedFinding
     const isRaised = severity === 'error' && finding.severity !== 'error'
-    return [{ ...unconditionalFinding, severity, ...(isRaised && { team: title }) }]
+    return [{ ...unconditionalFinding, severity, ...(isRaised && { teamName: title }) }]
   }
 
   const findTeamAcceptance = (finding: Finding, today: string): AcceptedFinding | null => {
@@ -110,7 +110,7 @@ export function buildTeamCheck(team: Team | null, origin?: ValuesOrigin): TeamCh
       const accepted: AcceptedFinding[] = []
       const findings: Finding[] = []
       for (const finding of rawFindings.flatMap(applyTeamSeverity)) {
-        if (finding.isBinding) {
+        if (finding.isEnforcedByTeam) {
           findings.push(finding)
           continue
         }
@@ -173,7 +173,7 @@ function buildUnusedCommentFinding(comment: PlacedComment, context: CommentConte
     ...getUnusedAcceptTexts(),
     docs: [],
     paths: [],
-    place: { line, column: 1, ...(name !== undefined && { file: name }) },
+    filePosition: { line, column: 1, ...(name !== undefined && { file: name }) },
     message: explainUnusedComment(comment, context),
   }
 }

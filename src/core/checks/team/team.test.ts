@@ -2,7 +2,7 @@ import { expect, test, describe, onTestFinished, vi } from 'vitest'
 import { defaultConfig, type Config } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import type { View } from '../../derive-values.ts'
+import type { DerivedView } from '../../derive-values.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import { buildTypedTextPatch } from '../../revise-text.ts'
 import { apply } from '../../apply.ts'
@@ -14,13 +14,13 @@ import { WorkBudget } from '../../text/go/template/work-budget.ts'
 const version = (await loadVersion(defaultConfig.chart)) as LoadedChart
 
 /** Derives a values file with the file of a team. */
-function view(values: string, file = '', cluster: Partial<Config['cluster']> = {}): View {
+function view(values: string, file = '', cluster: Partial<Config['cluster']> = {}): DerivedView {
   const read = readTeamFile(file)
   if (!read.ok) throw new Error(JSON.stringify(read.problems))
   const config = apply(defaultConfig, { ...buildTypedTextPatch(defaultConfig, values, ''), cluster })
   return derive(config, version, { today: '2027-01-15', team: buildTeamCheck(read.team) })
 }
-const reportedRules = ({ findings }: View, rule: string) =>
+const reportedRules = ({ findings }: DerivedView, rule: string) =>
   findings
     .filter((finding) => finding.rule === rule)
     .map(({ severity, message }) => `${severity}: ${message}`)
@@ -80,7 +80,7 @@ describe('own rules', () => {
     const { findings } = view('', replicas, { intent: 'production' })
     expect(findings.find(({ rule }) => rule === 'three-replicas')).toMatchObject({
       severity: 'error',
-      team: 'Platform team',
+      teamName: 'Platform team',
       message: 'Production runs three replicas. 1 is not allowed.',
       paths: [['controlPlane', 'statefulSet', 'highAvailability', 'replicas']],
       fix: { title: 'Use 3 replicas', kind: 'confirm' },
@@ -102,7 +102,7 @@ describe('own rules', () => {
 
   test('cannot block the page', () => {
     const slow = '{ patternProperties: { "^(a+)+$": true }, propertyNames: { pattern: "^(a+)+$" } }'
-    const spend = vi.spyOn(WorkBudget.prototype, 'spend')
+    const spend = vi.spyOn(WorkBudget.prototype, 'chargeSteps')
     onTestFinished(() => spend.mockRestore())
     view(`${'a'.repeat(3000)}!: 1`, withSchema(slow))
     // A few steps for each character. An engine that backtracks would double them with each one.
@@ -138,9 +138,9 @@ describe('findings are accepted', () => {
     )
     expect(removeAcceptComment(text, 8)).toBe(even)
     for (const item of [text, `${even} # vcluster-wizard: accept ${rule}: A fifth follows`]) {
-      const { findings, accepted } = view(item)
+      const { findings, acceptedFindings } = view(item)
       expect(findings.filter((finding) => [rule, 'accept-unused'].includes(finding.rule))).toEqual([])
-      expect(accepted).toMatchObject([{ finding: { rule }, reason: 'A fifth follows', line: 8 }])
+      expect(acceptedFindings).toMatchObject([{ finding: { rule }, reason: 'A fifth follows', line: 8 }])
     }
   })
 

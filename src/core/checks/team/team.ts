@@ -1,7 +1,7 @@
 import type { Severity } from '../../cluster/topology/severity.ts'
-import type { Cluster, Intent } from '../../config.ts'
+import type { StatedClusterFacts, ClusterPurpose } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import type { ToolId } from '../../tool-names.ts'
+import type { InstallerId } from '../../tool-names.ts'
 
 // The types of `vcluster-wizard.yaml`, the file in which a team defines its own rules, severities, accepted
 // findings and defaults.
@@ -15,7 +15,7 @@ export interface TeamRule {
   /** A page that explains the rule. */
   readonly link?: string
   /** Limits the rule to virtual clusters with this purpose. */
-  readonly purpose?: Intent
+  readonly purpose?: ClusterPurpose
   /** The path of the setting that `values` checks, or at which a finding of `objects` is shown. */
   readonly setting?: string
   /** The schema for the values. A rule has either this or `objects`. */
@@ -39,10 +39,10 @@ interface TeamAccept {
 
 /** Facts about the virtual clusters of a team and their host cluster. */
 export interface TeamCluster extends Partial<
-  Pick<Cluster, 'platform' | 'nodes' | 'zones' | 'kubeVersion' | 'licence'>
+  Pick<StatedClusterFacts, 'platform' | 'nodes' | 'zones' | 'kubeVersion' | 'licence'>
 > {
-  readonly purpose?: Intent
-  readonly installer?: ToolId
+  readonly purpose?: ClusterPurpose
+  readonly installer?: InstallerId
   /** A file beside this one, with the output of the commands that `vcluster-wizard cluster` prints. */
   readonly facts?: string
 }

@@ -1,12 +1,12 @@
-import { type ToolId, toolNames, defaultToolId } from '../../tool-names.ts'
+import { type InstallerId, installerTraitsById, defaultInstallerId } from '../../tool-names.ts'
 import { paths } from '../topology/paths.ts'
 import { listHostOnlySettings, type DeploymentMode, detectDeploymentMode } from '../topology/without-host.ts'
 import {
   type Config,
   defaultConfig,
-  type FactId,
-  type Installer,
-  type Intent,
+  type AssumedFactId,
+  type InstallerDetails,
+  type ClusterPurpose,
   type Release,
 } from '../../config.ts'
 import { parseDnsLabel } from '../../text/formats/names.ts'
@@ -18,7 +18,7 @@ import { read } from '../../text/values/tree.ts'
 // confirms it.
 
 /** Whether the user has confirmed a fact. Otherwise, it follows from the values, or has its usual value. */
-export const isConfirmed = ({ cluster }: Pick<Config, 'cluster'>, fact: FactId): boolean =>
+export const isConfirmed = ({ cluster }: Pick<Config, 'cluster'>, fact: AssumedFactId): boolean =>
   cluster.confirmed?.includes(fact) === true
 
 /**
@@ -26,11 +26,14 @@ export const isConfirmed = ({ cluster }: Pick<Config, 'cluster'>, fact: FactId):
  * several replicas. Links and drafts from earlier releases store `development` as a silent default, so it
  * counts as stated only if it is confirmed.
  */
-export function resolvePurpose({ cluster, overrides }: Pick<Config, 'cluster' | 'overrides'>): Intent {
+export function resolvePurpose({
+  cluster,
+  overrides,
+}: Pick<Config, 'cluster' | 'overrides'>): ClusterPurpose {
   if (cluster.intent !== 'development' || isConfirmed({ cluster }, 'purpose')) return cluster.intent
   // The chart defaults have 1 replica, so the overrides are enough.
-  const replicas = read.number(overrides, paths.replicas) ?? 1
-  const hasEtcd = read.flag(overrides, paths.deployedEtcdEnabled)
+  const replicas = read.number(overrides, paths.controlPlaneReplicas) ?? 1
+  const hasEtcd = read.isTrue(overrides, paths.deployedEtcdEnabled)
   const members = hasEtcd ? (read.number(overrides, paths.etcdReplicas) ?? 1) : 1
   return Math.max(replicas, members) > 1 ? 'production' : 'development'
 }
@@ -112,16 +115,16 @@ export function renameToMatchSelectors<Named extends Pick<Release, 'name' | 'nam
  * An `Installer` with the usual name and namespace of the tool's own object, such as a HelmRelease or
  * Application.
  */
-export const buildDefaultInstaller = (tool: ToolId, { name, namespace }: Release): Installer => ({
+export const buildDefaultInstaller = (tool: InstallerId, { name, namespace }: Release): InstallerDetails => ({
   tool,
   name,
-  namespace: toolNames[tool].objectNamespace ?? namespace,
+  namespace: installerTraitsById[tool].objectNamespace ?? namespace,
 })
 
 type InstallationConfig = Pick<Config, 'cluster' | 'release' | 'overrides'>
 
 /** The tools that are assumed if the user names none. With these, the values decide the deployment mode. */
-const defaultTools: readonly ToolId[] = ['helm', 'vcluster']
+const defaultTools: readonly InstallerId[] = ['helm', 'vcluster']
 
 /**
  * Standalone or Docker if the virtual cluster has no host cluster; null if it runs as pods. For a running
@@ -151,14 +154,14 @@ export function resolveDeploymentMode({
  * Helm, or for a new virtual cluster on the user's own computer the vCluster CLI, which needs no other
  * program.
  */
-export function resolveInstaller(config: InstallationConfig): Installer {
+export function resolveInstaller(config: InstallationConfig): InstallerDetails {
   const { cluster, release } = config
   const isLocal = cluster.previous === null && cluster.platform === 'kind' && !release.isUpgrade
   const installer =
     cluster.previous?.installer ??
-    buildDefaultInstaller(cluster.tool ?? (isLocal ? 'vcluster' : defaultToolId), release)
+    buildDefaultInstaller(cluster.tool ?? (isLocal ? 'vcluster' : defaultInstallerId), release)
   const deploymentMode = resolveDeploymentMode(config)
-  return deploymentMode && !toolNames[installer.tool].managesMachines
+  return deploymentMode && !installerTraitsById[installer.tool].managesMachines
     ? buildDefaultInstaller(deploymentMode, release)
     : installer
 }

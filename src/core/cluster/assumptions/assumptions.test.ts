@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
-import { type Config, defaultConfig, type Patch } from '../../config.ts'
+import { type Config, defaultConfig, type ConfigPatch } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { resolveInstaller, isNameAssumed, resolvePurpose, renameRelease } from './assume.ts'
 import { confirmFacts, buildInstallerPatch, isInstallerAssumed } from './facts.ts'
 
 const long = 'a'.repeat(63)
-const after = (...patches: readonly Patch[]): Config => patches.reduce(apply, defaultConfig)
+const after = (...patches: readonly ConfigPatch[]): Config => patches.reduce(apply, defaultConfig)
 
 const pods = (replicas: number, more: JsonObject = {}): JsonObject => ({
   controlPlane: { statefulSet: { highAvailability: { replicas }, ...more } },
@@ -69,7 +69,7 @@ describe('the name', () => {
   })
 })
 
-test.each<readonly [string, string, string, string, Patch['release']]>([
+test.each<readonly [string, string, string, string, ConfigPatch['release']]>([
   ['follows the release name', 'a', 'vcluster-a', 'b', { name: 'b', namespace: 'vcluster-b' }],
   ['stays if the user chose it', 'a', 'team', 'b', { name: 'b' }],
   [

@@ -1,5 +1,5 @@
-import type { Cluster, Fleet } from '../../config.ts'
-import { toolNames } from '../../tool-names.ts'
+import type { StatedClusterFacts, Fleet } from '../../config.ts'
+import { installerTraitsById } from '../../tool-names.ts'
 
 // A fleet is a group of virtual clusters that share one values file and differ only in their name and
 // namespace.
@@ -8,10 +8,14 @@ import { toolNames } from '../../tool-names.ts'
  * The fleet settings, if the values are for several new virtual clusters and the tool supports that;
  * otherwise null.
  */
-export function getActiveFleet({ fleet, previous: runningRelease, tool = 'helm' }: Cluster): Fleet | null {
+export function getActiveFleet({
+  fleet,
+  previous: runningRelease,
+  tool = 'helm',
+}: StatedClusterFacts): Fleet | null {
   if (!fleet || fleet.kind === 'one') return null
   const isNewInstallation = runningRelease === null
-  return isNewInstallation && toolNames[tool].hasFleet ? fleet : null
+  return isNewInstallation && installerTraitsById[tool].hasFleet ? fleet : null
 }
 
 export const maxFleetSize = 100

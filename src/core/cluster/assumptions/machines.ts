@@ -2,7 +2,7 @@ import { paths } from '../topology/paths.ts'
 import { dockerSection, type DeploymentMode } from '../topology/without-host.ts'
 import type { Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { resolveDeploymentMode } from './assume.ts'
 
 // Works out the machines of a virtual cluster that runs without a host cluster: on Linux machines
@@ -17,26 +17,26 @@ export interface Machine {
 }
 
 /** The machines of a virtual cluster that needs no host cluster. */
-export interface Machines {
+export interface MachinePlan {
   readonly deploymentMode: DeploymentMode
   /** All machines, with those of the control plane first. */
-  readonly all: readonly Machine[]
-  readonly controlPlanes: number
-  readonly workers: number
+  readonly machines: readonly Machine[]
+  readonly controlPlaneCount: number
+  readonly workerCount: number
   readonly store: 'sqlite' | 'embedded-etcd' | 'external-database' | 'external-etcd'
   /** Nobody has stated the number of machines. */
-  readonly isAssumed: boolean
+  readonly isCountAssumed: boolean
 }
 
-function readBackingStore(overrides: JsonObject): Machines['store'] {
-  if (read.flag(overrides, paths.embeddedEtcdEnabled)) return 'embedded-etcd'
-  if (read.flag(overrides, paths.externalDatabaseEnabled)) return 'external-database'
-  return read.flag(overrides, paths.externalEtcdEnabled) ? 'external-etcd' : 'sqlite'
+function readBackingStore(overrides: JsonObject): MachinePlan['store'] {
+  if (read.isTrue(overrides, paths.embeddedEtcdEnabled)) return 'embedded-etcd'
+  if (read.isTrue(overrides, paths.externalDatabaseEnabled)) return 'external-database'
+  return read.isTrue(overrides, paths.externalEtcdEnabled) ? 'external-etcd' : 'sqlite'
 }
 
 /** The workers of a Docker cluster, as they are in the file. */
 export const readDockerWorkers = (overrides: JsonObject): readonly JsonObject[] =>
-  read.maps(overrides, [...dockerSection, 'nodes'])
+  read.objectList(overrides, [...dockerSection, 'nodes'])
 
 export const joinNodeEnabledPath = splitDottedPath('controlPlane.standalone.joinNode.enabled')
 
@@ -50,13 +50,13 @@ const minHaNodes = 3
  * Returns null if the virtual cluster runs as pods in a host cluster. For Standalone, `cluster.nodes` is the
  * number of machines; for Docker, the values list the workers.
  */
-export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overrides'>): Machines | null {
+export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overrides'>): MachinePlan | null {
   const deploymentMode = resolveDeploymentMode(config)
   if (deploymentMode === null) return null
   const { overrides, release } = config
   const statedMachineCount = config.cluster.nodes
   const store = readBackingStore(overrides)
-  const controlPlaneRunsWorkloads = get(overrides, joinNodeEnabledPath) !== false
+  const controlPlaneRunsWorkloads = getAtPath(overrides, joinNodeEnabledPath) !== false
   const mayHaveQuorum = statedMachineCount === null || statedMachineCount >= minHaNodes
   const isHighlyAvailable = deploymentMode === 'standalone' && store !== 'sqlite' && mayHaveQuorum
   const controlPlaneCount = isHighlyAvailable ? minHaNodes : 1
@@ -64,18 +64,18 @@ export function planMachines(config: Pick<Config, 'cluster' | 'release' | 'overr
   const assumedMachineCount = controlPlaneRunsWorkloads ? controlPlaneCount : controlPlaneCount + 1
   const names =
     deploymentMode === 'docker'
-      ? [release.name, ...readDockerWorkers(overrides).map((node) => read.text(node, ['name']))]
+      ? [release.name, ...readDockerWorkers(overrides).map((node) => read.string(node, ['name']))]
       : listStandaloneNames(statedMachineCount ?? assumedMachineCount)
   return {
     deploymentMode,
-    all: names.map((name, index) => {
+    machines: names.map((name, index) => {
       const isControlPlane = index < controlPlaneCount
       return { name, isControlPlane, runsWorkloads: !isControlPlane || controlPlaneRunsWorkloads }
     }),
-    controlPlanes: controlPlaneCount,
-    workers: names.length - controlPlaneCount,
+    controlPlaneCount,
+    workerCount: names.length - controlPlaneCount,
     store,
-    isAssumed: deploymentMode === 'standalone' && statedMachineCount === null,
+    isCountAssumed: deploymentMode === 'standalone' && statedMachineCount === null,
   }
 }
 

@@ -1,4 +1,4 @@
-import type { Config, Patch } from '../../config.ts'
+import type { Config, ConfigPatch } from '../../config.ts'
 
 // If the host cluster has too few nodes, the user can accept that or plan to add nodes. The decision is
 // stored as an ID in `confirmedChecks`, such as `nodes/add/2/3` (has 2, needs 3). The ID includes the counts,
@@ -23,7 +23,7 @@ export const acceptNodeShortage = (
   config: Pick<Config, 'confirmedChecks'>,
   nodes: number,
   neededNodes: number,
-): Patch => ({
+): ConfigPatch => ({
   confirmedChecks: replaceNodeDecision(config, buildAcceptedShortageId(nodes, neededNodes)),
 })
 
@@ -32,13 +32,13 @@ export const planToAddNodes = (
   config: Pick<Config, 'confirmedChecks'>,
   nodes: number,
   neededNodes: number,
-): Patch => ({
+): ConfigPatch => ({
   confirmedChecks: replaceNodeDecision(config, `${addPrefix}${nodes}/${neededNodes}`),
   cluster: { nodes: neededNodes },
 })
 
 /** Sets the number of nodes, and drops any earlier decision. */
-export const setNodeCount = (config: Pick<Config, 'confirmedChecks'>, nodes: number | null): Patch => ({
+export const setNodeCount = (config: Pick<Config, 'confirmedChecks'>, nodes: number | null): ConfigPatch => ({
   confirmedChecks: replaceNodeDecision(config),
   cluster: { nodes },
 })

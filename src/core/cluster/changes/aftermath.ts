@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { findHostCoredns } from '../topology/workloads.ts'
+import { findCorednsSyncedToHost } from '../topology/workloads.ts'
 import type { Path } from '../../text/json.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
 import {
   getChartMinorNumber,
-  findReleaseWorkloads,
+  findReleaseObjects,
   countWorkloadReplicas,
   type RenderedRelease,
   readReleaseValue,
@@ -25,7 +25,7 @@ const countObjects = ({ manifests }: RenderedRelease, kind: string): number =>
   manifests.filter(({ object }) => object?.['kind'] === kind).length
 
 const countDnsReplicas = (state: RenderedRelease): number =>
-  findHostCoredns(state.effective, getChartMinorNumber(state))?.replicas ?? 0
+  findCorednsSyncedToHost(state.effective, getChartMinorNumber(state))?.replicas ?? 0
 
 const podSecurityPath = 'policies.podSecurityStandard'
 
@@ -34,8 +34,8 @@ const reportLossIf = (isLost: boolean, path: string, title: string, explanation:
 
 /** Lists the protections that are lost when the release changes from `from` to `to`, the worst first. */
 export function listPermanentLosses(from: RenderedRelease, to: RenderedRelease): readonly Loss[] {
-  const oldReplicas = countWorkloadReplicas(findReleaseWorkloads(from).controlPlane)
-  const newReplicas = countWorkloadReplicas(findReleaseWorkloads(to).controlPlane)
+  const oldReplicas = countWorkloadReplicas(findReleaseObjects(from).controlPlane)
+  const newReplicas = countWorkloadReplicas(findReleaseObjects(to).controlPlane)
   const isKindRemoved = (kind: string): boolean =>
     countObjects(from, kind) > 0 && countObjects(to, kind) === 0
   return [

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { storeDisplayNames } from '../topology/stores.ts'
 import { type Json, type Path, isObject } from '../../text/json.ts'
 import { redact } from '../secrets/redact.ts'
-import { diffValues, get, isPathPrefix, set, splitDottedPath } from '../../text/values/tree.ts'
+import { diffValues, getAtPath, isPathPrefix, setAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, summariseEffect } from './effect.ts'
 import type { RenderedRelease } from './state.ts'
 import { getReleaseStore } from './stores.ts'
@@ -25,7 +25,7 @@ const maxValueLength = 48
 /** Describes an effect in a sentence, with the old and new value of the setting that causes it. */
 export function describeEffect(from: RenderedRelease, to: RenderedRelease, effect: ChangeEffect): string {
   const path = findCauseOfEffect(effect, from, to, listUserChangedPaths(from, to))
-  const summary = summariseEffect(effect.effect)
+  const summary = summariseEffect(effect.name)
   if (!path && from.catalog.chartVersion === to.catalog.chartVersion) return summary
   const { before, after } = formatOldAndNewValue(from, to, path)
   return before === after ? summary : t`From ${before} to ${after}: ${summary}`
@@ -57,22 +57,24 @@ export function findCauseOfEffect(
 ): Path | null {
   const mainPath = effect.paths[0] ?? null
   // A rejected setting is the cause whether or not it has changed.
-  if (effect.effect === 'chart-refuses') return mainPath
+  if (effect.name === 'chart-refuses') return mainPath
 
   // A new store takes several settings, which are shown as one change. Effects on the pods of etcd keep their
   // own setting.
   const isStoreChange =
     getReleaseStore(from) !== getReleaseStore(to) &&
     effect.paths.some((path) => isPathPrefix(storeChangePath, path))
-  if (isStoreChange && effect.part !== 'etcd') return storeChangePath
+  if (isStoreChange && effect.affectedComponent !== 'etcd') return storeChangePath
 
-  const suspectPaths = effect.within ? [...effect.paths, effect.within] : effect.paths
+  const suspectPaths = effect.fallbackSectionPath
+    ? [...effect.paths, effect.fallbackSectionPath]
+    : effect.paths
   for (const suspectPath of suspectPaths) {
     const cause = changedPaths.find((changedPath) => isPathPrefix(suspectPath, changedPath))
     if (cause) return cause
   }
   // A setting that a version between the two releases lacks can be the same in both.
-  return effect.effect === 'setting-dropped' ? mainPath : null
+  return effect.name === 'setting-dropped' ? mainPath : null
 }
 
 /** Formats the two values of a setting. Without a path, it returns the two chart versions. */
@@ -90,19 +92,19 @@ export function formatOldAndNewValue(
   const areBothSetAndAlike = before === after && before !== t`not set`
   if (!areBothSetAndAlike) return { before, after }
   // Only quotes tell the number 20 from the text "20".
-  const wasText = typeof get(from.effective, path) === 'string'
-  const isText = typeof get(to.effective, path) === 'string'
+  const wasText = typeof getAtPath(from.effective, path) === 'string'
+  const isText = typeof getAtPath(to.effective, path) === 'string'
   if (wasText === isText) return { before, after }
   return wasText ? { before: `"${before}"`, after } : { before, after: `"${after}"` }
 }
 
 /** Formats the value at a path, shortened and without secrets. */
 export function formatRedactedSetting({ effective }: RenderedRelease, path: Path): string {
-  const value = get(effective, path)
+  const value = getAtPath(effective, path)
   if (value === undefined || value === null || value === '') return t`not set`
   // Redaction depends on the keys, so it gets the value with its whole path.
-  const valueInTree = set({}, path, value)
-  const redactedValue = get(redact(valueInTree).values, path)
+  const valueInTree = setAtPath({}, path, value)
+  const redactedValue = getAtPath(redact(valueInTree).values, path)
   const text = formatValue(redactedValue) || t`not set`
   return text.length > maxValueLength ? `${text.slice(0, maxValueLength)}…` : text
 }

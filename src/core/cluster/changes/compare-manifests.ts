@@ -2,7 +2,14 @@ import { pluralSuffix, t } from '../../../i18n/index.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
 import { parseQuantity } from '../../text/formats/quantity.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
-import { type PathChange, equals, get, diffValues, formatPath, read } from '../../text/values/tree.ts'
+import {
+  type PathChange,
+  isSameJson,
+  getAtPath,
+  diffValues,
+  formatPath,
+  read,
+} from '../../text/values/tree.ts'
 
 // Compares the Kubernetes objects of a Helm release before and after an upgrade: which are added, removed or
 // changed, and which changes the API server will reject because a field is immutable. Start reading at
@@ -18,13 +25,13 @@ function diffKubernetesValues(
   after: Json | undefined,
   path: Path,
 ): readonly PathChange[] {
-  if (equals(before, after)) return []
+  if (isSameJson(before, after)) return []
   const maps = isObject(before) && isObject(after) ? [before, after] : convertListsToMaps(before, after)
   if (!maps) return [{ path, before, after }]
   const [oldMap = {}, newMap = {}] = maps
   const keys = new Set([...Object.keys(newMap), ...Object.keys(oldMap)])
   const nestedChanges = [...keys].flatMap((key) =>
-    diffKubernetesValues(get(oldMap, [key]), get(newMap, [key]), [...path, key]),
+    diffKubernetesValues(getAtPath(oldMap, [key]), getAtPath(newMap, [key]), [...path, key]),
   )
   // If no item differs, only their order does, and the list is reported as a whole.
   return nestedChanges.length > 0 ? nestedChanges : [{ path, before, after }]
@@ -50,7 +57,7 @@ function mapItemsToNames(list: JsonArray): JsonObject | null {
 }
 
 function readItemName(item: Json): string {
-  const name = get(item, ['name']) ?? get(item, ['metadata', 'name'])
+  const name = getAtPath(item, ['name']) ?? getAtPath(item, ['metadata', 'name'])
   return typeof name === 'string' ? name : ''
 }
 
@@ -182,18 +189,17 @@ function findRejectedChanges(
   const paths = [
     ...(immutableFieldsByKind.get(kind) ?? []).map((path) => path.split('.')),
     ...(kind === 'StatefulSet'
-      ? findImmutableStatefulSetChanges(read.map(before, ['spec']), read.map(after, ['spec'])).map((key) => [
-          'spec',
-          key,
-        ])
+      ? findImmutableStatefulSetChanges(read.object(before, ['spec']), read.object(after, ['spec'])).map(
+          (key) => ['spec', key],
+        )
       : []),
     ...(kind === 'Service' ? findImmutableServiceChanges(before, after).map((key) => ['spec', key]) : []),
     ...(kind === 'PersistentVolumeClaim' ? findImmutableClaimChanges(before, after, changes) : []),
     ...(isFrozen(kind, before) ? frozenFields : []),
   ]
   return paths
-    .map((path) => ({ path, before: get(before, path), after: get(after, path) }))
-    .filter((field) => !equals(field.before, field.after))
+    .map((path) => ({ path, before: getAtPath(before, path), after: getAtPath(after, path) }))
+    .filter((field) => !isSameJson(field.before, field.after))
 }
 
 /** The immutable fields that differ between two specs of a StatefulSet. */
@@ -218,14 +224,14 @@ export type ServiceField = 'clusterIP' | 'loadBalancerClass' | 'ipFamilies'
  * (`ValidateServiceUpdate`).
  */
 export function findImmutableServiceChanges(before: JsonObject, after: JsonObject): readonly ServiceField[] {
-  const [oldSpec, newSpec] = [read.map(before, ['spec']), read.map(after, ['spec'])]
-  const types = [read.text(oldSpec, ['type']), read.text(newSpec, ['type'])]
+  const [oldSpec, newSpec] = [read.object(before, ['spec']), read.object(after, ['spec'])]
+  const types = [read.string(oldSpec, ['type']), read.string(newSpec, ['type'])]
   if (types.includes('ExternalName')) return []
-  const [oldAddress, newAddress] = [read.text(oldSpec, ['clusterIP']), read.text(newSpec, ['clusterIP'])]
+  const [oldAddress, newAddress] = [read.string(oldSpec, ['clusterIP']), read.string(newSpec, ['clusterIP'])]
   const [, newType] = types
   // A headless Service (`None`) stays headless without a new address, which these two types do not allow.
   const lacksNeededAddress = oldAddress === 'None' && (newType === 'NodePort' || newType === 'LoadBalancer')
-  const [oldClass, newClass] = [oldSpec, newSpec].map((spec) => read.text(spec, ['loadBalancerClass']))
+  const [oldClass, newClass] = [oldSpec, newSpec].map((spec) => read.string(spec, ['loadBalancerClass']))
   const staysLoadBalancer = types.every((type) => type === 'LoadBalancer')
   const oldIpFamily = readIpFamily(oldSpec)
   const changedFields: ServiceField[] = []
@@ -254,7 +260,7 @@ function findImmutableClaimChanges(
   const immutablePaths = [...new Set(keys)]
     .filter((key) => !mutableClaimFields.has(key))
     .map((key) => ['spec', key])
-  return isSmaller(get(after, storageRequestPath), get(before, storageRequestPath))
+  return isSmaller(getAtPath(after, storageRequestPath), getAtPath(before, storageRequestPath))
     ? [...immutablePaths, storageRequestPath]
     : immutablePaths
 }
@@ -309,7 +315,7 @@ function listRenderedObjects(manifests: readonly Manifest[]): readonly RenderedO
   return manifests.flatMap(({ source, object }) => {
     const kind = object?.['kind']
     if (!object || typeof kind !== 'string') return []
-    const { namespace, name } = read.map(object, ['metadata'])
+    const { namespace, name } = read.object(object, ['metadata'])
     return [{ ref: { kind, namespace: toNameText(namespace), name: toNameText(name) ?? '' }, source, object }]
   })
 }

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import { storeDisplayNames, storeEnabledPaths } from '../topology/stores.ts'
 import type { Edit } from '../../config.ts'
 import type { Json, Path, JsonObject } from '../../text/json.ts'
-import { doPathsOverlap, diffValues, equals, get, splitDottedPath } from '../../text/values/tree.ts'
+import { doPathsOverlap, diffValues, isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { ChangeEffect } from './effect.ts'
 import type { StepName } from './steps.ts'
 import { listChangeEffects } from './effects.ts'
@@ -19,13 +19,13 @@ import { readEtcdTagWithDigest, readKubernetesTag } from './versions.ts'
 // new values.
 
 /** A change to the new values that removes an effect. */
-export interface Correction {
+export interface ValueCorrection {
   /** The label of the button: `Keep 20Gi`. */
   readonly title: string
   readonly edits: readonly Edit[]
 }
 
-export interface EffectCorrection extends Correction {
+export interface EffectCorrection extends ValueCorrection {
   /** The effect that the correction removes. */
   readonly effect: ChangeEffect
 }
@@ -34,8 +34,8 @@ export interface EffectCorrection extends Correction {
 interface CorrectedRelease {
   readonly corrections: readonly EffectCorrection[]
   /** The effects that no value can avoid. If there are any, the change is not possible. */
-  readonly open: readonly ChangeEffect[]
-  readonly to: RenderedRelease
+  readonly unavoidableEffects: readonly ChangeEffect[]
+  readonly release: RenderedRelease
   readonly effects: readonly ChangeEffect[]
 }
 
@@ -43,7 +43,7 @@ interface CorrectedRelease {
  * How the user still gets a change that an upgrade alone cannot make: by manual steps, or only with a second
  * virtual cluster.
  */
-export type WayForward = 'steps' | 'new-cluster'
+export type UpgradeWorkaround = 'steps' | 'new-cluster'
 
 /** The steps that correct the new values before anything changes in the cluster. */
 const correctingSteps: ReadonlySet<StepName> = new Set([
@@ -81,7 +81,7 @@ const plainLinePattern = /^[^\n{]+$/
  * Corrects the new values one effect at a time, because each correction can change the remaining effects.
  * @param render renders the new chart with other overrides
  */
-export function keepRunningValues(
+export function applyValueCorrections(
   from: RenderedRelease,
   to: RenderedRelease,
   render: (overrides: JsonObject) => RenderedRelease,
@@ -93,10 +93,15 @@ export function keepRunningValues(
     const correction = findNextCorrection(from, correctedRelease, effects)
     if (!correction) break
     corrections.push(correction)
-    correctedRelease = render(correction.edits.reduce(applyEdit, correctedRelease.overrides))
+    correctedRelease = render(correction.edits.reduce(applyEditToValues, correctedRelease.overrides))
     effects = listChangeEffects(from, correctedRelease)
   }
-  return { corrections, open: effects.filter(needsValueCorrection), to: correctedRelease, effects }
+  return {
+    corrections,
+    unavoidableEffects: effects.filter(needsValueCorrection),
+    release: correctedRelease,
+    effects,
+  }
 }
 
 function findNextCorrection(
@@ -106,7 +111,7 @@ function findNextCorrection(
 ): EffectCorrection | null {
   const effectsToCorrect = effects.filter(needsValueCorrection)
   // Reducing replicas comes last, because keeping the old store may make it unnecessary.
-  const replicaEffects = effectsToCorrect.filter(({ steps }) => steps.includes('one-replica'))
+  const replicaEffects = effectsToCorrect.filter(({ remedySteps }) => remedySteps.includes('one-replica'))
   const otherEffects = effectsToCorrect.filter((effect) => !replicaEffects.includes(effect))
   for (const effect of [...otherEffects, ...replicaEffects]) {
     const correction = findValueCorrection(from, to, effect)
@@ -116,13 +121,13 @@ function findNextCorrection(
 }
 
 /** Checks whether the new values must be corrected first, which may change all other effects. */
-export function needsValueCorrection({ steps }: ChangeEffect): boolean {
-  return steps.some((step) => correctingSteps.has(step))
+export function needsValueCorrection({ remedySteps }: ChangeEffect): boolean {
+  return remedySteps.some((step) => correctingSteps.has(step))
 }
 
-export function findWayForward({ steps }: ChangeEffect): WayForward | undefined {
-  if (steps.some((step) => revertingSteps.has(step))) return 'new-cluster'
-  if (steps.some((step) => manualSteps.has(step))) return 'steps'
+export function findUpgradeWorkaround({ remedySteps }: ChangeEffect): UpgradeWorkaround | undefined {
+  if (remedySteps.some((step) => revertingSteps.has(step))) return 'new-cluster'
+  if (remedySteps.some((step) => manualSteps.has(step))) return 'steps'
   return undefined
 }
 
@@ -134,8 +139,8 @@ export function findValueCorrection(
   from: RenderedRelease,
   to: RenderedRelease,
   effect: ChangeEffect,
-): Correction | null {
-  const [firstStep] = effect.steps
+): ValueCorrection | null {
+  const [firstStep] = effect.remedySteps
   if (firstStep === 'one-replica') return buildSingleReplicaCorrection()
   if (firstStep === 'keep-kubernetes') return buildKubernetesCorrection(from, to)
   if (firstStep === 'keep-etcd') return buildEtcdCorrection(from)
@@ -143,13 +148,13 @@ export function findValueCorrection(
   return buildRestoringCorrection(from, to, effect)
 }
 
-function buildSingleReplicaCorrection(): Correction {
+function buildSingleReplicaCorrection(): ValueCorrection {
   const replicaCount = 1
   const path = splitDottedPath('controlPlane.statefulSet.highAvailability.replicas')
   return { title: t`Use ${String(replicaCount)} replica`, edits: [{ op: 'set', path, value: replicaCount }] }
 }
 
-function buildKubernetesCorrection(from: RenderedRelease, to: RenderedRelease): Correction {
+function buildKubernetesCorrection(from: RenderedRelease, to: RenderedRelease): ValueCorrection {
   // Each distribution has its own tags; those of k8s are plain versions, so `v1.30.2-k3s1` becomes `v1.30.2`.
   const isSameDistro = getReleaseDistro(from) === getReleaseDistro(to)
   const runningTag = isSameDistro
@@ -158,19 +163,19 @@ function buildKubernetesCorrection(from: RenderedRelease, to: RenderedRelease): 
   return buildTagCorrection(buildKubernetesVersionEdit(to, runningTag).path, runningTag)
 }
 
-function buildEtcdCorrection(from: RenderedRelease): Correction {
+function buildEtcdCorrection(from: RenderedRelease): ValueCorrection {
   const path = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.image.tag')
   return buildTagCorrection(path, readEtcdTagWithDigest(from))
 }
 
-function buildTagCorrection(path: Path, imageTag: string): Correction {
+function buildTagCorrection(path: Path, imageTag: string): ValueCorrection {
   // The digest of an image is too long for a button.
   const tagWithoutDigest = imageTag.replace(/@.*$/, '')
   return { title: t`Keep ${tagWithoutDigest}`, edits: [{ op: 'set', path, value: imageTag }] }
 }
 
 /** Sets fsGroup to the ID of the new user, who can then use the existing files. */
-function buildFsGroupCorrection(to: RenderedRelease): Correction {
+function buildFsGroupCorrection(to: RenderedRelease): ValueCorrection {
   const userId =
     readReleaseValue(to, `${securitySection}.containerSecurityContext.runAsUser`) ??
     readReleaseValue(to, `${securitySection}.podSecurityContext.runAsUser`)
@@ -186,16 +191,17 @@ function buildRestoringCorrection(
   from: RenderedRelease,
   to: RenderedRelease,
   effect: ChangeEffect,
-): Correction | null {
+): ValueCorrection | null {
   let edits = buildRestoringEdits(from, to, effect.paths)
-  if (edits.length === 0 && effect.within) edits = buildRestoringEdits(from, to, [effect.within])
+  if (edits.length === 0 && effect.fallbackSectionPath)
+    edits = buildRestoringEdits(from, to, [effect.fallbackSectionPath])
   const [firstEdit] = edits
   if (!firstEdit) return null
 
   const mainCausePath = effect.paths[0] ?? null
-  const isCausedByNewStore = equals(mainCausePath, storeEnabledPaths[getReleaseStore(to)])
+  const isCausedByNewStore = isSameJson(mainCausePath, storeEnabledPaths[getReleaseStore(to)])
   if (isCausedByNewStore) return { title: t`Keep ${storeDisplayNames[getReleaseStore(from)]}`, edits }
-  return { title: formatKeepTitle(get(from.effective, firstEdit.path)), edits }
+  return { title: formatKeepTitle(getAtPath(from.effective, firstEdit.path)), edits }
 }
 
 /**
@@ -213,8 +219,8 @@ function buildRestoringEdits(
     .filter(({ path }) => shouldRestore(path) && supportsSetting(to.catalog, path))
     .map(({ path, before }): Edit => {
       const oldValue = before ?? null
-      const newDefault = get(to.catalog.defaults, path) ?? null
-      return equals(oldValue, newDefault) ? { op: 'unset', path } : { op: 'set', path, value: oldValue }
+      const newDefault = getAtPath(to.catalog.defaults, path) ?? null
+      return isSameJson(oldValue, newDefault) ? { op: 'unset', path } : { op: 'set', path, value: oldValue }
     })
 }
 
@@ -232,7 +238,7 @@ function formatKeepTitle(value: Json | undefined): string {
  * setting keeps the old etcd running until its data is copied, so the old settings of its StatefulSet are
  * restored too. Source: vcluster-docs migrate-etcd-backing-store.mdx, chart/templates/etcd-statefulset.yaml.
  */
-export function buildEtcdMigration(from: RenderedRelease, to: RenderedRelease): Correction | null {
+export function buildEtcdMigration(from: RenderedRelease, to: RenderedRelease): ValueCorrection | null {
   if (getReleaseStore(from) !== 'deployed-etcd' || getReleaseStore(to) !== 'embedded-etcd') return null
   const enableMigration: Edit = { op: 'set', path: splitDottedPath(etcdMigrationFlag), value: true }
   const statefulSetPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet')

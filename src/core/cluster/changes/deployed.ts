@@ -19,7 +19,7 @@ const chartsPath = splitDottedPath('experimental.deploy.vcluster.helm')
 function readObjectId(text: string): string | null {
   try {
     const object = fromYaml(text)
-    const readField = (path: string): string => read.scalar(object, splitDottedPath(path))
+    const readField = (path: string): string => read.scalarAsString(object, splitDottedPath(path))
     if (readField('kind') === '') return null
     return [
       readField('apiVersion'),
@@ -38,7 +38,7 @@ function readObjectId(text: string): string | null {
  * because any change to it may remove an object.
  */
 function listObjectIds({ effective }: RenderedRelease, path: Path): readonly string[] {
-  const documents = read.text(effective, path).split('\n---')
+  const documents = read.string(effective, path).split('\n---')
   if (path === manifestsPath) return documents.flatMap((document) => readObjectId(document) ?? [])
   return documents.flatMap((document) => {
     const textWithoutActions = document.replaceAll(/\{\{[^{}]*\}\}/g, (action) =>
@@ -51,9 +51,9 @@ function listObjectIds({ effective }: RenderedRelease, path: Path): readonly str
 }
 
 const listHelmReleases = ({ effective }: RenderedRelease): readonly string[] =>
-  read.maps(effective, chartsPath).map((entry) => {
-    const name = read.text(entry, ['release', 'name']) || read.text(entry, ['chart', 'name'])
-    return `${read.text(entry, ['release', 'namespace']) || 'default'}/${name}`
+  read.objectList(effective, chartsPath).map((entry) => {
+    const name = read.string(entry, ['release', 'name']) || read.string(entry, ['chart', 'name'])
+    return `${read.string(entry, ['release', 'namespace']) || 'default'}/${name}`
   })
 
 /**
@@ -66,7 +66,7 @@ export function listDeletedDeployEffects(
 ): readonly ChangeEffect[] {
   const textPaths = [manifestsPath, templatePath]
   const changedPaths = textPaths.filter(
-    (path) => read.text(from.effective, path) !== read.text(to.effective, path),
+    (path) => read.string(from.effective, path) !== read.string(to.effective, path),
   )
   const newObjectIds = new Set(
     changedPaths.length > 0 ? textPaths.flatMap((path) => listObjectIds(to, path)) : [],

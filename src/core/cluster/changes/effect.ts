@@ -8,24 +8,24 @@ import type { StepName } from './steps.ts'
 
 /** One effect of a change on the running virtual cluster. */
 export interface ChangeEffect {
-  readonly effect: EffectName
+  readonly name: EffectName
   readonly severity: Severity
-  readonly steps: readonly StepName[]
+  readonly remedySteps: readonly StepName[]
   /**
    * The settings that cause it, the most specific first. Reverting them removes the effect. Empty if the
    * version causes it.
    */
   readonly paths: readonly Path[]
   /** The section to revert if none of `paths` differs. */
-  readonly within?: Path
+  readonly fallbackSectionPath?: Path
   /** Missing if the effect concerns the control plane. */
-  readonly part?: 'etcd'
+  readonly affectedComponent?: 'etcd'
 }
 
 /** The worst effect of the whole change: as a sentence, and in a few words for lists. */
-export interface Headline {
+export interface WorstEffectTexts {
   readonly title: string
-  readonly short: string
+  readonly shortTitle: string
   /** The explanation of the worst effect; empty if there is only a restart. */
   readonly detail: string
 }
@@ -37,10 +37,12 @@ export interface Headline {
 export const createEffect = (
   name: EffectName,
   paths: readonly Path[] = [],
-  details: Partial<Pick<ChangeEffect, 'severity' | 'steps' | 'part' | 'within'>> = {},
+  details: Partial<
+    Pick<ChangeEffect, 'severity' | 'remedySteps' | 'affectedComponent' | 'fallbackSectionPath'>
+  > = {},
 ): ChangeEffect => {
   const { severity, steps } = effectKinds[name]
-  return { effect: name, severity, steps, paths, ...details }
+  return { name, severity, remedySteps: steps, paths, ...details }
 }
 
 /**

@@ -1,10 +1,10 @@
 import { assert, asyncProperty, constantFrom, subarray } from 'fast-check'
 import { expect, it, test } from 'vitest'
-import { minors } from '../../chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { defaultConfig } from '../../config.ts'
 import { renderReleaseForComparison } from '../../derive.ts'
-import { getPatchCatalog } from '../../index.ts'
+import { getCatalogOfExactVersion } from '../../index.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { cases } from './cases.fixture.ts'
 import type { ChangeEffect } from './effect.ts'
@@ -12,8 +12,8 @@ import { listChangeEffects } from './effects.ts'
 import { renderedState, nestedValues } from './state.fixture.ts'
 
 const letters = { error: 'E', warning: 'W', info: 'I' } as const
-const brief = ({ severity, effect, steps }: ChangeEffect): string =>
-  [letters[severity], effect, ...steps].join(' ')
+const brief = ({ severity, name, remedySteps }: ChangeEffect): string =>
+  [letters[severity], name, ...remedySteps].join(' ')
 
 /** The effects of a change. Values are keyed by dotted path. */
 async function effectsBetween(
@@ -88,11 +88,15 @@ const places = [
 
 test('no difference has no effect', async () => {
   await assert(
-    asyncProperty(constantFrom(...minors), subarray(places, { maxLength: 4 }), async (chart, some) => {
-      const state = await renderedState(chart, nestedValues(Object.fromEntries(some)))
-      const found = listChangeEffects(state, { ...state })
-      expect(found.filter(({ effect }) => effect !== 'no-restart' && effect !== 'chart-refuses')).toEqual([])
-    }),
+    asyncProperty(
+      constantFrom(...chartMinorsNewestFirst),
+      subarray(places, { maxLength: 4 }),
+      async (chart, some) => {
+        const state = await renderedState(chart, nestedValues(Object.fromEntries(some)))
+        const found = listChangeEffects(state, { ...state })
+        expect(found.filter(({ name }) => name !== 'no-restart' && name !== 'chart-refuses')).toEqual([])
+      },
+    ),
     { numRuns: 60 },
   )
 })
@@ -103,11 +107,11 @@ test.each([
 ])('a change on chart %s needs a manual restart: %s', async (release, isNeeded) => {
   const chart = await loadVersion('0.28')
   if (!chart) throw new Error('no chart 0.28')
-  const version = { ...chart, catalog: getPatchCatalog(chart.catalog, release) }
+  const version = { ...chart, catalog: getCatalogOfExactVersion(chart.catalog, release) }
   const render = (overrides: JsonObject) => ({
     ...renderReleaseForComparison({ ...defaultConfig, chart: '0.28', overrides }, version),
-    created: null,
+    firstInstalledMinor: null,
   })
   const effects = listChangeEffects(render({}), render({ telemetry: { enabled: false } }))
-  expect(effects.some(({ effect }) => effect === 'restart-needed')).toBe(isNeeded)
+  expect(effects.some(({ name }) => name === 'restart-needed')).toBe(isNeeded)
 })

@@ -1,11 +1,11 @@
 import type { LoadedChart } from '../../chart/render-config.ts'
 import { compareSeverity } from '../topology/severity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { doPathsOverlap, equals, splitDottedPath, read } from '../../text/values/tree.ts'
-import { type ChangeEffect, createEffect, type Headline } from './effect.ts'
+import { doPathsOverlap, isSameJson, splitDottedPath, read } from '../../text/values/tree.ts'
+import { type ChangeEffect, createEffect, type WorstEffectTexts } from './effect.ts'
 import { listImmutableFieldEffects } from './fixed-fields.ts'
 import { listServiceChangeEffects } from './service.ts'
-import { findReleaseWorkloads, countWorkloadReplicas, type RenderedRelease } from './state.ts'
+import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './state.ts'
 import { listScalingEffects, listDistroChangeEffects, listStoreChangeEffects } from './stores.ts'
 import { listDnsChangeEffects, listVersionChangeEffects } from './versions.ts'
 import { listHostlessChangeEffects, listDeploymentModeEffects } from './without-host.ts'
@@ -16,19 +16,19 @@ import { listSettingEffects } from './setting-effects.ts'
 // values or another chart (`to`): restarts, rejected changes and data loss.
 
 /** The running and the new release, and the effects of replacing one with the other. */
-export interface Changes {
-  readonly from: RenderedRelease
-  readonly to: RenderedRelease
+export interface ChangeAnalysis {
+  readonly runningRelease: RenderedRelease
+  readonly newRelease: RenderedRelease
   readonly effects: readonly ChangeEffect[]
   /**
    * The running or the new values came from a URL that left some of them out, so `effects` may be incomplete.
    */
-  readonly isUnknown: boolean
+  readonly hasMissingValues: boolean
   /** The new chart. It also holds the chart of the running release, and the versions between the two. */
   readonly chart: LoadedChart
   /** Renders the new release with other overrides. */
   readonly render: (overrides: JsonObject) => RenderedRelease
-  readonly headline: () => Headline
+  readonly describeWorstEffect: () => WorstEffectTexts
 }
 
 /**
@@ -41,12 +41,12 @@ export function listChangeEffects(
   to: RenderedRelease,
   invalidPaths: readonly Path[] = [],
 ): readonly ChangeEffect[] {
-  if (to.rejections.length > 0) {
-    const rejectedPaths = to.rejections.map(({ path }) => path).filter((path) => path !== undefined)
+  if (to.helmRejections.length > 0) {
+    const rejectedPaths = to.helmRejections.map(({ path }) => path).filter((path) => path !== undefined)
     return [createEffect('chart-refuses', rejectedPaths)]
   }
   if (isSameRenderedRelease(from, to)) {
-    const hasPods = countWorkloadReplicas(findReleaseWorkloads(to).controlPlane) > 0
+    const hasPods = countWorkloadReplicas(findReleaseObjects(to).controlPlane) > 0
     return hasPods ? [createEffect('no-restart')] : []
   }
   const effectsOnHostCluster = listEffectsOnHostCluster(from, to)
@@ -83,7 +83,7 @@ function listEffectsOnHostCluster(from: RenderedRelease, to: RenderedRelease): r
  * with Kubernetes 1.36.2: the old pod stops, and no new one is created.
  */
 function listServiceAccountEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const accountName = read.text(findReleaseWorkloads(to).controlPlane?.pod, ['serviceAccountName'])
+  const accountName = read.string(findReleaseObjects(to).controlPlane?.podSpec, ['serviceAccountName'])
   const isAccountRemoved = hasServiceAccount(from, accountName) && !hasServiceAccount(to, accountName)
   if (!isAccountRemoved) return []
   return [createEffect('account-removed', [splitDottedPath('controlPlane.advanced.serviceAccount.enabled')])]
@@ -92,7 +92,7 @@ function listServiceAccountEffects(from: RenderedRelease, to: RenderedRelease): 
 function hasServiceAccount({ manifests }: RenderedRelease, name: string): boolean {
   return manifests.some(
     ({ object }) =>
-      object?.['kind'] === 'ServiceAccount' && read.scalar(object, ['metadata', 'name']) === name,
+      object?.['kind'] === 'ServiceAccount' && read.scalarAsString(object, ['metadata', 'name']) === name,
   )
 }
 
@@ -108,10 +108,10 @@ function listInvalidValueEffects(
 
 /** Checks whether both releases have the same values and manifests. */
 export function isSameRenderedRelease(from: RenderedRelease, to: RenderedRelease): boolean {
-  if (!equals(from.effective, to.effective)) return false
+  if (!isSameJson(from.effective, to.effective)) return false
   const oldObjects = from.manifests.map(({ object }) => object)
   const newObjects = to.manifests.map(({ object }) => object)
-  return equals(oldObjects, newObjects)
+  return isSameJson(oldObjects, newObjects)
 }
 
 /** Sorts by severity, errors first, then by name. */
@@ -120,6 +120,6 @@ export function sortEffectsWorstFirst(effects: readonly ChangeEffect[]): readonl
 }
 
 function compareEffectNames(a: ChangeEffect, b: ChangeEffect): number {
-  if (a.effect === b.effect) return 0
-  return a.effect < b.effect ? -1 : 1
+  if (a.name === b.name) return 0
+  return a.name < b.name ? -1 : 1
 }

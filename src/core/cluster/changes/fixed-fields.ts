@@ -1,11 +1,11 @@
 import type { Workload } from '../topology/workloads.ts'
 import { type Json, type JsonArray, isObject } from '../../text/json.ts'
-import { equals, get, set, splitDottedPath, read } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, setAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { parseSizeBytes, compareManifests, findImmutableStatefulSetChanges } from './compare-manifests.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { StepName } from './steps.ts'
 import { listRejectedServiceChanges } from './service.ts'
-import { findReleaseWorkloads, type RenderedRelease } from './state.ts'
+import { findReleaseObjects, type RenderedRelease } from './state.ts'
 
 // Finds the changes between the running release (`from`) and the new one (`to`) that touch immutable fields
 // of Kubernetes objects, such as the volume claim templates of a StatefulSet, and names the manual steps that
@@ -24,7 +24,7 @@ export function listImmutableFieldEffects(
   from: RenderedRelease,
   to: RenderedRelease,
 ): readonly ChangeEffect[] {
-  const [before, after] = [findReleaseWorkloads(from), findReleaseWorkloads(to)]
+  const [before, after] = [findReleaseObjects(from), findReleaseObjects(to)]
   const rejections = [
     ...listStatefulSetEffects(before.controlPlane, after.controlPlane, 'controlPlane'),
     ...listStatefulSetEffects(before.etcd, after.etcd, 'etcd'),
@@ -61,18 +61,18 @@ function listStatefulSetEffects(
   part: keyof typeof sections,
 ): readonly ChangeEffect[] {
   if (before?.kind !== 'StatefulSet' || after?.kind !== 'StatefulSet') return []
-  const oldSpec = read.map(before.object, ['spec'])
-  const newSpec = read.map(after.object, ['spec'])
+  const oldSpec = read.object(before.object, ['spec'])
+  const newSpec = read.object(after.object, ['spec'])
   // The manual steps delete the StatefulSet. With this policy, its volume claims would be deleted too, so
   // they must be retained first.
   const deletesClaims =
-    read.text(oldSpec, splitDottedPath('persistentVolumeClaimRetentionPolicy.whenDeleted')) === 'Delete'
+    read.string(oldSpec, splitDottedPath('persistentVolumeClaimRetentionPolicy.whenDeleted')) === 'Delete'
   const prependRetainStep = (...steps: StepName[]): readonly StepName[] => [
     ...(deletesClaims ? (['retain-claims'] as const) : []),
     ...steps,
   ]
   // An effect names its workload only if that is not the control plane.
-  const partDetail = part === 'etcd' ? { part: 'etcd' as const } : {}
+  const partDetail = part === 'etcd' ? { affectedComponent: 'etcd' as const } : {}
   return findImmutableStatefulSetChanges(oldSpec, newSpec).map((key) => {
     if (key === 'podManagementPolicy')
       return createEffect(
@@ -80,7 +80,7 @@ function listStatefulSetEffects(
         [splitDottedPath(`${sections[part]}.scheduling.podManagementPolicy`)],
         {
           ...partDetail,
-          steps: prependRetainStep('orphan-statefulset', 'upgrade'),
+          remedySteps: prependRetainStep('orphan-statefulset', 'upgrade'),
         },
       )
     if (key !== 'volumeClaimTemplates')
@@ -95,8 +95,8 @@ function listStatefulSetEffects(
     const paths = settingsPerClaimEffect[name].map((value) => [...within, 'volumeClaim', value])
     return createEffect(name, paths, {
       ...partDetail,
-      within,
-      ...(name === 'claims-grow-by-hand' ? { steps } : {}),
+      fallbackSectionPath: within,
+      ...(name === 'claims-grow-by-hand' ? { remedySteps: steps } : {}),
     })
   })
 }
@@ -112,10 +112,10 @@ const settingsPerClaimEffect: Readonly<Record<ClaimEffect, readonly string[]>> =
 }
 
 const storageRequestPath = splitDottedPath('spec.resources.requests.storage')
-const readClaimName = (claim: Json): string => read.text(claim, splitDottedPath('metadata.name'))
+const readClaimName = (claim: Json): string => read.string(claim, splitDottedPath('metadata.name'))
 
 const omitResources = (claim: Json | undefined): Json =>
-  isObject(claim) ? set(claim, splitDottedPath('spec.resources'), null) : null
+  isObject(claim) ? setAtPath(claim, splitDottedPath('spec.resources'), null) : null
 
 /**
  * Tells how two lists of claim templates differ. Existing claims can only be expanded (kubernetes
@@ -127,7 +127,7 @@ function classifyClaimChange(before: JsonArray, after: JsonArray): ClaimEffect {
   )
   if (before.length !== after.length || pairs.some(([oldClaim]) => oldClaim === undefined))
     return 'claims-renamed'
-  if (!pairs.every(([oldClaim, claim]) => equals(omitResources(oldClaim), omitResources(claim))))
+  if (!pairs.every(([oldClaim, claim]) => isSameJson(omitResources(oldClaim), omitResources(claim))))
     return 'claim-class-fixed'
   // The old size may be a variable, such as `${var.size}`. If the new one is smaller after all, Kubernetes
   // rejects the expansion.
@@ -138,4 +138,5 @@ function classifyClaimChange(before: JsonArray, after: JsonArray): ClaimEffect {
 }
 
 /** Returns NaN if the claim has no size. */
-const readClaimBytes = (claim: Json): number => parseSizeBytes(get(claim, storageRequestPath)) ?? Number.NaN
+const readClaimBytes = (claim: Json): number =>
+  parseSizeBytes(getAtPath(claim, storageRequestPath)) ?? Number.NaN

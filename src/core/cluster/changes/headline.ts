@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { type ChangeEffect, getEffectGroup, summariseEffect, type Headline } from './effect.ts'
+import { type ChangeEffect, getEffectGroup, summariseEffect, type WorstEffectTexts } from './effect.ts'
 import type { EffectGroup, EffectName } from './effect-kinds.ts'
-import { type ChangedValueRow, wholeChangeEffects } from './rows.ts'
+import { type ChangedValueRow, effectsOfNoSingleSetting } from './rows.ts'
 import { getChartMinorNumber, type RenderedRelease } from './state.ts'
 
 // Writes the headline of a change to a running virtual cluster, and the title and note of each group of
@@ -10,14 +10,14 @@ import { getChartMinorNumber, type RenderedRelease } from './state.ts'
 
 /**
  * Whether every rejected change can still be made by hand: its steps then include the upgrade.
- * `wholeChangeEffects` belong to no single setting, and do not count.
+ * `effectsOfNoSingleSetting` belong to no single setting, and do not count.
  */
 const canApplyManually = (effects: readonly ChangeEffect[]): boolean =>
   effects.every(
     (change) =>
-      getEffectGroup(change.effect) !== 'refused' ||
-      wholeChangeEffects.has(change.effect) ||
-      change.steps.includes('upgrade'),
+      getEffectGroup(change.name) !== 'refused' ||
+      effectsOfNoSingleSetting.has(change.name) ||
+      change.remedySteps.includes('upgrade'),
   )
 
 export const formatEffectGroupTitle = (group: EffectGroup, effects: readonly ChangeEffect[]): string =>
@@ -33,9 +33,9 @@ export function formatEffectGroupNote(group: EffectGroup, effects: readonly Chan
   if (group === 'refused' && canApplyManually(effects))
     return t`Without the steps of the plan, the upgrade is rejected halfway.`
   const generalEffect = effects.find(
-    ({ effect }) => wholeChangeEffects.has(effect) && getEffectGroup(effect) === group,
+    ({ name }) => effectsOfNoSingleSetting.has(name) && getEffectGroup(name) === group,
   )
-  if (generalEffect) return summariseEffect(generalEffect.effect)
+  if (generalEffect) return summariseEffect(generalEffect.name)
   if (group === 'take-back') return t`This change is not rejected, but it causes damage.`
   return group === 'refused' ? t`This change does not take effect.` : ''
 }
@@ -46,7 +46,7 @@ type TitleTable = readonly (readonly [effects: readonly EffectName[], title: () 
 /** Returns the first title of the table that applies to one of the effects, or null. */
 function findWorstTitle(titles: TitleTable, effects: readonly ChangeEffect[]): string | null {
   for (const [names, formatTitle] of titles)
-    if (effects.some(({ effect }) => names.includes(effect))) return formatTitle()
+    if (effects.some(({ name }) => names.includes(name))) return formatTitle()
   return null
 }
 
@@ -82,14 +82,14 @@ export const countUpgrades = (
   effects: readonly ChangeEffect[],
 ): number =>
   Math.max(1, getChartMinorNumber(to) - getChartMinorNumber(from)) +
-  Number(effects.some(({ effect }) => effect === 'patch-first'))
+  Number(effects.some(({ name }) => name === 'patch-first'))
 
 /** Summarises a change by its worst row or effect. `upgradeCount` comes from `countUpgrades`. */
 export function buildChangeHeadline(
   rows: readonly ChangedValueRow[],
   effects: readonly ChangeEffect[],
   upgradeCount = 1,
-): Headline {
+): WorstEffectTexts {
   const damageCount = rows.filter(({ group }) => group === 'take-back').length
   const rejectedCount = rows.filter(({ group }) => group === 'refused').length
   const detail = rows[0]?.explanation ?? ''
@@ -97,7 +97,7 @@ export function buildChangeHeadline(
     const singleTitle = findWorstTitle(damageTitles, effects) ?? t`One change causes damage`
     return {
       title: damageCount === 1 ? singleTitle : t`${damageCount} changes cause damage`,
-      short: damageCount === 1 ? t`1 change to revert` : t`${damageCount} changes to revert`,
+      shortTitle: damageCount === 1 ? t`1 change to revert` : t`${damageCount} changes to revert`,
       detail,
     }
   }
@@ -106,10 +106,10 @@ export function buildChangeHeadline(
       ? [t`One change needs manual steps`, t`${rejectedCount} changes need manual steps`]
       : [t`One change is rejected`, t`${rejectedCount} changes are rejected`]
     const title = rejectedCount === 1 ? singularTitle : pluralTitle
-    return { title, short: title, detail }
+    return { title, shortTitle: title, detail }
   }
   const title = findLossTitle(rows, effects) ?? describeRestarts(effects, upgradeCount)
-  return { title, short: title, detail }
+  return { title, shortTitle: title, detail }
 }
 
 /**
@@ -133,7 +133,11 @@ export function findLossTitle(
   rows: readonly ChangedValueRow[],
   effects: readonly ChangeEffect[],
 ): string | null {
-  return findWorstTitle(lossTitles, effects) ?? rows.find(({ loss }) => loss !== undefined)?.loss ?? null
+  return (
+    findWorstTitle(lossTitles, effects) ??
+    rows.find(({ lossTitle }) => lossTitle !== undefined)?.lossTitle ??
+    null
+  )
 }
 
 /** Effects that only accompany a restart of the control plane, and say nothing certain about the API. */
@@ -144,12 +148,12 @@ const sideEffects: ReadonlySet<EffectName> = new Set([
 ])
 
 function describeRestarts(effects: readonly ChangeEffect[], upgradeCount: number): string {
-  if (effects.some(({ effect }) => effect === 'resumed')) return t`The control plane starts again`
-  const restart = effects.find(({ effect }) => wholeChangeEffects.has(effect) && !sideEffects.has(effect))
-  if (!restart || restart.effect === 'no-restart') return t`Nothing restarts`
-  if (restart.effect === 'services-restart') return t`The machines restart one at a time`
-  const isRolling = restart.effect === 'rolling' || restart.effect === 'etcd-rolling'
-  if (isRolling && effects.some(({ effect }) => effect === 'etcd-perhaps-away'))
+  if (effects.some(({ name }) => name === 'resumed')) return t`The control plane starts again`
+  const restart = effects.find(({ name }) => effectsOfNoSingleSetting.has(name) && !sideEffects.has(name))
+  if (!restart || restart.name === 'no-restart') return t`Nothing restarts`
+  if (restart.name === 'services-restart') return t`The machines restart one at a time`
+  const isRolling = restart.name === 'rolling' || restart.name === 'etcd-rolling'
+  if (isRolling && effects.some(({ name }) => name === 'etcd-perhaps-away'))
     return upgradeCount > 1
       ? t`${upgradeCount} upgrades, the API may be unavailable meanwhile`
       : t`One restart, the API may be unavailable meanwhile`

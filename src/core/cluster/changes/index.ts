@@ -8,7 +8,7 @@ export {
   compareValues,
   type ValueChange,
 } from './compare-manifests.ts'
-export { type Changes, listChangeEffects } from './effects.ts'
+export { type ChangeAnalysis, listChangeEffects } from './effects.ts'
 export { type ChangeEffect, namespacePrunedEffect, releaseReplacedEffect, summariseEffect } from './effect.ts'
 export { type EffectGroup, effectGroups } from './effect-kinds.ts'
 export {
@@ -19,12 +19,12 @@ export {
   formatEffectGroupNote,
 } from './headline.ts'
 export { listChangedDefaults, describeSettingMove, type ChangedValueRow, buildChangeRows } from './rows.ts'
-export { type WayForward, findWayForward } from './corrections.ts'
+export { type UpgradeWorkaround, findUpgradeWorkaround } from './corrections.ts'
 export { buildPreviousRelease } from './previous.ts'
 export { migrateRunningOverrides, sumEffectsOfUpgradePath } from './intermediate.ts'
 export { isEtcdTooOld, listSkippedMinorEffects } from './versions.ts'
 export { type RenderedRelease } from './state.ts'
 export { buildKubernetesVersionEdit } from './kubernetes-upgrade-path.ts'
 export { findDataLocation } from '../topology/data-location.ts'
-export { partialRunningValuesId } from '../secrets/left-out.ts'
+export { incompletePreviousValuesMarker } from '../secrets/left-out.ts'
 export { convertOverrides } from '../../chart/catalog/move-to-chart.ts'

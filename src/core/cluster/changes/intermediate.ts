@@ -1,15 +1,15 @@
 import { t } from '../../../i18n/index.ts'
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import { getLatestPatchCatalog, type Catalog } from '../../chart/catalog/catalog.ts'
 import { type Migration, migrateValues } from '../../chart/catalog/migrate.ts'
 import type { LoadedChart } from '../../chart/render-config.ts'
 import type { Edit } from '../../config.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { splitDottedPath, read, unset } from '../../text/values/tree.ts'
+import { splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import { type Upgrade, analyseUpgrade, sumEffects } from './upgrade.ts'
-import { type Correction, keepRunningValues } from './corrections.ts'
+import { type ValueCorrection, applyValueCorrections } from './corrections.ts'
 import { correctIntermediateKubernetes } from './kubernetes-upgrade-path.ts'
 import type { RenderedRelease } from './state.ts'
 import { getFirstInstalledMinor, listDistroChangeEffects, getReleaseDistro } from './stores.ts'
@@ -27,12 +27,12 @@ const etcdTagPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.state
  * convert it to k8s.
  */
 export const migrateRunningOverrides = (overrides: JsonObject, catalog: Catalog): Migration =>
-  migrateValues(isAtLeast(catalog.minor, '0.32') ? unset(overrides, k3sPath) : overrides, catalog)
+  migrateValues(isAtLeast(catalog.minor, '0.32') ? unsetAtPath(overrides, k3sPath) : overrides, catalog)
 
 /** The upgrade to an intermediate version, with the running values adapted to it. */
 export interface IntermediateUpgrade extends Upgrade {
   /** Further changes to its values, which make this upgrade or the next one safe. */
-  readonly corrections: readonly Correction[]
+  readonly corrections: readonly ValueCorrection[]
   /** Effects that no correction of the values can remove. If there are any, this upgrade is not possible. */
   readonly open: readonly ChangeEffect[]
 }
@@ -43,7 +43,7 @@ export interface UpgradeCharts {
   readonly chart: LoadedChart
   readonly render: (chart: LoadedChart, overrides: JsonObject) => RenderedRelease
   /** Returns the corrections that the rules' findings call for in the values of an intermediate version. */
-  readonly repair?: (state: RenderedRelease) => readonly Correction[]
+  readonly repair?: (state: RenderedRelease) => readonly ValueCorrection[]
 }
 
 /** An intermediate chart, rendered with the running values after their migration to it. */
@@ -61,7 +61,7 @@ export function planIntermediateUpgrades(
   const { stops, startsWithEtcdPatch } = listUpgradeStops(from, to, charts)
   const created = getFirstInstalledMinor(from)
   const upgrades: IntermediateUpgrade[] = []
-  let before: RenderedRelease = { ...from, created }
+  let before: RenderedRelease = { ...from, firstInstalledMinor: created }
   for (const [index, stop] of stops.entries()) {
     // First correct the migrated values: the versions, then the findings, then what would damage the cluster.
     const nextRelease = stops[index + 1]?.release ?? to
@@ -76,23 +76,23 @@ export function planIntermediateUpgrades(
     const render = (overrides: JsonObject): RenderedRelease => charts.render(stop.chart, overrides)
     const withVersions = applyCorrections(stop.release, versionCorrections, render)
     const repairs = charts.repair?.(withVersions) ?? []
-    const corrected = keepRunningValues(before, applyCorrections(withVersions, repairs, render), render)
+    const corrected = applyValueCorrections(before, applyCorrections(withVersions, repairs, render), render)
 
     // Then list the effects of upgrading to the corrected values.
-    const upgrade = analyseUpgrade(before, corrected.to)
+    const upgrade = analyseUpgrade(before, corrected.release)
     const { dropped } = migrateRunningOverrides(before.overrides, stop.chart.catalog)
     const effects = [
       ...(index === 0 && startsWithEtcdPatch ? [createEffect('patch-first')] : []),
       ...(dropped.length > 0 ? [createEffect('setting-dropped', dropped)] : []),
       ...upgrade.effects,
     ]
-    const after = { ...corrected.to, created }
+    const after = { ...corrected.release, firstInstalledMinor: created }
     upgrades.push({
       ...upgrade,
       to: after,
       effects,
       corrections: [...versionCorrections, ...repairs, ...corrected.corrections],
-      open: [...corrected.open, ...effects.filter((change) => change.effect === 'chart-refuses')],
+      open: [...corrected.unavoidableEffects, ...effects.filter((change) => change.name === 'chart-refuses')],
     })
     before = after
   }
@@ -112,29 +112,29 @@ function listUpgradeStops(
     chart: stopChart,
     release: render(stopChart, migrateRunningOverrides(from.overrides, stopChart.catalog).values),
   })
-  const minorStops = (chart.between ?? []).map(renderStop)
+  const minorStops = (chart.intermediateCharts ?? []).map(renderStop)
   const firstRelease = minorStops[0]?.release ?? to
   const needsEtcdPatch = isEtcdTooOld(from, firstRelease)
   const needsConversion = listDistroChangeEffects(from, firstRelease).some(
-    (change) => change.effect === 'distro-converted-late',
+    (change) => change.name === 'distro-converted-late',
   )
-  const { running } = chart
+  const { runningChart } = chart
   // `catalog.own` marks a chart that the user has supplied.
-  const hasOfficialChart = running && !running.catalog.own
+  const hasOfficialChart = runningChart && !runningChart.catalog.userChart
   if (!hasOfficialChart || !(needsEtcdPatch || needsConversion))
     return { stops: minorStops, startsWithEtcdPatch: false }
   // Updating etcd and converting k3s are both done with the latest patch release of the running chart.
-  const patchStop = renderStop({ ...running, catalog: getLatestPatchCatalog(running.catalog) })
+  const patchStop = renderStop({ ...runningChart, catalog: getLatestPatchCatalog(runningChart.catalog) })
   return { stops: [patchStop, ...minorStops], startsWithEtcdPatch: needsEtcdPatch }
 }
 
 function applyCorrections(
   release: RenderedRelease,
-  corrections: readonly Correction[],
+  corrections: readonly ValueCorrection[],
   render: (overrides: JsonObject) => RenderedRelease,
 ): RenderedRelease {
   if (corrections.length === 0) return release
-  return render(corrections.flatMap(({ edits }) => edits).reduce(applyEdit, release.overrides))
+  return render(corrections.flatMap(({ edits }) => edits).reduce(applyEditToValues, release.overrides))
 }
 
 /**
@@ -149,11 +149,12 @@ export function sumEffectsOfUpgradePath(
   invalidPaths: readonly Path[] = [],
 ): readonly ChangeEffect[] {
   const blockedIndex = upgrades.findIndex(({ open }) => open.length > 0)
-  if (blockedIndex >= 0 && to.rejections.length === 0) return sumEffects(upgrades.slice(0, blockedIndex + 1))
+  if (blockedIndex >= 0 && to.helmRejections.length === 0)
+    return sumEffects(upgrades.slice(0, blockedIndex + 1))
   return sumEffects([...upgrades, analyseUpgrade(upgrades.at(-1)?.to ?? from, to, invalidPaths)])
 }
 
-const toCorrections = (title: string, edit: Edit | null): readonly Correction[] =>
+const toCorrections = (title: string, edit: Edit | null): readonly ValueCorrection[] =>
   edit ? [{ title, edits: [edit] }] : []
 
 const imageTagPath = splitDottedPath('controlPlane.statefulSet.image.tag')
@@ -172,8 +173,8 @@ const imageTagPattern = /^(v?)((\d+\.\d+)\.\d+(?:-(?:alpha|beta|rc)\.\d+)?)([^@]
 export function correctPinnedImageTag(
   running: RenderedRelease,
   { overrides, catalog }: RenderedRelease,
-): readonly Correction[] {
-  const tag = read.text(overrides, imageTagPath)
+): readonly ValueCorrection[] {
+  const tag = read.string(overrides, imageTagPath)
   const [, prefix, version, minor, suffix] = imageTagPattern.exec(tag) ?? []
   // Within a minor version, an image of another patch release than the running chart's is deliberate.
   const isLeftBehind =
@@ -185,7 +186,7 @@ export function correctPinnedImageTag(
   return toCorrections(t`Use the image of this chart`, { op: 'set', path: imageTagPath, value })
 }
 
-const correctEtcdTag = (title: string, value: string): readonly Correction[] =>
+const correctEtcdTag = (title: string, value: string): readonly ValueCorrection[] =>
   toCorrections(title, { op: 'set', path: etcdTagPath, value })
 
 const hasEtcdBefore36 = (state: RenderedRelease): boolean => /^v?3\.[0-5]\./.test(readEtcdTag(state))
@@ -200,7 +201,7 @@ function correctEtcdVersion(
   between: RenderedRelease,
   next: RenderedRelease,
   target: RenderedRelease,
-): readonly Correction[] {
+): readonly ValueCorrection[] {
   if (hasEtcdBefore36(target))
     return hasEtcdBefore36(before) && !hasEtcdBefore36(between)
       ? correctEtcdTag(t`Keep etcd 3.5`, readEtcdTagWithDigest(before))

@@ -2,7 +2,7 @@ import type { Catalog } from '../../chart/catalog/catalog.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { get, splitDottedPath, read, unset } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { findShippedImageTag } from '../../chart/catalog/validate.ts'
 import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './state.ts'
 import { getReleaseDistro } from './stores.ts'
@@ -42,7 +42,8 @@ export function copyKubernetesTag(source: RenderedRelease, destination: Rendered
 /** The setting that holds the Kubernetes version. It does not depend on the tag. */
 const getVersionPath = (state: RenderedRelease): Edit['path'] => buildKubernetesVersionEdit(state, '').path
 
-const readPinnedVersion = (state: RenderedRelease): unknown => get(state.overrides, getVersionPath(state))
+const readPinnedVersion = (state: RenderedRelease): unknown =>
+  getAtPath(state.overrides, getVersionPath(state))
 
 /**
  * Whether the new values set, change or remove the Kubernetes version. Otherwise, only the default of the
@@ -76,7 +77,7 @@ export function correctIntermediateKubernetes(
     return null
   // The running version is a guess.
   if (dependsOnGuessedHostVersion(running, intermediate)) return null
-  const defaultTag = read.text(intermediate.catalog.defaults, splitDottedPath(`${k8sSection}.image.tag`))
+  const defaultTag = read.string(intermediate.catalog.defaults, splitDottedPath(`${k8sSection}.image.tag`))
   const runningMinor = parseMinorNumber(readKubernetesTag(running))
   const intermediateMinor = parseMinorNumber(readKubernetesTag(intermediate))
   const targetMinor = parseMinorNumber(readKubernetesTag(target))
@@ -114,7 +115,7 @@ export function planUpgradesOfUntestedKubernetes(
 ): readonly KubernetesStage[] {
   const runningMinor = parseMinorNumber(readKubernetesTag(state))
   if (!runningMinor || isTested(state.catalog.minor, `1.${runningMinor}`)) return []
-  return listKubernetesStages(state, render(unset(state.overrides, getVersionPath(state))))
+  return listKubernetesStages(state, render(unsetAtPath(state.overrides, getVersionPath(state))))
 }
 
 function listKubernetesStages(running: RenderedRelease, target: RenderedRelease): readonly KubernetesStage[] {

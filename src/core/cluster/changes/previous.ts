@@ -1,6 +1,6 @@
-import type { Installer, PreviousRelease, Release } from '../../config.ts'
+import type { InstallerDetails, RunningReleaseState, Release } from '../../config.ts'
 import type { ImportedRelease } from '../../exchange/import/index.ts'
-import type { ToolId } from '../../tool-names.ts'
+import type { InstallerId } from '../../tool-names.ts'
 import { buildDefaultInstaller } from '../assumptions/assume.ts'
 
 /**
@@ -8,8 +8,8 @@ import { buildDefaultInstaller } from '../assumptions/assume.ts'
  * `file`, the key under which a `wrapper` chart nests the values, and whether the installer has inputs that
  * we cannot see.
  */
-type ReleaseSource = Pick<ImportedRelease, 'values' | 'version' | 'installer'> &
-  Partial<Pick<ImportedRelease, 'file' | 'wrapper' | 'hasUnknownInputs'>>
+type ReleaseSource = Pick<ImportedRelease, 'values' | 'exactChartVersion' | 'installer'> &
+  Partial<Pick<ImportedRelease, 'file' | 'wrapperKey' | 'hasUnknownInputs'>>
 
 /**
  * Converts a release that was read from the user's text or files to `config.cluster.previous`, the
@@ -17,23 +17,23 @@ type ReleaseSource = Pick<ImportedRelease, 'values' | 'version' | 'installer'> &
  * name the installer.
  */
 export function buildPreviousRelease(
-  { values, version, installer, wrapper, hasUnknownInputs, file = null }: ReleaseSource,
+  { values, exactChartVersion, installer, wrapperKey, hasUnknownInputs, file = null }: ReleaseSource,
   chart: string,
   release: Release,
-  tool: ToolId = 'helm',
-): PreviousRelease & { readonly installer: Installer } {
+  tool: InstallerId = 'helm',
+): RunningReleaseState & { readonly installer: InstallerDetails } {
   // Links and drafts cannot store these two fields, so they are dropped.
   const { isProtected: _, tracksDigest: __, ...importedInstaller } = installer ?? { tool }
   return {
     chart,
     values,
     // The exact version, such as `0.35.3`, counts only if it belongs to the minor version `chart`.
-    ...(version?.startsWith(`${chart}.`) && { version }),
+    ...(exactChartVersion?.startsWith(`${chart}.`) && { version: exactChartVersion }),
     ...(file !== null && { file }),
     installer: {
       ...buildDefaultInstaller(importedInstaller.tool, release),
       ...importedInstaller,
-      ...(wrapper !== undefined && { wrapper }),
+      ...(wrapperKey !== undefined && { wrapper: wrapperKey }),
       ...(hasUnknownInputs && { areInputsKnown: false }),
     },
   }

@@ -4,12 +4,17 @@ import { findDataLocation } from '../topology/data-location.ts'
 import type { Store } from '../topology/topology.ts'
 import type { Workload } from '../topology/workloads.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { equals, get, splitDottedPath } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import { listUnseenCharts } from './image-versions.ts'
 import { listRolloutQuotaEffects } from './rollout-quota.ts'
-import { isRestarted, findReleaseWorkloads, countWorkloadReplicas, type RenderedRelease } from './state.ts'
+import {
+  hasPodTemplateChanged,
+  findReleaseObjects,
+  countWorkloadReplicas,
+  type RenderedRelease,
+} from './state.ts'
 import { getReleaseStore } from './stores.ts'
 
 // Predicts which pods restart when a running release (`from`) is replaced by a new one (`to`), and whether
@@ -38,9 +43,9 @@ export function listRestartEffects(
   to: RenderedRelease,
   otherEffects: readonly ChangeEffect[],
 ): readonly ChangeEffect[] {
-  const oldControlPlane = findReleaseWorkloads(from).controlPlane
-  const newControlPlane = findReleaseWorkloads(to).controlPlane
-  const fatalEffects = otherEffects.filter(({ effect }) => fatalEffectNames.includes(effect))
+  const oldControlPlane = findReleaseObjects(from).controlPlane
+  const newControlPlane = findReleaseObjects(to).controlPlane
+  const fatalEffects = otherEffects.filter(({ name }) => fatalEffectNames.includes(name))
   const effects = [
     ...listControlPlaneRestartEffects(oldControlPlane, newControlPlane, getReleaseStore(to), fatalEffects),
     ...listVolumeAccessEffects(oldControlPlane, newControlPlane),
@@ -52,8 +57,8 @@ export function listRestartEffects(
   const hasIncompleteHash = hasDefect(to.catalog.chartVersion, 'hash-of-private-nodes-only')
   const needsManualRestart =
     hasIncompleteHash &&
-    !isRestarted(oldControlPlane, newControlPlane) &&
-    !equals(from.overrides, to.overrides)
+    !hasPodTemplateChanged(oldControlPlane, newControlPlane) &&
+    !isSameJson(from.overrides, to.overrides)
   if (needsManualRestart) effects.push(createEffect('restart-needed'))
   return effects
 }
@@ -69,12 +74,12 @@ function listControlPlaneRestartEffects(
   const hasKindChanged = oldWorkload?.kind !== newWorkload.kind
   const isApiInterrupted = !staysAvailable('controlPlane', newWorkload, store)
   if (fatalEffects.length > 0) {
-    const stopsOldPods = fatalEffects.some(({ effect }) => effectsThatStopOldPods.includes(effect))
+    const stopsOldPods = fatalEffects.some(({ name }) => effectsThatStopOldPods.includes(name))
     const isApiDown = hasKindChanged || isApiInterrupted || stopsOldPods
     return [createEffect(isApiDown ? 'api-down' : 'rollout-stuck')]
   }
   if (hasKindChanged) return [createEffect('workload-replaced')]
-  if (!isRestarted(oldWorkload, newWorkload)) return [createEffect('no-restart')]
+  if (!hasPodTemplateChanged(oldWorkload, newWorkload)) return [createEffect('no-restart')]
 
   const effects = [createEffect(isApiInterrupted ? 'api-away' : 'rolling')]
   if (competesForVolume(newWorkload, store)) effects.push(createEffect('volume-in-use'))
@@ -99,18 +104,19 @@ function mayRunTwoSyncers(oldWorkload: Workload | null, newWorkload: Workload): 
  * out.
  */
 function listEtcdRestartEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const oldEtcd = findReleaseWorkloads(from).etcd
-  const newEtcd = findReleaseWorkloads(to).etcd
+  const oldEtcd = findReleaseObjects(from).etcd
+  const newEtcd = findReleaseObjects(to).etcd
   if (getReleaseStore(to) !== 'deployed-etcd' || !oldEtcd) return []
   const keepsQuorum = staysAvailable('etcd', oldEtcd, 'deployed-etcd')
-  if (isRestarted(oldEtcd, newEtcd)) return [createEtcdEffect(keepsQuorum ? 'etcd-rolling' : 'etcd-away')]
+  if (hasPodTemplateChanged(oldEtcd, newEtcd))
+    return [createEtcdEffect(keepsQuorum ? 'etcd-rolling' : 'etcd-away')]
   const areChartsKnown = listUnseenCharts(from, to).length === 0
   if (areChartsKnown) return []
   return [createEtcdEffect(keepsQuorum ? 'etcd-perhaps-rolling' : 'etcd-perhaps-away')]
 }
 
 function createEtcdEffect(name: EffectName): ChangeEffect {
-  return createEffect(name, [], { part: 'etcd' })
+  return createEffect(name, [], { affectedComponent: 'etcd' })
 }
 
 /** Warns if the restarted control plane may be unable to use its existing volume. */
@@ -121,8 +127,8 @@ function listVolumeAccessEffects(
   if (!oldWorkload || !newWorkload || oldWorkload.replicas === 0 || newWorkload.replicas === 0) return []
   if (!hasDataOnClaim(oldWorkload) || !hasDataOnClaim(newWorkload)) return []
   return [
-    ...listPlacementEffects(oldWorkload.pod, newWorkload.pod),
-    ...listFileOwnerEffects(oldWorkload.pod, newWorkload.pod),
+    ...listPlacementEffects(oldWorkload.podSpec, newWorkload.podSpec),
+    ...listFileOwnerEffects(oldWorkload.podSpec, newWorkload.podSpec),
   ]
 }
 
@@ -133,7 +139,7 @@ function hasDataOnClaim(workload: Workload): boolean {
 
 /** New scheduling rules may exclude the zone of the volume. */
 function listPlacementEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
-  const changedKeys = placementKeys.filter((key) => !equals(oldPod[key] ?? null, newPod[key] ?? null))
+  const changedKeys = placementKeys.filter((key) => !isSameJson(oldPod[key] ?? null, newPod[key] ?? null))
   if (changedKeys.length === 0) return []
   const changedPaths = changedKeys.map((key) => splitDottedPath(`controlPlane.statefulSet.scheduling.${key}`))
   return [createEffect('placement-changed', changedPaths)]
@@ -145,7 +151,7 @@ function listPlacementEffects(oldPod: JsonObject, newPod: JsonObject): readonly 
  */
 function listFileOwnerEffects(oldPod: JsonObject, newPod: JsonObject): readonly ChangeEffect[] {
   const newUserId = readUserId(newPod)
-  const hasFsGroup = get(newPod, splitDottedPath('securityContext.fsGroup')) !== undefined
+  const hasFsGroup = getAtPath(newPod, splitDottedPath('securityContext.fsGroup')) !== undefined
   const canAccessFiles = newUserId === readUserId(oldPod) || newUserId === rootUserId || hasFsGroup
   if (canAccessFiles) return []
   const paths = [
@@ -156,6 +162,6 @@ function listFileOwnerEffects(oldPod: JsonObject, newPod: JsonObject): readonly 
 }
 
 function readUserId(pod: JsonObject): number {
-  const containerUserId = get(pod, splitDottedPath('containers.0.securityContext.runAsUser'))
-  return Number(containerUserId ?? get(pod, splitDottedPath('securityContext.runAsUser')) ?? rootUserId)
+  const containerUserId = getAtPath(pod, splitDottedPath('containers.0.securityContext.runAsUser'))
+  return Number(containerUserId ?? getAtPath(pod, splitDottedPath('securityContext.runAsUser')) ?? rootUserId)
 }

@@ -1,9 +1,9 @@
 import { quantityToNumber } from '../../text/formats/quantity.ts'
-import { splitDottedPath, read, set } from '../../text/values/tree.ts'
+import { splitDottedPath, read, setAtPath } from '../../text/values/tree.ts'
 import { computeQuotaUsage, normaliseQuotaKey } from '../topology/quota-share.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import { isRestarted, type RenderedRelease, findReleaseWorkloads } from './state.ts'
+import { hasPodTemplateChanged, type RenderedRelease, findReleaseObjects } from './state.ts'
 
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 
@@ -20,22 +20,23 @@ export function listRolloutQuotaEffects(
   running: Workload | null,
   to: RenderedRelease,
 ): readonly ChangeEffect[] {
-  const newControlPlane = findReleaseWorkloads(to).controlPlane
-  if (running?.kind !== 'Deployment' || !newControlPlane || !isRestarted(running, newControlPlane)) return []
+  const newControlPlane = findReleaseObjects(to).controlPlane
+  if (running?.kind !== 'Deployment' || !newControlPlane || !hasPodTemplateChanged(running, newControlPlane))
+    return []
   const startsNewPodFirst =
     read.number(newControlPlane.object, splitDottedPath('spec.strategy.rollingUpdate.maxUnavailable')) === 0
   const objects = to.manifests.flatMap(({ object }) => (object ? [object] : []))
-  const hardLimits = read.map(
+  const hardLimits = read.object(
     objects.find(({ kind }) => kind === 'ResourceQuota'),
     ['spec', 'hard'],
   )
   if (!startsNewPodFirst || running.replicas === 0 || newControlPlane.replicas === 0) return []
   // A copy of the running Deployment with one replica stands for the old pod.
-  const oldPod = set(running.object, ['spec', 'replicas'], 1)
+  const oldPod = setAtPath(running.object, ['spec', 'replicas'], 1)
   const usageDuringRollout = computeQuotaUsage(
     [...objects, oldPod],
     to.effective,
-    read.text(newControlPlane.object, ['metadata', 'namespace']),
+    read.string(newControlPlane.object, ['metadata', 'namespace']),
   )
   const exceededLimits = Object.entries(hardLimits).filter(
     ([key, limit]) =>

@@ -6,9 +6,9 @@ import { type Json, type Path, isObject } from '../../text/json.ts'
 import {
   doPathsOverlap,
   diffValues,
-  equals,
+  isSameJson,
   formatPath,
-  get,
+  getAtPath,
   isPathPrefix,
   splitDottedPath,
 } from '../../text/values/tree.ts'
@@ -23,10 +23,10 @@ import {
 import { type EffectName, type EffectGroup, effectGroups } from './effect-kinds.ts'
 import {
   needsValueCorrection,
-  type Correction,
+  type ValueCorrection,
   findValueCorrection,
-  type WayForward,
-  findWayForward,
+  type UpgradeWorkaround,
+  findUpgradeWorkaround,
 } from './corrections.ts'
 import {
   describeEtcdChange,
@@ -57,20 +57,20 @@ export interface ChangedValueRow {
   readonly after: string
   /** The worst effect; empty if the change only causes the restart that happens anyway. */
   readonly explanation: string
-  readonly more: readonly string[]
-  readonly keep: Correction | null
+  readonly furtherExplanations: readonly string[]
+  readonly keepOldValueFix: ValueCorrection | null
   /** What to do if a plain upgrade cannot make the change. */
-  readonly forward?: WayForward | undefined
+  readonly upgradeWorkaround?: UpgradeWorkaround | undefined
   /** Names what the change permanently removes; missing if it removes nothing. */
-  readonly loss?: string
+  readonly lossTitle?: string
   /**
    * The new version has renamed the setting, or removed it while it had no effect. `explanation` tells which.
    */
-  readonly isMoved?: true
+  readonly isMigratedSetting?: true
 }
 
 /** A default that changes with the version. */
-export interface ChangedDefault extends Pick<ChangedValueRow, 'before' | 'after' | 'keep'> {
+export interface ChangedDefault extends Pick<ChangedValueRow, 'before' | 'after' | 'keepOldValueFix'> {
   readonly path: Path
 }
 
@@ -81,7 +81,7 @@ interface SettingEffects {
 }
 
 /** Effects of the whole change, shown once above the settings of their group. */
-export const wholeChangeEffects: ReadonlySet<EffectName> = new Set([
+export const effectsOfNoSingleSetting: ReadonlySet<EffectName> = new Set([
   'half-applied',
   'two-control-planes',
   'api-down',
@@ -118,7 +118,7 @@ export function buildChangeRows(
     overrides: moves.reduce(applyMove, unmigratedFrom.overrides),
     effective: moves.reduce(applyMove, unmigratedFrom.effective),
   }
-  const isRejected = to.rejections.length > 0
+  const isRejected = to.helmRejections.length > 0
   const installsOnHostCluster = !isRejected && !to.deploymentMode
   const losses = installsOnHostCluster ? listPermanentLosses(from, to) : []
   const defaultGroup = hasEffect(effects, 'no-restart') ? 'at-once' : 'restarts'
@@ -135,7 +135,7 @@ export function buildChangeRows(
 }
 
 function hasEffect(effects: readonly ChangeEffect[], ...names: readonly EffectName[]): boolean {
-  return effects.some(({ effect }) => names.includes(effect))
+  return effects.some(({ name }) => names.includes(name))
 }
 
 /**
@@ -145,7 +145,10 @@ function hasEffect(effects: readonly ChangeEffect[], ...names: readonly EffectNa
 function listMigratedSettings(from: RenderedRelease, to: RenderedRelease): readonly SettingMove[] {
   if (from.catalog.minor === to.catalog.minor) return []
   return migrateValues(from.overrides, to.catalog).moves.filter(({ from: oldPath, to: newPaths }) => {
-    const isOldSettingKept = equals(get(to.overrides, oldPath) ?? null, get(from.overrides, oldPath) ?? null)
+    const isOldSettingKept = isSameJson(
+      getAtPath(to.overrides, oldPath) ?? null,
+      getAtPath(from.overrides, oldPath) ?? null,
+    )
     if (isOldSettingKept) return false
     const hasNoReplacement = newPaths.length === 0
     return hasNoReplacement || newPaths.some((path) => isSetByUser(to, path))
@@ -160,9 +163,9 @@ function buildMigratedRow(move: SettingMove): ChangedValueRow {
     before: formatPath(move.from),
     after: move.to.map(formatPath).join(', ') || t`not set`,
     explanation: describeSettingMove(move),
-    more: [],
-    keep: null,
-    isMoved: true,
+    furtherExplanations: [],
+    keepOldValueFix: null,
+    isMigratedSetting: true,
   }
 }
 
@@ -191,7 +194,7 @@ function groupEffectsPerSetting(
     entriesByPath.set(key, entry)
   }
 
-  const effectsToAssign = allEffects.filter(({ effect }) => !wholeChangeEffects.has(effect))
+  const effectsToAssign = allEffects.filter(({ name }) => !effectsOfNoSingleSetting.has(name))
   const changedPaths = listUserChangedPaths(from, to)
   const isNewChart = from.catalog.chartVersion !== to.catalog.chartVersion
   const fallbackPath = isNewChart ? null : guessCausingSetting(changedPaths)
@@ -225,22 +228,23 @@ function buildRow(
   defaultGroup: EffectGroup,
 ): ChangedValueRow {
   const [worstEffect, ...otherEffects] = effects.toSorted(
-    (a, b) => getEffectRank(a.effect) - getEffectRank(b.effect),
+    (a, b) => getEffectRank(a.name) - getEffectRank(b.name),
   )
   const { before, after } = formatOldAndNewValue(from, to, path)
-  const explanation = worstEffect ? summariseEffect(worstEffect.effect) : ''
-  const otherExplanations = new Set(otherEffects.map(({ effect }) => summariseEffect(effect)))
+  const explanation = worstEffect ? summariseEffect(worstEffect.name) : ''
+  const otherExplanations = new Set(otherEffects.map(({ name }) => summariseEffect(name)))
   otherExplanations.delete(explanation)
   const looksUnchanged = path !== null && before === after
   return {
-    group: worstEffect ? getEffectGroup(worstEffect.effect) : defaultGroup,
+    group: worstEffect ? getEffectGroup(worstEffect.name) : defaultGroup,
     path,
     before,
     after: looksUnchanged ? describeInvisibleChange(worstEffect) : after,
     explanation,
-    forward: worstEffect && findWayForward(worstEffect),
-    more: [...otherExplanations],
-    keep: worstEffect && shouldOfferOldValue(worstEffect) ? findValueCorrection(from, to, worstEffect) : null,
+    upgradeWorkaround: worstEffect && findUpgradeWorkaround(worstEffect),
+    furtherExplanations: [...otherExplanations],
+    keepOldValueFix:
+      worstEffect && shouldOfferOldValue(worstEffect) ? findValueCorrection(from, to, worstEffect) : null,
   }
 }
 
@@ -248,11 +252,11 @@ function buildRow(
  * If both values look the same, for example after redaction, the row says in words that the setting changes.
  */
 function describeInvisibleChange(worstEffect: ChangeEffect | undefined): string {
-  return worstEffect?.effect === 'setting-dropped' ? t`off on the way` : t`changed`
+  return worstEffect?.name === 'setting-dropped' ? t`off on the way` : t`changed`
 }
 
 function shouldOfferOldValue(effect: ChangeEffect): boolean {
-  const shouldBeReverted = getEffectGroup(effect.effect) === 'take-back'
+  const shouldBeReverted = getEffectGroup(effect.name) === 'take-back'
   return shouldBeReverted || needsValueCorrection(effect)
 }
 
@@ -262,25 +266,31 @@ function addLoss(row: ChangedValueRow, losses: readonly Loss[]): ChangedValueRow
   if (rowPath === null) return row
   const loss = losses.find(({ path }) => doPathsOverlap(rowPath, path))
   if (!loss) return row
-  if (row.explanation === '') return { ...row, loss: loss.title, explanation: loss.explanation }
-  return { ...row, loss: loss.title, more: [...row.more, loss.explanation] }
+  if (row.explanation === '') return { ...row, lossTitle: loss.title, explanation: loss.explanation }
+  return {
+    ...row,
+    lossTitle: loss.title,
+    furtherExplanations: [...row.furtherExplanations, loss.explanation],
+  }
 }
 
 /** Adds the restart to a row with manual steps, because the heading of their group does not mention it. */
 function addRestartNote(row: ChangedValueRow, effects: readonly ChangeEffect[]): ChangedValueRow {
-  const needsManualSteps = row.group === 'refused' && row.forward === 'steps'
+  const needsManualSteps = row.group === 'refused' && row.upgradeWorkaround === 'steps'
   if (!needsManualSteps) return row
-  const restartNote = describeRestart(effects)
-  return restartNote === null ? row : { ...row, more: [...row.more, restartNote] }
+  const restartNote = describeRestartAfterOrphaning(effects)
+  return restartNote === null
+    ? row
+    : { ...row, furtherExplanations: [...row.furtherExplanations, restartNote] }
 }
 
 /**
  * Describes the restart that follows the manual steps `orphan-statefulset` and `orphan-service`, which leave
  * the pods running. Returns null if neither step is needed, or if nothing restarts.
  */
-export function describeRestart(effects: readonly ChangeEffect[]): string | null {
+export function describeRestartAfterOrphaning(effects: readonly ChangeEffect[]): string | null {
   const needsOrphaning = effects.some(
-    ({ steps }) => steps.includes('orphan-statefulset') || steps.includes('orphan-service'),
+    ({ remedySteps }) => remedySteps.includes('orphan-statefulset') || remedySteps.includes('orphan-service'),
   )
   if (!needsOrphaning) return null
   if (hasEffect(effects, 'rolling')) {
@@ -304,7 +314,7 @@ function addVersionNotes(
   // postpones the new version.
   const kubernetesNotes = hasEffect(effects, 'kubernetes-skips') ? [] : describeKubernetesChange(from, to)
   const notes = [...kubernetesNotes, ...describeEtcdChange(from, to), ...describeUnseenCharts(from, to)]
-  if (row.group !== 'restarts') return { ...row, more: [...row.more, ...notes] }
+  if (row.group !== 'restarts') return { ...row, furtherExplanations: [...row.furtherExplanations, ...notes] }
 
   // A note with both Kubernetes versions makes the general sentence about a new minor version redundant.
   const redundantSentence = kubernetesNotes.length > 0 ? summariseEffect('kubernetes-minor') : null
@@ -318,7 +328,7 @@ function addVersionNotes(
   return {
     ...row,
     explanation: [...sentences, ...notes].join(' '),
-    more: row.more.filter((sentence) => sentence !== redundantSentence),
+    furtherExplanations: row.furtherExplanations.filter((sentence) => sentence !== redundantSentence),
   }
 }
 
@@ -339,7 +349,7 @@ export function listChangedDefaults(from: RenderedRelease, to: RenderedRelease):
     if (before === undefined || after === undefined) continue
     const changesOnlyShape = containsNoValue(before) && containsNoValue(after)
     if (changesOnlyShape || isSetByUser(from, path) || isSetByUser(to, path)) continue
-    const keepOldValue: Correction = {
+    const keepOldValue: ValueCorrection = {
       title: t`Keep the old value`,
       edits: [{ op: 'set', path, value: before }],
     }
@@ -347,7 +357,7 @@ export function listChangedDefaults(from: RenderedRelease, to: RenderedRelease):
       path,
       before: formatRedactedSetting(from, path),
       after: formatRedactedSetting(to, path),
-      keep: supportsSetting(to.catalog, path) ? keepOldValue : null,
+      keepOldValueFix: supportsSetting(to.catalog, path) ? keepOldValue : null,
     })
   }
   return changedDefaults

@@ -3,12 +3,12 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findImmutableServiceChanges, type ServiceField } from './compare-manifests.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import { findReleaseWorkloads, type RenderedRelease } from './state.ts'
+import { findReleaseObjects, type RenderedRelease } from './state.ts'
 
 // Lists the effects of changing the control plane's Service in a running virtual cluster.
 
 const serviceSection = 'controlPlane.service'
-const readServiceType = (service: JsonObject): string => read.text(service, splitDottedPath('spec.type'))
+const readServiceType = (service: JsonObject): string => read.string(service, splitDottedPath('spec.type'))
 
 const effectPerImmutableField: Readonly<Record<ServiceField, EffectName>> = {
   clusterIP: 'cluster-ip-fixed',
@@ -35,15 +35,15 @@ export function listServiceChangeEffects(
   from: RenderedRelease,
   to: RenderedRelease,
 ): readonly ChangeEffect[] {
-  const [before, after] = [findReleaseWorkloads(from).service, findReleaseWorkloads(to).service]
+  const [before, after] = [findReleaseObjects(from).service, findReleaseObjects(to).service]
   if (!before) return []
   if (!after) return [createEffect('service-removed', [splitDottedPath(`${serviceSection}.enabled`)])]
   const [oldType, newType] = [readServiceType(before), readServiceType(after)]
   const typePath: Path = splitDottedPath(`${serviceSection}.spec.type`)
   if (newType === 'ExternalName')
     return oldType === newType ? [] : [createEffect('service-redirected', [typePath])]
-  const oldAddress = read.text(before, splitDottedPath('spec.clusterIP'))
-  const newAddress = read.text(after, splitDottedPath('spec.clusterIP'))
+  const oldAddress = read.string(before, splitDottedPath('spec.clusterIP'))
+  const newAddress = read.string(after, splitDottedPath('spec.clusterIP'))
   const effects: ChangeEffect[] = []
   if (oldType === 'LoadBalancer' && newType !== oldType)
     effects.push(createEffect('address-lost', [typePath]))

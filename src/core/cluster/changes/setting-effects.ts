@@ -1,6 +1,6 @@
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get, isPathPrefix, splitDottedPath, read } from '../../text/values/tree.ts'
+import { getAtPath, isPathPrefix, splitDottedPath, read } from '../../text/values/tree.ts'
 import { listDeletedDeployEffects } from './deployed.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
@@ -104,7 +104,7 @@ function listSyncEffects(from: RenderedRelease, to: RenderedRelease): readonly C
   const pathsLeftOnHost = listNoLongerSyncedPaths(from, to, 'toHost')
   if (pathsLeftOnHost.length > 0) {
     const includesGatewayKinds = pathsLeftOnHost.some((path) => isPathPrefix(gatewayApiPath, path))
-    const details = includesGatewayKinds ? { within: gatewayApiPath } : {}
+    const details = includesGatewayKinds ? { fallbackSectionPath: gatewayApiPath } : {}
     effects.push(createEffect('copies-left-on-host', toEnabledPaths(pathsLeftOnHost), details))
   }
   // Syncing a custom resource to the host cluster also copies its CRD into the virtual cluster, where it
@@ -149,14 +149,14 @@ function toResourceId(path: Path): string {
  */
 function listSyncedPaths({ effective }: RenderedRelease, direction: SyncDirection): readonly Path[] {
   const listChildPaths = (path: Path): readonly Path[] =>
-    Object.keys(read.map(effective, path)).map((key) => [...path, key])
+    Object.keys(read.object(effective, path)).map((key) => [...path, key])
   const directionPath: Path = ['sync', direction]
   const resourcePaths = [
     ...listChildPaths(directionPath),
     ...listChildPaths([...directionPath, 'customResources']),
   ]
   const syncedPaths = resourcePaths.filter(
-    (path) => !isPathPrefix(gatewayApiPath, path) && isTrueOrAuto(get(effective, [...path, 'enabled'])),
+    (path) => !isPathPrefix(gatewayApiPath, path) && isTrueOrAuto(getAtPath(effective, [...path, 'enabled'])),
   )
   return direction === 'toHost' ? [...syncedPaths, ...listSyncedGatewayPaths(effective)] : syncedPaths
 }
@@ -166,9 +166,9 @@ function isTrueOrAuto(value: unknown): boolean {
 }
 
 function listSyncedGatewayPaths(values: JsonObject): readonly Path[] {
-  const isGatewayApiEnabled = read.flag(values, [...gatewayApiPath, 'enabled'])
+  const isGatewayApiEnabled = read.isTrue(values, [...gatewayApiPath, 'enabled'])
   const isSynced = (kind: string): boolean =>
-    read.flag(values, [...gatewayApiPath, kind, 'enabled']) ||
+    read.isTrue(values, [...gatewayApiPath, kind, 'enabled']) ||
     (isGatewayApiEnabled && basicGatewayKinds.includes(kind))
   return gatewayKinds.filter(isSynced).map((kind) => [...gatewayApiPath, kind])
 }

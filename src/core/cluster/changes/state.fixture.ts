@@ -2,13 +2,13 @@ import { defaultConfig } from '../../config.ts'
 import { renderReleaseForComparison } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import { set } from '../../text/values/tree.ts'
+import { setAtPath } from '../../text/values/tree.ts'
 import type { RenderedRelease } from './state.ts'
 
 /** Nested values from dotted paths. */
 export const nestedValues = (places: JsonObject): JsonObject =>
   Object.entries(places).reduce<JsonObject>(
-    (values, [path, value]) => set(values, path.split('.'), value ?? null),
+    (values, [path, value]) => setAtPath(values, path.split('.'), value ?? null),
     {},
   )
 
@@ -20,5 +20,8 @@ export async function renderedState(
 ): Promise<RenderedRelease> {
   const version = await loadVersion(chart)
   if (!version) throw new Error(`no chart ${chart}`)
-  return { ...renderReleaseForComparison({ ...defaultConfig, chart, overrides }, version), created }
+  return {
+    ...renderReleaseForComparison({ ...defaultConfig, chart, overrides }, version),
+    firstInstalledMinor: created,
+  }
 }

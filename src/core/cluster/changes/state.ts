@@ -7,7 +7,7 @@ import { findControlPlaneWorkload, findEtcdWorkload, type Workload } from '../to
 import type { DeploymentMode } from '../topology/without-host.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { equals, get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
 /**
  * A release as Helm would install it: the user's values, rendered with a chart version. A change to a running
@@ -22,14 +22,14 @@ export interface RenderedRelease {
   readonly effective: JsonObject
   /** Empty if the chart rejects the values. */
   readonly manifests: readonly Manifest[]
-  readonly rejections: readonly HelmRejection[]
+  readonly helmRejections: readonly HelmRejection[]
   readonly topology: Topology
   /** Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode | undefined
   /** The chart minor (`0.30`) of the first installation; missing if unknown. */
-  readonly created?: string | null
+  readonly firstInstalledMinor?: string | null
   /** The Kubernetes version of the host is a default, not set by the user. */
-  readonly isHostGuessed?: boolean
+  readonly isKubeVersionAssumed?: boolean
 }
 
 /** Returns the second part of the chart version: 36 for `0.36`. */
@@ -38,20 +38,20 @@ export const getChartMinorNumber = ({ catalog }: RenderedRelease): number =>
 
 /** Reads an effective value by its dotted path, such as `privateNodes.enabled`. */
 export const readReleaseValue = ({ effective }: RenderedRelease, dottedPath: string): Json | undefined =>
-  get(effective, splitDottedPath(dottedPath))
+  getAtPath(effective, splitDottedPath(dottedPath))
 
 /** Checks whether the two releases have different values at a dotted path. */
 export const isSettingChanged = (from: RenderedRelease, to: RenderedRelease, dottedPath: string): boolean =>
-  !equals(readReleaseValue(from, dottedPath) ?? null, readReleaseValue(to, dottedPath) ?? null)
+  !isSameJson(readReleaseValue(from, dottedPath) ?? null, readReleaseValue(to, dottedPath) ?? null)
 
 /** The rendered objects that determine the effects of a change. */
-export interface ReleaseWorkloads {
+export interface ReleaseObjects {
   readonly controlPlane: Workload | null
   readonly etcd: Workload | null
   readonly service: JsonObject | null
 }
 
-export const findReleaseWorkloads = ({ manifests }: RenderedRelease): ReleaseWorkloads => ({
+export const findReleaseObjects = ({ manifests }: RenderedRelease): ReleaseObjects => ({
   controlPlane: findControlPlaneWorkload(manifests),
   etcd: findEtcdWorkload(manifests),
   service: findRenderedObject(manifests, 'service.yaml'),
@@ -61,10 +61,10 @@ export const findReleaseWorkloads = ({ manifests }: RenderedRelease): ReleaseWor
 export const countWorkloadReplicas = (workload: Workload | null): number => workload?.replicas ?? 0
 
 /** Any change to the pod template restarts the pods. */
-export const isRestarted = (from: Workload | null, to: Workload | null): boolean =>
-  from !== null && to !== null && !equals(readPodTemplate(from), readPodTemplate(to))
+export const hasPodTemplateChanged = (from: Workload | null, to: Workload | null): boolean =>
+  from !== null && to !== null && !isSameJson(readPodTemplate(from), readPodTemplate(to))
 
-const readPodTemplate = ({ object }: Workload): JsonObject => read.map(object, ['spec', 'template'])
+const readPodTemplate = ({ object }: Workload): JsonObject => read.object(object, ['spec', 'template'])
 
 /** The workload that contains the store; null if the store is external. */
 export function findStoreWorkload({ manifests, topology: { store } }: RenderedRelease): Workload | null {

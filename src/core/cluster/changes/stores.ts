@@ -5,13 +5,13 @@ import { computeQuorum, storeEnabledPaths } from '../topology/stores.ts'
 import type { Store } from '../topology/topology.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
-import { equals, splitDottedPath, read } from '../../text/values/tree.ts'
+import { isSameJson, splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import {
-  isRestarted,
+  hasPodTemplateChanged,
   getChartMinorNumber,
-  findReleaseWorkloads,
+  findReleaseObjects,
   type RenderedRelease,
   readReleaseValue,
   findStoreWorkload,
@@ -55,7 +55,7 @@ function isStoreChangeAllowed(before: RenderedRelease, after: RenderedRelease): 
  * is running, its version stands in, because the first installation was then also before 0.33.
  */
 export const getFirstInstalledMinor = (from: RenderedRelease): string | null =>
-  from.created ?? (getChartMinorNumber(from) < 33 ? from.catalog.minor : null)
+  from.firstInstalledMinor ?? (getChartMinorNumber(from) < 33 ? from.catalog.minor : null)
 
 /**
  * Whether the control plane has recorded its store and therefore rejects others. Only installations before
@@ -77,7 +77,7 @@ const createEmptyStoreEffect = (to: RenderedRelease, paths: readonly Path[], wit
     getChartMinorNumber(to) >= 21 && getChartMinorNumber(to) <= 23 ? 'tenant-scrambled' : 'tenant-emptied',
     paths,
     {
-      ...(within && { within }),
+      ...(within && { fallbackSectionPath: within }),
     },
   )
 
@@ -138,7 +138,7 @@ function listAddressEffects(
     .map((key) => `${storeSection}.${key}`)
     .filter((path) => {
       const [before, after] = [from, to].map((state) =>
-        normaliseAddress(read.text(state.effective, splitDottedPath(path))),
+        normaliseAddress(read.string(state.effective, splitDottedPath(path))),
       )
       return before !== after
     })
@@ -158,15 +158,15 @@ function listDataVolumeEffects(from: RenderedRelease, to: RenderedRelease): read
     oldLocation.path === newLocation.path
   ) {
     const isSameNode = newLocation.node !== null && newLocation.node === oldLocation.node
-    return isRestarted(before, after) && !isSameNode ? [createEffect('data-left-on-node')] : []
+    return hasPodTemplateChanged(before, after) && !isSameNode ? [createEffect('data-left-on-node')] : []
   }
   // If the location stays the same, only an emptyDir loses its data, in a restart.
-  if (equals(oldLocation, newLocation))
-    return newLocation.kind === 'emptyDir' && isRestarted(before, after)
+  if (isSameJson(oldLocation, newLocation))
+    return newLocation.kind === 'emptyDir' && hasPodTemplateChanged(before, after)
       ? [createEmptyStoreEffect(to, [])]
       : []
   // etcd remains a StatefulSet, so Kubernetes rejects other claim templates.
-  if (getReleaseStore(to) !== 'sqlite' && !equals(before.claimTemplates, after.claimTemplates)) return []
+  if (getReleaseStore(to) !== 'sqlite' && !isSameJson(before.claimTemplates, after.claimTemplates)) return []
   if (getReleaseStore(to) === 'deployed-etcd') {
     const paths = ['extraArgs', 'persistence'].map((key) =>
       splitDottedPath(`${storeSection}.etcd.deploy.statefulSet.${key}`),
@@ -208,7 +208,7 @@ const etcdMemberPaths: readonly Path[] = [
 
 /** Effects of changing the number of control-plane replicas or deployed etcd members. */
 export function listScalingEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const [before, after] = [findReleaseWorkloads(from), findReleaseWorkloads(to)]
+  const [before, after] = [findReleaseObjects(from), findReleaseObjects(to)]
   const [oldReplicas, newReplicas] = [
     countWorkloadReplicas(before.controlPlane),
     countWorkloadReplicas(after.controlPlane),
@@ -223,7 +223,7 @@ export function listScalingEffects(from: RenderedRelease, to: RenderedRelease): 
       : null
   return [
     ...listReplicaEffects(to, oldReplicas, newReplicas, isStoreChanged),
-    ...(name ? [createEffect(name, etcdMemberPaths, { part: 'etcd' })] : []),
+    ...(name ? [createEffect(name, etcdMemberPaths, { affectedComponent: 'etcd' })] : []),
   ]
 }
 

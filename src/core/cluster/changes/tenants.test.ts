@@ -9,7 +9,7 @@ async function change(before: JsonObject, after: JsonObject, chart = '0.36') {
   const from = await renderedState(chart, nestedValues(before))
   const to = await renderedState(chart, nestedValues(after))
   const effects = listChangeEffects(from, to)
-  const names = effects.map(({ effect }) => effect).filter((name) => name !== 'api-away')
+  const names = effects.map(({ name }) => name).filter((name) => name !== 'api-away')
   return { effects, names, rows: buildChangeRows(from, to, effects) }
 }
 
@@ -77,13 +77,13 @@ test('before 0.25, a replicated Service stays', async () => {
 
 test('no step deletes the Services of the host namespace', async () => {
   const { effects } = await change({ 'networking.replicateServices.toHost': [{ from: 'a/b', to: 'b' }] }, {})
-  expect(effects.find(({ effect }) => effect === 'copies-left-on-host')?.steps).toEqual([])
+  expect(effects.find(({ name }) => name === 'copies-left-on-host')?.remedySteps).toEqual([])
 })
 
 test('a deletion is the headline, and can be reverted', async () => {
   const { rows, effects } = await change(manifests(configMap('a')), {})
   expect(buildChangeHeadline(rows, effects).title).toBe('Objects are deleted from the virtual cluster')
-  expect(rows[0]?.keep?.title).toBe('Keep the current setting')
+  expect(rows[0]?.keepOldValueFix?.title).toBe('Keep the current setting')
 })
 
 test('each changed amount of a quota keeps its row', async () => {

@@ -1,6 +1,6 @@
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { equals, get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { findSleepSection } from '../topology/sleep.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
@@ -14,20 +14,20 @@ import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './s
 type Condition = (from: RenderedRelease, to: RenderedRelease, section: string) => boolean
 
 const isOn = (state: RenderedRelease, section: string): boolean =>
-  read.word(state.effective, splitDottedPath(`${section}.enabled`)) === 'true'
+  read.switchAsString(state.effective, splitDottedPath(`${section}.enabled`)) === 'true'
 
 const turnsOn: Condition = (from, to, section) => !isOn(from, section) && isOn(to, section)
 const turnsOff: Condition = (from, to, section) => turnsOn(to, from, section)
 const isToggled: Condition = (from, to, section) => isOn(from, section) !== isOn(to, section)
 
 const listSpecs = ({ manifests }: RenderedRelease, kind: string): readonly JsonObject[] =>
-  manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [read.map(object, ['spec'])] : []))
+  manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [read.object(object, ['spec'])] : []))
 
 /** Returns a condition that holds if the chart renders objects of this kind, and they are new or changed. */
 const rendersChanged =
   (kind: string): Condition =>
   (from, to) =>
-    listSpecs(to, kind).length > 0 && !equals(listSpecs(from, kind), listSpecs(to, kind))
+    listSpecs(to, kind).length > 0 && !isSameJson(listSpecs(from, kind), listSpecs(to, kind))
 
 /** Whether the new state requires a label or a condition that the old one did not. */
 function narrowsSelector(
@@ -36,14 +36,14 @@ function narrowsSelector(
   labelsPath: string,
   conditions?: string,
 ): boolean {
-  const before = read.map(from.effective, splitDottedPath(labelsPath))
-  const after = read.map(to.effective, splitDottedPath(labelsPath))
-  if (Object.keys(after).some((key) => !equals(before[key], after[key]))) return true
+  const before = read.object(from.effective, splitDottedPath(labelsPath))
+  const after = read.object(to.effective, splitDottedPath(labelsPath))
+  if (Object.keys(after).some((key) => !isSameJson(before[key], after[key]))) return true
   if (conditions === undefined) return false
   const oldConditions = read.list(from.effective, splitDottedPath(conditions))
   return read
     .list(to.effective, splitDottedPath(conditions))
-    .some((condition) => !oldConditions.some((oldCondition) => equals(oldCondition, condition)))
+    .some((condition) => !oldConditions.some((oldCondition) => isSameJson(oldCondition, condition)))
 }
 
 /** Whether the sync of a kind of class is turned on, or now selects fewer classes. */
@@ -59,7 +59,7 @@ const nodeLabelsPath = `${nodesSection}.selector.labels`
 const syncsOnlyLabelledNodes = (state: RenderedRelease): boolean =>
   isOn(state, nodesSection) &&
   readReleaseValue(state, `${nodesSection}.selector.all`) !== true &&
-  Object.keys(read.map(state.effective, splitDottedPath(nodeLabelsPath))).length > 0
+  Object.keys(read.object(state.effective, splitDottedPath(nodeLabelsPath))).length > 0
 
 const joinPaths = (parent: string, ...keys: readonly string[]): readonly string[] =>
   keys.map((key) => `${parent}.${key}`)
@@ -102,8 +102,10 @@ const sectionEffects: readonly (readonly [name: EffectName, when: Condition, sec
  * Checks whether the user has changed a section. Defaults that differ between chart versions do not count.
  */
 const isEdited = (from: RenderedRelease, to: RenderedRelease, section: string): boolean =>
-  !equals(get(from.overrides, splitDottedPath(section)), get(to.overrides, splitDottedPath(section))) &&
-  supportsSetting(to.catalog, splitDottedPath(section))
+  !isSameJson(
+    getAtPath(from.overrides, splitDottedPath(section)),
+    getAtPath(to.overrides, splitDottedPath(section)),
+  ) && supportsSetting(to.catalog, splitDottedPath(section))
 
 function listNodeSelectorEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
   const paths = joinPaths(nodesSection, 'enabled', 'selector.all').map(splitDottedPath)
@@ -111,9 +113,9 @@ function listNodeSelectorEffects(from: RenderedRelease, to: RenderedRelease): re
     syncsOnlyLabelledNodes(to) &&
     (!syncsOnlyLabelledNodes(from) || narrowsSelector(from, to, nodeLabelsPath))
   )
-    return [createEffect('nodes-deleted', paths, { within: splitDottedPath(nodeLabelsPath) })]
+    return [createEffect('nodes-deleted', paths, { fallbackSectionPath: splitDottedPath(nodeLabelsPath) })]
   return narrowsSelector(from, to, nodeLabelsPath)
-    ? [createEffect('new-pods-only', [], { within: splitDottedPath(nodeLabelsPath) })]
+    ? [createEffect('new-pods-only', [], { fallbackSectionPath: splitDottedPath(nodeLabelsPath) })]
     : []
 }
 
@@ -124,7 +126,7 @@ function listNodeSelectorEffects(from: RenderedRelease, to: RenderedRelease): re
 function listReplicationEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
   const losesCopy = (path: Path): boolean => {
     const listCopyNames = ({ effective }: RenderedRelease): readonly string[] =>
-      read.maps(effective, path).map((service) => read.text(service, ['to']))
+      read.objectList(effective, path).map((service) => read.string(service, ['to']))
     const remainingNames = new Set(listCopyNames(to))
     return listCopyNames(from).some((name) => !remainingNames.has(name))
   }
@@ -133,7 +135,9 @@ function listReplicationEffects(from: RenderedRelease, to: RenderedRelease): rea
   const fromHostEffect = getChartMinorNumber(to) >= 25 ? 'services-deleted' : 'imports-left-in-tenant'
   return [
     ...(losesCopy(fromHostPath) ? [createEffect(fromHostEffect, [fromHostPath])] : []),
-    ...(losesCopy(toHostPath) ? [createEffect('copies-left-on-host', [toHostPath], { steps: [] })] : []),
+    ...(losesCopy(toHostPath)
+      ? [createEffect('copies-left-on-host', [toHostPath], { remedySteps: [] })]
+      : []),
   ]
 }
 
@@ -141,14 +145,16 @@ function listSleepModeEffects(from: RenderedRelease, to: RenderedRelease): reado
   const [before, after] = [findSleepSection(from.effective), findSleepSection(to.effective)]
   // Only turning sleep mode on or off is reported: the section then exists on one side only.
   const section = before && after ? undefined : (before ?? after)
-  return section ? [createEffect('not-documented', [], { within: splitDottedPath(section) })] : []
+  return section
+    ? [createEffect('not-documented', [], { fallbackSectionPath: splitDottedPath(section) })]
+    : []
 }
 
 const podSecurityPath = splitDottedPath('policies.podSecurityStandard')
 
 /** Higher is stricter: 1 for `restricted`, 0 for `baseline`, and -1 for anything else. */
 const rankPodSecurity = (state: RenderedRelease): number =>
-  ['baseline', 'restricted'].indexOf(read.text(state.effective, podSecurityPath))
+  ['baseline', 'restricted'].indexOf(read.string(state.effective, podSecurityPath))
 
 /**
  * Lists the effects of changing which resources of the host cluster tenants may use, and their limits there.
@@ -158,7 +164,9 @@ export const listTenantEffects = (from: RenderedRelease, to: RenderedRelease): r
     sections
       .filter((section) => isEdited(from, to, section) && applies(from, to, section))
       .map((section) =>
-        createEffect(name, [splitDottedPath(`${section}.enabled`)], { within: splitDottedPath(section) }),
+        createEffect(name, [splitDottedPath(`${section}.enabled`)], {
+          fallbackSectionPath: splitDottedPath(section),
+        }),
       ),
   ),
   ...(rankPodSecurity(to) > rankPodSecurity(from)

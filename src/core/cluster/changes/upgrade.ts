@@ -17,8 +17,8 @@ export interface Upgrade {
  * manual goes to 3.6 from there.
  */
 const softenEtcdWarning = (change: ChangeEffect): ChangeEffect =>
-  change.effect === 'etcd-too-old-for-36' && change.severity !== 'error'
-    ? createEffect('etcd-minor', change.paths, { part: 'etcd' })
+  change.name === 'etcd-too-old-for-36' && change.severity !== 'error'
+    ? createEffect('etcd-minor', change.paths, { affectedComponent: 'etcd' })
     : change
 
 /** Lists the effects of one upgrade. `invalidPaths` are the new settings that the rules report as errors. */
@@ -38,15 +38,15 @@ export const analyseUpgrade = (
  */
 export function sumEffects(upgrades: readonly Upgrade[]): readonly ChangeEffect[] {
   const last = upgrades.at(-1)
-  if (!last || upgrades.length === 1 || last.to.rejections.length > 0) return last?.effects ?? []
+  if (!last || upgrades.length === 1 || last.to.helmRejections.length > 0) return last?.effects ?? []
   const allEffects = upgrades.flatMap(({ effects }) => effects).toSorted(compareSeverity)
-  const kubernetesUpgradeCount = allEffects.filter((change) => change.effect === 'kubernetes-minor').length
+  const kubernetesUpgradeCount = allEffects.filter((change) => change.name === 'kubernetes-minor').length
   const uniqueEffects = new Map<string, ChangeEffect>()
   for (const change of allEffects) {
-    if (change.effect === 'no-restart') continue
+    if (change.name === 'no-restart') continue
     // Several Kubernetes upgrades are shown as one path from the first version to the last instead.
-    if (change.effect === 'kubernetes-minor' && kubernetesUpgradeCount > 1) continue
-    const key = JSON.stringify([change.effect, change.part, change.paths])
+    if (change.name === 'kubernetes-minor' && kubernetesUpgradeCount > 1) continue
+    const key = JSON.stringify([change.name, change.affectedComponent, change.paths])
     if (!uniqueEffects.has(key)) uniqueEffects.set(key, change)
   }
   return sortEffectsWorstFirst([...uniqueEffects.values()])
@@ -75,8 +75,8 @@ const irreversibleEffects: ReadonlySet<EffectName> = new Set([
 /** Works out how an upgrade can be undone, by analysing the reverse change. */
 export function analyseRollback({ from, to }: Pick<Upgrade, 'from' | 'to'>): WayBack {
   const effects = listChangeEffects(to, from).filter(
-    (change) => irreversibleEffects.has(change.effect) || getEffectGroup(change.effect) === 'take-back',
+    (change) => irreversibleEffects.has(change.name) || getEffectGroup(change.name) === 'take-back',
   )
-  if (effects.some((change) => irreversibleEffects.has(change.effect))) return { kind: 'reinstall', effects }
+  if (effects.some((change) => irreversibleEffects.has(change.name))) return { kind: 'reinstall', effects }
   return { kind: effects.some(({ severity }) => severity === 'error') ? 'restore' : 'roll-back', effects }
 }

@@ -1,10 +1,10 @@
-import { findContainerImage } from '../topology/workloads.ts'
+import { findImageByContainerNames } from '../topology/workloads.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import {
   isSettingChanged,
   getChartMinorNumber,
-  findReleaseWorkloads,
+  findReleaseObjects,
   type RenderedRelease,
   readReleaseValue,
 } from './state.ts'
@@ -38,10 +38,10 @@ const apiServerTagPath = 'controlPlane.distro.k8s.apiServer.image.tag'
  */
 function usesHostKubernetesVersion(state: RenderedRelease): boolean {
   const minor = getChartMinorNumber(state)
-  const image = findContainerImage(findReleaseWorkloads(state).controlPlane, ['kube-apiserver'])
+  const image = findImageByContainerNames(findReleaseObjects(state).controlPlane, ['kube-apiserver'])
   const canFollowHost = minor >= 21 && minor <= 24 && image !== ''
   if (!canFollowHost || readReleaseValue(state, 'controlPlane.distro.k8s.version')) return false
-  const defaultTag = read.text(state.catalog.defaults, splitDottedPath(apiServerTagPath))
+  const defaultTag = read.string(state.catalog.defaults, splitDottedPath(apiServerTagPath))
   return readReleaseValue(state, apiServerTagPath) === defaultTag
 }
 
@@ -49,10 +49,10 @@ function usesHostKubernetesVersion(state: RenderedRelease): boolean {
 const readImageTag = (image: string): string => /:([^:/@]+)(?:@.*)?$/.exec(image)?.[1] ?? ''
 
 const findKubernetesImage = (state: RenderedRelease): string =>
-  findContainerImage(findReleaseWorkloads(state).controlPlane, kubernetesInitContainers)
+  findImageByContainerNames(findReleaseObjects(state).controlPlane, kubernetesInitContainers)
 
 const findEtcdImage = (state: RenderedRelease): string =>
-  findContainerImage(findReleaseWorkloads(state).etcd, ['etcd'])
+  findImageByContainerNames(findReleaseObjects(state).etcd, ['etcd'])
 
 /** The tag of the Kubernetes image, `v1.35.0`; empty if the image has none. */
 export const readKubernetesTag = (state: RenderedRelease): string => readImageTag(findKubernetesImage(state))
@@ -73,11 +73,11 @@ export const readEtcdTagWithDigest = (state: RenderedRelease): string =>
 
 /** Whether the release uses the Kubernetes version of the host, which the user has not set. */
 export const followsGuessedHost = (state: RenderedRelease): boolean =>
-  state.isHostGuessed === true && usesHostKubernetesVersion(state)
+  state.isKubeVersionAssumed === true && usesHostKubernetesVersion(state)
 
 /** Whether the Kubernetes change depends on the version of the host, which the user has not set. */
 export const dependsOnGuessedHostVersion = (from: RenderedRelease, to: RenderedRelease): boolean =>
-  from.isHostGuessed === true && usesHostKubernetesVersion(from) !== usesHostKubernetesVersion(to)
+  from.isKubeVersionAssumed === true && usesHostKubernetesVersion(from) !== usesHostKubernetesVersion(to)
 
 /**
  * Returns the Kubernetes version of a release. If it is only a guess of the host's version, and the other
@@ -87,7 +87,7 @@ function readComparableVersion(release: RenderedRelease, otherRelease: RenderedR
   const isGuessed = followsGuessedHost(release) && !usesHostKubernetesVersion(otherRelease)
   return parseVersion(
     isGuessed
-      ? read.text(release.catalog.defaults, splitDottedPath(apiServerTagPath))
+      ? read.string(release.catalog.defaults, splitDottedPath(apiServerTagPath))
       : readKubernetesTag(release),
   )
 }
@@ -104,7 +104,7 @@ export const listSkippedMinorEffects = (
   from: RenderedRelease,
   to: RenderedRelease,
 ): readonly ChangeEffect[] =>
-  getChartMinorNumber(to) - getChartMinorNumber(from) > 1 && to.rejections.length === 0
+  getChartMinorNumber(to) - getChartMinorNumber(from) > 1 && to.helmRejections.length === 0
     ? [createEffect('minors-skipped')]
     : []
 
@@ -149,7 +149,9 @@ const firstChartMinorWithEtcd36 = 29
 function listEtcdVersionEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
   const [oldStore, newStore] = [getReleaseStore(from), getReleaseStore(to)]
   if (oldStore === 'embedded-etcd' && newStore === 'embedded-etcd') {
-    const embeddedVersion = parseVersion(read.text(from.catalog.defaults, [...etcdImagePaths.flat(), 'tag']))
+    const embeddedVersion = parseVersion(
+      read.string(from.catalog.defaults, [...etcdImagePaths.flat(), 'tag']),
+    )
     return embeddedVersion?.minor === 5 &&
       embeddedVersion.patch < minSafeEtcdPatch &&
       getChartMinorNumber(to) >= firstChartMinorWithEtcd36
@@ -159,18 +161,20 @@ function listEtcdVersionEffects(from: RenderedRelease, to: RenderedRelease): rea
   const [before, after] = [from, to].map((state) => parseVersion(readEtcdTag(state)))
   if (!before || !after) return []
   const part = 'etcd'
-  if (after.minor < before.minor) return [createEffect('etcd-back', etcdImagePaths, { part })]
-  if (after.minor > before.minor + 1) return [createEffect('etcd-skips', etcdImagePaths, { part })]
+  if (after.minor < before.minor)
+    return [createEffect('etcd-back', etcdImagePaths, { affectedComponent: part })]
+  if (after.minor > before.minor + 1)
+    return [createEffect('etcd-skips', etcdImagePaths, { affectedComponent: part })]
   const leavesEtcd35 = before.minor === 5 && after.minor > 5
   if (!leavesEtcd35 || before.patch >= recommendedEtcdPatch) return []
   const severity = before.patch < minSafeEtcdPatch ? 'error' : 'warning'
-  return [createEffect('etcd-too-old-for-36', etcdImagePaths, { part, severity })]
+  return [createEffect('etcd-too-old-for-36', etcdImagePaths, { affectedComponent: part, severity })]
 }
 
 /** Whether etcd may not start after this upgrade, because a late 3.5 release must come first. */
 export const isEtcdTooOld = (from: RenderedRelease, to: RenderedRelease): boolean =>
   listEtcdVersionEffects(from, to).some(
-    (change) => change.effect === 'etcd-too-old-for-36' && change.severity === 'error',
+    (change) => change.name === 'etcd-too-old-for-36' && change.severity === 'error',
   )
 
 /** Whether the CoreDNS Deployment is recreated: its label changed in 0.22. */

@@ -1,7 +1,7 @@
 import { dockerSection, standaloneEnabledPath, detectDeploymentMode } from '../topology/without-host.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { readDockerWorkers, joinNodeEnabledPath } from '../assumptions/machines.ts'
-import { equals, get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import type { RenderedRelease } from './state.ts'
@@ -54,17 +54,19 @@ const persistsLocalVolumes = (container: JsonObject): boolean =>
  * pkg/cli/create_docker.go).
  */
 function listDockerEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
-  const newWorkers = new Map(readDockerWorkers(to.overrides).map((node) => [read.text(node, ['name']), node]))
+  const newWorkers = new Map(
+    readDockerWorkers(to.overrides).map((node) => [read.string(node, ['name']), node]),
+  )
   const pairs = readDockerWorkers(from.overrides).map((node) => [
     node,
-    newWorkers.get(read.text(node, ['name'])),
+    newWorkers.get(read.string(node, ['name'])),
   ])
   const effects = [createEffect('container-replaced')]
   if (pairs.some(([, newWorker]) => !newWorker)) effects.push(createEffect('workers-deleted', [workersPath]))
-  if (pairs.some(([oldWorker, newWorker]) => newWorker && !equals(oldWorker, newWorker)))
+  if (pairs.some(([oldWorker, newWorker]) => newWorker && !isSameJson(oldWorker, newWorker)))
     effects.push(createEffect('workers-unchanged', [workersPath]))
   const areVolumesKept = [from, to].every(({ overrides }) =>
-    persistsLocalVolumes(read.map(overrides, dockerSection)),
+    persistsLocalVolumes(read.object(overrides, dockerSection)),
   )
   if (!areVolumesKept) effects.push(createEffect('local-volumes-lost'))
   return effects
@@ -78,7 +80,7 @@ const installTimePaths = [joinNodeEnabledPath, splitDottedPath('deploy.cni.flann
 
 function listStandaloneEffects(from: RenderedRelease, to: RenderedRelease): readonly ChangeEffect[] {
   const changedPaths = installTimePaths.filter(
-    (path) => !equals(get(from.effective, path), get(to.effective, path)),
+    (path) => !isSameJson(getAtPath(from.effective, path), getAtPath(to.effective, path)),
   )
   return [
     // With SQLite, there is one control-plane machine. With another store, they restart one at a time.
@@ -96,6 +98,6 @@ export const listHostlessChangeEffects = (
   to: RenderedRelease,
   effectsAsPods: readonly ChangeEffect[],
 ): readonly ChangeEffect[] => [
-  ...effectsAsPods.filter((change) => hostIndependentEffects.has(change.effect)),
+  ...effectsAsPods.filter((change) => hostIndependentEffects.has(change.name)),
   ...(from.deploymentMode === 'docker' ? listDockerEffects(from, to) : listStandaloneEffects(from, to)),
 ]

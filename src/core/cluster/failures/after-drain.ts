@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { formatInlineCommand } from '../../text/shell/command.ts'
 import { type Crowd, findCrowdedDomain } from './crowd.ts'
 import { isDnsUnprotected, predictFailureOutcome } from './failure.ts'
-import type { Failure, PlacedInstallation } from './losses.ts'
+import type { Failure, InstallationOnHost } from './losses.ts'
 import type { BlockedEviction } from './moves.ts'
 import { drainAllNodes } from './node-upgrade.ts'
 import { placePods } from './placement.ts'
@@ -21,7 +21,7 @@ export interface ToDo {
  * Steps while a node is drained: for evictions that a budget rejects, and for pods that find no other node.
  */
 export function listDrainSteps(
-  installation: PlacedInstallation,
+  installation: InstallationOnHost,
   failure: Failure,
   hasPendingPods: boolean,
 ): readonly ToDo[] {
@@ -37,12 +37,13 @@ const buildUncordonStep = (): ToDo => ({
 })
 
 function listBlockedEvictionSteps(
-  { workloads }: PlacedInstallation,
+  { workloads }: InstallationOnHost,
   blockedEvictions: readonly BlockedEviction[],
 ): readonly ToDo[] {
   return [...new Set(blockedEvictions.map(({ budget }) => budget))].map((name) => {
     const allowsNone = workloads.some(
-      ({ budget, count }) => budget?.name === name && budget.minHealthyPods >= count,
+      ({ disruptionBudget, replicaCount }) =>
+        disruptionBudget?.name === name && disruptionBudget.minHealthyPods >= replicaCount,
     )
     return {
       text: allowsNone
@@ -56,17 +57,19 @@ function listBlockedEvictionSteps(
  * Steps for an upgrade of all nodes: what blocks it, what to avoid, and how to spread the pods again
  * afterwards.
  */
-export function listNodeUpgradeSteps(installation: PlacedInstallation, namespace: string): readonly ToDo[] {
+export function listNodeUpgradeSteps(installation: InstallationOnHost, namespace: string): readonly ToDo[] {
   const { nodes, workloads } = installation
   const initialPods = placePods(nodes, workloads)
   const { pods, blockedEvictions } = drainAllNodes(nodes, initialPods)
   const outcome = predictFailureOutcome(installation, { upgrade: true }, initialPods)
   const isApiWaitingForNode = outcome.api.until === 'node'
-  const etcdWorkload = workloads.find(({ holdsData, count }) => holdsData && count > 1)
+  const etcdWorkload = workloads.find(
+    ({ storesClusterData, replicaCount }) => storesClusterData && replicaCount > 1,
+  )
   const crowdedDomain = findCrowdedDomain(installation, pods)
   const steps = [...listBlockedEvictionSteps(installation, blockedEvictions)]
   if (isApiWaitingForNode) steps.push(buildUncordonStep())
-  if (etcdWorkload && !etcdWorkload.budget)
+  if (etcdWorkload && !etcdWorkload.disruptionBudget)
     steps.push({
       text: t`Wait after each drain until all pods run again: no disruption budget protects the etcd quorum.`,
     })
@@ -74,7 +77,11 @@ export function listNodeUpgradeSteps(installation: PlacedInstallation, namespace
     steps.push({
       text: t`Wait after each drain until all CoreDNS pods run again: no disruption budget protects them.`,
     })
-  if (workloads.some(({ holdsData, volumeReach }) => holdsData && volumeReach === 'node'))
+  if (
+    workloads.some(
+      ({ storesClusterData, persistentVolumeScope }) => storesClusterData && persistentVolumeScope === 'node',
+    )
+  )
     steps.push({ text: t`Upgrade the nodes in place: a new machine does not have the local volumes.` })
   if (crowdedDomain) steps.push(...listRespreadSteps(crowdedDomain, namespace))
   else if (mustJoinBeforeDeleting(installation))
@@ -83,7 +90,7 @@ export function listNodeUpgradeSteps(installation: PlacedInstallation, namespace
 }
 
 /** Whether pods pile up if old nodes are deleted before new ones join. */
-function mustJoinBeforeDeleting(installation: PlacedInstallation): boolean {
+function mustJoinBeforeDeleting(installation: InstallationOnHost): boolean {
   const { nodes, workloads } = installation
   const upgrade = drainAllNodes(nodes, placePods(nodes, workloads), 'old first')
   const upgradedInstallation = { ...installation, nodes: upgrade.nodes }

@@ -237,12 +237,12 @@ function spellReplicaCount(
   { workloads }: PlannedInstallation,
   { back: recoveryPerFailedPod }: FailureOutcome,
 ): string | undefined {
-  const controlPlane = workloads.find(({ part }) => part === 'controlPlane')
-  if (!controlPlane || controlPlane.count < 2) return undefined
+  const controlPlane = workloads.find(({ component }) => component === 'controlPlane')
+  if (!controlPlane || controlPlane.replicaCount < 2) return undefined
   const failedPods = Object.keys(recoveryPerFailedPod).filter((name) =>
     isWorkloadPod(controlPlane.name, name),
   )
-  return failedPods.length === 1 ? listNumberWords()[controlPlane.count] : undefined
+  return failedPods.length === 1 ? listNumberWords()[controlPlane.replicaCount] : undefined
 }
 
 /**
@@ -259,8 +259,8 @@ export const mayHangOnEtcd = (
   store === 'deployed-etcd' &&
   api.state === 'partly' &&
   workloads.some(
-    ({ part, name }) =>
-      part === 'etcd' && Object.keys(recoveryPerFailedPod).some((pod) => isWorkloadPod(name, pod)),
+    ({ component, name }) =>
+      component === 'etcd' && Object.keys(recoveryPerFailedPod).some((pod) => isWorkloadPod(name, pod)),
   )
 
 const addHangWarning = ({ text, cell }: AnswerTexts): AnswerTexts => ({

@@ -1,6 +1,12 @@
-import type { FailureDomain } from '../topology/placement.ts'
-import type { PlacedInstallation } from './losses.ts'
-import { predictNode, noNodes, type PlacedComponent, type Pod, getFailureDomain } from './placement.ts'
+import type { FailureDomainKind } from '../topology/placement.ts'
+import type { InstallationOnHost } from './losses.ts'
+import {
+  predictScheduledNode,
+  noNodeNames,
+  type SimulatedComponent,
+  type Pod,
+  getFailureDomainName,
+} from './placement.ts'
 import { judgeApiSurvival } from './survival.ts'
 
 // After node drains, most pods of the control plane or etcd can end up in one failure domain (a node or a
@@ -12,9 +18,9 @@ import { judgeApiSurvival } from './survival.ts'
  * before.
  */
 export interface Crowd {
-  readonly domainKind: FailureDomain
+  readonly domainKind: FailureDomainKind
   readonly domainName: string
-  readonly part: PlacedComponent
+  readonly part: SimulatedComponent
   /** Pods to evict, one after the other, so that the API survives again; empty if that does not help. */
   readonly podsToEvict: readonly string[]
 }
@@ -23,7 +29,7 @@ export interface Crowd {
  * Finds the crowded node or zone of a placement. Returns null if the API survives the same failures as with
  * the initial placement.
  */
-export function findCrowdedDomain(installation: PlacedInstallation, pods: readonly Pod[]): Crowd | null {
+export function findCrowdedDomain(installation: InstallationOnHost, pods: readonly Pod[]): Crowd | null {
   for (const domainKind of ['node', 'zone'] as const) {
     const survivedBefore = judgeApiSurvival(domainKind, installation) !== 'no'
     if (!survivedBefore) continue
@@ -33,7 +39,7 @@ export function findCrowdedDomain(installation: PlacedInstallation, pods: readon
     const firstPod = fullestGroup?.pods[0]
     if (!fullestGroup || !firstPod) continue
     const podsToEvict = planEvictions(domainKind, installation, pods)
-    return { domainKind, domainName: fullestGroup.domainName, part: firstPod.workload.part, podsToEvict }
+    return { domainKind, domainName: fullestGroup.domainName, part: firstPod.workload.component, podsToEvict }
   }
   return null
 }
@@ -48,19 +54,19 @@ interface PodGroup {
  * Groups the pods of the control plane and etcd by workload and domain. Groups that hold data come first,
  * then those with the largest share of their workload's replicas.
  */
-function groupPodsPerDomain(domainKind: FailureDomain, pods: readonly Pod[]): readonly PodGroup[] {
+function groupPodsPerDomain(domainKind: FailureDomainKind, pods: readonly Pod[]): readonly PodGroup[] {
   const groups = new Map<string, PodGroup>()
   for (const pod of pods) {
-    if (!pod.node || pod.workload.part === 'coredns') continue
-    const domainName = getFailureDomain(domainKind, pod.node) ?? ''
-    const key = `${pod.workload.part} ${domainName}`
+    if (!pod.node || pod.workload.component === 'coredns') continue
+    const domainName = getFailureDomainName(domainKind, pod.node) ?? ''
+    const key = `${pod.workload.component} ${domainName}`
     groups.set(key, { domainName, pods: [...(groups.get(key)?.pods ?? []), pod] })
   }
   const getShareOfReplicas = ({ pods: groupPods }: PodGroup): number =>
-    groupPods.length / (groupPods[0]?.workload.count ?? 1)
+    groupPods.length / (groupPods[0]?.workload.replicaCount ?? 1)
   // The store needs a majority, other workloads only one pod.
   const rankDataFirst = ({ pods: groupPods }: PodGroup): number =>
-    Number(groupPods[0]?.workload.holdsData ?? false)
+    Number(groupPods[0]?.workload.storesClusterData ?? false)
   return [...groups.values()].toSorted(
     (a, b) => rankDataFirst(b) - rankDataFirst(a) || getShareOfReplicas(b) - getShareOfReplicas(a),
   )
@@ -71,8 +77,8 @@ function groupPodsPerDomain(domainKind: FailureDomain, pods: readonly Pod[]): re
  * if evicting does not help.
  */
 function planEvictions(
-  domainKind: FailureDomain,
-  installation: PlacedInstallation,
+  domainKind: FailureDomainKind,
+  installation: InstallationOnHost,
   initialPods: readonly Pod[],
 ): readonly string[] {
   const evictedPodNames: string[] = []
@@ -81,8 +87,12 @@ function planEvictions(
     const pod = groupPodsPerDomain(domainKind, pods)[0]?.pods.at(-1)
     if (!pod?.node || evictedPodNames.includes(pod.name)) return []
     const otherPods = pods.filter((other) => other !== pod)
-    const node = predictNode(pod, otherPods, { nodes: installation.nodes, unusableNodeNames: noNodes })
-    if (!node || getFailureDomain(domainKind, node) === getFailureDomain(domainKind, pod.node)) return []
+    const node = predictScheduledNode(pod, otherPods, {
+      nodes: installation.nodes,
+      unusableNodeNames: noNodeNames,
+    })
+    if (!node || getFailureDomainName(domainKind, node) === getFailureDomainName(domainKind, pod.node))
+      return []
     evictedPodNames.push(pod.name)
     pods = pods.map((other) => (other === pod ? { ...pod, node } : other))
   }

@@ -3,18 +3,18 @@ import type { Store } from '../topology/topology.ts'
 import { defaultTolerationSeconds, recoveryEstimateSeconds } from '../../chart/facts/failure-times.ts'
 import type { JsonObject } from '../../text/json.ts'
 import {
-  countField,
-  type FieldValue,
-  fieldWithDefault,
-  flagField,
-  objectField,
-  optionalField,
-  readRequest,
-  stringField,
-  wordField,
+  createCountSchema,
+  type SchemaOutput,
+  withDefaultValue,
+  booleanSchema,
+  createObjectSchema,
+  withDefaultNull,
+  parseWithSchema,
+  stringSchema,
+  createEnumSchema,
 } from '../../text/requests/fields.ts'
-import type { Failure, PlacedInstallation } from './losses.ts'
-import type { PlacedWorkload } from './placement.ts'
+import type { Failure, InstallationOnHost } from './losses.ts'
+import type { SimulatedWorkload } from './placement.ts'
 
 // Parses a failure scenario from one line of JSON, which describes the virtual cluster directly instead of by
 // Helm values. Example: `{"cluster": {"nodes": [["n1", "a"]]}, "vcluster": {"store": "sqlite"}, "event":
@@ -22,7 +22,7 @@ import type { PlacedWorkload } from './placement.ts'
 
 /** The parsed line, or an error message. */
 export type ParsedFailureScenario =
-  | { readonly ok: true; readonly installation: PlacedInstallation; readonly failure: Failure }
+  | { readonly ok: true; readonly installation: InstallationOnHost; readonly failure: Failure }
   | { readonly ok: false; readonly message: string }
 
 const storeNames = {
@@ -35,18 +35,18 @@ const storeNames = {
 /** More nodes and pods than any cluster has. Larger lines are mistakes and would take too long. */
 const limits = { nodes: 5000, pods: 100 }
 
-const smallCountField = countField(limits.pods)
-const secondsField = countField(1e9)
-const domainField = wordField(['node', 'zone'])
+const smallCountField = createCountSchema(limits.pods)
+const secondsField = createCountSchema(1e9)
+const domainField = createEnumSchema(['node', 'zone'])
 /**
  * Where a pod can run with its volume: on the same `node`, in the same `zone`, or anywhere (`any`, `shared`).
  */
-const volumeReachField = wordField(['none', 'shared', 'any', 'zone', 'node'])
+const volumeReachField = createEnumSchema(['none', 'shared', 'any', 'zone', 'node'])
 
 const nodeName = z.string('the name of a node')
 const zoneName = z.string('the name of a zone, or null')
 const nodeSchema = z.pipe(
-  z.tuple([nodeName, optionalField(zoneName)], z.unknown(), 'a node as [name, zone]'),
+  z.tuple([nodeName, withDefaultNull(zoneName)], z.unknown(), 'a node as [name, zone]'),
   z.transform(([name, zone]) => ({ name, zone })),
 )
 const nodeListDescription = `a list of 1 to ${limits.nodes} nodes, each as [name, zone]`
@@ -56,72 +56,72 @@ const nodeListDescription = `a list of 1 to ${limits.nodes} nodes, each as [name
  * required.
  */
 const ruleSchema = z.pipe(
-  objectField(
+  createObjectSchema(
     {
-      apart: optionalField(domainField),
-      spread: fieldWithDefault(domainField, 'node'),
-      skew: fieldWithDefault(smallCountField, 1),
-      minDomains: fieldWithDefault(smallCountField, 1),
-      weight: fieldWithDefault(smallCountField, 1),
-      hard: fieldWithDefault(flagField, false),
-      honorsTaints: fieldWithDefault(flagField, false),
+      apart: withDefaultNull(domainField),
+      spread: withDefaultValue(domainField, 'node'),
+      skew: withDefaultValue(smallCountField, 1),
+      minDomains: withDefaultValue(smallCountField, 1),
+      weight: withDefaultValue(smallCountField, 1),
+      hard: withDefaultValue(booleanSchema, false),
+      honorsTaints: withDefaultValue(booleanSchema, false),
     },
     'a rule such as {"apart": "node"} or {"spread": "zone", "hard": true}',
   ),
   z.transform(({ apart, spread, hard, ...others }) => ({
     ...others,
     kind: apart ? ('apart' as const) : ('spread' as const),
-    by: apart ?? spread,
-    isStrict: hard,
+    domainKind: apart ?? spread,
+    isRequired: hard,
   })),
 )
 const ruleList = z.array(ruleSchema, 'a list of placement rules')
 
 const nameList = z.pipe(
-  z.union([stringField, z.array(stringField)], 'a name or a list of names'),
+  z.union([stringSchema, z.array(stringSchema)], 'a name or a list of names'),
   z.transform((input) => [input].flat()),
 )
 
 const eventFields = {
-  restart: optionalField(nameList),
-  disks: optionalField(nameList),
-  nodes: optionalField(nameList),
-  removed: optionalField(nameList),
-  drain: optionalField(nameList),
-  upgrade: fieldWithDefault(flagField, false),
-  store: fieldWithDefault(flagField, false),
-  host: fieldWithDefault(flagField, false),
+  restart: withDefaultNull(nameList),
+  disks: withDefaultNull(nameList),
+  nodes: withDefaultNull(nameList),
+  removed: withDefaultNull(nameList),
+  drain: withDefaultNull(nameList),
+  upgrade: withDefaultValue(booleanSchema, false),
+  store: withDefaultValue(booleanSchema, false),
+  host: withDefaultValue(booleanSchema, false),
 }
 const eventDescription = `an object with one of the fields ${Object.keys(eventFields).join(', ')}`
 
 /** A virtual cluster and what happens to it. Pods are called `cp-0`, `etcd-0` and `dns-0`. */
-const scenarioSchema = objectField({
-  cluster: objectField({
+const scenarioSchema = createObjectSchema({
+  cluster: createObjectSchema({
     nodes: z
       .array(nodeSchema, nodeListDescription)
       .check(z.minLength(1, nodeListDescription), z.maxLength(limits.nodes, nodeListDescription)),
     /** The minor Kubernetes version of the host cluster: 35 for 1.35. */
-    kube: fieldWithDefault(smallCountField, 35),
+    kube: withDefaultValue(smallCountField, 35),
   }),
-  vcluster: objectField({
-    store: wordField(Object.keys(storeNames) as (keyof typeof storeNames)[]),
-    replicas: fieldWithDefault(smallCountField, 1),
+  vcluster: createObjectSchema({
+    store: createEnumSchema(Object.keys(storeNames) as (keyof typeof storeNames)[]),
+    replicas: withDefaultValue(smallCountField, 1),
     /** The members of deployed etcd. */
-    members: fieldWithDefault(smallCountField, 1),
-    dns: fieldWithDefault(
+    members: withDefaultValue(smallCountField, 1),
+    dns: withDefaultValue(
       z.union(
         [z.literal('embedded'), smallCountField],
         `"embedded" or a whole number from 0 to ${limits.pods}`,
       ),
       1,
     ),
-    disk: optionalField(volumeReachField),
-    etcdDisk: fieldWithDefault(volumeReachField, 'zone'),
-    toleration: fieldWithDefault(secondsField, defaultTolerationSeconds),
-    lease: fieldWithDefault(
-      objectField({
-        duration: fieldWithDefault(secondsField, 60),
-        retry: fieldWithDefault(secondsField, 15),
+    disk: withDefaultNull(volumeReachField),
+    etcdDisk: withDefaultValue(volumeReachField, 'zone'),
+    toleration: withDefaultValue(secondsField, defaultTolerationSeconds),
+    lease: withDefaultValue(
+      createObjectSchema({
+        duration: withDefaultValue(secondsField, 60),
+        retry: withDefaultValue(secondsField, 15),
       }),
       {},
     ),
@@ -129,35 +129,35 @@ const scenarioSchema = objectField({
      * By default, etcd members are apart if possible, CoreDNS is spread over nodes, and the control plane has
      * no rule, as in the chart.
      */
-    rules: fieldWithDefault(
-      objectField({
-        cp: fieldWithDefault(ruleList, []),
-        etcd: fieldWithDefault(ruleList, [{ apart: 'node', weight: 2 }, { apart: 'zone' }]),
-        dns: fieldWithDefault(ruleList, [{ spread: 'node', hard: true }]),
+    rules: withDefaultValue(
+      createObjectSchema({
+        cp: withDefaultValue(ruleList, []),
+        etcd: withDefaultValue(ruleList, [{ apart: 'node', weight: 2 }, { apart: 'zone' }]),
+        dns: withDefaultValue(ruleList, [{ spread: 'node', hard: true }]),
       }),
       {},
     ),
     /** For each workload, the number of pods that its disruption budget keeps running. */
-    budgets: fieldWithDefault(
-      objectField({
-        cp: optionalField(smallCountField),
-        etcd: optionalField(smallCountField),
-        dns: optionalField(smallCountField),
+    budgets: withDefaultValue(
+      createObjectSchema({
+        cp: withDefaultNull(smallCountField),
+        etcd: withDefaultNull(smallCountField),
+        dns: withDefaultNull(smallCountField),
       }),
       {},
     ),
   }),
-  event: objectField(eventFields, eventDescription),
+  event: createObjectSchema(eventFields, eventDescription),
 })
-type Scenario = FieldValue<typeof scenarioSchema>
+type Scenario = SchemaOutput<typeof scenarioSchema>
 
 /** Reads a virtual cluster and a failure, without values. */
 export function parseFailureScenario(line: JsonObject): ParsedFailureScenario {
-  const parsed = readRequest(scenarioSchema, line)
+  const parsed = parseWithSchema(scenarioSchema, line)
   if (!parsed.ok) return { ok: false, message: parsed.message }
   const { cluster, vcluster, event } = parsed.request
   const store = storeNames[vcluster.store]
-  const installation: PlacedInstallation = {
+  const installation: InstallationOnHost = {
     nodes: cluster.nodes,
     kubeMinor: cluster.kube,
     store,
@@ -169,55 +169,55 @@ export function parseFailureScenario(line: JsonObject): ParsedFailureScenario {
   return typeof failure === 'string' ? { ok: false, message: failure } : { ok: true, installation, failure }
 }
 
-function buildWorkloads(vcluster: Scenario['vcluster'], store: Store): readonly PlacedWorkload[] {
+function buildWorkloads(vcluster: Scenario['vcluster'], store: Store): readonly SimulatedWorkload[] {
   const holdsData = store === 'sqlite' || store === 'embedded-etcd'
   const volumeReach = vcluster.disk ?? (holdsData ? 'zone' : 'none')
   const buildCommonFields = (name: 'cp' | 'etcd' | 'dns') => {
     const [rules, minHealthyPods] = [vcluster.rules[name], vcluster.budgets[name]]
     return {
       name,
-      rules,
-      isSpreadByDefault: rules.every(({ kind }) => kind !== 'spread'),
-      countsTainted: true,
-      budget: minHealthyPods === null ? null : { name, minHealthyPods },
+      placementRules: rules,
+      usesDefaultSpreading: rules.every(({ kind }) => kind !== 'spread'),
+      canSpreadCountTaintedNodes: true,
+      disruptionBudget: minHealthyPods === null ? null : { name, minHealthyPods },
       tolerationSeconds: defaultTolerationSeconds,
     }
   }
-  const etcd: PlacedWorkload = {
+  const etcd: SimulatedWorkload = {
     ...buildCommonFields('etcd'),
-    part: 'etcd',
-    count: vcluster.members,
+    component: 'etcd',
+    replicaCount: vcluster.members,
     isStateful: true,
-    holdsData: true,
-    volumeReach: vcluster.etcdDisk,
+    storesClusterData: true,
+    persistentVolumeScope: vcluster.etcdDisk,
     startSeconds: recoveryEstimateSeconds.start.etcd,
   }
-  const controlPlane: PlacedWorkload = {
+  const controlPlane: SimulatedWorkload = {
     ...buildCommonFields('cp'),
-    part: 'controlPlane',
-    count: vcluster.replicas,
+    component: 'controlPlane',
+    replicaCount: vcluster.replicas,
     isStateful: volumeReach !== 'none' || store === 'embedded-etcd',
-    holdsData,
-    volumeReach,
+    storesClusterData: holdsData,
+    persistentVolumeScope: volumeReach,
     tolerationSeconds: vcluster.toleration,
     startSeconds: recoveryEstimateSeconds.start.controlPlane,
   }
-  const coredns: PlacedWorkload = {
+  const coredns: SimulatedWorkload = {
     ...buildCommonFields('dns'),
-    part: 'coredns',
-    count: vcluster.dns === 'embedded' ? 0 : vcluster.dns,
+    component: 'coredns',
+    replicaCount: vcluster.dns === 'embedded' ? 0 : vcluster.dns,
     isStateful: false,
-    holdsData: false,
-    volumeReach: 'none',
+    storesClusterData: false,
+    persistentVolumeScope: 'none',
     startSeconds: recoveryEstimateSeconds.start.coredns,
   }
   return [...(store === 'deployed-etcd' ? [etcd] : []), controlPlane, coredns]
 }
 
 /** What fails, or an error message if it does not exist. */
-function toFailure(event: Scenario['event'], { nodes, workloads }: PlacedInstallation): Failure | string {
-  const podNames = workloads.flatMap(({ name, count }) =>
-    Array.from({ length: count }, (_, index) => `${name}-${index}`),
+function toFailure(event: Scenario['event'], { nodes, workloads }: InstallationOnHost): Failure | string {
+  const podNames = workloads.flatMap(({ name, replicaCount }) =>
+    Array.from({ length: replicaCount }, (_, index) => `${name}-${index}`),
   )
   const nodeNames = nodes.map(({ name }) => name)
   const validNames = {

@@ -5,7 +5,7 @@ import { type FailureAnswer, describeFailureEffects } from './answers.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { Failure } from './losses.ts'
 import type { PlannedInstallation } from './installation.ts'
-import { type SchedulableNode, placePods, type PlacedWorkload } from './placement.ts'
+import { type SchedulableNode, placePods, type SimulatedWorkload } from './placement.ts'
 
 // Builds the table of everything that can fail around a virtual cluster: nodes, zones, drains, pods, volumes,
 // the store and the host API server. The "answers" of a row say what then happens to the API, new pods, DNS
@@ -76,12 +76,12 @@ function mergeEqualRows(
 }
 
 function buildNodeRows(
-  { nodes, nodeCount, zones }: PlannedInstallation,
+  { nodes, totalNodeCount, zones }: PlannedInstallation,
   usedNodes: readonly SchedulableNode[],
   makeRow: MakeRow,
 ): readonly FailureRow[] {
   const idleNode = nodes.find((node) => !usedNodes.includes(node))
-  const hasOneNodePerZone = zones.length > 1 && zones.length === nodeCount
+  const hasOneNodePerZone = zones.length > 1 && zones.length === totalNodeCount
   const findZone = (name: string): string => nodes.find((node) => node.name === name)?.zone ?? ''
   const title = (names: readonly string[]): string =>
     hasOneNodePerZone
@@ -168,7 +168,7 @@ function buildDrainRow(
   return worstRow ? [worstRow] : []
 }
 
-const podTitles: Readonly<Record<PlacedWorkload['part'], () => string>> = {
+const podTitles: Readonly<Record<SimulatedWorkload['component'], () => string>> = {
   controlPlane: () => t`A control-plane pod`,
   etcd: () => t`An etcd pod`,
   coredns: () => t`A CoreDNS pod`,
@@ -177,23 +177,27 @@ const podTitles: Readonly<Record<PlacedWorkload['part'], () => string>> = {
 /** A control-plane pod, and other pods if their failure has an effect. */
 function buildPodRows({ workloads }: PlannedInstallation, makeRow: MakeRow): readonly FailureRow[] {
   const sortedWorkloads = workloads
-    .filter(({ count }) => count > 0)
-    .toSorted((a, b) => componentOrder.indexOf(a.part) - componentOrder.indexOf(b.part))
+    .filter(({ replicaCount }) => replicaCount > 0)
+    .toSorted((a, b) => componentOrder.indexOf(a.component) - componentOrder.indexOf(b.component))
   const rows: FailureRow[] = []
-  for (const { part, name } of sortedWorkloads) {
-    const podRow = makeRow(podTitles[part](), { restart: [`${name}-0`] })
-    if (part === 'controlPlane' || podRow.answers.some(({ tone }) => tone !== 'ok')) rows.push(podRow)
+  for (const { component, name } of sortedWorkloads) {
+    const podRow = makeRow(podTitles[component](), { restart: [`${name}-0`] })
+    if (component === 'controlPlane' || podRow.answers.some(({ tone }) => tone !== 'ok')) rows.push(podRow)
   }
   return rows
 }
 
-const componentOrder: readonly PlacedWorkload['part'][] = ['controlPlane', 'etcd', 'coredns']
+const componentOrder: readonly SimulatedWorkload['component'][] = ['controlPlane', 'etcd', 'coredns']
 
 function buildDiskRows(installation: PlannedInstallation, makeRow: MakeRow): readonly FailureRow[] {
-  const dataWorkload = installation.workloads.find(({ holdsData }) => holdsData)
-  if (!dataWorkload || dataWorkload.volumeReach === 'none' || dataWorkload.count === 0) return []
-  const podNames = Array.from({ length: dataWorkload.count }, (_, index) => `${dataWorkload.name}-${index}`)
-  if (dataWorkload.count === 1) return [makeRow(t`The volume`, { disks: podNames })]
+  const dataWorkload = installation.workloads.find(({ storesClusterData }) => storesClusterData)
+  if (!dataWorkload || dataWorkload.persistentVolumeScope === 'none' || dataWorkload.replicaCount === 0)
+    return []
+  const podNames = Array.from(
+    { length: dataWorkload.replicaCount },
+    (_, index) => `${dataWorkload.name}-${index}`,
+  )
+  if (dataWorkload.replicaCount === 1) return [makeRow(t`The volume`, { disks: podNames })]
   return [
     makeRow(t`One etcd volume`, { disks: podNames.slice(0, 1) }),
     makeRow(t`All etcd volumes`, { disks: podNames }),

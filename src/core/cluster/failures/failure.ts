@@ -10,10 +10,10 @@ import {
 import {
   getMaxRecoverySeconds,
   pickLaterRecovery,
-  recoverAutomatically,
-  predictTimeToQuorum,
+  buildRecoveryAfterDelays,
+  predictQuorumRecovery,
   type Failure,
-  type PlacedInstallation,
+  type InstallationOnHost,
   type ComponentLosses,
   countComponentLosses,
   type Recovery,
@@ -69,7 +69,7 @@ const statesFromBest: readonly FailureEffect['state'][] = ['works', 'partly', 'd
  * full nodes, slow disks, network partitions and a second failure during recovery.
  */
 export function predictFailureOutcome(
-  installation: PlacedInstallation,
+  installation: InstallationOnHost,
   failure: Failure,
   pods: readonly Pod[] = placePods(installation.nodes, installation.workloads),
 ): FailureOutcome {
@@ -111,8 +111,8 @@ function collectPodRecoveries(
   return recoveryByPod
 }
 
-function isAllDataLost(installation: PlacedInstallation, storeLosses: ComponentLosses): boolean {
-  const hasLocalStore = installation.workloads.some(({ holdsData }) => holdsData)
+function isAllDataLost(installation: InstallationOnHost, storeLosses: ComponentLosses): boolean {
+  const hasLocalStore = installation.workloads.some(({ storesClusterData }) => storesClusterData)
   const haveAllPodsFailed = storeLosses.failedCount > 0 && storeLosses.runningCount === 0
   return (
     hasLocalStore && haveAllPodsFailed && storeLosses.recoveries.every(({ until }) => until === 'restore')
@@ -143,7 +143,7 @@ function predictApi(
   if (recoveries.length > 0) return toFailureEffect('down', recoveries.reduce(pickLaterRecovery))
   if ('host' in context.failure) {
     // Several replicas elect a leader, which exits if it cannot renew its Lease on the host cluster.
-    const hasLeaderElection = controlPlane.count > 1
+    const hasLeaderElection = controlPlane.totalCount > 1
     return hasLeaderElection ? toFailureEffect('partly', { until: 'host' }) : works
   }
   return hasUnreachableNodes(context.failure)
@@ -159,17 +159,18 @@ function listRecoveriesNeededForApi(
 ): readonly Recovery[] {
   const hasEmbeddedEtcd = store === 'embedded-etcd'
   const neededControlPlanePods = countPodsNeededForApi({
-    count: controlPlane.count,
-    holdsData: hasEmbeddedEtcd,
+    replicaCount: controlPlane.totalCount,
+    storesClusterData: hasEmbeddedEtcd,
   })
-  const recoveries = [predictTimeToQuorum(controlPlane, neededControlPlanePods)]
+  const recoveries = [predictQuorumRecovery(controlPlane, neededControlPlanePods)]
   if (store === 'deployed-etcd') {
-    const neededEtcdPods = countPodsNeededForApi({ count: etcd.count, holdsData: true })
-    recoveries.push(predictTimeToQuorum(etcd, neededEtcdPods))
+    const neededEtcdPods = countPodsNeededForApi({ replicaCount: etcd.totalCount, storesClusterData: true })
+    recoveries.push(predictQuorumRecovery(etcd, neededEtcdPods))
   }
   if ('store' in failure) recoveries.push({ until: 'store' })
   // The leader exits if it cannot renew its Lease, and 1 of 2 members has no quorum.
-  if ('host' in failure && hasEmbeddedEtcd && controlPlane.count === 2) recoveries.push({ until: 'host' })
+  if ('host' in failure && hasEmbeddedEtcd && controlPlane.totalCount === 2)
+    recoveries.push({ until: 'host' })
   return recoveries.filter((recovery) => recovery !== null)
 }
 
@@ -185,7 +186,7 @@ function predictApiWithUnreachableNodes(
   if (!hasLostControlPlanePod && !hasLostEtcdPod) return works
   const shortestSeconds = hasLostControlPlanePod ? minSeconds : 0
   const longestSeconds = hasLostEtcdPod ? maxSeconds + hangingEtcdClientSeconds : maxSeconds
-  return toFailureEffect('partly', recoverAutomatically([shortestSeconds, longestSeconds]))
+  return toFailureEffect('partly', buildRecoveryAfterDelays([shortestSeconds, longestSeconds]))
 }
 
 /**
@@ -200,14 +201,14 @@ function predictSync(
   if ('host' in failure) return toFailureEffect('down', { until: 'host' })
   if (controlPlane.failedCount === 0) return api
   const isStateful = installation.workloads.some(
-    (workload) => workload.part === 'controlPlane' && workload.isStateful,
+    (workload) => workload.component === 'controlPlane' && workload.isStateful,
   )
   // A StatefulSet pod comes back with the same name and can reclaim its Lease at once.
   const [earliestRecovery] = controlPlane.recoveries
   const reclaimSeconds = isStateful ? getMaxRecoverySeconds(earliestRecovery) : undefined
   const [, maxFailoverSeconds] = estimateLeaderFailoverSeconds(installation.lease)
   const maxOutageSeconds = Math.min(maxFailoverSeconds, reclaimSeconds ?? Infinity)
-  return toFailureEffect('down', recoverAutomatically([0, maxOutageSeconds]))
+  return toFailureEffect('down', buildRecoveryAfterDelays([0, maxOutageSeconds]))
 }
 
 /** The virtual cluster replaces failed CoreDNS pods itself, so DNS may have to wait for the API. */
@@ -220,13 +221,16 @@ function predictDns(
   if (coredns.runningCount > 0) {
     const hasUnreachablePods = hasUnreachableNodes(failure) && coredns.failedCount > 0
     if (!hasUnreachablePods) return works
-    return toFailureEffect('partly', recoverAutomatically(getNodeDetectionSeconds(installation.kubeMinor)))
+    return toFailureEffect(
+      'partly',
+      buildRecoveryAfterDelays(getNodeDetectionSeconds(installation.kubeMinor)),
+    )
   }
-  if (coredns.count === 0) return works
+  if (coredns.totalCount === 0) return works
   const earliestRecovery = coredns.recoveries[0] ?? { until: 'node' }
   if (api.state !== 'down' || !api.until) return toFailureEffect('down', earliestRecovery)
   const recoveryAfterApi = api.seconds
-    ? recoverAutomatically(api.seconds, recoveryEstimateSeconds.start.coredns)
+    ? buildRecoveryAfterDelays(api.seconds, recoveryEstimateSeconds.start.coredns)
     : { until: api.until }
   return toFailureEffect('down', pickLaterRecovery(earliestRecovery, recoveryAfterApi))
 }
@@ -241,7 +245,7 @@ function predictTenantPods(
   { isStateful }: { readonly isStateful: boolean },
 ): FailureEffect {
   const isApiDown = api.state === 'down'
-  if (context.failedNodes.size === 0) return works
+  if (context.failedNodeNames.size === 0) return works
   if ('drain' in context.failure && !isApiDown) return works
   const eviction = predictTenantPodEviction(context, isStateful)
   const apiRecovery = isApiDown ? findRecovery(api) : null
@@ -252,31 +256,31 @@ function predictTenantPods(
  * Predicts when the host cluster releases the tenant pods of the failed nodes, so that they can be replaced.
  */
 function predictTenantPodEviction(
-  { installation, failure, failedNodes, evictions }: FailureContext,
+  { installation, failure, failedNodeNames, evictions }: FailureContext,
   isStateful: boolean,
 ): Recovery {
-  if ('drain' in failure) return recoverAutomatically([0, 0])
+  if ('drain' in failure) return buildRecoveryAfterDelays([0, 0])
   if ('removed' in failure) {
     const detectionSeconds = getNodeDetectionSeconds(installation.kubeMinor)
     const volumeDelays = isStateful ? [forcedDetachSeconds, recoveryEstimateSeconds.attach] : []
-    return recoverAutomatically(detectionSeconds, podGcSeconds, ...volumeDelays)
+    return buildRecoveryAfterDelays(detectionSeconds, podGcSeconds, ...volumeDelays)
   }
   // Kubernetes evicts nothing in a zone in which most nodes are unreachable, because it suspects the network.
   const areEvictionsSuspended = installation.nodes.some(
-    (node) => failedNodes.has(node.name) && evictions.frozenZones.has(node.zone),
+    (node) => failedNodeNames.has(node.name) && evictions.frozenZones.has(node.zone),
   )
   if (areEvictionsSuspended) return { until: 'node' }
   // The old pod stays on the host cluster until someone acts, so the syncer does not delete it in the virtual
   // cluster either (vcluster pkg/controllers/resources/pods).
   if (isStateful) return { until: 'hand' }
-  return recoverAutomatically(evictions.detectionSeconds, [
+  return buildRecoveryAfterDelays(evictions.detectionSeconds, [
     defaultTolerationSeconds,
     defaultTolerationSeconds,
   ])
 }
 
 /** Drains each node in turn, and returns the worst effect that any of the drains has. */
-function simulateNodeUpgrade(installation: PlacedInstallation, pods: readonly Pod[]): FailureOutcome {
+function simulateNodeUpgrade(installation: InstallationOnHost, pods: readonly Pod[]): FailureOutcome {
   const { drains, blockedEvictions } = drainAllNodes(installation.nodes, pods)
   const outcomes = drains.map((drain) =>
     predictFailureOutcome(installation, { drain: drain.nodeName }, drain.podsBeforeDrain),
@@ -287,7 +291,7 @@ function simulateNodeUpgrade(installation: PlacedInstallation, pods: readonly Po
     refused: blockedEvictions,
   }
   const hasDataWithoutVolume = installation.workloads.some(
-    ({ holdsData, volumeReach }) => holdsData && volumeReach === 'none',
+    ({ storesClusterData, persistentVolumeScope }) => storesClusterData && persistentVolumeScope === 'none',
   )
   if (hasDataWithoutVolume) return { ...allLost, ...podOutcome }
   return {
@@ -304,17 +308,18 @@ function simulateNodeUpgrade(installation: PlacedInstallation, pods: readonly Po
  * Without a disruption budget, drains in quick succession can evict every CoreDNS pod, while the replacements
  * still wait for a leader to sync them.
  */
-function predictDnsAfterQuickDrains(installation: PlacedInstallation): FailureEffect {
+function predictDnsAfterQuickDrains(installation: InstallationOnHost): FailureEffect {
   if (!isDnsUnprotected(installation)) return works
   const [, maxFailoverSeconds] = estimateLeaderFailoverSeconds(installation.lease)
   const [, maxDnsStartSeconds] = recoveryEstimateSeconds.start.coredns
-  return toFailureEffect('down', recoverAutomatically([0, maxFailoverSeconds + maxDnsStartSeconds]))
+  return toFailureEffect('down', buildRecoveryAfterDelays([0, maxFailoverSeconds + maxDnsStartSeconds]))
 }
 
 /** Checks whether CoreDNS has several pods, but no disruption budget that keeps one of them running. */
-export function isDnsUnprotected({ workloads }: PlacedInstallation): boolean {
+export function isDnsUnprotected({ workloads }: InstallationOnHost): boolean {
   return workloads.some(
-    ({ part, count, budget }) => part === 'coredns' && count > 1 && (budget?.minHealthyPods ?? 0) < 1,
+    ({ component, replicaCount, disruptionBudget }) =>
+      component === 'coredns' && replicaCount > 1 && (disruptionBudget?.minHealthyPods ?? 0) < 1,
   )
 }
 

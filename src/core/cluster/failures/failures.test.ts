@@ -1,10 +1,10 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
-import { defaultConfig, defaultKubeVersion, type Cluster, type Config } from '../../config.ts'
+import { defaultConfig, defaultKubeVersion, type StatedClusterFacts, type Config } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import type { View } from '../../derive-values.ts'
+import type { DerivedView } from '../../derive-values.ts'
 import {
   describeFailureEffects,
   type Failure,
@@ -19,14 +19,14 @@ import {
   findDomainWithoutSpreadRule,
   drainAllNodes,
   summariseResilience,
-  judgeWorstPlacement,
+  judgeWorstCaseSurvival,
 } from './index.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
 
 const version = await loadVersion('0.36')
 if (!version) throw new Error('no chart 0.36')
 
-const configOf = (overrides: JsonObject, cluster: Partial<Cluster> = {}): Config => ({
+const configOf = (overrides: JsonObject, cluster: Partial<StatedClusterFacts> = {}): Config => ({
   ...defaultConfig,
   cluster: { ...defaultConfig.cluster, ...cluster },
   overrides,
@@ -40,10 +40,10 @@ function viewOf({ overrides, release }: Config): Rendered {
   return view
 }
 
-type Rendered = Pick<View, 'manifests' | 'effective'>
+type Rendered = Pick<DerivedView, 'manifests' | 'effective'>
 function render(overrides: JsonObject, release: Config['release']): Rendered {
   const { chart } = version as NonNullable<typeof version>
-  const effective = chart.effective(overrides)
+  const effective = chart.mergeWithDefaults(overrides)
   const result = chart.render({ values: effective, release, kubeVersion: defaultKubeVersion })
   return { manifests: result.ok ? result.manifests : [], effective }
 }
@@ -53,7 +53,7 @@ function planned(config: Config): PlannedInstallation {
   if (!installation) throw new Error('no control plane')
   return installation
 }
-const plan = (overrides: JsonObject, cluster?: Partial<Cluster>): PlannedInstallation =>
+const plan = (overrides: JsonObject, cluster?: Partial<StatedClusterFacts>): PlannedInstallation =>
   planned(configOf(overrides, cluster))
 
 const deployed = (replicas: number, members: number, scheduling: JsonObject = {}): JsonObject => ({
@@ -79,22 +79,24 @@ describe('the installation', () => {
     const [etcd, controlPlane, coredns] = plan(deployed(3, 3)).workloads
     expect(etcd).toMatchObject({
       name: 'my-vcluster-etcd',
-      count: 3,
+      replicaCount: 3,
       isStateful: true,
-      holdsData: true,
-      volumeReach: 'zone',
+      storesClusterData: true,
+      persistentVolumeScope: 'zone',
     })
-    expect(etcd?.rules.map(({ kind, by, isStrict }) => [kind, by, isStrict])).toEqual([
+    expect(
+      etcd?.placementRules.map(({ kind, domainKind, isRequired }) => [kind, domainKind, isRequired]),
+    ).toEqual([
       ['apart', 'node', false],
       ['apart', 'zone', false],
     ])
     expect(controlPlane).toMatchObject({
       isStateful: false,
-      holdsData: false,
-      volumeReach: 'none',
-      rules: [],
+      storesClusterData: false,
+      persistentVolumeScope: 'none',
+      placementRules: [],
     })
-    expect(coredns?.rules).toMatchObject([{ kind: 'spread', by: 'node', isStrict: true }])
+    expect(coredns?.placementRules).toMatchObject([{ kind: 'spread', domainKind: 'node', isRequired: true }])
   })
 
   test.each([
@@ -108,7 +110,7 @@ describe('the installation', () => {
       { controlPlane: { statefulSet: { persistence: { volumeClaim } } } },
       { platform },
     )
-    expect(workloads[0]?.volumeReach).toBe(disk)
+    expect(workloads[0]?.persistentVolumeScope).toBe(disk)
   })
 
   test.each([
@@ -131,8 +133,12 @@ describe('the installation', () => {
   )
 
   test('has as many nodes as the pods need by default', () => {
-    expect(plan(deployed(3, 3))).toMatchObject({ nodeCount: 3, assumedCounts: ['nodes'], zones: [] })
-    expect(plan({}, { nodes: 500, zones: 3 })).toMatchObject({ nodeCount: 500, nodes: { length: 60 } })
+    expect(plan(deployed(3, 3))).toMatchObject({
+      totalNodeCount: 3,
+      unstatedCountNames: ['nodes'],
+      zones: [],
+    })
+    expect(plan({}, { nodes: 500, zones: 3 })).toMatchObject({ totalNodeCount: 500, nodes: { length: 60 } })
   })
 
   test('is null for values that Helm rejects', () =>
@@ -190,8 +196,8 @@ test.each([
   ['one CoreDNS pod', embeddedApart(3, 1), 'warning', 'DNS may not survive a failed node', 0],
   ['no CoreDNS pod', embeddedApart(3, 0), 'error', 'DNS is down: CoreDNS has 0 replicas', 0],
 ] as const)('the worst placement with %s', (_, overrides, tone, title, crowded) => {
-  const worst = judgeWorstPlacement(plan(overrides))
-  expect([worst.tone, worst.title, worst.crowded.length]).toEqual([tone, title, crowded])
+  const worst = judgeWorstCaseSurvival(plan(overrides))
+  expect([worst.tone, worst.title, worst.crowdedPodNames.length]).toEqual([tone, title, crowded])
 })
 
 test('the verdict says if pods cannot be scheduled', () => {
@@ -205,7 +211,7 @@ test('the verdict says if pods cannot be scheduled', () => {
   ]
   const overrides = deployed(3, 3, { topologySpreadConstraints })
   expect(summariseResilience(plan(overrides, { nodes: 3, zones: 0 }))).toContain('The API will not start')
-  expect(plan(overrides, { nodes: 3 }).assumedCounts).toEqual(['zones'])
+  expect(plan(overrides, { nodes: 3 }).unstatedCountNames).toEqual(['zones'])
 })
 
 test('with private nodes, the host affects neither DNS nor running pods', () =>
@@ -215,8 +221,11 @@ test('with private nodes, the host affects neither DNS nor running pods', () =>
     ),
   ).toEqual(['api', 'sync']))
 
-const steps = (overrides: JsonObject, failure: Failure, cluster: Partial<Cluster> = { nodes: 6, zones: 3 }) =>
-  listRecoverySteps(plan(overrides, cluster), failure, { namespace: 'team-a' })
+const steps = (
+  overrides: JsonObject,
+  failure: Failure,
+  cluster: Partial<StatedClusterFacts> = { nodes: 6, zones: 3 },
+) => listRecoverySteps(plan(overrides, cluster), failure, { namespace: 'team-a' })
 
 describe('what to do', () => {
   test('nothing if everything recovers automatically', () => {

@@ -6,7 +6,7 @@ export { type FailureAnswer, describeFailureEffects } from './answers.ts'
 export { findCrowdedDomain } from './crowd.ts'
 export { parseFailureScenario } from './described.ts'
 export { predictFailureOutcome } from './failure.ts'
-export { type Failure, listFailedNodes, listDirectlyFailedPods } from './losses.ts'
+export { type Failure, listFailedNodes, listDirectlyFailedPodNames } from './losses.ts'
 export { countPodsNeededForApi } from '../topology/availability.ts'
 export { judgeApiSurvival, isBlockedByTaintedNodes } from './survival.ts'
 export { drainAllNodes } from './node-upgrade.ts'
@@ -21,7 +21,12 @@ export {
 } from './machines.ts'
 export { buildSpreadRulePatch, findDomainWithoutSpreadRule } from './rule-against.ts'
 export { summariseResilience } from './verdict.ts'
-export { type SchedulableNode, type PlacedComponent, placePods, type Pod } from './placement.ts'
+export { type SchedulableNode, type SimulatedComponent, placePods, type Pod } from './placement.ts'
 export { survivesZone, listVitalWorkloads } from './zone-failure.ts'
 export { listRecoverySteps } from './to-do.ts'
-export { withWorstPlacement, type WorstCase, judgeWorstPlacement, computeWorstSpread } from './worst-case.ts'
+export {
+  switchToWorstPlacement,
+  type WorstCaseVerdict,
+  judgeWorstCaseSurvival,
+  packWorkloadTightly,
+} from './worst-case.ts'

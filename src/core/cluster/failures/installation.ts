@@ -4,8 +4,8 @@ import { findDataLocation, isInControlPlane } from '../topology/data-location.ts
 import { paths } from '../topology/paths.ts'
 import { findDisruptionBudget } from '../topology/disruption-budgets.ts'
 import {
-  avoidsControlPlanes,
-  findPinnedNode,
+  avoidsHostControlPlaneNodes,
+  findPinnedNodeName,
   type PlacementRule,
   readPlacementRules,
   readUnreachableTolerationSeconds,
@@ -21,9 +21,9 @@ import type { JsonObject } from '../../text/json.ts'
 import { findHostStorageClass, isZoneRedundant } from '../needs/fitting-class.ts'
 import { isNodeAffinityTooLarge } from '../needs/nodes.ts'
 import { read } from '../../text/values/tree.ts'
-import type { PlacedInstallation } from './losses.ts'
-import type { PlacedComponent, PlacedWorkload } from './placement.ts'
-import { findAllowedNodes, countModelledPods, type PlannedHost, modelHostCluster } from './planned-host.ts'
+import type { InstallationOnHost } from './losses.ts'
+import type { SimulatedComponent, SimulatedWorkload } from './placement.ts'
+import { findAllowedNodes, capSimulatedReplicas, type HostModel, modelHostCluster } from './planned-host.ts'
 
 // Builds the model on which failures are simulated: the nodes of the host cluster, and the workloads of the
 // virtual cluster (control plane, etcd, CoreDNS) with their scheduling rules, volumes and disruption budgets.
@@ -32,7 +32,7 @@ import { findAllowedNodes, countModelledPods, type PlannedHost, modelHostCluster
  * A virtual cluster's workloads and the host nodes for them: the known nodes, or as many as the workloads
  * need.
  */
-export interface PlannedInstallation extends PlacedInstallation, PlannedHost {
+export interface PlannedInstallation extends InstallationOnHost, HostModel {
   /** Workloads run on private nodes, so the host does not affect DNS and running pods. */
   readonly hasPrivateNodes: boolean
   /** A node affinity is too large to compare with the nodes, so pods are placed as if they had none. */
@@ -63,22 +63,22 @@ export function modelInstallation(
   const presentWorkloads = [controlPlane, ...(etcd ? [etcd] : []), ...(coredns ? [coredns] : [])]
   const hostModel = modelHostCluster(knownHost, presentWorkloads, allNodes)
   // The syncer adds this label to the pods that it creates on the host.
-  const syncedLabels = { ...coredns?.labels, 'vcluster.loft.sh/managed-by': controlPlane.name }
+  const syncedLabels = { ...coredns?.podLabels, 'vcluster.loft.sh/managed-by': controlPlane.name }
   const toPlacedWorkload = (
-    part: PlacedComponent,
+    part: SimulatedComponent,
     workload: Workload,
     holdsData: boolean,
-  ): PlacedWorkload => ({
+  ): SimulatedWorkload => ({
     ...readPlacementProperties(part, workload, knownHost, tainted),
     ...findAllowedNodes(knownHost, hostModel, workload),
-    ...(findPinnedNode(workload) !== null && { isPinned: true }),
-    holdsData,
-    budget: findDisruptionBudget(workload, manifests),
+    ...(findPinnedNodeName(workload) !== null && { isPinnedToNode: true }),
+    storesClusterData: holdsData,
+    disruptionBudget: findDisruptionBudget(workload, manifests),
   })
   const workloads = [
     ...(etcd ? [toPlacedWorkload('etcd', etcd, store === 'deployed-etcd')] : []),
     toPlacedWorkload('controlPlane', controlPlane, isInControlPlane(store)),
-    ...(coredns ? [toPlacedWorkload('coredns', { ...coredns, labels: syncedLabels }, false)] : []),
+    ...(coredns ? [toPlacedWorkload('coredns', { ...coredns, podLabels: syncedLabels }, false)] : []),
   ]
   return {
     ...hostModel,
@@ -87,12 +87,12 @@ export function modelInstallation(
     workloads,
     dns: getDnsLocation(effective),
     lease: readLeaseSettings(effective),
-    hasPrivateNodes: read.flag(effective, ['privateNodes', 'enabled']),
-    ignoresNodeAffinity: presentWorkloads.some(({ pod }) => isNodeAffinityTooLarge(pod)),
+    hasPrivateNodes: read.isTrue(effective, ['privateNodes', 'enabled']),
+    ignoresNodeAffinity: presentWorkloads.some(({ podSpec }) => isNodeAffinityTooLarge(podSpec)),
   }
 }
 
-export const readLeaseSettings = (effective: JsonObject): PlacedInstallation['lease'] => ({
+export const readLeaseSettings = (effective: JsonObject): InstallationOnHost['lease'] => ({
   duration: read.number(effective, paths.leaseDuration) ?? 0,
   retry: read.number(effective, paths.retryPeriod) ?? 0,
 })
@@ -102,30 +102,34 @@ export const readLeaseSettings = (effective: JsonObject): PlacedInstallation['le
  * `HostOptions`.
  */
 function readPlacementProperties(
-  part: PlacedComponent,
+  part: SimulatedComponent,
   workload: Workload,
   knownHost: Pick<Config, 'cluster' | 'host'>,
   tainted: number | null,
-): Omit<PlacedWorkload, 'holdsData' | 'budget'> {
+): Omit<SimulatedWorkload, 'storesClusterData' | 'disruptionBudget'> {
   // Tainted nodes matter unless there are none, or the pods' affinity already excludes control-plane nodes.
-  const countsTainted = tainted !== 0 && !avoidsControlPlanes(workload)
+  const countsTainted = tainted !== 0 && !avoidsHostControlPlaneNodes(workload)
   // A spread constraint counts a tainted node as empty, which caps the other nodes at maxSkew pods. An unmet
   // minDomains does the same.
   const isCappedByTaintedNodes = (rule: PlacementRule): boolean =>
-    countsTainted && tainted !== null && rule.kind === 'spread' && rule.by === 'node' && !rule.honorsTaints
+    countsTainted &&
+    tainted !== null &&
+    rule.kind === 'spread' &&
+    rule.domainKind === 'node' &&
+    !rule.honorsTaints
   return {
-    part,
+    component: part,
     name: workload.name,
-    count: countModelledPods(workload.replicas),
+    replicaCount: capSimulatedReplicas(workload.replicas),
     isStateful: workload.kind === 'StatefulSet',
-    volumeReach: findVolumeReach(workload, knownHost),
+    persistentVolumeScope: findVolumeReach(workload, knownHost),
     tolerationSeconds: readUnreachableTolerationSeconds(workload),
     startSeconds: recoveryEstimateSeconds.start[part],
-    rules: readPlacementRules(workload).map((rule) =>
+    placementRules: readPlacementRules(workload).map((rule) =>
       isCappedByTaintedNodes(rule) ? { ...rule, minDomains: Infinity } : rule,
     ),
-    isSpreadByDefault: read.list(workload.pod, ['topologySpreadConstraints']).length === 0,
-    countsTainted,
+    usesDefaultSpreading: read.list(workload.podSpec, ['topologySpreadConstraints']).length === 0,
+    canSpreadCountTaintedNodes: countsTainted,
   }
 }
 
@@ -133,7 +137,7 @@ function readPlacementProperties(
  * Cloud disks belong to a zone, directories and local disks to a node. Network storage can be reached from
  * everywhere.
  */
-const reachPerStorageKind: Readonly<Record<StorageKind, PlacedWorkload['volumeReach']>> = {
+const reachPerStorageKind: Readonly<Record<StorageKind, SimulatedWorkload['persistentVolumeScope']>> = {
   ssd: 'zone',
   'ssd-burst': 'zone',
   hdd: 'zone',
@@ -150,10 +154,10 @@ const reachPerStorageKind: Readonly<Record<StorageKind, PlacedWorkload['volumeRe
 function findVolumeReach(
   workload: Workload,
   knownHost: Pick<Config, 'cluster' | 'host'>,
-): PlacedWorkload['volumeReach'] {
+): SimulatedWorkload['persistentVolumeScope'] {
   const { platform } = knownHost.cluster
   const claimReaches = workload.claimTemplates.map((claim) => {
-    const name = read.text(claim, ['spec', 'storageClassName'])
+    const name = read.string(claim, ['spec', 'storageClassName'])
     if (isZoneRedundant(name, knownHost)) return 'any'
     const className =
       findHostStorageClass(name, knownHost.host)?.name ?? (name || getPlatformFacts(platform).defaultClass)
@@ -171,7 +175,7 @@ function findVolumeReach(
 function findDataVolumeReach(
   workload: Workload,
   { cluster }: Pick<Config, 'cluster'>,
-): PlacedWorkload['volumeReach'] {
+): SimulatedWorkload['persistentVolumeScope'] {
   const data = findDataLocation(workload)
   // A hostPath does not tie a pod to its node: unless the pod is pinned or there is only one node, it can
   // restart without its data.

@@ -11,25 +11,25 @@ import { type Evictions, predictEvictions } from './evictions.ts'
 import { simulateNodeDrain, type BlockedEviction, findReplacementNodes } from './moves.ts'
 import {
   hasNode,
-  type Host,
-  noNodes,
+  type HostNodeState,
+  noNodeNames,
   type SchedulableNode,
   type ScheduledPod,
-  type PlacedComponent,
+  type SimulatedComponent,
   type Pod,
-  type PlacedWorkload,
+  type SimulatedWorkload,
 } from './placement.ts'
 
 // Works out which pods of a virtual cluster a failure in the host cluster takes down, and when each of them
 // runs again.
 
 /** A virtual cluster on its host, reduced to what matters for failures. */
-export interface PlacedInstallation {
+export interface InstallationOnHost {
   readonly nodes: readonly SchedulableNode[]
   /** The minor Kubernetes version of the host: 35 for `1.35`. */
   readonly kubeMinor: number
   readonly store: Store
-  readonly workloads: readonly PlacedWorkload[]
+  readonly workloads: readonly SimulatedWorkload[]
   /** Where DNS runs: in its own pods, or in the control plane. With `none`, we know of no DNS server. */
   readonly dns: 'pods' | 'embedded' | 'none'
   readonly lease: Lease
@@ -68,7 +68,7 @@ export interface Recovery {
 }
 
 /** Returns a recovery that needs no action, and takes the sum of the delays. */
-export const recoverAutomatically = (...delays: readonly SecondsRange[]): Recovery => ({
+export const buildRecoveryAfterDelays = (...delays: readonly SecondsRange[]): Recovery => ({
   until: 'itself',
   seconds: delays.reduce(([totalMin, totalMax], [min, max]) => [totalMin + min, totalMax + max]),
 })
@@ -100,22 +100,22 @@ export function listFailedNodes(failure: Failure): readonly string[] {
 }
 
 /** Lists the pods that restart or lose their volume while their node stays healthy. */
-export function listDirectlyFailedPods(failure: Failure): readonly string[] {
+export function listDirectlyFailedPodNames(failure: Failure): readonly string[] {
   if ('restart' in failure) return failure.restart
   return 'disks' in failure ? failure.disks : []
 }
 
 /** A failure, with everything that follows from it for the pods. */
 export interface FailureContext {
-  readonly installation: PlacedInstallation
+  readonly installation: InstallationOnHost
   readonly failure: Failure
   readonly pods: readonly Pod[]
-  readonly failedNodes: ReadonlySet<string>
+  readonly failedNodeNames: ReadonlySet<string>
   readonly evictions: Evictions
   /** The pods that stop running. In a drain, this excludes those whose eviction is blocked. */
-  readonly failedPods: readonly string[]
+  readonly failedPodNames: readonly string[]
   readonly blockedEvictions: readonly BlockedEviction[]
-  readonly findsNode: ReschedulingChecks
+  readonly canBeRescheduled: ReschedulingChecks
 }
 
 /** Each function tells whether a failed pod finds a new node. */
@@ -128,13 +128,13 @@ interface ReschedulingChecks {
 }
 
 export function buildFailureContext(
-  installation: PlacedInstallation,
+  installation: InstallationOnHost,
   failure: Failure,
   pods: readonly Pod[],
 ): FailureContext {
   const { nodes } = installation
   const failedNodes = new Set(listFailedNodes(failure))
-  const directlyFailedPods = listDirectlyFailedPods(failure)
+  const directlyFailedPods = listDirectlyFailedPodNames(failure)
   const drainResult = 'drain' in failure ? simulateNodeDrain(pods, failure.drain, nodes) : null
   const blockedEvictions = drainResult?.blockedEvictions ?? []
   const failedPods = pods
@@ -145,7 +145,7 @@ export function buildFailureContext(
   const hostWithFailedNodes = { nodes, unusableNodeNames: failedNodes }
   const hostWithoutFailedNodes = {
     nodes: nodes.filter(({ name }) => !failedNodes.has(name)),
-    unusableNodeNames: noNodes,
+    unusableNodeNames: noNodeNames,
   }
   const reschedulingChecks: ReschedulingChecks = {
     byItself: drainResult
@@ -158,11 +158,11 @@ export function buildFailureContext(
     installation,
     failure,
     pods,
-    failedNodes,
+    failedNodeNames: failedNodes,
     evictions: predictEvictions(nodes, failedNodes, installation.kubeMinor),
-    failedPods,
+    failedPodNames: failedPods,
     blockedEvictions,
-    findsNode: reschedulingChecks,
+    canBeRescheduled: reschedulingChecks,
   }
 }
 
@@ -173,7 +173,7 @@ export function buildFailureContext(
 function createLazyNodeSearch(
   pods: readonly Pod[],
   failedPods: readonly string[],
-  host: Host,
+  host: HostNodeState,
   { areOldPodsTerminating = false } = {},
 ) {
   let newNodes: ReadonlyMap<string, SchedulableNode | null> | undefined
@@ -186,12 +186,12 @@ function createLazyNodeSearch(
 /** Predicts when a failed pod runs again. */
 function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): Recovery {
   const { failure } = context
-  const { startSeconds, volumeReach, holdsData } = pod.workload
-  const hasPersistentVolume = volumeReach !== 'none'
-  const isDataLost = holdsData && ('disks' in failure || !hasPersistentVolume)
+  const { startSeconds, persistentVolumeScope, storesClusterData } = pod.workload
+  const hasPersistentVolume = persistentVolumeScope !== 'none'
+  const isDataLost = storesClusterData && ('disks' in failure || !hasPersistentVolume)
   if (isDataLost) return { until: 'restore' }
   const onlyRestarts = 'restart' in failure || ('disks' in failure && !hasPersistentVolume)
-  if (onlyRestarts) return recoverAutomatically(startSeconds)
+  if (onlyRestarts) return buildRecoveryAfterDelays(startSeconds)
   if ('drain' in failure) return predictDrainRecovery(pod, context)
   if ('removed' in failure) return predictRemovedNodeRecovery(pod, context)
   // A pod that loses a volume without the store's data is treated like one on a node that has stopped
@@ -200,25 +200,25 @@ function predictPodRecovery(pod: Pod & ScheduledPod, context: FailureContext): R
 }
 
 /** Checks whether the volume must be detached from the old node before a new pod can use it. */
-const hasExclusiveVolume = ({ volumeReach }: PlacedWorkload): boolean =>
-  volumeReach !== 'none' && volumeReach !== 'shared'
+const hasExclusiveVolume = ({ persistentVolumeScope }: SimulatedWorkload): boolean =>
+  persistentVolumeScope !== 'none' && persistentVolumeScope !== 'shared'
 
-function predictDrainRecovery({ name, workload }: Pod, { findsNode }: FailureContext): Recovery {
-  if (!findsNode.byItself(name)) return { until: 'node' }
+function predictDrainRecovery({ name, workload }: Pod, { canBeRescheduled }: FailureContext): Recovery {
+  if (!canBeRescheduled.byItself(name)) return { until: 'node' }
   const volumeDelays = hasExclusiveVolume(workload) ? [recoveryEstimateSeconds.attach] : []
-  return recoverAutomatically(workload.startSeconds, ...volumeDelays)
+  return buildRecoveryAfterDelays(workload.startSeconds, ...volumeDelays)
 }
 
 function predictRemovedNodeRecovery(
   { name, workload }: Pod,
-  { installation, findsNode }: FailureContext,
+  { installation, canBeRescheduled }: FailureContext,
 ): Recovery {
-  if (!findsNode.afterDeletion(name)) return { until: 'node' }
+  if (!canBeRescheduled.afterDeletion(name)) return { until: 'node' }
   const detectionSeconds = getNodeDetectionSeconds(installation.kubeMinor)
   const volumeDelays = hasExclusiveVolume(workload)
     ? [forcedDetachSeconds, recoveryEstimateSeconds.attach]
     : []
-  return recoverAutomatically(detectionSeconds, podGcSeconds, ...volumeDelays, workload.startSeconds)
+  return buildRecoveryAfterDelays(detectionSeconds, podGcSeconds, ...volumeDelays, workload.startSeconds)
 }
 
 /**
@@ -226,7 +226,7 @@ function predictRemovedNodeRecovery(
  */
 function predictSilentNodeRecovery(
   { name, workload, node }: Pod & ScheduledPod,
-  { evictions, findsNode }: FailureContext,
+  { evictions, canBeRescheduled }: FailureContext,
 ): Recovery {
   const { isStateful, tolerationSeconds, startSeconds } = workload
   if (!isStateful) {
@@ -234,40 +234,43 @@ function predictSilentNodeRecovery(
     const isNeverEvicted = areEvictionsSuspended || !Number.isFinite(tolerationSeconds)
     if (isNeverEvicted) return { until: 'node' }
     // The old pod keeps an exclusive volume attached until someone acts.
-    if (!hasExclusiveVolume(workload) && findsNode.byItself(name))
-      return recoverAutomatically(
+    if (!hasExclusiveVolume(workload) && canBeRescheduled.byItself(name))
+      return buildRecoveryAfterDelays(
         evictions.detectionSeconds,
         [tolerationSeconds, tolerationSeconds],
         startSeconds,
       )
   }
-  if (findsNode.afterOutOfService(name)) return { until: 'hand' }
-  return findsNode.afterDeletion(name) ? { until: 'hand', needsDeletion: true } : { until: 'node' }
+  if (canBeRescheduled.afterOutOfService(name)) return { until: 'hand' }
+  return canBeRescheduled.afterDeletion(name) ? { until: 'hand', needsDeletion: true } : { until: 'node' }
 }
 
 /** What a failure does to the pods of one component: the control plane, etcd or CoreDNS. */
 export interface ComponentLosses {
   /** All pods, including those that were already Pending. */
-  readonly count: number
+  readonly totalCount: number
   readonly failedCount: number
   readonly runningCount: number
   /** Failed pods, the first to recover first. */
   readonly recoveries: readonly (Recovery & { readonly name: string })[]
 }
 
-export function countComponentLosses(component: PlacedComponent, context: FailureContext): ComponentLosses {
-  const allPods = context.pods.filter(({ workload }) => workload.part === component)
+export function countComponentLosses(
+  component: SimulatedComponent,
+  context: FailureContext,
+): ComponentLosses {
+  const allPods = context.pods.filter(({ workload }) => workload.component === component)
   const scheduledPods = allPods.filter(hasNode)
-  const failedPods = scheduledPods.filter(({ name }) => context.failedPods.includes(name))
+  const failedPods = scheduledPods.filter(({ name }) => context.failedPodNames.includes(name))
   const recoveries = failedPods
     .map((pod) => ({ name: pod.name, ...predictPodRecovery(pod, context) }))
     .toSorted(compareRecoveries)
-  const budget = 'drain' in context.failure ? scheduledPods[0]?.workload.budget : null
+  const budget = 'drain' in context.failure ? scheduledPods[0]?.workload.disruptionBudget : null
   const unavailableCount = budget
     ? countUnavailableInDrain(recoveries, scheduledPods.length - budget.minHealthyPods)
     : failedPods.length
   return {
-    count: allPods.length,
+    totalCount: allPods.length,
     failedCount: failedPods.length,
     runningCount: scheduledPods.length - unavailableCount,
     recoveries,
@@ -287,7 +290,7 @@ function countUnavailableInDrain(recoveries: readonly Recovery[], maxUnavailable
  * Predicts when `neededPods` pods run again; returns null if that many still run. Pods that were already
  * Pending need a node.
  */
-export function predictTimeToQuorum(
+export function predictQuorumRecovery(
   { runningCount, recoveries }: ComponentLosses,
   neededPods: number,
 ): Recovery | null {

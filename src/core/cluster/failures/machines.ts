@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { formatCommand } from '../../text/shell/command.ts'
-import type { Machine, Machines } from '../assumptions/machines.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
+import type { Machine, MachinePlan } from '../assumptions/machines.ts'
 import type { FailureAnswer } from './answers.ts'
 import type { ToDo } from './after-drain.ts'
 
@@ -12,20 +12,25 @@ import type { ToDo } from './after-drain.ts'
 type MachineAnswer = Pick<FailureAnswer, 'title' | 'tone' | 'text'>
 
 /** `Machine 2`, or the name of a container's node. */
-export const formatMachineTitle = ({ deploymentMode }: Machines, { name }: Machine): string =>
+export const formatMachineTitle = ({ deploymentMode }: MachinePlan, { name }: Machine): string =>
   deploymentMode === 'docker' ? name : t`Machine ${name}`
 
 /** Whether enough control-plane machines are left: a majority for embedded etcd, otherwise one. */
-function hasApi({ all, controlPlanes, store }: Machines, failedMachines: readonly string[]): boolean {
-  const runningCount = all.slice(0, controlPlanes).filter(({ name }) => !failedMachines.includes(name)).length
-  return store === 'embedded-etcd' ? runningCount * 2 > controlPlanes : runningCount > 0
+function hasApi(
+  { machines, controlPlaneCount, store }: MachinePlan,
+  failedMachines: readonly string[],
+): boolean {
+  const runningCount = machines
+    .slice(0, controlPlaneCount)
+    .filter(({ name }) => !failedMachines.includes(name)).length
+  return store === 'embedded-etcd' ? runningCount * 2 > controlPlaneCount : runningCount > 0
 }
 
 function describeWorkloads(
-  machines: Machines,
+  machines: MachinePlan,
   failedMachines: readonly string[],
 ): Omit<MachineAnswer, 'title'> {
-  const nodes = machines.all.filter(({ runsWorkloads }) => runsWorkloads)
+  const nodes = machines.machines.filter(({ runsWorkloads }) => runsWorkloads)
   const failedNodeCount = nodes.filter(({ name }) => failedMachines.includes(name)).length
   const isApiUp = hasApi(machines, failedMachines)
   if (failedNodeCount === nodes.length) return { tone: 'error', text: t`No node is left to run them` }
@@ -42,7 +47,7 @@ function describeWorkloads(
 
 /** What still works without these machines. */
 export function describeMachineFailure(
-  machines: Machines,
+  machines: MachinePlan,
   failedMachines: readonly string[],
 ): readonly MachineAnswer[] {
   const isDocker = machines.deploymentMode === 'docker'
@@ -59,12 +64,12 @@ export function describeMachineFailure(
 }
 
 /** What the API survives, in one sentence. */
-export function summariseMachineResilience({ deploymentMode, controlPlanes }: Machines): {
+export function summariseMachineResilience({ deploymentMode, controlPlaneCount }: MachinePlan): {
   readonly tone: 'ok' | 'plain'
   readonly text: string
 } {
   if (deploymentMode === 'docker') return { tone: 'plain', text: t`Runs in containers on one machine` }
-  return controlPlanes > 1
+  return controlPlaneCount > 1
     ? { tone: 'ok', text: t`The API survives the failure of 1 machine` }
     : { tone: 'plain', text: t`The API stops while its machine is off` }
 }
@@ -72,33 +77,33 @@ export function summariseMachineResilience({ deploymentMode, controlPlanes }: Ma
 /** Lists one example of each kind of failure, with the names of the machines that are off. */
 export function listMachineFailures({
   deploymentMode,
-  all,
-  controlPlanes,
-}: Machines): readonly { readonly title: string; readonly off: readonly string[] }[] {
-  const names = all.map(({ name }) => name)
-  const worker = names.slice(controlPlanes, controlPlanes + 1)
+  machines,
+  controlPlaneCount,
+}: MachinePlan): readonly { readonly title: string; readonly off: readonly string[] }[] {
+  const names = machines.map(({ name }) => name)
+  const worker = names.slice(controlPlaneCount, controlPlaneCount + 1)
   return [
     {
       title: deploymentMode === 'docker' ? t`The control-plane container` : t`One control-plane machine`,
       off: names.slice(0, 1),
     },
-    ...(controlPlanes > 1 ? [{ title: t`Two control-plane machines`, off: names.slice(0, 2) }] : []),
+    ...(controlPlaneCount > 1 ? [{ title: t`Two control-plane machines`, off: names.slice(0, 2) }] : []),
     ...(worker.length > 0 ? [{ title: t`One worker`, off: worker }] : []),
   ]
 }
 
 /** Lists the steps that bring failed machines back. Commands that only read come first. */
 export function listMachineRecoverySteps(
-  machines: Machines,
+  machines: MachinePlan,
   failedMachines: readonly string[],
 ): readonly ToDo[] {
   if (machines.deploymentMode === 'docker')
     return [
       {
         text: t`Find the stopped containers.`,
-        command: formatCommand('docker ps', ['--all'], ['--filter', 'name=vcluster.']),
+        command: formatCommandText('docker ps', ['--all'], ['--filter', 'name=vcluster.']),
       },
-      { text: t`Start each of them.`, command: formatCommand('docker start', 'CONTAINER') },
+      { text: t`Start each of them.`, command: formatCommandText('docker start', 'CONTAINER') },
     ]
   return [
     { text: t`Start the machine again. Its services start by themselves.` },
@@ -106,10 +111,10 @@ export function listMachineRecoverySteps(
   ]
 }
 
-function buildPermanentLossStep(machines: Machines, failedMachines: readonly string[]): ToDo {
+function buildPermanentLossStep(machines: MachinePlan, failedMachines: readonly string[]): ToDo {
   if (!hasApi(machines, failedMachines))
     return { text: t`Only if its disk is lost: install on a new machine, and restore a snapshot.` }
-  const hasControlPlaneFailed = machines.all.some(
+  const hasControlPlaneFailed = machines.machines.some(
     ({ name, isControlPlane }) => isControlPlane && failedMachines.includes(name),
   )
   if (hasControlPlaneFailed && machines.store === 'embedded-etcd')
@@ -118,6 +123,6 @@ function buildPermanentLossStep(machines: Machines, failedMachines: readonly str
     }
   return {
     text: t`Only if it is gone for good: remove its node.`,
-    command: formatCommand('vcluster node delete', 'NODE', ['--drain', 'false']),
+    command: formatCommandText('vcluster node delete', 'NODE', ['--drain', 'false']),
   }
 }

@@ -1,4 +1,10 @@
-import { hasNode, type Host, type SchedulableNode, predictNode, type Pod } from './placement.ts'
+import {
+  hasNode,
+  type HostNodeState,
+  type SchedulableNode,
+  predictScheduledNode,
+  type Pod,
+} from './placement.ts'
 
 // Simulates where the pods of a virtual cluster move when a node of the host cluster fails or is drained. A
 // pod whose `node` is null is Pending.
@@ -10,7 +16,7 @@ import { hasNode, type Host, type SchedulableNode, predictNode, type Pod } from 
 export function findReplacementNodes(
   pods: readonly Pod[],
   movingPodNames: readonly string[],
-  host: Host,
+  host: HostNodeState,
   { areOldPodsTerminating = false } = {},
 ): ReadonlyMap<string, SchedulableNode | null> {
   const movingPods = pods.filter(({ name }) => movingPodNames.includes(name))
@@ -22,7 +28,7 @@ export function findReplacementNodes(
   const existingPods: Pod[] = [...stayingPods, ...terminatingPods]
   const newNodes = new Map<string, SchedulableNode | null>()
   for (const pod of movingPods) {
-    const node = predictNode(pod, existingPods, host)
+    const node = predictScheduledNode(pod, existingPods, host)
     newNodes.set(pod.name, node)
     existingPods.push({ ...pod, node })
   }
@@ -53,9 +59,9 @@ export function simulateNodeDrain(
   let pods = podsBeforeDrain
   for (const pod of podsBeforeDrain) {
     if (pod.node?.name !== drainedNodeName) continue
-    const { budget } = pod.workload
-    if (budget && countRunningReplicas(pod, pods) <= budget.minHealthyPods)
-      blockedEvictions.push({ pod: pod.name, node: drainedNodeName, budget: budget.name })
+    const { disruptionBudget } = pod.workload
+    if (disruptionBudget && countRunningReplicas(pod, pods) <= disruptionBudget.minHealthyPods)
+      blockedEvictions.push({ pod: pod.name, node: drainedNodeName, budget: disruptionBudget.name })
     else pods = reschedulePod(pod, pods, host)
   }
   return { pods, blockedEvictions }
@@ -65,8 +71,8 @@ const countRunningReplicas = ({ workload }: Pod, pods: readonly Pod[]): number =
   pods.filter((pod) => pod.workload === workload && hasNode(pod)).length
 
 /** Returns all pods, with the evicted one on its new node. */
-function reschedulePod(evictedPod: Pod, pods: readonly Pod[], host: Host): readonly Pod[] {
+function reschedulePod(evictedPod: Pod, pods: readonly Pod[], host: HostNodeState): readonly Pod[] {
   const otherPods = pods.filter(({ name }) => name !== evictedPod.name)
-  const node = predictNode(evictedPod, otherPods, host)
+  const node = predictScheduledNode(evictedPod, otherPods, host)
   return pods.map((pod) => (pod.name === evictedPod.name ? { ...pod, node } : pod))
 }

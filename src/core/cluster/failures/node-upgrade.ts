@@ -1,5 +1,5 @@
 import { type BlockedEviction, findReplacementNodes, simulateNodeDrain } from './moves.ts'
-import { noNodes, type Pod, type SchedulableNode } from './placement.ts'
+import { noNodeNames, type Pod, type SchedulableNode } from './placement.ts'
 
 // Simulates where the pods of a virtual cluster end up when all nodes of the host cluster are upgraded, one
 // after the other. A pod whose `node` is null is Pending.
@@ -98,7 +98,7 @@ function schedulePendingPods(
   const newNodes = findReplacementNodes(
     podsWithOldNodes,
     podsToSchedule.map(({ name }) => name),
-    { nodes, unusableNodeNames: noNodes },
+    { nodes, unusableNodeNames: noNodeNames },
   )
   return pods.map((pod) => (newNodes.has(pod.name) ? { ...pod, node: newNodes.get(pod.name) ?? null } : pod))
 }

@@ -1,5 +1,5 @@
 import type { PodBudget } from '../topology/disruption-budgets.ts'
-import type { FailureDomain, PlacementRule } from '../topology/placement.ts'
+import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
 import type { SecondsRange } from '../../chart/facts/failure-times.ts'
 
 // A small model of the Kubernetes scheduler. It predicts on which nodes of the host cluster the pods of a
@@ -11,54 +11,54 @@ export interface SchedulableNode {
   readonly zone: string | null
 }
 
-export type PlacedComponent = 'controlPlane' | 'etcd' | 'coredns'
+export type SimulatedComponent = 'controlPlane' | 'etcd' | 'coredns'
 
 /** The properties of a workload that decide where its pods run, and how soon they recover from a failure. */
-export interface PlacedWorkload {
-  readonly part: PlacedComponent
+export interface SimulatedWorkload {
+  readonly component: SimulatedComponent
   /** The prefix of its pod names. */
   readonly name: string
-  readonly count: number
+  readonly replicaCount: number
   /** A StatefulSet does not replace a pod that may still run. */
   readonly isStateful: boolean
   /** Its volumes contain the data of the virtual cluster. */
-  readonly holdsData: boolean
+  readonly storesClusterData: boolean
   /**
    * Where a pod can run with its existing persistent volume: on the same node, in the same zone, or anywhere.
    * A `shared` volume can even be mounted by several pods at once. It is `none` if the pods have no
    * persistent volume.
    */
-  readonly volumeReach: 'none' | 'shared' | 'any' | FailureDomain
+  readonly persistentVolumeScope: 'none' | 'shared' | 'any' | FailureDomainKind
   /** Seconds until its pods are evicted from an unreachable node; infinite if they tolerate that forever. */
   readonly tolerationSeconds: number
   readonly startSeconds: SecondsRange
-  readonly rules: readonly PlacementRule[]
+  readonly placementRules: readonly PlacementRule[]
   /** The names of the nodes that its selectors and requests allow; missing if all do. */
   readonly allowedNodeNames?: ReadonlySet<string>
   /** Whether its selector names one node, so that no other can replace it. */
-  readonly isPinned?: true
+  readonly isPinnedToNode?: true
   /**
    * Whether Kubernetes spreads the pods over nodes and zones. It does so only for pods without a spread
    * constraint of their own.
    */
-  readonly isSpreadByDefault: boolean
+  readonly usesDefaultSpreading: boolean
   /**
    * Whether the host may have tainted nodes that the pods do not exclude. The pods cannot run there, but a
    * spread constraint still counts such a node as an empty one.
    */
-  readonly countsTainted: boolean
+  readonly canSpreadCountTaintedNodes: boolean
   /** Limits evictions during a drain. */
-  readonly budget: PodBudget | null
+  readonly disruptionBudget: PodBudget | null
   /** Makes `placePods` put its pods as close together as the required rules allow. */
   readonly usesWorstPlacement?: boolean
 }
 
 /** All that limits where the pods of a workload run. */
-export type PodConstraints = Pick<PlacedWorkload, 'count' | 'rules' | 'allowedNodeNames'>
+export type PodConstraints = Pick<SimulatedWorkload, 'replicaCount' | 'placementRules' | 'allowedNodeNames'>
 
 export interface Pod {
   readonly name: string
-  readonly workload: PlacedWorkload
+  readonly workload: SimulatedWorkload
   /** Null: the pod is Pending, because no node matches. */
   readonly node: SchedulableNode | null
 }
@@ -69,7 +69,7 @@ export interface ScheduledPod {
   readonly isTerminating?: boolean
 }
 
-export interface Host {
+export interface HostNodeState {
   readonly nodes: readonly SchedulableNode[]
   /** The nodes that are drained or have failed. */
   readonly unusableNodeNames: ReadonlySet<string>
@@ -78,12 +78,14 @@ export interface Host {
 /** Reasons against a node, the most important first. Each later number only breaks ties. */
 type Penalties = readonly number[]
 
-export const noNodes: ReadonlySet<string> = new Set()
+export const noNodeNames: ReadonlySet<string> = new Set()
 
 export const hasNode = (pod: Pod): pod is Pod & ScheduledPod => pod.node !== null
 
-export const getFailureDomain = (domainKind: FailureDomain, { name, zone }: SchedulableNode): string | null =>
-  domainKind === 'node' ? name : zone
+export const getFailureDomainName = (
+  domainKind: FailureDomainKind,
+  { name, zone }: SchedulableNode,
+): string | null => (domainKind === 'node' ? name : zone)
 
 /**
  * Assigns each pod its probable node, or the worst-case node if its workload has `usesWorstPlacement`. This
@@ -91,16 +93,16 @@ export const getFailureDomain = (domainKind: FailureDomain, { name, zone }: Sche
  */
 export function placePods(
   nodes: readonly SchedulableNode[],
-  workloads: readonly PlacedWorkload[],
+  workloads: readonly SimulatedWorkload[],
 ): readonly Pod[] {
   const pods: Pod[] = []
   for (const workload of workloads) {
     const worstCaseNodes = workload.usesWorstPlacement ? packPodsOntoNodes(workload, nodes) : null
-    for (let index = 0; index < workload.count; index++) {
+    for (let index = 0; index < workload.replicaCount; index++) {
       const pod = { name: `${workload.name}-${index}`, workload, node: null }
       const node = worstCaseNodes
         ? (worstCaseNodes[index] ?? null)
-        : predictNode(pod, pods, { nodes, unusableNodeNames: noNodes })
+        : predictScheduledNode(pod, pods, { nodes, unusableNodeNames: noNodeNames })
       pods.push({ ...pod, node })
     }
   }
@@ -111,17 +113,17 @@ export function placePods(
  * Returns the probable node of a pod that starts now, or null if it stays Pending. An existing volume limits
  * it to its previous node or zone.
  */
-export function predictNode(
+export function predictScheduledNode(
   { workload, node: previousNode }: Pod,
   otherPods: readonly Pod[],
-  host: Host,
+  host: HostNodeState,
 ): SchedulableNode | null {
   const allPods = otherPods.filter(hasNode)
   const workloadPods = allPods.filter((pod) => pod.workload === workload)
   const canAttachVolume = (node: SchedulableNode): boolean => {
     if (previousNode === null) return true
-    if (workload.volumeReach === 'zone') return node.zone === previousNode.zone
-    if (workload.volumeReach === 'node') return node.name === previousNode.name
+    if (workload.persistentVolumeScope === 'zone') return node.zone === previousNode.zone
+    if (workload.persistentVolumeScope === 'node') return node.name === previousNode.name
     return true
   }
   const candidates = listNodesForNextPod(workload, workloadPods, host).filter(canAttachVolume)
@@ -130,24 +132,24 @@ export function predictNode(
 
 /** Rates nodes as the scheduler probably does: first by the preferred rules, then by an even spread. */
 function createSchedulerPenalties(
-  { rules, isSpreadByDefault }: PlacedWorkload,
+  { placementRules, usesDefaultSpreading }: SimulatedWorkload,
   workloadPods: readonly ScheduledPod[],
   allPods: readonly ScheduledPod[],
 ): (node: SchedulableNode) => Penalties {
   const replicaCounts = countPodsPerNodeAndZone(workloadPods)
   const allPodCounts = countPodsPerNodeAndZone(allPods)
-  const preferredRules = rules.filter((rule) => !rule.isStrict)
+  const preferredRules = placementRules.filter((rule) => !rule.isRequired)
   // Pods with only a required per-node rule usually end up in different zones anyway (measured with CoreDNS).
-  const shouldBreakTiesByZone = rules.every((rule) => rule.isStrict && rule.by === 'node')
+  const shouldBreakTiesByZone = placementRules.every((rule) => rule.isRequired && rule.domainKind === 'node')
 
   return (node) => {
     const replicasOnNode = replicaCounts.node.get(node.name) ?? 0
     const replicasInZone = replicaCounts.zone.get(node.zone) ?? 0
     let preferencePenalty = 0
     for (const rule of preferredRules) {
-      preferencePenalty += rule.weight * (rule.by === 'node' ? replicasOnNode : replicasInZone)
+      preferencePenalty += rule.weight * (rule.domainKind === 'node' ? replicasOnNode : replicasInZone)
     }
-    const defaultSpreadPenalty = isSpreadByDefault ? replicasInZone : 0
+    const defaultSpreadPenalty = usesDefaultSpreading ? replicasInZone : 0
     const allPodsOnNode = allPodCounts.node.get(node.name) ?? 0
     const penalties = [preferencePenalty, replicasOnNode, defaultSpreadPenalty, allPodsOnNode]
     if (shouldBreakTiesByZone) penalties.push(replicasInZone, allPodCounts.zone.get(node.zone) ?? 0)
@@ -165,10 +167,16 @@ export function packPodsOntoNodes(
 ): readonly SchedulableNode[] {
   // Spread constraints that honour taints are ignored: they let pods crowd together during a drain, and those
   // pods do not move back.
-  const constraints = { ...workload, rules: workload.rules.filter(({ honorsTaints }) => !honorsTaints) }
+  const constraints = {
+    ...workload,
+    placementRules: workload.placementRules.filter(({ honorsTaints }) => !honorsTaints),
+  }
   const workloadPods: ScheduledPod[] = []
-  while (workloadPods.length < workload.count) {
-    const candidates = listNodesForNextPod(constraints, workloadPods, { nodes, unusableNodeNames: noNodes })
+  while (workloadPods.length < workload.replicaCount) {
+    const candidates = listNodesForNextPod(constraints, workloadPods, {
+      nodes,
+      unusableNodeNames: noNodeNames,
+    })
     const node = pickLeastPenalisedNode(candidates, createPackingPenalties(constraints, workloadPods, nodes))
     if (!node) break
     workloadPods.push({ node })
@@ -197,7 +205,9 @@ function createPackingPenalties(
 
   // A spread constraint lets the first node take another pod only after the emptiest zones and nodes have
   // caught up. So they come next whenever the first node is not allowed.
-  const hasRequiredZoneRule = constraints.rules.some((rule) => rule.isStrict && rule.by === 'zone')
+  const hasRequiredZoneRule = constraints.placementRules.some(
+    (rule) => rule.isRequired && rule.domainKind === 'zone',
+  )
   return (node) => {
     const otherNodePenalty = node.name === firstNode.name ? 0 : 1
     const fullZonePenalty = hasRequiredZoneRule ? countZonePods(node) : 0
@@ -230,16 +240,16 @@ function arePenaltiesLower(penalties: Penalties, otherPenalties: Penalties): boo
 function listNodesForNextPod(
   workload: PodConstraints,
   scheduledPods: readonly ScheduledPod[],
-  host: Host,
+  host: HostNodeState,
 ): readonly SchedulableNode[] {
   const { unusableNodeNames } = host
   const nodes = filterAllowedNodes(workload, host.nodes)
   const usableNodes =
     unusableNodeNames.size === 0 ? nodes : nodes.filter(({ name }) => !unusableNodeNames.has(name))
-  const requiredRules = workload.rules.filter((rule) => rule.isStrict)
+  const requiredRules = workload.placementRules.filter((rule) => rule.isRequired)
   const ruleFilters = requiredRules.map((rule) => {
     const isAntiAffinity = rule.kind === 'apart'
-    if (isAntiAffinity) return createAntiAffinityFilter(rule.by, scheduledPods)
+    if (isAntiAffinity) return createAntiAffinityFilter(rule.domainKind, scheduledPods)
     return createSpreadFilter(rule, scheduledPods, rule.honorsTaints ? usableNodes : nodes)
   })
   return usableNodes.filter((node) => ruleFilters.every((allowsNode) => allowsNode(node)))
@@ -249,13 +259,13 @@ function listNodesForNextPod(
  * Anti-affinity counts terminating pods, and allows nodes without the label (kubernetes
  * pkg/scheduler/framework/plugins/interpodaffinity).
  */
-function createAntiAffinityFilter(domainKind: FailureDomain, scheduledPods: readonly ScheduledPod[]) {
+function createAntiAffinityFilter(domainKind: FailureDomainKind, scheduledPods: readonly ScheduledPod[]) {
   const podsPerDomain = countPerDomain(
     domainKind,
     scheduledPods.map(({ node }) => node),
   )
   return (node: SchedulableNode): boolean => {
-    const domain = getFailureDomain(domainKind, node)
+    const domain = getFailureDomainName(domainKind, node)
     return domain === null || !podsPerDomain.has(domain)
   }
 }
@@ -271,15 +281,15 @@ function createSpreadFilter(
 ) {
   const activePods = scheduledPods.filter(({ isTerminating }) => !isTerminating)
   const podsPerDomain = countPerDomain(
-    rule.by,
+    rule.domainKind,
     activePods.map(({ node }) => node),
   )
   const countPods = (domain: string): number => podsPerDomain.get(domain) ?? 0
-  const domains = [...listDomains(rule.by, nodes)]
+  const domains = [...listDomains(rule.domainKind, nodes)]
   // With fewer domains than `minDomains`, Kubernetes takes 0 as the minimum.
   const fewestPods = domains.length < rule.minDomains ? 0 : Math.min(...domains.map(countPods))
   return (node: SchedulableNode): boolean => {
-    const domain = getFailureDomain(rule.by, node)
+    const domain = getFailureDomainName(rule.domainKind, node)
     if (domain === null) return false
     const skewWithNewPod = countPods(domain) + 1 - fewestPods
     return skewWithNewPod <= rule.skew
@@ -289,7 +299,7 @@ function createSpreadFilter(
 /** Returns the most pods of a workload that its required rules allow on one node or in one zone. */
 export function countMaxPodsPerDomain(
   workload: PodConstraints,
-  domainKind: FailureDomain,
+  domainKind: FailureDomainKind,
   allNodes: readonly SchedulableNode[],
 ): number {
   const nodes = filterAllowedNodes(workload, allNodes)
@@ -303,20 +313,22 @@ export function countMaxPodsPerDomain(
 /** Returns the most pods in one domain, considering only the required rules for this kind of domain. */
 function computePodLimit(
   workload: PodConstraints,
-  domainKind: FailureDomain,
+  domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): number {
   const domainCount = listDomains(domainKind, nodes).size
-  const areAllNodesLabelled = nodes.every((node) => getFailureDomain(domainKind, node) !== null)
-  const requiredRules = workload.rules.filter((rule) => rule.isStrict && rule.by === domainKind)
+  const areAllNodesLabelled = nodes.every((node) => getFailureDomainName(domainKind, node) !== null)
+  const requiredRules = workload.placementRules.filter(
+    (rule) => rule.isRequired && rule.domainKind === domainKind,
+  )
   const limits = requiredRules.map((rule) => {
     const isAntiAffinity = rule.kind === 'apart'
-    if (isAntiAffinity) return areAllNodesLabelled ? 1 : workload.count
+    if (isAntiAffinity) return areAllNodesLabelled ? 1 : workload.replicaCount
     if (domainCount < rule.minDomains) return rule.skew
     // The fullest domain has at most `maxSkew` more pods than each of the others.
-    return Math.floor((workload.count + (domainCount - 1) * rule.skew) / Math.max(1, domainCount))
+    return Math.floor((workload.replicaCount + (domainCount - 1) * rule.skew) / Math.max(1, domainCount))
   })
-  return Math.min(workload.count, ...limits)
+  return Math.min(workload.replicaCount, ...limits)
 }
 
 /**
@@ -341,17 +353,19 @@ function countPodsPerNodeAndZone(pods: readonly ScheduledPod[]) {
 
 /** Counts the entries of the list in each domain. A node that is listed twice counts twice. */
 function countPerDomain(
-  domainKind: FailureDomain,
+  domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): ReadonlyMap<string | null, number> {
   const countsByDomain = new Map<string | null, number>()
   for (const node of nodes) {
-    const domain = getFailureDomain(domainKind, node)
+    const domain = getFailureDomainName(domainKind, node)
     countsByDomain.set(domain, (countsByDomain.get(domain) ?? 0) + 1)
   }
   return countsByDomain
 }
 
-function listDomains(domainKind: FailureDomain, nodes: readonly SchedulableNode[]): ReadonlySet<string> {
-  return new Set(nodes.map((node) => getFailureDomain(domainKind, node)).filter((domain) => domain !== null))
+function listDomains(domainKind: FailureDomainKind, nodes: readonly SchedulableNode[]): ReadonlySet<string> {
+  return new Set(
+    nodes.map((node) => getFailureDomainName(domainKind, node)).filter((domain) => domain !== null),
+  )
 }

@@ -1,7 +1,7 @@
 import type { Config } from '../../config.ts'
 import { hasNodesOnDemand, summariseHostCluster, listRealHostNodes } from '../host/host-cluster.ts'
 import { findFittingNodes, hasContradictoryNodeRules } from '../needs/node-fit.ts'
-import { findPinnedNode, readPlacementRules } from '../topology/placement.ts'
+import { findPinnedNodeName, readPlacementRules } from '../topology/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
 import type { PodConstraints, SchedulableNode } from './placement.ts'
 
@@ -9,12 +9,12 @@ import type { PodConstraints, SchedulableNode } from './placement.ts'
 // if the user has pasted it, otherwise from the counts that they have stated.
 
 /** The nodes on which pods are placed. */
-export interface PlannedHost {
+export interface HostModel {
   readonly nodes: readonly SchedulableNode[]
   /** The counts that the user has not stated. They are assumed to be as large as the pods need. */
-  readonly assumedCounts: readonly ('nodes' | 'zones')[]
+  readonly unstatedCountNames: readonly ('nodes' | 'zones')[]
   /** Number of host nodes. `nodes` may omit some of the empty ones. */
-  readonly nodeCount: number
+  readonly totalNodeCount: number
   /** Zones with the number of their nodes; empty if there are no zone labels or none are known. */
   readonly zones: readonly { readonly name: string; readonly nodeCount: number }[]
 }
@@ -31,7 +31,7 @@ const minAssumedNodeCount = 2
 const minUsefulNodeCount = 60
 const zoneNames = 'abcdefghijklmnopqrstuvwxyz'
 
-export const countModelledPods = (replicas: number): number =>
+export const capSimulatedReplicas = (replicas: number): number =>
   Math.min(maxPods, Math.max(0, Math.floor(replicas)))
 
 /**
@@ -42,7 +42,7 @@ export function modelHostCluster(
   hostKnowledge: HostKnowledge,
   workloads: readonly Workload[],
   shouldListAllNodes = false,
-): PlannedHost {
+): HostModel {
   // This is the real replica count, not limited by `maxPods`.
   const maxReplicas = Math.floor(Math.max(0, ...workloads.map(({ replicas }) => replicas)))
   // A host that adds nodes on demand grows until each replica has its own.
@@ -64,7 +64,11 @@ export function modelHostCluster(
   if (statedZoneCount === null && zoneCount > 0) assumedCounts.push('zones')
 
   const maxNodesPerZone = shouldListAllNodes ? maxNodes : countUsefulNodesPerZone(workloads, zoneCount)
-  return { ...distributeNodes(nodeCount, zoneCount, maxNodesPerZone), nodeCount, assumedCounts }
+  return {
+    ...distributeNodes(nodeCount, zoneCount, maxNodesPerZone),
+    totalNodeCount: nodeCount,
+    unstatedCountNames: assumedCounts,
+  }
 }
 
 /**
@@ -73,13 +77,13 @@ export function modelHostCluster(
  */
 export function findAllowedNodes(
   hostKnowledge: HostKnowledge,
-  { nodes }: PlannedHost,
+  { nodes }: HostModel,
   workload: Workload,
 ): Pick<PodConstraints, 'allowedNodeNames'> {
   if (hasContradictoryNodeRules(workload)) return { allowedNodeNames: new Set() }
   const fittingNames = listFittingNodeNames(hostKnowledge, workload) ?? nodes.map(({ name }) => name)
   // A pod that is pinned to one node gets the first node that fits, whatever its name.
-  const isPinned = findPinnedNode(workload) !== null
+  const isPinned = findPinnedNodeName(workload) !== null
   const allowedNames = isPinned ? fittingNames.slice(0, 1) : fittingNames
   return allowedNames.length < nodes.length ? { allowedNodeNames: new Set(allowedNames) } : {}
 }
@@ -123,16 +127,16 @@ function listFittingNodeNames(
   return findFittingNodes(host, workload)?.fitting.map(({ name }) => name) ?? null
 }
 
-function modelRealNodes(nodes: readonly SchedulableNode[]): PlannedHost {
+function modelRealNodes(nodes: readonly SchedulableNode[]): HostModel {
   const nodeCountsByZone = new Map<string, number>()
   for (const { zone } of nodes) {
     if (zone !== null) nodeCountsByZone.set(zone, (nodeCountsByZone.get(zone) ?? 0) + 1)
   }
   return {
     nodes: nodes.slice(0, maxNodes),
-    nodeCount: nodes.length,
+    totalNodeCount: nodes.length,
     zones: [...nodeCountsByZone].map(([name, nodeCount]) => ({ name, nodeCount })),
-    assumedCounts: [],
+    unstatedCountNames: [],
   }
 }
 
@@ -143,7 +147,7 @@ function modelRealNodes(nodes: readonly SchedulableNode[]): PlannedHost {
 function countNeededZones(workloads: readonly Workload[], maxReplicas: number): number {
   const zoneRules = workloads
     .flatMap(readPlacementRules)
-    .filter((rule) => rule.isStrict && rule.by === 'zone')
+    .filter((rule) => rule.isRequired && rule.domainKind === 'zone')
   return Math.max(0, ...zoneRules.map(({ minDomains }) => (minDomains > 1 ? minDomains : maxReplicas)))
 }
 
@@ -152,7 +156,7 @@ function countNeededZones(workloads: readonly Workload[], maxReplicas: number): 
  * time at each keystroke.
  */
 function countUsefulNodesPerZone(workloads: readonly Workload[], zoneCount: number): number {
-  const podCount = workloads.reduce((total, { replicas }) => total + countModelledPods(replicas), 0)
+  const podCount = workloads.reduce((total, { replicas }) => total + capSimulatedReplicas(replicas), 0)
   const usefulNodeCount = Math.max(minUsefulNodeCount, 2 * podCount)
   return Math.ceil(usefulNodeCount / Math.max(1, zoneCount))
 }
@@ -164,7 +168,7 @@ function distributeNodes(
   nodeCount: number,
   zoneCount: number,
   maxNodesPerZone: number,
-): Pick<PlannedHost, 'nodes' | 'zones'> {
+): Pick<HostModel, 'nodes' | 'zones'> {
   if (zoneCount === 0) {
     return { nodes: createNumberedNodes(0, Math.min(nodeCount, maxNodesPerZone), null), zones: [] }
   }

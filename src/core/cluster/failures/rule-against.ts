@@ -1,12 +1,16 @@
-import { affinityLists } from '../topology/anti-affinity.ts'
+import { affinityListKeys } from '../topology/anti-affinity.ts'
 import { paths } from '../topology/paths.ts'
-import { avoidsControlPlanes, controlPlaneLabel, type FailureDomain } from '../topology/placement.ts'
+import {
+  avoidsHostControlPlaneNodes,
+  controlPlaneNodeLabel,
+  type FailureDomainKind,
+} from '../topology/placement.ts'
 import { matchesLabelSelector } from '../topology/selector.ts'
-import type { Config, Edit, Patch } from '../../config.ts'
+import type { Config, Edit, ConfigPatch } from '../../config.ts'
 import { type Json, type JsonObject, type Path, isObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import type { PlannedInstallation } from './installation.ts'
-import type { PlacedWorkload } from './placement.ts'
+import type { SimulatedWorkload } from './placement.ts'
 import { isKeptApart, isZoneSpreadLeftToChance, judgeApiSurvival } from './survival.ts'
 
 // Finds out whether the pods of a virtual cluster lack a rule that spreads them over nodes or zones, and
@@ -16,7 +20,7 @@ import { isKeptApart, isZoneSpreadLeftToChance, judgeApiSurvival } from './survi
  * Returns `node` or `zone` if there are enough of them, but no rule spreads the pods over them. Otherwise,
  * returns null.
  */
-export function findDomainWithoutSpreadRule(installation: PlannedInstallation): FailureDomain | null {
+export function findDomainWithoutSpreadRule(installation: PlannedInstallation): FailureDomainKind | null {
   const { zones, nodes, workloads } = installation
   // Survival is `always` if rules ensure it, `as placed` if it depends on where the pods happen to run, or
   // `no`.
@@ -24,7 +28,7 @@ export function findDomainWithoutSpreadRule(installation: PlannedInstallation): 
   if (nodeSurvival !== 'always') return nodeSurvival === 'no' ? null : 'node'
   if (zones.length < 2) return null
   const isZoneLeftToChance = workloads.some(
-    (workload) => workload.part !== 'coredns' && isZoneSpreadLeftToChance(workload, nodes),
+    (workload) => workload.component !== 'coredns' && isZoneSpreadLeftToChance(workload, nodes),
   )
   return isZoneLeftToChance || judgeApiSurvival('zone', installation) === 'as placed' ? 'zone' : null
 }
@@ -33,10 +37,10 @@ const topologyKeys = { node: 'kubernetes.io/hostname', zone: 'topology.kubernete
 
 /** The scheduling settings of each workload, and the label that only its pods have. */
 const schedulingPerComponent: Partial<
-  Readonly<Record<PlacedWorkload['part'], { readonly path: Path; readonly app: string }>>
+  Readonly<Record<SimulatedWorkload['component'], { readonly path: Path; readonly app: string }>>
 > = {
-  controlPlane: { path: [...paths.controlPlane, 'scheduling'], app: 'vcluster' },
-  etcd: { path: [...paths.etcd, 'scheduling'], app: 'vcluster-etcd' },
+  controlPlane: { path: [...paths.controlPlaneStatefulSet, 'scheduling'], app: 'vcluster' },
+  etcd: { path: [...paths.etcdStatefulSet, 'scheduling'], app: 'vcluster-etcd' },
 }
 
 /**
@@ -45,13 +49,13 @@ const schedulingPerComponent: Partial<
  * Pending.
  */
 export function buildSpreadRulePatch(
-  domainKind: FailureDomain,
+  domainKind: FailureDomainKind,
   { workloads, nodes, zones }: PlannedInstallation,
   { release }: Pick<Config, 'release'>,
   effective: JsonObject,
-): Patch {
+): ConfigPatch {
   const edits = workloads.flatMap((workload): readonly Edit[] => {
-    const component = schedulingPerComponent[workload.part]
+    const component = schedulingPerComponent[workload.component]
     if (!component || isKeptApart(workload, domainKind, nodes)) return []
     const path = [...component.path, 'topologySpreadConstraints']
     const labels = { app: component.app, release: release.name }
@@ -59,14 +63,14 @@ export function buildSpreadRulePatch(
     const constraints = read.list(effective, path)
     // Without minDomains, a zone whose last node is replaced does not count, and its pod moves to another
     // zone for good.
-    const minDomains = Math.min(zones.length, workload.count)
+    const minDomains = Math.min(zones.length, workload.replicaCount)
     const value =
       domainKind === 'zone'
         ? setConstraint(constraints, 'zone', labels, { ...strictRule, minDomains })
         : addSoftZoneSpread(setConstraint(constraints, 'node', labels, strictRule), labels)
     return [
       { op: 'set', path, value },
-      ...(domainKind === 'node' && workload.count > nodes.length
+      ...(domainKind === 'node' && workload.replicaCount > nodes.length
         ? avoidControlPlaneNodes(component.path, effective)
         : []),
     ]
@@ -77,7 +81,7 @@ export function buildSpreadRulePatch(
 /** Changes the constraint for this domain, or adds one. */
 function setConstraint(
   constraints: readonly Json[],
-  domainKind: FailureDomain,
+  domainKind: FailureDomainKind,
   labels: Readonly<Record<string, string>>,
   rule: JsonObject,
 ): readonly Json[] {
@@ -85,13 +89,13 @@ function setConstraint(
   const index = constraints.findIndex((constraint) => matchesConstraint(constraint, domainKind, labels))
   if (index < 0) return [...constraints, { ...ruleWithKey, labelSelector: { matchLabels: labels } }]
   // `nodeTaintsPolicy` is dropped: a constraint that honours taints lets pods crowd together during a drain.
-  const { nodeTaintsPolicy: _, ...existingConstraint } = read.map(constraints[index], [])
+  const { nodeTaintsPolicy: _, ...existingConstraint } = read.object(constraints[index], [])
   return constraints.with(index, { ...existingConstraint, ...ruleWithKey })
 }
 
 const matchesConstraint = (
   constraint: Json,
-  domainKind: FailureDomain,
+  domainKind: FailureDomainKind,
   labels: Readonly<Record<string, string>>,
 ): boolean =>
   isObject(constraint) &&
@@ -115,11 +119,11 @@ const addSoftZoneSpread = (
  * count as an empty one, and some pods would stay Pending.
  */
 function avoidControlPlaneNodes(scheduling: Path, effective: JsonObject): readonly Edit[] {
-  const affinity = read.map(effective, [...scheduling, 'affinity'])
-  if (avoidsControlPlanes({ pod: { affinity } })) return []
-  const path = ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms']
-  const terms = read.maps(effective, [...scheduling, ...path])
-  const expression = { key: controlPlaneLabel, operator: 'DoesNotExist' }
+  const affinity = read.object(effective, [...scheduling, 'affinity'])
+  if (avoidsHostControlPlaneNodes({ podSpec: { affinity } })) return []
+  const path = ['affinity', 'nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms']
+  const terms = read.objectList(effective, [...scheduling, ...path])
+  const expression = { key: controlPlaneNodeLabel, operator: 'DoesNotExist' }
   // The terms are alternatives, so each of them needs the expression.
   const value = (terms.length > 0 ? terms : [{}]).map((term) => ({
     ...term,

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Cluster, Config } from '../../config.ts'
+import type { StatedClusterFacts, Config } from '../../config.ts'
 import { apply } from '../../apply.ts'
 import { defaultConfig } from '../../config.ts'
 import { buildZonalExampleNodes } from '../../checks/rules/host-cluster/host-nodes.ts'
@@ -7,7 +7,7 @@ import { derive, buildExampleConfig } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { planToAddNodes } from '../assumptions/node-plan.ts'
-import { set } from '../../text/values/tree.ts'
+import { setAtPath } from '../../text/values/tree.ts'
 
 const version = await loadVersion('0.36')
 if (!version) throw new Error('no chart 0.36')
@@ -31,9 +31,9 @@ const highlyAvailable = (replicas = 3): JsonObject => ({
     statefulSet: statefulSet('vcluster', replicas),
   },
 })
-const on = (overrides: JsonObject, cluster: Partial<Cluster>): Config =>
+const on = (overrides: JsonObject, cluster: Partial<StatedClusterFacts>): Config =>
   apply(defaultConfig, { chart: '0.36', overrides, cluster })
-const shortage = (config: Config) => derive(config, version).shortage
+const shortage = (config: Config) => derive(config, version).nodeShortage
 
 test.each<[string, Config, object | null]>([
   ['2 of 3 nodes', on(highlyAvailable(), { nodes: 2 }), { nodes: 2, needed: 3, starts: true }],
@@ -54,7 +54,7 @@ test('more nodes do not help if the nodes have no zone labels', () => {
     labelSelector: { matchLabels: { app: 'vcluster' } },
   }
   const path = ['controlPlane', 'statefulSet', 'scheduling', 'topologySpreadConstraints']
-  const found = shortage(on(set({}, path, [byZone]), { nodes: 2, zones: 0 }))
+  const found = shortage(on(setAtPath({}, path, [byZone]), { nodes: 2, zones: 0 }))
   expect(found).toMatchObject({
     needed: null,
     starts: false,
@@ -67,7 +67,7 @@ test('real nodes that a selector rules out do not count', () => {
     node.zone === 'c' ? { ...node, arch: 'amd64' } : node,
   )
   const path = ['controlPlane', 'statefulSet', 'scheduling', 'nodeSelector']
-  const overrides = set(highlyAvailable(), path, { 'kubernetes.io/arch': 'arm64' })
+  const overrides = setAtPath(highlyAvailable(), path, { 'kubernetes.io/arch': 'arm64' })
   const config = buildExampleConfig(
     {},
     { chart: '0.36', overrides, cluster: { nodes: 3, zones: 3 }, host: { nodes } },
@@ -78,5 +78,5 @@ test('real nodes that a selector rules out do not count', () => {
 test('a node that will be added counts', () => {
   const config = on(highlyAvailable(), { nodes: 2 })
   const view = derive(apply(config, planToAddNodes(config, 2, 3)), version)
-  expect(view.shortage).toBeNull()
+  expect(view.nodeShortage).toBeNull()
 })

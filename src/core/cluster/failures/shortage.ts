@@ -4,12 +4,12 @@ import type { JsonObject } from '../../text/json.ts'
 import { buildAcceptedShortageId } from '../assumptions/node-plan.ts'
 import { predictFailureOutcome } from './failure.ts'
 import { modelInstallation } from './installation.ts'
-import { type PlacedComponent, placePods } from './placement.ts'
+import { type SimulatedComponent, placePods } from './placement.ts'
 import { judgeApiSurvival } from './survival.ts'
 
 /** The pods of a virtual cluster that will stay Pending, because no node of the host cluster can run them. */
 export interface Shortage {
-  readonly pods: readonly { readonly name: string; readonly part: PlacedComponent }[]
+  readonly pods: readonly { readonly name: string; readonly part: SimulatedComponent }[]
   /** Number of nodes of the host cluster. */
   readonly nodes: number
   /** The number of nodes with which all pods run; null if more nodes alone do not help. */
@@ -37,11 +37,11 @@ export function findNodeShortage(config: HostConfig, rendered: RenderedChart): S
   if (pendingPods.length === 0) return null
   const noFailure = { nodes: [] }
   const starts = predictFailureOutcome(installation, noFailure, pods).api.state !== 'down'
-  const nodes = installation.nodeCount
-  const maxReplicas = Math.max(...pendingPods.map(({ workload }) => workload.count))
+  const nodes = installation.totalNodeCount
+  const maxReplicas = Math.max(...pendingPods.map(({ workload }) => workload.replicaCount))
   const neededNodes = maxReplicas > nodes && canAllPodsRun(maxReplicas, config, rendered) ? maxReplicas : null
   return {
-    pods: pendingPods.map(({ name, workload }) => ({ name, part: workload.part })),
+    pods: pendingPods.map(({ name, workload }) => ({ name, part: workload.component })),
     nodes,
     needed: neededNodes,
     starts,

@@ -1,13 +1,13 @@
-import type { FailureDomain, PlacementRule } from '../topology/placement.ts'
+import type { FailureDomainKind, PlacementRule } from '../topology/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
-import type { PlacedInstallation } from './losses.ts'
+import type { InstallationOnHost } from './losses.ts'
 import {
   countMaxPodsPerDomain,
   type SchedulableNode,
   placePods,
-  type PlacedWorkload,
+  type SimulatedWorkload,
   countNodesPerZone,
-  getFailureDomain,
+  getFailureDomainName,
 } from './placement.ts'
 import { countPodsNeededForApi } from '../topology/availability.ts'
 
@@ -17,15 +17,15 @@ import { countPodsNeededForApi } from '../topology/availability.ts'
  * or can do so because the placement is left to chance.
  */
 export function judgeApiSurvival(
-  domainKind: FailureDomain,
-  installation: PlacedInstallation,
+  domainKind: FailureDomainKind,
+  installation: InstallationOnHost,
   pods = placePods(installation.nodes, installation.workloads),
 ): 'always' | 'as placed' | 'no' {
   const { nodes, workloads } = installation
-  const apiWorkloads = workloads.filter(({ part }) => part !== 'coredns')
-  const apiPods = pods.filter(({ workload }) => workload.part !== 'coredns')
+  const apiWorkloads = workloads.filter(({ component }) => component !== 'coredns')
+  const apiPods = pods.filter(({ workload }) => workload.component !== 'coredns')
   const usedDomains = new Set(
-    apiPods.flatMap(({ node }) => (node ? [getFailureDomain(domainKind, node)] : [])),
+    apiPods.flatMap(({ node }) => (node ? [getFailureDomainName(domainKind, node)] : [])),
   )
   const isApiUp = (failedNodes: readonly SchedulableNode[]): boolean => {
     const { api } = predictFailureOutcome(
@@ -39,7 +39,7 @@ export function judgeApiSurvival(
   const survivesEachFailure =
     isApiUp([]) &&
     [...usedDomains].every((domain) =>
-      isApiUp(nodes.filter((node) => getFailureDomain(domainKind, node) === domain)),
+      isApiUp(nodes.filter((node) => getFailureDomainName(domainKind, node) === domain)),
     )
   if (!survivesEachFailure) return 'no'
   if (domainKind === 'zone' && apiWorkloads.some((workload) => isZoneSpreadLeftToChance(workload, nodes)))
@@ -54,25 +54,29 @@ export function judgeApiSurvival(
  * pkg/scheduler/framework/plugins/podtopologyspread).
  */
 export function isZoneSpreadLeftToChance(
-  workload: PlacedWorkload,
+  workload: SimulatedWorkload,
   nodes: readonly SchedulableNode[],
 ): boolean {
-  const { rules, count, isSpreadByDefault } = workload
-  if (isSpreadByDefault || rules.some(({ by: domainKind }) => domainKind === 'zone')) return false
+  const { placementRules, replicaCount, usesDefaultSpreading } = workload
+  if (usesDefaultSpreading || placementRules.some(({ domainKind }) => domainKind === 'zone')) return false
   const nodesPerZone = countNodesPerZone(nodes)
-  const podsInLargestZone = Math.max(...nodesPerZone) * Math.ceil(count / nodes.length)
-  const maxPodsInOneZone = Math.min(count, podsInLargestZone, countMaxPodsPerDomain(workload, 'zone', nodes))
-  return nodesPerZone.length > 1 && count - maxPodsInOneZone < countPodsNeededForApi(workload)
+  const podsInLargestZone = Math.max(...nodesPerZone) * Math.ceil(replicaCount / nodes.length)
+  const maxPodsInOneZone = Math.min(
+    replicaCount,
+    podsInLargestZone,
+    countMaxPodsPerDomain(workload, 'zone', nodes),
+  )
+  return nodesPerZone.length > 1 && replicaCount - maxPodsInOneZone < countPodsNeededForApi(workload)
 }
 
 /** Whether strict rules always leave enough pods when one node or zone fails. */
 export function isKeptApart(
-  workload: PlacedWorkload,
-  domainKind: FailureDomain,
+  workload: SimulatedWorkload,
+  domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
 ): boolean {
   const withLastingRules = dropSuspendedRules(workload, domainKind, nodes)
-  const survivingPods = workload.count - countMaxPodsPerDomain(withLastingRules, domainKind, nodes)
+  const survivingPods = workload.replicaCount - countMaxPodsPerDomain(withLastingRules, domainKind, nodes)
   return survivingPods >= countPodsNeededForApi(workload) && !isBlockedByTaintedNodes(workload, nodes)
 }
 
@@ -82,19 +86,21 @@ export function isKeptApart(
  * only node is replaced, unless minDomains or the volumes prevent that.
  */
 function dropSuspendedRules(
-  workload: PlacedWorkload,
-  domainKind: FailureDomain,
+  workload: SimulatedWorkload,
+  domainKind: FailureDomainKind,
   nodes: readonly SchedulableNode[],
-): PlacedWorkload {
-  const { rules, volumeReach, count } = workload
+): SimulatedWorkload {
+  const { placementRules, persistentVolumeScope, replicaCount } = workload
   const nodesPerZone = countNodesPerZone(nodes)
-  const isTiedByVolume = volumeReach === 'zone' || volumeReach === 'node'
+  const isTiedByVolume = persistentVolumeScope === 'zone' || persistentVolumeScope === 'node'
   const canLoseZone = domainKind === 'zone' && nodesPerZone.includes(1) && !isTiedByVolume
-  const isWeakZoneSpread = ({ kind, by: domain, minDomains }: PlacementRule): boolean =>
-    kind === 'spread' && domain === 'zone' && minDomains < Math.min(nodesPerZone.length, count)
+  const isWeakZoneSpread = ({ kind, domainKind: domain, minDomains }: PlacementRule): boolean =>
+    kind === 'spread' && domain === 'zone' && minDomains < Math.min(nodesPerZone.length, replicaCount)
   return {
     ...workload,
-    rules: rules.filter((rule) => !rule.honorsTaints && !(canLoseZone && isWeakZoneSpread(rule))),
+    placementRules: placementRules.filter(
+      (rule) => !rule.honorsTaints && !(canLoseZone && isWeakZoneSpread(rule)),
+    ),
   }
 }
 
@@ -103,12 +109,12 @@ function dropSuspendedRules(
  * as empty.
  */
 export const isBlockedByTaintedNodes = (
-  { rules, count, countsTainted }: PlacedWorkload,
+  { placementRules, replicaCount, canSpreadCountTaintedNodes }: SimulatedWorkload,
   nodes: readonly SchedulableNode[],
 ): boolean =>
-  countsTainted &&
-  rules.some(({ kind, by: domainKind, isStrict, skew, honorsTaints }) => {
-    const isStrictNodeSpread = kind === 'spread' && domainKind === 'node' && isStrict
+  canSpreadCountTaintedNodes &&
+  placementRules.some(({ kind, domainKind, isRequired, skew, honorsTaints }) => {
+    const isStrictNodeSpread = kind === 'spread' && domainKind === 'node' && isRequired
     // Beside an empty node, each usable node can take only `skew` pods.
-    return isStrictNodeSpread && !honorsTaints && count > skew * nodes.length
+    return isStrictNodeSpread && !honorsTaints && replicaCount > skew * nodes.length
   })

@@ -7,7 +7,7 @@ import { predictEvictions } from './evictions.ts'
 import { predictFailureOutcome } from './failure.ts'
 import { type Failure, listFailedNodes } from './losses.ts'
 import type { PlannedInstallation } from './installation.ts'
-import { placePods, type PlacedWorkload } from './placement.ts'
+import { placePods, type SimulatedWorkload } from './placement.ts'
 
 // Lists what an operator must do after a simulated failure in the host cluster, with the kubectl commands.
 // The only key of a `Failure` says what fails, such as `nodes`, `disks` or `host` (its API server).
@@ -63,7 +63,7 @@ function listLostVolumeSteps(
     return [{ text: t`Repair this member manually: it does not rejoin automatically.` }]
   if (api.state !== 'lost') return [{ text: t`Restore a backup as described in the runbook.` }]
   const stopCommands = installation.workloads
-    .filter(({ part }) => part === 'controlPlane')
+    .filter(({ component }) => component === 'controlPlane')
     .map(({ isStateful }) =>
       formatInlineCommand(
         'kubectl scale',
@@ -82,7 +82,7 @@ function listLostVolumeSteps(
 }
 
 interface StuckPod {
-  readonly workload: PlacedWorkload
+  readonly workload: SimulatedWorkload
   readonly needsNode: boolean
   readonly needsDeletion: boolean
 }
@@ -94,7 +94,7 @@ function findStuckPods(installation: PlannedInstallation, failure: Failure): rea
     const recovery = Object.hasOwn(recoveryPerPod, name) ? recoveryPerPod[name] : undefined
     // `until` names what the pod waits for: a `node`, or a manual step (`hand`).
     const { until, needsDeletion = false } = recovery ?? {}
-    const isStuck = workload.part !== 'coredns' && (until === 'node' || until === 'hand')
+    const isStuck = workload.component !== 'coredns' && (until === 'node' || until === 'hand')
     if (!isStuck || blockedEvictions.some(({ pod }) => pod === name)) return []
     return [{ workload, needsNode: until === 'node', needsDeletion }]
   })
@@ -185,15 +185,15 @@ function listAbandonNodeSteps(
   stuckPods: readonly StuckPod[],
   zone: string | null,
 ): readonly ToDo[] {
-  if (stuckPods.some(({ workload }) => workload.volumeReach === 'node'))
+  if (stuckPods.some(({ workload }) => workload.persistentVolumeScope === 'node'))
     return [
       {
         text: t`If it never comes back, the data on its disk is lost: restore a backup or repair the member as described in the runbook.`,
       },
     ]
-  const needsNode = stuckPods.some((pod) => pod.needsNode && !pod.workload.isPinned)
+  const needsNode = stuckPods.some((pod) => pod.needsNode && !pod.workload.isPinnedToNode)
   const steps: ToDo[] = []
-  if (stuckPods.some(({ workload }) => workload.isPinned))
+  if (stuckPods.some(({ workload }) => workload.isPinnedToNode))
     steps.push({
       text: t`The values pin pods to this node. They can only move after you change that, and upgrade.`,
     })

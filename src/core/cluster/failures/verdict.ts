@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { FailureDomain } from '../topology/placement.ts'
+import type { FailureDomainKind } from '../topology/placement.ts'
 import { predictFailureOutcome } from './failure.ts'
 import type { PlannedInstallation } from './installation.ts'
 import { drainAllNodes } from './node-upgrade.ts'
@@ -38,7 +38,7 @@ function describeCertainSurvival(installation: PlannedInstallation): string {
       ? t`Survives the failure of any node, and probably of a zone`
       : t`Survives the failure of any node, and of a zone at least until nodes are upgraded`
   return installation.workloads.some(
-    (workload) => workload.part !== 'coredns' && isZoneSpreadLeftToChance(workload, installation.nodes),
+    (workload) => workload.component !== 'coredns' && isZoneSpreadLeftToChance(workload, installation.nodes),
   )
     ? t`Survives the failure of any node, but perhaps not of a zone`
     : t`Survives the failure of any node, but not of a zone`
@@ -46,7 +46,9 @@ function describeCertainSurvival(installation: PlannedInstallation): string {
 
 function describeLikelySurvival(installation: PlannedInstallation): string {
   const { nodes, workloads } = installation
-  if (workloads.some((workload) => workload.part !== 'coredns' && isBlockedByTaintedNodes(workload, nodes)))
+  if (
+    workloads.some((workload) => workload.component !== 'coredns' && isBlockedByTaintedNodes(workload, nodes))
+  )
     return t`Probably survives a node failure, but pods stay Pending if the host has tainted nodes`
   return staysSpreadAfterUpgrade('node', installation)
     ? t`Probably survives a node failure, but no rule spreads the pods`
@@ -54,7 +56,7 @@ function describeLikelySurvival(installation: PlannedInstallation): string {
 }
 
 /** Whether the pods are still spread after all nodes have been drained once. Nothing moves them back. */
-function staysSpreadAfterUpgrade(domainKind: FailureDomain, installation: PlannedInstallation): boolean {
+function staysSpreadAfterUpgrade(domainKind: FailureDomainKind, installation: PlannedInstallation): boolean {
   const { nodes, workloads } = installation
   return (
     judgeApiSurvival(domainKind, installation, drainAllNodes(nodes, placePods(nodes, workloads)).pods) !==
@@ -67,7 +69,7 @@ function staysSpreadAfterUpgrade(domainKind: FailureDomain, installation: Planne
  */
 function describeUnscheduledPods(installation: PlannedInstallation): string | null {
   const { nodes, workloads } = installation
-  if (workloads.some(({ part, count }) => part === 'controlPlane' && count === 0))
+  if (workloads.some(({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 0))
     return t`The control plane has 0 replicas`
   const { api, pending } = predictFailureOutcome(installation, { nodes: [] }, placePods(nodes, workloads))
   if (api.state === 'down') return t`The API will not start: its pods cannot be scheduled`
@@ -86,7 +88,7 @@ function describeFirstOutage(installation: PlannedInstallation): string {
     // `hand` means that only a manual step ends the outage.
     const failedNodeCount = 1
     const duration = api.until === 'hand' ? t`until you act` : describeOutageLength(api, failedNodeCount)
-    return workloads.every(({ part, count }) => part === 'coredns' || count === 1)
+    return workloads.every(({ component, replicaCount }) => component === 'coredns' || replicaCount === 1)
       ? t`If its node fails, the API is unavailable ${duration}`
       : t`If node ${node} fails, the API is unavailable ${duration}`
   }

@@ -3,7 +3,7 @@ import { groupItems } from '../../text/values/group-by.ts'
 import type { PlannedInstallation } from './installation.ts'
 import {
   packPodsOntoNodes,
-  type PlacedWorkload,
+  type SimulatedWorkload,
   type PodConstraints,
   type SchedulableNode,
 } from './placement.ts'
@@ -14,39 +14,39 @@ import { survivesZone, listVitalWorkloads } from './zone-failure.ts'
 // packs its pods as closely as their required anti-affinity and spread constraints allow.
 
 /** What the API and DNS survive in the worst placement. */
-export interface WorstCase {
+export interface WorstCaseVerdict {
   /**
    * The colour of the title in the page. It is `plain` for a single replica, which nobody expects to survive,
    * `warning` if the API or DNS may not survive, and `error` if one of them is down.
    */
   readonly tone: 'ok' | 'plain' | 'warning' | 'error'
   readonly title: string
-  readonly failures: number
+  readonly toleratedNodeFailures: number
   /** The pods that share a node, and stop the API or DNS if it fails. */
-  readonly crowded: readonly string[]
+  readonly crowdedPodNames: readonly string[]
 }
 
 /** The pods of one workload in the worst placement. */
-export interface WorstSpread {
-  readonly running: number
-  readonly together: number
+export interface WorkloadPacking {
+  readonly runningPodCount: number
+  readonly maxPodsOnOneNode: number
   /** Whether too few pods run even without a failure. */
-  readonly isDown: boolean
+  readonly hasTooFewPods: boolean
   /** How many nodes may fail, the fullest first, before too few pods are left. */
-  readonly failures: number
+  readonly toleratedNodeFailures: number
   /** The pods that share a node whose failure leaves too few. */
-  readonly crowded: readonly number[]
+  readonly crowdedPodOrdinals: readonly number[]
 }
 
 interface PackedWorkload {
-  readonly workload: PlacedWorkload
-  readonly packing: WorstSpread
+  readonly workload: SimulatedWorkload
+  readonly packing: WorkloadPacking
 }
 
-type Headline = Pick<WorstCase, 'tone' | 'title'>
+type Headline = Pick<WorstCaseVerdict, 'tone' | 'title'>
 
 /** Returns a copy of the installation whose pods start in the worst placement when failures are simulated. */
-export const withWorstPlacement = (installation: PlannedInstallation): PlannedInstallation => ({
+export const switchToWorstPlacement = (installation: PlannedInstallation): PlannedInstallation => ({
   ...installation,
   workloads: installation.workloads.map((workload) => ({ ...workload, usesWorstPlacement: true })),
 })
@@ -55,22 +55,33 @@ export const withWorstPlacement = (installation: PlannedInstallation): PlannedIn
  * Judges the worst placement. It only counts pods instead of simulating failures, because the page asks after
  * every edit.
  */
-export function judgeWorstPlacement(installation: PlannedInstallation): WorstCase {
+export function judgeWorstCaseSurvival(installation: PlannedInstallation): WorstCaseVerdict {
   const apiAndDnsWorkloads = listVitalWorkloads(installation)
   const packedWorkloads = apiAndDnsWorkloads.map((workload) => ({
     workload,
-    packing: computeWorstSpread(workload, installation.nodes),
+    packing: packWorkloadTightly(workload, installation.nodes),
   }))
   const crowded = packedWorkloads.flatMap(({ workload, packing }) =>
-    packing.crowded.map((ordinal) => `${workload.name}-${ordinal}`),
+    packing.crowdedPodOrdinals.map((ordinal) => `${workload.name}-${ordinal}`),
   )
 
-  const hasReplicatedStore = apiAndDnsWorkloads.some((workload) => workload.holdsData && workload.count > 1)
+  const hasReplicatedStore = apiAndDnsWorkloads.some(
+    (workload) => workload.storesClusterData && workload.replicaCount > 1,
+  )
   if (installation.store === 'sqlite' && hasReplicatedStore) {
-    return { tone: 'error', title: t`The API is down: SQLite allows one replica`, failures: 0, crowded }
+    return {
+      tone: 'error',
+      title: t`The API is down: SQLite allows one replica`,
+      toleratedNodeFailures: 0,
+      crowdedPodNames: crowded,
+    }
   }
-  const failures = Math.min(...packedWorkloads.map(({ packing }) => packing.failures))
-  return { ...chooseHeadline(installation, packedWorkloads, failures), failures, crowded }
+  const failures = Math.min(...packedWorkloads.map(({ packing }) => packing.toleratedNodeFailures))
+  return {
+    ...chooseHeadline(installation, packedWorkloads, failures),
+    toleratedNodeFailures: failures,
+    crowdedPodNames: crowded,
+  }
 }
 
 function chooseHeadline(
@@ -78,46 +89,49 @@ function chooseHeadline(
   packedWorkloads: readonly PackedWorkload[],
   toleratedFailures: number,
 ): Headline {
-  const downWorkload = packedWorkloads.find(({ packing }) => packing.isDown)?.workload
+  const downWorkload = packedWorkloads.find(({ packing }) => packing.hasTooFewPods)?.workload
   if (downWorkload) return { tone: 'error', title: describeOutage(downWorkload) }
 
   // A single replica is not expected to survive, so that is no warning.
   const workloads = packedWorkloads.map(({ workload }) => workload)
-  const hasSingleControlPlane = workloads.some(({ part, count }) => part === 'controlPlane' && count === 1)
-  const hasCrowdedPods = packedWorkloads.some(({ packing }) => packing.crowded.length > 0)
+  const hasSingleControlPlane = workloads.some(
+    ({ component, replicaCount }) => component === 'controlPlane' && replicaCount === 1,
+  )
+  const hasCrowdedPods = packedWorkloads.some(({ packing }) => packing.crowdedPodOrdinals.length > 0)
   if (hasSingleControlPlane && !hasCrowdedPods)
     return { tone: 'plain', title: describeSingleReplica(workloads) }
 
   if (toleratedFailures > 0) {
     const survivalText = describeSurvival(toleratedFailures)
     const areAllPodsRunning = packedWorkloads.every(
-      ({ workload, packing }) => packing.running === workload.count,
+      ({ workload, packing }) => packing.runningPodCount === workload.replicaCount,
     )
     const canLoseZone = installation.zones.length > 1 && areAllPodsRunning && survivesZone(installation)
     return { tone: 'ok', title: canLoseZone ? t`${survivalText} or a zone` : survivalText }
   }
 
   const isApiAtRisk = packedWorkloads.some(({ workload, packing }) => {
-    if (workload.part === 'coredns') return false
+    if (workload.component === 'coredns') return false
     // A single control plane never tolerates a failure, so only crowded pods are worth a warning then.
-    return hasSingleControlPlane ? packing.crowded.length > 0 : packing.failures === 0
+    return hasSingleControlPlane ? packing.crowdedPodOrdinals.length > 0 : packing.toleratedNodeFailures === 0
   })
   const title = isApiAtRisk ? t`The API may not survive a failed node` : t`DNS may not survive a failed node`
   return { tone: 'warning', title }
 }
 
-function describeOutage({ part, count }: PlacedWorkload): string {
-  if (part === 'coredns')
-    return count === 0 ? t`DNS is down: CoreDNS has 0 replicas` : t`DNS is down: no node fits CoreDNS`
-  if (count > 0) return t`The API is down: too few nodes`
-  return part === 'etcd'
+function describeOutage({ component, replicaCount }: SimulatedWorkload): string {
+  if (component === 'coredns')
+    return replicaCount === 0 ? t`DNS is down: CoreDNS has 0 replicas` : t`DNS is down: no node fits CoreDNS`
+  if (replicaCount > 0) return t`The API is down: too few nodes`
+  return component === 'etcd'
     ? t`The API is down: etcd has 0 members`
     : t`The API is down: the control plane has 0 replicas`
 }
 
-function describeSingleReplica(workloads: readonly PlacedWorkload[]): string {
+function describeSingleReplica(workloads: readonly SimulatedWorkload[]): string {
   const isDataLostWithPod = workloads.some(
-    (workload) => workload.holdsData && workload.volumeReach === 'none' && workload.count === 1,
+    (workload) =>
+      workload.storesClusterData && workload.persistentVolumeScope === 'none' && workload.replicaCount === 1,
   )
   return isDataLostWithPod ? t`If its node fails, all data is lost` : t`If its node fails, the API is down`
 }
@@ -132,10 +146,10 @@ function describeSurvival(toleratedFailures: number): string {
  * Packs the pods of one workload as closely as possible. The diagram, the step list and the checks of the
  * values all judge this same placement.
  */
-export function computeWorstSpread(
-  workload: PodConstraints & Pick<PlacedWorkload, 'holdsData'>,
+export function packWorkloadTightly(
+  workload: PodConstraints & Pick<SimulatedWorkload, 'storesClusterData'>,
   nodes: readonly SchedulableNode[],
-): WorstSpread {
+): WorkloadPacking {
   const podNodes = packPodsOntoNodes(workload, nodes)
   const podGroups = groupOrdinalsByNode(podNodes)
   const neededPodCount = countPodsNeededForApi(workload)
@@ -149,11 +163,11 @@ export function computeWorstSpread(
   }
   const crowdedGroups = podGroups.filter((group) => group.length > 1 && group.length > sparePodCount)
   return {
-    running: podNodes.length,
-    together: podGroups[0]?.length ?? 0,
-    isDown: sparePodCount < 0,
-    failures: toleratedFailures,
-    crowded: crowdedGroups.flat(),
+    runningPodCount: podNodes.length,
+    maxPodsOnOneNode: podGroups[0]?.length ?? 0,
+    hasTooFewPods: sparePodCount < 0,
+    toleratedNodeFailures: toleratedFailures,
+    crowdedPodOrdinals: crowdedGroups.flat(),
   }
 }
 

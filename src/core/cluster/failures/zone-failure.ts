@@ -1,6 +1,6 @@
 import { countPodsNeededForApi } from '../topology/availability.ts'
 import type { PlannedInstallation } from './installation.ts'
-import type { PlacedWorkload } from './placement.ts'
+import type { SimulatedWorkload } from './placement.ts'
 
 // Checks whether the scheduling rules guarantee that a virtual cluster survives the failure of an
 // availability zone.
@@ -12,9 +12,9 @@ import type { PlacedWorkload } from './placement.ts'
 export const listVitalWorkloads = ({
   workloads,
   hasPrivateNodes,
-}: PlannedInstallation): readonly PlacedWorkload[] =>
-  workloads.filter(({ part, holdsData }) =>
-    part === 'coredns' ? !hasPrivateNodes : part === 'controlPlane' || holdsData,
+}: PlannedInstallation): readonly SimulatedWorkload[] =>
+  workloads.filter(({ component, storesClusterData }) =>
+    component === 'coredns' ? !hasPrivateNodes : component === 'controlPlane' || storesClusterData,
   )
 
 /**
@@ -23,13 +23,13 @@ export const listVitalWorkloads = ({
  * With maxSkew 1, one zone can get all of 3 pods without minDomains, 2 with minDomains 2, and 1 with
  * minDomains 3.
  */
-function countMaxPodsInOneZone({ rules, count }: PlacedWorkload): number {
-  const limits = rules
-    .filter(({ by, isStrict }) => isStrict && by === 'zone')
+function countMaxPodsInOneZone({ placementRules, replicaCount }: SimulatedWorkload): number {
+  const limits = placementRules
+    .filter(({ domainKind, isRequired }) => isRequired && domainKind === 'zone')
     .map(({ kind, skew, minDomains }) =>
-      kind === 'apart' ? 1 : Math.floor((count + (minDomains - 1) * skew) / minDomains),
+      kind === 'apart' ? 1 : Math.floor((replicaCount + (minDomains - 1) * skew) / minDomains),
     )
-  return Math.min(count, ...limits)
+  return Math.min(replicaCount, ...limits)
 }
 
 /**
@@ -38,5 +38,5 @@ function countMaxPodsInOneZone({ rules, count }: PlacedWorkload): number {
  */
 export const survivesZone = (installation: PlannedInstallation): boolean =>
   listVitalWorkloads(installation).every(
-    (workload) => workload.count - countMaxPodsInOneZone(workload) >= countPodsNeededForApi(workload),
+    (workload) => workload.replicaCount - countMaxPodsInOneZone(workload) >= countPodsNeededForApi(workload),
   )

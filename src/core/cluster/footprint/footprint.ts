@@ -4,9 +4,9 @@ import { type ContainerRole, getContainerRole, computeContainerPeak } from '../t
 import { buildBackupClaims } from '../topology/host-manifests.ts'
 import {
   findControlPlaneWorkload,
-  findHostCoredns,
+  findCorednsSyncedToHost,
   type Workload,
-  toWorkload,
+  readAsWorkload,
 } from '../topology/workloads.ts'
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
@@ -26,9 +26,9 @@ interface ClaimFootprint {
 /** Reads a volume claim or claim template. */
 function readClaim(claim: Json): ClaimFootprint {
   return {
-    name: read.text(claim, ['metadata', 'name']),
-    size: quantityToNumber(read.map(claim, ['spec', 'resources', 'requests'])['storage']) ?? 0,
-    storageClass: read.text(claim, ['spec', 'storageClassName']) || null,
+    name: read.string(claim, ['metadata', 'name']),
+    size: quantityToNumber(read.object(claim, ['spec', 'resources', 'requests'])['storage']) ?? 0,
+    storageClass: read.string(claim, ['spec', 'storageClassName']) || null,
   }
 }
 
@@ -49,12 +49,13 @@ interface ContainerFootprint {
 
 /** Requests and limits of a container. If only a limit is set, Kubernetes uses it as the request. */
 function readContainer(container: Json, { isInit }: { readonly isInit: boolean }): ContainerFootprint {
-  const resources = read.map(container, ['resources'])
-  const readLimit = (name: string): number | null => quantityToNumber(read.map(resources, ['limits'])[name])
+  const resources = read.object(container, ['resources'])
+  const readLimit = (name: string): number | null =>
+    quantityToNumber(read.object(resources, ['limits'])[name])
   const readRequest = (name: string): number =>
-    quantityToNumber(read.map(resources, ['requests'])[name]) ?? readLimit(name) ?? 0
+    quantityToNumber(read.object(resources, ['requests'])[name]) ?? readLimit(name) ?? 0
   return {
-    name: read.text(container, ['name']),
+    name: read.string(container, ['name']),
     role: getContainerRole(container, isInit),
     requests: {
       cpu: readRequest('cpu'),
@@ -82,13 +83,13 @@ interface SpreadDemand {
  */
 const listSpreadDemands = (workload: Workload): readonly SpreadDemand[] =>
   readPlacementRules(workload)
-    .flatMap(({ kind, by: domain, isStrict, skew, minDomains }): readonly SpreadDemand[] => {
+    .flatMap(({ kind, domainKind: domain, isRequired, skew, minDomains }): readonly SpreadDemand[] => {
       // `apart` is pod anti-affinity: each replica needs a domain of its own.
       if (kind === 'apart')
-        return [{ domain, isRequired: isStrict, by: 'anti-affinity', count: workload.replicas }]
+        return [{ domain, isRequired: isRequired, by: 'anti-affinity', count: workload.replicas }]
       const count = Math.ceil(workload.replicas / skew)
       const preference: SpreadDemand = { domain, isRequired: false, by: 'spread', count }
-      return isStrict
+      return isRequired
         ? [preference, { ...preference, isRequired: true, count: Math.min(minDomains, count) }]
         : [preference]
     })
@@ -151,8 +152,8 @@ const measureWorkload = (workload: Workload, origin: WorkloadFootprint['origin']
   pod: measurePod(workload),
   claims: workload.claimTemplates.map(readClaim),
   mounted: read
-    .list(workload.pod, ['volumes'])
-    .map((volume) => read.text(volume, ['persistentVolumeClaim', 'claimName']))
+    .list(workload.podSpec, ['volumes'])
+    .map((volume) => read.string(volume, ['persistentVolumeClaim', 'claimName']))
     .filter((name) => name !== ''),
   demands: listSpreadDemands(workload),
 })
@@ -216,7 +217,7 @@ function listUncountedObjects(
   const renderedClaimNames = new Set(
     objects
       .filter(({ kind }) => kind === 'PersistentVolumeClaim')
-      .map((object) => read.text(object, ['metadata', 'name'])),
+      .map((object) => read.string(object, ['metadata', 'name'])),
   )
   const existingClaimNames = workloads
     .flatMap((workload) => workload.mounted)
@@ -225,7 +226,7 @@ function listUncountedObjects(
     ...[...new Set(existingClaimNames)].map((name) => ({ kind: 'PersistentVolumeClaim', name }) as const),
     ...objects.flatMap((object) => {
       const kind = findUncountedKind(object)
-      return kind ? [{ kind, name: read.text(object, ['metadata', 'name']) }] : []
+      return kind ? [{ kind, name: read.string(object, ['metadata', 'name']) }] : []
     }),
   ]
 }
@@ -233,7 +234,9 @@ function listUncountedObjects(
 function findUncountedKind(object: JsonObject): UncountedObject['kind'] | null {
   const { kind } = object
   if (kind === 'DaemonSet' || kind === 'Job' || kind === 'CronJob') return kind
-  return kind === 'Service' && read.text(object, ['spec', 'type']) === 'LoadBalancer' ? 'LoadBalancer' : null
+  return kind === 'Service' && read.string(object, ['spec', 'type']) === 'LoadBalancer'
+    ? 'LoadBalancer'
+    : null
 }
 
 /** What an idle virtual cluster uses on the host cluster: pods, requests, claims and the nodes for them. */
@@ -272,11 +275,11 @@ function sumLimits(workloads: readonly WorkloadFootprint[], name: keyof Amounts)
 export function computeFootprint(manifests: readonly Manifest[], effective: JsonObject = {}): Footprint {
   const objects = manifests.map(({ object }) => object).filter((object) => object !== null)
   const controlPlane = findControlPlaneWorkload(manifests)
-  const coredns = objects.length > 0 ? findHostCoredns(effective) : null
+  const coredns = objects.length > 0 ? findCorednsSyncedToHost(effective) : null
   const workloads = [
     ...objects
       .filter(({ kind }) => fixedSizeKinds.has(kind))
-      .map((object) => measureWorkload(toWorkload(object), 'chart')),
+      .map((object) => measureWorkload(readAsWorkload(object), 'chart')),
     ...(coredns ? [measureWorkload(coredns, 'tenant')] : []),
   ]
   const claims = [

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../config.ts'
+import type { StatedClusterFacts } from '../../config.ts'
 import type { HostFacts, HostNode } from './host-facts.ts'
 
 // Answers questions about the host cluster from its facts, which were parsed from the output of kubectl.
@@ -20,7 +20,7 @@ export function listUsableHostNodes({ nodes }: HostFacts): readonly HostNode[] |
  * counts that the user has stated in `cluster` differ from them.
  */
 export function listRealHostNodes(
-  cluster: Pick<Cluster, 'nodes' | 'zones'>,
+  cluster: Pick<StatedClusterFacts, 'nodes' | 'zones'>,
   facts: HostFacts | null | undefined,
 ): readonly { readonly name: string; readonly zone: string | null }[] | undefined {
   const nodes = facts && listUsableHostNodes(facts)
@@ -44,7 +44,7 @@ export function countTaintedNodes({ nodes }: HostFacts): number | null {
  */
 export function summariseHostCluster(
   facts: HostFacts,
-): Pick<Cluster, 'platform' | 'kubeVersion' | 'nodes' | 'zones'> {
+): Pick<StatedClusterFacts, 'platform' | 'kubeVersion' | 'nodes' | 'zones'> {
   const nodes = listUsableHostNodes(facts)
   return {
     platform: facts.platform,

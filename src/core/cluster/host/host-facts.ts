@@ -27,11 +27,11 @@ export interface HostFacts {
   readonly quotas: readonly HostQuota[] | null
   readonly limitRanges: readonly HostLimitRange[] | null
   readonly virtualClusters: readonly RunningVirtualCluster[] | null
-  readonly reading?: HostReading | undefined
+  readonly reading?: HostReadRecord | undefined
 }
 
 /** Records when the page read the facts, and which form fields it filled in from them. */
-export interface HostReading {
+export interface HostReadRecord {
   /** The time in milliseconds since 1970. */
   readonly at: number
   /** The IDs of the questions that were answered from the facts. */

@@ -1,5 +1,5 @@
 import type { Json } from '../../text/json.ts'
-import { put } from '../../text/json.ts'
+import { setOwnProperty } from '../../text/json.ts'
 
 // Parses maps and lists in Go's print format, in which `kubectl get -o custom-columns` shows them.
 
@@ -45,7 +45,7 @@ export function readGoValue(text: string): Json {
       const name = readPattern(keyPattern)
       const item = name === null ? undefined : readValue(depth + 1)
       if (name === null || item === undefined) return undefined
-      put(entries, name, item)
+      setOwnProperty(entries, name, item)
     }
     return entries
   }

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
-import { TemplateError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/template-error.ts'
 import { isObject, type Json, type JsonObject, parseJson } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { hasColumns, hostColumns, hostKinds, runningColumns } from './columns.ts'
@@ -135,14 +135,14 @@ function readHostObjects(kind: 'json' | 'yaml', text: string): readonly JsonObje
   if (!isObject(document)) return []
   if (!('items' in document)) return [document]
   // kubectl prints the kind of a list after its items, so a list without it was cut.
-  return 'kind' in document ? read.maps(document, ['items']) : []
+  return 'kind' in document ? read.objectList(document, ['items']) : []
 }
 
 function readYaml(text: string): Json {
   try {
     return fromYaml(text)
   } catch (error) {
-    if (error instanceof TemplateError) return null
+    if (error instanceof HelmError) return null
     throw error
   }
 }

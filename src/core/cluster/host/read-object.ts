@@ -11,12 +11,12 @@ import { isHostKind } from './kinds.ts'
  * does not have it. Returns null for other kinds.
  */
 export function readHostObject(object: JsonObject): FoundObject | null {
-  const kind = read.text(object, ['kind'])
-  const name = read.scalar(object, ['metadata', 'name'])
+  const kind = read.string(object, ['kind'])
+  const name = read.scalarAsString(object, ['metadata', 'name'])
   // An entry of `helm list -o json` has no metadata.
   if (name === '') return readRelease(object)
   if (!isHostKind(kind)) return null
-  const readField = (...path: Path): string | null => read.scalar(object, path) || null
+  const readField = (...path: Path): string | null => read.scalarAsString(object, path) || null
   const readLabel = (key: string): string | null => readField('metadata', 'labels', key)
   const readAnnotation = (key: string): string | null => readField('metadata', 'annotations', key)
   const identity = {
@@ -32,9 +32,9 @@ export function readHostObject(object: JsonObject): FoundObject | null {
         kind,
         zone: readLabel('topology.kubernetes.io/zone'),
         ready: isReady(object),
-        taints: read.maps(object, ['spec', 'taints']).map((taint) => ({
-          key: read.scalar(taint, ['key']),
-          effect: read.scalar(taint, ['effect']),
+        taints: read.objectList(object, ['spec', 'taints']).map((taint) => ({
+          key: read.scalarAsString(taint, ['key']),
+          effect: read.scalarAsString(taint, ['effect']),
         })),
         os: readField('status', 'nodeInfo', 'operatingSystem'),
         arch: readField('status', 'nodeInfo', 'architecture'),
@@ -52,8 +52,9 @@ export function readHostObject(object: JsonObject): FoundObject | null {
         provisioner,
         binding: readField('volumeBindingMode'),
         expands: readField('allowVolumeExpansion') === 'true',
-        disk: classifyDisk(provisioner ?? '', read.map(object, ['parameters'])),
-        diskType: readField('parameters', 'type') ?? (readAzureSku(read.map(object, ['parameters'])) || null),
+        disk: classifyDisk(provisioner ?? '', read.object(object, ['parameters'])),
+        diskType:
+          readField('parameters', 'type') ?? (readAzureSku(read.object(object, ['parameters'])) || null),
       }
     }
     case 'Namespace':
@@ -66,7 +67,11 @@ export function readHostObject(object: JsonObject): FoundObject | null {
         used: readAmounts(object, ['status', 'used']),
       }
     case 'LimitRange':
-      return { ...identity, kind, limits: read.maps(object, ['spec', 'limits']).map(readLimitRangeItem) }
+      return {
+        ...identity,
+        kind,
+        limits: read.objectList(object, ['spec', 'limits']).map(readLimitRangeItem),
+      }
     case 'StatefulSet':
     case 'Deployment':
       return {
@@ -77,15 +82,15 @@ export function readHostObject(object: JsonObject): FoundObject | null {
         ready: Number(readField('status', 'readyReplicas')),
         images: ['initContainers', 'containers'].flatMap((list) =>
           read
-            .maps(object, ['spec', 'template', 'spec', list])
-            .map((container) => read.text(container, ['image'])),
+            .objectList(object, ['spec', 'template', 'spec', list])
+            .map((container) => read.string(container, ['image'])),
         ),
         installer: detectInstaller(readLabel, readAnnotation),
       }
     case 'Pod': {
-      const containers = read.maps(object, ['status', 'containerStatuses'])
+      const containers = read.objectList(object, ['status', 'containerStatuses'])
       const waitingReason = containers
-        .map((container) => read.text(container, ['state', 'waiting', 'reason']))
+        .map((container) => read.string(container, ['state', 'waiting', 'reason']))
         .find((reason) => reason !== '')
       return {
         ...identity,
@@ -127,18 +132,20 @@ function detectInstaller(
 
 /** A release in `helm list -o json`. */
 function readRelease(object: JsonObject): FoundObject | null {
-  const [name, namespace, chart] = ['name', 'namespace', 'chart'].map((key) => read.scalar(object, [key]))
+  const [name, namespace, chart] = ['name', 'namespace', 'chart'].map((key) =>
+    read.scalarAsString(object, [key]),
+  )
   return name && chart ? { kind: 'Release', name, namespace: namespace ?? '', chart } : null
 }
 
 const isReady = (object: JsonObject): boolean =>
   read
-    .maps(object, ['status', 'conditions'])
+    .objectList(object, ['status', 'conditions'])
     .some((condition) => condition['type'] === 'Ready' && condition['status'] === 'True')
 
 const readAmounts = (values: Json, path: Path): ResourceAmounts =>
   Object.fromEntries(
-    Object.entries(read.map(values, path)).flatMap(([key, value]) =>
+    Object.entries(read.object(values, path)).flatMap(([key, value]) =>
       value === null || typeof value === 'object' ? [] : [[key, String(value)]],
     ),
   )
@@ -146,7 +153,7 @@ const readAmounts = (values: Json, path: Path): ResourceAmounts =>
 const limitFields = ['min', 'max', 'default', 'defaultRequest', 'maxLimitRequestRatio'] as const
 
 const readLimitRangeItem = (limit: JsonObject): LimitRangeItem => ({
-  type: read.text(limit, ['type']),
+  type: read.string(limit, ['type']),
   ...Object.fromEntries(
     limitFields.flatMap((field) => (isObject(limit[field]) ? [[field, readAmounts(limit, [field])]] : [])),
   ),
@@ -154,11 +161,12 @@ const readLimitRangeItem = (limit: JsonObject): LimitRangeItem => ({
 
 /** The disk type of a class on Azure, `Premium_ZRS`; empty for other classes. */
 const readAzureSku = (parameters: JsonObject): string =>
-  ['skuName', 'skuname', 'storageaccounttype'].map((key) => read.text(parameters, [key])).find(Boolean) ?? ''
+  ['skuName', 'skuname', 'storageaccounttype'].map((key) => read.string(parameters, [key])).find(Boolean) ??
+  ''
 
 /** The kind of disk, if the provisioner or the parameters of a storage class tell; else null. */
 function classifyDisk(provisioner: string, parameters: JsonObject): StorageKind | null {
-  const readParameter = (key: string): string => read.text(parameters, [key])
+  const readParameter = (key: string): string => read.string(parameters, [key])
   // The disk type on AWS (`gp3`, `st1`) and Google Cloud (`pd-ssd`).
   const type = readParameter('type')
   const sku = readAzureSku(parameters)

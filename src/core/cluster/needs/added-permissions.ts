@@ -37,7 +37,7 @@ export const listHostPermissions = (manifests: readonly Manifest[]): readonly Pe
   manifests.flatMap(({ source, object }) => {
     if (!object || !/^templates\/(?:cluster)?role\.yaml$/.test(source)) return []
     const scope = object['kind'] === 'ClusterRole' ? 'cluster' : 'namespace'
-    return read.maps(object, ['rules']).flatMap((rule) => [...expandRule(rule, scope)])
+    return read.objectList(object, ['rules']).flatMap((rule) => [...expandRule(rule, scope)])
   })
 
 /** Checks whether the first permission includes the second. */

@@ -3,8 +3,8 @@ import { type AlertSettings, isAlertRules, readAlertRules } from '../../chart/ge
 import { getLongestCronGapSeconds } from '../../text/formats/cron-period.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { findBackupJob, listHostManifestTexts, readKnownBackupSetting } from '../topology/host-manifests.ts'
-import { type HostCheck, buildSoftwareCheck } from './check.ts'
-import type { FeatureItemLister } from './prerequisites.ts'
+import { type HostCheck, buildKubectlGetCheck } from './check.ts'
+import type { ListFromValues } from './prerequisites.ts'
 
 // The wizard can add Prometheus alerts for a virtual cluster to the values. This file reads their settings,
 // and lists what the host cluster must provide for them.
@@ -38,28 +38,28 @@ const selectorColumns =
  * Lists the checks for the alerts, because Prometheus ignores a rule that it does not select, without an
  * error. The check for the CRD follows from the rendered object.
  */
-export const listAlertChecks: FeatureItemLister<HostCheck> = (values, { release }) => {
+export const listAlertChecks: ListFromValues<HostCheck> = (values, { release }) => {
   const settings = findAlertSettings(values)
   if (!settings) return []
   return [
     {
-      ...buildSoftwareCheck(
+      ...buildKubectlGetCheck(
         'prometheus',
         t`Prometheus selects rules in ${release.namespace} with these labels: ${settings.labels || t`none`}`,
         'prometheuses.monitoring.coreos.com',
         ['--all-namespaces'],
         ['--output', selectorColumns],
       ),
-      expected: t`RULES and MONITORS should match these labels, and NAMESPACES this namespace; “map[]” matches all. If not, change the labels of the alerts or the selectors of Prometheus.`,
+      expectedOutput: t`RULES and MONITORS should match these labels, and NAMESPACES this namespace; “map[]” matches all. If not, change the labels of the alerts or the selectors of Prometheus.`,
     },
     {
-      ...buildSoftwareCheck(
+      ...buildKubectlGetCheck(
         'kube-state-metrics',
         t`Prometheus scrapes kube-state-metrics and the kubelets`,
         'servicemonitors.monitoring.coreos.com',
         ['--all-namespaces'],
       ),
-      expected: t`You should see a ServiceMonitor for each. The chart kube-prometheus-stack installs both.`,
+      expectedOutput: t`You should see a ServiceMonitor for each. The chart kube-prometheus-stack installs both.`,
     },
   ]
 }

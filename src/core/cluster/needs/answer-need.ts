@@ -1,5 +1,5 @@
 import type { HostFacts } from '../host/host-facts.ts'
-import type { HostNeed } from './check.ts'
+import type { RequiredHostObject } from './check.ts'
 import { meetsLabels } from './node-labels.ts'
 
 // Checks a requirement of the values, such as "the storage class gp3 exists", against the facts that were
@@ -24,7 +24,7 @@ const listObjectNames = (host: HostFacts, kind: string): readonly string[] | und
  */
 export function isHostNeedMet(
   host: HostFacts | null,
-  need: HostNeed,
+  need: RequiredHostObject,
   releaseNamespace: string,
 ): boolean | null {
   const { kind, name, namespace } = need
@@ -46,7 +46,7 @@ export function isHostNeedMet(
 }
 
 /** Whether any object of a kind exists. The facts do not contain the labels of classes. */
-function hasAnyObject(host: HostFacts, { kind, labels }: HostNeed): boolean | null {
+function hasAnyObject(host: HostFacts, { kind, labels }: RequiredHostObject): boolean | null {
   // The built-in `system-` priority classes do not count.
   const names = listObjectNames(host, kind.replace(/List$/, ''))?.filter(
     (name) => kind !== 'PriorityClassList' || !name.startsWith('system-'),
@@ -59,11 +59,11 @@ function hasAnyObject(host: HostFacts, { kind, labels }: HostNeed): boolean | nu
 
 /**
  * Checks the labels of the nodes. `labels` lists alternatives. With `isForAll`, every node must match one;
- * otherwise `count` nodes, or with `isByZone` nodes in `count` zones.
+ * otherwise `count` nodes, or with `countsEachZoneOnce` nodes in `count` zones.
  */
 function hasMatchingNodes(
   { nodes }: HostFacts,
-  { labels = [], isForAll = false, count = 1, isByZone }: HostNeed,
+  { labels = [], appliesToEveryNode = false, minNodeCount = 1, countsEachZoneOnce }: RequiredHostObject,
 ): boolean | null {
   if (!nodes) return null
   const answers = nodes.map((node) => {
@@ -71,16 +71,16 @@ function hasMatchingNodes(
     if (matches.includes(true)) return true
     return matches.includes(null) ? null : false
   })
-  if (isForAll) {
+  if (appliesToEveryNode) {
     if (answers.every((answer) => answer === true)) return true
     return answers.every((answer) => answer === false) ? false : null
   }
   const countMatches = (countedAnswers: readonly (boolean | null)[]): number => {
     const matchingNodes = nodes.filter((_, index) => countedAnswers.includes(answers[index] ?? null))
     // Nodes in the same zone count once. A node without a zone counts by itself.
-    return new Set(matchingNodes.map((node) => (isByZone && node.zone ? node.zone : node))).size
+    return new Set(matchingNodes.map((node) => (countsEachZoneOnce && node.zone ? node.zone : node))).size
   }
-  if (countMatches([true]) >= count) return true
+  if (countMatches([true]) >= minNodeCount) return true
   // There may still be enough among the nodes whose labels are unknown.
-  return countMatches([true, null]) >= count ? null : false
+  return countMatches([true, null]) >= minNodeCount ? null : false
 }

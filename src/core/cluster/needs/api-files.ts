@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import { formatCommand } from '../../text/shell/command.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { ApiFile } from '../topology/api-flags.ts'
 import { paths } from '../topology/paths.ts'
 import { type HostCheck, buildNamespacedObjectCheck } from './check.ts'
-import type { FeatureItemLister } from './prerequisites.ts'
+import type { ListFromValues } from './prerequisites.ts'
 
 /**
  * The API server can read a file of the user, such as an audit policy, from a ConfigMap. If the values mount
@@ -12,14 +12,16 @@ import type { FeatureItemLister } from './prerequisites.ts'
  * that creates it.
  */
 export const createApiFileCheck =
-  ({ name, key }: ApiFile): FeatureItemLister<HostCheck> =>
+  ({ name, key }: ApiFile): ListFromValues<HostCheck> =>
   (values, { release: { namespace, isUpgrade } }) => {
-    const configMaps = read.maps(values, paths.addVolumes).map((volume) => read.map(volume, ['configMap']))
+    const configMaps = read
+      .objectList(values, paths.addVolumes)
+      .map((volume) => read.object(volume, ['configMap']))
     const isMounted = configMaps.some(
-      (configMap) => configMap['name'] === name && read.text(configMap, ['items', '0', 'key']) === key,
+      (configMap) => configMap['name'] === name && read.string(configMap, ['items', '0', 'key']) === key,
     )
     if (!isMounted) return []
-    const text = formatCommand(
+    const text = formatCommandText(
       'kubectl create configmap',
       name,
       ['--from-file', key],

@@ -18,7 +18,7 @@ const withJob = (job: Partial<BackupJob>) => ({
 test('a job for a volume needs its claim first, and is tried on the host cluster', () => {
   const [call] = runCommands(listBackupJobChecks(withJob({}), config).map(({ help }) => help?.text ?? ''))
   expect(listBackupJobChecks(withJob({}), config)).toMatchObject([
-    { needs: { kind: 'PersistentVolumeClaim', name: 'my-vcluster-backups' } },
+    { requiredObject: { kind: 'PersistentVolumeClaim', name: 'my-vcluster-backups' } },
   ])
   expect(call?.args).toEqual(['create', '--filename=-', '--namespace=vcluster-my-vcluster'])
   expect(JSON.parse(call?.input ?? '')).toMatchObject({
@@ -28,7 +28,7 @@ test('a job for a volume needs its claim first, and is tried on the host cluster
   expect(listBackupJobSteps(withJob({}), config)).toMatchObject([
     {
       id: 'backup-trial',
-      isInside: false,
+      runsInVirtualCluster: false,
       commands: expect.arrayContaining([expect.stringContaining('create job')]),
     },
   ])

@@ -3,26 +3,33 @@ import { getBackupClaimName, getBackupCronJobName } from '../../chart/generators
 import type { Release } from '../../config.ts'
 import { parseDnsSubdomain } from '../../text/formats/names.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { buildShellCommand } from '../../text/shell/command.ts'
 import { pipeCommands } from '../../text/shell/compose.ts'
 import { buildBackupClaims, findBackupJob } from '../topology/host-manifests.ts'
-import { type HostCheck, buildNamespacedObjectCheck, toPreparationHelp, buildSecretCheck } from './check.ts'
-import type { FeatureItemLister, PostInstallStep } from './prerequisites.ts'
+import {
+  type HostCheck,
+  buildNamespacedObjectCheck,
+  buildHowToCreateHelp,
+  buildSecretCheck,
+} from './check.ts'
+import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 import { awsKeyPlaceholders, listCloudStorageChecks } from './snapshot-bucket.ts'
 
 // The wizard can add a CronJob that backs up the virtual cluster. This file lists what the job needs in the
 // host cluster, and the commands that try it after the installation.
 
 function buildClaimCheck(claim: JsonObject, { name, namespace }: Release): HostCheck {
-  const create = command('kubectl create', ['--filename', '-'], ['--namespace', namespace])
+  const create = buildShellCommand('kubectl create', ['--filename', '-'], ['--namespace', namespace])
   return {
     ...buildNamespacedObjectCheck('PersistentVolumeClaim', getBackupClaimName(name), namespace),
-    help: toPreparationHelp(pipeCommands(command('printf', '%s', JSON.stringify(claim)), create).text),
+    help: buildHowToCreateHelp(
+      pipeCommands(buildShellCommand('printf', '%s', JSON.stringify(claim)), create).text,
+    ),
   }
 }
 
 /** Lists the checks for the job's storage: its volume claim, or its bucket with a key or a role. */
-export const listBackupJobChecks: FeatureItemLister<HostCheck> = (values, config) => {
+export const listBackupJobChecks: ListFromValues<HostCheck> = (values, config) => {
   const { release } = config
   const job = findBackupJob(values)
   if (job?.storage !== 's3')
@@ -49,13 +56,19 @@ export function buildBackupTrialCommands({ name, namespace }: Pick<Release, 'nam
   const job = `${cronJob}-trial`
   const inNamespace = ['--namespace', namespace] as const
   return [
-    command('kubectl delete', `job/${job}`, ['--ignore-not-found'], inNamespace),
-    command('kubectl create job', job, ['--from', `cronjob/${cronJob}`], inNamespace),
-    command('kubectl wait', `job/${job}`, ['--for', 'condition=Complete'], ['--timeout', '10m'], inNamespace),
+    buildShellCommand('kubectl delete', `job/${job}`, ['--ignore-not-found'], inNamespace),
+    buildShellCommand('kubectl create job', job, ['--from', `cronjob/${cronJob}`], inNamespace),
+    buildShellCommand(
+      'kubectl wait',
+      `job/${job}`,
+      ['--for', 'condition=Complete'],
+      ['--timeout', '10m'],
+      inNamespace,
+    ),
   ]
 }
 
-export const listBackupJobSteps: FeatureItemLister<PostInstallStep> = (values, { release }) =>
+export const listBackupJobSteps: ListFromValues<PostInstallStep> = (values, { release }) =>
   findBackupJob(values)
     ? [
         {
@@ -64,7 +77,7 @@ export const listBackupJobSteps: FeatureItemLister<PostInstallStep> = (values, {
           note: t`It worked if you see “condition met”. Let your monitoring alert on failed Jobs in this namespace.`,
           commands: buildBackupTrialCommands(release).map(({ text }) => text),
           // The commands run against the host cluster, not inside the virtual one.
-          isInside: false,
+          runsInVirtualCluster: false,
         },
       ]
     : []

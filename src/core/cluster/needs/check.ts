@@ -1,21 +1,21 @@
 import { t } from '../../../i18n/index.ts'
-import { formatCommand, type Option } from '../../text/shell/command.ts'
+import { formatCommandText, type ShellOption } from '../../text/shell/command.ts'
 
 // A host check is something that the values need in the host cluster, such as a storage class or a Secret,
 // with the kubectl command that verifies it. This file defines such checks, and builds the common ones.
 
 /** A requirement for the labels of a node, as in the affinity of a pod. */
-export interface LabelNeed {
+export interface LabelRequirement {
   readonly key: string
   readonly operator: 'In' | 'NotIn' | 'Exists' | 'DoesNotExist' | 'Gt' | 'Lt'
   readonly values: readonly string[]
 }
 
 /** All of these requirements must match. */
-type LabelRequirements = readonly LabelNeed[]
+type LabelRequirements = readonly LabelRequirement[]
 
 /** The object that a check requires, in a form that can be compared with the host cluster's facts. */
-export interface HostNeed {
+export interface RequiredHostObject {
   /**
    * A Kubernetes kind, such as `StorageClass`, `Secret` or `Node`, or one of our own:
    * - A kind with the suffix `List`, such as `StorageClassList`, asks for any object of that kind.
@@ -34,11 +34,11 @@ export interface HostNeed {
   /** The labels that the node or the listed object must have. One of the alternatives must match. */
   readonly labels?: readonly LabelRequirements[]
   /** Whether all nodes must have the labels, not only one. */
-  readonly isForAll?: boolean
+  readonly appliesToEveryNode?: boolean
   /** How many nodes must have the labels, if one is not enough. */
-  readonly count?: number
+  readonly minNodeCount?: number
   /** Nodes in the same zone count once. */
-  readonly isByZone?: true
+  readonly countsEachZoneOnce?: true
 }
 
 /** Commands or a manifest that provide what a check requires. */
@@ -52,7 +52,7 @@ interface HostCheckHelp {
   /** `commands` are only needed if the check fails, whereas a `preparation` is always needed first. */
   readonly kind: 'manifest' | 'commands' | 'preparation'
   /** The same help for another kind of host cluster, shown while it is unknown which kind the user has. */
-  readonly other?: { readonly label: string; readonly text: string }
+  readonly otherHostVariant?: { readonly label: string; readonly text: string }
 }
 
 /** Something that must exist in the host cluster, such as a driver, a class or a Secret. */
@@ -62,17 +62,17 @@ export interface HostCheck {
    * the check.
    */
   readonly id: string
-  readonly needs: HostNeed
+  readonly requiredObject: RequiredHostObject
   readonly title: string
   /** The name of the EBS driver of EKS Auto Mode, if the cluster may use that one instead. */
-  readonly alternative?: string
+  readonly autoModeDriverName?: string
   /** The command that shows whether the object exists. It changes nothing. */
   readonly command: string
   /** What the command should print, if that is not simply the name of the object. */
-  readonly expected?: string
+  readonly expectedOutput?: string
   readonly help?: HostCheckHelp
   /** The rule that gives the same advice. */
-  readonly rule?: string
+  readonly ruleId?: string
 }
 
 /**
@@ -97,15 +97,15 @@ const titleBuildersByKind = {
  * Creates a check that is never answered from the host facts. The user runs `kubectl get` with the given
  * arguments instead.
  */
-export const buildSoftwareCheck = (
+export const buildKubectlGetCheck = (
   name: string,
   title: string,
-  ...kubectlGetArguments: readonly (string | Option)[]
+  ...kubectlGetArguments: readonly (string | ShellOption)[]
 ): HostCheck => ({
   id: `software/${name}`,
-  needs: { kind: 'Software', namespace: null, name },
+  requiredObject: { kind: 'Software', namespace: null, name },
   title,
-  command: formatCommand('kubectl get', ...kubectlGetArguments),
+  command: formatCommandText('kubectl get', ...kubectlGetArguments),
 })
 
 /** Creates a check that a cluster-scoped object exists. */
@@ -113,9 +113,9 @@ export function buildClusterObjectCheck(kind: keyof typeof titleBuildersByKind, 
   const id = `${kind.toLowerCase()}/${name}`
   return {
     id,
-    needs: { kind, namespace: null, name },
+    requiredObject: { kind, namespace: null, name },
     title: titleBuildersByKind[kind](name),
-    command: formatCommand('kubectl get', id),
+    command: formatCommandText('kubectl get', id),
   }
 }
 
@@ -130,25 +130,25 @@ export function buildNamespacedObjectCheck(
   keys: readonly string[] = [],
 ): HostCheck {
   const kindAndName = `${kind.toLowerCase()}/${name}`
-  const namespaceFlag: Option = ['--namespace', namespace]
+  const namespaceFlag: ShellOption = ['--namespace', namespace]
   if (keys.length === 0) {
     return {
       id: kindAndName,
-      needs: { kind, namespace, name },
+      requiredObject: { kind, namespace, name },
       title: t`The ${kind} ${name} exists in ${namespace}`,
-      command: formatCommand('kubectl get', kindAndName, namespaceFlag),
+      command: formatCommandText('kubectl get', kindAndName, namespaceFlag),
     }
   }
   return {
     id: [kindAndName, ...keys].join('/'),
-    needs: { kind, namespace, name, keys },
+    requiredObject: { kind, namespace, name, keys },
     title: t`The ${kind} ${name} exists in ${namespace} and contains ${keys.join(', ')}`,
-    command: formatCommand('kubectl describe', kindAndName, namespaceFlag),
+    command: formatCommandText('kubectl describe', kindAndName, namespaceFlag),
   }
 }
 
 /** Builds the help of a check from the commands that create the required object. */
-export const toPreparationHelp = (commands: string): HostCheckHelp => ({
+export const buildHowToCreateHelp = (commands: string): HostCheckHelp => ({
   label: t`How to create it`,
   kind: 'preparation',
   text: commands,
@@ -163,14 +163,14 @@ export function buildSecretCheck(
   namespace: string,
   placeholders: Readonly<Record<string, string>>,
 ): HostCheck {
-  const literals = Object.entries(placeholders).map(([key, text]): Option => [
+  const literals = Object.entries(placeholders).map(([key, text]): ShellOption => [
     '--from-literal',
     `${key}=${text}`,
   ])
   return {
     ...buildNamespacedObjectCheck('Secret', name, namespace, Object.keys(placeholders)),
-    help: toPreparationHelp(
-      formatCommand('kubectl create secret generic', name, ...literals, ['--namespace', namespace]),
+    help: buildHowToCreateHelp(
+      formatCommandText('kubectl create secret generic', name, ...literals, ['--namespace', namespace]),
     ),
   }
 }

@@ -1,11 +1,11 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, formatCommand, type Option } from '../../text/shell/command.ts'
+import { buildShellCommand, formatCommandText, type ShellOption } from '../../text/shell/command.ts'
 import { chainCommands } from '../../text/shell/compose.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { getControlPlaneAccountName } from '../topology/cloud-use.ts'
-import { type HostCheck, buildSoftwareCheck } from './check.ts'
-import type { FeatureItemLister, PostInstallStep } from './prerequisites.ts'
+import { type HostCheck, buildKubectlGetCheck } from './check.ts'
+import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 
 // Some settings need a part of vCluster that its chart does not install: the host path mapper, or the agent
 // of vCluster Platform. This file lists the checks and installation steps for these companions.
@@ -15,10 +15,10 @@ import type { FeatureItemLister, PostInstallStep } from './prerequisites.ts'
  * needs none.
  */
 function readMapperMode(values: JsonObject): 'own' | 'central' | null {
-  const mapper = read.map(values, splitDottedPath('controlPlane.hostPathMapper'))
-  if (!read.flag(mapper, ['enabled']) || read.flag(values, splitDottedPath('privateNodes.enabled')))
+  const mapper = read.object(values, splitDottedPath('controlPlane.hostPathMapper'))
+  if (!read.isTrue(mapper, ['enabled']) || read.isTrue(values, splitDottedPath('privateNodes.enabled')))
     return null
-  return read.flag(mapper, ['central']) ? 'central' : 'own'
+  return read.isTrue(mapper, ['central']) ? 'central' : 'own'
 }
 
 /**
@@ -27,14 +27,14 @@ function readMapperMode(values: JsonObject): 'own' | 'central' | null {
  * loft-sh/vcluster-hostpath-mapper chart/hpm/templates/daemonset.yaml.
  * @checked 2026-12-27
  */
-export const listHostPathMapperSteps: FeatureItemLister<PostInstallStep> = (
+export const listHostPathMapperSteps: ListFromValues<PostInstallStep> = (
   values,
   { release: { name, namespace } },
 ) => {
   if (readMapperMode(values) !== 'own') return []
-  const namespaceOption: Option = ['--namespace', namespace]
+  const namespaceOption: ShellOption = ['--namespace', namespace]
   const account = getControlPlaneAccountName(values, name)
-  const install = command(
+  const install = buildShellCommand(
     'helm upgrade',
     'vcluster-hpm',
     'vcluster-hpm',
@@ -45,13 +45,15 @@ export const listHostPathMapperSteps: FeatureItemLister<PostInstallStep> = (
     // `vc-NAME` is the usual name of the service account, and needs no option.
     ...(account === `vc-${name}` ? [] : [['--set-string', `serviceAccount.name=${account}`] as const]),
   )
-  const wait = command('kubectl rollout status', 'daemonset/vcluster-hpm-hostpath-mapper', namespaceOption, [
-    '--timeout',
-    '5m',
-  ])
+  const wait = buildShellCommand(
+    'kubectl rollout status',
+    'daemonset/vcluster-hpm-hostpath-mapper',
+    namespaceOption,
+    ['--timeout', '5m'],
+  )
   const notes = [
     t`Its pods mount host paths, which the namespace must allow. Its release notes say which version fits your vCluster.`,
-    ...(read.flag(values, splitDottedPath('sync.toHost.namespaces.enabled'))
+    ...(read.isTrue(values, splitDottedPath('sync.toHost.namespaces.enabled'))
       ? [t`From 0.2.3, it does not work with namespace sync.`]
       : []),
   ]
@@ -61,14 +63,14 @@ export const listHostPathMapperSteps: FeatureItemLister<PostInstallStep> = (
       title: t`Install the host path mapper`,
       note: notes.join(' '),
       commands: [chainCommands(install, wait).text],
-      isInside: false,
+      runsInVirtualCluster: false,
     },
   ]
 }
 
 /** Source: vcluster-docs platform/maintenance/monitoring/central-hostpath-mapper.mdx. */
 const buildCentralMapperCheck = (): HostCheck =>
-  buildSoftwareCheck(
+  buildKubectlGetCheck(
     'central-mapper',
     t`The Central HostPath Mapper is installed, from Apps in vCluster Platform`,
     'daemonsets',
@@ -80,7 +82,7 @@ const buildCentralMapperCheck = (): HostCheck =>
  * and sleep.mdx, platform/administer/clusters/advanced/agent-config.mdx.
  */
 const buildPlatformAgentCheck = (): HostCheck => ({
-  ...buildSoftwareCheck(
+  ...buildKubectlGetCheck(
     'platform-agent',
     t`The agent of vCluster Platform runs, which deletes inactive virtual clusters`,
     'pods',
@@ -91,16 +93,16 @@ const buildPlatformAgentCheck = (): HostCheck => ({
     title: t`Install the agent`,
     label: t`Replace PLATFORM_URL, and CLUSTER with a name for the host cluster. This gives vCluster Platform control of it.`,
     kind: 'commands',
-    text: `${formatCommand('vcluster platform login', 'PLATFORM_URL')} &&\n${formatCommand('vcluster platform add cluster', 'CLUSTER')}`,
+    text: `${formatCommandText('vcluster platform login', 'PLATFORM_URL')} &&\n${formatCommandText('vcluster platform add cluster', 'CLUSTER')}`,
   },
 })
 
 const hasAutoDelete = (values: JsonObject): boolean =>
   ['deletion.auto', 'external.platform.autoDelete'].some(
-    (section) => read.scalar(values, splitDottedPath(`${section}.afterInactivity`)) !== '',
+    (section) => read.scalarAsString(values, splitDottedPath(`${section}.afterInactivity`)) !== '',
   )
 
-export const listCompanionChecks: FeatureItemLister<HostCheck> = (values) => [
+export const listCompanionChecks: ListFromValues<HostCheck> = (values) => [
   ...(readMapperMode(values) === 'central' ? [buildCentralMapperCheck()] : []),
   ...(hasAutoDelete(values) ? [buildPlatformAgentCheck()] : []),
 ]

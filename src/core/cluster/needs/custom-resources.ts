@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { integrationResources } from '../../chart/facts/pro-features.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { formatCommand } from '../../text/shell/command.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
 
@@ -23,9 +23,9 @@ const crdNames: Readonly<Record<string, string>> = {
  */
 function readCustomKind(object: JsonObject): { readonly group: string; readonly kind: string } | null {
   // The group is the part before the slash in `monitoring.coreos.com/v1`.
-  const group = /^(.+)\//.exec(read.text(object, ['apiVersion']))?.[1] ?? ''
+  const group = /^(.+)\//.exec(read.string(object, ['apiVersion']))?.[1] ?? ''
   const isBuiltIn = !group.includes('.') || group.endsWith('.k8s.io') !== group.startsWith('gateway.')
-  return isBuiltIn ? null : { group, kind: read.text(object, ['kind']) }
+  return isBuiltIn ? null : { group, kind: read.string(object, ['kind']) }
 }
 
 /**
@@ -43,21 +43,21 @@ export function listCustomKindChecks(object: JsonObject): readonly HostCheck[] {
   return [
     {
       id: `kind/${kind}`,
-      needs: { kind: 'CustomResourceDefinition', namespace: null, name: `${kind}.${group}` },
+      requiredObject: { kind: 'CustomResourceDefinition', namespace: null, name: `${kind}.${group}` },
       title: t`The host cluster supports ${kind} objects`,
-      command: formatCommand('kubectl api-resources', ['--api-group', group]),
+      command: formatCommandText('kubectl api-resources', ['--api-group', group]),
     },
   ]
 }
 
 export const buildCrdCheck = (name: string): HostCheck => ({
   id: `customresourcedefinition/${name}`,
-  needs: { kind: 'CustomResourceDefinition', namespace: null, name },
+  requiredObject: { kind: 'CustomResourceDefinition', namespace: null, name },
   title: t`The CustomResourceDefinition ${name} exists`,
-  command: formatCommand('kubectl get', `customresourcedefinition/${name}`),
+  command: formatCommandText('kubectl get', `customresourcedefinition/${name}`),
 })
 
-const isOn = (values: JsonObject, path: Path): boolean => read.word(values, path) === 'true'
+const isOn = (values: JsonObject, path: Path): boolean => read.switchAsString(values, path) === 'true'
 
 /**
  * Checks for the CRDs of the resources that integrations or `sync.*.customResources` sync. With private
@@ -73,7 +73,7 @@ export function listSyncedKindChecks(values: JsonObject): readonly HostCheck[] {
   })
   const customResourceKeys = ['toHost', 'fromHost'].flatMap((direction) => {
     const path = ['sync', direction, 'customResources']
-    return Object.keys(read.map(values, path)).filter((key) => isOn(values, [...path, key, 'enabled']))
+    return Object.keys(read.object(values, path)).filter((key) => isOn(values, [...path, key, 'enabled']))
   })
   // The part before the slash is the name of the definition, as in `certificates.cert-manager.io/v1`.
   const names = [

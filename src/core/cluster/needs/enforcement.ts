@@ -1,17 +1,17 @@
 import { t } from '../../../i18n/index.ts'
 import type { Platform } from '../../chart/facts/platform.ts'
-import { command, formatCommand, type Option } from '../../text/shell/command.ts'
+import { buildShellCommand, formatCommandText, type ShellOption } from '../../text/shell/command.ts'
 import {
-  commandLines,
-  trapExit,
+  joinCommandLines,
+  buildExitTrap,
   pipeCommands,
-  procedure,
+  buildFailFastSubshell,
   shellCode,
-  retryUntilSuccess,
+  buildRetryLoop,
 } from '../../text/shell/compose.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { type HostCheck, buildSoftwareCheck } from './check.ts'
-import type { FeatureItemLister, PostInstallStep } from './prerequisites.ts'
+import { type HostCheck, buildKubectlGetCheck } from './check.ts'
+import type { ListFromValues, PostInstallStep } from './prerequisites.ts'
 import { buildImageCommand } from '../../chart/facts/image-programs.ts'
 
 // Network policies only work if the network plugin of the host cluster enforces them. This file builds the
@@ -24,9 +24,9 @@ export const enforcementCheckId = 'software/network-plugin'
  * The commands (`text`) that turn enforcement on, with their `label`. `other` is a variant for another kind
  * of cluster.
  */
-type EnablingHelp = Pick<NonNullable<HostCheck['help']>, 'label' | 'text' | 'other'>
+type EnablingHelp = Pick<NonNullable<HostCheck['help']>, 'label' | 'text' | 'otherHostVariant'>
 
-const inKubeSystem: Option = ['--namespace', 'kube-system']
+const inKubeSystem: ShellOption = ['--namespace', 'kube-system']
 const controllerFlag = 'enable-network-policy-controller'
 
 /**
@@ -34,17 +34,17 @@ const controllerFlag = 'enable-network-policy-controller'
  * in its placeholders with what the add-on has now. Until then, it fails.
  */
 function buildEksHelp(): EnablingHelp {
-  const addOn: readonly Option[] = [
+  const addOn: readonly ShellOption[] = [
     ['--cluster-name', 'CLUSTER'],
     ['--addon-name', 'vpc-cni'],
   ]
-  const create = command(
+  const create = buildShellCommand(
     'kubectl create configmap',
     'amazon-vpc-cni',
     ['--from-literal', `${controllerFlag}=true`],
     inKubeSystem,
   )
-  const patch = command(
+  const patch = buildShellCommand(
     'kubectl patch',
     'configmap/amazon-vpc-cni',
     ['--patch', JSON.stringify({ data: { [controllerFlag]: 'true' } })],
@@ -52,9 +52,9 @@ function buildEksHelp(): EnablingHelp {
   )
   return {
     label: t`Without Auto Mode: replace CLUSTER, and run the first command. VALUES is its configurationValues with "enableNetworkPolicy": "true" added, as JSON in single quotes. ROLE_ARN is its serviceAccountRoleArn; omit that option if it has none.`,
-    text: commandLines(
-      command('aws eks describe-addon', ...addOn),
-      command(
+    text: joinCommandLines(
+      buildShellCommand('aws eks describe-addon', ...addOn),
+      buildShellCommand(
         'aws eks update-addon',
         ...addOn,
         ['--resolve-conflicts', 'PRESERVE'],
@@ -62,12 +62,12 @@ function buildEksHelp(): EnablingHelp {
         ['--configuration-values', 'VALUES'],
       ),
     ).text,
-    other: { label: t`With Auto Mode:`, text: `${create.text} ||\n${patch.text}` },
+    otherHostVariant: { label: t`With Auto Mode:`, text: `${create.text} ||\n${patch.text}` },
   }
 }
 
-const formatGkeUpdate = (option: Option): string =>
-  formatCommand('gcloud container clusters update', 'CLUSTER', ['--location', 'LOCATION'], option)
+const formatGkeUpdate = (option: ShellOption): string =>
+  formatCommandText('gcloud container clusters update', 'CLUSTER', ['--location', 'LOCATION'], option)
 
 /**
  * How the clouds turn enforcement on. Sources: amazon-eks-user-guide cni-network-policy-configure.adoc and
@@ -83,7 +83,7 @@ const helpPerPlatform: Readonly<Partial<Record<Platform, () => EnablingHelp>>> =
   }),
   aks: () => ({
     label: t`Not needed if Cilium, Calico or azure-npm runs. This reimages all nodes, and needs Azure CNI without Windows nodes. Replace CLUSTER and GROUP.`,
-    text: formatCommand(
+    text: formatCommandText(
       'az aks update',
       ['--name', 'CLUSTER'],
       ['--resource-group', 'GROUP'],
@@ -99,14 +99,14 @@ const helpPerPlatform: Readonly<Partial<Record<Platform, () => EnablingHelp>>> =
 export function buildNetworkPolicyCheck(platform: Platform | null): HostCheck {
   const check =
     platform === 'eks'
-      ? buildSoftwareCheck(
+      ? buildKubectlGetCheck(
           'network-plugin',
           t`Network policies are enabled (${controllerFlag} is "true"), or another network plugin enforces them`,
           'configmap/amazon-vpc-cni',
           inKubeSystem,
           ['--output', 'yaml'],
         )
-      : buildSoftwareCheck(
+      : buildKubectlGetCheck(
           'network-plugin',
           t`The network plugin enforces network policies (the command only shows its name)`,
           'daemonsets',
@@ -131,9 +131,9 @@ const denyIngress = JSON.stringify({
  */
 function buildTestCommands(): string {
   const name = 'network-policy-test'
-  const namespaceOption: Option = ['--namespace', name]
+  const namespaceOption: ShellOption = ['--namespace', name]
   const deploy = (app: string, script: string) =>
-    command(
+    buildShellCommand(
       'kubectl create deployment',
       app,
       ['--image', 'busybox:stable'],
@@ -141,24 +141,24 @@ function buildTestCommands(): string {
       buildImageCommand('busybox', 'sh', '-c', script),
     )
   const execInClient = (script: string) =>
-    command(
+    buildShellCommand(
       'kubectl exec',
       'deployment/client',
       namespaceOption,
       buildImageCommand('busybox', 'sh', '-c', script),
     )
   const request = 'timeout 5 wget -q --spider http://server:8080/hostname'
-  return procedure(
+  return buildFailFastSubshell(
     // Fails if the namespace exists, before anything could delete it.
-    command('kubectl create namespace', name),
-    trapExit(command('kubectl delete', `namespace/${name}`)),
+    buildShellCommand('kubectl create namespace', name),
+    buildExitTrap(buildShellCommand('kubectl delete', `namespace/${name}`)),
     deploy('server', 'httpd -f -p 8080 -h /etc'),
     deploy('client', 'sleep 3600'),
-    command('kubectl expose', 'deployment/server', ['--port', '8080'], namespaceOption),
-    retryUntilSuccess(execInClient(request)),
+    buildShellCommand('kubectl expose', 'deployment/server', ['--port', '8080'], namespaceOption),
+    buildRetryLoop(execInClient(request)),
     pipeCommands(
       shellCode`echo ${denyIngress}`,
-      command('kubectl create', ['--filename', '-'], namespaceOption),
+      buildShellCommand('kubectl create', ['--filename', '-'], namespaceOption),
     ),
     shellCode`sleep 30`,
     execInClient(`${request} && echo OPEN || echo BLOCKED`),
@@ -166,18 +166,18 @@ function buildTestCommands(): string {
 }
 
 /** Proves that the host cluster enforces network policies, in a namespace that it deletes again. */
-export const listNetworkPolicyTestSteps: FeatureItemLister<PostInstallStep> = (values) => {
+export const listNetworkPolicyTestSteps: ListFromValues<PostInstallStep> = (values) => {
   const usesPolicies = ['policies.networkPolicy', 'sync.toHost.networkPolicies'].some((section) =>
-    read.flag(values, splitDottedPath(`${section}.enabled`)),
+    read.isTrue(values, splitDottedPath(`${section}.enabled`)),
   )
-  if (!usesPolicies || read.flag(values, splitDottedPath('privateNodes.enabled'))) return []
+  if (!usesPolicies || read.isTrue(values, splitDottedPath('privateNodes.enabled'))) return []
   return [
     {
       id: 'enforcement',
       title: t`Test that network policies are enforced`,
       note: t`This runs two busybox pods in a temporary namespace, and must print BLOCKED. OPEN means that the host cluster ignores network policies, so tenants are not isolated.`,
       commands: [buildTestCommands()],
-      isInside: false,
+      runsInVirtualCluster: false,
     },
   ]
 }

@@ -1,4 +1,4 @@
-import type { Cluster } from '../../config.ts'
+import type { StatedClusterFacts } from '../../config.ts'
 import {
   cloudDiskDrivers,
   googleMachines,
@@ -21,7 +21,7 @@ import type { HostFacts, HostStorageClass } from '../host/host-facts.ts'
 
 /** What is known about a host cluster: the answers of the user, and what was read. */
 export interface KnownHost {
-  readonly cluster: Pick<Cluster, 'platform' | 'kubeVersion'>
+  readonly cluster: Pick<StatedClusterFacts, 'platform' | 'kubeVersion'>
   readonly host?: HostFacts | null | undefined
 }
 
@@ -183,7 +183,7 @@ export function hasUsableDefaultClass({ cluster, host }: KnownHost): boolean {
  */
 export function isZoneRedundant(
   name: string,
-  { cluster, host }: KnownHost & { readonly cluster: Pick<Cluster, 'zones'> },
+  { cluster, host }: KnownHost & { readonly cluster: Pick<StatedClusterFacts, 'zones'> },
 ): boolean {
   const storageClass = findHostStorageClass(name, host)
   // Azure's zone-redundant disk types end in `_ZRS`. Without a type, we go by the built-in classes of AKS.

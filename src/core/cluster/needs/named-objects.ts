@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { formatCommand, type Option } from '../../text/shell/command.ts'
+import { formatCommandText, type ShellOption } from '../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findSleepSection } from '../topology/sleep.ts'
 import { type HostCheck, buildClusterObjectCheck, buildNamespacedObjectCheck } from './check.ts'
@@ -13,7 +13,7 @@ import { type HostCheck, buildClusterObjectCheck, buildNamespacedObjectCheck } f
 const isObjectName = (text: string): boolean => /^[a-z0-9](?:[-.a-z0-9]*[a-z0-9])?$/.test(text)
 
 const hasPrivateNodes = (values: JsonObject): boolean =>
-  read.word(values, ['privateNodes', 'enabled']) === 'true'
+  read.switchAsString(values, ['privateNodes', 'enabled']) === 'true'
 
 /**
  * Checks for the object `namespace/name`, or for the namespace of `namespace/*`. The namespace of the release
@@ -34,7 +34,7 @@ function listSourceChecks(kind: string, source: string, release: Release): reado
       ...(!isReleaseNamespace && { id: `${namespace}/${check.id}` }),
       // Istio has a kind with the same name.
       ...(kind === 'Gateway' && {
-        command: formatCommand('kubectl get', `gateways.gateway.networking.k8s.io/${name}`, [
+        command: formatCommandText('kubectl get', `gateways.gateway.networking.k8s.io/${name}`, [
           '--namespace',
           namespace,
         ]),
@@ -52,13 +52,13 @@ const kindPerSyncSection = { secrets: 'Secret', configMaps: 'ConfigMap', gateway
 export function listSourceObjectChecks(values: JsonObject, release: Release): readonly HostCheck[] {
   if (hasPrivateNodes(values)) return []
   const syncedObjectChecks = Object.entries(kindPerSyncSection).flatMap(([key, kind]) => {
-    const section = read.map(values, ['sync', 'fromHost', key])
-    const sources = read.flag(section, ['enabled']) ? read.map(section, ['mappings', 'byName']) : {}
+    const section = read.object(values, ['sync', 'fromHost', key])
+    const sources = read.isTrue(section, ['enabled']) ? read.object(section, ['mappings', 'byName']) : {}
     return Object.keys(sources).flatMap((source) => listSourceChecks(kind, source, release))
   })
   const serviceChecks = read
-    .maps(values, splitDottedPath('networking.replicateServices.fromHost'))
-    .flatMap((service) => listSourceChecks('Service', read.text(service, ['from']), release))
+    .objectList(values, splitDottedPath('networking.replicateServices.fromHost'))
+    .flatMap((service) => listSourceChecks('Service', read.string(service, ['from']), release))
   return [
     ...syncedObjectChecks,
     ...serviceChecks,
@@ -68,8 +68,8 @@ export function listSourceObjectChecks(values: JsonObject, release: Release): re
 
 function listPlatformKeyChecks(values: JsonObject, release: Release): readonly HostCheck[] {
   const readApiKeySetting = (key: string): string =>
-    read.text(values, ['platform', 'apiKey', key]) ||
-    read.text(values, ['external', 'platform', 'apiKey', key])
+    read.string(values, ['platform', 'apiKey', key]) ||
+    read.string(values, ['external', 'platform', 'apiKey', key])
   const name = readApiKeySetting('secretName') || 'vcluster-platform-api-key'
   const namespace = readApiKeySetting('namespace') || release.namespace
   return listSourceChecks('Secret', `${namespace}/${name}`, release).map((check) => ({
@@ -83,14 +83,17 @@ function listPlatformKeyChecks(values: JsonObject, release: Release): readonly H
  * Service that exists, but may delete it.
  */
 export const listFreeServiceNameChecks = (values: JsonObject, { namespace }: Release): readonly HostCheck[] =>
-  (hasPrivateNodes(values) ? [] : read.maps(values, splitDottedPath('networking.replicateServices.toHost')))
-    .map((service) => read.text(service, ['to']))
+  (hasPrivateNodes(values)
+    ? []
+    : read.objectList(values, splitDottedPath('networking.replicateServices.toHost'))
+  )
+    .map((service) => read.string(service, ['to']))
     .filter(isObjectName)
     .map((name) => ({
       id: `servicename/${name}`,
-      needs: { kind: 'ServiceName', namespace, name },
+      requiredObject: { kind: 'ServiceName', namespace, name },
       title: t`No other Service in ${namespace} is called ${name}`,
-      command: formatCommand('kubectl get', 'services', ['--namespace', namespace]),
+      command: formatCommandText('kubectl get', 'services', ['--namespace', namespace]),
     }))
 
 /**
@@ -98,27 +101,27 @@ export const listFreeServiceNameChecks = (values: JsonObject, { namespace }: Rel
  * can reach their repositories.
  */
 export const listChartDownloadChecks = (values: JsonObject): readonly HostCheck[] =>
-  read.maps(values, splitDottedPath('experimental.deploy.vcluster.helm')).flatMap((entry) => {
-    const name = read.text(entry, ['chart', 'name'])
-    const version = read.scalar(entry, ['chart', 'version'])
+  read.objectList(values, splitDottedPath('experimental.deploy.vcluster.helm')).flatMap((entry) => {
+    const name = read.string(entry, ['chart', 'name'])
+    const version = read.scalarAsString(entry, ['chart', 'version'])
     // An address can contain credentials, so everything up to an `@` is removed, and so are the query and a
     // trailing slash.
     const repo = read
-      .text(entry, ['chart', 'repo'])
+      .string(entry, ['chart', 'repo'])
       .replace(/\/\/.*@/s, '//')
       .replace(/\/?(?:[?#].*)?$/s, '')
     const isRepoUrl = /^(?:https?|oci):\/\/\S+$/.test(repo)
     // A `bundle` contains the chart itself, so nothing is downloaded.
-    if (!isObjectName(name) || !isRepoUrl || read.text(entry, ['bundle'])) return []
-    const source: readonly (string | Option)[] = repo.startsWith('oci:')
+    if (!isObjectName(name) || !isRepoUrl || read.string(entry, ['bundle'])) return []
+    const source: readonly (string | ShellOption)[] = repo.startsWith('oci:')
       ? [`${repo}/${name}`]
       : [name, ['--repo', repo]]
     return [
       {
         id: `chart/${repo}/${name}`,
-        needs: { kind: 'Chart', namespace: null, name },
+        requiredObject: { kind: 'Chart', namespace: null, name },
         title: t`The control plane can download the chart ${name} (the command only tries it from your machine)`,
-        command: formatCommand(
+        command: formatCommandText(
           'helm show chart',
           ...source,
           ...(version ? [['--version', version] as const] : []),

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { findPinnedNode } from '../topology/placement.ts'
+import { findPinnedNodeName } from '../topology/placement.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { sumPodRequests } from '../footprint/footprint.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../text/formats/quantity.ts'
@@ -19,7 +19,7 @@ export interface NodeFit {
   readonly unfitNodesByReason: ReadonlyMap<string, readonly HostNode[]>
 }
 
-type Pods = Pick<Workload, 'pod' | 'containers' | 'initContainers'>
+type Pods = Pick<Workload, 'podSpec' | 'containers' | 'initContainers'>
 
 /**
  * Sorts the host cluster's nodes by whether they can run the pods. Unknown properties never rule a node out.
@@ -30,16 +30,16 @@ export function findFittingNodes({ nodes }: HostFacts, pods: Pods): NodeFit | nu
   // Without other nodes, pods run on the control-plane nodes of the host.
   const hasWorkers = nodes.some(({ isControlPlane }) => !isControlPlane)
   // The label requirements of the pods, as alternatives: a node must meet one of them.
-  const needs = listNodeRequirements(pods.pod)
+  const needs = listNodeRequirements(pods.podSpec)
   const requests = sumPodRequests(pods)
   // The facts lack the label kubernetes.io/hostname. It usually equals the node's name, so a pin that matches
   // no name is ignored.
-  const pinnedNode = nodes.find(({ name }) => name === findPinnedNode(pods))
+  const pinnedNode = nodes.find(({ name }) => name === findPinnedNodeName(pods))
   const findReason = (node: HostNode): string | null => {
     const state = describeUnusableState(node)
     if (state !== null) return state
     if (pinnedNode && node !== pinnedNode) return t`pinned to ${pinnedNode.name}`
-    const taint = describeBlockingTaint(node, read.maps(pods.pod, ['tolerations']), hasWorkers)
+    const taint = describeBlockingTaint(node, read.objectList(pods.podSpec, ['tolerations']), hasWorkers)
     if (taint !== null) return taint
     if (needs.length > 0 && needs.every((alternative) => meetsLabels(node, alternative) === false))
       return describeWrongLabels(node, needs)
@@ -63,8 +63,8 @@ export const isTolerated = ({ key, effect }: Taint, tolerations: readonly JsonOb
   tolerations.some(
     (toleration) =>
       // A toleration without a key or an effect matches all.
-      ['', key].includes(read.text(toleration, ['key'])) &&
-      ['', effect].includes(read.text(toleration, ['effect'])),
+      ['', key].includes(read.string(toleration, ['key'])) &&
+      ['', effect].includes(read.string(toleration, ['effect'])),
   )
 
 /** The taint that keeps the pods away. */
@@ -102,5 +102,5 @@ function describeMissingResources(
 }
 
 /** Whether no node can ever match the selector together with the affinity. */
-export const hasContradictoryNodeRules = ({ pod }: Pick<Workload, 'pod'>): boolean =>
-  listNodeRequirements(pod).every((needs) => findContradictedLabel(needs) !== undefined)
+export const hasContradictoryNodeRules = ({ podSpec }: Pick<Workload, 'podSpec'>): boolean =>
+  listNodeRequirements(podSpec).every((needs) => findContradictedLabel(needs) !== undefined)

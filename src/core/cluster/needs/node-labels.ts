@@ -1,6 +1,6 @@
 import { groupItems } from '../../text/values/group-by.ts'
 import type { HostNode } from '../host/host-facts.ts'
-import type { LabelNeed } from './check.ts'
+import type { LabelRequirement } from './check.ts'
 
 // Evaluates node selectors and node affinity against the nodes of the host cluster. Only a few labels of a
 // node are known, so an answer can also be "unknown".
@@ -26,13 +26,16 @@ export function readNodeLabel(node: HostNode, key: string): string | null | unde
 }
 
 /** Whether a node meets all requirements for its labels; null if that is not known. */
-export function meetsLabels(node: HostNode, needs: readonly LabelNeed[]): boolean | null {
+export function meetsLabels(node: HostNode, needs: readonly LabelRequirement[]): boolean | null {
   const answers = needs.map((need) => meetsLabel(readNodeLabel(node, need.key), need))
   if (answers.includes(false)) return false
   return answers.includes(null) ? null : true
 }
 
-function meetsLabel(value: string | null | undefined, { operator, values }: LabelNeed): boolean | null {
+function meetsLabel(
+  value: string | null | undefined,
+  { operator, values }: LabelRequirement,
+): boolean | null {
   // `Gt` and `Lt` compare with an integer, and match no node without one.
   const isComparison = operator === 'Gt' || operator === 'Lt'
   if (isComparison && !/^[+-]?\d+$/.test(values[0] ?? '')) return false
@@ -59,7 +62,7 @@ function meetsLabel(value: string | null | undefined, { operator, values }: Labe
  * The label for which no value meets all requirements, as with `pool in (a)` beside `pool notin (a)`;
  * undefined if there is none.
  */
-export function findContradictedLabel(needs: readonly LabelNeed[]): string | undefined {
+export function findContradictedLabel(needs: readonly LabelRequirement[]): string | undefined {
   const needsPerKey = groupItems(needs, ({ key }) => key)
   for (const [key, keyNeeds] of needsPerKey) {
     // Only a value that the first `In` lists can meet all requirements.

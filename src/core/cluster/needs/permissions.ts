@@ -3,8 +3,8 @@ import type { Manifest } from '../../chart/render/chart.ts'
 import { findControlPlaneWorkload } from '../topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { formatCommand } from '../../text/shell/command.ts'
-import { splitDottedPath, read, unset } from '../../text/values/tree.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
+import { splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
 
 // If the values turn off the chart's Role or ClusterRole, the user must give the control plane its
@@ -21,8 +21,8 @@ export const lacksClusterRole = (
   { effective, overrides }: { readonly effective: JsonObject; readonly overrides: JsonObject },
   render: (overrides: JsonObject) => readonly JsonObject[],
 ): boolean =>
-  read.word(effective, clusterRoleEnabledPath) === 'false' &&
-  render(unset(overrides, clusterRoleEnabledPath)).some(({ kind }) => kind === 'ClusterRole')
+  read.switchAsString(effective, clusterRoleEnabledPath) === 'false' &&
+  render(unsetAtPath(overrides, clusterRoleEnabledPath)).some(({ kind }) => kind === 'ClusterRole')
 
 interface RenderedRbac {
   readonly manifests: readonly Manifest[]
@@ -37,7 +37,7 @@ interface RenderedRbac {
  */
 export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Release): readonly HostCheck[] {
   const { manifests, effective } = rendered
-  const account = read.scalar(findControlPlaneWorkload(manifests)?.pod, ['serviceAccountName'])
+  const account = read.scalarAsString(findControlPlaneWorkload(manifests)?.podSpec, ['serviceAccountName'])
   if (account === '') return []
   // The user may create the binding among their own manifests in the values.
   const hasUserBinding = (kind: string): boolean =>
@@ -45,23 +45,30 @@ export function listRbacBindingChecks(rendered: RenderedRbac, { namespace }: Rel
       ({ source, object }) =>
         source === 'templates/manifests.yaml' &&
         object?.['kind'] === kind &&
-        read.maps(object, ['subjects']).some((subject) => read.scalar(subject, ['name']) === account),
+        read
+          .objectList(object, ['subjects'])
+          .some((subject) => read.scalarAsString(subject, ['name']) === account),
     )
-  const hasRole = read.word(effective, ['rbac', 'role', 'enabled']) !== 'false'
+  const hasRole = read.switchAsString(effective, ['rbac', 'role', 'enabled']) !== 'false'
   const checks: HostCheck[] = []
   if (!hasRole && !hasUserBinding('RoleBinding'))
     checks.push({
       id: `rolebinding/${account}`,
-      needs: { kind: 'RoleBinding', namespace, name: '', subject: account },
+      requiredObject: { kind: 'RoleBinding', namespace, name: '', subject: account },
       title: t`A RoleBinding of your own gives the service account ${account} its permissions in ${namespace}`,
-      command: formatCommand('kubectl get', 'rolebindings', ['--output', 'wide'], ['--namespace', namespace]),
+      command: formatCommandText(
+        'kubectl get',
+        'rolebindings',
+        ['--output', 'wide'],
+        ['--namespace', namespace],
+      ),
     })
   if (rendered.lacksClusterRole === true && !hasUserBinding('ClusterRoleBinding'))
     checks.push({
       id: `clusterrolebinding/${account}`,
-      needs: { kind: 'ClusterRoleBinding', namespace: null, name: '', subject: account },
+      requiredObject: { kind: 'ClusterRoleBinding', namespace: null, name: '', subject: account },
       title: t`A ClusterRoleBinding of your own gives the service account ${account} its permissions`,
-      command: formatCommand('kubectl get', 'clusterrolebindings', ['--output', 'wide']),
+      command: formatCommandText('kubectl get', 'clusterrolebindings', ['--output', 'wide']),
     })
   return checks
 }

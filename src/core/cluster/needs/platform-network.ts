@@ -2,8 +2,8 @@ import { t } from '../../../i18n/index.ts'
 import { getPlatformFacts } from '../../chart/facts/platform.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { hasLoadBalancer, mayUseCloudIdentity } from '../topology/cloud-use.ts'
-import { type HostCheck, buildSoftwareCheck } from './check.ts'
-import type { FeatureItemLister } from './prerequisites.ts'
+import { type HostCheck, buildKubectlGetCheck } from './check.ts'
+import type { ListFromValues } from './prerequisites.ts'
 
 // Checks for the network of the host cluster that depend on its platform. The user verifies them before the
 // installation.
@@ -13,13 +13,13 @@ import type { FeatureItemLister } from './prerequisites.ts'
  * port on the nodes themselves, so the port must be free. Source: k3s-io/docs
  * networking/networking-services.md.
  */
-export const listLoadBalancerChecks: FeatureItemLister<HostCheck> = (values, { cluster: { platform } }) => {
+export const listLoadBalancerChecks: ListFromValues<HostCheck> = (values, { cluster: { platform } }) => {
   if (platform === null || getPlatformFacts(platform).isCloud || !hasLoadBalancer(values)) return []
   const title =
     platform === 'k3s'
       ? t`No other load balancer, such as that of Traefik, uses the port of the API`
       : t`Services of type LoadBalancer get an address`
-  return [buildSoftwareCheck('load-balancer', title, 'services', ['--all-namespaces'])]
+  return [buildKubectlGetCheck('load-balancer', title, 'services', ['--all-namespaces'])]
 }
 
 /**
@@ -27,15 +27,15 @@ export const listLoadBalancerChecks: FeatureItemLister<HostCheck> = (values, { c
  * keeps the node's own credentials from them, so every node pool needs it.
  */
 const buildMetadataServerCheck = (): HostCheck =>
-  buildSoftwareCheck('gke-metadata-server', t`Workload Identity is enabled on every node pool`, 'nodes', [
+  buildKubectlGetCheck('gke-metadata-server', t`Workload Identity is enabled on every node pool`, 'nodes', [
     '--label-columns',
     'iam.gke.io/gke-metadata-server-enabled',
   ])
 
 /** On GKE, checks for Workload Identity if pods may use a cloud identity. */
-export const listCloudIdentityChecks: FeatureItemLister<HostCheck> = (values, { cluster }) =>
+export const listCloudIdentityChecks: ListFromValues<HostCheck> = (values, { cluster }) =>
   cluster.platform === 'gke' &&
-  !read.flag(values, splitDottedPath('privateNodes.enabled')) &&
+  !read.isTrue(values, splitDottedPath('privateNodes.enabled')) &&
   mayUseCloudIdentity(values)
     ? [buildMetadataServerCheck()]
     : []

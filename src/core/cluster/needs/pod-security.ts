@@ -27,7 +27,7 @@ export function findPodSecurityFaults(
 ): readonly string[] {
   if (level !== 'baseline' && level !== 'restricted') return []
   const containers = ['initContainers', 'containers', 'ephemeralContainers'].flatMap((key) =>
-    read.maps(pod, [key]),
+    read.objectList(pod, [key]),
   )
   const faults = [
     ...findBaselineFaults(pod, containers),
@@ -44,12 +44,14 @@ export const isFixedBySecurityContexts = (fault: string): boolean =>
   /^(?:runAs|allowPrivilegeEscalation|seccompProfile|capabilities)/.test(fault)
 
 function findBaselineFaults(pod: JsonObject, containers: readonly JsonObject[]): readonly string[] {
-  const ports = containers.flatMap((container) => read.maps(container, ['ports']))
+  const ports = containers.flatMap((container) => read.objectList(container, ['ports']))
   return [
     ...['hostNetwork', 'hostPID', 'hostIPC'].filter((key) => pod[key] === true),
-    ...(read.maps(pod, ['volumes']).some((volume) => volume['hostPath'] !== undefined) ? ['hostPath'] : []),
+    ...(read.objectList(pod, ['volumes']).some((volume) => volume['hostPath'] !== undefined)
+      ? ['hostPath']
+      : []),
     ...(ports.some((port) => (read.number(port, ['hostPort']) ?? 0) > 0) ? ['hostPort'] : []),
-    ...(containers.some((container) => read.flag(container, ['securityContext', 'privileged']))
+    ...(containers.some((container) => read.isTrue(container, ['securityContext', 'privileged']))
       ? ['privileged']
       : []),
     ...listAddedCapabilities(containers).filter((name) => !baselineCapabilities.includes(name)),
@@ -66,20 +68,20 @@ function findRestrictedFaults(
   containers: readonly JsonObject[],
   fillsMissingFields: boolean,
 ): readonly string[] {
-  const contexts = containers.map((container) => read.map(container, ['securityContext']))
+  const contexts = containers.map((container) => read.object(container, ['securityContext']))
   /** The value that counts: that of the container, else that of the pod. */
   const readEffective = (key: string) =>
-    contexts.map((context) => context[key] ?? read.map(pod, ['securityContext'])[key])
+    contexts.map((context) => context[key] ?? read.object(pod, ['securityContext'])[key])
   /** Whether any container has a wrong value. A missing one is fine if the platform fills it in. */
   const isWrong = (fieldValues: readonly unknown[], isRight: (value: unknown) => boolean): boolean =>
     fieldValues.some((value) => !(value === undefined && fillsMissingFields) && !isRight(value))
   // In both lists, a missing field stays undefined, so that `isWrong` can recognise it.
-  const profiles = readEffective('seccompProfile').map((profile) => profile && read.text(profile, ['type']))
+  const profiles = readEffective('seccompProfile').map((profile) => profile && read.string(profile, ['type']))
   const drops = contexts.map(
     (context) => context['capabilities'] && read.list(context, ['capabilities', 'drop']),
   )
   const forbiddenVolumeTypes = read
-    .maps(pod, ['volumes'])
+    .objectList(pod, ['volumes'])
     .flatMap((volume) =>
       Object.keys(volume).filter((key) => key !== 'name' && !restrictedVolumes.includes(key)),
     )

@@ -12,14 +12,14 @@ export interface PostInstallStep {
   readonly note: string
   readonly commands: readonly string[]
   /** Whether kubectl must point to the virtual cluster. */
-  readonly isInside: boolean
+  readonly runsInVirtualCluster: boolean
 }
 
 /**
  * A function that lists the checks or steps of one feature. It is called for every config, so it must return
  * none if the feature is off.
  */
-export type FeatureItemLister<CheckOrStep> = (
+export type ListFromValues<CheckOrStep> = (
   effectiveValues: JsonObject,
   config: Pick<Config, 'release' | 'cluster'>,
 ) => readonly CheckOrStep[]
@@ -28,11 +28,11 @@ export type FeatureItemLister<CheckOrStep> = (
  * What a feature adds to the installation instructions. Objects that the manifests refer to, such as a Secret
  * of a pod, are found automatically and need not be listed.
  */
-export interface Prerequisites {
+export interface InstallContributions {
   /**
    * Lists what the host cluster must have. The instructions verify each object, or create it first if the
    * check comes with commands that are always needed.
    */
-  readonly host?: FeatureItemLister<HostCheck>
-  readonly install?: FeatureItemLister<PostInstallStep>
+  readonly listHostChecks?: ListFromValues<HostCheck>
+  readonly listPostInstallSteps?: ListFromValues<PostInstallStep>
 }

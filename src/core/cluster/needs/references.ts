@@ -1,13 +1,13 @@
 import { listAllContainers, type Workload } from '../topology/workloads.ts'
 import type { Release } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { formatCommand } from '../../text/shell/command.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import {
   buildClusterObjectCheck,
   type HostCheck,
   buildNamespacedObjectCheck,
-  toPreparationHelp,
+  buildHowToCreateHelp,
   buildSecretCheck,
 } from './check.ts'
 
@@ -57,12 +57,12 @@ function choosePlaceholder(secretName: string, key: string): string {
 
 /** The objects and classes without which a pod is not created, or does not start. */
 export function listPodReferenceChecks(workload: Workload, input: ReferenceInput): readonly HostCheck[] {
-  const { pod } = workload
-  const namespace = read.text(workload.object, ['metadata', 'namespace']) || input.release.namespace
-  const priority = read.text(pod, ['priorityClassName'])
-  const runtime = read.text(pod, ['runtimeClassName'])
-  const account = read.scalar(pod, ['serviceAccountName'])
-  const drivers = read.list(pod, ['volumes']).map((volume) => read.text(volume, ['csi', 'driver']))
+  const { podSpec } = workload
+  const namespace = read.string(workload.object, ['metadata', 'namespace']) || input.release.namespace
+  const priority = read.string(podSpec, ['priorityClassName'])
+  const runtime = read.string(podSpec, ['runtimeClassName'])
+  const account = read.scalarAsString(podSpec, ['serviceAccountName'])
+  const drivers = read.list(podSpec, ['volumes']).map((volume) => read.string(volume, ['csi', 'driver']))
   return [
     ...(priority === '' ? [] : [buildClusterObjectCheck('PriorityClass', priority)]),
     ...(runtime === '' ? [] : [buildClusterObjectCheck('RuntimeClass', runtime)]),
@@ -77,7 +77,7 @@ export function listPodReferenceChecks(workload: Workload, input: ReferenceInput
           )
         : buildNamespacedObjectCheck(kind, name, namespace, keys),
     ),
-    ...listPullSecretChecks(pod, input, namespace),
+    ...listPullSecretChecks(podSpec, input, namespace),
   ]
 }
 
@@ -89,7 +89,7 @@ interface Reference {
 
 /** The objects that the volumes and variables of a pod need, each once with all of its keys. */
 function listReferences(workload: Workload): readonly Reference[] {
-  const volumes = read.list(workload.pod, ['volumes'])
+  const volumes = read.list(workload.podSpec, ['volumes'])
   const referrers = [
     ...volumes,
     ...volumes.flatMap((volume) => read.list(volume, ['projected', 'sources'])),
@@ -101,12 +101,16 @@ function listReferences(workload: Workload): readonly Reference[] {
   const referencesById = new Map<string, Reference>()
   for (const referrer of referrers)
     for (const { kind, source, name: field } of referenceFields) {
-      const reference = read.map(referrer, source)
-      const name = read.scalar(reference, [field])
+      const reference = read.object(referrer, source)
+      const name = read.scalarAsString(reference, [field])
       if (name === '' || reference['optional'] === true) continue
       const id = `${kind}/${name}`
-      const items = read.list(reference, ['items']).map((item) => read.scalar(item, ['key']))
-      const keys = [...(referencesById.get(id)?.keys ?? []), read.scalar(reference, ['key']), ...items]
+      const items = read.list(reference, ['items']).map((item) => read.scalarAsString(item, ['key']))
+      const keys = [
+        ...(referencesById.get(id)?.keys ?? []),
+        read.scalarAsString(reference, ['key']),
+        ...items,
+      ]
       referencesById.set(id, { kind, name, keys: [...new Set(keys)].filter((key) => key !== '').toSorted() })
     }
   return [...referencesById.values()]
@@ -126,7 +130,7 @@ const listPullSecretChecks = (
 ): readonly HostCheck[] =>
   read
     .list(podOrAccount, ['imagePullSecrets'])
-    .map((secret) => read.scalar(secret, ['name']))
+    .map((secret) => read.scalarAsString(secret, ['name']))
     .filter((name) => name !== '')
     .map((name) => buildPullSecretCheck(name, input, namespace))
 
@@ -138,8 +142,8 @@ const buildPullSecretCheck = (
   ...buildNamespacedObjectCheck('Secret', name, namespace),
   // A running virtual cluster may have the Secret already, so only a new one gets the command to create it.
   ...(!release.isUpgrade && {
-    help: toPreparationHelp(
-      formatCommand(
+    help: buildHowToCreateHelp(
+      formatCommandText(
         'kubectl create secret docker-registry',
         name,
         ['--docker-server', registry],

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { listAllContainers, type Workload } from '../topology/workloads.ts'
-import { formatCommand } from '../../text/shell/command.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
 
@@ -20,7 +20,7 @@ interface Registry {
 export function findPrivateRegistries(workloads: readonly Workload[]): readonly Registry[] {
   const registries = workloads
     .flatMap(listAllContainers)
-    .map((container) => read.text(container, ['image']))
+    .map((container) => read.string(container, ['image']))
     .flatMap((image) => {
       // The first part of an image is a host if it has a dot or a port, or is `localhost`:
       // `registry.example.com/app`.
@@ -35,9 +35,9 @@ export function findPrivateRegistries(workloads: readonly Workload[]): readonly 
 /** Builds the check that a registry has the images. `copyCommands` copy them there, and may be empty. */
 export const buildRegistryCheck = ({ host, image }: Registry, copyCommands: string): HostCheck => ({
   id: `registry/${host}`,
-  needs: { kind: 'Registry', namespace: null, name: host },
+  requiredObject: { kind: 'Registry', namespace: null, name: host },
   title: t`${host} contains the images of vCluster`,
-  command: formatCommand('docker manifest inspect', image),
+  command: formatCommandText('docker manifest inspect', image),
   ...(copyCommands !== '' && {
     help: { label: t`How to copy them`, kind: 'preparation' as const, text: copyCommands },
   }),

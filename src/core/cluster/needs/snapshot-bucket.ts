@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import type { Config, Release } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, formatCommand, type Option } from '../../text/shell/command.ts'
-import { commandLines } from '../../text/shell/compose.ts'
+import { buildShellCommand, formatCommandText, type ShellOption } from '../../text/shell/command.ts'
+import { joinCommandLines } from '../../text/shell/compose.ts'
 import { getControlPlaneAccountName, findSettingNeedingPodIdentity } from '../topology/cloud-use.ts'
-import { type HostCheck, buildSoftwareCheck } from './check.ts'
+import { type HostCheck, buildKubectlGetCheck } from './check.ts'
 
 // Builds the checks for backups to cloud storage: the bucket exists, and the control plane may write to it.
 
@@ -38,15 +38,15 @@ function parseBucketUrl(url: string): Bucket | null {
 
 const buildBucketCheck = ({ name }: Bucket): HostCheck => ({
   id: `bucket/${name}`,
-  needs: { kind: 'Bucket', namespace: null, name },
+  requiredObject: { kind: 'Bucket', namespace: null, name },
   title: t`The S3 bucket ${name} exists`,
-  command: formatCommand('aws s3api head-bucket', ['--bucket', name]),
-  expected: t`It should print no error.`,
+  command: formatCommandText('aws s3api head-bucket', ['--bucket', name]),
+  expectedOutput: t`It should print no error.`,
   help: {
     title: t`Create the bucket ${name}`,
     label: t`Replace REGION.`,
     kind: 'commands',
-    text: formatCommand('aws s3 mb', `s3://${name}`, ['--region', 'REGION']),
+    text: formatCommandText('aws s3 mb', `s3://${name}`, ['--region', 'REGION']),
   },
 })
 
@@ -72,8 +72,8 @@ const buildAccessPolicy = ({ name, folder }: Bucket): JsonObject => ({
  * @checked 2026-12-27
  */
 function buildIamRoleCheck(bucket: Bucket, account: string, { name, namespace }: Release): HostCheck {
-  const cluster: Option = ['--cluster', 'CLUSTER']
-  const subject: readonly Option[] = [
+  const cluster: ShellOption = ['--cluster', 'CLUSTER']
+  const subject: readonly ShellOption[] = [
     cluster,
     ['--namespace', namespace],
     ['--service-account-name', account],
@@ -82,22 +82,22 @@ function buildIamRoleCheck(bucket: Bucket, account: string, { name, namespace }:
   const policy = `CLUSTER-${namespace}-${name}`
   return {
     id: `snapshot-role/${bucket.name}`,
-    needs: { kind: 'Software', namespace: null, name: 'snapshot-role' },
+    requiredObject: { kind: 'Software', namespace: null, name: 'snapshot-role' },
     title: t`The service account ${account} has an IAM role that can write to ${bucket.name} (replace CLUSTER)`,
-    command: formatCommand('eksctl get podidentityassociation', ...subject),
-    expected: t`You should see an association with the ARN of the role.`,
+    command: formatCommandText('eksctl get podidentityassociation', ...subject),
+    expectedOutput: t`You should see an association with the ARN of the role.`,
     help: {
       title: t`Create the IAM role for snapshots`,
       label: t`Replace CLUSTER and ACCOUNT. Skip the first command if the cluster already has the Pod Identity agent.`,
       kind: 'commands',
-      text: commandLines(
-        command('eksctl create addon', cluster, ['--name', 'eks-pod-identity-agent']),
-        command(
+      text: joinCommandLines(
+        buildShellCommand('eksctl create addon', cluster, ['--name', 'eks-pod-identity-agent']),
+        buildShellCommand(
           'aws iam create-policy',
           ['--policy-name', policy],
           ['--policy-document', JSON.stringify(buildAccessPolicy(bucket))],
         ),
-        command('eksctl create podidentityassociation', ...subject, [
+        buildShellCommand('eksctl create podidentityassociation', ...subject, [
           '--permission-policy-arns',
           `arn:aws:iam::ACCOUNT:policy/${policy}`,
         ]),
@@ -107,7 +107,7 @@ function buildIamRoleCheck(bucket: Bucket, account: string, { name, namespace }:
 }
 
 const buildIdentityCheck = (account: string): HostCheck =>
-  buildSoftwareCheck(
+  buildKubectlGetCheck(
     'snapshot-identity',
     t`Backups have no credentials Secret, so the cloud must trust the service account ${account} of this issuer`,
     ['--raw', '/.well-known/openid-configuration'],

@@ -6,7 +6,7 @@ import { hasSnapshotKey } from '../topology/cloud-use.ts'
 import { paths } from '../topology/paths.ts'
 import { findSnapshotSection } from '../topology/snapshots.ts'
 import { type HostCheck, buildNamespacedObjectCheck, buildSecretCheck } from './check.ts'
-import type { FeatureItemLister } from './prerequisites.ts'
+import type { ListFromValues } from './prerequisites.ts'
 import { awsKeyPlaceholders, listCloudStorageChecks } from './snapshot-bucket.ts'
 
 // Builds the checks that the host cluster has what vCluster's scheduled snapshots need.
@@ -22,14 +22,14 @@ const secretKeys = new Map<string, Readonly<Record<string, string>>>([
 ])
 
 /** The Secret, bucket or volume claim that scheduled snapshots need. */
-export const listSnapshotChecks: FeatureItemLister<HostCheck> = (values, config) => {
+export const listSnapshotChecks: ListFromValues<HostCheck> = (values, config) => {
   const { release } = config
   const section = findSnapshotSection(values)
   if (!section) return []
-  const type = read.text(values, [...section, 'storage', 'type'])
-  const storage = read.map(values, [...section, 'storage', type])
-  if (type === 'container') return listClaimChecks(values, read.text(storage, ['volume', 'name']), release)
-  const url = read.text(storage, ['url']) || read.text(storage, ['blobUrl'])
+  const type = read.string(values, [...section, 'storage', 'type'])
+  const storage = read.object(values, [...section, 'storage', type])
+  if (type === 'container') return listClaimChecks(values, read.string(storage, ['volume', 'name']), release)
+  const url = read.string(storage, ['url']) || read.string(storage, ['blobUrl'])
   const hasKey = hasSnapshotKey(values, type)
   // The parameter `url` names an S3 server other than Amazon's.
   const hasOwnServer = /[?&]url=/.test(url)
@@ -40,8 +40,8 @@ export const listSnapshotChecks: FeatureItemLister<HostCheck> = (values, config)
 }
 
 function listCredentialChecks(type: string, storage: JsonObject, release: Release): readonly HostCheck[] {
-  const name = read.text(storage, ['credential', 'secretName'])
-  const namespace = read.text(storage, ['credential', 'secretNamespace']) || release.namespace
+  const name = read.string(storage, ['credential', 'secretName'])
+  const namespace = read.string(storage, ['credential', 'secretNamespace']) || release.namespace
   if (!parseDnsSubdomain(name).ok || !parseDnsLabel(namespace).ok) return []
   const keys = secretKeys.get(type)
   // Only a new installation gets the command that creates the Secret.
@@ -56,7 +56,7 @@ function listCredentialChecks(type: string, storage: JsonObject, release: Releas
  */
 function listClaimChecks(values: JsonObject, name: string, { namespace }: Release): readonly HostCheck[] {
   const isInPod =
-    name === 'data' || read.maps(values, paths.addVolumes).some((volume) => volume['name'] === name)
+    name === 'data' || read.objectList(values, paths.addVolumes).some((volume) => volume['name'] === name)
   return isInPod || !parseDnsSubdomain(name).ok
     ? []
     : [buildNamespacedObjectCheck('PersistentVolumeClaim', name, namespace)]

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { toWorkload } from '../topology/workloads.ts'
+import { readAsWorkload } from '../topology/workloads.ts'
 import { cloudDiskDrivers, hyperdiskClassName, guessDiskType } from '../../chart/facts/disks.ts'
 import {
   firstKubernetesVersions,
@@ -8,7 +8,7 @@ import {
   getPlatformFacts,
 } from '../../chart/facts/platform.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { formatCommand } from '../../text/shell/command.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import { type HostCheck, buildClusterObjectCheck } from './check.ts'
 import { detectEbsDriver, type KnownHost } from './fitting-class.ts'
@@ -19,9 +19,9 @@ import { detectEbsDriver, type KnownHost } from './fitting-class.ts'
 /** Storage classes of the volume claims; an empty string is the default class. */
 function listClaimedClasses(objects: readonly JsonObject[]): readonly string[] {
   const claims = objects.flatMap((object) =>
-    object['kind'] === 'PersistentVolumeClaim' ? [object] : toWorkload(object).claimTemplates,
+    object['kind'] === 'PersistentVolumeClaim' ? [object] : readAsWorkload(object).claimTemplates,
   )
-  return [...new Set(claims.map((claim) => read.text(claim, ['spec', 'storageClassName'])))]
+  return [...new Set(claims.map((claim) => read.string(claim, ['spec', 'storageClassName'])))]
 }
 
 /**
@@ -58,22 +58,22 @@ export function listStorageChecks(
 function buildEbsDriverCheck(driver: string | null): HostCheck {
   const rule = 'storageclass-eks-driver'
   if (driver === cloudDiskDrivers.ebsAutoMode)
-    return { ...buildClusterObjectCheck('CSIDriver', driver), rule }
+    return { ...buildClusterObjectCheck('CSIDriver', driver), ruleId: rule }
   return {
     ...buildClusterObjectCheck('CSIDriver', cloudDiskDrivers.ebsAddOn),
     ...(driver === null
       ? {
           title: t`An EBS CSI driver is installed, by Auto Mode or as an add-on`,
-          alternative: cloudDiskDrivers.ebsAutoMode,
-          command: formatCommand('kubectl get', 'csidrivers'),
+          autoModeDriverName: cloudDiskDrivers.ebsAutoMode,
+          command: formatCommandText('kubectl get', 'csidrivers'),
         }
       : { title: t`The EBS CSI driver is installed` }),
-    rule,
+    ruleId: rule,
     help: {
       title: t`Install ${cloudDiskDrivers.ebsAddOn}`,
       label: t`Not needed with Auto Mode. Replace CLUSTER and ACCOUNT.`,
       kind: 'commands',
-      text: `${formatCommand('eksctl utils associate-iam-oidc-provider', ['--cluster', 'CLUSTER'], ['--approve'])}\n${formatCommand(
+      text: `${formatCommandText('eksctl utils associate-iam-oidc-provider', ['--cluster', 'CLUSTER'], ['--approve'])}\n${formatCommandText(
         'eksctl create iamserviceaccount',
         ['--cluster', 'CLUSTER'],
         ['--namespace', 'kube-system'],
@@ -83,7 +83,7 @@ function buildEbsDriverCheck(driver: string | null): HostCheck {
         ['--approve'],
         ['--attach-policy-arn', 'arn:aws:iam::aws:policy/service-role/AmazonEBSCSIDriverPolicy'],
       )}
-${formatCommand(
+${formatCommandText(
   'eksctl create addon',
   ['--cluster', 'CLUSTER'],
   ['--name', 'aws-ebs-csi-driver'],
@@ -96,13 +96,13 @@ ${formatCommand(
 
 const buildDefaultClassCheck = (platform: Platform | null): HostCheck => ({
   id: 'storageclass',
-  needs: { kind: 'StorageClass', namespace: null, name: '' },
+  requiredObject: { kind: 'StorageClass', namespace: null, name: '' },
   title:
     platform === 'openshift'
       ? t`On bare metal, a default storage class was added`
       : t`The host cluster has a default storage class`,
-  command: formatCommand('kubectl get', 'storageclass'),
-  rule: 'storageclass-unset',
+  command: formatCommandText('kubectl get', 'storageclass'),
+  ruleId: 'storageclass-unset',
 })
 
 /**
@@ -110,7 +110,7 @@ const buildDefaultClassCheck = (platform: Platform | null): HostCheck => ({
  * `driver` is null if it is unknown whether EKS runs in Auto Mode; there are two manifests then.
  */
 function buildStorageClassCheck(name: string, platform: Platform | null, driver: string | null): HostCheck {
-  const check = { ...buildClusterObjectCheck('StorageClass', name), rule: 'storageclass-not-builtin' }
+  const check = { ...buildClusterObjectCheck('StorageClass', name), ruleId: 'storageclass-not-builtin' }
   const type = guessDiskType(name, platform)
   if (type !== 'gp3' && type !== hyperdiskClassName) return check
   const buildManifest = (provisioner: string): string => `apiVersion: storage.k8s.io/v1
@@ -126,5 +126,8 @@ allowVolumeExpansion: true
   const { ebsAddOn, ebsAutoMode } = cloudDiskDrivers
   const text = buildManifest(driver ?? `${ebsAddOn} # Auto Mode: ${ebsAutoMode}`)
   const other = driver === null && { label: t`Copy it for Auto Mode`, text: buildManifest(ebsAutoMode) }
-  return { ...check, help: { label: t`Copy its manifest`, kind: 'manifest', text, ...(other && { other }) } }
+  return {
+    ...check,
+    help: { label: t`Copy its manifest`, kind: 'manifest', text, ...(other && { otherHostVariant: other }) },
+  }
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
-import { minors } from '../../chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { emptyHostFacts } from '../../checks/engine/example-config.ts'
 import { defaultConfig } from '../../config.ts'
@@ -34,8 +34,8 @@ const ingresses = on('sync.toHost.ingresses')
 const service = { 'networking.replicateServices.fromHost': [{ from: 'shared/db', to: 'default/db' }] }
 const selected = { 'sync.fromHost.ingressClasses': { enabled: true, selector: { matchLabels: { a: 'b' } } } }
 
-test.each(endsOf(minors))('the defaults of chart %s need nothing', async (minor) => {
-  expect((await viewOf({}, {}, minor)).checks).toEqual([])
+test.each(endsOf(chartMinorsNewestFirst))('the defaults of chart %s need nothing', async (minor) => {
+  expect((await viewOf({}, {}, minor)).manualHostChecks).toEqual([])
 })
 
 test.each<[JsonObject, string]>([
@@ -69,17 +69,17 @@ test.each<[JsonObject, string]>([
     'helm show chart db --repo=https://example.com --version=1.0.0',
   ],
 ])('%j is checked with %s', async (places, command) => {
-  const { checks } = await viewOf(places)
-  expect(checks.map((check) => check.command.replaceAll(/ \\\n +/g, ' '))).toContain(command)
+  const { manualHostChecks } = await viewOf(places)
+  expect(manualHostChecks.map((check) => check.command.replaceAll(/ \\\n +/g, ' '))).toContain(command)
 })
 
 test('with private nodes, only charts are checked', async () => {
-  const { checks } = await viewOf({
+  const { manualHostChecks } = await viewOf({
     ...on('privateNodes'),
     ...on('policies.networkPolicy'),
     ...chart('oci://a.io'),
   })
-  expect(checks.map(({ needs }) => needs.kind)).toEqual(['Chart'])
+  expect(manualHostChecks.map(({ requiredObject }) => requiredObject.kind)).toEqual(['Chart'])
 })
 
 test.each<[string, JsonObject, Partial<HostFacts>, boolean | null]>([
@@ -97,9 +97,9 @@ test.each<[string, JsonObject, Partial<HostFacts>, boolean | null]>([
   ['the namespace of a Service', service, { namespaces: [{ name: 'shared' }] }, null],
   ['a Service without its namespace', service, { namespaces: [{ name: 'default' }] }, false],
 ])('answers %s', async (_, places, facts, isMet) => {
-  const { answers, checks } = await viewOf(places, facts)
-  expect(answers.map((answer) => answer.isMet)).toEqual([isMet])
-  expect(checks).toHaveLength(isMet ? 0 : 1)
+  const { hostCheckResults, manualHostChecks } = await viewOf(places, facts)
+  expect(hostCheckResults.map((answer) => answer.isMet)).toEqual([isMet])
+  expect(manualHostChecks).toHaveLength(isMet ? 0 : 1)
 })
 
 test('reports a missing runtime class of the workloads', async () => {

@@ -1,9 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import type { Platform } from '../../chart/facts/platform.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { formatCommand } from '../../text/shell/command.ts'
+import { formatCommandText } from '../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { type HostCheck, buildClusterObjectCheck, buildSoftwareCheck } from './check.ts'
+import { type HostCheck, buildClusterObjectCheck, buildKubectlGetCheck } from './check.ts'
 import { buildCrdCheck } from './custom-resources.ts'
 import { buildNetworkPolicyCheck } from './enforcement.ts'
 import {
@@ -17,7 +17,7 @@ import {
 // something there, such as an Ingress class or Istio. This file builds the checks for that.
 
 const isEnabled = (values: JsonObject, section: string): boolean =>
-  read.word(values, splitDottedPath(`${section}.enabled`)) === 'true'
+  read.switchAsString(values, splitDottedPath(`${section}.enabled`)) === 'true'
 
 /** Builds the check that any object of a kind exists, or one that the selector of a section matches. */
 function buildAnyObjectCheck(
@@ -26,33 +26,34 @@ function buildAnyObjectCheck(
   title: string,
   section: JsonObject = {},
 ): HostCheck {
-  const labels = selectorToRequirements(read.map(section, ['selector']))
+  const labels = selectorToRequirements(read.object(section, ['selector']))
   const needs = { kind: `${kind}List`, namespace: null, name: '' }
-  if (labels.length === 0) return { id: plural, needs, title, command: formatCommand('kubectl get', plural) }
+  if (labels.length === 0)
+    return { id: plural, requiredObject: needs, title, command: formatCommandText('kubectl get', plural) }
   const selector = formatLabelSelector(labels)
   return {
     id: `${plural}/${selector}`,
-    needs: { ...needs, labels: [labels] },
+    requiredObject: { ...needs, labels: [labels] },
     title: t`${title}, with the labels ${selector}`,
-    command: formatCommand('kubectl get', plural, ['--selector', selector]),
+    command: formatCommandText('kubectl get', plural, ['--selector', selector]),
   }
 }
 
 function buildMetricsCheck(integration: JsonObject): HostCheck {
-  const service = read.map(integration, ['apiService', 'service'])
-  const name = read.scalar(service, ['name']) || 'metrics-server'
-  const namespace = read.scalar(service, ['namespace']) || 'kube-system'
+  const service = read.object(integration, ['apiService', 'service'])
+  const name = read.scalarAsString(service, ['name']) || 'metrics-server'
+  const namespace = read.scalarAsString(service, ['namespace']) || 'kube-system'
   return {
     id: `metrics/${namespace}/${name}`,
-    needs: { kind: 'Service', namespace, name },
+    requiredObject: { kind: 'Service', namespace, name },
     title: t`The metrics API is available through the Service ${namespace}/${name}`,
-    command: formatCommand('kubectl get', 'apiservice/v1beta1.metrics.k8s.io'),
-    expected: t`You should see ${`${namespace}/${name}, AVAILABLE True`}.`,
+    command: formatCommandText('kubectl get', 'apiservice/v1beta1.metrics.k8s.io'),
+    expectedOutput: t`You should see ${`${namespace}/${name}, AVAILABLE True`}.`,
   }
 }
 
 const listGatewayChecks = (): readonly HostCheck[] => [
-  buildSoftwareCheck(
+  buildKubectlGetCheck(
     'gateway-api',
     t`The CRDs of the Gateway API are version 1.5 or later`,
     'customresourcedefinition/gateways.gateway.networking.k8s.io',
@@ -65,7 +66,7 @@ const listGatewayChecks = (): readonly HostCheck[] => [
 ]
 
 const buildIdentityCheck = (): HostCheck =>
-  buildSoftwareCheck(
+  buildKubectlGetCheck(
     'cloud-identity',
     t`If pods use cloud identities, the cloud trusts the issuer of the host cluster`,
     ['--raw', '/.well-known/openid-configuration'],
@@ -149,14 +150,14 @@ const checksPerSection: readonly (readonly [
   [
     ['integrations.istio'],
     () =>
-      buildSoftwareCheck('istio', t`Istio runs in ambient mode, without DNS capture`, 'daemonset/ztunnel', [
+      buildKubectlGetCheck('istio', t`Istio runs in ambient mode, without DNS capture`, 'daemonset/ztunnel', [
         '--namespace',
         'istio-system',
       ]),
   ],
   [
     ['integrations.kubeVirt'],
-    () => buildSoftwareCheck('kubevirt', t`KubeVirt is deployed`, 'kubevirts', ['--all-namespaces']),
+    () => buildKubectlGetCheck('kubevirt', t`KubeVirt is deployed`, 'kubevirts', ['--all-namespaces']),
   ],
 ]
 
@@ -168,10 +169,12 @@ const identityKey = /^(?:eks\.amazonaws\.com|iam\.gke\.io|azure\.workload\.ident
  * are not synced.
  */
 function listTenantPodChecks(values: JsonObject): readonly HostCheck[] {
-  const labels = labelsToRequirements(read.map(values, splitDottedPath(`${fromHost}.nodes.selector.labels`)))
-  const priority = read.text(values, splitDottedPath(`${toHost}.pods.priorityClassName`))
-  const runtime = read.text(values, splitDottedPath(`${toHost}.pods.runtimeClassName`))
-  const accountAnnotations = read.map(
+  const labels = labelsToRequirements(
+    read.object(values, splitDottedPath(`${fromHost}.nodes.selector.labels`)),
+  )
+  const priority = read.string(values, splitDottedPath(`${toHost}.pods.priorityClassName`))
+  const runtime = read.string(values, splitDottedPath(`${toHost}.pods.runtimeClassName`))
+  const accountAnnotations = read.object(
     values,
     splitDottedPath('controlPlane.advanced.workloadServiceAccount.annotations'),
   )
@@ -196,7 +199,7 @@ export function listTenantWorkloadChecks(
     const [firstSection = ''] = sections
     if (!sections.some((section) => isEnabled(values, section))) return []
     return buildChecks(
-      isEnabled(values, firstSection) ? read.map(values, splitDottedPath(firstSection)) : {},
+      isEnabled(values, firstSection) ? read.object(values, splitDottedPath(firstSection)) : {},
       platform,
     )
   })

@@ -1,5 +1,5 @@
 import { readUrlScheme, findSingleAddressSecrets, maskVariables } from './logins.ts'
-import { isSecretValue } from './names.ts'
+import { couldBeLiteralSecret } from './names.ts'
 import { findConnectionStringSecrets, findParameterSecrets } from './parameters.ts'
 import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
@@ -63,7 +63,7 @@ const findOtherLoginSecrets = (text: string): SecretSpan[] =>
   otherLoginPatterns.flatMap((pattern) => {
     // Each pattern matches from the start of the text to the end of the secret.
     const [match = '', secret = ''] = pattern.exec(text) ?? []
-    return isSecretValue(secret) ? createPasswordSpan(match.length - secret.length, match.length) : []
+    return couldBeLiteralSecret(secret) ? createPasswordSpan(match.length - secret.length, match.length) : []
   })
 
 const isAddress = (part: string): boolean =>
@@ -188,7 +188,7 @@ const todoCommentPattern =
 
 /** The secrets of a data source. If it cannot be parsed, as while it is typed, all of it is a secret. */
 export function findDataSourceSecrets(text: string): readonly SecretSpan[] {
-  if (!isSecretValue(text)) return []
+  if (!couldBeLiteralSecret(text)) return []
   const value = text.trim()
   if (todoCommentPattern.test(value.replaceAll(/\s+/g, ' '))) return []
   const isShort = value.length <= maxAddressLength

@@ -1,5 +1,5 @@
 import { isDataSource, findDataSourceSecrets } from './addresses.ts'
-import { isFilePath, isSmallNumberOrDuration, isNamedSecret, isSecretValue } from './names.ts'
+import { isFilePath, isSmallNumberOrDuration, isSecretGivenItsName, couldBeLiteralSecret } from './names.ts'
 import { type SecretSpan, shiftSpans } from './spans.ts'
 
 // Finds secrets in the items of a list of command-line arguments, such as `--password=abc`, so that they can
@@ -12,12 +12,12 @@ const userPrefixPattern = /^(?!(?:system|kube|oidc|arn):|\d+:\d+$)[\w.-]+:/
 
 function findLoginSecret(text: string): SecretSpan[] {
   const start = userPrefixPattern.exec(text)?.[0].length
-  return start !== undefined && isSecretValue(text.slice(start)) ? spanToEnd(start, text) : []
+  return start !== undefined && couldBeLiteralSecret(text.slice(start)) ? spanToEnd(start, text) : []
 }
 
 function findFlagValueSecrets(flag: string, value: string): readonly SecretSpan[] {
   if (flag === 'user') return findLoginSecret(value)
-  if (isNamedSecret(flag, value) && !isFilePath(value) && !isSmallNumberOrDuration(value))
+  if (isSecretGivenItsName(flag, value) && !isFilePath(value) && !isSmallNumberOrDuration(value))
     return spanToEnd(0, value)
   return isDataSource(flag, value) ? findDataSourceSecrets(value) : []
 }

@@ -1,13 +1,13 @@
 import {
   isFilePath,
-  looksLikeGeneratedKey,
+  looksLikeEncodedBytes,
   isSmallNumberOrDuration,
-  isNamedSecret,
-  isPasswordName,
-  isSecretName,
+  isSecretGivenItsName,
+  doesNameSuggestPassword,
+  doesNameSuggestSecret,
   looksLikeObjectName,
-  looksRandom,
-  isAmbiguousKeyName,
+  looksLikeRandomPassword,
+  mayNameHoldGeneratedKey,
 } from './names.ts'
 import type { SecretSpan } from './spans.ts'
 
@@ -40,7 +40,7 @@ export function findAssignedSecrets(text: string): SecretSpan[] {
 }
 
 const mayNameSecret = (name: string): boolean =>
-  /^auth$|[-_]user$/i.test(name) || isSecretName(name) || isAmbiguousKeyName(name)
+  /^auth$|[-_]user$/i.test(name) || doesNameSuggestSecret(name) || mayNameHoldGeneratedKey(name)
 
 const joinSources = (parts: readonly RegExp[], separator: string): string =>
   parts.map(({ source }) => source).join(separator)
@@ -132,7 +132,8 @@ function assignsSecret(assignment: Assignment): boolean {
   // A flag without a value is followed by the next flag, or by the rest of a sentence.
   if (isFlag) return !value.content.startsWith('-') && !commonWordPattern.test(value.content)
   // The equals sign has spaces around it: `token = abc`.
-  if (separator.includes('=')) return value.isQuoted || value.endsEntry || looksRandom(value.content)
+  if (separator.includes('='))
+    return value.isQuoted || value.endsEntry || looksLikeRandomPassword(value.content)
   return separator.startsWith(':') ? hasSecretAfterColon(assignment) : hasSecretAfterSpace(assignment)
 }
 
@@ -140,16 +141,16 @@ function assignsSecret(assignment: Assignment): boolean {
 const syntaxPattern = /^(?:\$\(|[|>][-+]?$|[[{][\]}]?$|\{["'\\])/
 
 function isHarmlessValue(name: string, content: string): boolean {
-  if (syntaxPattern.test(content) || !isNamedSecret(name, content) || isFilePath(content)) return true
-  return isSmallNumberOrDuration(content) && !isPasswordName(name)
+  if (syntaxPattern.test(content) || !isSecretGivenItsName(name, content) || isFilePath(content)) return true
+  return isSmallNumberOrDuration(content) && !doesNameSuggestPassword(name)
 }
 
 /** Judges `token: abc`. */
 function hasSecretAfterColon({ name, separator, value }: Assignment): boolean {
   if (value.isQuoted) return true
-  if (isPasswordName(name)) return value.endsEntry || looksRandom(value.content)
+  if (doesNameSuggestPassword(name)) return value.endsEntry || looksLikeRandomPassword(value.content)
   const hasSpaceAfterColon = separator !== ':'
-  return hasSpaceAfterColon && !mentionsObject(name, value.content) && looksRandom(value.content)
+  return hasSpaceAfterColon && !mentionsObject(name, value.content) && looksLikeRandomPassword(value.content)
 }
 
 /** Judges `token abc` and `the token is abc`. */
@@ -158,11 +159,11 @@ function hasSecretAfterSpace({ name, separator, value }: Assignment): boolean {
   // A configuration line, such as `Splunk_Token abc123`, differs from prose by the underscore or hyphen in
   // the name.
   const isConfigurationLine = separator.trim() === '' && endsEntry && /\w[_-]\w/.test(name)
-  if (isConfigurationLine && looksLikeGeneratedKey(content)) return true
-  if (!isPasswordName(name) && mentionsObject(name, content)) return false
+  if (isConfigurationLine && looksLikeEncodedBytes(content)) return true
+  if (!doesNameSuggestPassword(name) && mentionsObject(name, content)) return false
   const endsInSecretWord = /(?:password|passwd|passphrase|requirepass|token|key)$/i.test(name)
   const isPairPathOrVersion = /[=/]|^v\d/.test(content)
-  return endsInSecretWord && !isPairPathOrVersion && looksRandom(content)
+  return endsInSecretWord && !isPairPathOrVersion && looksLikeRandomPassword(content)
 }
 
 /** Log messages often mention a Secret or token by its object name, which is not a secret. */

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import lifetimes from '../../chart/catalog/lifetimes.json'
-import { type Config, defaultConfig, noPresetStart } from '../../config.ts'
+import { type Config, defaultConfig, emptyStartingPoint } from '../../config.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { splitOffFreeText } from './by-place.ts'
 
@@ -165,7 +165,7 @@ test('names outside the values stay if they are valid, and are listed as free te
   const cluster = { ...defaultConfig.cluster, kubeVersion: '1.34', previous }
   const config = { ...defaultConfig, cluster, release: { name: 'shop', namespace: 'team', isUpgrade: true } }
   expect(splitOffFreeText(config)).toEqual({
-    safe: { ...config, start: noPresetStart },
+    safe: { ...config, start: emptyStartingPoint },
     freeText: [],
     missing: [],
   })

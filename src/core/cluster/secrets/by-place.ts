@@ -1,4 +1,4 @@
-import { type Config, defaultConfig, noPresetStart, type PreviousRelease } from '../../config.ts'
+import { type Config, defaultConfig, emptyStartingPoint, type RunningReleaseState } from '../../config.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { findSettingComments } from '../../text/values/comments.ts'
 import { readValues } from '../../text/values/yaml.ts'
@@ -77,7 +77,8 @@ function descend(position: Position, key: string): Position {
   const place = position.place && getKeyPlace(position.place, key)
   const keys = [...position.keys, key]
   // `below` has the keys that the schema allows here; `*` stands there for any key that the user chooses.
-  const isKnownKey = !position.isSettingFinal && key !== '*' && position.place?.node?.below.has(key) === true
+  const isKnownKey =
+    !position.isSettingFinal && key !== '*' && position.place?.node?.children.has(key) === true
   const isUnknown = !position.isSettingFinal && position.place !== null && hasNamedKeys(position.place)
   let { setting } = position
   if (isKnownKey) setting = keys.join('.')
@@ -141,7 +142,7 @@ function keepName(name: string, path: Path, fallback: string, { freeText }: Walk
  * The safe part of the running release. The user's own file is never put into a link, so it is dropped and
  * not listed as free text.
  */
-function keepPrevious(previousRelease: PreviousRelease, walk: WalkState): PreviousRelease {
+function keepPrevious(previousRelease: RunningReleaseState, walk: WalkState): RunningReleaseState {
   const { file: _, label: __, installer, ...previous } = previousRelease
   const path = ['cluster', 'previous']
   const values = keepValues(previous.values, [...path, 'values'], { ...walk, missing: new Set() })
@@ -198,7 +199,7 @@ export function splitOffFreeText(config: Config): SplitConfig {
     mutes: Object.fromEntries(Object.keys(config.mutes).map((rule) => [rule, ''])),
     confirmedChecks: [],
     aside: [],
-    start: noPresetStart,
+    start: emptyStartingPoint,
   }
   const otherFreeText = [
     ...findSettingComments(config.text, presetText).map(({ path, text }) => ({

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { parse } from 'yaml'
-import { hideSecrets, listSecrets, redact, redactText } from './redact.ts'
+import { redactTextAndCopies, listSecrets, redact, redactText } from './redact.ts'
 
 const marked = parse(readFileSync(new URL('marked-texts.yaml', import.meta.url), 'utf8'))
 
@@ -26,7 +26,7 @@ test('a secret of the values is also replaced where nothing marks it, unless it 
   expect(redact({ ...values, copies }).values['copies']).toBe(
     'REPLACE-ME cluster-1.ab Abc1234 postgres REPLACE-ME short',
   )
-  expect(hideSecrets(`${copies} postgrey`, [values])).toBe(`${'REPLACE-ME '.repeat(5)}short postgrey`)
+  expect(redactTextAndCopies(`${copies} postgrey`, [values])).toBe(`${'REPLACE-ME '.repeat(5)}short postgrey`)
   expect([listSecrets(values), listSecrets('a token=b c'), listSecrets('token=REPLACE-ME')]).toEqual([
     Object.values(values),
     ['b'],
@@ -44,7 +44,7 @@ test('each omission has its reason, and a number is a secret only where it canno
   }
   expect(
     redact(values)
-      .omitted.map(({ reason }) => reason)
+      .redactedSecrets.map(({ reason }) => reason)
       .join(', '),
   ).toBe(
     'name says secret, environment variable, flag, flag, name says secret, password in an address, token, private key, data of a Secret',
@@ -110,7 +110,7 @@ test.each([
 test('a guess spreads to no other setting, and no secret spreads to a name', () => {
   const kept = { team: 'payments01', namespace: 'billing02' }
   const values = { ...kept, url: 'postgres://db/shop?tenant=payments01', password: 'billing02' }
-  expect(redact(values).omitted.map(({ path }) => path)).toEqual([['url'], ['password']])
+  expect(redact(values).redactedSecrets.map(({ path }) => path)).toEqual([['url'], ['password']])
   expect(listSecrets(values)).toEqual(['?tenant=payments01', 'billing02'])
 })
 

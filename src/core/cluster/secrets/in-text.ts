@@ -6,7 +6,12 @@ import {
   findDataSourceSecrets,
   findAddressSecretsInValue,
 } from './addresses.ts'
-import { isNameField, isPasswordName, isSecretValue, looksRandom } from './names.ts'
+import {
+  isObjectNameField,
+  doesNameSuggestPassword,
+  couldBeLiteralSecret,
+  looksLikeRandomPassword,
+} from './names.ts'
 import { findSecretsInPlainText } from './patterns.ts'
 import { findOutermostBraces, outlineStructure, parseStructure, type TextBranch } from './read-structure.ts'
 import { type SecretReason, type SecretSpan, searchParts, shiftSpans } from './spans.ts'
@@ -36,10 +41,10 @@ export function findScalarSecrets(
   { text, name, reason }: ClassifiedScalar<unknown>,
   depth = 0,
 ): readonly SecretSpan[] {
-  if (reason !== null && isSecretValue(text)) return [{ start: 0, end: text.length, reason }]
+  if (reason !== null && couldBeLiteralSecret(text)) return [{ start: 0, end: text.length, reason }]
   if (reason !== null && text.includes('{{')) return findTemplateLiterals(text, reason)
   if (isDataSource(name, text)) return findDataSourceSecrets(text)
-  if (isNameField(name, text)) return []
+  if (isObjectNameField(name, text)) return []
   // A single line is also searched as a whole, because parsing it as YAML would split a password that
   // contains ` #` or `: `.
   const wholeLineSpans = text.includes('\n')
@@ -125,9 +130,9 @@ const isSentence = ({ node, name, text, reason }: ClassifiedScalar<TextBranch>):
   reason === 'name says secret' &&
   node.quote === '' &&
   node.header === undefined &&
-  !isPasswordName(name) &&
+  !doesNameSuggestPassword(name) &&
   /(?:^| )(?:the|an?|is|are|not|to|of|for|in) /i.test(text) &&
-  !text.split(/\s/).some(looksRandom)
+  !text.split(/\s/).some(looksLikeRandomPassword)
 
 /** Finds the secrets in one scalar of the parsed text, at their positions in `source`. */
 function findNodeSecrets(
@@ -138,7 +143,7 @@ function findNodeSecrets(
   const { node, reason } = scalar
   if (isSentence(scalar) || (node.isAlias && reason === null)) return []
   // The value is not a secret as a whole, but may contain some.
-  if (reason === null || !isSecretValue(scalar.text)) {
+  if (reason === null || !couldBeLiteralSecret(scalar.text)) {
     const innerSpans =
       node.quote === ''
         ? findBlockScalarSecrets(scalar, depth, {
@@ -155,7 +160,7 @@ function findNodeSecrets(
   // The whole value is a secret. In JSON, a number counts only as a password, and its replacement needs
   // quotes.
   const isBareJson = node.hasJsonKey === true && node.quote === ''
-  if (isBareJson && /^\d+$/.test(scalar.text) && !isPasswordName(scalar.name)) return []
+  if (isBareJson && /^\d+$/.test(scalar.text) && !doesNameSuggestPassword(scalar.name)) return []
   const replacement = isBareJson ? `"${secretPlaceholder}"` : secretPlaceholder
   return [
     { start: node.header ?? node.start, end: node.end, reason, replacement },
@@ -171,7 +176,7 @@ function findTrailingCommentSecrets(source: string, node: TextBranch, reason: Se
   const valueEnd = node.end + node.quote.length
   const comment = /^[ \t]+#.*/.exec(source.slice(valueEnd, valueEnd + 300))?.[0] ?? ''
   return [...comment.matchAll(/[^\s#]\S*/g)]
-    .filter(([word]) => looksRandom(word) && !word.includes('://'))
+    .filter(([word]) => looksLikeRandomPassword(word) && !word.includes('://'))
     .map(({ 0: word, index }) => ({ start: valueEnd + index, end: valueEnd + index + word.length, reason }))
 }
 
@@ -265,7 +270,7 @@ const findSecretsMarkedBySiblings = (text: string): SecretSpan[] =>
   outlineStructure(text)
     .flatMap((root) => classifyScalars(root))
     .flatMap(({ node: { start, end }, text: value, reason }) =>
-      reason !== null && reason !== 'name says secret' && isSecretValue(value)
+      reason !== null && reason !== 'name says secret' && couldBeLiteralSecret(value)
         ? [{ start, end, reason }]
         : [],
     )

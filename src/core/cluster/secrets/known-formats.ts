@@ -1,4 +1,4 @@
-import { isSecretValue } from './names.ts'
+import { couldBeLiteralSecret } from './names.ts'
 import type { SecretReason, SecretSpan } from './spans.ts'
 
 // Finds secrets that are recognised by their own format, or by the command or header around them. A
@@ -93,7 +93,7 @@ export function findSecretsInKnownFormats(text: string): SecretSpan[] {
     if (text.search(pattern) < 0) continue
     for (const match of text.matchAll(pattern)) {
       const { secret = '' } = match.groups ?? {}
-      if (!isSecretValue(secret) || templateOrCommandPattern.test(secret)) continue
+      if (!couldBeLiteralSecret(secret) || templateOrCommandPattern.test(secret)) continue
       const end = match.index + match[0].length
       spans.push({ start: end - secret.length, end, reason })
     }

@@ -1,7 +1,7 @@
 import type { Config } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { findTodoComments } from '../../text/values/todo-comments.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 
 // The URL of the page contains the configuration, but leaves out values that could be secrets. When somebody
 // opens such a URL, the values file gets a comment for each missing setting. This file defines these
@@ -11,13 +11,13 @@ import { get } from '../../text/values/tree.ts'
  * The text of the to-do comment for a setting that the URL left out. It must never change, because saved and
  * downloaded values files contain it.
  */
-export const leftOutWords = 'a value that the address lacks'
+export const leftOutTodoText = 'a value that the address lacks'
 
 /**
  * Marks that the URL left out values of the release that runs now. Although it is no check, it is stored in
  * `confirmedChecks`, where it outlasts every edit of the file.
  */
-export const partialRunningValuesId = 'running-values-partial'
+export const incompletePreviousValuesMarker = 'running-values-partial'
 
 /** Matches the comment that `buildIncompleteSettingComment` writes, on one or two lines. */
 const incompleteCommentPattern =
@@ -36,16 +36,19 @@ interface LeftOutSetting {
  * Builds the comment for a setting of which the URL had only a part. It cannot be a to-do comment, because
  * the next edit removes those from settings that have a value.
  */
-export const buildPartialSettingComment = (dottedPath: string): string =>
+export const buildIncompleteSettingComment = (dottedPath: string): string =>
   `# Incomplete: the address lacks a part of\n# ${dottedPath}\n`
 
 /**
  * Lists the settings that the comments of a values file name as left out, and that are still not filled in.
  */
-export function listLeftOutSettings(valuesText: string, overrides: JsonObject): readonly LeftOutSetting[] {
+export function listSettingsMissingFromUrl(
+  valuesText: string,
+  overrides: JsonObject,
+): readonly LeftOutSetting[] {
   const settings: LeftOutSetting[] = []
   for (const { path, words } of findTodoComments(valuesText)) {
-    const isStillMissing = words === leftOutWords && get(overrides, path) === undefined
+    const isStillMissing = words === leftOutTodoText && getAtPath(overrides, path) === undefined
     if (isStillMissing) settings.push({ path, isPartial: false })
   }
   for (const match of valuesText.matchAll(incompleteCommentPattern)) {
@@ -59,8 +62,8 @@ export function listLeftOutSettings(valuesText: string, overrides: JsonObject): 
  * Whether a change to a running virtual cluster cannot be judged, because the old or the new values are
  * incomplete.
  */
-export function isEffectUnknown({ cluster, confirmedChecks, text, overrides }: Config): boolean {
+export function isChangeImpactUnknown({ cluster, confirmedChecks, text, overrides }: Config): boolean {
   if (cluster.previous === null) return false
-  const areOldValuesIncomplete = confirmedChecks.includes(partialRunningValuesId)
-  return areOldValuesIncomplete || listLeftOutSettings(text, overrides).length > 0
+  const areOldValuesIncomplete = confirmedChecks.includes(incompletePreviousValuesMarker)
+  return areOldValuesIncomplete || listSettingsMissingFromUrl(text, overrides).length > 0
 }

@@ -1,4 +1,4 @@
-import { isSecretValue, objectReferenceSource } from './names.ts'
+import { couldBeLiteralSecret, unreadValuePlaceholderRegexSource } from './names.ts'
 import { isWebAddress, findParameterSecrets } from './parameters.ts'
 import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
@@ -11,7 +11,7 @@ import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
  * `<name>`.
  */
 const variablePattern = new RegExp(
-  String.raw`\$\{[\w.]+(?::[-=]\d+)?\}|${objectReferenceSource}|\$\(\w+\)|\$[A-Z_]+\b|\{\{[^{}@:]*\}\}|<[a-z_-]+>`,
+  String.raw`\$\{[\w.]+(?::[-=]\d+)?\}|${unreadValuePlaceholderRegexSource}|\$\(\w+\)|\$[A-Z_]+\b|\{\{[^{}@:]*\}\}|<[a-z_-]+>`,
   'gi',
 )
 
@@ -63,11 +63,11 @@ function findLoginSecret(scheme: string, login: string): SecretSpan[] {
     colonIndex < 0 ? [masked, ''] : [masked.slice(0, colonIndex), login.slice(colonIndex + 1)]
   // With `user:password`, only the password is secret. GitHub's `TOKEN:x-oauth-basic` has the secret first.
   if (userNamePattern.test(user) && !/^(?:x-oauth-basic)?$/.test(password))
-    return isSecretValue(password) ? [createPasswordSpan(colonIndex + 1, login.length)] : []
+    return couldBeLiteralSecret(password) ? [createPasswordSpan(colonIndex + 1, login.length)] : []
   // Without a password, the login is either a user name or a token.
   const isUser =
     scheme === '' || schemesWithUserNames.test(scheme) ? userNamePattern.test(user) : user === 'git'
-  return isUser || !isSecretValue(login) ? [] : [createPasswordSpan(0, login.length)]
+  return isUser || !couldBeLiteralSecret(login) ? [] : [createPasswordSpan(0, login.length)]
 }
 
 /**
@@ -81,7 +81,7 @@ function findUnfinishedPassword(scheme: string, rest: string): SecretSpan[] {
   if (start === undefined || /^(?:$|docker|file|unix|container)/i.test(scheme)) return []
   // A port, a stand-in for one (`%d`, `port`, `*`) or nothing, followed by a separator or the end.
   const isPort = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]*$)/i.test(masked.slice(start))
-  return isPort || !isSecretValue(rest.slice(start)) ? [] : [createPasswordSpan(start, rest.length)]
+  return isPort || !couldBeLiteralSecret(rest.slice(start)) ? [] : [createPasswordSpan(start, rest.length)]
 }
 
 /**

@@ -1,18 +1,18 @@
 import { expect, test } from 'vitest'
-import { defaultConfig, type NotSecret } from '../../config.ts'
-import { redact, redactConfig, createSecretPartsLookup } from './redact.ts'
+import { defaultConfig, type NotSecretMark } from '../../config.ts'
+import { redact, redactConfig, createSecretsAtPathLookup } from './redact.ts'
 
 const command = 'a --token=Abcd1234 --password=Efgh5678 --secret=Ijkl9012'
 const values = { list: ['plain', command], password: 'Mnop3456', copy: 'see Mnop3456' }
-const inList = (part: string): NotSecret => ({ path: ['list', '1'], value: command, part })
-const password: NotSecret = { path: ['password'], value: values.password }
-const hiddenWith = (...marks: readonly NotSecret[]) =>
-  redact(values, marks).omitted.map(({ path }) => path.join('.'))
+const inList = (part: string): NotSecretMark => ({ path: ['list', '1'], value: command, part })
+const password: NotSecretMark = { path: ['password'], value: values.password }
+const hiddenWith = (...marks: readonly NotSecretMark[]) =>
+  redact(values, marks).redactedSecrets.map(({ path }) => path.join('.'))
 
 test('each mark releases its part of an item in a list', () => {
   const marks = [inList('Abcd1234'), inList('Ijkl9012')]
   expect(redact(values, marks).values['list']).toEqual(['plain', command.replace('Efgh5678', 'REPLACE-ME')])
-  expect(createSecretPartsLookup(values, marks)(['list', '1'])).toEqual(['Efgh5678'])
+  expect(createSecretsAtPathLookup(values, marks)(['list', '1'])).toEqual(['Efgh5678'])
 })
 
 test('a mark releases a value with its copies, but not after the value has changed or moved', () => {
@@ -28,7 +28,7 @@ test('a copy can be released by itself', () => {
 })
 
 test('only a secret is offered for a mark', () => {
-  const partsAt = createSecretPartsLookup({
+  const partsAt = createSecretsAtPathLookup({
     ...values,
     hidden: 'http://a:REPLACE-ME@b?token=REPLACE-ME',
     env: 'token="" a',
@@ -52,7 +52,7 @@ test('a marked value stays in the text and the running release, and its mark wit
     notSecret: [password],
     cluster: { ...defaultConfig.cluster, previous: { chart: '0.36', values: overrides } },
   }
-  expect(redactConfig(config)).toStrictEqual({ config, omitted: [] })
+  expect(redactConfig(config)).toStrictEqual({ config, redactedSecrets: [] })
 })
 
 test('a text that is in conflict with the values is not rewritten without a reason', () => {
@@ -67,7 +67,7 @@ test.each([
   ['abcd1234', true],
   ['ab--cd/1234', false],
 ])('the copies of the password %s are hidden: %s', (secret, isHidden) => {
-  expect(redact({ password: secret, copy: secret }).omitted).toHaveLength(isHidden ? 2 : 1)
+  expect(redact({ password: secret, copy: secret }).redactedSecrets).toHaveLength(isHidden ? 2 : 1)
 })
 
 test('a number is a secret under a name that ends with "token"', () => {

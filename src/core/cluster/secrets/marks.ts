@@ -1,13 +1,13 @@
-import type { Config, NotSecret } from '../../config.ts'
+import type { Config, NotSecretMark } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 
 // The user can mark a value as "Not a secret", so that it is not redacted. A mark stores the path and the
 // exact value, and no longer applies once that value changes.
 
 /** Creates the mark for the value at a path. Returns null unless the value is a string or a number. */
-export function createNotSecretMark(values: JsonObject, path: Path): NotSecret | null {
-  const value = get(values, path)
+export function createNotSecretMark(values: JsonObject, path: Path): NotSecretMark | null {
+  const value = getAtPath(values, path)
   return typeof value === 'string' || typeof value === 'number' ? { path, value } : null
 }
 
@@ -18,14 +18,17 @@ export function createNotSecretMark(values: JsonObject, path: Path): NotSecret |
 export const listCurrentMarks = ({
   overrides,
   notSecret = [],
-}: Pick<Config, 'overrides' | 'notSecret'>): readonly NotSecret[] =>
+}: Pick<Config, 'overrides' | 'notSecret'>): readonly NotSecretMark[] =>
   notSecret.filter(({ path, value }) => createNotSecretMark(overrides, path)?.value === value)
 
 /**
  * Rebuilds the marks from the redacted values. An original mark holds the whole string, including the secrets
  * that were not marked.
  */
-export const redactMarks = (marks: readonly NotSecret[], redacted: JsonObject): readonly NotSecret[] =>
+export const redactMarks = (
+  marks: readonly NotSecretMark[],
+  redacted: JsonObject,
+): readonly NotSecretMark[] =>
   marks.flatMap(({ path, part }) => {
     const mark = createNotSecretMark(redacted, path)
     if (!mark) return []

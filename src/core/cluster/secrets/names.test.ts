@@ -2,62 +2,67 @@ import { expect, test } from 'vitest'
 import { isDataSource } from './addresses.ts'
 import {
   isFilePath,
-  looksLikeGeneratedKey,
+  looksLikeEncodedBytes,
   isSmallNumberOrDuration,
-  isNameField,
-  isNamedSecret,
-  isObjectReference,
-  isPasswordName,
-  isSecretName,
-  isSecretValue,
+  isObjectNameField,
+  isSecretGivenItsName,
+  isUnreadValuePlaceholder,
+  doesNameSuggestPassword,
+  doesNameSuggestSecret,
+  couldBeLiteralSecret,
   looksLikeObjectName,
-  looksRandom,
-  isAmbiguousKeyName,
+  looksLikeRandomPassword,
+  mayNameHoldGeneratedKey,
 } from './names.ts'
 
 /** Words are separated by spaces; `␣` is a space within one. */
 const wordsOf = (text: string): readonly string[] =>
   text.split(/\s+/).map((word) => word.replaceAll('␣', ' '))
-const under = (name: string) => (value: string) => isNamedSecret(name, value)
+const under = (name: string) => (value: string) => isSecretGivenItsName(name, value)
 
 test.each<[string, (word: string) => boolean, string, string]>([
   [
     'the name of a secret',
-    isSecretName,
+    doesNameSuggestSecret,
     `passcode ssh.key key_data pass my.pw db_pat s3Pass .dockercfg tls.key certificate_key accessKeyId vaultSecretId secretKey
      my-agent-inject-token mytls.keytoken a.yaml.token tlsSecretValue passwordKeyValue ${'a'.repeat(300)}Token`,
     `key_data_size bypass pat mypgpass tokenAlgorithm tokenUri existingToken envvars_secret tokenkey agent-inject-token checksumToken
      token.yaml token.yml token.example/size checksum/token token${'a'.repeat(300)}`,
   ],
-  ['the name of a password', isPasswordName, 'dbPass password passwort PW my_pwd', 'passenger pwdx token'],
+  [
+    'the name of a password',
+    doesNameSuggestPassword,
+    'dbPass password passwort PW my_pwd',
+    'passenger pwdx token',
+  ],
   [
     'a secret value',
-    isSecretValue,
+    couldBeLiteralSecret,
     'a$(b) $(b)a ${a:-bc} a<B> <B>a a{{b}} $oidc.tokens $a1.token true1',
     '␣ ** $() $(cat␣a) ${} ${ab:-} $AB <> <a␣b> <A␣B> {{}} ${{␣a␣}} $oidc.token $dex.github.clientSecret REPLACE-ME ␣true␣',
   ],
   [
     'a reference to an object',
-    isObjectReference,
+    isUnreadValuePlaceholder,
     '${Secret␣db} ${ConfigMap␣a/b,␣key␣c}',
     'a${Secret␣db} ${Secret␣db}a ${db}',
   ],
   [
     'a random word',
-    looksRandom,
+    looksLikeRandomPassword,
     'abcde1 abc!de abCDef',
     'abcd1 123456 abcdef abcde! abc␣123 abcDef ABCDef abcdEF',
   ],
   ['the name of an object', looksLikeObjectName, 'a my-app.1 team/my-app', 'A -a a/ a/b/c a_b'],
   [
     'a key for a name',
-    (key) => isNameField(key, 'a'),
+    (key) => isObjectNameField(key, 'a'),
     'name namespace releaseName className storageClassName secretName accountName serviceName clusterName claimName hostNamespace',
     'username names secretNameToken hostNamespaces',
   ],
   [
     'the value of a name',
-    (value) => isNameField('name', value),
+    (value) => isObjectNameField('name', value),
     'my-app okta:admins@corp.example',
     'My␣app a␣b:cd@e.fg ab:cd@e.fg:5432 ab:cd@db',
   ],
@@ -65,13 +70,13 @@ test.each<[string, (word: string) => boolean, string, string]>([
   ['a measure', isSmallNumberOrDuration, '1 3600 100ms 86400s 1h30m', '12345 a1 1x 1h2'],
   [
     'a name that may be that of a key',
-    isAmbiguousKeyName,
+    mayNameHoldGeneratedKey,
     'routing_key routingKey erlangCookie seed',
     'monkey Key routingKeys seeds routingKeyA pub_key cacheKey',
   ],
   [
     'a generated value',
-    looksLikeGeneratedKey,
+    looksLikeEncodedBytes,
     'ABCDEFGHIJKLMNOP a1b2c3dddddddddd 1a-2b-3c-ddddddd== a1-b2-c3-ddddddd=',
     'ABCDEFGHIJKLMNO aBCDEFGHIJKLMNOP ABCDEFGHIJKLMNOp a1-b2-dddddddddd .a1b2c3dddddddddd a1b2c3dddddddddd. 1111111111111111',
   ],
@@ -96,7 +101,7 @@ test.each<[string, (word: string) => boolean, string, string]>([
   ['a login for etcdctl', under('ETCDCTL_USER'), 'root:abc :abc', 'root root: root:$PASSWORD'],
   [
     'a name for a login',
-    (name) => isNamedSecret(name, 'root:abc'),
+    (name) => isSecretGivenItsName(name, 'root:abc'),
     'proxy-user etcd_user',
     'etcd_username user',
   ],
@@ -106,12 +111,17 @@ test.each<[string, (word: string) => boolean, string, string]>([
     'abc 12 xoidc oidcx',
     'oauth oauth2 1 http://a https://ab',
   ],
-  ['a name whose value may be a method', (name) => !isNamedSecret(name, 'basic'), 'MY_AUTH', 'authToken'],
+  [
+    'a name whose value may be a method',
+    (name) => !isSecretGivenItsName(name, 'basic'),
+    'MY_AUTH',
+    'authToken',
+  ],
   ['a key, and not its name or file', under('tls.key'), 'Abc abC', 'server.key /a1'],
-  ['a name whose value may be a folder', (name) => !isNamedSecret(name, '/a'), 'PWD', 'MYSQL_PWD'],
+  ['a name whose value may be a folder', (name) => !isSecretGivenItsName(name, '/a'), 'PWD', 'MYSQL_PWD'],
   [
     'a name whose value may be an address',
-    (name) => !isNamedSecret(name, 'http://a'),
+    (name) => !isSecretGivenItsName(name, 'http://a'),
     'proxy_pass',
     'my_proxy_pass proxy_password',
   ],
@@ -123,7 +133,7 @@ test.each<[string, (word: string) => boolean, string, string]>([
   ],
   [
     'a name whose value may name a key',
-    (name) => !isNamedSecret(name, 'abc'),
+    (name) => !isSecretGivenItsName(name, 'abc'),
     'secretKey mySecretKey',
     'secret_key secretKeyBase',
   ],

@@ -59,8 +59,8 @@ export const maxExaminedNameLength = 300
 // Patterns for values.
 
 /** Our stand-in for a value in a Secret or ConfigMap that is not among the files: `${Secret db, key url}`. */
-export const objectReferenceSource = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
-const unreadValuePattern = new RegExp(`^${objectReferenceSource}$`)
+export const unreadValuePlaceholderRegexSource = String.raw`\$\{(?:Secret|ConfigMap) [\w ,./-]{1,600}\}`
+const unreadValuePattern = new RegExp(`^${unreadValuePlaceholderRegexSource}$`)
 
 /** Values that stand where a secret could be, but reveal none. */
 const nonSecretValuePatterns = [
@@ -106,16 +106,16 @@ const base64BlockLength = 4
 /**
  * Whether a value is a secret because of its name. Some names have a second meaning, which the value reveals.
  */
-export function isNamedSecret(name: string, value: string): boolean {
+export function isSecretGivenItsName(name: string, value: string): boolean {
   if (algorithmPattern.test(value) || looksLikeMountedFile(value)) return false
-  if (isAmbiguousKeyName(name) && looksLikeGeneratedKey(value)) return true
+  if (mayNameHoldGeneratedKey(name) && looksLikeEncodedBytes(value)) return true
   // `auth` holds a login in a Docker config, but is often just the name of a method.
   if (name === 'auth') return looksLikeDockerLogin(value)
   if (loginNamePattern.test(name)) {
     const password = value.replace(loginUserPattern, '')
-    return isSecretValue(password)
+    return couldBeLiteralSecret(password)
   }
-  return isSecretName(name) && isSecretValue(value) && !hasHarmlessMeaning(name, value)
+  return doesNameSuggestSecret(name) && couldBeLiteralSecret(value) && !hasHarmlessMeaning(name, value)
 }
 
 /** Whether the value shows that a name which suggests a secret means something else here. */
@@ -128,14 +128,14 @@ function hasHarmlessMeaning(name: string, value: string): boolean {
   if (secretEntryFieldPattern.test(name)) return looksLikeSecretEntryName(value)
   // A duration is a lifetime, as in `token: 24h`, unless it is a password. A bare number may be a secret.
   const isDuration = isSmallNumberOrDuration(value) && !digitsPattern.test(value)
-  return isDuration && !isPasswordName(name)
+  return isDuration && !doesNameSuggestPassword(name)
 }
 
 /**
  * Whether a setting, variable, flag or field of this name contains a secret (`DB_PASSWORD`, `apiKey`) rather
  * than a reference to one. Ignores a domain before a `/`.
  */
-export function isSecretName(name: string): boolean {
+export function doesNameSuggestSecret(name: string): boolean {
   if (name.startsWith('checksum/')) return false
   const localName = name.slice(name.lastIndexOf('/') + 1).slice(-maxExaminedNameLength)
   const isKeyOrSecretId =
@@ -149,13 +149,13 @@ export function isSecretName(name: string): boolean {
   return secretWordPattern.test(localName) && !harmlessSuffixPattern.test(localName)
 }
 
-export const isPasswordName = (name: string): boolean => passwordNamePattern.test(name)
+export const doesNameSuggestPassword = (name: string): boolean => passwordNamePattern.test(name)
 
 /**
  * Whether a name is ambiguous, so that the value must decide: `routing_key` and `erlangCookie` hold secrets,
  * but `topologyKey` and `sessionCookie: sid` do not.
  */
-export function isAmbiguousKeyName(name: string): boolean {
+export function mayNameHoldGeneratedKey(name: string): boolean {
   const nameWithSnakeCaseKey = name.replace(/(?<=[a-z])Key$/, '_key')
   return generatedKeySuffixPattern.test(nameWithSnakeCaseKey) && !harmlessKeyWordPattern.test(name)
 }
@@ -164,23 +164,23 @@ export function isAmbiguousKeyName(name: string): boolean {
  * Whether the field holds the name of a Kubernetes object or of an RBAC subject, and its value looks like
  * one.
  */
-export const isNameField = (fieldName: string, value: string): boolean =>
+export const isObjectNameField = (fieldName: string, value: string): boolean =>
   objectNameFieldPattern.test(fieldName) && (looksLikeObjectName(value) || rbacSubjectPattern.test(value))
 
 /**
  * Whether a string can be a secret itself: not empty, not a switch, and not a variable or template that
  * provides the secret later.
  */
-export function isSecretValue(text: string): boolean {
+export function couldBeLiteralSecret(text: string): boolean {
   const value = text.trim()
   if (value === '' || value === secretPlaceholder) return false
   return !nonSecretValuePatterns.some((pattern) => pattern.test(value))
 }
 
-export const isObjectReference = (text: string): boolean => unreadValuePattern.test(text)
+export const isUnreadValuePlaceholder = (text: string): boolean => unreadValuePattern.test(text)
 
 /** Whether a word has a letter, and also a digit, an inner symbol or odd capitals (`aBCd`). */
-export const looksRandom = (word: string): boolean =>
+export const looksLikeRandomPassword = (word: string): boolean =>
   word.length >= minRandomPasswordLength &&
   !/\s/.test(word) &&
   /[a-z]/i.test(word) &&
@@ -190,7 +190,7 @@ export const looksRandom = (word: string): boolean =>
  * Whether a value looks like hexadecimal, base64, a UUID or a run of capitals: long, and unlike the words of
  * a name or a path.
  */
-export function looksLikeGeneratedKey(text: string): boolean {
+export function looksLikeEncodedBytes(text: string): boolean {
   const isLongAndEncoded = /^[\w+/-]{16,}={0,2}$/.test(text)
   if (!isLongAndEncoded) return false
   const isAllCapitals = /^[A-Z]+$/.test(text)
@@ -222,7 +222,7 @@ function looksLikeMountedFile(text: string): boolean {
 function looksLikeDockerLogin(text: string): boolean {
   if (!dockerLoginPattern.test(text)) return false
   const hasBase64Length = text.length % base64BlockLength === 0
-  return (hasBase64Length || looksRandom(text)) && isSecretValue(text)
+  return (hasBase64Length || looksLikeRandomPassword(text)) && couldBeLiteralSecret(text)
 }
 
 /** Whether a value looks like `tls.key` or `postgresAdminPassword`, and not like random letters. */

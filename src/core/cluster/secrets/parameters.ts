@@ -1,5 +1,11 @@
 import { splitOnWhitespace } from './forms.ts'
-import { isFilePath, isSmallNumberOrDuration, isPasswordName, isSecretName, isSecretValue } from './names.ts'
+import {
+  isFilePath,
+  isSmallNumberOrDuration,
+  doesNameSuggestPassword,
+  doesNameSuggestSecret,
+  couldBeLiteralSecret,
+} from './names.ts'
 import { createPasswordSpan, type SecretSpan } from './spans.ts'
 
 // Finds secrets among the parameters of a URL (`?token=abc`) or a connection string (`Server=db;Pwd=abc`), so
@@ -28,10 +34,10 @@ const normaliseName = (name: string): string => name.toLowerCase().replaceAll(/[
 /** An unknown parameter may hold anything, unless its value is a switch, a small number or a file. */
 function isHarmless(name: string, value: string): boolean {
   // The value is judged without its quotes.
-  if (!isSecretValue(value.replace(/^(["'])(.*)\1$/, '$2'))) return true
+  if (!couldBeLiteralSecret(value.replace(/^(["'])(.*)\1$/, '$2'))) return true
   if (harmlessParameters.has(normaliseName(name))) return true
   const isLimit = /(?:timeout|time|interval|size|packet|ms)$/i.test(name) && /^\d+$/.test(value)
-  return !isSecretName(name) && (isLimit || isSmallNumberOrDuration(value) || isFilePath(value))
+  return !doesNameSuggestSecret(name) && (isLimit || isSmallNumberOrDuration(value) || isFilePath(value))
 }
 
 export const isWebAddress = (text: string): boolean => /^(?:http|ws)s?:\/\//i.test(text)
@@ -43,7 +49,7 @@ const credentialParameter =
   /^(?:p|code|sid|sas|otp|pin|ticket|bearer)$|(?:key|sig|sign|signature|hmac|jwt|auth|authorization|session|sessionid)$/
 
 const isCredentialName = (name: string): boolean =>
-  isSecretName(name) || credentialParameter.test(normaliseName(name))
+  doesNameSuggestSecret(name) || credentialParameter.test(normaliseName(name))
 
 /** A UUID, or a long run in which letters and digits alternate: `Zq7vKp2Lm9Xw`, but not `payments2026`. */
 const looksLikeToken = (value: string): boolean =>
@@ -95,7 +101,7 @@ export function findParameterSecrets(text: string, format: keyof typeof paramete
   const spans: SecretSpan[] = []
   let lastConsumed = -1
   for (const [position, { name, index, start, inQuotes: quotedPart }] of parameters.entries()) {
-    const isLogField = format === 'spaces' && !isSecretName(name) && !name.endsWith('_key')
+    const isLogField = format === 'spaces' && !doesNameSuggestSecret(name) && !name.endsWith('_key')
     const value = text.slice(start, findValueEnd(position)).trim()
     if (position <= lastConsumed || isLogField || isHarmless(name, value)) continue
     if (format === 'web' && !isWebSecret(name, value)) continue
@@ -109,7 +115,8 @@ export function findParameterSecrets(text: string, format: keyof typeof paramete
         const parameter = parameters[next]
         return !parameter || harmlessParameters.has(normaliseName(parameter.name))
       }
-      if (format !== 'web' || isPasswordName(name)) while (!isBoundary(lastConsumed + 1)) lastConsumed++
+      if (format !== 'web' || doesNameSuggestPassword(name))
+        while (!isBoundary(lastConsumed + 1)) lastConsumed++
       const isGuess = !parameters
         .slice(position, lastConsumed + 1)
         .some((parameter) => isCredentialName(parameter.name))

@@ -1,9 +1,9 @@
 import lifetimes from '../../chart/catalog/lifetimes.json'
 import { parseKubernetesType, type KubernetesType } from '../../chart/facts/kubernetes-types.ts'
-import { type PatternNode, buildPatternTree } from '../../text/values/pattern-tree.ts'
+import { type PathTreeNode, buildPathTree } from '../../text/values/pattern-tree.ts'
 import { safeValuePatterns, indexPatternsPerKey, splitOnWhitespace } from './forms.ts'
 import { harmlessAnnotations, isHarmlessFlag } from './harmless-keys.ts'
-import { isSecretName } from './names.ts'
+import { doesNameSuggestSecret } from './names.ts'
 import { isWizardGeneratedText } from './wizard-texts.ts'
 
 // Decides from its position in the values whether a value cannot be a secret, so that it may appear in the
@@ -19,7 +19,7 @@ export interface KnownPlace {
   /** The nearest key that is not a list index. */
   readonly key: string
   /** The place in the schemas of all chart versions; unset below their end. */
-  readonly node?: PatternNode<unknown> | undefined
+  readonly node?: PathTreeNode<unknown> | undefined
   /** Set within settings that the chart passes to Kubernetes. */
   readonly type?: KubernetesType | undefined
   /** The form of the value, if its map or list decides that and not its key. */
@@ -72,13 +72,13 @@ const getLabelValuePattern = (key: string): RegExp =>
 let rootPlaceCache: KnownPlace | undefined
 
 export function getRootPlace(): KnownPlace {
-  rootPlaceCache ??= { key: '', node: buildPatternTree(Object.keys(lifetimes).map((path) => [path, true])) }
+  rootPlaceCache ??= { key: '', node: buildPathTree(Object.keys(lifetimes).map((path) => [path, true])) }
   return rootPlaceCache
 }
 
 /** Whether the schemas name the keys of a place. */
 export const hasNamedKeys = ({ node }: KnownPlace): boolean =>
-  node !== undefined && node.below.size > 0 && !node.below.has('*') && !node.below.has('[]')
+  node !== undefined && node.children.size > 0 && !node.children.has('*') && !node.children.has('[]')
 
 /** Whether any chart version has a setting with this dotted path. */
 export const isKnownSetting = (dottedPath: string): boolean => Object.hasOwn(lifetimes, dottedPath)
@@ -87,7 +87,7 @@ export const isKnownSetting = (dottedPath: string): boolean => Object.hasOwn(lif
 export const getItemPlace = ({ key, node, type, form }: KnownPlace): KnownPlace => ({
   key,
   form,
-  node: node?.below.get('[]'),
+  node: node?.children.get('[]'),
   type: type?.name === '[]' ? parseKubernetesType(type.item) : undefined,
 })
 
@@ -99,7 +99,7 @@ function getUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
     const form = harmlessAnnotations.get(key)
     return form ? { key, form } : null
   }
-  if (isSecretName(key)) return null
+  if (doesNameSuggestSecret(key)) return null
   // A `selector` can also be a structure with fixed keys, instead of a map of labels.
   const isLabelMap = labelMaps.has(parent.key) && !hasNamedKeys(parent) && !parent.type?.fields
   if (isLabelMap && safeValuePatterns.labelKey.test(key))
@@ -107,7 +107,7 @@ function getUserKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
   if (parent.key === 'byName' && safeValuePatterns.reference.test(key))
     return { key, form: safeValuePatterns.reference, isUserKey: true }
   if (parent.key === 'customResources' && key.includes('.') && safeValuePatterns.reference.test(key))
-    return { key: '*', node: parent.node?.below.get('*'), isUserKey: true }
+    return { key: '*', node: parent.node?.children.get('*'), isUserKey: true }
   return null
 }
 
@@ -121,7 +121,7 @@ function findFieldPattern(parentKey: string, key: string): RegExp | undefined {
 /** The place of a key in a map; null if it could be any text of the user, or if the setting is free text. */
 export function getKeyPlace(parent: KnownPlace, key: string): KnownPlace | null {
   if (freeTextKeys.has(key) || key === '*' || key === '[]') return null
-  const node = parent.node?.below.get(key)
+  const node = parent.node?.children.get(key)
   const fields = parent.type?.fields ?? {}
   const passedType =
     node && (kubernetesTypesPerKey.get(`${parent.key}.${key}`) ?? kubernetesTypesPerKey.get(key))

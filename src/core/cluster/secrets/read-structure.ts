@@ -71,20 +71,26 @@ export function parseStructure(
 
   function convertContent(node: YamlNode, key: string): TextBranch {
     // A node's `start` includes its tag and anchor, and its `body` begins after them.
-    const { kind, children, start, body, end, quote } = node
+    const { kind, children, start, startAfterAnchorAndTag, end, quote } = node
     // Passwords that YAML reads as something else: `!abc`, `&abc`, `{abc}`.
     if (kind === 'empty') return createScalar(source, key, start, end)
     if (kind === 'map' && node.isFlow && children.length === 1 && !children[0]?.hasColon)
-      return createScalar(source, key, body, end)
-    if (kind === 'scalar') return createScalar(source, key, body + quote.length, end - quote.length, quote)
+      return createScalar(source, key, startAfterAnchorAndTag, end)
+    if (kind === 'scalar')
+      return createScalar(source, key, startAfterAnchorAndTag + quote.length, end - quote.length, quote)
     if (kind === 'block-scalar')
       return {
-        ...createScalar(source, key, Math.min(Math.max(node.innerStart, body), end), end),
-        header: body,
+        ...createScalar(
+          source,
+          key,
+          Math.min(Math.max(node.unquotedStart, startAfterAnchorAndTag), end),
+          end,
+        ),
+        header: startAfterAnchorAndTag,
       }
     return createCollection(
       key,
-      children.map(({ keyNode, value, written: childKey }) => {
+      children.map(({ keyNode, value, keyAsWritten: childKey }) => {
         if (keyNode) keys.push(keyNode)
         return { ...convert(value, childKey), hasJsonKey: keyNode?.quote === '"' }
       }),

@@ -14,7 +14,7 @@ test('no secret survives in values, and redacting again changes nothing', slow, 
     fc.property(anyMarkedValues, (values) => {
       const once = redact(values).values
       expect(JSON.stringify(once)).not.toContain(secretMark)
-      expect(redact(once)).toEqual({ values: once, omitted: [] })
+      expect(redact(once)).toEqual({ values: once, redactedSecrets: [] })
     }),
     runs,
   )

@@ -3,14 +3,14 @@ import { describe, expect, it, test } from 'vitest'
 import { type Config, defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { secretPlaceholderRule } from '../../checks/rules/values/unfilled-values.ts'
-import { set } from '../../text/values/tree.ts'
+import { setAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { decodeLink, encodeLink, redact, secretPlaceholder } from '../../exchange/share/index.ts'
-import { redactConfig, redactText, createSecretPartsLookup } from './redact.ts'
+import { redactConfig, redactText, createSecretsAtPathLookup } from './redact.ts'
 import { anySecretTree } from './secret-tree.arbitrary.ts'
 import { isExhaustive, runsOf } from '../../../testing/test-depth.setup.ts'
 
-const at = (values: JsonObject): string[] => redact(values).omitted.map(({ path }) => path.join('.'))
+const at = (values: JsonObject): string[] => redact(values).redactedSecrets.map(({ path }) => path.join('.'))
 
 const key = '-----BEGIN RSA PRIVATE KEY-----\nMII\n-----END RSA PRIVATE KEY-----'
 
@@ -109,7 +109,7 @@ describe('other values are kept', () => {
     ['working folder', variable('PWD', '/home')],
     ['empty password', { password: '' }],
     ['switch', { token: 'true' }],
-  ])('%s', (_, values) => expect(redact(values)).toEqual({ values, omitted: [] }))
+  ])('%s', (_, values) => expect(redact(values)).toEqual({ values, redactedSecrets: [] }))
 })
 
 describe('only the secret part of a text is removed', () => {
@@ -134,7 +134,7 @@ test('redacting twice changes nothing', { timeout: 60_000 }, () => {
   fc.assert(
     fc.property(anySecretTree, (values) => {
       const once = redact(values)
-      expect(redact(once.values)).toEqual({ values: once.values, omitted: [] })
+      expect(redact(once.values)).toEqual({ values: once.values, redactedSecrets: [] })
       expect(JSON.stringify(once.values)).not.toMatch(/s3cr3t/)
     }),
     { numRuns: runsOf(2000) },
@@ -148,7 +148,7 @@ test.runIf(isExhaustive)('long texts take little time', { timeout: 60_000 }, () 
   ].flat()
   const bodies = pieces.map((piece) => piece.repeat(Math.floor(100_000 / piece.length)))
   const hostile = bodies.flatMap((body) => [body, `a${body}b`, `password: ${body}\n`, `x://a:${body}`])
-  expect(redact({ hostile }).omitted.length).toBeGreaterThan(0)
+  expect(redact({ hostile }).redactedSecrets.length).toBeGreaterThan(0)
 })
 
 test('a rule rejects the placeholder', () =>
@@ -173,12 +173,12 @@ const leaks = (config: Config): boolean => JSON.stringify(redactConfig(config).c
 
 describe('a config without its secrets', () => {
   it('has none in the values and the text, and keeps comments', () => {
-    const { config, omitted } = redactConfig({ ...defaultConfig, overrides, text })
+    const { config, redactedSecrets } = redactConfig({ ...defaultConfig, overrides, text })
     expect(JSON.stringify(config)).not.toContain('hunter2')
     expect(config.text).toContain('external: # ours')
     const read = readValues(config.text)
     expect(read.ok && read.values).toEqual(config.overrides)
-    expect(omitted.map(({ path }) => path.join('.'))).toEqual([
+    expect(redactedSecrets.map(({ path }) => path.join('.'))).toEqual([
       'controlPlane.backingStore.database.external.dataSource',
     ])
   })
@@ -227,7 +227,7 @@ describe('a config without its secrets', () => {
 
   it('is unchanged if there are none', () => {
     const config = { ...defaultConfig, overrides: { a: 1 }, text: 'a: 1 # one\n' }
-    expect(redactConfig(config)).toEqual({ config, omitted: [] })
+    expect(redactConfig(config)).toEqual({ config, redactedSecrets: [] })
   })
 })
 
@@ -260,8 +260,8 @@ test('a mark releases one value of a text, and the others reach neither a draft 
   const value =
     'kind: ConfigMap\ndata:\n  MAX_TOKENS: "4096"\n---\nkind: Secret\nstringData:\n  login: Zq7hunter2x\n'
   const path = ['experimental', 'deploy', 'host', 'manifests']
-  const values = set({}, path, value)
-  expect(createSecretPartsLookup(values)(path)).toEqual(['4096', 'Zq7hunter2x'])
+  const values = setAtPath({}, path, value)
+  expect(createSecretsAtPathLookup(values)(path)).toEqual(['4096', 'Zq7hunter2x'])
   const config = { ...defaultConfig, overrides: values, notSecret: [{ path, value, part: '4096' }] }
   const draft = redactConfig(config).config
   for (const kept of [
@@ -290,8 +290,8 @@ test.each([
   ['outputs: |\n  Name splunk\n  Splunk_Token b6f2d8a4-1c3e-4a5b-9d7f-0e2c4a6b8d1f', true],
   ['outputs: |\n  Header X-Insert-Key b6f2d8a4-1c3e-4a5b-9d7f-0e2c4a6b8d1f', true],
 ])('the value decides about a name with two meanings: %j', (values, isSecret) => {
-  const { omitted } = redact({
+  const { redactedSecrets } = redact({
     experimental: { deploy: { vcluster: { helm: [{ values: `${values}\n` }] } } },
   })
-  expect(omitted.length > 0).toBe(isSecret)
+  expect(redactedSecrets.length > 0).toBe(isSecret)
 })

@@ -1,10 +1,10 @@
-import type { Config, Mutes, NotSecret } from '../../config.ts'
+import type { Config, MuteReasonsByRuleId, NotSecretMark } from '../../config.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
-import { reviseText } from '../../revise-text.ts'
+import { writeOverridesIntoText } from '../../revise-text.ts'
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import { findReportSecrets, findScalarSecrets } from './in-text.ts'
 import { listCurrentMarks, redactMarks } from './marks.ts'
-import { isNameField, isPasswordName, looksRandom } from './names.ts'
+import { isObjectNameField, doesNameSuggestPassword, looksLikeRandomPassword } from './names.ts'
 import {
   createCopySearch,
   type RedactedText,
@@ -18,20 +18,20 @@ import { type KeyedNode, type ClassifiedScalar, classifyScalars } from './walk.t
 // config. The user can exempt a value by marking it "Not a secret".
 
 /** Where a secret was replaced, and why it was treated as one. */
-export interface Omission {
+export interface RedactedSecret {
   readonly path: Path
   readonly reason: SecretReason
 }
 
-export interface Redacted {
+export interface RedactedValues {
   readonly values: JsonObject
-  readonly omitted: readonly Omission[]
+  readonly redactedSecrets: readonly RedactedSecret[]
 }
 
 export interface RedactedConfig {
   readonly config: Config
   /** The secrets in the overrides. */
-  readonly omitted: readonly Omission[]
+  readonly redactedSecrets: readonly RedactedSecret[]
 }
 
 /** Finds the positions of the secrets in a text. */
@@ -61,13 +61,13 @@ const compoundNamePattern = /^[a-z\d]+(?:[-./:]+[a-z\d]+)+$/
  * detected by key, content, variable or flag name, and within strings of YAML, JSON or commands, whose other
  * parts are kept. Redacting again changes nothing.
  */
-export function redact(values: JsonObject, notSecretMarks?: readonly NotSecret[]): Redacted {
+export function redact(values: JsonObject, notSecretMarks?: readonly NotSecretMark[]): RedactedValues {
   const root = toValueTree(values)
   const redactionsByNode = new Map<ValueNode, RedactedText | null>()
   for (const secrets of findSecretsAndCopiesInTree(root, notSecretMarks)) {
     redactionsByNode.set(secrets.scalar.node, redactScalar(secrets))
   }
-  const omitted: Omission[] = []
+  const omitted: RedactedSecret[] = []
   const rebuild = (node: ValueNode, path: Path): Json => {
     const redaction = redactionsByNode.get(node)
     if (redaction) omitted.push({ path, reason: redaction.reason })
@@ -77,15 +77,15 @@ export function redact(values: JsonObject, notSecretMarks?: readonly NotSecret[]
     return Object.fromEntries(node.children.map((child) => [child.key, rebuild(child, [...path, child.key])]))
   }
   const rebuiltValues = rebuild(root, [])
-  return { values: isObject(rebuiltValues) ? rebuiltValues : {}, omitted }
+  return { values: isObject(rebuiltValues) ? rebuiltValues : {}, redactedSecrets: omitted }
 }
 
 /** Replaces every secret in a text by the placeholder, including copies of the secrets in `values`. */
-export const hideSecrets = (text: string, values: readonly JsonObject[]): string =>
+export const redactTextAndCopies = (text: string, values: readonly JsonObject[]): string =>
   redactWithCopySearch(text, createValuesCopySearch(values))
 
 /** Replaces every secret in any text by the placeholder: YAML, JSON, Markdown, a diff, a log or a comment. */
-export const redactText = (text: string): string => hideSecrets(text, [])
+export const redactText = (text: string): string => redactTextAndCopies(text, [])
 
 /**
  * Replaces every secret in a config by the placeholder: in the values, the user's text and comments, the
@@ -95,8 +95,8 @@ export function redactConfig(config: Config): RedactedConfig {
   const { notSecret: _, ...configWithoutMarks } = config
   const marks = listCurrentMarks(config)
   const redaction = redact(config.overrides, marks)
-  const { values, omitted } = redaction
-  const findCopies = createValuesCopySearch(omitted.length > 0 ? [config.overrides] : [], marks)
+  const { values, redactedSecrets } = redaction
+  const findCopies = createValuesCopySearch(redactedSecrets.length > 0 ? [config.overrides] : [], marks)
   return {
     config: {
       ...configWithoutMarks,
@@ -113,22 +113,22 @@ export function redactConfig(config: Config): RedactedConfig {
         wanted: redact(savedAnswer.wanted).values,
       })),
     },
-    omitted,
+    redactedSecrets,
   }
 }
 
 /** Redacts the user's values file, including its comments, and keeps its layout. */
 function redactValuesFile(
   fileText: string,
-  redaction: Redacted,
-  marks: readonly NotSecret[],
+  redaction: RedactedValues,
+  marks: readonly NotSecretMark[],
   findCopies: SecretSearch,
 ): string {
   const hasMarks = marks.length > 0
-  const hasSecretsOrMarks = redaction.omitted.length > 0 || hasMarks
+  const hasSecretsOrMarks = redaction.redactedSecrets.length > 0 || hasMarks
   const noDefaults = {}
   const writeRedactedValues = (text: string): string =>
-    hasSecretsOrMarks ? reviseText(text, redaction.values, noDefaults) : text
+    hasSecretsOrMarks ? writeOverridesIntoText(text, redaction.values, noDefaults) : text
 
   const textWithRedactedValues = writeRedactedValues(fileText)
   let text = redactWithCopySearch(textWithRedactedValues, findCopies)
@@ -138,15 +138,18 @@ function redactValuesFile(
   return hasMarks ? writeRedactedValues(text) : text
 }
 
-function redactPreviousRelease(cluster: Config['cluster'], marks: readonly NotSecret[]): Config['cluster'] {
+function redactPreviousRelease(
+  cluster: Config['cluster'],
+  marks: readonly NotSecretMark[],
+): Config['cluster'] {
   const { previous } = cluster
   if (!previous) return cluster
   const redactedRelease = { ...previous, values: redact(previous.values, marks).values }
-  if (previous.file) redactedRelease.file = hideSecrets(previous.file, [previous.values])
+  if (previous.file) redactedRelease.file = redactTextAndCopies(previous.file, [previous.values])
   return { ...cluster, previous: redactedRelease }
 }
 
-function redactMuteReasons(mutes: Mutes, findCopies: SecretSearch): Mutes {
+function redactMuteReasons(mutes: MuteReasonsByRuleId, findCopies: SecretSearch): MuteReasonsByRuleId {
   return Object.fromEntries(
     Object.entries(mutes).map(([ruleId, reason]) => [ruleId, redactWithCopySearch(reason, findCopies)]),
   )
@@ -156,9 +159,9 @@ function redactMuteReasons(mutes: Mutes, findCopies: SecretSearch): Mutes {
  * Returns a function that lists the secrets in the value at a path, so that the user can mark each one "Not a
  * secret".
  */
-export function createSecretPartsLookup(
+export function createSecretsAtPathLookup(
   values: JsonObject,
-  marks?: readonly NotSecret[],
+  marks?: readonly NotSecretMark[],
 ): (path: Path) => readonly string[] {
   const root = toValueTree(values)
   const allSecrets = findSecretsAndCopiesInTree(root, marks)
@@ -211,19 +214,22 @@ function redactInRounds(
 }
 
 /** Also finds copies of the secrets under harmless keys, as a YAML alias creates them. */
-function findSecretsAndCopiesInTree(root: ValueNode, marks?: readonly NotSecret[]): readonly ScalarSecrets[] {
+function findSecretsAndCopiesInTree(
+  root: ValueNode,
+  marks?: readonly NotSecretMark[],
+): readonly ScalarSecrets[] {
   const allSecrets = findSecretsInTree(root, marks)
   const findCopies = createCopySearch(listCertainSecrets(allSecrets).filter(isDistinctive))
   return allSecrets.map((secrets) => {
     const { scalar, spans, exemptParts } = secrets
     // The name of an object stays, even if a password happens to equal it.
-    if (isNameField(scalar.name, scalar.text)) return secrets
+    if (isObjectNameField(scalar.name, scalar.text)) return secrets
     const copySpans = dropExemptSpans(scalar.text, findCopies(scalar.text), exemptParts)
     return { scalar, exemptParts, spans: [...spans, ...copySpans] }
   })
 }
 
-function findSecretsInTree(root: ValueNode, marks: readonly NotSecret[] = []): readonly ScalarSecrets[] {
+function findSecretsInTree(root: ValueNode, marks: readonly NotSecretMark[] = []): readonly ScalarSecrets[] {
   const marksByNode = groupMarksByNode(root, marks)
   const allSecrets: ScalarSecrets[] = []
   for (const scalar of classifyScalars(root)) {
@@ -238,8 +244,8 @@ function findSecretsInTree(root: ValueNode, marks: readonly NotSecret[] = []): r
 }
 
 /** Leaves out the marks whose value has changed since. */
-function groupMarksByNode(root: ValueNode, marks: readonly NotSecret[]) {
-  const marksByNode = new Map<ValueNode, readonly NotSecret[]>()
+function groupMarksByNode(root: ValueNode, marks: readonly NotSecretMark[]) {
+  const marksByNode = new Map<ValueNode, readonly NotSecretMark[]>()
   for (const mark of marks) {
     const node = mark.path.reduce(findChild, root)
     if (node?.value === mark.value) marksByNode.set(node, [...(marksByNode.get(node) ?? []), mark])
@@ -251,12 +257,15 @@ function groupMarksByNode(root: ValueNode, marks: readonly NotSecret[]) {
 function isHarmlessNumber({ node, name, reason }: ClassifiedScalar<ValueNode>): boolean {
   if (typeof node.value === 'string') return false
   const isSuspectedByName = reason === 'name says secret'
-  const isPasswordOrToken = isPasswordName(name) || /token$/i.test(name)
+  const isPasswordOrToken = doesNameSuggestPassword(name) || /token$/i.test(name)
   return isSuspectedByName && !isPasswordOrToken
 }
 
 /** Returns a search that finds the secrets of `values` wherever another text repeats them. */
-function createValuesCopySearch(values: readonly JsonObject[], marks?: readonly NotSecret[]): SecretSearch {
+function createValuesCopySearch(
+  values: readonly JsonObject[],
+  marks?: readonly NotSecretMark[],
+): SecretSearch {
   const allSecrets = values.flatMap((tree) => findSecretsInTree(toValueTree(tree), marks))
   return createCopySearch(listCertainSecrets(allSecrets))
 }
@@ -267,7 +276,9 @@ function createValuesCopySearch(values: readonly JsonObject[], marks?: readonly 
  */
 function isDistinctive(secret: string): boolean {
   return (
-    secret.length >= minDistinctiveSecretLength && looksRandom(secret) && !compoundNamePattern.test(secret)
+    secret.length >= minDistinctiveSecretLength &&
+    looksLikeRandomPassword(secret) &&
+    !compoundNamePattern.test(secret)
   )
 }
 

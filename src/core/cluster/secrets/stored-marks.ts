@@ -1,7 +1,7 @@
-import type { Config, NotSecret } from '../../config.ts'
+import type { Config, NotSecretMark } from '../../config.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { listCurrentMarks } from './marks.ts'
-import { createSecretPartsLookup } from './redact.ts'
+import { createSecretsAtPathLookup } from './redact.ts'
 
 /**
  * Restores the user's "Not a secret" marks after a config was loaded from a link or a draft. Marks in links,
@@ -13,8 +13,8 @@ export function restoreMarks(config: Config): Config {
   const marks = listCurrentMarks(config)
   const marksWithoutPart = marks.filter(({ part }) => part === undefined)
   if (marksWithoutPart.length === 0) return config
-  const listParts = createSecretPartsLookup(config.overrides)
-  const restoredMarks: NotSecret[] = []
+  const listParts = createSecretsAtPathLookup(config.overrides)
+  const restoredMarks: NotSecretMark[] = []
   for (const marksOfText of groupItems(marksWithoutPart, ({ path }) => JSON.stringify(path)).values()) {
     const [mark] = marksOfText
     if (!mark) continue

@@ -1,12 +1,12 @@
 import {
   isFilePath,
-  isPasswordName,
+  doesNameSuggestPassword,
   maxExaminedNameLength,
-  looksRandom,
-  isNamedSecret,
+  looksLikeRandomPassword,
+  isSecretGivenItsName,
   looksLikeObjectName,
-  isSecretName,
-  isSecretValue,
+  doesNameSuggestSecret,
+  couldBeLiteralSecret,
 } from './names.ts'
 import type { SecretReason } from './spans.ts'
 
@@ -51,19 +51,22 @@ const variableNameKeys = new Set(['name', 'key', 'path'])
  * spelling.
  */
 const looksLikeOpaqueSecret = (name: string, text: string): boolean =>
-  looksRandom(text) && /[A-Z]/.test(text) && !/[/:]/.test(text) && !/name|user|id$|key$|ref$/i.test(name)
+  looksLikeRandomPassword(text) &&
+  /[A-Z]/.test(text) &&
+  !/[/:]/.test(text) &&
+  !/name|user|id$|key$|ref$/i.test(name)
 
 function findSecretReason({ name, parent, reason }: NodeContext, text: string): SecretReason | null {
   if (reason === 'data of a Secret') return reason
   if (mapsWithNames.has(parent)) return null
   // In a log, the words before a colon are a sentence.
-  if (name.includes(' ') && !(isPasswordName(name) && looksRandom(text))) return null
+  if (name.includes(' ') && !(doesNameSuggestPassword(name) && looksLikeRandomPassword(text))) return null
   if (/^(?:passwords|credentials|secrets|tokens)$/.test(parent) && looksLikeOpaqueSecret(name, text))
     return 'name says secret'
   // Ingress annotations name the Secret to use.
   if (/annotations$/i.test(parent) && /secret$/i.test(name) && looksLikeObjectName(text)) return null
   // An empty or replaced value still marks the place, for the comment or the template there.
-  const isSecret = isSecretValue(text) ? isNamedSecret(name, text) : isSecretName(name)
+  const isSecret = couldBeLiteralSecret(text) ? isSecretGivenItsName(name, text) : doesNameSuggestSecret(name)
   return isSecret ? (reason ?? 'name says secret') : null
 }
 
@@ -84,7 +87,8 @@ function createChildContextReader<Node extends KeyedNode<Node>>(
   const isSecretObject = children.some(({ key, text }) => key === 'kind' && text === 'Secret')
   const nameFields = children.filter(({ key, text }) => variableNameKeys.has(key) && text !== null)
   const variable =
-    nameFields.find(({ text }) => isSecretName(text ?? '')) ?? nameFields.find(({ key }) => key === 'name')
+    nameFields.find(({ text }) => doesNameSuggestSecret(text ?? '')) ??
+    nameFields.find(({ key }) => key === 'name')
   const isToleration = children.some(({ key }) => key === 'effect' || key === 'operator')
   const hasAccessKey = children.some(({ key }) => /^accessKey(?:Id)?$/i.test(key))
   return ({ key, text }, index) => {
@@ -105,7 +109,11 @@ function createChildContextReader<Node extends KeyedNode<Node>>(
       return { name: key.slice(-maxExaminedNameLength), parent: context.name, reason: null }
     // A `value` is named by its sibling, as in `{ name: DB_PASSWORD, value: abc }`. That does not apply to
     // tolerations, or if only the parent has a secret-like name.
-    if (!variable || isToleration || (isSecretName(context.name) && !isSecretName(variable.text ?? '')))
+    if (
+      !variable ||
+      isToleration ||
+      (doesNameSuggestSecret(context.name) && !doesNameSuggestSecret(variable.text ?? ''))
+    )
       return context
     return {
       name: (variable.text ?? '').slice(-maxExaminedNameLength),

@@ -2,7 +2,7 @@ import { readAlertRules } from '../../chart/generators/alert-rules.ts'
 import { isBackupJob, readBackupJob } from '../../chart/generators/backup-settings.ts'
 import { isUneditedManifest } from '../../chart/generators/unedited.ts'
 import { explainInvalidCron } from '../../text/formats/cron.ts'
-import { isSecretName } from './names.ts'
+import { doesNameSuggestSecret } from './names.ts'
 
 // Some fixes and questions of the wizard write whole manifests into the values, such as a backup job or alert
 // rules. This file recognises them, so that they are not treated as possible secrets.
@@ -14,7 +14,7 @@ import { isSecretName } from './names.ts'
 function hasHarmlessInputs(manifest: string): boolean {
   if (isBackupJob(manifest)) return explainInvalidCron(readBackupJob(manifest).schedule) === null
   const labels = readAlertRules(manifest).labels.split(',')
-  return !labels.some((label) => isSecretName(label.replace(/=.*/, '')))
+  return !labels.some((label) => doesNameSuggestSecret(label.replace(/=.*/, '')))
 }
 
 /**

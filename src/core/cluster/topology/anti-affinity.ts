@@ -4,7 +4,7 @@ import type { JsonObject } from '../../text/json.ts'
 // zones.
 
 /** The keys of the two lists of affinity terms. Pods that would violate a required term stay Pending. */
-export const affinityLists = {
+export const affinityListKeys = {
   required: 'requiredDuringSchedulingIgnoredDuringExecution',
   preferred: 'preferredDuringSchedulingIgnoredDuringExecution',
 } as const
@@ -13,7 +13,7 @@ export const affinityLists = {
  * Builds a pod anti-affinity term that puts pods with these labels on different nodes. With a weight, the
  * result is an item for the preferred list, and without one for the required list.
  */
-export function buildNodeAntiAffinityTerm(matchLabels: JsonObject, weight: number | null = null): JsonObject {
+export function buildOnePodPerNodeTerm(matchLabels: JsonObject, weight: number | null = null): JsonObject {
   const term = { labelSelector: { matchLabels }, topologyKey: 'kubernetes.io/hostname' }
   return weight === null ? term : { weight, podAffinityTerm: term }
 }

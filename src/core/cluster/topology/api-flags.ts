@@ -18,7 +18,7 @@ export const parseNamedArgs = (list: JsonArray) =>
 
 /** The value of a flag of the API server. The last one wins; empty if it is not set. */
 export const readApiServerFlag = (values: JsonObject, name: string): string =>
-  parseNamedArgs(read.list(values, [...paths.k8s, 'apiServer', 'extraArgs'])).findLast(
+  parseNamedArgs(read.list(values, [...paths.k8sDistro, 'apiServer', 'extraArgs'])).findLast(
     (arg) => arg.name === name,
   )?.value ?? ''
 

@@ -1,7 +1,7 @@
 import { extractHost, isHostName } from '../../text/formats/host-name.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { lacksHost } from './missing-values.ts'
+import { isEnabledWithExampleHostname } from './missing-values.ts'
 
 // Finds the host name under which the values expose the API server of the virtual cluster, if the user must
 // create a DNS record for it.
@@ -25,15 +25,15 @@ const needsRecord = (name: string): boolean =>
 export function findApiDnsName(values: JsonObject): ApiName | null {
   const listRouteNames = (through: ApiName['through'], key: string): readonly ApiName[] => {
     const path = ['controlPlane', key]
-    // `lacksHost` means that the host is still the example of the chart defaults.
-    const isOn = read.flag(values, [...path, 'enabled']) && !lacksHost(values, path)
-    return isOn ? [{ through, name: read.text(values, [...path, 'host']) }] : []
+    // `isEnabledWithExampleHostname` means that the host is still the example of the chart defaults.
+    const isOn = read.isTrue(values, [...path, 'enabled']) && !isEnabledWithExampleHostname(values, path)
+    return isOn ? [{ through, name: read.string(values, [...path, 'host']) }] : []
   }
   const loadBalancerNames =
-    read.text(values, splitDottedPath('controlPlane.service.spec.type')) === 'LoadBalancer'
+    read.string(values, splitDottedPath('controlPlane.service.spec.type')) === 'LoadBalancer'
       ? [
-          extractHost(read.text(values, splitDottedPath('exportKubeConfig.server'))) ?? '',
-          read.text(values, splitDottedPath('controlPlane.proxy.extraSANs.0')),
+          extractHost(read.string(values, splitDottedPath('exportKubeConfig.server'))) ?? '',
+          read.string(values, splitDottedPath('controlPlane.proxy.extraSANs.0')),
         ].map((name): ApiName => ({ through: 'load-balancer', name }))
       : []
   const candidates = [

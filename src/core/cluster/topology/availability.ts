@@ -9,12 +9,12 @@ import type { Workload } from './workloads.ts'
 
 /** How many pods of a workload must run for the API to be available, in a failure as in a restart. */
 export const countPodsNeededForApi = ({
-  count,
-  holdsData,
+  replicaCount,
+  storesClusterData,
 }: {
-  readonly count: number
-  readonly holdsData: boolean
-}): number => (holdsData ? computeQuorum(count) : 1)
+  readonly replicaCount: number
+  readonly storesClusterData: boolean
+}): number => (storesClusterData ? computeQuorum(replicaCount) : 1)
 
 /** How many pods stop before their replacements are ready. */
 function countPodsStoppedInRollout({ kind, object, replicas, containers: [container] }: Workload): number {
@@ -26,7 +26,7 @@ function countPodsStoppedInRollout({ kind, object, replicas, containers: [contai
 }
 
 const isRecreated = (object: Workload['object']): boolean =>
-  read.text(object, ['spec', 'strategy', 'type']) === 'Recreate'
+  read.string(object, ['spec', 'strategy', 'type']) === 'Recreate'
 
 /** Whether a new control-plane pod starts while the old one still has its volume claim or SQLite file. */
 export function competesForVolume(controlPlane: Workload, store: Store): boolean {
@@ -39,8 +39,8 @@ export function competesForVolume(controlPlane: Workload, store: Store): boolean
 /** Whether the API stays available while the pods of a workload are replaced. */
 export function staysAvailable(part: 'controlPlane' | 'etcd', workload: Workload, store: Store): boolean {
   const neededPods = countPodsNeededForApi({
-    count: workload.replicas,
-    holdsData: part === 'etcd' || store === 'embedded-etcd',
+    replicaCount: workload.replicas,
+    storesClusterData: part === 'etcd' || store === 'embedded-etcd',
   })
   return (
     workload.replicas - countPodsStoppedInRollout(workload) >= neededPods &&

@@ -12,7 +12,7 @@ const servicePath = splitDottedPath('controlPlane.service')
 const serviceSpecPath = [...servicePath, 'spec']
 
 export const hasLoadBalancer = (values: JsonObject): boolean =>
-  read.text(values, [...serviceSpecPath, 'type']) === 'LoadBalancer'
+  read.string(values, [...serviceSpecPath, 'type']) === 'LoadBalancer'
 
 /**
  * For each port of the control plane's Service, its node port or 0. Source: chart/templates/service.yaml of
@@ -23,12 +23,12 @@ export function listApiNodePorts(values: JsonObject): readonly number[] {
   if (customPorts.length > 0) return customPorts.map((port) => read.number(port, ['nodePort']) ?? 0)
   const hasKubelet =
     !hasLoadBalancer(values) &&
-    read.word(values, splitDottedPath('networking.advanced.proxyKubelets.byHostname')) !== 'false'
+    read.switchAsString(values, splitDottedPath('networking.advanced.proxyKubelets.byHostname')) !== 'false'
   // The Service has an HTTPS port, another port with the same node port setting if Istio is on, and perhaps
   // one for kubelets.
   return [
     'httpsNodePort',
-    ...(read.flag(values, splitDottedPath('integrations.istio.enabled')) ? ['httpsNodePort'] : []),
+    ...(read.isTrue(values, splitDottedPath('integrations.istio.enabled')) ? ['httpsNodePort'] : []),
     ...(hasKubelet ? ['kubeletNodePort'] : []),
   ].map((key) => read.number(values, [...servicePath, key]) ?? 0)
 }
@@ -37,8 +37,9 @@ export function listApiNodePorts(values: JsonObject): readonly number[] {
 export function countApiNodePorts(values: JsonObject): number {
   const ports = listApiNodePorts(values)
   if (!hasLoadBalancer(values))
-    return read.text(values, [...serviceSpecPath, 'type']) === 'NodePort' ? ports.length : 0
-  const isAllocated = read.word(values, [...serviceSpecPath, 'allocateLoadBalancerNodePorts']) !== 'false'
+    return read.string(values, [...serviceSpecPath, 'type']) === 'NodePort' ? ports.length : 0
+  const isAllocated =
+    read.switchAsString(values, [...serviceSpecPath, 'allocateLoadBalancerNodePorts']) !== 'false'
   return ports.filter((port) => isAllocated || port !== 0).length
 }
 
@@ -50,14 +51,14 @@ export const countNeededNodePorts = (values: JsonObject, loadBalancers: number):
   countApiNodePorts(values) + 2 * Math.max(0, loadBalancers - Number(hasLoadBalancer(values)))
 
 const listAccountAnnotations = (values: JsonObject, account: string): readonly string[] =>
-  Object.keys(read.map(values, ['controlPlane', 'advanced', account, 'annotations']))
+  Object.keys(read.object(values, ['controlPlane', 'advanced', account, 'annotations']))
 
 /**
  * Whether the pods of tenants may have a cloud identity. With EKS Pod Identity, the only sign in the values
  * is that service accounts are synced.
  */
 export const mayUseCloudIdentity = (values: JsonObject): boolean =>
-  read.flag(values, splitDottedPath('sync.toHost.serviceAccounts.enabled')) ||
+  read.isTrue(values, splitDottedPath('sync.toHost.serviceAccounts.enabled')) ||
   listAccountAnnotations(values, 'workloadServiceAccount').length > 0
 
 /** Whether a service account of the chart is bound to one of Google Cloud. */
@@ -77,10 +78,10 @@ export function findSettingNeedingPodIdentity(values: JsonObject): Path | null {
   if (job?.storage === 's3' && job.secret === '') return paths.hostManifestsTemplate
   const provider = [...paths.externalDatabase, 'identityProvider']
   const usesAwsLogin =
-    read.flag(values, paths.externalDatabaseEnabled) && read.text(values, provider) === 'aws'
+    read.isTrue(values, paths.externalDatabaseEnabled) && read.string(values, provider) === 'aws'
   if (usesAwsLogin && !hasVariable(values, 'AWS_ACCESS_KEY_ID')) return provider
   const type = [...(findSnapshotSection(values) ?? []), 'storage', 'type']
-  return read.text(values, type) === 's3' && !hasSnapshotKey(values, 's3') ? type : null
+  return read.string(values, type) === 's3' && !hasSnapshotKey(values, 's3') ? type : null
 }
 
 /**
@@ -88,10 +89,10 @@ export function findSettingNeedingPodIdentity(values: JsonObject): Path | null {
  * variable of the control plane.
  */
 export function hasSnapshotKey(values: JsonObject, type: string): boolean {
-  const storage = read.map(values, [...(findSnapshotSection(values) ?? []), 'storage', type])
+  const storage = read.object(values, [...(findSnapshotSection(values) ?? []), 'storage', type])
   return (
-    read.text(storage, ['credential', 'secretName']) !== '' ||
-    ['url', 'blobUrl'].some((key) => /[?&](?:access-key-id|sig)=/.test(read.text(storage, [key]))) ||
+    read.string(storage, ['credential', 'secretName']) !== '' ||
+    ['url', 'blobUrl'].some((key) => /[?&](?:access-key-id|sig)=/.test(read.string(storage, [key]))) ||
     hasVariable(values, type === 's3' ? 'AWS_ACCESS_KEY_ID' : 'AZURE_STORAGE_KEY')
   )
 }
@@ -104,4 +105,4 @@ const hasVariable = (values: JsonObject, variableName: string): boolean =>
  * v0.36.1.
  */
 export const getControlPlaneAccountName = (values: JsonObject, release: string): string =>
-  read.scalar(values, splitDottedPath('controlPlane.advanced.serviceAccount.name')) || `vc-${release}`
+  read.scalarAsString(values, splitDottedPath('controlPlane.advanced.serviceAccount.name')) || `vc-${release}`

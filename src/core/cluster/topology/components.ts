@@ -4,14 +4,14 @@ import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { type DataLocation, findDataLocation } from './data-location.ts'
 import { paths } from './paths.ts'
-import { type Settings, deriveTopology } from './topology.ts'
+import { type ValuesContext, deriveTopology } from './topology.ts'
 import {
   findControlPlaneWorkload,
   findEtcdWorkload,
-  hasDnsPods,
+  hasSeparateCorednsPods,
   buildSyncedCoredns,
   type Workload,
-  toWorkload,
+  readAsWorkload,
 } from './workloads.ts'
 
 /**
@@ -28,18 +28,24 @@ export interface ClusterComponents {
 
 /** Reads the components from the rendered objects, and adds CoreDNS as the syncer will create it. */
 export function findClusterComponents(
-  { values, minor, topology }: Omit<Settings, 'release'>,
+  { values, chartMinor, topology }: Omit<ValuesContext, 'release'>,
   manifests: readonly Manifest[],
 ): ClusterComponents {
-  const coredns = hasDnsPods(values) ? buildSyncedCoredns(values, minor) : null
+  const coredns = hasSeparateCorednsPods(values) ? buildSyncedCoredns(values, chartMinor) : null
   const controlPlane = findControlPlaneWorkload(manifests)
   if (controlPlane) return { controlPlane, etcd: findEtcdWorkload(manifests), coredns }
   // Nothing was rendered. `topology.data` says what holds the data, and `topology.etcd` whether etcd is
   // deployed.
   return {
-    controlPlane: approximateWorkload(read.map(values, paths.controlPlane), topology.data === 'claim'),
-    etcd: topology.etcd
-      ? approximateWorkload(read.map(values, paths.etcd), read.flag(values, paths.etcdClaimEnabled))
+    controlPlane: approximateWorkload(
+      read.object(values, paths.controlPlaneStatefulSet),
+      topology.dataVolumeKind === 'claim',
+    ),
+    etcd: topology.hasEtcdStatefulSet
+      ? approximateWorkload(
+          read.object(values, paths.etcdStatefulSet),
+          read.isTrue(values, paths.etcdVolumeClaimEnabled),
+        )
       : null,
     coredns,
   }
@@ -50,19 +56,19 @@ export function findClusterComponents(
  * the step list still need one.
  */
 function approximateWorkload(settings: JsonObject, hasClaim: boolean): Workload {
-  const { size = null, storageClass = null } = read.map(settings, ['persistence', 'volumeClaim'])
+  const { size = null, storageClass = null } = read.object(settings, ['persistence', 'volumeClaim'])
   const claim = {
     metadata: { name: 'data' },
     spec: { storageClassName: storageClass, resources: { requests: { storage: size } } },
   }
   const templates = read.list(settings, ['persistence', 'volumeClaimTemplates'])
-  return toWorkload({
+  return readAsWorkload({
     spec: {
       replicas: read.number(settings, ['highAvailability', 'replicas']) ?? 1,
       template: {
-        metadata: { labels: read.map(settings, ['pods', 'labels']) },
+        metadata: { labels: read.object(settings, ['pods', 'labels']) },
         spec: {
-          ...read.map(settings, ['scheduling']),
+          ...read.object(settings, ['scheduling']),
           volumes: read.list(settings, ['persistence', 'dataVolume']),
         },
       },
@@ -77,7 +83,11 @@ export const findViewComponents = (
   { effective, manifests }: { readonly effective: JsonObject; readonly manifests: readonly Manifest[] },
 ): ClusterComponents =>
   findClusterComponents(
-    { values: effective, minor: parseMinorNumber(chart) ?? 0, topology: deriveTopology(effective, chart) },
+    {
+      values: effective,
+      chartMinor: parseMinorNumber(chart) ?? 0,
+      topology: deriveTopology(effective, chart),
+    },
     manifests,
   )
 
@@ -95,12 +105,13 @@ export function describeDataVolumes({ controlPlane, etcd }: ClusterComponents): 
   const location = findDataLocation(workload)
   const claim = workload.claimTemplates.find(
     (template) =>
-      location.kind === 'claims' && read.scalar(template, ['metadata', 'name']) === location.template,
+      location.kind === 'claims' &&
+      read.scalarAsString(template, ['metadata', 'name']) === location.templateName,
   )
   return {
     location,
     count: workload.replicas,
-    size: read.scalar(claim, ['spec', 'resources', 'requests', 'storage']),
-    storageClass: read.scalar(claim, ['spec', 'storageClassName']),
+    size: read.scalarAsString(claim, ['spec', 'resources', 'requests', 'storage']),
+    storageClass: read.scalarAsString(claim, ['spec', 'storageClassName']),
   }
 }

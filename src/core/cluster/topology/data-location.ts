@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { readArgs } from './args.ts'
-import { findPinnedNode } from './placement.ts'
+import { findPinnedNodeName } from './placement.ts'
 import type { Store } from './topology.ts'
 import { findVolumeStorage, type VolumeStorage, type Workload } from './workloads.ts'
 
@@ -22,8 +22,8 @@ export type DataLocation =
 export function findDataLocation(workload: Workload | null): DataLocation {
   const storage = workload && findVolumeStorage(workload, findDataVolumeName(workload.containers[0] ?? {}))
   if (!workload || !storage) return { kind: 'emptyDir' }
-  const path = storage.kind === 'other' ? read.text(storage.volume, ['hostPath', 'path']) : ''
-  return path === '' ? storage : { kind: 'hostPath', path, node: findPinnedNode(workload) }
+  const path = storage.kind === 'other' ? read.string(storage.volume, ['hostPath', 'path']) : ''
+  return path === '' ? storage : { kind: 'hostPath', path, node: findPinnedNodeName(workload) }
 }
 
 const addTrailingSlash = (path: string): string => (path.endsWith('/') ? path : `${path}/`)
@@ -39,10 +39,10 @@ function findDataVolumeName(container: JsonObject): string {
     .findLast((flag) => flag.startsWith(prefix))
   if (argument === undefined) return 'data'
   const [deepestMount] = read
-    .maps(container, ['volumeMounts'])
+    .objectList(container, ['volumeMounts'])
     .map((mount) => ({
-      name: read.scalar(mount, ['name']),
-      folder: addTrailingSlash(read.text(mount, ['mountPath'])),
+      name: read.scalarAsString(mount, ['name']),
+      folder: addTrailingSlash(read.string(mount, ['mountPath'])),
     }))
     .filter(({ folder }) => addTrailingSlash(argument).startsWith(prefix + folder))
     .toSorted((a, b) => b.folder.length - a.folder.length)

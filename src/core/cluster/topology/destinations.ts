@@ -102,10 +102,11 @@ function listInternalEtcdDestinations(
   values: JsonObject,
   { name, namespace }: InstallationContext['release'],
 ): readonly Destination[] {
-  const isEmbedded = read.flag(values, paths.embeddedEtcdEnabled)
+  const isEmbedded = read.isTrue(values, paths.embeddedEtcdEnabled)
   // Embedded etcd connects to deployed etcd only while it migrates from it.
   const path = isEmbedded ? paths.migrateFromDeployedEtcd : paths.deployedEtcdEnabled
-  const hasService = read.word(values, [...paths.etcd.slice(0, -1), 'service', 'enabled']) !== 'false'
+  const hasService =
+    read.switchAsString(values, [...paths.etcdStatefulSet.slice(0, -1), 'service', 'enabled']) !== 'false'
   const host = hasService ? `${name}-etcd` : `${name}-etcd-headless`
   const peers = `.${name}-headless.${namespace}`
   const commonFields = { path, variable: 'HTTPS_PROXY', egress: null } as const
@@ -123,16 +124,16 @@ function listInternalEtcdDestinations(
     port: etcdPeerPort,
   } as const
   return [
-    ...(read.flag(values, path) ? [deployed] : []),
+    ...(read.isTrue(values, path) ? [deployed] : []),
     ...(isEmbedded ? [{ ...embedded, path: paths.embeddedEtcdEnabled, entry: peers }] : []),
   ]
 }
 
 /** An address that is still missing will usually have the standard port. */
 function listExternalStoreDestinations(values: JsonObject): readonly Destination[] {
-  if (read.flag(values, paths.externalEtcdEnabled)) {
+  if (read.isTrue(values, paths.externalEtcdEnabled)) {
     const path = [...paths.externalEtcd, 'endpoint']
-    const addresses = splitNoProxyEntries(read.text(values, path)).flatMap((endpoint) =>
+    const addresses = splitNoProxyEntries(read.string(values, path)).flatMap((endpoint) =>
       parseEndpoints(endpoint, etcdClientPort),
     )
     return (addresses.length > 0 ? addresses : [toEndpoint('', etcdClientPort)]).map((address) => ({
@@ -143,13 +144,13 @@ function listExternalStoreDestinations(values: JsonObject): readonly Destination
       entry: address.host || null,
     }))
   }
-  if (!read.flag(values, paths.externalDatabaseEnabled)) return []
-  const source = read.text(values, paths.dataSource)
+  if (!read.isTrue(values, paths.externalDatabaseEnabled)) return []
+  const source = read.string(values, paths.externalDataSource)
   const host = extractValidHost(parseDatabaseAddress(source)?.host ?? '')
   // The port of `host:5432/db` or `tcp(host:3306)/db`.
   const port = /:(\d{1,5})\)?(?:[/?]|$)/.exec(source.replace(/.*@/, ''))?.[1]
   const address = toEndpoint(host ?? '', Number(port ?? (source.startsWith('mysql') ? 3306 : 5432)))
-  return [{ ...address, kind: 'database', path: paths.dataSource, variable: null, entry: host }]
+  return [{ ...address, kind: 'database', path: paths.externalDataSource, variable: null, entry: host }]
 }
 
 /**
@@ -175,12 +176,12 @@ function listIdentityDestinations(values: JsonObject, platform: Platform | null)
  */
 function findBucketUrl(values: JsonObject): readonly [Path, string] {
   const storage = [...(findSnapshotSection(values) ?? []), 'storage']
-  const type = read.text(values, [...storage, 'type'])
+  const type = read.string(values, [...storage, 'type'])
   let urlKey = 'blobUrl'
   if (type === 's3') urlKey = 'url'
   else if (type === 'oci') urlKey = 'repository'
   const path = [...storage, type, urlKey]
-  const text = read.text(values, path)
+  const text = read.string(values, path)
   if (type !== 's3') return [path, text.replace(/^oci:/, 'https:')]
   const encodedUrl = /[?&]url=([^&]*)/.exec(text)?.[1] ?? ''
   return [path, decodeBase64(encodedUrl.replaceAll(/%3D/gi, '=')) ?? '']
@@ -200,7 +201,7 @@ function listWebDestinations(values: JsonObject): readonly Destination[] {
   const exemptEntries = splitNoProxyEntries(findProxyVariable(variables, 'NO_PROXY')?.value ?? '')
   const issuer = readApiServerFlag(values, '--oidc-issuer-url')
   const urls = [
-    ['issuer', [...paths.k8s, 'apiServer', 'extraArgs'], issuer.startsWith('https://') ? issuer : ''],
+    ['issuer', [...paths.k8sDistro, 'apiServer', 'extraArgs'], issuer.startsWith('https://') ? issuer : ''],
     ['bucket', ...findBucketUrl(values)],
     // The pods of the backup job share the network policy and the proxy of the control plane.
     ['bucket', paths.hostManifestsTemplate, findBackupJob(values)?.endpoint ?? ''],
@@ -255,7 +256,7 @@ export function listNoProxyEntries(
   values: JsonObject,
   release: InstallationContext['release'],
 ): readonly string[] {
-  const domain = extractValidHost(read.text(values, ['networking', 'advanced', 'clusterDomain']))
+  const domain = extractValidHost(read.string(values, ['networking', 'advanced', 'clusterDomain']))
   const generalEntries = [
     ...defaultNoProxyEntries,
     ...(domain === null ? [] : [`.${domain}`]),

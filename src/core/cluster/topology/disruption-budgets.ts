@@ -15,15 +15,15 @@ export interface PodBudget {
  * chart, or from the user's own manifests in the values.
  */
 export function findDisruptionBudget(workload: Workload, manifests: readonly Manifest[]): PodBudget | null {
-  const { labels, replicas } = workload
+  const { podLabels, replicas } = workload
   for (const { object } of manifests) {
     if (
       object?.['kind'] !== 'PodDisruptionBudget' ||
-      !matchesLabelSelector(read.map(object, ['spec'])['selector'], labels)
+      !matchesLabelSelector(read.object(object, ['spec'])['selector'], podLabels)
     )
       continue
     return {
-      name: read.scalar(object, ['metadata', 'name']),
+      name: read.scalarAsString(object, ['metadata', 'name']),
       minHealthyPods: countRequiredHealthyPods(object, replicas),
     }
   }
@@ -35,7 +35,7 @@ export function findDisruptionBudget(workload: Workload, manifests: readonly Man
  * no pod may be evicted. Percentages are rounded up (kubernetes pkg/controller/disruption).
  */
 export function countRequiredHealthyPods(budget: JsonObject, replicas: number): number {
-  const { minAvailable = null, maxUnavailable = null } = read.map(budget, ['spec'])
+  const { minAvailable = null, maxUnavailable = null } = read.object(budget, ['spec'])
   const toPodCount = (amount: Json): number =>
     typeof amount === 'string' && amount.endsWith('%')
       ? Math.ceil((replicas * Number.parseInt(amount, 10)) / 100)

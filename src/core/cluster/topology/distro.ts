@@ -8,7 +8,7 @@ const distros: readonly Distro[] = ['k8s', 'k3s', 'k0s']
 
 /** Distributions that are enabled explicitly. If there are none, k8s runs. */
 export const listEnabledDistros = (values: JsonObject): readonly Distro[] =>
-  distros.filter((distro) => read.flag(values, splitDottedPath(`controlPlane.distro.${distro}.enabled`)))
+  distros.filter((distro) => read.isTrue(values, splitDottedPath(`controlPlane.distro.${distro}.enabled`)))
 
 /**
  * Returns the distribution that runs with a chart version (`minor` is 36 for 0.36). Since 0.33, that is

@@ -34,19 +34,21 @@ export function findMountFolder(file: string): string | null {
  * mount uses that folder, or if the user has customised the volume, for example with `subPath`.
  */
 export function setEtcdClientMount(values: JsonObject, mountPath: string): JsonArray | null {
-  const isClient = (item: JsonArray[number]): boolean => read.text(item, ['name']) === etcdClientVolume
+  const isClient = (item: JsonArray[number]): boolean => read.string(item, ['name']) === etcdClientVolume
   const mounts = read.list(values, paths.addVolumeMounts)
   const [clientMount, secondClientMount] = mounts.filter(isClient)
   const volume = read.list(values, paths.addVolumes).find(isClient)
-  const isPlainSecretVolume = !volume || Object.keys(read.map(volume, ['secret'])).join() === 'secretName'
+  const isPlainSecretVolume = !volume || Object.keys(read.object(volume, ['secret'])).join() === 'secretName'
   const isFolderInUse = mounts.some(
     (mount) =>
       mount !== clientMount &&
-      `${mountPath}/`.startsWith(read.text(mount, ['mountPath']).replace(/\/?$/, '/')),
+      `${mountPath}/`.startsWith(read.string(mount, ['mountPath']).replace(/\/?$/, '/')),
   )
   const isCustomised =
-    !isPlainSecretVolume || Boolean(secondClientMount) || read.text(clientMount, ['subPath']) !== ''
+    !isPlainSecretVolume || Boolean(secondClientMount) || read.string(clientMount, ['subPath']) !== ''
   if (isFolderInUse || isCustomised) return null
   if (!clientMount) return [...mounts, { name: etcdClientVolume, mountPath, readOnly: true }]
-  return mounts.map((mount) => (mount === clientMount ? { ...read.map(clientMount, []), mountPath } : mount))
+  return mounts.map((mount) =>
+    mount === clientMount ? { ...read.object(clientMount, []), mountPath } : mount,
+  )
 }

@@ -9,7 +9,7 @@ import { paths } from './paths.ts'
  * etcd's default of 2 GiB. A negative value disables the quota, which gives Infinity.
  */
 export function readEtcdQuotaBytes(values: JsonObject): number {
-  const quotaValues = readArgs(read.list(values, [...paths.etcd, 'extraArgs'])).map(
+  const quotaValues = readArgs(read.list(values, [...paths.etcdStatefulSet, 'extraArgs'])).map(
     ({ flag }) => /^--quota-backend-bytes=(-?\d+)$/.exec(typeof flag === 'string' ? flag : '')?.[1],
   )
   const quotaBytes = Number(quotaValues.findLast((flag) => flag !== undefined) ?? 0)

@@ -1,5 +1,5 @@
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
 // FIPS builds use certified cryptography. This file lists the settings that switch the Kubernetes images of a
 // virtual cluster to these builds, and back. `minor` is the chart's minor version: 36 for 0.36.
@@ -32,7 +32,7 @@ export function listMissingFipsSettings(
   minor: number,
 ): readonly Setting[] {
   const readSetting = (path: string): string =>
-    read.text(overrides, toK8sPath(path)) || read.text(defaults, toK8sPath(path))
+    read.string(overrides, toK8sPath(path)) || read.string(defaults, toK8sPath(path))
   // Before 0.25, each component has an image of its own.
   const images = (minor < 25 ? components.map((name) => `${name}.image`) : ['image']).filter(
     (image) => !readSetting(`${image}.repository`).includes('fips'),
@@ -58,20 +58,20 @@ export function listMissingFipsSettings(
 export const listNonFipsSettings = (overrides: JsonObject, defaults: JsonObject): readonly Setting[] => {
   const images = ['image', ...components.map((name) => `${name}.image`)]
   const repositories = images
-    .filter((image) => get(overrides, toK8sPath(`${image}.repository`)) === kubernetesRepository)
+    .filter((image) => getAtPath(overrides, toK8sPath(`${image}.repository`)) === kubernetesRepository)
     .flatMap((image) => [
       `${image}.repository`,
-      ...(get(overrides, toK8sPath(`${image}.registry`)) === 'ghcr.io' ? [`${image}.registry`] : []),
+      ...(getAtPath(overrides, toK8sPath(`${image}.registry`)) === 'ghcr.io' ? [`${image}.registry`] : []),
     ])
   const tags = ['version', ...images.map((image) => `${image}.tag`)]
     .map(toK8sPath)
     .flatMap((path): readonly Setting[] => {
-      const tag = read.text(overrides, path)
+      const tag = read.string(overrides, path)
       const plainTag = tag.replace('-fips', '')
       // A tag that then equals the default is unset.
       return plainTag === tag
         ? []
-        : [[path, plainTag === get(defaults, toK8sPath('image.tag')) ? undefined : plainTag]]
+        : [[path, plainTag === getAtPath(defaults, toK8sPath('image.tag')) ? undefined : plainTag]]
     })
   return [...repositories.map((path): Setting => [toK8sPath(path), undefined]), ...tags]
 }

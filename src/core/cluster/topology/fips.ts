@@ -12,4 +12,4 @@ export const fipsRepository = 'loft-sh/vcluster-pro-fips'
  * the option `--fips`.
  */
 export const usesFips = (values: JsonObject): boolean =>
-  read.text(values, fipsImagePath).endsWith('vcluster-pro-fips')
+  read.string(values, fipsImagePath).endsWith('vcluster-pro-fips')

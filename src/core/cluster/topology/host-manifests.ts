@@ -6,7 +6,7 @@ import {
   type BackupSetting,
 } from '../../chart/generators/backup-job.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { read, get } from '../../text/values/tree.ts'
+import { read, getAtPath } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
 import { readEtcdQuotaBytes } from './etcd-quota.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../text/formats/quantity.ts'
@@ -22,7 +22,7 @@ import { matchesLabelSelector } from './selector.ts'
 /** Lists the documents as unrendered text, because rules do not render templates. */
 export function listHostManifestTexts(values: JsonObject): readonly string[] {
   return [paths.hostManifests, paths.hostManifestsTemplate].flatMap((path) =>
-    splitManifestTexts(read.text(values, path)),
+    splitManifestTexts(read.string(values, path)),
   )
 }
 
@@ -32,14 +32,14 @@ export const listHostManifestObjects = (values: JsonObject, kind: string): reado
     .filter((text) => text.includes(kind))
     .map(readEmbeddedManifest)
     .map((manifest): JsonObject => manifest.object ?? { kind: manifest.kind })
-    .flatMap((object) => [object, ...read.maps(object, ['items'])])
+    .flatMap((object) => [object, ...read.objectList(object, ['items'])])
     .filter((object) => object['kind'] === kind)
 
 /** The names of the disruption budgets in the host manifests. It also works for values that do not render. */
 export const listHostBudgetNames = (values: JsonObject, release: string): readonly string[] =>
   listHostManifestObjects(values, 'PodDisruptionBudget').map((budget) =>
     // Resolves `{{ .Release.Name }}` and `{{ printf "%s-etcd" .Release.Name }}`. Other template actions stay.
-    read.scalar(budget, ['metadata', 'name']).replaceAll(/\{\{[^{}]*\}\}/g, (action) => {
+    read.scalarAsString(budget, ['metadata', 'name']).replaceAll(/\{\{[^{}]*\}\}/g, (action) => {
       const suffix = /"(?:%s)?(-[-\w]+)"/.exec(action)?.[1] ?? ''
       return action.includes('.Release.Name') ? `${release}${suffix}` : action
     }),
@@ -49,9 +49,11 @@ export const listHostBudgetNames = (values: JsonObject, release: string): readon
 export function hasHostBudget(values: JsonObject, app: 'vcluster' | 'vcluster-etcd'): boolean {
   return listHostManifestObjects(values, 'PodDisruptionBudget').some((budget) => {
     // Other labels may depend on the release, so only `app` is compared.
-    const selector = read.map(budget, ['spec', 'selector'])
-    const matchExpressions = read.maps(selector, ['matchExpressions']).filter(({ key }) => key === 'app')
-    const label = read.text(selector, ['matchLabels', 'app'])
+    const selector = read.object(budget, ['spec', 'selector'])
+    const matchExpressions = read
+      .objectList(selector, ['matchExpressions'])
+      .filter(({ key }) => key === 'app')
+    const label = read.string(selector, ['matchLabels', 'app'])
     return (
       (label ? label === app : matchExpressions.length > 0) &&
       matchesLabelSelector({ matchExpressions }, { app })
@@ -79,7 +81,8 @@ export function computeBackupVolumeSize(values: JsonObject): string {
   if (listHostManifestTexts(values).some(isOldBackupJob)) return '10Gi'
   // `keep` is the number of backups to keep, as text.
   const { keep } = findBackupJob(values) ?? defaultBackupJob
-  const etcdVolumeBytes = quantityToNumber(get(values, [...paths.etcdClaim, 'size'])) ?? 5 * bytesPerGibibyte
+  const etcdVolumeBytes =
+    quantityToNumber(getAtPath(values, [...paths.etcdVolumeClaim, 'size'])) ?? 5 * bytesPerGibibyte
   const backupCount = Number(backupSettingPatterns.keep.test(keep) ? keep : defaultBackupJob.keep) + 1
   const maxBackupBytes = Math.min(readEtcdQuotaBytes(values), etcdVolumeBytes)
   const fileSystemFactor = 1.05
@@ -93,7 +96,7 @@ export function computeBackupVolumeSize(values: JsonObject): string {
 export function buildBackupClaims(values: JsonObject, release: string): readonly JsonObject[] {
   const job = findBackupJob(values)
   if (job?.storage !== 'volume') return []
-  const storageClassName = read.text(values, [...paths.etcdClaim, 'storageClass'])
+  const storageClassName = read.string(values, [...paths.etcdVolumeClaim, 'storageClass'])
   const spec = {
     accessModes: ['ReadWriteOnce'],
     resources: { requests: { storage: job.size || computeBackupVolumeSize(values) } },

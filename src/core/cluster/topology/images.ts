@@ -1,12 +1,12 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
 import type { Manifest } from '../../chart/render/chart.ts'
-import type { Cluster } from '../../config.ts'
+import type { StatedClusterFacts } from '../../config.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { resolveTenantKubernetesVersion } from './kubernetes-version.ts'
 import { paths } from './paths.ts'
-import { getDnsLocation, toWorkload } from './workloads.ts'
+import { getDnsLocation, readAsWorkload } from './workloads.ts'
 
 // Lists the container images of a virtual cluster that must be copied ("mirrored") into a private registry,
 // for example in an air-gapped cluster.
@@ -16,10 +16,14 @@ export const registryPath = splitDottedPath('controlPlane.advanced.defaultImageR
 
 /** Settings with registry, repository and tag that the chart renders. Not every version has all of them. */
 export const imagePaths: readonly Path[] = [
-  [...paths.controlPlane, 'image'],
-  [...paths.etcd, 'image'],
-  [...paths.k8s, 'image'],
-  ...['apiServer', 'controllerManager', 'scheduler'].map((component) => [...paths.k8s, component, 'image']),
+  [...paths.controlPlaneStatefulSet, 'image'],
+  [...paths.etcdStatefulSet, 'image'],
+  [...paths.k8sDistro, 'image'],
+  ...['apiServer', 'controllerManager', 'scheduler'].map((component) => [
+    ...paths.k8sDistro,
+    component,
+    'image',
+  ]),
   splitDottedPath('controlPlane.distro.k3s.image'),
   splitDottedPath('controlPlane.distro.k0s.image'),
 ]
@@ -30,9 +34,9 @@ const rewriteImagePath = [...rewriteHostsPath, 'initContainer', 'image']
 
 /** `REPOSITORY:TAG` of an image that is set as a string or in parts, without its registry. */
 function readRepositoryAndTag(values: JsonObject, path: Path): string {
-  const configured = get(values, path)
+  const configured = getAtPath(values, path)
   if (typeof configured === 'string') return configured
-  return `${read.text(configured, ['repository'])}:${read.text(configured, ['tag'])}`
+  return `${read.string(configured, ['repository'])}:${read.string(configured, ['tag'])}`
 }
 
 /**
@@ -53,7 +57,7 @@ const coreDnsVersions: Readonly<Record<number, string>> = {
 const newestCoreDns = '1.14.2'
 
 function chooseCoreDnsImage(values: JsonObject, kubernetesMinor: number | null): string {
-  const customImage = read.text(values, [...paths.coredns, 'deployment', 'image'])
+  const customImage = read.string(values, [...paths.coredns, 'deployment', 'image'])
   const knownVersion = kubernetesMinor === null ? undefined : coreDnsVersions[kubernetesMinor]
   return customImage || `coredns/coredns:${knownVersion ?? newestCoreDns}`
 }
@@ -69,8 +73,8 @@ export interface MirroredImage {
  */
 function findPublicRegistry(repository: string, { defaults }: Catalog): string {
   const chartImages = [...imagePaths, rewriteImagePath].map((path) => ({
-    registry: read.text(defaults, [...path, 'registry']),
-    repository: read.text(defaults, [...path, 'repository']),
+    registry: read.string(defaults, [...path, 'registry']),
+    repository: read.string(defaults, [...path, 'repository']),
   }))
   const owner = repository.includes('/') ? repository.slice(0, repository.indexOf('/') + 1) : null
   const match =
@@ -82,7 +86,7 @@ function findPublicRegistry(repository: string, { defaults }: Catalog): string {
 interface RenderedInstallation {
   readonly values: JsonObject
   readonly catalog: Catalog
-  readonly cluster: Cluster
+  readonly cluster: StatedClusterFacts
   readonly manifests: readonly Manifest[]
 }
 
@@ -97,24 +101,24 @@ export function listMirroredImages({
   cluster,
   manifests,
 }: RenderedInstallation): readonly MirroredImage[] {
-  const registry = read.text(values, registryPath)
+  const registry = read.string(values, registryPath)
   if (registry === '' || manifests.length === 0) return []
   const minor = parseMinorNumber(catalog.minor) ?? Infinity
   const renderedImages = manifests.flatMap(({ object }) => {
     if (!object) return []
-    const { containers, initContainers } = toWorkload(object)
-    return [...initContainers, ...containers].map((container) => read.text(container, ['image']))
+    const { containers, initContainers } = readAsWorkload(object)
+    return [...initContainers, ...containers].map((container) => read.string(container, ['image']))
   })
-  const hasPrivateNodes = read.flag(values, ['privateNodes', 'enabled'])
+  const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
   // The names are `REPOSITORY:TAG`, without a registry.
   const names = renderedImages
     .filter((image) => image.startsWith(`${registry}/`))
     .map((image) => image.slice(registry.length + 1))
   if (getDnsLocation(values) === 'pods') {
-    const kubernetes = resolveTenantKubernetesVersion({ values, minor, catalog, cluster })
+    const kubernetes = resolveTenantKubernetesVersion({ values, chartMinor: minor, catalog, cluster })
     names.push(chooseCoreDnsImage(values, kubernetes.minor))
   }
-  if (read.flag(values, [...rewriteHostsPath, 'enabled']) && !hasPrivateNodes)
+  if (read.isTrue(values, [...rewriteHostsPath, 'enabled']) && !hasPrivateNodes)
     names.push(readRepositoryAndTag(values, rewriteImagePath))
   return [...new Set(names)].map((name) => ({
     from: `${findPublicRegistry(name.replace(/[:@].*$/, ''), catalog)}/${name}`,

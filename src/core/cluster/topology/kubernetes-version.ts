@@ -1,10 +1,10 @@
 import type { Catalog } from '../../chart/catalog/catalog.ts'
-import type { Cluster } from '../../config.ts'
+import type { StatedClusterFacts } from '../../config.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import type { Path } from '../../text/json.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
-import type { Settings } from './topology.ts'
+import type { ValuesContext } from './topology.ts'
 
 // Works out which Kubernetes version runs inside the virtual cluster. The setting that decides it depends on
 // the chart's minor version, which the `minor` parameters give as a number: 25 for 0.25.
@@ -19,9 +19,9 @@ interface TenantVersion {
   readonly path: Path
 }
 
-const versionKeyPath = [...paths.k8s, 'version']
-const imageTagPath = [...paths.k8s, 'image', 'tag']
-const apiServerTagPath = [...paths.k8s, 'apiServer', 'image', 'tag']
+const versionKeyPath = [...paths.k8sDistro, 'version']
+const imageTagPath = [...paths.k8sDistro, 'image', 'tag']
+const apiServerTagPath = [...paths.k8sDistro, 'apiServer', 'image', 'tag']
 
 /** The setting to use in fixes: the image tag since 0.25, `version` before. */
 export const getKubernetesVersionPath = (minor: number): Path => (minor >= 25 ? imageTagPath : versionKeyPath)
@@ -34,19 +34,22 @@ const toTenantVersion = (tag: string, path: Path): TenantVersion => ({
 
 /** Determines the Kubernetes version as the chart does. Source: `_init-containers.tpl` of each version. */
 export function resolveTenantKubernetesVersion(
-  context: Pick<Settings, 'values' | 'minor'> & { readonly catalog: Catalog; readonly cluster: Cluster },
+  context: Pick<ValuesContext, 'values' | 'chartMinor'> & {
+    readonly catalog: Catalog
+    readonly cluster: StatedClusterFacts
+  },
 ): TenantVersion {
-  const { values, minor, catalog, cluster } = context
-  const configuredVersion = read.text(values, versionKeyPath)
-  if (minor >= 25)
+  const { values, chartMinor, catalog, cluster } = context
+  const configuredVersion = read.string(values, versionKeyPath)
+  if (chartMinor >= 25)
     return configuredVersion === ''
-      ? toTenantVersion(read.text(values, imageTagPath), imageTagPath)
+      ? toTenantVersion(read.string(values, imageTagPath), imageTagPath)
       : toTenantVersion(configuredVersion, versionKeyPath)
   // Before 0.25, a changed tag of the API server wins over `version`. Without either, 0.20 uses its default
   // tag, and later charts follow the host cluster.
-  const tag = read.text(values, apiServerTagPath)
-  if (tag !== get(catalog.defaults, apiServerTagPath)) return toTenantVersion(tag, apiServerTagPath)
+  const tag = read.string(values, apiServerTagPath)
+  if (tag !== getAtPath(catalog.defaults, apiServerTagPath)) return toTenantVersion(tag, apiServerTagPath)
   if (configuredVersion !== '') return toTenantVersion(configuredVersion, versionKeyPath)
-  if (minor === 20) return toTenantVersion(tag, apiServerTagPath)
+  if (chartMinor === 20) return toTenantVersion(tag, apiServerTagPath)
   return { tag: '', minor: parseMinorNumber(cluster.kubeVersion), path: versionKeyPath }
 }

@@ -2,20 +2,20 @@ import { matchesLabelSelector } from './selector.ts'
 import { defaultTolerationSeconds } from '../../chart/facts/failure-times.ts'
 import { asMap, type Json, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
-import { affinityLists } from './anti-affinity.ts'
+import { affinityListKeys } from './anti-affinity.ts'
 import type { Workload } from './workloads.ts'
 
 // Reads from a pod spec what decides where its pods run: anti-affinity, topology spread constraints, node
 // pinning and tolerations.
 
-export type FailureDomain = 'node' | 'zone'
+export type FailureDomainKind = 'node' | 'zone'
 
 /** A placement rule for pods of one workload: anti-affinity (`apart`) or a topology spread constraint. */
 export interface PlacementRule {
   readonly kind: 'apart' | 'spread'
-  readonly by: FailureDomain
+  readonly domainKind: FailureDomainKind
   /** Pods that would violate it stay Pending. */
-  readonly isStrict: boolean
+  readonly isRequired: boolean
   /** The `maxSkew` of a spread constraint. */
   readonly skew: number
   /** With fewer domains than this, a spread constraint assumes an empty one. */
@@ -30,14 +30,14 @@ export interface PlacementRule {
 }
 
 /** Supported topology keys. Others, such as regions or racks, are not known for the nodes. */
-const domainKindsByTopologyKey: Readonly<Record<string, FailureDomain>> = {
+const domainKindsByTopologyKey: Readonly<Record<string, FailureDomainKind>> = {
   'kubernetes.io/hostname': 'node',
   'topology.kubernetes.io/zone': 'zone',
 }
 
 const antiAffinityLists = [
-  { key: affinityLists.required, termPath: [], isStrict: true },
-  { key: affinityLists.preferred, termPath: ['podAffinityTerm'], isStrict: false },
+  { key: affinityListKeys.required, termPath: [], isStrict: true },
+  { key: affinityListKeys.preferred, termPath: ['podAffinityTerm'], isStrict: false },
 ] as const
 
 /** The anti-affinity terms of a pod, with the list item that contains each of them. */
@@ -47,16 +47,16 @@ const listAntiAffinityTerms = (
   antiAffinityLists.flatMap(({ key, termPath, isStrict }) =>
     read
       .list(pod, ['affinity', 'podAntiAffinity', key])
-      .map((item) => ({ item, term: read.map(item, termPath), isStrict })),
+      .map((item) => ({ item, term: read.object(item, termPath), isStrict })),
   )
 
 const readSpreadConstraints = (pod: JsonObject): readonly Json[] =>
   read.list(pod, ['topologySpreadConstraints'])
 
 /** The node labels that any placement rule of a workload names. */
-export const listTopologyKeys = ({ pod }: Pick<Workload, 'pod'>): readonly string[] =>
-  [...listAntiAffinityTerms(pod).map(({ term }) => term), ...readSpreadConstraints(pod)].map((rule) =>
-    read.text(rule, ['topologyKey']),
+export const listTopologyKeys = ({ podSpec }: Pick<Workload, 'podSpec'>): readonly string[] =>
+  [...listAntiAffinityTerms(podSpec).map(({ term }) => term), ...readSpreadConstraints(podSpec)].map((rule) =>
+    read.string(rule, ['topologyKey']),
   )
 
 /**
@@ -69,31 +69,31 @@ const perPodLabels: ReadonlySet<Json> = new Set([
 ])
 
 /** The label of the host cluster's control-plane nodes, which usually have a taint as well. */
-export const controlPlaneLabel = 'node-role.kubernetes.io/control-plane'
+export const controlPlaneNodeLabel = 'node-role.kubernetes.io/control-plane'
 
 /** Reads the placement rules of a workload that apply to its own pods. Rules about other pods are ignored. */
 export function readPlacementRules({
-  pod,
-  labels,
-}: Pick<Workload, 'pod' | 'labels'>): readonly PlacementRule[] {
+  podSpec,
+  podLabels,
+}: Pick<Workload, 'podSpec' | 'podLabels'>): readonly PlacementRule[] {
   const rules: PlacementRule[] = []
-  for (const { item, term, isStrict } of listAntiAffinityTerms(pod)) {
-    const by = findDomainKindForOwnPods(term, labels)
+  for (const { item, term, isStrict } of listAntiAffinityTerms(podSpec)) {
+    const by = findDomainKindForOwnPods(term, podLabels)
     if (!by) continue
     const weight = read.number(item, ['weight']) ?? 1
-    rules.push({ by, kind: 'apart', isStrict, skew: 1, minDomains: 1, weight })
+    rules.push({ domainKind: by, kind: 'apart', isRequired: isStrict, skew: 1, minDomains: 1, weight })
   }
-  for (const constraint of readSpreadConstraints(pod)) {
-    const by = findDomainKindForOwnPods(asMap(constraint), labels)
+  for (const constraint of readSpreadConstraints(podSpec)) {
+    const by = findDomainKindForOwnPods(asMap(constraint), podLabels)
     if (!by) continue
     rules.push({
-      by,
+      domainKind: by,
       kind: 'spread',
-      isStrict: read.text(constraint, ['whenUnsatisfiable']) === 'DoNotSchedule',
+      isRequired: read.string(constraint, ['whenUnsatisfiable']) === 'DoNotSchedule',
       skew: Math.max(1, read.number(constraint, ['maxSkew']) ?? 1),
       minDomains: read.number(constraint, ['minDomains']) ?? 1,
       weight: 1,
-      honorsTaints: read.text(constraint, ['nodeTaintsPolicy']) === 'Honor',
+      honorsTaints: read.string(constraint, ['nodeTaintsPolicy']) === 'Honor',
     })
   }
   return rules
@@ -103,31 +103,34 @@ export function readPlacementRules({
  * Tells whether an affinity term or a spread constraint separates pods with these labels by node or by zone.
  * Returns null if it does neither.
  */
-function findDomainKindForOwnPods(term: JsonObject, podLabels: Workload['labels']): FailureDomain | null {
+function findDomainKindForOwnPods(
+  term: JsonObject,
+  podLabels: Workload['podLabels'],
+): FailureDomainKind | null {
   const matchesNoOtherPod = read.list(term, ['matchLabelKeys']).some((key) => perPodLabels.has(key))
   if (matchesNoOtherPod) return null
-  const domainKind = domainKindsByTopologyKey[read.text(term, ['topologyKey'])]
+  const domainKind = domainKindsByTopologyKey[read.string(term, ['topologyKey'])]
   if (!domainKind) return null
   return matchesLabelSelector(term['labelSelector'], podLabels) ? domainKind : null
 }
 
 /** Whether the pods exclude the host's control-plane nodes, so that spread constraints do not count these. */
-export function avoidsControlPlanes({ pod }: Pick<Workload, 'pod'>): boolean {
-  const terms = readRequiredNodeTerms(pod)
+export function avoidsHostControlPlaneNodes({ podSpec }: Pick<Workload, 'podSpec'>): boolean {
+  const terms = readRequiredNodeTerms(podSpec)
   return terms.length > 0 && terms.every(excludesControlPlaneNodes)
 }
 
 function excludesControlPlaneNodes(term: JsonObject): boolean {
-  const expressions = read.maps(term, ['matchExpressions'])
-  return expressions.some(({ key, operator }) => key === controlPlaneLabel && operator === 'DoesNotExist')
+  const expressions = read.objectList(term, ['matchExpressions'])
+  return expressions.some(({ key, operator }) => key === controlPlaneNodeLabel && operator === 'DoesNotExist')
 }
 
 /** Names the only node that the pods can run on. Returns null if their spec names none, or several. */
-export function findPinnedNode({ pod }: Pick<Workload, 'pod'>): string | null {
-  const selectedHostname = read.scalar(pod, ['nodeSelector', 'kubernetes.io/hostname'])
+export function findPinnedNodeName({ podSpec }: Pick<Workload, 'podSpec'>): string | null {
+  const selectedHostname = read.scalarAsString(podSpec, ['nodeSelector', 'kubernetes.io/hostname'])
   if (selectedHostname !== '') return selectedHostname
   const nodeNames = new Set<Json>()
-  for (const term of readRequiredNodeTerms(pod)) {
+  for (const term of readRequiredNodeTerms(podSpec)) {
     const nameExpression = findNodeNameExpression(term)
     // The terms are alternatives, so one that names no nodes allows others too.
     if (!nameExpression) return null
@@ -138,22 +141,25 @@ export function findPinnedNode({ pod }: Pick<Workload, 'pod'>): string | null {
 }
 
 function findNodeNameExpression(term: JsonObject): JsonObject | undefined {
-  const expressions = [...read.maps(term, ['matchExpressions']), ...read.maps(term, ['matchFields'])]
+  const expressions = [
+    ...read.objectList(term, ['matchExpressions']),
+    ...read.objectList(term, ['matchFields']),
+  ]
   return expressions.find(
     ({ key, operator }) => operator === 'In' && (key === 'kubernetes.io/hostname' || key === 'metadata.name'),
   )
 }
 
 function readRequiredNodeTerms(pod: JsonObject): readonly JsonObject[] {
-  return read.maps(pod, ['affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms'])
+  return read.objectList(pod, ['affinity', 'nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms'])
 }
 
 /**
  * Returns the seconds until a pod is evicted from an unreachable node, which are infinite if it tolerates
  * everything. The shortest of several tolerations counts (kubernetes pkg/controller/tainteviction).
  */
-export function readUnreachableTolerationSeconds({ pod }: Pick<Workload, 'pod'>): number {
-  const tolerations = read.list(pod, ['tolerations']).filter(toleratesUnreachableNode)
+export function readUnreachableTolerationSeconds({ podSpec }: Pick<Workload, 'podSpec'>): number {
+  const tolerations = read.list(podSpec, ['tolerations']).filter(toleratesUnreachableNode)
   if (tolerations.length === 0) return defaultTolerationSeconds
   return Math.min(
     ...tolerations.map((toleration) => read.number(toleration, ['tolerationSeconds']) ?? Infinity),
@@ -161,9 +167,9 @@ export function readUnreachableTolerationSeconds({ pod }: Pick<Workload, 'pod'>)
 }
 
 function toleratesUnreachableNode(toleration: Json): boolean {
-  const key = read.text(toleration, ['key'])
-  const effect = read.text(toleration, ['effect'])
-  const matchesEveryKey = key === '' && read.text(toleration, ['operator']) === 'Exists'
+  const key = read.string(toleration, ['key'])
+  const effect = read.string(toleration, ['effect'])
+  const matchesEveryKey = key === '' && read.string(toleration, ['operator']) === 'Exists'
   const matchesKey = matchesEveryKey || key === 'node.kubernetes.io/unreachable'
   const matchesEffect = effect === '' || effect === 'NoExecute'
   return matchesKey && matchesEffect

@@ -10,7 +10,7 @@ export type ContainerRole = 'main' | 'init' | 'sidecar'
 
 export const getContainerRole = (container: Json, isInit: boolean): ContainerRole => {
   if (!isInit) return 'main'
-  return read.text(container, ['restartPolicy']) === 'Always' ? 'sidecar' : 'init'
+  return read.string(container, ['restartPolicy']) === 'Always' ? 'sidecar' : 'init'
 }
 
 /**

@@ -14,18 +14,18 @@ export interface EnvVariable {
   readonly value: string | null
 }
 
-export const controlPlaneEnvPath: Path = [...paths.controlPlane, 'env']
+export const controlPlaneEnvPath: Path = [...paths.controlPlaneStatefulSet, 'env']
 
 /** The variables that the values set, in the order of the container: those of the distribution come last. */
 export function listControlPlaneVariables(values: JsonObject): readonly EnvVariable[] {
   const distroSection = ['controlPlane', 'distro']
   const distro =
-    ['k3s', 'k0s'].find((name) => read.flag(values, [...distroSection, name, 'enabled'])) ?? 'k8s'
+    ['k3s', 'k0s'].find((name) => read.isTrue(values, [...distroSection, name, 'enabled'])) ?? 'k8s'
   return [controlPlaneEnvPath, [...distroSection, distro, 'env']].flatMap((list) =>
     read.list(values, list).map((item, index) => ({
       path: [...list, String(index)],
-      name: read.text(item, ['name']),
-      value: isObject(item) && isObject(item['valueFrom']) ? null : read.scalar(item, ['value']),
+      name: read.string(item, ['name']),
+      value: isObject(item) && isObject(item['valueFrom']) ? null : read.scalarAsString(item, ['value']),
     })),
   )
 }

@@ -1,8 +1,8 @@
 import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get, splitDottedPath, read } from '../../text/values/tree.ts'
-import { isPolicyRendered, quotaSwitches, resourceNames } from './resources.ts'
-import { findHostCoredns, toWorkload } from './workloads.ts'
+import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
+import { isPolicyRendered, policyEnabledPaths, computeResourceNames } from './resources.ts'
+import { findCorednsSyncedToHost, readAsWorkload } from './workloads.ts'
 import { buildBackupClaims } from './host-manifests.ts'
 import { computePodPeak } from './pod-peak.ts'
 
@@ -37,10 +37,10 @@ export function computeContainerQuotaUsage(
   resource: string,
 ): number {
   const readContainerAmount = (key: Bound): number | null =>
-    quantityToNumber(get(container, ['resources', key, resource]))
+    quantityToNumber(getAtPath(container, ['resources', key, resource]))
   const readLimitRangeDefault = (key: Bound): number | null =>
-    isPolicyRendered({ values }, quotaSwitches.limits)
-      ? quantityToNumber(get(values, [...limitRangeDefaults[key], resource]))
+    isPolicyRendered({ values }, policyEnabledPaths.limitRange)
+      ? quantityToNumber(getAtPath(values, [...limitRangeDefaults[key], resource]))
       : null
   return (
     readContainerAmount(bound) ??
@@ -53,7 +53,7 @@ export function computeContainerQuotaUsage(
 
 /** Whether Helm creates the object in the namespace of the release. */
 export const isInReleaseNamespace = (object: JsonObject, namespace: string): boolean =>
-  ['', namespace].includes(read.text(object, ['metadata', 'namespace']))
+  ['', namespace].includes(read.string(object, ['metadata', 'namespace']))
 
 /**
  * How much of the namespace's quota the virtual cluster's own pods and volume claims use, by quota key.
@@ -69,20 +69,20 @@ export function computeQuotaUsage(
     usage.set(key, (usage.get(key) ?? 0) + amount)
   }
   const addClaims = (claim: JsonObject, count: number): void => {
-    const size = quantityToNumber(get(claim, ['spec', 'resources', 'requests', 'storage'])) ?? 0
+    const size = quantityToNumber(getAtPath(claim, ['spec', 'resources', 'requests', 'storage'])) ?? 0
     // A quota can limit the claims of all storage classes, and those of one class.
-    const classPrefix = `${read.text(claim, ['spec', 'storageClassName'])}.storageclass.storage.k8s.io/`
+    const classPrefix = `${read.string(claim, ['spec', 'storageClassName'])}.storageclass.storage.k8s.io/`
     for (const prefix of ['', classPrefix]) add(`${prefix}requests.storage`, count * size)
     for (const prefix of ['count/', classPrefix]) add(`${prefix}persistentvolumeclaims`, count)
   }
   const objects = renderedObjects.filter((object) => isInReleaseNamespace(object, namespace))
-  const workloads = objects.filter(({ kind }) => kindsWithPods.has(kind)).map(toWorkload)
-  const coredns = findHostCoredns(values)
+  const workloads = objects.filter(({ kind }) => kindsWithPods.has(kind)).map(readAsWorkload)
+  const coredns = findCorednsSyncedToHost(values)
   for (const workload of coredns ? [...workloads, coredns] : workloads) {
     add('count/pods', workload.replicas)
     for (const claim of workload.claimTemplates) addClaims(claim, workload.replicas)
     for (const bound of ['requests', 'limits'] as const)
-      for (const resource of resourceNames) {
+      for (const resource of computeResourceNames) {
         const amountPerPod = computePodPeak(workload, (container) =>
           computeContainerQuotaUsage(values, container, bound, resource),
         )

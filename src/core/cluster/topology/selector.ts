@@ -10,7 +10,7 @@ export function matchesLabelSelector(
   labels: Readonly<Record<string, string>>,
 ): boolean {
   if (!isObject(selector)) return false
-  const requiredLabels = Object.entries(read.map(selector, ['matchLabels']))
+  const requiredLabels = Object.entries(read.object(selector, ['matchLabels']))
   if (!requiredLabels.every(([key, value]) => labels[key] === value)) return false
   return read
     .list(selector, ['matchExpressions'])
@@ -18,9 +18,9 @@ export function matchesLabelSelector(
 }
 
 function matchesExpression(expression: Json, labels: Readonly<Record<string, string>>): boolean {
-  const label = labels[read.text(expression, ['key'])]
+  const label = labels[read.string(expression, ['key'])]
   const isListed = read.list(expression, ['values']).includes(label ?? null)
-  switch (read.text(expression, ['operator'])) {
+  switch (read.string(expression, ['operator'])) {
     case 'In':
       return label !== undefined && isListed
     case 'NotIn':

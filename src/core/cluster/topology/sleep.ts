@@ -14,6 +14,6 @@ const sleepSections = ['sleep', 'sleepMode', 'experimental.sleepMode'] as const
 export const findSleepSection = (values: JsonObject): string | undefined =>
   sleepSections.find((section) =>
     section === 'sleep'
-      ? ['afterInactivity', 'schedule'].some((key) => read.text(values, [section, 'auto', key]) !== '')
-      : read.flag(values, splitDottedPath(`${section}.enabled`)),
+      ? ['afterInactivity', 'schedule'].some((key) => read.string(values, [section, 'auto', key]) !== '')
+      : read.isTrue(values, splitDottedPath(`${section}.enabled`)),
   )

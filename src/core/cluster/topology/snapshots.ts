@@ -12,8 +12,8 @@ export function findSnapshotSection(values: JsonObject): Path | undefined {
     splitDottedPath('snapshots.auto'),
     splitDottedPath('external.platform.autoSnapshot'),
   ]
-  if (Object.keys(read.map(values, section)).length > 0) return section
-  return read.flag(values, [...legacySection, 'enabled']) ? legacySection : undefined
+  if (Object.keys(read.object(values, section)).length > 0) return section
+  return read.isTrue(values, [...legacySection, 'enabled']) ? legacySection : undefined
 }
 
 /** For each type of storage, the key that says where snapshots go. Only the user knows its value. */
@@ -29,9 +29,9 @@ export const snapshotTargets: ReadonlyMap<string, string> = new Map([
  */
 export function findMissingSnapshotTarget(values: JsonObject): readonly Path[] {
   const section = findSnapshotSection(values)
-  const type = section ? read.text(values, [...section, 'storage', 'type']) : ''
+  const type = section ? read.string(values, [...section, 'storage', 'type']) : ''
   const key = snapshotTargets.get(type)
   if (!section || !key) return []
   const path = [...section, 'storage', type, ...splitDottedPath(key)]
-  return read.scalar(values, path).trim() === '' ? [path] : []
+  return read.scalarAsString(values, path).trim() === '' ? [path] : []
 }

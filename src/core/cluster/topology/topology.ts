@@ -23,40 +23,40 @@ export interface Topology {
    * The store that the `enabled` switches select, which the chart and the replica limit follow. It differs
    * from `store` if SQLite is selected, but a data source or k3s flag points to an external store.
    */
-  readonly declared: Store
+  readonly declaredStore: Store
   /**
    * All enabled stores; more than one is a conflict. Embedded SQLite counts only if it is enabled explicitly.
    */
-  readonly stores: readonly Store[]
-  readonly kind: 'StatefulSet' | 'Deployment'
+  readonly enabledStores: readonly Store[]
+  readonly controlPlaneKind: 'StatefulSet' | 'Deployment'
   /** Kubernetes reads a missing value as 1. */
-  readonly replicas: number
+  readonly controlPlaneReplicas: number
   readonly etcdReplicas: number
   /**
    * What provides `/data` in the control plane: a claim template, the setting `dataVolume`, or else an
    * emptyDir. `findDataLocation` tells whether the data lasts.
    */
-  readonly data: 'claim' | 'volume' | 'emptyDir'
+  readonly dataVolumeKind: 'claim' | 'volume' | 'emptyDir'
   /**
    * Whether the chart renders the etcd StatefulSet: for deployed etcd, and while embedded etcd migrates from
    * it.
    */
-  readonly etcd: boolean
+  readonly hasEtcdStatefulSet: boolean
 }
 
 /**
  * The values of a virtual cluster with what is needed to interpret them. Most readers of settings take it as
  * their `context`.
  */
-export interface Settings {
+export interface ValuesContext {
   /** Chart defaults merged with the overrides. */
   readonly values: JsonObject
   /** The second part of the chart minor: 36 for `0.36`. */
-  readonly minor: number
+  readonly chartMinor: number
   readonly release: Release
   readonly topology: Topology
   /** What the chart renders from the values, where that is available. */
-  readonly rendering?: { readonly manifests?: readonly Manifest[] }
+  readonly renderedChart?: { readonly manifests?: readonly Manifest[] }
 }
 
 /** If several stores are enabled, the control plane uses the first one in this order. */
@@ -87,13 +87,13 @@ export function deriveTopology(values: JsonObject, chartMinor: string): Topology
     declaredStore === 'embedded-etcd' && minorNumber >= firstMinorWithStatefulEmbeddedEtcd
   return {
     store: declaredStore === 'sqlite' ? resolveStoreBehindSqlite(values, minorNumber) : declaredStore,
-    declared: declaredStore,
-    stores: enabledStores,
-    kind: hasClaims || hasStatefulEtcd ? 'StatefulSet' : 'Deployment',
-    replicas: read.number(values, paths.replicas) ?? 1,
+    declaredStore,
+    enabledStores,
+    controlPlaneKind: hasClaims || hasStatefulEtcd ? 'StatefulSet' : 'Deployment',
+    controlPlaneReplicas: read.number(values, paths.controlPlaneReplicas) ?? 1,
     etcdReplicas: read.number(values, paths.etcdReplicas) ?? 1,
-    data: dataVolumeKind,
-    etcd: rendersEtcdStatefulSet(values, declaredStore),
+    dataVolumeKind,
+    hasEtcdStatefulSet: rendersEtcdStatefulSet(values, declaredStore),
   }
 }
 
@@ -101,11 +101,11 @@ function listEnabledStores(values: JsonObject, minorNumber: number): readonly St
   const hasSwitch = (store: Store): boolean =>
     store !== 'external-etcd' || minorNumber >= firstMinorWithExternalEtcdSwitch
   return storeSwitches
-    .filter(({ store, path }) => hasSwitch(store) && read.flag(values, path))
+    .filter(({ store, path }) => hasSwitch(store) && read.isTrue(values, path))
     .map(({ store }) => store)
 }
 
-function deriveDataVolumeKind(values: JsonObject, store: Store): Topology['data'] {
+function deriveDataVolumeKind(values: JsonObject, store: Store): Topology['dataVolumeKind'] {
   if (hasDataClaim(values, store)) return 'claim'
   return read.list(values, paths.dataVolume).length > 0 ? 'volume' : 'emptyDir'
 }
@@ -114,17 +114,17 @@ function deriveDataVolumeKind(values: JsonObject, store: Store): Topology['data'
 function hasDataClaim(values: JsonObject, store: Store): boolean {
   const templates = read.list(values, paths.volumeClaimTemplates)
   if (templates.length > 0)
-    return templates.some((template) => read.text(template, ['metadata', 'name']) === 'data')
-  const claimSwitch = read.word(values, paths.volumeClaimEnabled)
+    return templates.some((template) => read.string(template, ['metadata', 'name']) === 'data')
+  const claimSwitch = read.switchAsString(values, paths.volumeClaimEnabled)
   const keepsDataInPod = store === 'sqlite' || store === 'embedded-etcd'
   return claimSwitch === 'true' || (claimSwitch === 'auto' && keepsDataInPod)
 }
 
 function rendersEtcdStatefulSet(values: JsonObject, store: Store): boolean {
-  const isMigrating = store === 'embedded-etcd' && read.flag(values, paths.migrateFromDeployedEtcd)
+  const isMigrating = store === 'embedded-etcd' && read.isTrue(values, paths.migrateFromDeployedEtcd)
   if (store !== 'deployed-etcd' && !isMigrating) return false
   // The StatefulSet has a switch of its own, besides the one that selects the store.
-  return read.word(values, [...paths.etcd, 'enabled']) !== 'false'
+  return read.switchAsString(values, [...paths.etcdStatefulSet, 'enabled']) !== 'false'
 }
 
 /**
@@ -134,10 +134,10 @@ function rendersEtcdStatefulSet(values: JsonObject, store: Store): boolean {
 function resolveStoreBehindSqlite(values: JsonObject, minorNumber: number): Store {
   const isK3s =
     minorNumber < firstMinorWithoutK3s &&
-    read.flag(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
+    read.isTrue(values, splitDottedPath('controlPlane.distro.k3s.enabled'))
   const k3sListPath = isK3s ? findK3sDatastorePath(values) : null
   const k3sEndpoints = k3sListPath ? readK3sEndpoints(values, k3sListPath) : []
-  const dataSource = read.text(values, [...paths.embeddedDatabase, 'dataSource'])
+  const dataSource = read.string(values, [...paths.embeddedDatabase, 'dataSource'])
   const endpoints = [dataSource, ...k3sEndpoints].map(stripDatastoreFlag)
 
   const hasEndpoint = k3sListPath !== null || endpoints.some((endpoint) => endpoint !== '')
@@ -153,7 +153,7 @@ export function findK3sDatastorePath(values: JsonObject): Path | null {
   const k3sPath = splitDottedPath('controlPlane.distro.k3s')
   const listPaths = [
     [...k3sPath, 'env'],
-    [...paths.controlPlane, 'env'],
+    [...paths.controlPlaneStatefulSet, 'env'],
     [...k3sPath, 'extraArgs'],
   ]
   return listPaths.find((path) => read.list(values, path).some(setsK3sDatastore)) ?? null
@@ -164,11 +164,11 @@ function readK3sEndpoints(values: JsonObject, listPath: Path): readonly string[]
   const flagsAndVariables = readArgs(read.list(values, listPath)).map(({ flag }) => flag)
   return flagsAndVariables
     .filter(setsK3sDatastore)
-    .map((entry) => (typeof entry === 'string' ? entry : read.text(entry, ['value'])))
+    .map((entry) => (typeof entry === 'string' ? entry : read.string(entry, ['value'])))
 }
 
 function setsK3sDatastore(flagOrVariable: Json): boolean {
-  const text = typeof flagOrVariable === 'string' ? flagOrVariable : read.text(flagOrVariable, ['name'])
+  const text = typeof flagOrVariable === 'string' ? flagOrVariable : read.string(flagOrVariable, ['name'])
   return text === k3sDatastoreVariable || text === k3sDatastoreFlag || text.startsWith(`${k3sDatastoreFlag}=`)
 }
 
@@ -179,6 +179,6 @@ function stripDatastoreFlag(text: string): string {
 
 /** Returns the length of the longest release name with which Kubernetes creates all pods of the chart. */
 export function getMaxReleaseNameLength(topology: Topology): number {
-  if (topology.etcd) return nameLimits.etcdStatefulSet
-  return topology.kind === 'StatefulSet' ? nameLimits.statefulSet : nameLimits.helm
+  if (topology.hasEtcdStatefulSet) return nameLimits.etcdStatefulSet
+  return topology.controlPlaneKind === 'StatefulSet' ? nameLimits.statefulSet : nameLimits.helm
 }

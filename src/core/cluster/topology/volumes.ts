@@ -1,73 +1,73 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
-import type { Settings } from './topology.ts'
+import type { ValuesContext } from './topology.ts'
 
 // Reads the volume settings of the control plane and etcd with their paths in the values, so that rules can
 // report and fix them.
 
 /** The volume claim settings of a workload. */
-export interface Claim {
-  readonly name: 'control plane' | 'etcd'
+export interface VolumeClaimSettings {
+  readonly componentName: 'control plane' | 'etcd'
   /** The path of its `persistence.volumeClaim` in the values. */
-  readonly path: Path
-  readonly templates: Path
+  readonly volumeClaimPath: Path
+  readonly templatesPath: Path
   /** Whether the chart renders a claim from `volumeClaim`, and not from custom templates. */
-  readonly isRendered: boolean
-  readonly hasTemplates: boolean
+  readonly usesVolumeClaimSetting: boolean
+  readonly hasCustomTemplates: boolean
   /** Whether there is a claim from either source. */
-  readonly exists: boolean
+  readonly hasAnyClaim: boolean
 }
 
 /** Volume claims of the control plane, and of etcd if the chart renders it. */
-export function listVolumeClaimSettings(context: Settings): readonly Claim[] {
+export function listVolumeClaimSettings(context: ValuesContext): readonly VolumeClaimSettings[] {
   const { values, topology } = context
   const hasCustomTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
-  const claims: Claim[] = [
+  const claims: VolumeClaimSettings[] = [
     {
-      name: 'control plane',
-      path: paths.volumeClaim,
-      templates: paths.volumeClaimTemplates,
-      isRendered: topology.data === 'claim' && !hasCustomTemplates,
-      hasTemplates: hasCustomTemplates,
-      exists: topology.data === 'claim' || hasCustomTemplates,
+      componentName: 'control plane',
+      volumeClaimPath: paths.volumeClaim,
+      templatesPath: paths.volumeClaimTemplates,
+      usesVolumeClaimSetting: topology.dataVolumeKind === 'claim' && !hasCustomTemplates,
+      hasCustomTemplates,
+      hasAnyClaim: topology.dataVolumeKind === 'claim' || hasCustomTemplates,
     },
   ]
-  if (topology.etcd) {
-    const hasTemplates = read.list(values, paths.etcdClaimTemplates).length > 0
-    const isRendered = !hasTemplates && read.word(values, paths.etcdClaimEnabled) === 'true'
+  if (topology.hasEtcdStatefulSet) {
+    const hasTemplates = read.list(values, paths.etcdVolumeClaimTemplates).length > 0
+    const isRendered = !hasTemplates && read.switchAsString(values, paths.etcdVolumeClaimEnabled) === 'true'
     claims.push({
-      name: 'etcd',
-      path: paths.etcdClaim,
-      templates: paths.etcdClaimTemplates,
-      isRendered,
-      hasTemplates,
-      exists: isRendered || hasTemplates,
+      componentName: 'etcd',
+      volumeClaimPath: paths.etcdVolumeClaim,
+      templatesPath: paths.etcdVolumeClaimTemplates,
+      usesVolumeClaimSetting: isRendered,
+      hasCustomTemplates: hasTemplates,
+      hasAnyClaim: isRendered || hasTemplates,
     })
   }
   return claims
 }
 
 /** The storage class of a volume claim. */
-export interface ClaimClass {
-  readonly claim: Claim
+export interface StorageClassSetting {
+  readonly claimSettings: VolumeClaimSettings
   readonly path: Path
   /** Empty for the default class of the host cluster. */
-  readonly name: string
+  readonly className: string
 }
 
 /** Storage classes of all volume claims named `data` that the chart renders. */
-export function listDataStorageClasses(context: Settings): readonly ClaimClass[] {
+export function listStorageClassSettings(context: ValuesContext): readonly StorageClassSetting[] {
   return listVolumeClaimSettings(context).flatMap((claim) => {
-    if (claim.isRendered) {
-      const path = [...claim.path, 'storageClass']
-      return [{ claim, path, name: read.text(context.values, path) }]
+    if (claim.usesVolumeClaimSetting) {
+      const path = [...claim.volumeClaimPath, 'storageClass']
+      return [{ claimSettings: claim, path, className: read.string(context.values, path) }]
     }
-    const templates = read.list(context.values, claim.templates)
-    const index = templates.findIndex((template) => read.text(template, ['metadata', 'name']) === 'data')
+    const templates = read.list(context.values, claim.templatesPath)
+    const index = templates.findIndex((template) => read.string(template, ['metadata', 'name']) === 'data')
     if (index < 0) return []
-    const path = [...claim.templates, String(index), 'spec', 'storageClassName']
-    return [{ claim, path, name: read.text(context.values, path) }]
+    const path = [...claim.templatesPath, String(index), 'spec', 'storageClassName']
+    return [{ claimSettings: claim, path, className: read.string(context.values, path) }]
   })
 }
 
@@ -75,7 +75,7 @@ export function listDataStorageClasses(context: Settings): readonly ClaimClass[]
 export function isFileMounted(values: JsonObject, file: string): boolean {
   if (!file.startsWith('/')) return false
   return read.list(values, paths.addVolumeMounts).some((mount) => {
-    const folder = read.text(mount, ['mountPath']).replace(/\/+$/, '')
+    const folder = read.string(mount, ['mountPath']).replace(/\/+$/, '')
     return folder !== '' && (file === folder || file.startsWith(`${folder}/`))
   })
 }

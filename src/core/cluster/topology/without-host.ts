@@ -1,5 +1,5 @@
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { diffValues, get, splitDottedPath, read, unset } from '../../text/values/tree.ts'
+import { diffValues, getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { fipsImagePath, usesFips } from './fips.ts'
 
 // Recognises values files for virtual clusters that run without a host cluster.
@@ -53,8 +53,8 @@ const hostSettings: readonly Path[] = [
  * without one.
  */
 export function listHostOnlySettings(overrides: JsonObject): readonly Path[] {
-  const overridesWithoutFips = usesFips(overrides) ? unset(overrides, fipsImagePath) : overrides
-  return hostSettings.filter((path) => get(overridesWithoutFips, path) !== undefined)
+  const overridesWithoutFips = usesFips(overrides) ? unsetAtPath(overrides, fipsImagePath) : overrides
+  return hostSettings.filter((path) => getAtPath(overridesWithoutFips, path) !== undefined)
 }
 
 /**
@@ -62,7 +62,7 @@ export function listHostOnlySettings(overrides: JsonObject): readonly Path[] {
  * and switches.
  */
 function looksLikeDockerValues(overrides: JsonObject): boolean {
-  const section = get(overrides, dockerSection)
+  const section = getAtPath(overrides, dockerSection)
   if (!isObject(section) || Object.keys(section).length === 0) return false
   // Comparing with `{}` lists all values of the section. Its other switches are on by default, so only
   // `enabled: true` counts.
@@ -78,9 +78,9 @@ function looksLikeDockerValues(overrides: JsonObject): boolean {
  * pkg/config/parse.go@v0.36.1.
  */
 function looksLikeStandaloneValues(overrides: JsonObject): boolean {
-  const section = read.map(overrides, standaloneSection)
-  if ('enabled' in section) return read.flag(overrides, standaloneEnabledPath)
-  if (read.text(section, ['advertiseAddress']) !== '') return true
+  const section = read.object(overrides, standaloneSection)
+  if ('enabled' in section) return read.isTrue(overrides, standaloneEnabledPath)
+  if (read.string(section, ['advertiseAddress']) !== '') return true
   return !Object.values(section).every(isBlank) && listHostOnlySettings(overrides).length === 0
 }
 

@@ -19,9 +19,9 @@ export interface Workload {
   /** Labels that select its pods. */
   readonly matchLabels: JsonObject
   /** Labels of its pods. */
-  readonly labels: Labels
+  readonly podLabels: Labels
   /** The pod spec. */
-  readonly pod: JsonObject
+  readonly podSpec: JsonObject
   readonly initContainers: readonly JsonObject[]
   readonly containers: readonly JsonObject[]
   /** Each pod gets its own claim from each template. */
@@ -29,27 +29,27 @@ export interface Workload {
 }
 
 /** Reads an object with a pod template, or a single Pod. Its pod spec is empty if it has none. */
-export const toWorkload = memoizePerObject(readWorkload)
+export const readAsWorkload = memoizePerObject(readWorkload)
 
 function readWorkload(object: JsonObject): Workload {
   const isPod = object['kind'] === 'Pod'
-  const templateHolder = object['kind'] === 'CronJob' ? read.map(object, ['spec', 'jobTemplate']) : object
-  const podTemplate = isPod ? object : read.map(templateHolder, ['spec', 'template'])
-  const pod = read.map(podTemplate, ['spec'])
+  const templateHolder = object['kind'] === 'CronJob' ? read.object(object, ['spec', 'jobTemplate']) : object
+  const podTemplate = isPod ? object : read.object(templateHolder, ['spec', 'template'])
+  const pod = read.object(podTemplate, ['spec'])
   const countKey = object['kind'] === 'Job' || object['kind'] === 'CronJob' ? 'parallelism' : 'replicas'
   return {
-    kind: read.text(object, ['kind']),
+    kind: read.string(object, ['kind']),
     // A name that the chart does not quote can be a number.
-    name: read.scalar(object, ['metadata', 'name']),
+    name: read.scalarAsString(object, ['metadata', 'name']),
     // The default of Kubernetes is 1.
     replicas: isPod ? 1 : (read.number(templateHolder, ['spec', countKey]) ?? 1),
     object,
-    matchLabels: read.map(object, ['spec', 'selector', 'matchLabels']),
-    labels: pickStringLabels(read.map(podTemplate, ['metadata', 'labels'])),
-    pod,
-    initContainers: read.maps(pod, ['initContainers']),
-    containers: read.maps(pod, ['containers']),
-    claimTemplates: read.maps(object, ['spec', 'volumeClaimTemplates']),
+    matchLabels: read.object(object, ['spec', 'selector', 'matchLabels']),
+    podLabels: pickStringLabels(read.object(podTemplate, ['metadata', 'labels'])),
+    podSpec: pod,
+    initContainers: read.objectList(pod, ['initContainers']),
+    containers: read.objectList(pod, ['containers']),
+    claimTemplates: read.objectList(object, ['spec', 'volumeClaimTemplates']),
   }
 }
 
@@ -67,7 +67,7 @@ const pickStringLabels = (map: JsonObject): Labels =>
 
 function findRenderedWorkload(manifests: readonly Manifest[], chartFileName: string): Workload | null {
   const object = findRenderedObject(manifests, chartFileName)
-  return object && toWorkload(object)
+  return object && readAsWorkload(object)
 }
 
 /** The StatefulSet or Deployment that serves the API; null if the chart does not render. */
@@ -79,17 +79,17 @@ export const findEtcdWorkload = (manifests: readonly Manifest[]): Workload | nul
   findRenderedWorkload(manifests, 'etcd-statefulset.yaml')
 
 /** Whether the values give CoreDNS its own pods. With private nodes, these do not run on the host cluster. */
-export const hasDnsPods = (values: JsonObject): boolean =>
-  read.flag(values, [...paths.coredns, 'enabled']) && !read.flag(values, [...paths.coredns, 'embedded'])
+export const hasSeparateCorednsPods = (values: JsonObject): boolean =>
+  read.isTrue(values, [...paths.coredns, 'enabled']) && !read.isTrue(values, [...paths.coredns, 'embedded'])
 
 /**
  * Tells where CoreDNS runs on the host cluster: in its own `pods`, or `embedded` in the control plane. The
  * result is `none` if it is disabled or runs on private nodes.
  */
 export function getDnsLocation(values: JsonObject): 'pods' | 'embedded' | 'none' {
-  const isEnabled = read.flag(values, [...paths.coredns, 'enabled'])
-  if (!isEnabled || read.flag(values, ['privateNodes', 'enabled'])) return 'none'
-  return hasDnsPods(values) ? 'pods' : 'embedded'
+  const isEnabled = read.isTrue(values, [...paths.coredns, 'enabled'])
+  if (!isEnabled || read.isTrue(values, ['privateNodes', 'enabled'])) return 'none'
+  return hasSeparateCorednsPods(values) ? 'pods' : 'embedded'
 }
 
 /** The label of the CoreDNS pods, which changed in 0.22. */
@@ -101,11 +101,11 @@ export const getCorednsLabels = (minor: number): Labels => ({
  * CoreDNS on the host cluster; null if it has no pods there. Without a minor version, it has the labels of
  * the newest one.
  */
-export const findHostCoredns = (values: JsonObject, minor = Infinity): Workload | null =>
+export const findCorednsSyncedToHost = (values: JsonObject, minor = Infinity): Workload | null =>
   getDnsLocation(values) === 'pods' ? buildSyncedCoredns(values, minor) : null
 
 /** The node selector that vCluster adds to every pod that it syncs to the host cluster. */
-export const tenantSelectorPath = ['sync', 'fromHost', 'nodes', 'selector', 'labels']
+export const tenantNodeSelectorPath = ['sync', 'fromHost', 'nodes', 'selector', 'labels']
 
 /** Matches `dedicated=db:NoSchedule`, in which the value and the effect are optional. */
 const enforcedTolerationPattern = /^(?<key>[^=:]*)(?:=(?<value>[^:]*))?(?::(?<effect>.*))?/
@@ -123,12 +123,15 @@ function parseEnforcedToleration(entry: Json): JsonObject {
  * (loft-sh/vcluster pkg/controllers/resources/pods/syncer.go@v0.36.1).
  */
 export function buildSyncedCoredns(values: JsonObject, minor: number): Workload {
-  const settings = read.map(values, [...paths.coredns, 'deployment'])
+  const settings = read.object(values, [...paths.coredns, 'deployment'])
   const enforcedTolerations = read.list(values, ['sync', 'toHost', 'pods', 'enforceTolerations'])
   // The settings use the keys of a pod spec for scheduling, such as `affinity`, so they can stand in for one.
   const pod = {
     ...settings,
-    nodeSelector: { ...read.map(settings, ['nodeSelector']), ...read.map(values, tenantSelectorPath) },
+    nodeSelector: {
+      ...read.object(settings, ['nodeSelector']),
+      ...read.object(values, tenantNodeSelectorPath),
+    },
     tolerations: [
       ...read.list(settings, ['tolerations']),
       ...enforcedTolerations.map(parseEnforcedToleration),
@@ -140,10 +143,10 @@ export function buildSyncedCoredns(values: JsonObject, minor: number): Workload 
     replicas: read.number(settings, ['replicas']) ?? 1,
     object: {},
     matchLabels: getCorednsLabels(minor),
-    labels: { ...pickStringLabels(read.map(settings, ['pods', 'labels'])), ...getCorednsLabels(minor) },
-    pod,
+    podLabels: { ...pickStringLabels(read.object(settings, ['pods', 'labels'])), ...getCorednsLabels(minor) },
+    podSpec: pod,
     initContainers: [],
-    containers: [{ name: 'coredns', resources: read.map(settings, ['resources']) }],
+    containers: [{ name: 'coredns', resources: read.object(settings, ['resources']) }],
     claimTemplates: [],
   }
 }
@@ -152,17 +155,20 @@ export function buildSyncedCoredns(values: JsonObject, minor: number): Workload 
  * Returns the image of the first container with one of the names, or an empty string. Init containers are
  * searched first.
  */
-export function findContainerImage(workload: Workload | null, containerNames: readonly string[]): string {
+export function findImageByContainerNames(
+  workload: Workload | null,
+  containerNames: readonly string[],
+): string {
   if (!workload) return ''
   const containers = [...workload.initContainers, ...workload.containers]
-  const container = containers.find((candidate) => containerNames.includes(read.text(candidate, ['name'])))
-  return read.text(container, ['image'])
+  const container = containers.find((candidate) => containerNames.includes(read.string(candidate, ['name'])))
+  return read.string(container, ['image'])
 }
 
 /** Where a volume keeps its files. */
 export type VolumeStorage =
   /** Each pod gets its own claim from a claim template. */
-  | { readonly kind: 'claims'; readonly template: string }
+  | { readonly kind: 'claims'; readonly templateName: string }
   /** All pods use one existing claim. */
   | { readonly kind: 'claim'; readonly name: string }
   /** The files are deleted with the pod. This also covers Secrets, ConfigMaps and other ephemeral sources. */
@@ -182,16 +188,16 @@ export function isEphemeralVolume(volume: JsonObject): boolean {
 }
 
 /** Finds a volume by name, in the claim templates or in the pod; null if there is none. */
-export function findVolumeStorage({ claimTemplates, pod }: Workload, name: string): VolumeStorage | null {
-  if (claimTemplates.some((template) => read.scalar(template, ['metadata', 'name']) === name))
-    return { kind: 'claims', template: name }
-  const volume = read.maps(pod, ['volumes']).find((podVolume) => podVolume['name'] === name)
+export function findVolumeStorage({ claimTemplates, podSpec }: Workload, name: string): VolumeStorage | null {
+  if (claimTemplates.some((template) => read.scalarAsString(template, ['metadata', 'name']) === name))
+    return { kind: 'claims', templateName: name }
+  const volume = read.objectList(podSpec, ['volumes']).find((podVolume) => podVolume['name'] === name)
   if (!volume) return null
   if (isEphemeralVolume(volume)) return { kind: 'emptyDir' }
-  const claim = read.scalar(volume, ['persistentVolumeClaim', 'claimName'])
+  const claim = read.scalarAsString(volume, ['persistentVolumeClaim', 'claimName'])
   return claim === '' ? { kind: 'other', volume } : { kind: 'claim', name: claim }
 }
 
 /** Whether Kubernetes deletes the StatefulSet's volume claims when the StatefulSet is deleted. */
 export const deletesClaimsWithStatefulSet = (object: JsonObject): boolean =>
-  read.text(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) === 'Delete'
+  read.string(object, ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']) === 'Delete'

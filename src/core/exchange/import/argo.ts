@@ -1,10 +1,15 @@
 import { t } from '../../../i18n/index.ts'
 import { type Json, isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { type ArgoSource, readArgoParameters, readArgoReleaseName, fillArgoVariables } from './argo-rules.ts'
-import { noteMissingValuesFile, toReleaseName, readNonEmptyText, readVersionText } from './found-release.ts'
+import {
+  buildValuesElsewhereNote,
+  toNameAndNamespace,
+  readNonEmptyText,
+  readVersionText,
+} from './found-release.ts'
 import { createJsonFields } from './object-fields.ts'
 import { findFileObject } from './references.ts'
 import { isVclusterChart } from './releases.ts'
@@ -12,12 +17,12 @@ import {
   createImportFailure,
   type ImportNote,
   type InstalledBy,
-  noteMissingValues,
-  noteSkipped,
+  createMissingValuesNote,
+  createNotIncludedNote,
 } from './result.ts'
 import { buildSetFileOption } from './set-options.ts'
 import { noteStrayValues } from './stray-values.ts'
-import { buildRelease, type ReleaseReader, reportUnreadableObject } from './value-layers.ts'
+import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
 
 /**
  * Reads the Helm release of an Argo CD Application, or of the template of an ApplicationSet. Parameters
@@ -31,32 +36,32 @@ export const argoCdReader: ReleaseReader = (placedObject, allObjects) => {
   if (kind !== 'Application' && kind !== 'ApplicationSet') return null
   const templatePath = kind === 'ApplicationSet' ? ['spec', 'template'] : []
   const sourcePath = findChartSourcePath(object, [...templatePath, 'spec'])
-  const source = get(object, sourcePath)
-  if (!isObject(source)) return reportUnreadableObject(placedObject, t`This ${kind} has no source.`)
-  const hasValuesObject = isObject(get(source, ['helm', 'valuesObject']))
+  const source = getAtPath(object, sourcePath)
+  if (!isObject(source)) return createUnreadableObjectFailure(placedObject, t`This ${kind} has no source.`)
+  const hasValuesObject = isObject(getAtPath(source, ['helm', 'valuesObject']))
   const folder = readNonEmptyText(source, ['path'])
   const chart = readNonEmptyText(source, ['chart']) ?? findChartInRepoUrl(source)
   if (folder !== null && chart === null && !isObject(source['helm']))
     return createImportFailure(
       'unrecognised',
       t`This ${kind} installs the folder ${folder.slice(0, 120)} of a Git repository. Its files show whether that is vCluster.`,
-      placedObject.document.line + 1,
+      placedObject.document.linesBefore + 1,
     )
   const hasValuesText = readNonEmptyText(source, ['helm', 'values']) !== null
-  const application = createJsonFields(get(object, templatePath) ?? null)
+  const application = createJsonFields(getAtPath(object, templatePath) ?? null)
   const argoSource: ArgoSource = { application, source: createJsonFields(source), mayBeTemplate: true }
   const { name, namespace } = readArgoReleaseName(argoSource)
   const files = mergeValueFiles(argoSource, sourcePath, allObjects)
   const fileParameters = argoSource.source
     .items('helm', 'fileParameters')
     .map(({ text }) => buildSetFileOption(text('name')?.value ?? '', text('path')?.value ?? '?'))
-  const automated = get(object, [...templatePath, 'spec', 'syncPolicy', 'automated'])
+  const automated = getAtPath(object, [...templatePath, 'spec', 'syncPolicy', 'automated'])
   const valuesPath = [...sourcePath, 'helm', hasValuesText && !hasValuesObject ? 'values' : 'valuesObject']
   return buildRelease(placedObject, {
     // From lowest to highest precedence: values files, the inline values at `valuesPath`, and parameters.
     layers: {
       baseValues: files.values,
-      mainValues: { path: valuesPath },
+      mainValuesSource: { path: valuesPath },
       setOptions: [...readArgoParameters(argoSource), ...fileParameters],
     },
     kind: 'argo-cd',
@@ -76,13 +81,13 @@ export const argoCdReader: ReleaseReader = (placedObject, allObjects) => {
       ...(kind === 'ApplicationSet' &&
         application.text('metadata', 'name')?.value !== name?.value && { name: 'APPLICATION' }),
       ...(isObject(automated) && automated['enabled'] !== false && { isAutomatic: true }),
-      ...toReleaseName(
+      ...toNameAndNamespace(
         readNonEmptyText(object, [...templatePath, 'metadata', 'name']),
         readNonEmptyText(object, ['metadata', 'namespace']) ?? 'argocd',
       ),
     },
-    release: toReleaseName(name?.value ?? null, namespace?.value ?? null),
-    usedObjects: files.usedObjects,
+    release: toNameAndNamespace(name?.value ?? null, namespace?.value ?? null),
+    valuesSourceObjects: files.usedObjects,
     notes: [
       ...(hasValuesObject ? noteIgnoredValuesText(source, sourcePath) : []),
       ...files.notes,
@@ -113,9 +118,9 @@ function findOwningApplicationSet(object: JsonObject): Pick<InstalledBy, 'owners
   const applicationSet =
     object['kind'] === kind
       ? object['metadata']
-      : read.maps(object, ['metadata', 'ownerReferences']).find((owner) => owner['kind'] === kind)
+      : read.objectList(object, ['metadata', 'ownerReferences']).find((owner) => owner['kind'] === kind)
   if (applicationSet === undefined) return {}
-  const names = toReleaseName(
+  const names = toNameAndNamespace(
     readNonEmptyText(applicationSet, ['name']),
     readNonEmptyText(object, ['metadata', 'namespace']) ?? 'argocd',
   )
@@ -141,14 +146,14 @@ function noteUnreadFields(object: JsonObject, sourcePath: Path): readonly Import
     [['spec', 'templatePatch'], t`This field is not read. It may change the values.`],
   ]
   const notes: ImportNote[] = fields
-    .filter(([path]) => get(object, path) !== undefined)
-    .map(([path, message]) => noteMissingValues(message, path))
+    .filter(([path]) => getAtPath(object, path) !== undefined)
+    .map(([path, message]) => createMissingValuesNote(message, path))
   const sourcesPath = sourcePath.slice(0, -1)
   const index = Number(sourcePath.at(-1))
   for (const [otherIndex, source] of read.list(object, sourcesPath).entries()) {
     if (otherIndex === index || !isVclusterChart(readNonEmptyText(source, ['chart']) ?? '')) continue
     const message = t`This source installs another virtual cluster, which is not read.`
-    notes.push(noteSkipped(message, [...sourcesPath, String(otherIndex)]))
+    notes.push(createNotIncludedNote(message, [...sourcesPath, String(otherIndex)]))
   }
   return notes
 }
@@ -161,12 +166,12 @@ function findChartSourcePath(object: JsonObject, spec: Path): Path {
   const sources = read.list(object, [...spec, 'sources'])
   if (sources.length === 0) {
     const drySourcePath = [...spec, 'sourceHydrator', 'drySource']
-    return get(object, drySourcePath) === undefined ? [...spec, 'source'] : drySourcePath
+    return getAtPath(object, drySourcePath) === undefined ? [...spec, 'source'] : drySourcePath
   }
   const chartSourceIndex = sources.findIndex((source) =>
     isVclusterChart(readNonEmptyText(source, ['chart']) ?? findChartInRepoUrl(source) ?? ''),
   )
-  const helmSourceIndex = sources.findIndex((source) => isObject(get(source, ['helm'])))
+  const helmSourceIndex = sources.findIndex((source) => isObject(getAtPath(source, ['helm'])))
   const sourceIndex = chartSourceIndex >= 0 ? chartSourceIndex : helmSourceIndex
   return [...spec, 'sources', String(sourceIndex >= 0 ? sourceIndex : 0)]
 }
@@ -174,7 +179,7 @@ function findChartSourcePath(object: JsonObject, spec: Path): Path {
 function noteIgnoredValuesText(source: JsonObject, sourcePath: Path): readonly ImportNote[] {
   if (readNonEmptyText(source, ['helm', 'values']) === null) return []
   const message = t`Argo CD ignores this text, because valuesObject is set.`
-  return [noteSkipped(message, [...sourcePath, 'helm', 'values'])]
+  return [createNotIncludedNote(message, [...sourcePath, 'helm', 'values'])]
 }
 
 /** Limits the work, because each file is parsed. */
@@ -195,7 +200,7 @@ function mergeValueFiles(argoSource: ArgoSource, sourcePath: Path, allObjects: r
     if (file && content?.ok) {
       values = mergeValues(values, content.values)
       usedFiles.push(file.object)
-    } else notes.push(noteMissingValuesFile(name, [...sourcePath, 'helm', 'valueFiles', String(index)]))
+    } else notes.push(buildValuesElsewhereNote(name, [...sourcePath, 'helm', 'valueFiles', String(index)]))
   }
   return { values, notes, usedObjects: usedFiles }
 }

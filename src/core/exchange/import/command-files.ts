@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { type ImportNote, noteMissingValues } from './result.ts'
+import { type ImportNote, createMissingValuesNote } from './result.ts'
 import type { ShellCommand } from './shell.ts'
-import { unquoteShellWord, type ShellVariables } from './shell-words.ts'
+import { unquoteShellWord, type ShellVariableLookup } from './shell-words.ts'
 import type { WrittenFile } from './written-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 
@@ -83,7 +83,7 @@ const maxEdits = 100
 /** Finds the lines that change a file in place, or append the output of a command to it. */
 export const findFileEdits = (
   text: string,
-  getLineVariables: (line: number) => ShellVariables,
+  getLineVariables: (line: number) => ShellVariableLookup,
 ): readonly FileEdit[] =>
   text
     .split('\n')
@@ -128,5 +128,5 @@ export function noteEdits(
       : []),
     ...lines.map(({ line }) => t`Line ${line + 1} changes ${name}. That change is not read.`),
   ]
-  return messages.map((message) => noteMissingValues(message))
+  return messages.map((message) => createMissingValuesNote(message))
 }

@@ -6,11 +6,11 @@ import type { InstallCommand } from './command.ts'
 import { isStandardInput, type KnownFiles, noteEdits, findFileParts, joinFileParts } from './command-files.ts'
 import {
   type FoundRelease,
-  noteMissingValuesFile,
-  noteReusedValues,
-  type ValueSource,
+  buildValuesElsewhereNote,
+  buildReusedValuesNote,
+  type ValuesLayerSource,
 } from './found-release.ts'
-import { createImportFailure, type ImportFailure, type ImportNote, noteChanged } from './result.ts'
+import { createImportFailure, type ImportFailure, type ImportNote, createCautionNote } from './result.ts'
 import { applySetOptions, sortSetOptions } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 import { readTemplatedValues } from './templates.ts'
@@ -48,8 +48,8 @@ export function buildCommandRelease(
   const filesRead: WrittenFile[] = []
   const isReuse = mode === 'reuse'
   let values: JsonObject = (isReuse && previousValues) || {}
-  const layers: ValueSource[] = [{ values }]
-  if (isReuse && !previousValues) notes.push(noteReusedValues())
+  const layers: ValuesLayerSource[] = [{ values }]
+  if (isReuse && !previousValues) notes.push(buildReusedValuesNote())
   // `joinedLine` is a line that continues the command although no backslash precedes it. In YAML, that is
   // normal.
   if (joinedLine !== null && !script.isYaml) notes.push(noteMissingBackslash(joinedLine))
@@ -57,9 +57,9 @@ export function buildCommandRelease(
     const parts = findFileParts(name, command, script, fileNames.length === 1)
     const [file] = parts
     if (!file) {
-      const note = noteMissingValuesFile(name === '-' ? t`standard input` : name)
+      const note = buildValuesElsewhereNote(name === '-' ? t`standard input` : name)
       notes.push(note)
-      layers.push({ file: name, note })
+      layers.push({ file: name, missingFileNote: note })
       continue
     }
     const content = readTemplatedValues(joinFileParts(parts))
@@ -92,15 +92,15 @@ export function buildCommandRelease(
     chart: { ...chart, versionSource: t`the version in the command` },
     release,
     hasOtherOptions: command.hasOtherOptions,
-    origin: onlyFile && !onlyFile.isEchoed ? getWrittenFileOrigin(onlyFile) : null,
+    valuesOrigin: onlyFile && !onlyFile.isEchoed ? getWrittenFileOrigin(onlyFile) : null,
     notes: [...notes, ...merged.notes],
     document: script.document,
-    sources: {
+    unmergedInputs: {
       tool: command.words[0] === 'vcluster' ? 'vcluster' : 'helm',
-      writtenName: command.writtenName,
+      rawReleaseName: command.writtenName,
       layers,
-      sets: sortSetOptions(sets),
-      line: command.line,
+      setOptions: sortSetOptions(sets),
+      firstLine: command.line,
       lastLine: command.lastLine,
     },
     read: filesRead,
@@ -123,13 +123,13 @@ function explainExternalFiles(fileNames: readonly string[]): string {
 }
 
 const noteMissingBackslash = (line: number): ImportNote =>
-  noteChanged(
+  createCautionNote(
     t`Line ${line + 1} is read as part of the command. A shell will not do so, because line ${line} does not end with a backslash.`,
   )
 
-export const getWrittenFileOrigin = ({ text, line, indent }: WrittenFile): FoundRelease['origin'] => ({
+export const getWrittenFileOrigin = ({ text, line, indent }: WrittenFile): FoundRelease['valuesOrigin'] => ({
   text,
-  at: [],
-  line,
-  column: indent,
+  valuesPath: [],
+  lineOffset: line,
+  columnOffset: indent,
 })

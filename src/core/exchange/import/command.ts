@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { notePostRenderer, type FoundRelease, toReleaseName } from './found-release.ts'
-import type { SetKind, SetOption } from './helm-set.ts'
+import { buildPostRendererNote, type FoundRelease, toNameAndNamespace } from './found-release.ts'
+import type { SetOptionKind, SetOption } from './helm-set.ts'
 import { isLegacyChart } from './legacy/legacy-format.ts'
 import { isLoftChartRepository, isVclusterChart } from './releases.ts'
-import { type ImportNote, noteMissingValues, type ReleaseName } from './result.ts'
+import { type ImportNote, createMissingValuesNote, type ReleaseNameAndNamespace } from './result.ts'
 import { buildSetOption } from './set-options.ts'
 import type { ShellCommand } from './shell.ts'
 
@@ -16,7 +16,7 @@ export interface InstallCommand {
   readonly files: readonly string[]
   readonly sets: readonly SetOption[]
   readonly chart: Omit<FoundRelease['chart'], 'versionSource'>
-  readonly release: ReleaseName
+  readonly release: ReleaseNameAndNamespace
   /** The name with its placeholders. */
   readonly writtenName: string | null
   /** `upgrade`: replaces the values of an earlier command for the same release; `reuse`: changes them. */
@@ -85,7 +85,7 @@ export function parseCommandOptions(words: readonly string[]): Options {
   }
 }
 
-const setKindByOption: Readonly<Record<string, SetKind>> = {
+const setKindByOption: Readonly<Record<string, SetOptionKind>> = {
   set: 'auto',
   'set-string': 'string',
   'set-json': 'json',
@@ -179,13 +179,13 @@ function parseHelmCommand(options: Options): InstallCommand | null {
     sets,
     hasOtherOptions: !isOrdinary || hasOtherOptions(options),
     chart: { name: chart, version: all('version').at(-1) ?? tag, repository },
-    release: toReleaseName(names.release, all('namespace', 'n').at(-1) ?? null),
+    release: toNameAndNamespace(names.release, all('namespace', 'n').at(-1) ?? null),
     writtenName: names.release,
     mode: isUpgrade ? upgradeMode : 'install',
     isPreview:
       positional[verbIndex] === 'template' || (verbIndex === 1 && positional[0] === 'diff') || has('dry-run'),
     notes: [
-      ...(all('post-renderer').length > 0 ? [notePostRenderer()] : []),
+      ...(all('post-renderer').length > 0 ? [buildPostRendererNote()] : []),
       ...names.optionVariables.map(noteUnknownArguments),
     ],
   }
@@ -224,7 +224,7 @@ function findReleaseAndChart(
 }
 
 const noteUnknownArguments = (word: string): ImportNote =>
-  noteMissingValues(
+  createMissingValuesNote(
     t`The arguments in ${word.slice(0, 120)} are only known when the command runs. They may change the values.`,
   )
 
@@ -271,7 +271,7 @@ function parseVclusterCreate(options: Options, cliVersion: string | null): Insta
     files: all('values', 'f', 'extra-values').flatMap((fileList) => fileList.split(',')),
     sets,
     chart: { name: isLegacy && distro !== 'k3s' ? `${chartName}-${distro}` : chartName, version },
-    release: toReleaseName(name, all('namespace', 'n').at(-1) ?? null),
+    release: toNameAndNamespace(name, all('namespace', 'n').at(-1) ?? null),
     writtenName: name,
     mode: has('upgrade') ? 'upgrade' : 'install',
     isPreview: false,
@@ -280,7 +280,7 @@ function parseVclusterCreate(options: Options, cliVersion: string | null): Insta
       ...optionVariables.map(noteUnknownArguments),
       ...unreadOptions.flatMap((option) =>
         all(option).map((value) =>
-          noteMissingValues(
+          createMissingValuesNote(
             t`The option ${`--${option}=${value.slice(0, 80)}`} is not read. It may change the values.`,
           ),
         ),

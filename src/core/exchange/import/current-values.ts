@@ -1,12 +1,17 @@
 import { t } from '../../../i18n/index.ts'
-import { minorsWithCandidatesLast, loadCatalog } from '../../chart/catalog/catalog.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
-import { put, isObject, type Json, type JsonObject } from '../../text/json.ts'
+import { chartMinorsNewestStableFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { setOwnProperty, isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { minimiseOverrides } from '../../text/values/coalesce.ts'
-import { diffValues, get } from '../../text/values/tree.ts'
+import { diffValues, getAtPath } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
 import { listFittingMinors, findNewestFittingMinor } from './minors.ts'
-import { type ImportedRelease, type LegacyDistro, noteChanged, noteMissingValues } from './result.ts'
+import {
+  type ImportedRelease,
+  type LegacyDistro,
+  createCautionNote,
+  createMissingValuesNote,
+} from './result.ts'
 
 // Reduces imported values to overrides (the values that differ from the chart defaults) and picks the chart
 // version for them. It handles the current values format; the one before 0.20 is converted in `legacy`.
@@ -18,13 +23,16 @@ export interface ImportChartHints {
   readonly minorInText: string | null
   readonly distro: LegacyDistro | undefined
   /** Lists the chart versions that have each setting. A version "fits" if it has all settings in use. */
-  readonly tree: Lifetimes
+  readonly tree: KnownSettingsTree
 }
 
 /**
  * Overrides in the current format, for the minor version `target`. `converted` names the old chart, if any.
  */
-export type CurrentValues = Pick<ImportedRelease, 'ok' | 'values' | 'target' | 'converted' | 'notes'>
+export type CurrentValues = Pick<
+  ImportedRelease,
+  'ok' | 'values' | 'targetMinor' | 'convertedFromDistro' | 'notes'
+>
 
 /** No chart renders without these sections, which Helm prints near the start and the end of all values. */
 const requiredSections = [
@@ -34,23 +42,23 @@ const requiredSections = [
 
 /** Returns the overrides of a release. If its values include the chart defaults, those are removed. */
 export async function extractCurrentOverrides(
-  { values, hasDefaults }: FoundRelease,
+  { values, includesChartDefaults }: FoundRelease,
   { requestedMinor, minorInText, tree }: ImportChartHints,
 ): Promise<CurrentValues> {
-  if (!hasDefaults) {
+  if (!includesChartDefaults) {
     const target = requestedMinor ?? minorInText ?? findNewestFittingMinor(values, tree)
-    return { ok: true, values, target, converted: null, notes: [] }
+    return { ok: true, values, targetMinor: target, convertedFromDistro: null, notes: [] }
   }
-  if (requiredSections.some((path) => get(values, path) === undefined)) {
+  if (requiredSections.some((path) => getAtPath(values, path) === undefined)) {
     const minor = minorInText ?? findNewestFittingMinor(values, tree)
     const defaults = (await loadCatalog(minor))?.defaults ?? {}
     const message = t`These values are incomplete: a part was cut off. The defaults of chart ${minor} are used for it.`
-    const notes = [noteMissingValues(message)]
+    const notes = [createMissingValuesNote(message)]
     return {
       ok: true,
       values: minimiseOverrides(defaults, values),
-      target: requestedMinor ?? minor,
-      converted: null,
+      targetMinor: requestedMinor ?? minor,
+      convertedFromDistro: null,
       notes,
     }
   }
@@ -62,9 +70,9 @@ export async function extractCurrentOverrides(
   return {
     ok: true,
     values: overrides,
-    target: requestedMinor ?? minor,
-    converted: null,
-    notes: [noteChanged(message)],
+    targetMinor: requestedMinor ?? minor,
+    convertedFromDistro: null,
+    notes: [createCautionNote(message)],
   }
 }
 
@@ -83,7 +91,7 @@ async function removeChartDefaults(
   fittingVersions: readonly string[],
 ): Promise<Overrides> {
   // Release candidates come last in this list, so that they lose a tie.
-  let minorsToTry: readonly string[] = minorsWithCandidatesLast
+  let minorsToTry: readonly string[] = chartMinorsNewestStableFirst
   if (minor !== null) minorsToTry = [minor]
   else if (fittingVersions.length > 0) minorsToTry = fittingVersions
   const catalogs = await Promise.all(minorsToTry.map(loadCatalog))
@@ -98,7 +106,7 @@ async function removeChartDefaults(
       overrides: minimiseOverrides(catalog.defaults, addNullsForMissingDefaults(catalog.defaults, allValues)),
     }
   }
-  return best ?? { minor: minorsWithCandidatesLast[0] ?? '', overrides: allValues }
+  return best ?? { minor: chartMinorsNewestStableFirst[0] ?? '', overrides: allValues }
 }
 
 /**
@@ -107,16 +115,16 @@ async function removeChartDefaults(
 function addNullsForMissingDefaults(defaults: JsonObject, allValues: JsonObject): JsonObject {
   const result: Record<string, Json> = {}
   for (const [key, value] of Object.entries(allValues)) {
-    const defaultValue = get(defaults, [key])
+    const defaultValue = getAtPath(defaults, [key])
     // A null that is the default itself is not an override.
     if (value === null && defaultValue === null) continue
-    put(
+    setOwnProperty(
       result,
       key,
       isObject(value) && isObject(defaultValue) ? addNullsForMissingDefaults(defaultValue, value) : value,
     )
   }
   for (const [key, defaultValue] of Object.entries(defaults))
-    if (defaultValue !== null && !Object.hasOwn(allValues, key)) put(result, key, null)
+    if (defaultValue !== null && !Object.hasOwn(allValues, key)) setOwnProperty(result, key, null)
   return result
 }

@@ -1,5 +1,5 @@
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
-import { unquoteShellWord, type ShellVariables, shellWordPattern } from './shell-words.ts'
+import { unquoteShellWord, type ShellVariableLookup, shellWordPattern } from './shell-words.ts'
 
 // Finds the files that a shell script creates with `echo` or `printf`, so that a later `helm -f` can be
 // resolved.
@@ -43,7 +43,7 @@ const redirection = /[ \t]*(?:(>>?|\|[ \t]*tee(?: -a)?)[ \t]*(?!&)|[|)])/y
  */
 export function findEchoedFiles(
   text: string,
-  getLineVariables: (line: number) => ShellVariables,
+  getLineVariables: (line: number) => ShellVariableLookup,
 ): readonly WrittenFile[] {
   const { lineStarts } = indexTextPositions(text)
   const files: WrittenFile[] = []

@@ -11,19 +11,19 @@ export interface TextOrigin {
   /** The YAML that contains the values: the imported file, or a piece of it. */
   readonly text: string
   /** The path of the values in `text`. */
-  readonly at: Path
+  readonly valuesPath: Path
   /** The number of lines before `text` in the imported file. */
-  readonly line: number
+  readonly lineOffset: number
   /** The number of characters before each line of `text` in the imported file. */
-  readonly column: number
+  readonly columnOffset: number
 }
 
 /** The lines below a key of a YAML text. */
 interface NestedBlock {
   /** The lines of the whole text. The block goes from `startIndex` to just before `endIndex`. */
-  readonly lines: readonly string[]
-  readonly start: number
-  readonly end: number
+  readonly allLines: readonly string[]
+  readonly startIndex: number
+  readonly endIndex: number
   readonly indent: number
 }
 
@@ -55,11 +55,11 @@ export function findNestedBlock(text: string, path: Path): NestedBlock | null {
 
   const firstContentLine = lines.slice(start, end).find(hasContent)
   if (firstContentLine === undefined) return null
-  return { lines, start, end, indent: measureIndent(firstContentLine) }
+  return { allLines: lines, startIndex: start, endIndex: end, indent: measureIndent(firstContentLine) }
 }
 
 /** Removes the blank lines around a part of a text and adds a final newline. */
-export const toStandaloneText = (part: string): string => `${trimBlankEnd(trimBlankStart(part))}\n`
+export const trimToOwnText = (part: string): string => `${trimBlankEnd(trimBlankStart(part))}\n`
 
 /**
  * Returns the lines below a key as a separate text, without their indentation. Returns null if the value is
@@ -69,9 +69,9 @@ export const toStandaloneText = (part: string): string => `${trimBlankEnd(trimBl
 export function extractNestedText(text: string, path: Path): string | null {
   const block = findNestedBlock(text, path)
   if (!block) return null
-  const { lines, start, end, indent } = block
-  const dedentedLines = lines
-    .slice(start, end)
+  const { allLines, startIndex, endIndex, indent } = block
+  const dedentedLines = allLines
+    .slice(startIndex, endIndex)
     .map((line) => line.slice(Math.min(indent, measureIndent(line))))
-  return toStandaloneText(dedentedLines.join('\n'))
+  return trimToOwnText(dedentedLines.join('\n'))
 }

@@ -22,7 +22,7 @@ describe('an object without its first lines', () => {
     ['helm-chart', `spec:\n  chart: vcluster\n  version: 0.30.1\n  valuesContent: |\n    ${values}`],
     ['cluster-api', `helmRelease:\n  chart: {version: 0.30.1}\n  values: |\n    ${values}`],
   ])('is read as %s: %s', async (kind, text) => {
-    expect(await importText(text)).toMatchObject({ kind, version: '0.30.1', values: ingress })
+    expect(await importText(text)).toMatchObject({ kind, exactChartVersion: '0.30.1', values: ingress })
   })
 
   it('is not assumed for other files with the same fields', async () => {

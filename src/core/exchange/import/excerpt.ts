@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { type FoundRelease, readNonEmptyText } from './found-release.ts'
 import { findReleasesInObjects } from './object-releases.ts'
-import type { ParsedDocument, PlacedObject } from './read-documents.ts'
-import { createImportFailure, type ImportFailure, type ImportNote, noteChanged } from './result.ts'
+import type { ParsedDocument, ObjectInDocument } from './read-documents.ts'
+import { createImportFailure, type ImportFailure, type ImportNote, createCautionNote } from './result.ts'
 
 // Reads an excerpt: a Kubernetes object, such as a HelmRelease, that was pasted without its first lines. The
 // kind is guessed from typical fields, and the missing levels are added.
@@ -75,12 +75,12 @@ const maxMissingLevels = 2
  * for all other documents.
  */
 export function findReleaseInExcerpt(
-  { value, source }: ParsedDocument,
+  { value, document }: ParsedDocument,
   otherObjects: readonly JsonObject[],
 ): FoundRelease | ImportFailure | null {
   const completed = typeof value === 'object' && value !== null ? completeObject(value) : null
   if (!completed) return null
-  const placed: PlacedObject = { ...completed, path: [], document: source, root: value }
+  const placed: ObjectInDocument = { ...completed, path: [], document: document, documentValue: value }
   const [release] = findReleasesInObjects([placed], otherObjects)
   if (!release?.ok) return release ?? null
   // Unrelated documents can have fields of the same names, so a match needs a chart or values.
@@ -89,14 +89,15 @@ export function findReleaseInExcerpt(
 }
 
 /** Rebuilds the whole object, and returns it with the number of levels that the text lacks. */
-function completeObject(value: Json): Pick<PlacedObject, 'object' | 'missingLevels'> | null {
+function completeObject(value: Json): Pick<ObjectInDocument, 'object' | 'omittedOuterLevels'> | null {
   const kind = readNonEmptyText(value, ['kind'])
   // An object with a `kind` starts at its top level.
   const levelLimit = kind === null ? maxMissingLevels : 0
   for (let missingLevels = 0; missingLevels <= levelLimit; missingLevels++)
     for (const { kind: shapeKind, apiVersion, fields } of shapes) {
       const field = fields.find(
-        (path) => canIdentifyPath(path, missingLevels) && isNonEmpty(get(value, path.slice(missingLevels))),
+        (path) =>
+          canIdentifyPath(path, missingLevels) && isNonEmpty(getAtPath(value, path.slice(missingLevels))),
       )
       // Many other kinds have `spec.values`, so it only counts if the kind is absent or spells HelmRelease.
       if (!field || (field.join('.') === 'spec.values' && !/^(?:helmrelease)?$/i.test(kind ?? ''))) continue
@@ -104,7 +105,9 @@ function completeObject(value: Json): Pick<PlacedObject, 'object' | 'missingLeve
       const object = field
         .slice(0, missingLevels)
         .reduceRight<Json>((child, key) => (key === '0' ? [child] : { [key]: child }), value)
-      return isObject(object) ? { object: { ...object, apiVersion, kind: shapeKind }, missingLevels } : null
+      return isObject(object)
+        ? { object: { ...object, apiVersion, kind: shapeKind }, omittedOuterLevels: missingLevels }
+        : null
     }
   return null
 }
@@ -128,7 +131,7 @@ function noteExcerpt(value: Json, object: JsonObject): ImportNote {
     writtenKind === null || writtenKind === assumedKind
       ? t`The first lines are missing. The text is read as part of an object of the kind ${assumedKind}.`
       : t`The kind "${writtenKind.slice(0, 60)}" is not known. The text is read as ${assumedKind}.`
-  return noteChanged(message)
+  return createCautionNote(message)
 }
 
 /**

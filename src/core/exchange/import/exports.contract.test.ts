@@ -28,9 +28,9 @@ describe.each(targets.map((target) => [target.id, target] as const))('the export
     if (!read.ok) throw new Error(read.message)
     const { defaults, minor } = input.catalog
     expect(coalesceValues(defaults, read.values)).toEqual(coalesceValues(defaults, overrides))
-    expect(read.target).toBe(minor)
+    expect(read.targetMinor).toBe(minor)
     expect(read.release).toEqual(besides.includes(id) ? {} : release)
-    expect(read.chart?.minor).toBe(besides.includes(id) ? undefined : minor)
+    expect(read.declaredChart?.minor).toBe(besides.includes(id) ? undefined : minor)
   })
 })
 
@@ -39,7 +39,7 @@ test('reads the version of a chart in a registry from the source next to the Hel
   const input = await targetInput({ chart: '0.35', release, ociChart: 'oci://ghcr.io/a/vcluster' })
   if (!flux) throw new Error('no such target')
   const read = await importText(Object.values(madeFiles(flux, input)).join('---\n'))
-  expect(read).toMatchObject({ chart: { minor: '0.35' }, release })
+  expect(read).toMatchObject({ declaredChart: { minor: '0.35' }, release })
 })
 
 test('merges secrets from a separate file', async () => {

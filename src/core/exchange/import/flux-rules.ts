@@ -2,8 +2,8 @@ import { parseDuration } from '../../text/formats/duration.ts'
 import { sha256 } from '../../text/go/encodings.ts'
 import { isObject, type Json } from '../../text/json.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { get } from '../../text/values/tree.ts'
-import { toReleaseName } from './found-release.ts'
+import { getAtPath } from '../../text/values/tree.ts'
+import { toNameAndNamespace } from './found-release.ts'
 import { parseSetOption, type SetOption } from './helm-set.ts'
 import type { FieldText, ObjectFields } from './object-fields.ts'
 import { buildSetOption, buildSetStringOption } from './set-options.ts'
@@ -27,14 +27,14 @@ export function readFluxRelease<Text extends FieldText>({ text }: ObjectFields<T
     (objectName && targetNamespace
       ? { ...objectName, value: `${targetNamespace.value}-${objectName.value}` }
       : objectName)
-  const storageNamespace = toReleaseName(null, text('spec', 'storageNamespace')?.value ?? null).namespace
+  const storageNamespace = toNameAndNamespace(null, text('spec', 'storageNamespace')?.value ?? null).namespace
   const timeout = parseDuration((text('spec', 'upgrade', 'timeout') ?? text('spec', 'timeout'))?.value ?? '')
   const timeoutMinutes = timeout.ok ? Math.ceil(timeout.value / 60) : 0
   return {
     name: name && { ...name, value: shortenReleaseName(name.value) },
     namespace: targetNamespace ?? text('metadata', 'namespace'),
-    installer: {
-      ...toReleaseName(objectName?.value ?? null, text('metadata', 'namespace')?.value ?? null),
+    installerObject: {
+      ...toNameAndNamespace(objectName?.value ?? null, text('metadata', 'namespace')?.value ?? null),
       ...(storageNamespace !== undefined && { storageNamespace }),
       ...(timeoutMinutes > recommendedTimeoutMinutes && { timeoutMinutes }),
     },
@@ -112,9 +112,9 @@ function overridesTarget(values: Json | undefined, target: string): boolean {
   // Parse the target like the key of a `--set` option. A number among the steps is a list index.
   const [assignment] = parseSetOption(`${target}=`, 'string').assignments
   let node = values
-  for (const step of assignment?.steps ?? []) {
+  for (const step of assignment?.pathSegments ?? []) {
     if (!isObject(node) || typeof step === 'number') break
-    node = get(node, [step])
+    node = getAtPath(node, [step])
   }
   return assignment !== undefined && node !== undefined
 }

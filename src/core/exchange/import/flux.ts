@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { type JsonObject, wrapInList } from '../../text/json.ts'
+import { type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import {
   readFluxChart,
   readFluxRelease,
@@ -10,7 +10,12 @@ import {
   orderFluxValuesReferences,
   type ValuesReference,
 } from './flux-rules.ts'
-import { type FoundRelease, noteMissingValuesFile, toReleaseName, readNonEmptyText } from './found-release.ts'
+import {
+  type FoundRelease,
+  buildValuesElsewhereNote,
+  toNameAndNamespace,
+  readNonEmptyText,
+} from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
 import { createJsonFields, type ObjectFields } from './object-fields.ts'
 import {
@@ -20,7 +25,7 @@ import {
   type ReferencedValues,
   findReferencedText,
 } from './references.ts'
-import { type ImportNote, noteSkipped } from './result.ts'
+import { type ImportNote, createNotIncludedNote } from './result.ts'
 import { applySetOptions, stringifyValue, buildSetFileOption } from './set-options.ts'
 import { noteStrayValues } from './stray-values.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
@@ -44,18 +49,22 @@ export const fluxReader: ReleaseReader = (placedObject, allObjects) => {
   const { values: referencedValues, sets, notes, usedObjects } = resolveValuesReferences(object, allObjects)
   return buildRelease(placedObject, {
     // From lowest to highest precedence: `valuesFrom`, the inline values, and single values.
-    layers: { baseValues: referencedValues, mainValues: { path: ['spec', 'values'] }, setOptions: sets },
+    layers: {
+      baseValues: referencedValues,
+      mainValuesSource: { path: ['spec', 'values'] },
+      setOptions: sets,
+    },
     kind: 'flux',
     title: `Flux HelmRelease${name === null ? '' : ` ${name}`} (${apiVersionMatch[1]})`,
     chart: describeChart(fields, source, allObjects),
-    release: toReleaseName(release.name?.value ?? null, release.namespace?.value ?? null),
+    release: toNameAndNamespace(release.name?.value ?? null, release.namespace?.value ?? null),
     installer: {
       tool: 'flux',
-      ...release.installer,
+      ...release.installerObject,
       ...(hasRemediation(object) && { isAutomatic: true }),
       ...(source?.['kind'] === 'OCIRepository' && { tracksDigest: true }),
     },
-    usedObjects: [...(source ? [source] : []), ...usedObjects],
+    valuesSourceObjects: [...(source ? [source] : []), ...usedObjects],
     notes: [
       ...notes,
       ...noteChartValuesFiles(object),
@@ -114,7 +123,7 @@ function resolveValuesReferences(
   // Flux applies these references before and after `spec.values`.
   const { before, after } = orderFluxValuesReferences(
     createJsonFields(object),
-    get(object, ['spec', 'values']),
+    getAtPath(object, ['spec', 'values']),
   )
   const notes: ImportNote[] = []
   const usedObjects: JsonObject[] = []
@@ -123,7 +132,7 @@ function resolveValuesReferences(
     // A value that is not in the text is treated like `--set-file` with a missing file, which produces a
     // note.
     if (!referenced) return buildSetFileOption(item.target ?? '', describeReference(item))
-    usedObjects.push(referenced.holder)
+    usedObjects.push(referenced.sourceObject)
     return buildTargetPathOption(item.target ?? '', referenced.text, item.isLiteral)
   }
   let values: JsonObject = {}
@@ -143,16 +152,16 @@ function resolveValuesReferences(
 /** Returns notes about values files inside the chart, which replace its defaults and which we cannot read. */
 function noteChartValuesFiles(object: JsonObject): readonly ImportNote[] {
   return ['valuesFile', 'valuesFiles'].flatMap((field) =>
-    wrapInList(get(object, [...chartSpecPath, field]) ?? [])
+    toListOfOneOrMany(getAtPath(object, [...chartSpecPath, field]) ?? [])
       .filter((file) => file !== '')
-      .map((file) => noteMissingValuesFile(stringifyValue(file), [...chartSpecPath, field])),
+      .map((file) => buildValuesElsewhereNote(stringifyValue(file), [...chartSpecPath, field])),
   )
 }
 
 function notePostRenderers(object: JsonObject): readonly ImportNote[] {
-  if (get(object, ['spec', 'postRenderers']) === undefined) return []
+  if (getAtPath(object, ['spec', 'postRenderers']) === undefined) return []
   const message = t`Changes that Flux makes after rendering are not part of the values.`
-  return [noteSkipped(message, ['spec', 'postRenderers'])]
+  return [createNotIncludedNote(message, ['spec', 'postRenderers'])]
 }
 
 /**
@@ -160,7 +169,8 @@ function notePostRenderers(object: JsonObject): readonly ImportNote[] {
  * turn that on.
  */
 function hasRemediation(object: JsonObject): boolean {
-  const readSetting = (key: string): string => read.scalar(object, ['spec', 'upgrade', 'remediation', key])
+  const readSetting = (key: string): string =>
+    read.scalarAsString(object, ['spec', 'upgrade', 'remediation', key])
   return (
     !['', '0'].includes(readSetting('retries')) ||
     !['', 'false'].includes(readSetting('remediateLastFailure'))

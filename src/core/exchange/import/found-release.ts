@@ -3,17 +3,17 @@ import type { Json, JsonObject, Path } from '../../text/json.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { Locator } from '../../text/values/locate.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import type { SetOption } from './helm-set.ts'
 import {
   type ImportKind,
   type ImportNote,
   type InstalledBy,
-  noteMissingValues,
-  noteSkipped,
+  createMissingValuesNote,
+  createNotIncludedNote,
   type ReleaseDefinition,
-  type ReleaseName,
+  type ReleaseNameAndNamespace,
 } from './result.ts'
 
 // Defines what every reader of an input format (Flux, Argo CD, Terraform, shell commands and so on) returns,
@@ -26,15 +26,15 @@ export interface FoundRelease {
   readonly title: string
   readonly values: JsonObject
   /** The values include all defaults of the chart instead of only overrides. */
-  readonly hasDefaults?: true
+  readonly includesChartDefaults?: true
   /**
    * The YAML of the values, with its comments, if the text has it. It may differ from the merged `values`.
    */
   readonly valuesText: string | null
   /** Where the values are in the imported text. Null if they are not written there as YAML. */
-  readonly origin: TextOrigin | null
+  readonly valuesOrigin: TextOrigin | null
   /** Finds the values that are written in another language than YAML. */
-  readonly find?: Locator
+  readonly locateNonYamlValue?: Locator
   /**
    * Whether the whole text is a values file for Helm, and not part of a script or a template of another tool.
    */
@@ -48,7 +48,7 @@ export interface FoundRelease {
     /** The address of the repository, if it is known. */
     readonly repository?: string | null
   }
-  readonly release: ReleaseName
+  readonly release: ReleaseNameAndNamespace
   readonly installer?: InstalledBy
   /**
    * Whether the imported command has options that the wizard's own command would drop, such as another
@@ -62,19 +62,19 @@ export interface FoundRelease {
   /** The document of the text that contains the release. */
   readonly document: SourceDocument
   /** Other objects, such as ConfigMaps, from which values were taken. */
-  readonly usedObjects?: readonly JsonObject[]
+  readonly valuesSourceObjects?: readonly JsonObject[]
   /** Other documents of the text that are unrelated to the release, such as `HelmRepository loft`. */
   readonly unusedDocuments?: readonly string[]
   /**
    * The values files and `--set` options, unmerged. It is only set for installers that can refer to other
    * files.
    */
-  readonly sources?: ValueSources
+  readonly unmergedInputs?: ReleaseInputs
 }
 
 /** The first and last line of a command or block, from 0. */
 export interface LineSpan {
-  readonly line: number
+  readonly firstLine: number
   readonly lastLine: number
 }
 
@@ -82,30 +82,30 @@ export interface LineSpan {
  * One source of values: either values from the text, or a file that is not in the text, with a note that says
  * so.
  */
-export type ValueSource =
+export type ValuesLayerSource =
   | { readonly values: JsonObject }
-  | { readonly file: string; readonly note: ImportNote }
+  | { readonly file: string; readonly missingFileNote: ImportNote }
 
 /**
  * What a command or a block passes to Helm, in the order of merging, and the lines on which it is written.
  */
-export interface ValueSources extends LineSpan {
+export interface ReleaseInputs extends LineSpan {
   readonly tool: InstalledBy['tool']
   /** The release name as a command spells it, with any placeholders. */
-  readonly writtenName?: string | null
-  readonly layers: readonly ValueSource[]
-  readonly sets: readonly SetOption[]
+  readonly rawReleaseName?: string | null
+  readonly layers: readonly ValuesLayerSource[]
+  readonly setOptions: readonly SetOption[]
   /**
    * Only for a Terraform block: the state of its `for_each` or `count` loop.
    */
-  readonly loop?: LoopState
+  readonly loopState?: TerraformLoopState
   /** The current item of that loop. */
-  readonly each?: Json
+  readonly loopItem?: Json
   /** The Terraform expressions that we could not evaluate. */
-  readonly open?: readonly string[]
+  readonly unevaluatedExpressions?: readonly string[]
 }
 
-export type LoopState =
+export type TerraformLoopState =
   /** The block has no loop. */
   | 'none'
   /** This is one iteration of the loop. */
@@ -126,13 +126,13 @@ const isLiteralName = (text: string | null): text is string =>
  * Returns the name and namespace of a release, as far as known. Placeholders (`{{name}}`, `<name>`) count as
  * unknown.
  */
-export function toReleaseName(name: string | null, namespace: string | null): ReleaseName {
+export function toNameAndNamespace(name: string | null, namespace: string | null): ReleaseNameAndNamespace {
   return { ...(isLiteralName(name) && { name }), ...(isLiteralName(namespace) && { namespace }) }
 }
 
 /** Returns the non-empty string at a path, or null if there is none. */
 export function readNonEmptyText(value: Json, path: Path): string | null {
-  const field = get(value, path)
+  const field = getAtPath(value, path)
   return typeof field === 'string' && field !== '' ? field : null
 }
 
@@ -141,22 +141,25 @@ export function readNonEmptyText(value: Json, path: Path): string | null {
  * which is turned back into `0.30`.
  */
 export function readVersionText(value: Json, path: Path): string | null {
-  const version = get(value, path)
+  const version = getAtPath(value, path)
   const isMinorReadAsNumber = typeof version === 'number' && version > 0 && version < 1
   return isMinorReadAsNumber ? version.toFixed(2) : readNonEmptyText(value, path)
 }
 
 /** Creates a note that an upgrade starts from the values of the previous revision. */
-export const noteReusedValues = (path: Path = []): ImportNote =>
-  noteMissingValues(
+export const buildReusedValuesNote = (path: Path = []): ImportNote =>
+  createMissingValuesNote(
     t`The release also keeps values of its previous revision, which are not in this file.`,
     path,
   )
 
 /** Creates a note that a program changes the rendered manifests. */
-export const notePostRenderer = (path: Path = []): ImportNote =>
-  noteSkipped(t`Changes by the post-renderer are not part of the values.`, path)
+export const buildPostRendererNote = (path: Path = []): ImportNote =>
+  createNotIncludedNote(t`Changes by the post-renderer are not part of the values.`, path)
 
 /** Creates a note that values are only referenced, so that any setting may be missing. */
-export const noteMissingValuesFile = (source: string, path: Path = []): ImportNote =>
-  noteMissingValues(t`The values in ${source.slice(0, maxShownSourceLength)} are not in this file.`, path)
+export const buildValuesElsewhereNote = (source: string, path: Path = []): ImportNote =>
+  createMissingValuesNote(
+    t`The values in ${source.slice(0, maxShownSourceLength)} are not in this file.`,
+    path,
+  )

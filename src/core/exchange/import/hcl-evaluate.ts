@@ -1,5 +1,5 @@
 import { isObject, type Json } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import {
   listHclEntries,
   hclFunctions,
@@ -142,7 +142,7 @@ function parseHclExpression(source: string): Evaluator {
       term = (scope) => {
         const key = step(scope)
         return isResolvedHclText(key) || typeof key === 'number'
-          ? get(parent(scope) ?? null, [String(key)])
+          ? getAtPath(parent(scope) ?? null, [String(key)])
           : undefined
       }
     }

@@ -1,5 +1,5 @@
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 
 // Implements the functions and operators of Terraform's language (HCL) that we evaluate. Each returns
 // undefined for unknown input.
@@ -54,7 +54,7 @@ export const hclFunctions: ReadonlyMap<string, HclFunction> = new Map(
     contains: (list, item) => (isTextList(list) && isResolvedHclText(item) ? list.includes(item) : undefined),
     lookup(map, key, fallback) {
       if (!isMap(map) || !isResolvedHclText(key)) return undefined
-      return Object.hasOwn(map, key) ? get(map, [key]) : fallback
+      return Object.hasOwn(map, key) ? getAtPath(map, [key]) : fallback
     },
     lower: (text) => (isResolvedHclText(text) ? text.toLowerCase() : undefined),
   }),

@@ -1,6 +1,6 @@
 import { measureIndent } from '../../text/basics.ts'
-import { put, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 
 // Parses blocks of Terraform's language (HCL) into JSON. It reads literal values and keeps all other
 // expressions as `${...}` strings.
@@ -67,7 +67,7 @@ export function mapHclAttributes(attributes: JsonObject, change: (value: Json) =
  */
 export function findHclEntry(root: JsonObject, path: Path) {
   for (let depth = path.length; depth > 0; depth--) {
-    const parent = get(root, path.slice(0, depth - 1))
+    const parent = getAtPath(root, path.slice(0, depth - 1))
     const offsets = isObject(parent) ? entryOffsets.get(parent)?.get(path[depth - 1] ?? '') : undefined
     if (offsets) return { offsets, depth }
   }
@@ -116,7 +116,7 @@ function readBlockBody(reader: Reader, depth: number): Body | null {
     if (consumeAnyChar(reader, '=')) {
       const value = readExpression(reader, depth + 1)
       if (value === undefined) return null
-      put(attributes, key, value)
+      setOwnProperty(attributes, key, value)
       offsets.set(key, [start, reader.position])
       continue
     }
@@ -228,7 +228,7 @@ function readMap(reader: Reader, depth: number): JsonObject | undefined {
     if (key === undefined || key === null || !consumeAnyChar(reader, '=:')) return undefined
     const value = readExpression(reader, depth + 1)
     if (value === undefined) return undefined
-    put(entries, key, value)
+    setOwnProperty(entries, key, value)
     offsets.set(key, [start, reader.position])
     consumeAnyChar(reader, ',')
   }

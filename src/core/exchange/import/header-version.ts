@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { compareMinors } from '../../text/formats/minor.ts'
 import { parseVersion, compareVersions } from '../../text/go/semver.ts'
-import { type ImportedRelease, noteChanged } from './result.ts'
+import { type ImportedRelease, createCautionNote } from './result.ts'
 
 // A values file that is downloaded from the wizard starts with a comment that names its chart version. The
 // comment is not updated by `helm upgrade`, so any other source of a version wins, and output that relies on
@@ -9,29 +9,40 @@ import { type ImportedRelease, noteChanged } from './result.ts'
 // in use.
 
 /** Returns the chart version if the header comment is its only source. */
-export const getHeaderVersion = ({ chart, version }: ImportedRelease): string | undefined =>
-  chart?.isFromHeader && version !== null ? version : undefined
+export const getHeaderVersion = ({ declaredChart, exactChartVersion }: ImportedRelease): string | undefined =>
+  declaredChart?.isFromHeader && exactChartVersion !== null ? exactChartVersion : undefined
 
 export const describeHeaderVersion = (version: string): string =>
   t`Chart ${version} is taken from the header comment, which may be outdated.`
 
 export const dropHeaderVersion = <Release extends ImportedRelease>(release: Release): Release =>
-  release.chart?.isFromHeader
-    ? { ...release, version: null, chart: null, target: release.fits[0] ?? release.target }
+  release.declaredChart?.isFromHeader
+    ? {
+        ...release,
+        exactChartVersion: null,
+        declaredChart: null,
+        targetMinor: release.compatibleMinors[0] ?? release.targetMinor,
+      }
     : release
 
 /** Marks the version as coming from the header comment, or drops it if the values need a later chart. */
 export function acceptHeaderVersion(release: ImportedRelease): ImportedRelease {
-  const { chart, version, fits, notes } = release
-  if (!chart || version === null) return release
+  const { declaredChart, exactChartVersion, compatibleMinors, notes } = release
+  if (!declaredChart || exactChartVersion === null) return release
   const markedRelease: ImportedRelease = {
     ...release,
-    chart: { minor: chart.minor, why: t`the header comment of the file`, isFromHeader: true },
+    declaredChart: {
+      minor: declaredChart.minor,
+      versionSource: t`the header comment of the file`,
+      isFromHeader: true,
+    },
   }
-  const isOutdated = fits.length > 0 && fits.every((minor) => compareMinors(minor, chart.minor) > 0)
+  const isOutdated =
+    compatibleMinors.length > 0 &&
+    compatibleMinors.every((minor) => compareMinors(minor, declaredChart.minor) > 0)
   if (!isOutdated) return markedRelease
-  const note = t`Chart ${version} from the header comment is ignored, because some settings need a later one.`
-  return { ...dropHeaderVersion(markedRelease), notes: [...notes, noteChanged(note)] }
+  const note = t`Chart ${exactChartVersion} from the header comment is ignored, because some settings need a later one.`
+  return { ...dropHeaderVersion(markedRelease), notes: [...notes, createCautionNote(note)] }
 }
 
 /** Checks whether a header comment would downgrade the running version, or cannot be compared with it. */

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { type Obstacle, findYamlObstacles } from '../../text/go/obstacles.ts'
-import type { Damage } from '../../text/paste/step.ts'
+import type { PasteProblem } from '../../text/paste/step.ts'
 import { parseYamlEvents } from '../../text/values/yaml.ts'
 
 // Helm's YAML parser rejects some things that ours accepts, such as tabs in certain places. This file finds
@@ -19,7 +19,7 @@ const messages: Readonly<Record<Obstacle['kind'], () => string>> = {
 interface RepairedText {
   /** The repaired text, in which each line keeps its number. */
   readonly text: string
-  readonly damage: readonly Damage[]
+  readonly damage: readonly PasteProblem[]
 }
 
 /** Repairs valid YAML so that Helm can read it too. Other text is returned unchanged. */
@@ -67,7 +67,7 @@ function findObstacles(text: string): readonly Obstacle[] {
  * k8s.io/apimachinery.
  */
 function repairDocumentMarkers(text: string): RepairedText {
-  const damage: Damage[] = []
+  const damage: PasteProblem[] = []
   const lines = text.split('\n')
   const report = (index: number, message: string): void => {
     damage.push({ line: index + 1, message })

@@ -1,8 +1,8 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
-import { type FoundRelease, toReleaseName, readNonEmptyText } from './found-release.ts'
-import { type ImportNote, noteChanged } from './result.ts'
+import { getAtPath } from '../../text/values/tree.ts'
+import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
+import { type ImportNote, createCautionNote } from './result.ts'
 
 // Extracts the facts about a release (name, namespace, chart, version, revision and status) from the outputs
 // of Helm's commands.
@@ -86,7 +86,7 @@ export function parseHelmListRow(line: string): HelmFacts | null {
  */
 export function parseHelmRecord(record: Json): HelmFacts | null {
   const readText = (...path: readonly string[]): string | null => {
-    const value = get(record, path)
+    const value = getAtPath(record, path)
     return typeof value === 'number' ? String(value) : readNonEmptyText(record, path)
   }
   if (readText('name') === null) return null
@@ -117,7 +117,7 @@ export const describeHelmRecord = (record: Json): Pick<FoundRelease, 'chart' | '
       findChartVersionInLabels(readNonEmptyText(record, ['manifest']) ?? ''),
     versionSource: t`the chart of the release`,
   },
-  release: toReleaseName(readNonEmptyText(record, ['name']), readNonEmptyText(record, ['namespace'])),
+  release: toNameAndNamespace(readNonEmptyText(record, ['name']), readNonEmptyText(record, ['namespace'])),
 })
 
 /** Reads the version from a label such as `chart: vcluster-0.30.1`. */
@@ -140,5 +140,5 @@ export function noteHelmStatus(facts: HelmFacts): readonly ImportNote[] {
   const message = status.startsWith('pending')
     ? t`The release has the status ${status}: an operation is running or was interrupted, and Helm rejects upgrades until it ends. Check "${history}".`
     : t`The release has the status ${status}, so its version and values may not be the ones that run. Find the deployed revision with "${history}".`
-  return [noteChanged(message)]
+  return [createCautionNote(message)]
 }

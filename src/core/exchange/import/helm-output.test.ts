@@ -24,7 +24,7 @@ async function read(text: string, chosen?: string): Promise<object> {
   const found = await importText(text, { release: chosen })
   if (!found.ok) return found
   const notes = found.notes.map(({ message }) => message).join('\n')
-  return { release: found.release, version: found.version, values: found.values, notes }
+  return { release: found.release, version: found.exactChartVersion, values: found.values, notes }
 }
 
 const copies: Readonly<Record<string, (...commands: readonly string[]) => string>> = {
@@ -150,5 +150,5 @@ it('takes no name from a variable or a comment', async () => {
 
 it('finds a value on its line', async () => {
   const found = await importText(typed('$ ', metadata, getValues))
-  expect(found.ok && found.find(['sync', 'toHost'])).toMatchObject({ startLine: 17 })
+  expect(found.ok && found.locateValue(['sync', 'toHost'])).toMatchObject({ startLine: 17 })
 })

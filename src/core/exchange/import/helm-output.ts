@@ -1,11 +1,11 @@
 import { t } from '../../../i18n/index.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject } from '../../text/json.ts'
 import { cleanPastedOutput } from '../../text/paste/clean-output.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml, getYamlErrorReason } from '../../text/values/yaml.ts'
-import { toStandaloneText } from './embedded-text.ts'
-import { type FoundRelease, toReleaseName } from './found-release.ts'
+import { trimToOwnText } from './embedded-text.ts'
+import { type FoundRelease, toNameAndNamespace } from './found-release.ts'
 import { noteHelmStatus, type HelmFacts, explainMissingHelmValues } from './helm-facts.ts'
 import { type HelmOutputs, type PrintedValues, collectHelmOutputs } from './helm-printed.ts'
 import { chooseRelease, isVclusterChart } from './releases.ts'
@@ -14,7 +14,7 @@ import {
   type ImportFailure,
   type ImportNote,
   type ImportOptions,
-  noteSkipped,
+  createNotIncludedNote,
 } from './result.ts'
 import { createValuesRelease } from './values-file.ts'
 
@@ -36,7 +36,7 @@ const maxOutputs = 200
  */
 export function readHelmOutput(
   { copied, cleaned }: { readonly copied: string; readonly cleaned: string },
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   options: ImportOptions,
 ): FoundRelease | ImportFailure | null {
   if (!helmOutputHint.test(copied)) return null
@@ -157,7 +157,7 @@ function noteUnusedFacts(facts: HelmFacts, releases: readonly HelmFacts[]): { no
     .slice(0, 5)
     .map(({ name, namespace, chart }) => [namespace, name ?? chart].filter(Boolean).join('/'))
   const message = t`The output about ${names.join(', ')} is not used: it may describe another release or revision than the values.`
-  return { notes: [noteSkipped(message)] }
+  return { notes: [createNotIncludedNote(message)] }
 }
 
 function explainOutputWithoutValues(releases: readonly HelmFacts[]): ImportFailure {
@@ -185,19 +185,19 @@ function parsePrintedValues({
     return createImportFailure('unreadable', getYamlErrorReason(parsed), line + parsed.line, parsed.column)
   // Helm prints `null` for no values, so an empty text was cut off.
   if (text.trim() === '') return createImportFailure('unrecognised', explainMissingHelmValues({}), line + 1)
-  const values = get(parsed.value, valuesPath) ?? {}
+  const values = getAtPath(parsed.value, valuesPath) ?? {}
   if (!isObject(values))
     return createImportFailure('unrecognised', t`These values are not a map of settings.`, line + 1)
   return {
-    ...createValuesRelease({ text, line }, values),
+    ...createValuesRelease({ text, linesBefore: line }, values),
     kind: 'helm-output',
     title: hasDefaults
       ? t`All values printed by "helm get", including the defaults`
       : t`Values printed by "helm get"`,
-    valuesText: hasDefaults || valuesPath.length > 0 ? null : toStandaloneText(text),
-    ...(hasDefaults && { hasDefaults }),
+    valuesText: hasDefaults || valuesPath.length > 0 ? null : trimToOwnText(text),
+    ...(hasDefaults && { includesChartDefaults: hasDefaults }),
     chart: { name: null, version: null, versionSource: t`the chart of the release` },
-    origin: { text, at: valuesPath, line, column: 0 },
+    valuesOrigin: { text, valuesPath, lineOffset: line, columnOffset: 0 },
   }
 }
 
@@ -208,7 +208,7 @@ const addReleaseFacts = (
 ): FoundRelease => ({
   ...release,
   chart: { ...release.chart, name: facts.chart ?? null, version: facts.version ?? loggedVersion ?? null },
-  release: toReleaseName(facts.name ?? null, facts.namespace ?? null),
+  release: toNameAndNamespace(facts.name ?? null, facts.namespace ?? null),
   ...(facts.revision !== undefined && { revision: Number(facts.revision) }),
   notes: noteHelmStatus(facts),
 })

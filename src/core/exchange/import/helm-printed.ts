@@ -1,6 +1,6 @@
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml } from '../../text/values/yaml.ts'
 import { parseCommandOptions } from './command.ts'
 import {
@@ -53,7 +53,7 @@ interface Collector extends HelmOutputs {
 export function collectHelmOutputs(
   lines: readonly string[],
   cleaned: readonly string[],
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
 ): HelmOutputs {
   const sections = splitTranscript(lines)
   const outputs: Collector = { values: [], described: [], listed: [], sections, waiting: [] }
@@ -155,12 +155,12 @@ function addValues(
 function addUnlabelledOutput(
   outputs: Collector,
   output: Pick<PrintedValues, 'text' | 'line'>,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
 ): void {
   const parsed = parseYaml(output.text)
   if (!parsed.ok) {
     // Invalid YAML counts as values if a command asked for them, or its first word is a top-level setting.
-    const isValues = outputs.waiting.length > 0 || tree.below.has(/\w+/.exec(output.text)?.[0] ?? '')
+    const isValues = outputs.waiting.length > 0 || tree.children.has(/\w+/.exec(output.text)?.[0] ?? '')
     if (isValues) addValues(outputs, output)
     return
   }
@@ -173,7 +173,7 @@ function addUnlabelledOutput(
   if (facts) {
     addFacts(outputs, facts)
     // `helm status` has the values, and leaves out `config` if there are none.
-    if (get(value, ['info']) !== undefined)
+    if (getAtPath(value, ['info']) !== undefined)
       outputs.values.push({ ...output, at: ['config'], hasDefaults: false, facts })
     return
   }
@@ -183,7 +183,7 @@ function addUnlabelledOutput(
   if (isValues) addValues(outputs, output)
 }
 
-const looksLikeValues = (value: Json, areValuesExpected: boolean, tree: Lifetimes): boolean =>
+const looksLikeValues = (value: Json, areValuesExpected: boolean, tree: KnownSettingsTree): boolean =>
   isObject(value) &&
   value['kind'] === undefined &&
   (areValuesExpected || detectValuesFormat(value, tree) !== 'foreign' || unwrapSubchart(value, tree) !== null)

@@ -1,15 +1,15 @@
 import { describe, expect, it, test } from 'vitest'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { applySetAssignment, parseSetOption, type SetKind } from './helm-set.ts'
+import { applySetAssignment, parseSetOption, type SetOptionKind } from './helm-set.ts'
 
 /** The values after an option, applied to others; null if Helm rejects it. */
-function after(text: string, kind: SetKind = 'auto', before: JsonObject = {}): Json {
-  const { assignments, problem } = parseSetOption(text, kind)
+function after(text: string, kind: SetOptionKind = 'auto', before: JsonObject = {}): Json {
+  const { assignments, syntaxError } = parseSetOption(text, kind)
   const values = assignments.reduce<JsonObject | null>(
     (all, assignment) => all && applySetAssignment(all, assignment),
     before,
   )
-  return problem === null ? values : null
+  return syntaxError === null ? values : null
 }
 
 /** What `helm template` 4.1.4 passes to a chart without values. */
@@ -53,7 +53,7 @@ describe('--set', () => {
 })
 
 describe('the other options', () => {
-  test.each<[SetKind, string, Json]>([
+  test.each<[SetOptionKind, string, Json]>([
     ['string', 'a=true,b=null,c={1,2}', { a: 'true', b: 'null', c: ['1', '2'] }],
     ['json', 'a=[1,2.5,{"x":null}]', { a: [1, 2.5, { x: null }] }],
     ['json', 'a={"x":"}"},b="y"', { a: { x: '}' }, b: 'y' }],

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { put, isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
+import { setOwnProperty, isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 
 // Parses and applies Helm's `--set` options and their variants, with the same results and errors as Helm.
@@ -8,32 +8,32 @@ import { mergeValues } from '../../text/values/coalesce.ts'
  * Helm's options for single values, in the order in which Helm applies them. Source: helm/helm,
  * pkg/cli/values.
  */
-export const setKinds = ['json', 'auto', 'string', 'file', 'literal'] as const
+export const setOptionKindsInHelmOrder = ['json', 'auto', 'string', 'file', 'literal'] as const
 
 /**
  * `auto` is plain `--set`, which infers the type. The others are `--set-json`, `--set-string`, `--set-file`
  * and `--set-literal`.
  */
-export type SetKind = (typeof setKinds)[number]
+export type SetOptionKind = (typeof setOptionKindsInHelmOrder)[number]
 
 /** `--set TEXT` or one of its variants. */
 export interface SetOption {
-  readonly kind: SetKind
+  readonly kind: SetOptionKind
   readonly text: string
 }
 
 type SetPath = readonly (string | number)[]
 
 /** One of the settings in an option. With `--set-file`, the value is a file name, or a list of them. */
-export interface Assignment {
-  readonly steps: SetPath
+export interface SetAssignment {
+  readonly pathSegments: SetPath
   readonly value: Json
 }
 
 /** The settings up to the first syntax error, and that error as Helm sees it. */
 export interface ParsedSet {
-  readonly assignments: readonly Assignment[]
-  readonly problem: string | null
+  readonly assignments: readonly SetAssignment[]
+  readonly syntaxError: string | null
 }
 
 /** Helm's own limit is 65536; a list of that length is a typo or an attack. */
@@ -52,7 +52,7 @@ const leadingSeparatorPattern = /^\s*,?/
 
 interface Reader {
   readonly text: string
-  readonly kind: SetKind
+  readonly kind: SetOptionKind
   position: number
 }
 
@@ -62,20 +62,20 @@ class SetSyntaxError extends Error {}
  * Reads the text after `--set`, `--set-json` and so on: `a.b=1,c[0]={x,y}`. Source: helm/helm, pkg/strvals;
  * the tests contain what Helm 4.1 made of each text.
  */
-export function parseSetOption(text: string, kind: SetKind = 'auto'): ParsedSet {
-  const assignments: Assignment[] = []
+export function parseSetOption(text: string, kind: SetOptionKind = 'auto'): ParsedSet {
+  const assignments: SetAssignment[] = []
   const reader: Reader = { text, kind, position: 0 }
   try {
     if (kind === 'json' && /^\s*\{/.test(text)) {
       const value = parseJson(text)
-      return { assignments: [{ steps: [], value }], problem: null }
+      return { assignments: [{ pathSegments: [], value }], syntaxError: null }
     }
     while (reader.position < text.length && assignments.length < maxAssignments)
-      assignments.push({ steps: readPath(reader), value: readValue(reader) })
-    return { assignments, problem: reader.position < text.length ? t`there are too many settings` : null }
+      assignments.push({ pathSegments: readPath(reader), value: readValue(reader) })
+    return { assignments, syntaxError: reader.position < text.length ? t`there are too many settings` : null }
   } catch (error) {
     if (!(error instanceof SetSyntaxError)) throw error
-    return { assignments, problem: error.message }
+    return { assignments, syntaxError: error.message }
   }
 }
 
@@ -159,7 +159,7 @@ function skipCharacter(reader: Reader, character: string): void {
 }
 
 /** Only `--set` has types. Numbers beyond JavaScript's safe range stay strings, which loses no digits. */
-function toTypedValue(text: string, kind: SetKind): Json {
+function toTypedValue(text: string, kind: SetOptionKind): Json {
   if (kind !== 'auto') return text
   const word = text.toLowerCase()
   if (word === 'true' || word === 'false') return word === 'true'
@@ -215,10 +215,13 @@ function parseJson(text: string): Json {
  * Sets one value as Helm does: creates missing parents and fills lists with nulls. Returns null if a parent
  * has another type than the path needs.
  */
-export function applySetAssignment(values: JsonObject, { steps, value }: Assignment): JsonObject | null {
+export function applySetAssignment(
+  values: JsonObject,
+  { pathSegments, value }: SetAssignment,
+): JsonObject | null {
   // Only `--set-json '{…}'` has no path.
-  if (steps.length === 0) return isObject(value) ? mergeValues(values, value) : null
-  const newValues = setInNode(values, steps, value)
+  if (pathSegments.length === 0) return isObject(value) ? mergeValues(values, value) : null
+  const newValues = setInNode(values, pathSegments, value)
   return isObject(newValues) ? newValues : null
 }
 
@@ -254,6 +257,6 @@ function setInMap(node: Json | undefined, key: string, innerPath: SetPath, value
   const oldChild = Object.hasOwn(map, key) ? map[key] : undefined
   const newChild = setInNode(oldChild, innerPath, value)
   if (newChild === undefined) return undefined
-  put(map, key, newChild)
+  setOwnProperty(map, key, newChild)
   return map
 }

@@ -2,13 +2,13 @@ import fc from 'fast-check'
 import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, it, test } from 'vitest'
-import { loadCatalog, minors } from '../../chart/catalog/catalog.ts'
+import { loadCatalog, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import { encodeBase64 } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { renderValues } from '../../chart/render-values.ts'
 import { coalesceValues } from '../../text/values/coalesce.ts'
-import { equals } from '../../text/values/tree.ts'
+import { isSameJson } from '../../text/values/tree.ts'
 import { dumpYaml, dumpManifests } from '../../text/values/write-yaml.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import expectations from './cases/expected.json' with { type: 'json' }
@@ -74,12 +74,12 @@ describe('notes', () => {
 describe('finds the chart version', () => {
   it('but not that of a parent chart', async () => {
     const text = read('flux-v2.yaml').replace('chart: vcluster\n', 'chart: umbrella\n')
-    expect(await importText(text)).toMatchObject({ chart: null })
+    expect(await importText(text)).toMatchObject({ declaredChart: null })
   })
 
   it('but not a Git revision', async () => {
     const text = read('argo-values-text.yaml').replace('chart: vcluster', 'path: charts/vcluster')
-    expect(await importText(text)).toMatchObject({ chart: null })
+    expect(await importText(text)).toMatchObject({ declaredChart: null })
   })
 })
 
@@ -90,7 +90,7 @@ controlPlane:
   coredns: null
 sync: {toHost: {ingresses: {enabled: true}}}
 `
-  test.each(endsOf(minors))('of chart %s are read back', async (minor) => {
+  test.each(endsOf(chartMinorsNewestFirst))('of chart %s are read back', async (minor) => {
     const version = await loadVersion(minor)
     const release = { name: 'a', namespace: 'b', isUpgrade: false }
     const usable = text.replace('coredns: null', 'coredns: {embedded: true}')
@@ -102,12 +102,12 @@ sync: {toHost: {ingresses: {enabled: true}}}
     )
     for (const result of results) {
       if (!result.ok || !wanted.ok) throw new Error('not recognised')
-      const defaults = (await loadCatalog(result.target))?.defaults ?? {}
+      const defaults = (await loadCatalog(result.targetMinor))?.defaults ?? {}
       // 0.37 and 0.38 have the same defaults.
       expect(defaults).toEqual(version.catalog.defaults)
       expect(coalesceValues(version.catalog.defaults, result.values)).toEqual(wanted.values)
     }
-    expect(results[0]).toMatchObject({ chart: { minor }, release: { name: 'a', namespace: 'b' } })
+    expect(results[0]).toMatchObject({ declaredChart: { minor }, release: { name: 'a', namespace: 'b' } })
   })
 
   it('keep defaults that were removed', async () => {
@@ -116,7 +116,11 @@ sync: {toHost: {ingresses: {enabled: true}}}
     if (!catalog || !values) throw new Error('no chart 0.36')
     const whole = coalesceValues(catalog.defaults, values)
     const result = await importText(`COMPUTED VALUES:\n${dumpYaml(whole)}`)
-    expect(result).toMatchObject({ ok: true, target: '0.36', values: { controlPlane: { coredns: null } } })
+    expect(result).toMatchObject({
+      ok: true,
+      targetMinor: '0.36',
+      values: { controlPlane: { coredns: null } },
+    })
   })
 })
 
@@ -124,9 +128,9 @@ sync: {toHost: {ingresses: {enabled: true}}}
 function problemsOf(result: ImportResult, text: string): readonly string[] {
   const demands: Readonly<Record<string, boolean>> = result.ok
     ? {
-        target: minors.includes(result.target),
+        target: chartMinorsNewestFirst.includes(result.targetMinor),
         notes: result.notes.length < 700,
-        text: result.text === null || equals(valuesOf(result.text), result.values),
+        text: result.valuesFileText === null || isSameJson(valuesOf(result.valuesFileText), result.values),
       }
     : {
         message: result.message !== '',
@@ -218,7 +222,7 @@ test('returns a template as readable YAML, so that it can be edited', async () =
   const result = await importText(text)
   expect(result).toMatchObject({
     ok: true,
-    text: text.replace('{{ tag }}', "'{{ tag }}'"),
+    valuesFileText: text.replace('{{ tag }}', "'{{ tag }}'"),
     notes: [{ kind: 'changed', path: [] }, { kind: 'changed' }],
   })
 })
@@ -239,7 +243,7 @@ test.each(['\u00a0', '\u2003'])('keeps special spaces in quotes: %j', async (bla
     ok: true,
     values: { controlPlane: { serviceAccount: { name: `me${blank}` } } },
   })
-  expect(result.ok && result.text).toContain(`me${blank}"\n`)
+  expect(result.ok && result.valuesFileText).toContain(`me${blank}"\n`)
 })
 
 test('reads text copied from a chat or a web page', async () => {
@@ -303,7 +307,7 @@ test('finds the lines of values that are written in HCL', async () => {
     value = false
   }
 }`)
-  const lineOf = (path: string) => result.ok && result.find(path.split('.'))?.startLine
+  const lineOf = (path: string) => result.ok && result.locateValue(path.split('.'))?.startLine
   expect(
     ['controlPlane.coredns.enabled', 'controlPlane.proxy', 'telemetry.enabled', 'sync'].map(lineOf),
   ).toEqual([5, 4, 10, undefined])

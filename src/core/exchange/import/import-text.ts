@@ -1,14 +1,14 @@
 import { t } from '../../../i18n/index.ts'
-import { minors, loadCatalog } from '../../chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst, loadCatalog } from '../../chart/catalog/catalog.ts'
 import { getLatestPatchVersion } from '../../chart/catalog/later-patches.ts'
-import { type Lifetimes, loadLifetimeTree } from '../../chart/catalog/lifetimes.ts'
+import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { compareVersions, parseVersion } from '../../text/go/semver.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { limitMessages, inputLimits } from '../../text/values/limits.ts'
 import { patchValuesText } from '../../text/values/patch-text.ts'
 import { type CleanedPaste, cleanPaste } from '../../text/paste/clean-paste.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { equals } from '../../text/values/tree.ts'
+import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { memoizeRecent } from '../../text/keep-last.ts'
 import { extractCurrentOverrides } from './current-values.ts'
@@ -32,7 +32,7 @@ import {
   type ImportOptions,
   type ImportResult,
   type LegacyDistro,
-  noteChanged,
+  createCautionNote,
 } from './result.ts'
 import { noteTemplateActions } from './template-notes.ts'
 import { explainUnrecognisedText } from './unrecognised.ts'
@@ -43,12 +43,12 @@ import { detectValuesFormat } from './values-format.ts'
 // text that Helm would reject or misread, such as the traces of copy and paste. `tree` lists the chart
 // versions that have each setting.
 
-const cleanCached = memoizeRecent((text: string, tree: Lifetimes) => cleanPaste(text, tree))
+const cleanCached = memoizeRecent((text: string, tree: KnownSettingsTree) => cleanPaste(text, tree))
 const repairCached = memoizeRecent((text: string) => repairForHelm(text))
 
 /** Removes copy-and-paste damage from a text. */
 export const cleanPastedText = async (text: string): Promise<CleanedPaste> =>
-  cleanPaste(text, await loadLifetimeTree())
+  cleanPaste(text, await loadKnownSettingsTree())
 
 /**
  * Imports values from any text: a values file, including those before 0.20, a Flux HelmRelease, an Argo CD
@@ -59,7 +59,7 @@ export const cleanPastedText = async (text: string): Promise<CleanedPaste> =>
 export async function importText(input: string, options: ImportOptions = {}): Promise<ImportResult> {
   if (input.length > inputLimits.textCharacters)
     return createImportFailure('unreadable', limitMessages.textCharacters(input))
-  const tree = await loadLifetimeTree()
+  const tree = await loadKnownSettingsTree()
 
   // 1. Repair the text.
   // `cleaned` keeps the line numbers of the input, and `file` is the version to save. A `question` is damage
@@ -79,11 +79,15 @@ export async function importText(input: string, options: ImportOptions = {}): Pr
   const result = helmOutput ?? recogniseRelease(text, tree, options)
   if (!result.ok) return result
   const recognised = applyDependencyVersion(applyDefaultChartVersion(result), options)
-  const templateNotes = recognised.isValuesFile ? [] : noteTemplateActions(recognised.origin)
+  const templateNotes = recognised.isValuesFile ? [] : noteTemplateActions(recognised.valuesOrigin)
   const wrapped = unwrapSubchart(recognised.values, tree, recognised.chart.name)
   const release = wrapped ? unwrapRelease(recognised, wrapped) : recognised
   const format = detectValuesFormat(release.values, tree)
-  if (format === 'foreign' && !options.isForVcluster && !(options.asWritten && release.isValuesFile))
+  if (
+    format === 'foreign' &&
+    !options.isKnownToBeVcluster &&
+    !(options.shouldReadLikeHelm && release.isValuesFile)
+  )
     return explainUnrecognisedText([release.document], [release.values])
 
   // 3. Work out the chart version.
@@ -93,7 +97,7 @@ export async function importText(input: string, options: ImportOptions = {}): Pr
   // Set if the text names only a range, such as `0.19.x`, of a minor version that is not supported.
   const otherMinor =
     minorInText === null && parseExactVersion(version) === null ? parseChartMinor(version ?? '') : null
-  const requestedMinor = minors.find((minor) => minor === options.chart) ?? null
+  const requestedMinor = chartMinorsNewestFirst.find((minor) => minor === options.chart) ?? null
   const chartHints = { requestedMinor, minorInText, distro: options.distro, tree }
 
   // 4. Convert the values to overrides in the current format.
@@ -102,57 +106,64 @@ export async function importText(input: string, options: ImportOptions = {}): Pr
     format === 'old' ||
     (isFormatAmbiguous && ((!wrapped && isLegacyChart(release.chart)) || options.distro !== undefined))
   const convert =
-    isLegacy && !(options.asWritten && release.isValuesFile) ? convertLegacyRelease : extractCurrentOverrides
+    isLegacy && !(options.shouldReadLikeHelm && release.isValuesFile)
+      ? convertLegacyRelease
+      : extractCurrentOverrides
   const current = await convert(release, chartHints)
   if (!current.ok) return current
-  const { values, target, converted } = current
+  const { values, targetMinor, convertedFromDistro } = current
 
   // 5. Describe the result. `converted` is the distro of the old chart, or null if nothing was converted.
-  const origin = converted === null ? release.origin : null
+  const origin = convertedFromDistro === null ? release.valuesOrigin : null
   return {
     ok: true,
-    ...buildTitle(release, converted),
+    ...buildTitle(release, convertedFromDistro),
     values,
-    text: adaptOriginalText(
+    valuesFileText: adaptOriginalText(
       release.valuesText === text
         ? { ...release, valuesText: helmDamage.length > 0 ? repairFileForHelm(file) : file }
         : release,
       values,
     ),
-    chart: minorInText === null ? null : { minor: minorInText, why: release.chart.versionSource },
-    target,
-    fits: listFittingMinors(values, tree),
+    declaredChart:
+      minorInText === null ? null : { minor: minorInText, versionSource: release.chart.versionSource },
+    targetMinor,
+    compatibleMinors: listFittingMinors(values, tree),
     release: release.release,
-    version: parseExactVersion(release.chart.version),
-    ...(otherMinor !== null && { otherMinor }),
+    exactChartVersion: parseExactVersion(release.chart.version),
+    ...(otherMinor !== null && { unsupportedMinor: otherMinor }),
     installer: release.installer ?? null,
     ...(hasUnknownInputs(release) && { hasUnknownInputs: true }),
     definition: release.definition,
-    ...(wrapped && { wrapper: wrapped.path[0] }),
+    ...(wrapped && { wrapperKey: wrapped.path[0] }),
     file: installerFileKinds.has(release.kind) ? text : null,
-    origin,
-    find: locateValues(release.origin, converted !== null, release.find),
-    written: createOriginScalarReader(origin),
-    converted,
-    isFile: release.isValuesFile === true && !wrapped,
-    damage: release.isValuesFile ? damage : [],
+    valuesOrigin: origin,
+    locateValue: locateValues(release.valuesOrigin, convertedFromDistro !== null, release.locateNonYamlValue),
+    findSpelling: createOriginScalarReader(origin),
+    convertedFromDistro,
+    isValuesFile: release.isValuesFile === true && !wrapped,
+    syntaxDefects: release.isValuesFile ? damage : [],
     notes: [
-      ...damage.map(({ message }) => noteChanged(message)),
-      ...(pasteDamage.length > 0 ? [noteChanged(t`This was repaired before the text was read.`)] : []),
+      ...damage.map(({ message }) => createCautionNote(message)),
+      ...(pasteDamage.length > 0 ? [createCautionNote(t`This was repaired before the text was read.`)] : []),
       ...noteSource(
         recognised,
         wrapped,
-        minorInText === null && version !== null ? [noteUnsupportedChart(version, converted && target)] : [],
+        minorInText === null && version !== null
+          ? [noteUnsupportedChart(version, convertedFromDistro && targetMinor)]
+          : [],
       ),
       ...templateNotes,
       ...noteUncertainBackingStore([...release.notes, ...templateNotes], values),
       ...(await noteNewerPatch(minorInText, parseExactVersion(version))),
       ...current.notes,
-      ...noteUnknownKeys(values, tree, target),
+      ...noteUnknownKeys(values, tree, targetMinor),
     ],
     // The objects from other files (`around`) that contributed values.
-    taken: (release.usedObjects ?? []).filter((object) => options.around?.includes(object) === true),
-    hasValuesFromSecret: (release.usedObjects ?? []).some(({ kind }) => kind === 'Secret'),
+    usedObjects: (release.valuesSourceObjects ?? []).filter(
+      (object) => options.objectsFromOtherFiles?.includes(object) === true,
+    ),
+    hasValuesFromSecret: (release.valuesSourceObjects ?? []).some(({ kind }) => kind === 'Secret'),
   }
 }
 
@@ -165,8 +176,10 @@ const applyDependencyVersion = (
     : release
 
 /** Checks whether a line number (from 1) is within the part of the text that contains the values. */
-const isLineInValues = ({ origin }: FoundRelease, line: number): boolean =>
-  origin !== null && line > origin.line && line <= origin.line + origin.text.split('\n').length
+const isLineInValues = ({ valuesOrigin }: FoundRelease, line: number): boolean =>
+  valuesOrigin !== null &&
+  line > valuesOrigin.lineOffset &&
+  line <= valuesOrigin.lineOffset + valuesOrigin.text.split('\n').length
 
 /**
  * The kinds of input that a tool installs from directly. Their text is kept as `file`, so that it can be
@@ -191,19 +204,19 @@ async function noteNewerPatch(minor: string | null, version: string | null): Pro
   const chartVersion = getLatestPatchVersion(catalog)
   if (compareVersions(parseVersion(chartVersion), parseVersion(version)) >= 0) return []
   const message = t`Chart ${version} is newer than ${chartVersion}, the latest known here: its changes are not checked.`
-  return [noteChanged(message)]
+  return [createCautionNote(message)]
 }
 
 /** Replaces the values of a wrapper chart with those of vCluster in it. */
 function unwrapRelease(release: FoundRelease, { values, path }: SubchartValues): FoundRelease {
-  const { origin, valuesText, find } = release
+  const { valuesOrigin, valuesText, locateNonYamlValue } = release
   return {
     ...release,
     values,
     valuesText: valuesText === null ? null : extractNestedText(valuesText, path),
-    origin: origin && { ...origin, at: [...origin.at, ...path] },
-    find(innerPath) {
-      const place = find?.([...path, ...innerPath])
+    valuesOrigin: valuesOrigin && { ...valuesOrigin, valuesPath: [...valuesOrigin.valuesPath, ...path] },
+    locateNonYamlValue(innerPath) {
+      const place = locateNonYamlValue?.([...path, ...innerPath])
       return place && place.depth > path.length ? { ...place, depth: place.depth - path.length } : null
     },
   }
@@ -215,7 +228,7 @@ const getVclusterChartVersion = ({ chart }: FoundRelease): string | null =>
 
 function findSupportedMinor(version: string): string | null {
   const versionMinor = parseChartMinor(version)
-  return minors.find((minor) => minor === versionMinor) ?? null
+  return chartMinorsNewestFirst.find((minor) => minor === versionMinor) ?? null
 }
 
 function buildTitle(
@@ -230,13 +243,14 @@ function buildTitle(
 
 /** Returns the original text adapted to the imported values, or null if it cannot represent them. */
 function adaptOriginalText(
-  { valuesText: text, hasDefaults, values: originalValues }: FoundRelease,
+  { valuesText: text, includesChartDefaults, values: originalValues }: FoundRelease,
   values: JsonObject,
 ): string | null {
-  if (text === null || hasDefaults || text.trim() === 'null' || originalValues !== values) return null
+  if (text === null || includesChartDefaults || text.trim() === 'null' || originalValues !== values)
+    return null
   const patched = patchValuesText(text, values)
   const reparsed = readValues(patched)
-  return reparsed.ok && equals(reparsed.values, values) ? patched : null
+  return reparsed.ok && isSameJson(reparsed.values, values) ? patched : null
 }
 
 /**

@@ -1,6 +1,6 @@
 import { splitDocuments } from '../../text/values/documents.ts'
 import { inputLimits } from '../../text/values/limits.ts'
-import type { FoundRelease, ValueSources } from './found-release.ts'
+import type { FoundRelease, ReleaseInputs } from './found-release.ts'
 import { readDocuments } from './read-documents.ts'
 import { applyDefaultChartVersion } from './release-defaults.ts'
 import { applyArchiveVersion, isVclusterChart, findReleasesInDocument } from './releases.ts'
@@ -9,9 +9,9 @@ import { unrollLoops } from './shell-loops.ts'
 import { readTerraform, type TerraformOptions } from './terraform.ts'
 
 /** A release of vCluster, with the files that it takes values from. */
-export type Installation = FoundRelease & { readonly sources: ValueSources }
+export type Installation = FoundRelease & { readonly unmergedInputs: ReleaseInputs }
 
-const hasSources = (release: FoundRelease): release is Installation => release.sources !== undefined
+const hasSources = (release: FoundRelease): release is Installation => release.unmergedInputs !== undefined
 
 const isVclusterRelease = ({ chart, kind }: FoundRelease): boolean =>
   kind === 'command' || isVclusterChart(chart.name ?? '')
@@ -48,8 +48,8 @@ function findTerraformInstallations(text: string, options: TerraformOptions): re
 }
 
 function findHelmfileInstallations(text: string): readonly FoundRelease[] {
-  const { parsed } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
-  const results = parsed.flatMap((document) => findReleasesInDocument(document, []))
+  const { parsedDocuments } = readDocuments(splitDocuments(text).slice(0, inputLimits.documents))
+  const results = parsedDocuments.flatMap((document) => findReleasesInDocument(document, []))
   // A failure is reported when the file is imported by itself.
   return results.every((result) => result.ok) ? results : []
 }

@@ -1,15 +1,20 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
-import { toReleaseName, readNonEmptyText } from './found-release.ts'
+import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
 import { mergeReferencedValues } from './references.ts'
 import type { ImportNote } from './result.ts'
 import { sortSetOptions, buildSetOption } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
-import { buildRelease, type ReleaseReader, reportUnreadableObject, type ValueLayers } from './value-layers.ts'
+import {
+  buildRelease,
+  type ReleaseReader,
+  createUnreadableObjectFailure,
+  type ValueLayers,
+} from './value-layers.ts'
 
 // Reads releases from the objects of the Helm controller that is built into K3s and RKE2. A HelmChart
 // installs a chart. A HelmChartConfig with the same name and namespace overrides its values.
@@ -39,7 +44,7 @@ export const k3sHelmChartReader: ReleaseReader = (placedObject, allObjects) => {
   const isAddon = isHarvesterAddon(object)
   if (!isAddon && !isHelmChart(object)) return null
   const specValues = isAddon ? readSpecValues(object, allObjects) : readValuesWithConfig(object, allObjects)
-  if ('problem' in specValues) return reportUnreadableObject(placedObject, specValues.problem)
+  if ('problem' in specValues) return createUnreadableObjectFailure(placedObject, specValues.problem)
   const name = readName(object)
   const namespace = readNonEmptyText(object, ['spec', 'targetNamespace']) ?? readNamespace(object)
   const kind = readNonEmptyText(object, ['kind']) ?? ''
@@ -52,9 +57,9 @@ export const k3sHelmChartReader: ReleaseReader = (placedObject, allObjects) => {
       version: readNonEmptyText(object, ['spec', 'version']),
       versionSource: t`spec.version of the ${kind}`,
     },
-    release: toReleaseName(name, namespace),
+    release: toNameAndNamespace(name, namespace),
     notes: specValues.notes,
-    usedObjects: specValues.usedObjects,
+    valuesSourceObjects: specValues.usedObjects,
   })
 }
 
@@ -67,16 +72,16 @@ export const k3sHelmChartConfigReader: ReleaseReader = (placedObject, allObjects
   )
   if (hasHelmChart) return null
   const specValues = readSpecValues(config, allObjects)
-  if ('problem' in specValues) return reportUnreadableObject(placedObject, specValues.problem)
+  if ('problem' in specValues) return createUnreadableObjectFailure(placedObject, specValues.problem)
   const name = readName(config)
   return buildRelease(placedObject, {
     layers: specValues.layers,
     kind: 'helm-chart',
     title: `HelmChartConfig ${name ?? ''}`.trim(),
     chart: { name: null, version: null, versionSource: '' },
-    release: toReleaseName(name, null),
+    release: toNameAndNamespace(name, null),
     notes: specValues.notes,
-    usedObjects: specValues.usedObjects,
+    valuesSourceObjects: specValues.usedObjects,
   })
 }
 
@@ -132,12 +137,12 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
     notes,
     usedObjects,
   } = mergeReferencedValues(read.list(object, secretsPath), secretsPath, readNamespace(object), allObjects)
-  const valuesMap = get(object, ['spec', 'values'])
+  const valuesMap = getAtPath(object, ['spec', 'values'])
   if (isObject(valuesMap))
     return {
       layers: {
         baseValues: contentValues,
-        mainValues: { path: ['spec', 'values'] },
+        mainValuesSource: { path: ['spec', 'values'] },
         overridingValues: secretValues,
       },
       mergedValues: mergeValues(mergeValues(contentValues, valuesMap), secretValues),
@@ -146,7 +151,7 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
     }
   const mainField = contentText === null ? 'values' : 'valuesContent'
   return {
-    layers: { mainValues: { path: ['spec', mainField] }, overridingValues: secretValues },
+    layers: { mainValuesSource: { path: ['spec', mainField] }, overridingValues: secretValues },
     mergedValues: mergeValues(contentValues, secretValues),
     notes,
     usedObjects,
@@ -154,7 +159,7 @@ function readSpecValues(object: JsonObject, allObjects: readonly JsonObject[]): 
 }
 
 function readSetOptions(object: JsonObject): readonly SetOption[] {
-  const entries = Object.entries(read.map(object, ['spec', 'set']))
+  const entries = Object.entries(read.object(object, ['spec', 'set']))
   return sortSetOptions(entries.map(([name, value]) => toSetOption(name, value)))
 }
 

@@ -1,14 +1,14 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
-import { toReleaseName, readNonEmptyText } from './found-release.ts'
+import { getAtPath } from '../../text/values/tree.ts'
+import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import {
   describeHelmRecord,
   parseHelmRecord,
   noteHelmStatus,
   explainMissingHelmValues,
 } from './helm-facts.ts'
-import { noteMissingValues } from './result.ts'
+import { createMissingValuesNote } from './result.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
 
 // Reads releases from the records that Helm prints with `-o json` or `-o yaml`. Each reader returns null for
@@ -25,13 +25,13 @@ export const helmListReader: ReleaseReader = (placedObject) => {
   const { name: releaseName, namespace = null, chart: chartName, version = null } = releaseFacts
   if (!releaseName || version === null || !chartName?.startsWith('vcluster')) return null
   return buildRelease(placedObject, {
-    layers: { mainValues: { computed: {} } },
+    layers: { mainValuesSource: { decodedValues: {} } },
     kind: 'helm-output',
     title: t`Release ${releaseName} of the chart ${chartName}`,
     chart: { name: chartName, version, versionSource: t`the chart of the release` },
-    release: toReleaseName(releaseName, namespace),
+    release: toNameAndNamespace(releaseName, namespace),
     installer: { tool: 'helm' },
-    notes: [noteMissingValues(explainMissingHelmValues(releaseFacts)), ...noteHelmStatus(releaseFacts)],
+    notes: [createMissingValuesNote(explainMissingHelmValues(releaseFacts)), ...noteHelmStatus(releaseFacts)],
   })
 }
 
@@ -39,11 +39,11 @@ export const helmListReader: ReleaseReader = (placedObject) => {
 export const helmStatusReader: ReleaseReader = (placedObject) => {
   const { object: record } = placedObject
   const isStatusRecord =
-    readNonEmptyText(record, ['info', 'status']) !== null && isObject(get(record, ['config']))
+    readNonEmptyText(record, ['info', 'status']) !== null && isObject(getAtPath(record, ['config']))
   if (!isStatusRecord) return null
   return buildRelease(placedObject, {
     ...describeHelmRecord(record),
-    layers: { mainValues: { path: ['config'] } },
+    layers: { mainValuesSource: { path: ['config'] } },
     kind: 'helm-output',
     title: t`Helm release ${readNonEmptyText(record, ['name']) ?? ''}`,
     notes: noteHelmStatus(parseHelmRecord(record) ?? {}),

@@ -32,17 +32,17 @@ export function locateValues(
  * Creates a locator for values that are embedded in a larger text. If a path is missing, it finds the nearest
  * ancestor.
  */
-function createOriginLocator({ text, at: valuesPath, line, column }: TextOrigin): Locator {
+function createOriginLocator({ text, valuesPath, lineOffset, columnOffset }: TextOrigin): Locator {
   const find = createYamlLocator(text)
   return (path) => {
     const place = find([...valuesPath, ...path])
     if (!place || place.depth <= valuesPath.length) return null
     const { startLine, startColumn, endLine, endColumn, depth } = place
     return {
-      startLine: startLine + line,
-      startColumn: startColumn + column,
-      endLine: endLine + line,
-      endColumn: endColumn + column,
+      startLine: startLine + lineOffset,
+      startColumn: startColumn + columnOffset,
+      endLine: endLine + lineOffset,
+      endColumn: endColumn + columnOffset,
       depth: depth - valuesPath.length,
     }
   }
@@ -67,5 +67,5 @@ function createLegacyLocator(find: Locator): Locator {
 export function createOriginScalarReader(origin: TextOrigin | null): WrittenScalar {
   if (!origin) return () => null
   const find = createWrittenScalarFinder(origin.text)
-  return (path, value) => find([...origin.at, ...path], value)
+  return (path, value) => find([...origin.valuesPath, ...path], value)
 }

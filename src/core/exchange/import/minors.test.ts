@@ -2,12 +2,12 @@ import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { loadCatalog, minors } from '../../chart/catalog/catalog.ts'
-import { loadLifetimeTree } from '../../chart/catalog/lifetimes.ts'
+import { loadCatalog, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
+import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { validateValues } from '../../chart/catalog/validate.ts'
 import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
 import { coalesceValues } from '../../text/values/coalesce.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { parseChartMinor, listFittingMinors } from './minors.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
@@ -28,10 +28,10 @@ const casesOf = (minor: string): CorpusCase[] =>
 // In 0.20, `external` allows any key, which later charts restricted; the lifetimes have the later form.
 const looser = (text: string): boolean => text.includes('external:')
 
-test.each(endsOf(minors))(
+test.each(endsOf(chartMinorsNewestFirst))(
   'chart %s fits exactly if it accepts all keys of recorded values',
   async (minor) => {
-    const [catalog, tree] = await Promise.all([loadCatalog(minor), loadLifetimeTree()])
+    const [catalog, tree] = await Promise.all([loadCatalog(minor), loadKnownSettingsTree()])
     if (!catalog) throw new Error(`no chart ${minor}`)
     for (const { id, values: text } of casesOf(minor)) {
       const read = readValues(text)
@@ -39,7 +39,7 @@ test.each(endsOf(minors))(
       const rejections = validateValues(catalog, coalesceValues(catalog.defaults, read.values))
       const isKnown = !rejections.some(({ message }) => /no setting|exists only in/.test(message))
       const isRejected = catalog.rejected.some(
-        (key) => get(read.values, key.split('.').slice(0, -1)) !== undefined,
+        (key) => getAtPath(read.values, key.split('.').slice(0, -1)) !== undefined,
       )
       expect([id, listFittingMinors(read.values, tree).includes(minor)]).toEqual([id, isKnown && !isRejected])
     }

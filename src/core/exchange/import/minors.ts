@@ -1,11 +1,11 @@
-import { minorsWithCandidatesLast } from '../../chart/catalog/catalog.ts'
-import { type Lifetimes, loadLifetimeTree } from '../../chart/catalog/lifetimes.ts'
+import { chartMinorsNewestStableFirst } from '../../chart/catalog/catalog.ts'
+import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { memoizePerObject } from '../../text/once-for.ts'
-import { findPatternChild } from '../../text/values/pattern-tree.ts'
+import { findChildForSegment } from '../../text/values/pattern-tree.ts'
 import { walkSettingKeys } from '../../text/values/walk-keys.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get, splitDottedPath } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { ImportedRelease } from './result.ts'
 
 // Works out which minor versions of the chart (such as 0.36) fit a set of values. `Lifetimes` is a tree of
@@ -21,9 +21,9 @@ export function parseChartMinor(version: string): string | null {
 }
 
 /** Checks whether a chart minor has a setting. */
-export function existsInMinor(node: Lifetimes | null | undefined, minor: string): boolean {
-  if (!node?.value) return false
-  const { first, last } = node.value
+export function existsInMinor(node: KnownSettingsTree | null | undefined, minor: string): boolean {
+  if (!node?.data) return false
+  const { first, last } = node.data
   return isAtLeast(minor, first) && (last === null || isAtLeast(last, minor))
 }
 
@@ -31,13 +31,16 @@ export function existsInMinor(node: Lifetimes | null | undefined, minor: string)
  * Lists the minor versions that lack a setting. The result is cached, because it is needed for every key of
  * every file.
  */
-const listMinorsWithoutSetting = memoizePerObject((node: Lifetimes) =>
-  minorsWithCandidatesLast.filter((minor) => !existsInMinor(node, minor)),
+const listMinorsWithoutSetting = memoizePerObject((node: KnownSettingsTree) =>
+  chartMinorsNewestStableFirst.filter((minor) => !existsInMinor(node, minor)),
 )
 
 /** Returns the setting or section at a path, or undefined if no chart version has it. */
-export const findSettingLifetimes = (tree: Lifetimes, path: Path): Lifetimes | undefined =>
-  path.reduce<Lifetimes | undefined>((parent, key) => parent && findPatternChild(parent, key), tree)
+export const findSettingLifetimes = (tree: KnownSettingsTree, path: Path): KnownSettingsTree | undefined =>
+  path.reduce<KnownSettingsTree | undefined>(
+    (parent, key) => parent && findChildForSegment(parent, key),
+    tree,
+  )
 
 /**
  * Settings that a schema still lists while the templates reject them. Source: chart/templates/_validate.tpl
@@ -55,15 +58,15 @@ const rejectedSettings: readonly (readonly [path: string, first: string, last: s
 const countRejected = (values: JsonObject, minor: string): number =>
   rejectedSettings.filter(([path, first, last]) => {
     const isRejected = isAtLeast(minor, first) && (last === null || isAtLeast(last, minor))
-    return isRejected && get(values, splitDottedPath(path)) !== undefined
+    return isRejected && getAtPath(values, splitDottedPath(path)) !== undefined
   }).length
 
 /**
  * Lists the minor versions that accept every key of the values, newest first and release candidates last. The
  * list is empty if no version has one of the keys.
  */
-export function listFittingMinors(values: JsonObject, tree: Lifetimes): readonly string[] {
-  let fits = minorsWithCandidatesLast.filter((minor) => countRejected(values, minor) === 0)
+export function listFittingMinors(values: JsonObject, tree: KnownSettingsTree): readonly string[] {
+  let fits = chartMinorsNewestStableFirst.filter((minor) => countRejected(values, minor) === 0)
   for (const { node } of walkSettingKeys(values, tree)) {
     // A key has no node if no chart version has it.
     if (!node) return []
@@ -77,15 +80,15 @@ export function listFittingMinors(values: JsonObject, tree: Lifetimes): readonly
  * Returns the minor version that lacks the fewest keys of the values; in a tie, the newest. Keys that no
  * version has are ignored.
  */
-export function findNewestFittingMinor(values: JsonObject, tree: Lifetimes): string {
+export function findNewestFittingMinor(values: JsonObject, tree: KnownSettingsTree): string {
   const missingCounts = new Map(
-    minorsWithCandidatesLast.map((minor) => [minor, countRejected(values, minor)]),
+    chartMinorsNewestStableFirst.map((minor) => [minor, countRejected(values, minor)]),
   )
   for (const { node } of walkSettingKeys(values, tree))
     for (const minor of node ? listMinorsWithoutSetting(node) : [])
       missingCounts.set(minor, (missingCounts.get(minor) ?? 0) + 1)
   const fewestMissing = Math.min(...missingCounts.values())
-  return minorsWithCandidatesLast.find((minor) => missingCounts.get(minor) === fewestMissing) ?? ''
+  return chartMinorsNewestStableFirst.find((minor) => missingCounts.get(minor) === fewestMissing) ?? ''
 }
 
 /**
@@ -94,7 +97,10 @@ export function findNewestFittingMinor(values: JsonObject, tree: Lifetimes): str
  */
 export async function findFittingCharts(
   values: JsonObject,
-): Promise<Pick<ImportedRelease, 'target' | 'fits'>> {
-  const tree = await loadLifetimeTree()
-  return { target: findNewestFittingMinor(values, tree), fits: listFittingMinors(values, tree) }
+): Promise<Pick<ImportedRelease, 'targetMinor' | 'compatibleMinors'>> {
+  const tree = await loadKnownSettingsTree()
+  return {
+    targetMinor: findNewestFittingMinor(values, tree),
+    compatibleMinors: listFittingMinors(values, tree),
+  }
 }

@@ -1,13 +1,20 @@
 import { t } from '../../../i18n/index.ts'
 import { type Catalog, loadCatalog } from '../../chart/catalog/catalog.ts'
-import { type Lifetimes, loadLifetimeTree } from '../../chart/catalog/lifetimes.ts'
+import { type KnownSettingsTree, loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { migrateValues, type SettingMove } from '../../chart/catalog/migrate.ts'
 import { applyMove, findSettingMove } from '../../chart/catalog/moves.ts'
 import { type SettingKey, walkSettingKeys } from '../../text/values/walk-keys.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { patchValuesText } from '../../text/values/patch-text.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
-import { diffValues, equals, formatPath, get, set, unset } from '../../text/values/tree.ts'
+import {
+  diffValues,
+  isSameJson,
+  formatPath,
+  getAtPath,
+  setAtPath,
+  unsetAtPath,
+} from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { convertLegacySettings } from './legacy/convert-legacy.ts'
 import { isLegacyKey } from './legacy/legacy-format.ts'
@@ -19,7 +26,7 @@ import type { ImportedRelease, ImportNote } from './result.ts'
 // settings with the chart versions that have each.
 
 /** Lists the paths that a chart minor version does not have. Paths below them are not listed. */
-function findUnknownPaths(values: JsonObject, tree: Lifetimes, minor: string): readonly Path[] {
+function findUnknownPaths(values: JsonObject, tree: KnownSettingsTree, minor: string): readonly Path[] {
   const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, minor)
   return [...walkSettingKeys(values, tree, isKnown)].filter((key) => !isKnown(key)).map(({ path }) => path)
 }
@@ -30,16 +37,16 @@ function findUnknownPaths(values: JsonObject, tree: Lifetimes, minor: string): r
  * notes.
  */
 export async function moveSettings(imported: ImportedRelease): Promise<ImportedRelease> {
-  const { target, text } = imported
-  const [catalog, tree] = await Promise.all([loadCatalog(target), loadLifetimeTree()])
+  const { targetMinor, valuesFileText } = imported
+  const [catalog, tree] = await Promise.all([loadCatalog(targetMinor), loadKnownSettingsTree()])
   if (!catalog) return imported
   const migration = migrateValues(imported.values, catalog)
   let { values } = migration
   const notes = [
     ...migration.moves.map(noteMove),
-    ...migration.dropped.map((path) => noteDropped(path, target)),
+    ...migration.dropped.map((path) => noteDropped(path, targetMinor)),
   ]
-  for (const path of findUnknownPaths(values, tree, target)) {
+  for (const path of findUnknownPaths(values, tree, targetMinor)) {
     const move = findSettingMove(values, path, catalog)
     // The first edit of a move removes the old setting, so a move with only one edit would just delete it.
     if (move?.edits.length === 1) continue
@@ -50,17 +57,17 @@ export async function moveSettings(imported: ImportedRelease): Promise<ImportedR
     values = result?.values ?? values
   }
   if (notes.length === 0) return imported
-  const patched = text === null ? null : patchValuesText(text, values)
+  const patched = valuesFileText === null ? null : patchValuesText(valuesFileText, values)
   const reparsed = patched === null ? null : readValues(patched)
   return {
     ...imported,
     values,
-    text: reparsed?.ok && equals(reparsed.values, values) ? patched : null,
-    fits: listFittingMinors(values, tree),
+    valuesFileText: reparsed?.ok && isSameJson(reparsed.values, values) ? patched : null,
+    compatibleMinors: listFittingMinors(values, tree),
     notes: [
       ...imported.notes.filter(({ kind }) => kind !== 'unknown'),
       ...notes,
-      ...noteUnknownKeys(values, tree, target),
+      ...noteUnknownKeys(values, tree, targetMinor),
     ],
   }
 }
@@ -73,12 +80,12 @@ function convertLegacySetting(
   values: JsonObject,
   path: Path,
   catalog: Catalog,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
 ): Pick<ImportedRelease, 'values' | 'notes'> | null {
-  const legacyValues = set({}, path, get(values, path) ?? null)
+  const legacyValues = setAtPath({}, path, getAtPath(values, path) ?? null)
   const converted = isLegacyKey(path) ? convertLegacySettings(legacyValues, catalog, tree) : null
   if (!converted || findUnknownPaths(converted.values, tree, catalog.minor).length > 0) return null
-  const remainingValues = unset(values, path)
+  const remainingValues = unsetAtPath(values, path)
   const merged = mergeValues(remainingValues, converted.values)
   // `before` is the old value of a change, and undefined for an added key.
   const overwritesValue = diffValues(remainingValues, merged).some(({ before }) => before !== undefined)
@@ -94,7 +101,7 @@ const noteMove = (move: SettingMove): ImportNote => ({
 function describeMove({ from, to }: SettingMove): string {
   const places = to.map(formatPath).join(', ')
   if (places === '') return t`The setting no longer exists. It was off or is not needed, so it was removed.`
-  if (equals(to, [from])) return t`The setting has a new format.`
+  if (isSameJson(to, [from])) return t`The setting has a new format.`
   return t`The setting is now ${places}.`
 }
 

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { minors } from '../../chart/catalog/catalog.ts'
-import { findNearestKey } from '../../chart/catalog/fields.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
+import { findSimilarName } from '../../chart/catalog/fields.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { type SettingKey, walkSettingKeys } from '../../text/values/walk-keys.ts'
 import { compareMinors } from '../../text/formats/minor.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
@@ -9,13 +9,13 @@ import { findRepeatedKeys } from '../../text/values/nodes.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
 import { parseYamlRoots } from '../../text/values/read-nodes.ts'
 import { isPlaceholder, findPlaceholderPaths } from '../../text/values/placeholders.ts'
-import { equals, formatPath, get } from '../../text/values/tree.ts'
+import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { extractFirstDocument, type SourceDocument } from '../../text/values/documents.ts'
 import { isLegacyKey } from './legacy/legacy-format.ts'
 import { existsInMinor, findSettingLifetimes } from './minors.ts'
 import type { FoundRelease } from './found-release.ts'
 import type { SubchartValues } from './releases.ts'
-import { type ImportNote, noteChanged, noteSkipped } from './result.ts'
+import { type ImportNote, createCautionNote, createNotIncludedNote } from './result.ts'
 import { findCurrentPathForLegacyKey, detectValuesFormat } from './values-format.ts'
 
 // Builds the notes that tell the user about oddities in an imported text: duplicate keys, placeholders,
@@ -38,7 +38,10 @@ export function findDuplicateKeys(text: string): readonly DuplicateKey[] {
   const { span } = indexTextPositions(text)
   return findRepeatedKeys(root)
     .slice(0, maxDuplicateKeys)
-    .map(({ path, next: repetition }) => ({ path, line: span(repetition.start, repetition.end).startLine }))
+    .map(({ path, laterKeyNode: repetition }) => ({
+      path,
+      line: span(repetition.start, repetition.end).startLine,
+    }))
 }
 
 const maxNamesInNote = 5
@@ -71,7 +74,7 @@ function notePlaceholders(values: JsonObject): readonly ImportNote[] {
     paths.length === 1
       ? t`One value is a placeholder that another tool fills in. It is kept and not checked.`
       : t`${paths.length} values are placeholders that another tool fills in. They are kept and not checked.`
-  return [noteChanged(message, paths.length === 1 ? first : [])]
+  return [createCautionNote(message, paths.length === 1 ? first : [])]
 }
 
 function noteUnusedDocuments(others: readonly string[]): ImportNote {
@@ -81,15 +84,15 @@ function noteUnusedDocuments(others: readonly string[]): ImportNote {
     remainingCount > 0
       ? t`Other documents in the text are not used: ${names} and ${remainingCount} more.`
       : t`Other documents in the text are not used: ${names}.`
-  return noteSkipped(message)
+  return createNotIncludedNote(message)
 }
 
 function noteWrapperChart({ path, others }: SubchartValues): ImportNote {
   const message = t`These values are for a chart that has vCluster as a dependency; only those under "${path.join('.')}" are used.`
-  if (others.length === 0) return noteChanged(message, path)
+  if (others.length === 0) return createCautionNote(message, path)
   const names = others.slice(0, maxNamesInNote).join(', ').slice(0, 200)
   const rest = t`The other values are for other charts (${names}).`
-  return noteChanged(`${message} ${rest}`, path)
+  return createCautionNote(`${message} ${rest}`, path)
 }
 
 /**
@@ -98,15 +101,15 @@ function noteWrapperChart({ path, others }: SubchartValues): ImportNote {
  */
 export function noteUnsupportedChart(version: string, convertedFor: string | null): ImportNote {
   if (isPlaceholder(version))
-    return noteChanged(
+    return createCautionNote(
       t`Another tool fills in the chart version ${version}, so these values may be for another one than assumed here.`,
     )
   const quoted = JSON.stringify(version.slice(0, 60))
   const message =
     convertedFor === null
-      ? t`Chart version ${quoted} is not supported: use ${minors.at(-1) ?? ''} to ${minors[0] ?? ''}.`
+      ? t`Chart version ${quoted} is not supported: use ${chartMinorsNewestFirst.at(-1) ?? ''} to ${chartMinorsNewestFirst[0] ?? ''}.`
       : t`Chart version ${quoted} is not supported, so its values were converted for chart ${convertedFor}.`
-  return noteChanged(message)
+  return createCautionNote(message)
 }
 
 /**
@@ -114,21 +117,30 @@ export function noteUnsupportedChart(version: string, convertedFor: string | nul
  * that are not valid YAML by themselves get none: Terraform, Helm output, and extracted blocks that continue
  * at the left margin.
  */
-function noteDuplicateKeys({ text, line }: SourceDocument, valuesText: string | null): readonly ImportNote[] {
+function noteDuplicateKeys(
+  { text, linesBefore }: SourceDocument,
+  valuesText: string | null,
+): readonly ImportNote[] {
   const documentDuplicates = findDuplicateKeys(text)
   const notes = documentDuplicates.map((key) => ({
-    ...noteChanged(t`This key appears twice; Helm uses the one in line ${key.line + line}.`, key.path),
-    line: key.line + line,
+    ...createCautionNote(
+      t`This key appears twice; Helm uses the one in line ${key.line + linesBefore}.`,
+      key.path,
+    ),
+    line: key.line + linesBefore,
   }))
   // Values that are literally in the document have been checked with it.
   if (valuesText === null || text.includes(valuesText)) return notes
   const isReported = (path: Path): boolean =>
-    documentDuplicates.some((duplicate) => equals(duplicate.path.slice(-path.length), path))
+    documentDuplicates.some((duplicate) => isSameJson(duplicate.path.slice(-path.length), path))
   const valuesDuplicates = findDuplicateKeys(valuesText).filter(({ path }) => !isReported(path))
   return [
     ...notes,
     ...valuesDuplicates.map((key) =>
-      noteChanged(t`This key appears twice; Helm uses the one in line ${key.line} of the values.`, key.path),
+      createCautionNote(
+        t`This key appears twice; Helm uses the one in line ${key.line} of the values.`,
+        key.path,
+      ),
     ),
   ]
 }
@@ -140,7 +152,11 @@ const maxNotes = 100
  * Returns a note for each key that a chart minor version lacks, with a suggestion or the version that added
  * or removed it. The keys stay in the values.
  */
-export function noteUnknownKeys(values: JsonObject, tree: Lifetimes, minor: string): readonly ImportNote[] {
+export function noteUnknownKeys(
+  values: JsonObject,
+  tree: KnownSettingsTree,
+  minor: string,
+): readonly ImportNote[] {
   const notes: ImportNote[] = []
   const isCurrentFormat = detectValuesFormat(values, tree) === 'present'
   const isKnown = ({ node }: SettingKey): boolean => existsInMinor(node, minor)
@@ -154,19 +170,23 @@ export function noteUnknownKeys(values: JsonObject, tree: Lifetimes, minor: stri
     const isMoved = isCurrentFormat && !key.node && findCurrentPathOfLegacyKey(key.path, minor, tree) !== null
     const message =
       explainUnknownKey(key, minor, tree) +
-      describeNewestChildSetting(key, get(values, key.path) ?? null, minor)
-    notes.push({ kind: 'unknown', path: key.path, message, ...(isMoved && { isOldKey: true }) })
+      describeNewestChildSetting(key, getAtPath(values, key.path) ?? null, minor)
+    notes.push({ kind: 'unknown', path: key.path, message, ...(isMoved && { isAboutLegacyKey: true }) })
   }
   return notes
 }
 
-const findCurrentPathOfLegacyKey = (path: Path, minor: string, tree: Lifetimes): Path | null =>
+const findCurrentPathOfLegacyKey = (path: Path, minor: string, tree: KnownSettingsTree): Path | null =>
   isLegacyKey(path)
     ? findCurrentPathForLegacyKey(path, (place) => existsInMinor(findSettingLifetimes(tree, place), minor))
     : null
 
-function explainUnknownKey({ path, node, parent }: SettingKey, minor: string, tree: Lifetimes): string {
-  const lifetime = node?.value
+function explainUnknownKey(
+  { path, node, parent }: SettingKey,
+  minor: string,
+  tree: KnownSettingsTree,
+): string {
+  const lifetime = node?.data
   if (lifetime)
     return compareMinors(minor, lifetime.first) < 0
       ? t`Chart ${minor} does not have this setting yet; ${lifetime.first} is the first with it.`
@@ -186,21 +206,21 @@ function explainUnknownKey({ path, node, parent }: SettingKey, minor: string, tr
  * is none.
  */
 function describeNewestChildSetting({ path, node }: SettingKey, value: Json, minor: string): string {
-  if (!node?.value || compareMinors(minor, node.value.first) >= 0) return ''
-  let newest = { path, first: node.value.first }
+  if (!node?.data || compareMinors(minor, node.data.first) >= 0) return ''
+  let newest = { path, first: node.data.first }
   // `undefined` selects the default walk, through all known sections.
   for (const child of walkSettingKeys(value, node, undefined, path)) {
-    const first = child.node?.value?.first
+    const first = child.node?.data?.first
     if (first && compareMinors(first, newest.first) > 0) newest = { path: child.path, first }
   }
   return newest.path === path ? '' : ` ${t`${formatPath(newest.path)} needs ${newest.first}.`}`
 }
 
 /** Finds the sibling setting that a mistyped key probably means. Returns null if none is similar. */
-function findSimilarSetting(parent: Lifetimes, key: string, minor: string): string | null {
+function findSimilarSetting(parent: KnownSettingsTree, key: string, minor: string): string | null {
   // `below` has the child settings by name; `*` stands for any key.
-  const siblings = [...parent.below].filter(([name, node]) => name !== '*' && existsInMinor(node, minor))
-  return findNearestKey(
+  const siblings = [...parent.children].filter(([name, node]) => name !== '*' && existsInMinor(node, minor))
+  return findSimilarName(
     key,
     siblings.map(([name]) => name),
   )

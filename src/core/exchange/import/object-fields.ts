@@ -1,5 +1,5 @@
 import type { Json } from '../../text/json.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import { readVersionText } from './found-release.ts'
 
 // Gives the rules for Flux and Argo CD one way to read an object's fields, whether it was pasted or comes
@@ -22,12 +22,12 @@ export interface ObjectFields<Text extends FieldText = FieldText> {
 
 export const createJsonFields = (root: Json): ObjectFields => ({
   text(...path) {
-    const field = get(root, path) ?? null
+    const field = getAtPath(root, path) ?? null
     // YAML reads names such as `y` as booleans, which loses their text.
     const isNameReadAsBoolean = typeof field === 'boolean' && /name(?:space)?$/i.test(path.at(-1) ?? '')
     if (typeof field === 'object' || field === '' || isNameReadAsBoolean) return null
     return { value: (path.at(-1) === 'version' ? readVersionText(root, path) : null) ?? String(field) }
   },
-  has: (...path) => (get(root, path) ?? null) !== null,
+  has: (...path) => (getAtPath(root, path) ?? null) !== null,
   items: (...path) => read.list(root, path).map(createJsonFields),
 })

@@ -4,7 +4,7 @@ import { fluxReader } from './flux.ts'
 import type { FoundRelease } from './found-release.ts'
 import { k3sHelmChartReader, k3sHelmChartConfigReader } from './k3s-chart.ts'
 import { platformResourceReader } from './platform.ts'
-import type { PlacedObject } from './read-documents.ts'
+import type { ObjectInDocument } from './read-documents.ts'
 import type { ImportFailure } from './result.ts'
 import { configSecretReader, helmReleaseSecretReader } from './stored-release.ts'
 import type { ReleaseReader } from './value-layers.ts'
@@ -26,7 +26,7 @@ const readers: readonly ReleaseReader[] = [
  * @param otherObjects objects of other files, to which the releases may refer
  */
 export function findReleasesInObjects(
-  objects: readonly PlacedObject[],
+  objects: readonly ObjectInDocument[],
   otherObjects: readonly JsonObject[] = [],
 ): readonly (FoundRelease | ImportFailure)[] {
   const allObjects = [...objects.map(({ object }) => object), ...otherObjects]

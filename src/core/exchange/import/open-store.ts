@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
-import { type ImportNote, noteSkipped } from './result.ts'
+import { getAtPath } from '../../text/values/tree.ts'
+import { type ImportNote, createNotIncludedNote } from './result.ts'
 
 const backingStores = ['etcd.embedded', 'etcd.deploy', 'database.external', 'database.embedded']
 
@@ -14,12 +14,12 @@ export function noteUncertainBackingStore(
   values: JsonObject,
 ): readonly ImportNote[] {
   // `isOpen` marks a note about a whole set of missing values.
-  const areValuesMissing = notes.some((note) => note.isOpen)
+  const areValuesMissing = notes.some((note) => note.mayHideAnySetting)
   const path = ['controlPlane', 'backingStore']
   const hasChosenStore = backingStores.some(
-    (store) => get(values, [...path, ...store.split('.'), 'enabled']) === true,
+    (store) => getAtPath(values, [...path, ...store.split('.'), 'enabled']) === true,
   )
   if (!areValuesMissing || hasChosenStore) return []
   const message = t`The missing values may set another backing store. Add them before you rely on results about storage, replicas or upgrades.`
-  return [noteSkipped(message)]
+  return [createNotIncludedNote(message)]
 }

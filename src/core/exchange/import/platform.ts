@@ -1,15 +1,15 @@
 import { t } from '../../../i18n/index.ts'
 import { compareVersions, parseVersion, satisfiesVersionRange } from '../../text/go/semver.ts'
 import { isObject, type Json, type JsonObject, asList, type Path } from '../../text/json.ts'
-import { equals, get } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
-import { toReleaseName, readNonEmptyText } from './found-release.ts'
+import { toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { isVclusterChart } from './releases.ts'
-import { type ImportNote, noteMissingValues, noteSkipped } from './result.ts'
+import { type ImportNote, createMissingValuesNote, createNotIncludedNote } from './result.ts'
 import { noteStrayValues } from './stray-values.ts'
 import { noteTemplateActions } from './template-notes.ts'
 import { readTemplatedValues } from './templates.ts'
-import { buildRelease, type ReleaseReader, reportUnreadableObject } from './value-layers.ts'
+import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
 
 // Reads releases from the custom resources of vCluster Platform and of the Cluster API provider for vCluster.
 
@@ -52,19 +52,23 @@ export const platformResourceReader: ReleaseReader = (placedObject, allObjects) 
     ? resolvedTemplatePath
     : (findNewestVersionPath(object, resourceKind.helm, null) ?? resourceKind.helm)
   const template =
-    usesTemplate && !isObject(get(object, resolvedTemplatePath)) ? resolveTemplate(object, allObjects) : null
-  const helmRelease = (template ? template.helm : get(object, helmReleasePath)) ?? null
+    usesTemplate && !isObject(getAtPath(object, resolvedTemplatePath))
+      ? resolveTemplate(object, allObjects)
+      : null
+  const helmRelease = (template ? template.helm : getAtPath(object, helmReleasePath)) ?? null
   const chartName = readNonEmptyText(helmRelease, ['chart', 'name']) ?? ''
   const hasValuesObject =
-    resourceKind.api === clusterApi && (get(helmRelease, ['valuesObject']) ?? null) !== null
+    resourceKind.api === clusterApi && (getAtPath(helmRelease, ['valuesObject']) ?? null) !== null
   if (hasValuesObject && readNonEmptyText(helmRelease, ['values']) !== null)
-    return reportUnreadableObject(
+    return createUnreadableObjectFailure(
       placedObject,
       t`The provider rejects a helmRelease with both values and valuesObject.`,
     )
   const field = hasValuesObject ? 'valuesObject' : 'values'
   return buildRelease(placedObject, {
-    layers: { mainValues: template ? { computed: template.values } : { path: [...helmReleasePath, field] } },
+    layers: {
+      mainValuesSource: template ? { decodedValues: template.values } : { path: [...helmReleasePath, field] },
+    },
     kind: kind.startsWith('VCluster') ? 'cluster-api' : 'platform',
     title: `${kind} ${name ?? ''}`.trim(),
     chart: {
@@ -75,12 +79,12 @@ export const platformResourceReader: ReleaseReader = (placedObject, allObjects) 
     },
     release:
       kind === 'VCluster' || kind === 'VirtualCluster'
-        ? toReleaseName(name, readNonEmptyText(object, ['metadata', 'namespace']))
+        ? toNameAndNamespace(name, readNonEmptyText(object, ['metadata', 'namespace']))
         : getInstanceReleaseName(object),
     ...(kind === 'VCluster' && {
       installer: {
         tool: 'cluster-api',
-        ...toReleaseName(name, readNonEmptyText(object, ['metadata', 'namespace'])),
+        ...toNameAndNamespace(name, readNonEmptyText(object, ['metadata', 'namespace'])),
       },
     }),
     notes: [
@@ -96,7 +100,7 @@ export const platformResourceReader: ReleaseReader = (placedObject, allObjects) 
         [...helmReleasePath, field],
       ),
     ],
-    usedObjects: template?.usedObjects ?? [],
+    valuesSourceObjects: template?.usedObjects ?? [],
   })
 }
 
@@ -104,12 +108,12 @@ export const platformResourceReader: ReleaseReader = (placedObject, allObjects) 
  * Returns the release of an instance. Until the platform has chosen a name and namespace, these follow from
  * the instance and its project.
  */
-function getInstanceReleaseName(object: JsonObject): ReturnType<typeof toReleaseName> {
+function getInstanceReleaseName(object: JsonObject): ReturnType<typeof toNameAndNamespace> {
   const name =
     object['kind'] === 'VirtualClusterInstance' ? readNonEmptyText(object, ['metadata', 'name']) : null
   // The namespace of a project is `p-NAME` or `loft-p-NAME`.
   const project = /^(?:loft-)?p-(.+)$/.exec(readNonEmptyText(object, ['metadata', 'namespace']) ?? '')?.[1]
-  return toReleaseName(
+  return toNameAndNamespace(
     readNonEmptyText(object, ['spec', 'clusterRef', 'virtualCluster']) ?? name,
     readNonEmptyText(object, ['spec', 'clusterRef', 'namespace']) ??
       (name === null || project === undefined ? null : `loft-${project}-v-${name}`),
@@ -126,7 +130,7 @@ const resolvedTemplatePath: Path = ['status', 'virtualCluster', 'helmRelease']
  * @param range the versions to select from, such as `1.0.x`; null for all
  */
 function findNewestVersionPath(object: JsonObject, helmReleasePath: Path, range: string | null): Path | null {
-  const versions = asList(get(object, ['spec', 'versions']))
+  const versions = asList(getAtPath(object, ['spec', 'versions']))
   if (range === null && versions.length === 0) return helmReleasePath
   const [latest] = versions
     .map((entry, index) => ({
@@ -141,7 +145,7 @@ function findNewestVersionPath(object: JsonObject, helmReleasePath: Path, range:
 /** Returns notes about the versions of a template other than the one that is read. */
 function noteUnreadVersions(object: JsonObject, helmReleasePath: Path): readonly ImportNote[] {
   const path = ['spec', 'versions']
-  const versions = get(object, path)
+  const versions = getAtPath(object, path)
   if (!Array.isArray(versions)) return []
   // The path is `spec.versions.<index>.…` if one of the versions is read.
   const [, specField, readIndex] = helmReleasePath
@@ -150,16 +154,16 @@ function noteUnreadVersions(object: JsonObject, helmReleasePath: Path): readonly
     isVersionRead && readIndex === String(index) ? [] : (readNonEmptyText(entry, ['version']) ?? []),
   )
   const templatePath = ['spec', 'template']
-  const unversionedRelease = get(object, [...templatePath, 'helmRelease'])
+  const unversionedRelease = getAtPath(object, [...templatePath, 'helmRelease'])
   const hasDifferentUnversionedPart =
     isVersionRead &&
     unversionedRelease !== undefined &&
-    !equals(get(object, helmReleasePath), unversionedRelease)
+    !isSameJson(getAtPath(object, helmReleasePath), unversionedRelease)
   const message = t`This template has other versions, which are not read: ${names.join(', ')}.`
   const unversioned = t`Instances use the newest entry of "versions" by default, so this part is not read.`
   return [
-    ...(names.length === 0 ? [] : [noteSkipped(message, path)]),
-    ...(hasDifferentUnversionedPart ? [noteSkipped(unversioned, templatePath)] : []),
+    ...(names.length === 0 ? [] : [createNotIncludedNote(message, path)]),
+    ...(hasDifferentUnversionedPart ? [createNotIncludedNote(unversioned, templatePath)] : []),
   ]
 }
 
@@ -188,18 +192,18 @@ function resolveTemplate(object: JsonObject, allObjects: readonly JsonObject[]):
   const versionPath = template
     ? findNewestVersionPath(template, ['spec', 'template', 'helmRelease'], range)
     : null
-  const helmRelease = template && versionPath ? get(template, versionPath) : undefined
+  const helmRelease = template && versionPath ? getAtPath(template, versionPath) : undefined
   // `parameters` is next to `template`, two levels above `helmRelease`.
   const parameters =
     template && versionPath
-      ? resolveParameters(object, get(template, [...versionPath.slice(0, -2), 'parameters']))
+      ? resolveParameters(object, getAtPath(template, [...versionPath.slice(0, -2), 'parameters']))
       : {}
   const parsed =
     helmRelease === undefined
       ? null
       : readTemplatedValues(fillParameters(readNonEmptyText(helmRelease, ['values']) ?? '', parameters))
   if (template && helmRelease !== undefined && parsed?.ok) {
-    const notes = noteTemplateActions({ text: parsed.text, at: [] })
+    const notes = noteTemplateActions({ text: parsed.text, valuesPath: [] })
     return { values: parsed.values, helm: helmRelease, notes, usedObjects: [template] }
   }
   if (template && parsed?.ok === false) {
@@ -207,7 +211,7 @@ function resolveTemplate(object: JsonObject, allObjects: readonly JsonObject[]):
     return {
       values: {},
       helm: helmRelease ?? null,
-      notes: [noteMissingValues(message, path)],
+      notes: [createMissingValuesNote(message, path)],
       usedObjects: [template],
     }
   }
@@ -215,7 +219,7 @@ function resolveTemplate(object: JsonObject, allObjects: readonly JsonObject[]):
     template && !versionPath
       ? t`The template ${JSON.stringify(name)} has no version ${range ?? ''}, so the values are unknown.`
       : t`The values are in the template ${JSON.stringify(name)}, not in this file.`
-  return { values: {}, helm: null, notes: [noteMissingValues(message, path)], usedObjects: [] }
+  return { values: {}, helm: null, notes: [createMissingValuesNote(message, path)], usedObjects: [] }
 }
 
 /** Returns the value of each parameter that a template declares: the instance's value, else the default. */
@@ -226,8 +230,8 @@ function resolveParameters(instance: JsonObject, declared: Json | undefined): Js
       const name = readNonEmptyText(parameter, ['variable']) ?? ''
       return [
         name,
-        (instanceParameters.ok ? get(instanceParameters.values, name.split('.')) : undefined) ??
-          get(parameter, ['defaultValue']) ??
+        (instanceParameters.ok ? getAtPath(instanceParameters.values, name.split('.')) : undefined) ??
+          getAtPath(parameter, ['defaultValue']) ??
           null,
       ]
     }),
@@ -240,7 +244,7 @@ function resolveParameters(instance: JsonObject, declared: Json | undefined): Js
  */
 const fillParameters = (text: string, parameters: JsonObject): string =>
   text.replaceAll(/\{\{ *\.Values\.([\w.]+) *(\| *quote *)?\}\}/g, (match, name: string, quote?: string) => {
-    const value = get(parameters, [name]) ?? null
+    const value = getAtPath(parameters, [name]) ?? null
     if (typeof value === 'object' || String(value).length > 500) return match
     return quote === undefined ? String(value) : JSON.stringify(String(value))
   })

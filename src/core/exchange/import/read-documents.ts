@@ -10,33 +10,33 @@ import { quoteTemplates } from './templates.ts'
 // other objects.
 
 /** A map, usually a Kubernetes object, and its place in a document: at the root or inside another object. */
-export interface PlacedObject {
+export interface ObjectInDocument {
   readonly object: JsonObject
   /** The path of the object in the document; empty for the root. */
   readonly path: Path
   readonly document: SourceDocument
   /** The parsed document. */
-  readonly root: Json
+  readonly documentValue: Json
   /**
    * Only for an excerpt: how many enclosing keys were cut off. A text that starts with `values:` instead of
    * `spec:` lacks one.
    */
-  readonly missingLevels?: number
+  readonly omittedOuterLevels?: number
 }
 
 /** A parsed document. */
 export interface ParsedDocument {
   readonly value: Json
-  readonly source: SourceDocument
+  readonly document: SourceDocument
 }
 
 interface DocumentContents {
-  readonly objects: readonly PlacedObject[]
+  readonly kubernetesObjects: readonly ObjectInDocument[]
   /** Maps that are not Kubernetes objects. */
-  readonly maps: readonly PlacedObject[]
+  readonly plainMaps: readonly ObjectInDocument[]
   /** All readable documents. */
-  readonly parsed: readonly ParsedDocument[]
-  readonly failure: ImportFailure | null
+  readonly parsedDocuments: readonly ParsedDocument[]
+  readonly firstFailure: ImportFailure | null
 }
 
 /** The longest path at which real tools nest an object. */
@@ -49,31 +49,32 @@ const metadataNamePattern = /^metadata:[^\S\n]*\n(?:[ \t].*\n)*?[ \t]+name:[ \t]
 
 /** Parses each document, and sorts what it finds into Kubernetes objects and other maps. */
 export function readDocuments(documents: readonly SourceDocument[]): DocumentContents {
-  const objects: PlacedObject[] = []
-  const maps: PlacedObject[] = []
+  const objects: ObjectInDocument[] = []
+  const maps: ObjectInDocument[] = []
   const parsed: ParsedDocument[] = []
   let failure: ImportFailure | null = null
   for (const originalDocument of documents) {
     const { text, result } = parseWithTemplatesQuoted(originalDocument.text)
     if (!result.ok) {
-      const linesBeforeDocument = originalDocument.line
+      const linesBeforeDocument = originalDocument.linesBefore
       const lineInFile = linesBeforeDocument + result.line
       failure ??= createImportFailure('unreadable', getYamlErrorReason(result), lineInFile, result.column)
       continue
     }
     const document = { ...originalDocument, text }
     const root = result.value
-    parsed.push({ value: root, source: document })
+    parsed.push({ value: root, document })
     if (!isObject(root)) continue
-    if (hasKindAndApiVersion(root)) objects.push(...findNestedObjects(root, [], { document, root }))
-    else maps.push({ object: root, path: [], document, root })
+    if (hasKindAndApiVersion(root))
+      objects.push(...findNestedObjects(root, [], { document, documentValue: root }))
+    else maps.push({ object: root, path: [], document, documentValue: root })
   }
-  return { objects, maps, parsed, failure }
+  return { kubernetesObjects: objects, plainMaps: maps, parsedDocuments: parsed, firstFailure: failure }
 }
 
 /** Returns the Kubernetes objects in a text; those that cannot be read are left out. */
 export const parseKubernetesObjects = (text: string): readonly JsonObject[] =>
-  readDocuments(splitDocuments(text)).objects.map(({ object }) => object)
+  readDocuments(splitDocuments(text)).kubernetesObjects.map(({ object }) => object)
 
 /**
  * Parses YAML. If it is invalid, it is tried again with the template expressions of other tools in quotes.
@@ -93,8 +94,8 @@ function parseWithTemplatesQuoted(text: string) {
 function findNestedObjects(
   value: Json,
   path: Path,
-  documentInfo: Pick<PlacedObject, 'document' | 'root'>,
-): readonly PlacedObject[] {
+  documentInfo: Pick<ObjectInDocument, 'document' | 'documentValue'>,
+): readonly ObjectInDocument[] {
   if (typeof value !== 'object' || value === null) return []
   const nestedObjects =
     path.length < maxNestedPathLength
@@ -122,9 +123,9 @@ function hasKindAndApiVersion(map: JsonObject): boolean {
  * Returns a document's name for the list of unused documents: `HelmRepository loft`. Uses only its lines,
  * without parsing it.
  */
-export function describeDocument({ text, line }: SourceDocument): string {
+export function describeDocument({ text, linesBefore }: SourceDocument): string {
   const kind = kindLinePattern.exec(text)?.groups?.['kind']
-  if (kind === undefined) return t`the one at line ${line + 1}`
+  if (kind === undefined) return t`the one at line ${linesBefore + 1}`
   const name = metadataNamePattern.exec(text)?.groups?.['name']
   return name === undefined ? shortenName(kind) : `${shortenName(kind)} ${shortenName(name)}`
 }

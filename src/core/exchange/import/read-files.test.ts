@@ -22,10 +22,10 @@ test('merged files say which release they install, with what, and where each val
     { name: 'release.yaml', text: helmRelease },
     { name: 'more.yaml', text: more },
   ]
-  const read = await importFilesAsRelease(files, { asWritten: true })
+  const read = await importFilesAsRelease(files, { shouldReadLikeHelm: true })
   if (!read.ok) throw new Error(read.message)
-  const { values, version, release, installer, find } = read
-  expect({ values, version, release, installer }).toEqual({
+  const { values, exactChartVersion, release, installer, locateValue } = read
+  expect({ values, version: exactChartVersion, release, installer }).toEqual({
     values: {
       telemetry: { enabled: false },
       telemetry2: {},
@@ -35,9 +35,9 @@ test('merged files say which release they install, with what, and where each val
     release: { name: 'team', namespace: 'tenants' },
     installer: { tool: 'flux', name: 'blue', namespace: 'flux-system' },
   })
-  expect(find(['telemetry', 'enabled'])).toMatchObject({ file: 'more.yaml', startLine: 2, depth: 2 })
+  expect(locateValue(['telemetry', 'enabled'])).toMatchObject({ file: 'more.yaml', startLine: 2, depth: 2 })
   const replicas = ['controlPlane', 'statefulSet', 'highAvailability', 'replicas']
-  expect(find(replicas)).toMatchObject({ file: 'release.yaml', startLine: 13, depth: 4 })
+  expect(locateValue(replicas)).toMatchObject({ file: 'release.yaml', startLine: 13, depth: 4 })
 })
 
 test('an unreadable file is named', async () => {

@@ -1,7 +1,7 @@
 import { isObject, type Path } from '../../text/json.ts'
 import { mergeValuesFiles } from '../../text/values/coalesce.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
-import { equals, get } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath } from '../../text/values/tree.ts'
 import { acceptHeaderVersion } from './header-version.ts'
 import { findFittingCharts } from './minors.ts'
 import { readInput } from './read-input.ts'
@@ -10,7 +10,7 @@ import type {
   ImportOptions,
   ImportResult,
   ReleaseDefinition,
-  ReleaseName,
+  ReleaseNameAndNamespace,
   ValueLocator,
 } from './result.ts'
 
@@ -53,11 +53,13 @@ async function mergeFiles(files: readonly NamedImport[]): Promise<ImportedReleas
     files.flatMap(([file, release]) => getItems(release).map((item) => ({ ...item, file })))
   // Later files win, but the header comment of a values file (`isFile`) never wins over an installer's file.
   const releasesByPriority = [
-    ...releases.filter(({ isFile }) => isFile),
-    ...releases.filter(({ isFile }) => !isFile),
+    ...releases.filter(({ isValuesFile }) => isValuesFile),
+    ...releases.filter(({ isValuesFile }) => !isValuesFile),
   ]
-  const releasesWithoutHeaderVersion = releases.filter(({ chart }) => !chart?.isFromHeader)
-  const versionSources = releasesWithoutHeaderVersion.some(({ version, chart }) => version !== null || chart)
+  const releasesWithoutHeaderVersion = releases.filter(({ declaredChart }) => !declaredChart?.isFromHeader)
+  const versionSources = releasesWithoutHeaderVersion.some(
+    ({ exactChartVersion, declaredChart }) => exactChartVersion !== null || declaredChart,
+  )
     ? releasesWithoutHeaderVersion
     : releases
   const merged: ImportedRelease = {
@@ -65,38 +67,47 @@ async function mergeFiles(files: readonly NamedImport[]): Promise<ImportedReleas
     kind: releases.some(({ kind }) => kind === 'platform') ? 'platform' : 'values',
     title: files.map(([name]) => name).join(', '),
     values,
-    find: (path) => locateInFiles(files, path),
+    locateValue: (path) => locateInFiles(files, path),
     // Looks up how a value is spelled, in the last file that sets it.
-    written: (path, value) =>
-      releases.findLast((release) => get(release.values, path) !== undefined)?.written(path, value) ?? null,
-    release: releasesByPriority.reduce<ReleaseName>((names, { release }) => ({ ...names, ...release }), {}),
+    findSpelling: (path, value) =>
+      releases
+        .findLast((release) => getAtPath(release.values, path) !== undefined)
+        ?.findSpelling(path, value) ?? null,
+    release: releasesByPriority.reduce<ReleaseNameAndNamespace>(
+      (names, { release }) => ({ ...names, ...release }),
+      {},
+    ),
     installer: releases.findLast(({ installer }) => installer)?.installer ?? null,
     ...(releases.some(({ hasUnknownInputs }) => hasUnknownInputs) && { hasUnknownInputs: true }),
     // The last object or block that installs the release.
     definition: collectWithFileName(({ installer, definition }) =>
       definition && (installer || isHelmfileRelease(definition)) ? [definition] : [],
     ).at(-1),
-    wrapper: releases.findLast(({ wrapper }) => wrapper)?.wrapper,
-    version: versionSources.findLast(({ version }) => version !== null)?.version ?? null,
-    chart: versionSources.findLast(({ chart }) => chart)?.chart ?? null,
+    wrapperKey: releases.findLast(({ wrapperKey }) => wrapperKey)?.wrapperKey,
+    exactChartVersion:
+      versionSources.findLast(({ exactChartVersion }) => exactChartVersion !== null)?.exactChartVersion ??
+      null,
+    declaredChart: versionSources.findLast(({ declaredChart }) => declaredChart)?.declaredChart ?? null,
     ...(await findFittingCharts(values)),
-    converted: releases.findLast(({ converted }) => converted !== null)?.converted ?? null,
+    convertedFromDistro:
+      releases.findLast(({ convertedFromDistro }) => convertedFromDistro !== null)?.convertedFromDistro ??
+      null,
     // Merged files have no single original text.
-    text: null,
+    valuesFileText: null,
     file: null,
-    origin: null,
-    isFile: false,
-    damage: collectWithFileName(({ damage }) => damage),
+    valuesOrigin: null,
+    isValuesFile: false,
+    syntaxDefects: collectWithFileName(({ syntaxDefects }) => syntaxDefects),
     notes: collectWithFileName(({ notes }) => notes),
-    taken: releases.flatMap(({ taken }) => taken),
+    usedObjects: releases.flatMap(({ usedObjects }) => usedObjects),
     hasValuesFromSecret: releases.some(({ hasValuesFromSecret }) => hasValuesFromSecret),
   }
-  return merged.chart?.isFromHeader ? acceptHeaderVersion(merged) : merged
+  return merged.declaredChart?.isFromHeader ? acceptHeaderVersion(merged) : merged
 }
 
 /** Checks whether this is a release of a Helmfile, from its path (`at`) in the file. */
 const isHelmfileRelease = (definition: ReleaseDefinition): boolean =>
-  definition.format === 'yaml' && definition.at[0] === 'releases'
+  definition.format === 'yaml' && definition.objectPath[0] === 'releases'
 
 /**
  * Returns the release with a `find` that also locates values in the other files from which they were merged.
@@ -107,28 +118,31 @@ export async function extendLocatorToFiles(
 ): Promise<ImportedRelease> {
   const parts: NamedImport[] = []
   for (const { name, text } of files) {
-    const part = await readInput(text, { asWritten: true })
+    const part = await readInput(text, { shouldReadLikeHelm: true })
     if (part.ok) parts.push([name, part])
   }
   const find: ValueLocator = (path) => {
     // Another version of a template, or a value that is overridden, can have the same path.
-    const value = get(release.values, path)
+    const value = getAtPath(release.values, path)
     const isSource = ([, part]: NamedImport): boolean => {
-      const partValue = get(part.values, path)
-      return partValue === undefined || isObject(partValue) || equals(partValue, value)
+      const partValue = getAtPath(part.values, path)
+      return partValue === undefined || isObject(partValue) || isSameJson(partValue, value)
     }
     // `depth` is the number of keys of the path that were found.
-    const [placeInRelease, placeInPart] = [release.find(path), locateInFiles(parts.filter(isSource), path)]
+    const [placeInRelease, placeInPart] = [
+      release.locateValue(path),
+      locateInFiles(parts.filter(isSource), path),
+    ]
     return placeInPart && placeInPart.depth > (placeInRelease?.depth ?? 0) ? placeInPart : placeInRelease
   }
-  return parts.length === 0 ? release : { ...release, find }
+  return parts.length === 0 ? release : { ...release, locateValue: find }
 }
 
 /** Locates a path in the last file that has all of it, else in the last file with the longest part of it. */
 function locateInFiles(files: readonly NamedImport[], path: Path): ReturnType<ValueLocator> {
   let best: ReturnType<ValueLocator> = null
-  for (const [file, { find }] of files) {
-    const place = find(path)
+  for (const [file, { locateValue }] of files) {
+    const place = locateValue(path)
     if (place && place.depth >= (best?.depth ?? 0)) best = { ...place, file }
   }
   return best

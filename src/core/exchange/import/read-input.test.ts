@@ -1,5 +1,5 @@
 import { describe, expect, it, test } from 'vitest'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { moveSettings } from './move-settings.ts'
 import { readInput } from './read-input.ts'
 import type { ImportedRelease, ImportOptions } from './result.ts'
@@ -30,19 +30,19 @@ spec:
 })
 
 it('chooses no chart whose templates reject a setting', async () => {
-  const { target, fits } = await read('deploy: {volumeSnapshotController: {enabled: true}}')
-  expect([target, fits[0]]).toEqual(['0.35', '0.35'])
+  const { targetMinor, compatibleMinors } = await read('deploy: {volumeSnapshotController: {enabled: true}}')
+  expect([targetMinor, compatibleMinors[0]]).toEqual(['0.35', '0.35'])
 })
 
 it('rejects a values file with a document that is a list', async () =>
-  expect(await readInput('sync: {}\n---\n- a\n', { asWritten: true })).toMatchObject({
+  expect(await readInput('sync: {}\n---\n- a\n', { shouldReadLikeHelm: true })).toMatchObject({
     reason: 'unreadable',
   }))
 
 it('does not take what was cut off from all values for null', async () => {
   const { values, notes } = await read('COMPUTED VALUES:\ntelemetry:\n  enabled: false\n')
   expect(values).toEqual({ telemetry: { enabled: false } })
-  expect(notes).toMatchObject([{ isOpen: true }])
+  expect(notes).toMatchObject([{ mayHideAnySetting: true }])
 })
 
 test.each(['vcluster create waits until it is ready.', 'helm install works with the vcluster chart'])(
@@ -56,7 +56,7 @@ describe('values before 0.20', () => {
     const mount = '{name: ca, mountPath: /ca}'
     const text = `vcluster: {volumeMounts: [{mountPath: /data, name: data}, ${mount}]}\nsyncer: {extraVolumeMounts: [${mount}]}`
     const { values } = await read(text, { distro: 'k3s' })
-    expect(get(values, ['controlPlane', 'statefulSet', 'persistence', 'addVolumeMounts'])).toEqual([
+    expect(getAtPath(values, ['controlPlane', 'statefulSet', 'persistence', 'addVolumeMounts'])).toEqual([
       { name: 'ca', mountPath: '/ca' },
     ])
   })
@@ -66,14 +66,14 @@ describe('values before 0.20', () => {
     ['vcluster: {image: rancher/k3s, isolation: {enabled: true}}', true],
   ])('can be those of a dependency: %s', async (text, ingress) => {
     const { values } = await read(`ingress: {enabled: true}\n${text}`, { distro: 'k3s' })
-    expect(get(values, ['controlPlane', 'ingress', 'enabled'])).toBe(ingress)
-    expect(get(values, ['policies', 'resourceQuota', 'enabled'])).toBe(ingress ? undefined : true)
+    expect(getAtPath(values, ['controlPlane', 'ingress', 'enabled'])).toBe(ingress)
+    expect(getAtPath(values, ['policies', 'resourceQuota', 'enabled'])).toBe(ingress ? undefined : true)
   })
 
   const present = '# mine\ncontrolPlane: {coredns: {embedded: true}}\n'
 
   it('move out of a current file, and add nothing', async () =>
-    expect((await moveSettings(await read(`${present}fallbackHostDns: true\n`))).text).toBe(
+    expect((await moveSettings(await read(`${present}fallbackHostDns: true\n`))).valuesFileText).toBe(
       `${present}networking:\n  advanced:\n    fallbackHostCluster: true\n`,
     ))
 
@@ -81,6 +81,6 @@ describe('values before 0.20', () => {
     'fallbackHostDns: true\nnetworking: {advanced: {fallbackHostCluster: false}}\n',
     'storage: {size: 8Gi, unheardOf: 1}\n',
   ])('stay in a current file if something would be lost: %j', async (old) =>
-    expect((await moveSettings(await read(present + old))).text).toBe(present + old),
+    expect((await moveSettings(await read(present + old))).valuesFileText).toBe(present + old),
   )
 })

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { minors } from '../../chart/catalog/catalog.ts'
-import type { Damage } from '../../text/paste/step.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
+import type { PasteProblem } from '../../text/paste/step.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
 import { readFileHeader } from '../../text/values/file-header.ts'
 import { parseYaml, readValues } from '../../text/values/yaml.ts'
@@ -32,10 +32,10 @@ export async function readInput(
   // Other text might be meant as one of the supported formats, but a list can only be a mistake in a values
   // file.
   if (!imported.ok) return imported.reason === 'unrecognised' ? explainTopLevelList(text, imported) : imported
-  return imported.isFile
+  return imported.isValuesFile
     ? {
         ...applyFileHeader(imported, text, options),
-        damage: [...reportEncodingDamage(encoding), ...imported.damage],
+        syntaxDefects: [...reportEncodingDamage(encoding), ...imported.syntaxDefects],
       }
     : imported
 }
@@ -46,14 +46,19 @@ export async function readInput(
  */
 function applyFileHeader(imported: ImportedRelease, text: string, { chart }: ImportOptions): ImportedRelease {
   const header = readFileHeader(text)
-  const minor = minors.find((candidate) => header?.version.startsWith(`${candidate}.`))
+  const minor = chartMinorsNewestFirst.find((candidate) => header?.version.startsWith(`${candidate}.`))
   // The header is ignored if the text names a version in another way, or was converted from before 0.20.
-  if (!header || !minor || imported.chart || imported.converted !== null) return imported
+  if (!header || !minor || imported.declaredChart || imported.convertedFromDistro !== null) return imported
   const { version, name, namespace } = header
   const namedRelease = { ...imported, release: { name, namespace } }
   // A version that the caller requests wins over the header.
   if (chart !== undefined) return namedRelease
-  return acceptHeaderVersion({ ...namedRelease, version, chart: { minor, why: '' }, target: minor })
+  return acceptHeaderVersion({
+    ...namedRelease,
+    exactChartVersion: version,
+    declaredChart: { minor, versionSource: '' },
+    targetMinor: minor,
+  })
 }
 
 function explainTopLevelList(text: string, failure: ImportFailure): ImportFailure {
@@ -63,7 +68,7 @@ function explainTopLevelList(text: string, failure: ImportFailure): ImportFailur
   return parsed?.ok === false ? { ...failure, message: parsed.message } : failure
 }
 
-const reportEncodingDamage = (encoding: FileEncoding): readonly Damage[] =>
+const reportEncodingDamage = (encoding: FileEncoding): readonly PasteProblem[] =>
   encoding === 'utf-8'
     ? []
     : [{ message: t`Helm cannot read the encoding of this file. Save it as UTF-8.`, line: 1 }]

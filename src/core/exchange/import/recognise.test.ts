@@ -39,7 +39,11 @@ spec:
       parameters: [{variable: isOn, defaultValue: "true"}]
       template: {helmRelease: {chart: {version: 0.33.1}, values: "telemetry: {enabled: {{ .Values.isOn }} }"}}`,
 ])('finds name, version and values in %j', async (text) => {
-  expect(await importText(text)).toMatchObject({ release: { name: 'a' }, version: '0.33.1', values })
+  expect(await importText(text)).toMatchObject({
+    release: { name: 'a' },
+    exactChartVersion: '0.33.1',
+    values,
+  })
 })
 
 test.each([
@@ -52,7 +56,7 @@ test.each([
 })
 
 it('reads a version that is a number in YAML', async () => {
-  expect(await importText(flux('', '0.30'))).toMatchObject({ chart: { minor: '0.30' } })
+  expect(await importText(flux('', '0.30'))).toMatchObject({ declaredChart: { minor: '0.30' } })
 })
 
 test.each([

@@ -1,4 +1,4 @@
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { splitDocuments } from '../../text/values/documents.ts'
 import { memoizeRecent } from '../../text/keep-last.ts'
 import { explainCutExcerpt } from './excerpt.ts'
@@ -48,7 +48,11 @@ const topLevelOnly = new Set([emptyTextReader, terraformReader, base64ConfigRead
 const embeddedReaders = readers.filter((reader) => !topLevelOnly.has(reader))
 
 /** Finds the vCluster release in any text. Its work is bounded. */
-export function recogniseRelease(text: string, tree: Lifetimes, options: ImportOptions): ReaderResult {
+export function recogniseRelease(
+  text: string,
+  tree: KnownSettingsTree,
+  options: ImportOptions,
+): ReaderResult {
   const source = text.startsWith('\ufeff') ? text.slice(1) : text
   return runReaders(readers, createReaderInput(source, extractDryRunManifests(source), tree, options))
 }
@@ -65,17 +69,19 @@ function runReaders(candidates: readonly ImportReader[], input: ReaderInput): Re
  * Explains why no reader has found a release. It tries the reasons from the most specific to the most
  * general.
  */
-function explainFailure({ text, documents, yaml }: ReaderInput): ImportFailure {
+function explainFailure({ text, getDocuments, getParsedYaml }: ReaderInput): ImportFailure {
   // `chosen` is the outcome of picking one release, and `failure` the first YAML syntax error.
-  const { objectReleases, chosen, parsed, failure, objects, maps } = yaml()
-  const allObjects = [...objects, ...maps].map(({ object }) => object)
+  const { objectReleases, chosen, parsedDocuments, firstFailure, kubernetesObjects, plainMaps } =
+    getParsedYaml()
+  const allObjects = [...kubernetesObjects, ...plainMaps].map(({ object }) => object)
   return (
     objectReleases.find((result) => !result.ok) ??
     (chosen?.ok === false ? chosen : null) ??
-    explainUnusableOutput(documents()) ??
-    (looksLikeYaml(parsed) ? null : explainOtherLanguage(text)) ??
-    (failure && (explainUnreadableGuide(text, failure) ?? explainCutExcerpt(text) ?? failure)) ??
-    explainUnrecognisedText(documents(), allObjects)
+    explainUnusableOutput(getDocuments()) ??
+    (looksLikeYaml(parsedDocuments) ? null : explainOtherLanguage(text)) ??
+    (firstFailure &&
+      (explainUnreadableGuide(text, firstFailure) ?? explainCutExcerpt(text) ?? firstFailure)) ??
+    explainUnrecognisedText(getDocuments(), allObjects)
   )
 }
 
@@ -85,18 +91,18 @@ const splitCached = memoizeRecent((text: string) => splitDocuments(text))
 function createReaderInput(
   source: string,
   text: string,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderInput {
   const documents = memoizeRecent(() => splitCached(text))
   return {
-    source,
+    wholeText: source,
     text,
-    tree,
+    settingLifetimes: tree,
     options,
-    documents,
-    yaml: memoizeRecent(() => parseYamlReleases(text, documents(), tree, options)),
-    readEmbedded: (filesText) =>
+    getDocuments: documents,
+    getParsedYaml: memoizeRecent(() => parseYamlReleases(text, documents(), tree, options)),
+    importEmbeddedFiles: (filesText) =>
       runReaders(embeddedReaders, createReaderInput(filesText, filesText, tree, options)),
   }
 }

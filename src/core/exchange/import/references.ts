@@ -2,9 +2,9 @@ import { t } from '../../../i18n/index.ts'
 import { decodeBase64 } from '../../text/go/encodings.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
 import { mergeValuesFiles } from '../../text/values/coalesce.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
-import { noteMissingValuesFile, readNonEmptyText } from './found-release.ts'
+import { buildValuesElsewhereNote, readNonEmptyText } from './found-release.ts'
 import type { ImportNote } from './result.ts'
 
 // Resolves references to values that are stored elsewhere: in a Secret, a ConfigMap or another file. Other
@@ -13,7 +13,7 @@ import type { ImportNote } from './result.ts'
 /**
  * Identifies a key of a Secret or ConfigMap, or another source of values outside the object that names it.
  */
-export interface Reference {
+export interface DataKeyReference {
   readonly kind: string
   readonly name: string
   /** Null if it is not known. */
@@ -35,7 +35,7 @@ export function parseValuesReferences(
   item: Json,
   namespace: string | null,
   defaultKey: string,
-): readonly Reference[] {
+): readonly DataKeyReference[] {
   const keyRef = parseKeyRef(item, namespace, defaultKey)
   if (keyRef) return [keyRef]
 
@@ -51,7 +51,7 @@ export function parseValuesReferences(
 }
 
 /** Reads the form `secretKeyRef: { name, key }`, and the same with `configMapKeyRef`. */
-function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): Reference | null {
+function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): DataKeyReference | null {
   for (const [field, kind] of Object.entries(kindsByKeyRefField)) {
     const name = readNonEmptyText(item, [field, 'name'])
     if (name === null) continue
@@ -69,17 +69,17 @@ function parseKeyRef(item: Json, namespace: string | null, defaultKey: string): 
  * Stands for an item of an unknown form. It matches no object, and only serves to show the item in a message,
  * as in `source {"url":…}`.
  */
-function createUnknownReference(item: Json, namespace: string | null): Reference {
+function createUnknownReference(item: Json, namespace: string | null): DataKeyReference {
   return { kind: t`source`, name: JSON.stringify(item).slice(0, maxShownItemLength), namespace, key: null }
 }
 
 function listDataKeys(item: Json, defaultKey: string): readonly string[] {
-  const keys = get(item, ['keys'])
+  const keys = getAtPath(item, ['keys'])
   if (Array.isArray(keys)) return (keys as readonly Json[]).slice(0, maxReferences).map(String)
   return [readNonEmptyText(item, ['valuesKey']) ?? readNonEmptyText(item, ['key']) ?? defaultKey]
 }
 
-export const describeReference = ({ kind, name, key }: Omit<Reference, 'namespace'>): string =>
+export const describeReference = ({ kind, name, key }: Omit<DataKeyReference, 'namespace'>): string =>
   key === null ? `${kind} ${name}` : t`${kind} ${name}, key ${key}`
 
 const getNamespace = (object: JsonObject): string | null =>
@@ -91,7 +91,7 @@ const getNamespace = (object: JsonObject): string | null =>
  */
 export function findObject(
   objects: readonly JsonObject[],
-  { kind, name, namespace }: Omit<Reference, 'key'>,
+  { kind, name, namespace }: Omit<DataKeyReference, 'key'>,
 ): JsonObject | undefined {
   const candidates = objects.filter(
     (object) => object['kind'] === kind && readNonEmptyText(object, ['metadata', 'name']) === name,
@@ -105,7 +105,7 @@ export function findObject(
 /**
  * Wraps a file as a pseudo-object, so that a release can refer to it like a ConfigMap. Its name is its path.
  */
-export const createFileObject = (name: string, text: string): JsonObject => ({
+export const wrapFileAsPseudoObject = (name: string, text: string): JsonObject => ({
   kind: 'File',
   metadata: { name },
   stringData: { text },
@@ -168,7 +168,7 @@ export function listSiblingFiles(objects: readonly JsonObject[], filePath: strin
 /**
  * Returns the content of a Secret or ConfigMap under a key, or null if there is none or it is not a string.
  */
-export function readDataKey(object: JsonObject, key: string): string | null {
+export function readDecodedDataKey(object: JsonObject, key: string): string | null {
   const data = readNonEmptyText(object, ['data', key])
   if (object['kind'] === 'ConfigMap') return data
   return readNonEmptyText(object, ['stringData', key]) ?? (data && decodeBase64(data.replaceAll(/\s/g, '')))
@@ -183,20 +183,20 @@ export interface ReferencedValues {
 
 interface ReferencedText {
   /** The Secret or ConfigMap that contains the text. */
-  readonly holder: JsonObject
+  readonly sourceObject: JsonObject
   readonly text: string
 }
 
 /** Returns the text that a reference names, or null if it is not among the objects, or encrypted by SOPS. */
 export function findReferencedText(
   objects: readonly JsonObject[],
-  reference: Reference,
+  reference: DataKeyReference,
 ): ReferencedText | null {
   const holder = findObject(objects, reference)
   if (!holder || reference.key === null) return null
-  const text = readDataKey(holder, reference.key)
+  const text = readDecodedDataKey(holder, reference.key)
   if (text === null || text.startsWith(sopsEncryptedPrefix)) return null
-  return { holder, text }
+  return { sourceObject: holder, text }
 }
 
 /**
@@ -204,20 +204,20 @@ export function findReferencedText(
  * says so.
  */
 export function readReferencedValues(
-  reference: Reference,
+  reference: DataKeyReference,
   path: Path,
   objects: readonly JsonObject[],
 ): ReferencedValues {
   const referenced = findReferencedText(objects, reference)
   const source = describeReference(reference)
-  if (!referenced) return { values: {}, notes: [noteMissingValuesFile(source, path)], usedObjects: [] }
+  if (!referenced) return { values: {}, notes: [buildValuesElsewhereNote(source, path)], usedObjects: [] }
   const parsed = readValues(referenced.text)
-  if (parsed.ok) return { values: parsed.values, notes: [], usedObjects: [referenced.holder] }
+  if (parsed.ok) return { values: parsed.values, notes: [], usedObjects: [referenced.sourceObject] }
   const message = t`The values in ${source} cannot be read: ${getYamlErrorReason(parsed)}`
   return {
     values: {},
-    notes: [{ ...noteMissingValuesFile(source, path), message }],
-    usedObjects: [referenced.holder],
+    notes: [{ ...buildValuesElsewhereNote(source, path), message }],
+    usedObjects: [referenced.sourceObject],
   }
 }
 

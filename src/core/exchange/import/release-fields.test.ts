@@ -186,5 +186,5 @@ test.each([
   ['helm', 'helm install x loft/vcluster-k8s --version 0.19.x', 'k8s'],
   ['vcluster', 'vcluster create x --distro k8s --chart-version v0.15.0', 'k8s'],
 ])('converts a release without values of an old chart: %s', async (_, text, converted) => {
-  expect(await importText(text)).toMatchObject({ ok: true, converted })
+  expect(await importText(text)).toMatchObject({ ok: true, convertedFromDistro: converted })
 })

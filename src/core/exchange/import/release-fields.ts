@@ -1,23 +1,23 @@
 import { t } from '../../../i18n/index.ts'
-import { asMap, isObject, type Json, type JsonObject, wrapInList } from '../../text/json.ts'
+import { asMap, isObject, type Json, type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValues } from '../../text/values/coalesce.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import {
   type FoundRelease,
-  noteMissingValuesFile,
-  noteReusedValues,
+  buildValuesElsewhereNote,
+  buildReusedValuesNote,
   readNonEmptyText,
-  type ValueSource,
+  type ValuesLayerSource,
 } from './found-release.ts'
-import type { SetKind, SetOption } from './helm-set.ts'
+import type { SetOptionKind, SetOption } from './helm-set.ts'
 import {
   describeReference,
   mergeReferencedValues,
   parseValuesReferences,
   findReferencedText,
 } from './references.ts'
-import { type ImportNote, noteMissingValues } from './result.ts'
+import { type ImportNote, createMissingValuesNote } from './result.ts'
 import { sortSetOptions, stringifyValue, buildSetFileOption, buildSetOption } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
 import type { ValueLayers } from './value-layers.ts'
@@ -54,7 +54,7 @@ const fileFieldNames = [
 ] as const
 
 /** Fields with single values, as lists of names with values, or as maps. */
-const setKindByField: Readonly<Record<string, SetKind>> = {
+const setKindByField: Readonly<Record<string, SetOptionKind>> = {
   set: 'auto',
   setTemplate: 'auto',
   setString: 'string',
@@ -68,13 +68,13 @@ const setKindByField: Readonly<Record<string, SetKind>> = {
 const mayHaveValues = /values?$|^values|secret|override|inherit|^set(?=[A-Z_])/i
 
 /** The values that the fields of a release define. */
-export interface ValuesFields extends Pick<FoundRelease, 'notes' | 'usedObjects'> {
+export interface ValuesFields extends Pick<FoundRelease, 'notes' | 'valuesSourceObjects'> {
   readonly layers: ValueLayers
   readonly hasValuesFields: boolean
   /**
    * The items of the values field, if it is a list as in Helmfile and the release has no other such field.
    */
-  readonly listedSources: readonly ValueSource[] | null
+  readonly listedSources: readonly ValuesLayerSource[] | null
 }
 
 /** Reads all values of a release, and names the fields that cannot be read. */
@@ -87,16 +87,18 @@ export function readReleaseFields(
   const lastField = presentFields.at(-1)
   const lowerLayers = presentFields.slice(0, -1).map((key) => readLayer(entry, key))
   const topLayer: Layer =
-    lastField === undefined ? { mainValues: { computed: {} }, notes: [] } : readLayer(entry, lastField)
+    lastField === undefined
+      ? { mainValuesSource: { decodedValues: {} }, notes: [] }
+      : readLayer(entry, lastField)
   const referenced = mergeReferencedValues(
-    wrapInList(entry['valuesFrom']),
+    toListOfOneOrMany(entry['valuesFrom']),
     ['valuesFrom'],
     namespace,
     allObjects,
   )
   const options = readSetOptions(entry, namespace, allObjects)
   const fileNotes = fileFieldNames.flatMap((key) =>
-    wrapInList(entry[key]).map((file) => noteMissingValuesFile(stringifyValue(file), [key])),
+    toListOfOneOrMany(entry[key]).map((file) => buildValuesElsewhereNote(stringifyValue(file), [key])),
   )
   const unreadFieldNotes = noteUnreadFields(entry)
   const notes = [
@@ -109,22 +111,22 @@ export function readReleaseFields(
   return {
     layers: {
       baseValues: lowerLayers.reduce(
-        (baseValues, layer) => mergeValues(baseValues, readLayerValues(entry, layer.mainValues)),
+        (baseValues, layer) => mergeValues(baseValues, readLayerValues(entry, layer.mainValuesSource)),
         referenced.values,
       ),
-      mainValues: topLayer.mainValues,
+      mainValuesSource: topLayer.mainValuesSource,
       overridingValues: readFleetTemplateValues(entry),
       setOptions: sortSetOptions(options),
     },
     notes,
-    usedObjects: referenced.usedObjects,
+    valuesSourceObjects: referenced.usedObjects,
     listedSources: lowerLayers.length === 0 ? (topLayer.listedSources ?? null) : null,
     hasValuesFields: lastField !== undefined || options.length > 0 || notes.length > 0,
   }
 }
 
-type Layer = Pick<ValueLayers, 'mainValues'> &
-  Pick<FoundRelease, 'notes'> & { readonly listedSources?: readonly ValueSource[] }
+type Layer = Pick<ValueLayers, 'mainValuesSource'> &
+  Pick<FoundRelease, 'notes'> & { readonly listedSources?: readonly ValuesLayerSource[] }
 
 /** Checks whether a string contains values instead of a file name. */
 const isYaml = (text: string): boolean => /\n|^[\w.-]+:(?:\s|$)/.test(text)
@@ -136,26 +138,29 @@ const isYaml = (text: string): boolean => /\n|^[\w.-]+:(?:\s|$)/.test(text)
 function readLayer(entry: JsonObject, key: string): Layer {
   const field = entry[key]
   const isFilledInLater = typeof field === 'string' && !field.includes('\n') && isPlaceholder(field)
-  if (isFilledInLater) return { mainValues: { computed: {} }, notes: [noteMissingValuesFile(field, [key])] }
-  if (!Array.isArray(field)) return { mainValues: { path: [key] }, notes: [] }
+  if (isFilledInLater)
+    return { mainValuesSource: { decodedValues: {} }, notes: [buildValuesElsewhereNote(field, [key])] }
+  if (!Array.isArray(field)) return { mainValuesSource: { path: [key] }, notes: [] }
   const items = [...(field as readonly Json[]).entries()]
   const inlineItems = items.filter(([, item]) => isObject(item) || (typeof item === 'string' && isYaml(item)))
-  const listedSources = items.map(([index, item]): ValueSource =>
+  const listedSources = items.map(([index, item]): ValuesLayerSource =>
     typeof item === 'string' && !isYaml(item)
-      ? { file: item, note: noteMissingValuesFile(item, [key, String(index)]) }
+      ? { file: item, missingFileNote: buildValuesElsewhereNote(item, [key, String(index)]) }
       : { values: toValues(item) },
   )
-  const notes = listedSources.flatMap((source) => ('note' in source ? [source.note] : []))
+  const notes = listedSources.flatMap((source) =>
+    'missingFileNote' in source ? [source.missingFileNote] : [],
+  )
   const [onlyItem] = inlineItems
   if (onlyItem && inlineItems.length === 1) {
     const [index] = onlyItem
-    return { mainValues: { path: [key, String(index)] }, notes, listedSources }
+    return { mainValuesSource: { path: [key, String(index)] }, notes, listedSources }
   }
   const computed = inlineItems.reduce<JsonObject>(
     (merged, [, item]) => mergeValues(merged, toValues(item)),
     {},
   )
-  return { mainValues: { computed }, notes, listedSources }
+  return { mainValuesSource: { decodedValues: computed }, notes, listedSources }
 }
 
 function toValues(value: Json | undefined): JsonObject {
@@ -165,8 +170,8 @@ function toValues(value: Json | undefined): JsonObject {
 }
 
 /** Returns the values of a layer that `readReleaseFields` found. */
-export const readLayerValues = (entry: JsonObject, mainValues: ValueLayers['mainValues']): JsonObject =>
-  'computed' in mainValues ? mainValues.computed : toValues(get(entry, mainValues.path))
+export const readLayerValues = (entry: JsonObject, mainValues: ValueLayers['mainValuesSource']): JsonObject =>
+  'decodedValues' in mainValues ? mainValues.decodedValues : toValues(getAtPath(entry, mainValues.path))
 
 function readSetOptions(
   entry: JsonObject,
@@ -177,11 +182,11 @@ function readSetOptions(
     const fieldValue = entry[field]
     if (isObject(fieldValue))
       return Object.entries(fieldValue).map(([name, value]) => buildSetOption(name, value, kind))
-    return wrapInList(fieldValue).flatMap((item) => readSetItem(item, kind, namespace, allObjects))
+    return toListOfOneOrMany(fieldValue).flatMap((item) => readSetItem(item, kind, namespace, allObjects))
   })
   // Ansible has a list of its own, with the whole option in `value`.
-  const kinds: Readonly<Record<string, SetKind>> = { string: 'string', json: 'json', file: 'file' }
-  const ansibleOptions = wrapInList(entry['set_values']).map((item) => ({
+  const kinds: Readonly<Record<string, SetOptionKind>> = { string: 'string', json: 'json', file: 'file' }
+  const ansibleOptions = toListOfOneOrMany(entry['set_values']).map((item) => ({
     kind: kinds[readNonEmptyText(item, ['value_type']) ?? ''] ?? ('auto' as const),
     text: readNonEmptyText(item, ['value']) ?? '',
   }))
@@ -190,7 +195,7 @@ function readSetOptions(
 
 function readSetItem(
   item: Json,
-  kind: SetKind,
+  kind: SetOptionKind,
   namespace: string | null,
   allObjects: readonly JsonObject[],
 ): readonly SetOption[] {
@@ -198,7 +203,7 @@ function readSetItem(
   if (name === null) return typeof item === 'string' ? [{ kind, text: item }] : []
   const file = readNonEmptyText(item, ['file'])
   if (file !== null) return [buildSetFileOption(name, file)]
-  const source = get(item, ['valueFrom'])
+  const source = getAtPath(item, ['valueFrom'])
   const [reference] = source === undefined ? [] : parseValuesReferences(source, namespace, 'value')
   if (reference) {
     const referenced = findReferencedText(allObjects, reference)
@@ -208,8 +213,8 @@ function readSetItem(
         : buildSetFileOption(name, describeReference(reference)),
     ]
   }
-  const listItems = get(item, ['values'])
-  const value = Array.isArray(listItems) ? `{${listItems.map(String).join(',')}}` : get(item, ['value'])
+  const listItems = getAtPath(item, ['values'])
+  const value = Array.isArray(listItems) ? `{${listItems.map(String).join(',')}}` : getAtPath(item, ['value'])
   return value === undefined ? [] : [buildSetOption(name, value, kind)]
 }
 
@@ -239,8 +244,8 @@ function noteUnreadFields(entry: JsonObject): readonly ImportNote[] {
   return Object.entries(entry).flatMap(([key, value]) => {
     const isUnset = value === false || value === null || value === ''
     if (knownFields.has(key) || !mayHaveValues.test(key) || isUnset) return []
-    if (value === true) return /reuse/i.test(key) ? [noteReusedValues([key])] : []
+    if (value === true) return /reuse/i.test(key) ? [buildReusedValuesNote([key])] : []
     const message = t`This field is not read. It may change the values.`
-    return [noteMissingValues(message, [key])]
+    return [createMissingValuesNote(message, [key])]
   })
 }

@@ -1,28 +1,28 @@
 import { t } from '../../../i18n/index.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { isPlaceholder } from '../../text/values/placeholders.ts'
-import { equals, get, read } from '../../text/values/tree.ts'
+import { isSameJson, getAtPath, read } from '../../text/values/tree.ts'
 import {
-  notePostRenderer,
+  buildPostRendererNote,
   type FoundRelease,
   type LineSpan,
-  toReleaseName,
+  toNameAndNamespace,
   readNonEmptyText,
   readVersionText,
 } from './found-release.ts'
 import { applyHelmfileInheritance } from './helmfile.ts'
 import { isLegacyKey } from './legacy/legacy-format.ts'
 import { helmListReader, helmStatusReader } from './listed-releases.ts'
-import type { ParsedDocument, PlacedObject } from './read-documents.ts'
+import type { ParsedDocument, ObjectInDocument } from './read-documents.ts'
 import { readReleaseFields, readLayerValues } from './release-fields.ts'
 import {
   createImportFailure,
   type ImportFailure,
   type ImportNote,
   type ImportOptions,
-  noteSkipped,
+  createNotIncludedNote,
 } from './result.ts'
 import { storedValuesFileReader } from './stored-values-file.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
@@ -62,14 +62,14 @@ const readFirstText = (entry: JsonObject, keys: readonly string[]): string | nul
 /** Finds the vCluster chart of a map, where it is a string or a map with name and version. */
 function findChart(entry: JsonObject): { readonly name: string; readonly version: string | null } | null {
   // Rancher stores the whole chart next to the values.
-  const holders = [get(entry, ['chart', 'metadata']) ?? null, entry['chart'] ?? null, entry]
+  const holders = [getAtPath(entry, ['chart', 'metadata']) ?? null, entry['chart'] ?? null, entry]
   const holder = holders.find((candidate) => isObject(candidate)) ?? entry
   // Only a chart has an address; a repository can be called vcluster, too.
   const keys = holder === entry ? fieldNames.chart : [...fieldNames.chart, 'url']
   const name = keys
     .map((key) => readNonEmptyText(holder, [key]))
     .find((text) => text !== null && isVclusterChart(text))
-  const hasChartMetadata = get(entry, ['chart', 'metadata']) !== undefined
+  const hasChartMetadata = getAtPath(entry, ['chart', 'metadata']) !== undefined
   const versionHolders = hasChartMetadata ? [holder] : [holder, entry]
   const versions = versionHolders.flatMap((map) =>
     fieldNames.version.map((key) => readVersionText(map, [key])),
@@ -89,14 +89,19 @@ function isRelease(entry: JsonObject): boolean {
 }
 
 /** DevSpace names a release after its deployment, which is an entry of a map, or in older files of a list. */
-function getDevSpaceDeploymentName({ path: [section, key = '', field], root }: PlacedObject): string | null {
+function getDevSpaceDeploymentName({
+  path: [section, key = '', field],
+  documentValue,
+}: ObjectInDocument): string | null {
   if (section !== 'deployments' || field !== 'helm') return null
-  return Array.isArray(get(root, [section])) ? readNonEmptyText(root, [section, key, 'name']) : key
+  return Array.isArray(getAtPath(documentValue, [section]))
+    ? readNonEmptyText(documentValue, [section, key, 'name'])
+    : key
 }
 
 /** Reads the release from a map that names the vCluster chart. */
 const genericReleaseReader: ReleaseReader = (placedObject, allObjects) => {
-  const { object: originalEntry, root: file } = placedObject
+  const { object: originalEntry, documentValue: file } = placedObject
   const entry = applyHelmfileInheritance(originalEntry, file)
   const chart = findChart(entry)
   if (!chart) return null
@@ -105,7 +110,7 @@ const genericReleaseReader: ReleaseReader = (placedObject, allObjects) => {
     readNonEmptyText(file, ['namespace']) ??
     readNonEmptyText(file, ['defaultNamespace']) ??
     readNonEmptyText(file, ['spec', 'defaultNamespace'])
-  const { hasValuesFields, notes, layers, usedObjects, listedSources } = readReleaseFields(
+  const { hasValuesFields, notes, layers, valuesSourceObjects, listedSources } = readReleaseFields(
     entry,
     namespace,
     allObjects,
@@ -124,43 +129,45 @@ const genericReleaseReader: ReleaseReader = (placedObject, allObjects) => {
     : (explicitName ?? getDevSpaceDeploymentName(placedObject))
   // Values that a Helmfile release inherits are not written in it, so no path leads to them.
   const mainValues =
-    entry === originalEntry ? layers.mainValues : { computed: readLayerValues(entry, layers.mainValues) }
+    entry === originalEntry
+      ? layers.mainValuesSource
+      : { decodedValues: readLayerValues(entry, layers.mainValuesSource) }
   const isKustomize =
     placedObject.path[0] === 'helmCharts' ||
     readNonEmptyText(file, ['kind']) === 'HelmChartInflationGenerator'
-  const isHelmfile = get(file, ['releases']) !== undefined
+  const isHelmfile = getAtPath(file, ['releases']) !== undefined
   return buildRelease(placedObject, {
-    layers: { ...layers, mainValues },
+    layers: { ...layers, mainValuesSource: mainValues },
     kind: 'helm-chart',
     title: name ? t`Release ${name} of the chart ${chart.name}` : t`A release of the chart ${chart.name}`,
     chart: { ...chart, versionSource: t`the version next to the chart` },
-    release: toReleaseName(name, namespace),
+    release: toNameAndNamespace(name, namespace),
     ...(isKustomize && {
       installer: { tool: 'helm', isRendered: true },
     }),
     notes: [
       ...notes,
       ...noteLaterOverrides(file),
-      ...patchFields.filter((key) => entry[key] !== undefined).map((key) => notePostRenderer([key])),
+      ...patchFields.filter((key) => entry[key] !== undefined).map((key) => buildPostRendererNote([key])),
     ],
-    ...(usedObjects && { usedObjects }),
+    ...(valuesSourceObjects && { valuesSourceObjects }),
     ...(isHelmfile && {
-      sources: {
+      unmergedInputs: {
         ...findEntryLines(placedObject),
         tool: 'helm',
         layers: listedSources ?? [],
-        sets: layers.setOptions ?? [],
+        setOptions: layers.setOptions ?? [],
       },
     }),
   })
 }
 
-function findEntryLines({ object, path, document }: PlacedObject): LineSpan {
+function findEntryLines({ object, path, document }: ObjectInDocument): LineSpan {
   const find = createYamlLocator(document.text)
   const lines = Object.keys(object)
-    .map((key) => document.line + (find([...path, key])?.startLine ?? 1) - 1)
+    .map((key) => document.linesBefore + (find([...path, key])?.startLine ?? 1) - 1)
     .toSorted((a, b) => a - b)
-  return { line: lines[0] ?? 0, lastLine: lines.at(-1) ?? 0 }
+  return { firstLine: lines[0] ?? 0, lastLine: lines.at(-1) ?? 0 }
 }
 
 /** Fields with which Helmfile changes the rendered manifests. */
@@ -172,18 +179,18 @@ const patchFields = ['jsonPatches', 'strategicMergePatches', 'transformers', 'po
  */
 function noteLaterOverrides(file: Json): readonly ImportNote[] {
   const fleetPath = [['targetCustomizations'], ['spec', 'targets']].find((path) =>
-    read.list(file, path).some((target) => get(target, ['helm']) !== undefined),
+    read.list(file, path).some((target) => getAtPath(target, ['helm']) !== undefined),
   )
   if (fleetPath) {
     const message = t`Some clusters get other values from this field, which are not read.`
-    return [noteSkipped(message, fleetPath)]
+    return [createNotIncludedNote(message, fleetPath)]
   }
   if (readNonEmptyText(file, ['kind']) !== 'Composition') return []
   // Captures `a.b` of a patch to `spec.forProvider.values.a.b`, and patches to `spec.forProvider.set`.
   const patches = /"toFieldPath":"spec\.forProvider\.(?:values\.|(?=set))([^"]*)"/g
   const patchedFields = [...JSON.stringify(file).matchAll(patches)].map(({ 1: field = '' }) => field)
   const message = t`Patches of the Composition set other values, which are not read: ${patchedFields.slice(0, 9).join(', ')}.`
-  return patchedFields.length === 0 ? [] : [noteSkipped(message)]
+  return patchedFields.length === 0 ? [] : [createNotIncludedNote(message)]
 }
 
 /** The deepest nesting of releases in real files. */
@@ -191,13 +198,13 @@ const maxLevels = 10
 
 /** Every release of the vCluster chart in a file of any tool: wherever a chart is next to its values. */
 export function findReleasesInDocument(
-  { value: root, source }: ParsedDocument,
+  { value: root, document }: ParsedDocument,
   allObjects: readonly JsonObject[],
 ): readonly (FoundRelease | ImportFailure)[] {
   const searchValue = (value: Json, path: Path): readonly (FoundRelease | ImportFailure)[] => {
     if (typeof value !== 'object' || value === null || path.length > maxLevels) return []
-    const placedObject: PlacedObject | null = isObject(value)
-      ? { object: value, path, document: source, root }
+    const placedObject: ObjectInDocument | null = isObject(value)
+      ? { object: value, path, document: document, documentValue: root }
       : null
     const result =
       placedObject &&
@@ -208,7 +215,7 @@ export function findReleasesInDocument(
     if (result) return [result]
     // In a Helmfile, these are parts of the releases.
     const isHelmfileTemplates = (key: string): boolean =>
-      path.length === 0 && key === 'templates' && get(value, ['releases']) !== undefined
+      path.length === 0 && key === 'templates' && getAtPath(value, ['releases']) !== undefined
     return Object.entries(value).flatMap(([key, item]) =>
       isHelmfileTemplates(key) ? [] : searchValue(item, [...path, key]),
     )
@@ -220,7 +227,7 @@ export function findReleasesInDocument(
  * Rates how certainly a release is vCluster: 2 if its chart shows it, 1 if its values suggest it or nothing
  * contradicts it, otherwise 0.
  */
-function rankRelease({ chart, values, kind }: FoundRelease, tree: Lifetimes): number {
+function rankRelease({ chart, values, kind }: FoundRelease, tree: KnownSettingsTree): number {
   if (kind === 'config-secret' || kind === 'command' || (chart.name !== null && isVclusterChart(chart.name)))
     return 2
   if (unwrapSubchart(values, tree)) return 1
@@ -235,7 +242,7 @@ function rankRelease({ chart, values, kind }: FoundRelease, tree: Lifetimes): nu
 /** Selects the vCluster release of a text; if there are several, the failure lists their names. */
 export function chooseRelease(
   candidates: readonly FoundRelease[],
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   { release }: ImportOptions,
 ): FoundRelease | ImportFailure {
   const ranked = candidates.map((candidate) => ({ candidate, rank: rankRelease(candidate, tree) }))
@@ -261,7 +268,14 @@ export function chooseRelease(
   if (requested && !alsoRequested) return applyArchiveVersion(requested)
   const options = [...releasesByName.keys()]
   const message = t`This text installs ${options.length} virtual clusters: ${options.slice(0, 20).join(', ')}. Choose one.`
-  return { ok: false, reason: 'several', options, message, line: (first?.document.line ?? 0) + 1, column: 1 }
+  return {
+    ok: false,
+    reason: 'several',
+    options,
+    message,
+    line: (first?.document.linesBefore ?? 0) + 1,
+    column: 1,
+  }
 }
 
 /**
@@ -285,7 +299,7 @@ const isDistinctRelease = (release: FoundRelease, earlier: FoundRelease): boolea
   release.kind === earlier.kind &&
   release.revision === undefined &&
   earlier.revision === undefined &&
-  !equals(release.values, earlier.values)
+  !isSameJson(release.values, earlier.values)
 
 function formatReleaseName({ release: { name, namespace }, title }: FoundRelease): string {
   if (name === undefined) return title
@@ -294,7 +308,7 @@ function formatReleaseName({ release: { name, namespace }, title }: FoundRelease
 
 function explainOtherChart(candidates: readonly FoundRelease[]): ImportFailure {
   const [first] = candidates
-  const line = (first?.document.line ?? 0) + 1
+  const line = (first?.document.linesBefore ?? 0) + 1
   const names = [...new Set(candidates.map(({ chart }) => chart.name ?? '?'))].slice(0, 5).join(', ')
   const title = first?.title ?? ''
   const message = candidates.some(({ chart }) => isPlaceholder(chart.name ?? ''))
@@ -318,13 +332,13 @@ export interface SubchartValues {
  */
 export function unwrapSubchart(
   values: JsonObject,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   chart: string | null = null,
 ): SubchartValues | null {
   for (const [key, subchartValues] of Object.entries(values)) {
     if (!/^vcluster(?:-|$)/.test(key) || !isObject(subchartValues)) continue
     // `tree.below` has the top-level settings of the current format.
-    const hasCurrentSetting = Object.keys(subchartValues).some((name) => tree.below.has(name))
+    const hasCurrentSetting = Object.keys(subchartValues).some((name) => tree.children.has(name))
     const mayBeLegacy =
       (chart === null || !isVclusterChart(chart)) && wrapsLegacyValues(values, subchartValues)
     if (detectValuesFormat(subchartValues, tree) === 'present' ? hasCurrentSetting : mayBeLegacy)

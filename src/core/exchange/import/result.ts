@@ -1,11 +1,11 @@
-import type { Installer } from '../../config.ts'
+import type { InstallerDetails } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import type { Damage } from '../../text/paste/step.ts'
+import type { PasteProblem } from '../../text/paste/step.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { LocatedSpan } from '../../text/values/locate.ts'
 import type { WrittenScalar } from '../../text/values/written.ts'
 import { createYamlError } from '../../text/values/yaml.ts'
-import type { ToolId } from '../../tool-names.ts'
+import type { InstallerId } from '../../tool-names.ts'
 import type { TextOrigin } from './embedded-text.ts'
 import type { Body } from './hcl.ts'
 
@@ -27,15 +27,15 @@ export function createImportFailure(
 }
 
 /** The parts that the text does not show are missing. */
-export interface ReleaseName {
+export interface ReleaseNameAndNamespace {
   readonly name?: string
   readonly namespace?: string
 }
 
 /** The tool that installs the chart, with the name and namespace of its HelmRelease or Application. */
 export interface InstalledBy
-  extends ReleaseName, Pick<Installer, 'owners' | 'isRendered' | 'timeoutMinutes'> {
-  readonly tool: ToolId
+  extends ReleaseNameAndNamespace, Pick<InstallerDetails, 'owners' | 'isRendered' | 'timeoutMinutes'> {
+  readonly tool: InstallerId
   /** Where Flux keeps the Helm release, if the HelmRelease says so. */
   readonly storageNamespace?: string | undefined
   /** The tool acts on its own: Argo CD's automated sync, Flux's remediation, or `atomic` in Terraform. */
@@ -63,7 +63,7 @@ interface YamlDefinition {
   readonly format: 'yaml'
   readonly source: SourceDocument
   /** The path of the object in its document. */
-  readonly at: Path
+  readonly objectPath: Path
 }
 
 /** The object or block that installs a release, with all of its fields. */
@@ -110,12 +110,12 @@ export interface ImportNote {
   readonly path: Path
   readonly message: string
   /** The text refers to whole sets of values that are missing, so any other setting may be in them. */
-  readonly isOpen?: boolean
+  readonly mayHideAnySetting?: boolean
   /**
    * The note is about a key from before 0.20 in values that otherwise have the current format, and names the
    * key's current path.
    */
-  readonly isOldKey?: boolean
+  readonly isAboutLegacyKey?: boolean
   /** The line of the original text, from 1, if the note is about the text and not its values. */
   readonly line?: number
   /** The file that the note is about, if several files were imported. */
@@ -123,26 +123,26 @@ export interface ImportNote {
 }
 
 /** Creates a note that something may be read differently than expected. */
-export const noteChanged = (message: string, path: Path = []): ImportNote => ({
+export const createCautionNote = (message: string, path: Path = []): ImportNote => ({
   kind: 'changed',
   path,
   message,
 })
 
 /** Creates a note about a part of the text that is not in the values. */
-export const noteSkipped = (message: string, path: Path = []): ImportNote => ({
+export const createNotIncludedNote = (message: string, path: Path = []): ImportNote => ({
   kind: 'not-included',
   path,
   message,
 })
 
 /**
- * Like `noteSkipped`, but a whole set of values is missing, such as a referenced ConfigMap, so any setting
- * may be in it.
+ * Like `createNotIncludedNote`, but a whole set of values is missing, such as a referenced ConfigMap, so any
+ * setting may be in it.
  */
-export const noteMissingValues = (message: string, path: Path = []): ImportNote => ({
-  ...noteSkipped(message, path),
-  isOpen: true,
+export const createMissingValuesNote = (message: string, path: Path = []): ImportNote => ({
+  ...createNotIncludedNote(message, path),
+  mayHideAnySetting: true,
 })
 
 /** Finds the place of a value, or of its nearest ancestor. `file` is the name of one of several files. */
@@ -152,7 +152,7 @@ export type ValueLocator = (path: Path) => (LocatedSpan & { readonly file?: stri
 interface DeclaredChart {
   readonly minor: string
   /** Tells the user where the version comes from, such as "the version in the command". */
-  readonly why: string
+  readonly versionSource: string
   /** The version is from the comment at the top of a downloaded values file. */
   readonly isFromHeader?: true
 }
@@ -165,10 +165,10 @@ export interface ImportedRelease {
   readonly title: string
   /** Overrides in the current format. */
   readonly values: JsonObject
-  readonly find: ValueLocator
+  readonly locateValue: ValueLocator
   /** Looks up how an unquoted value is spelled in the text. */
-  readonly written: WrittenScalar
-  readonly release: ReleaseName
+  readonly findSpelling: WrittenScalar
+  readonly release: ReleaseNameAndNamespace
   /** Null if the text does not show which tool installs the release. */
   readonly installer: InstalledBy | null
   /**
@@ -181,24 +181,24 @@ export interface ImportedRelease {
    * The key above vCluster's values, such as `vcluster`, if they belong to a wrapper chart that has vCluster
    * as a dependency.
    */
-  readonly wrapper?: string | undefined
+  readonly wrapperKey?: string | undefined
   /** The exact chart version in the text, `0.35.3`; null if there is none, or only a range. */
-  readonly version: string | null
+  readonly exactChartVersion: string | null
   /** The minor version of a range that is not supported: `0.19` for `0.19.*`. */
-  readonly otherMinor?: string
+  readonly unsupportedMinor?: string
   /** Null if the text names no chart version, or one that is not supported. */
-  readonly chart: DeclaredChart | null
+  readonly declaredChart: DeclaredChart | null
   /**
    * The minor version used for notes and conversion: as requested, else as in the text, else the newest
    * possible.
    */
-  readonly target: string
+  readonly targetMinor: string
   /** Chart minor versions that accept every key of the values, newest first. */
-  readonly fits: readonly string[]
+  readonly compatibleMinors: readonly string[]
   /** The distribution from which values before 0.20 were converted. */
-  readonly converted: LegacyDistro | null
+  readonly convertedFromDistro: LegacyDistro | null
   /** The original values file with its comments, which yields `values`. Null if they come in another form. */
-  readonly text: string | null
+  readonly valuesFileText: string | null
   /**
    * The original text, if a tool installs from it: a HelmRelease, an Application or Terraform. `rewriteFile`
    * updates it.
@@ -207,14 +207,14 @@ export interface ImportedRelease {
   /**
    * The position of the values in the text. Null if they are not written there as YAML, or were converted.
    */
-  readonly origin: TextOrigin | null
+  readonly valuesOrigin: TextOrigin | null
   /** Whether Helm can be given the text as it is: it is a values file. */
-  readonly isFile: boolean
+  readonly isValuesFile: boolean
   /** The defects that keep Helm from reading a values file. They are repaired in `valuesFileText`. */
-  readonly damage: readonly (Damage & Pick<ImportNote, 'file'>)[]
+  readonly syntaxDefects: readonly (PasteProblem & Pick<ImportNote, 'file'>)[]
   readonly notes: readonly ImportNote[]
   /** The objects of other files, such as ConfigMaps, from which some of the values were taken. */
-  readonly taken: readonly JsonObject[]
+  readonly usedObjects: readonly JsonObject[]
   /** Whether some of the values come from a Secret. */
   readonly hasValuesFromSecret: boolean
 }
@@ -252,16 +252,16 @@ export interface ImportOptions {
    * Whether to return a values file as Helm would read it: not converted from the format before 0.20, and
    * even if no setting is known.
    */
-  readonly asWritten?: boolean
+  readonly shouldReadLikeHelm?: boolean
   /**
    * Whether the values are known to be for vCluster, so that they are accepted even if none of their keys is
    * a vCluster setting.
    */
-  readonly isForVcluster?: boolean
+  readonly isKnownToBeVcluster?: boolean
   /** The version of vCluster in the `Chart.yaml` beside a values file. */
   readonly dependencyVersion?: string | undefined
   /** The path of the text among the other files. */
   readonly path?: string | undefined
   /** Objects of other files, from which the text may take values. */
-  readonly around?: readonly JsonObject[]
+  readonly objectsFromOtherFiles?: readonly JsonObject[]
 }

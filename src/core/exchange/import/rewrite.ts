@@ -2,7 +2,7 @@ import { trimBlankEnd } from '../../text/go/line-breaks.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isBlankLine } from '../../text/paste/step.ts'
 import { patchValuesText } from '../../text/values/patch-text.ts'
-import { diffValues, equals, get, set, unset } from '../../text/values/tree.ts'
+import { diffValues, isSameJson, getAtPath, setAtPath, unsetAtPath } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { findNestedBlock, type TextOrigin } from './embedded-text.ts'
 import { importText } from './import-text.ts'
@@ -18,12 +18,12 @@ import { replaceEmbeddedText } from './transplant.ts'
  * that is not possible.
  */
 function replaceValuesText(input: string, origin: TextOrigin, valuesText: string): string | null {
-  const { text, at: valuesPath } = origin
+  const { text, valuesPath } = origin
   if (valuesPath.length === 0) return replaceEmbeddedText(input, origin, valuesText)
   const block = findNestedBlock(text, valuesPath)
   if (!block) return null
-  const { lines, start, end, indent } = block
-  const oldLines = lines.slice(start, end)
+  const { allLines, startIndex, endIndex, indent } = block
+  const oldLines = allLines.slice(startIndex, endIndex)
   // The blank lines before and after the values are kept.
   const first = oldLines.findIndex((line) => !isBlankLine(line))
   const last = oldLines.findLastIndex((line) => !isBlankLine(line))
@@ -31,12 +31,12 @@ function replaceValuesText(input: string, origin: TextOrigin, valuesText: string
     .split(/\r\n?|\n/)
     .map((line) => (isBlankLine(line) ? '' : ' '.repeat(indent) + line))
   const changed = [
-    ...lines.slice(0, start),
+    ...allLines.slice(0, startIndex),
     ...oldLines.slice(0, first),
     ...indentedLines,
     ...oldLines.slice(last + 1),
   ]
-  return replaceEmbeddedText(input, origin, [...changed, ...lines.slice(end)].join('\n'))
+  return replaceEmbeddedText(input, origin, [...changed, ...allLines.slice(endIndex)].join('\n'))
 }
 
 /**
@@ -45,19 +45,22 @@ function replaceValuesText(input: string, origin: TextOrigin, valuesText: string
  */
 function patchChangedValues(
   input: string,
-  { values, origin }: ImportedRelease,
+  { values, valuesOrigin }: ImportedRelease,
   newValues: JsonObject,
 ): string | null {
-  if (!origin) return null
-  const document = readValues(origin.text)
-  const inlineValues = document.ok ? (get(document.values, origin.at) ?? {}) : {}
+  if (!valuesOrigin) return null
+  const document = readValues(valuesOrigin.text)
+  const inlineValues = document.ok ? (getAtPath(document.values, valuesOrigin.valuesPath) ?? {}) : {}
   // `after` is the new value of a change, and undefined for a removed key.
   const changed = diffValues(values, newValues).reduce<JsonObject>(
-    (tree, { path, after }) => (after === undefined ? unset(tree, path) : set(tree, path, after)),
+    (tree, { path, after }) => (after === undefined ? unsetAtPath(tree, path) : setAtPath(tree, path, after)),
     inlineValues as JsonObject,
   )
-  const newDocument = origin.at.length > 0 && document.ok ? set(document.values, origin.at, changed) : changed
-  return replaceEmbeddedText(input, origin, patchValuesText(origin.text, newDocument))
+  const newDocument =
+    valuesOrigin.valuesPath.length > 0 && document.ok
+      ? setAtPath(document.values, valuesOrigin.valuesPath, changed)
+      : changed
+  return replaceEmbeddedText(input, valuesOrigin, patchValuesText(valuesOrigin.text, newDocument))
 }
 
 /**
@@ -75,7 +78,7 @@ export async function rewriteValues(
   const changed = current.ok ? patchChangedValues(file, current, newValues) : null
   if (changed === null || mayBeExpanded(file, changed)) return null
   const reimported = await importText(changed, options)
-  return reimported.ok && equals(reimported.values, newValues) ? changed : null
+  return reimported.ok && isSameJson(reimported.values, newValues) ? changed : null
 }
 
 export interface ReplacedValues {
@@ -93,15 +96,15 @@ export interface ReplacedValues {
  */
 export async function replaceValues(
   file: string,
-  { isFile, converted, text }: ImportedRelease,
+  { isValuesFile, convertedFromDistro, valuesFileText }: ImportedRelease,
   values: JsonObject,
   options: ImportOptions,
 ): Promise<ReplacedValues> {
-  const rewritten = isFile ? null : await rewriteValues(file, values, options)
+  const rewritten = isValuesFile ? null : await rewriteValues(file, values, options)
   if (rewritten !== null) return { text: rewritten, isExact: true }
   // Values that were converted from before 0.20 have no `text`, so the original file is patched.
-  const baseText = converted === null ? (text ?? '') : file
-  return { text: patchValuesText(baseText, values), isExact: isFile }
+  const baseText = convertedFromDistro === null ? (valuesFileText ?? '') : file
+  return { text: patchValuesText(baseText, values), isExact: isValuesFile }
 }
 
 const countExpandableChars = (text: string): number => text.match(/[$`\\]|%\{/g)?.length ?? 0
@@ -136,7 +139,7 @@ interface RewriteRequest {
   /** The chart version, `0.36.1`; null if it stays. */
   readonly version: string | null
   /** Objects of other files, from which the file takes values. */
-  readonly around?: readonly JsonObject[]
+  readonly objectsFromOtherFiles?: readonly JsonObject[]
 }
 
 export interface RewrittenFile {
@@ -154,19 +157,20 @@ export interface RewrittenFile {
  */
 export async function rewriteFile(
   file: string,
-  { release, values, version, around = [] }: RewriteRequest,
+  { release, values, version, objectsFromOtherFiles = [] }: RewriteRequest,
 ): Promise<RewrittenFile | null> {
   const text = typeof values === 'string' ? values : null
   const reimport = async (candidate: string | null): Promise<ImportedRelease | null> => {
-    const result = candidate === null ? null : await importText(candidate, { release, around })
+    const result = candidate === null ? null : await importText(candidate, { release, objectsFromOtherFiles })
     return result?.ok ? result : null
   }
   const current = await reimport(file)
   const target = typeof values === 'string' ? readValues(values) : { ok: true, values }
-  if (!current || !target.ok || current.converted !== null) return null
+  if (!current || !target.ok || current.convertedFromDistro !== null) return null
 
-  const hasSameValues = equals(current.values, target.values)
-  const hasSameText = current.text === null || text === null || current.text.trim() === text.trim()
+  const hasSameValues = isSameJson(current.values, target.values)
+  const hasSameText =
+    current.valuesFileText === null || text === null || current.valuesFileText.trim() === text.trim()
   const updatedFile =
     hasSameValues && hasSameText ? null : await updateValues(file, current, text, target.values, reimport)
   const fileWithValues = updatedFile ?? file
@@ -177,12 +181,14 @@ export async function rewriteFile(
   const minor = version?.split('.', 2).join('.')
   const hasVersion =
     version === null ||
-    (current.version === null ? current.chart?.minor === minor : current.version === version)
+    (current.exactChartVersion === null
+      ? current.declaredChart?.minor === minor
+      : current.exactChartVersion === version)
   const expectedValues = updatedFile ? target.values : current.values
   let fileWithVersion = hasVersion ? fileWithValues : null
   for (const candidate of hasVersion ? [] : generateVersionEdits(fileWithValues, version)) {
     const reimported = await reimport(candidate)
-    if (reimported?.version !== version || !equals(reimported.values, expectedValues)) continue
+    if (reimported?.exactChartVersion !== version || !isSameJson(reimported.values, expectedValues)) continue
     fileWithVersion = candidate
     break
   }
@@ -208,14 +214,14 @@ async function updateValues(
   reimport: (candidateText: string | null) => Promise<ImportedRelease | null>,
 ): Promise<string | null> {
   const withReplacedText =
-    current.text !== null && current.origin && text !== null && text.trim() !== ''
-      ? replaceValuesText(file, current.origin, text)
+    current.valuesFileText !== null && current.valuesOrigin && text !== null && text.trim() !== ''
+      ? replaceValuesText(file, current.valuesOrigin, text)
       : null
   for (const candidate of [withReplacedText, patchChangedValues(file, current, values)])
     if (
       candidate !== null &&
       !mayBeExpanded(file, candidate) &&
-      equals((await reimport(candidate))?.values, values)
+      isSameJson((await reimport(candidate))?.values, values)
     )
       return candidate
   return null

@@ -65,7 +65,7 @@ test('the output of "helm list" has releases, but no values', async () => {
   ])
   expect(await importText(text)).toMatchObject({ reason: 'several', options: ['team/a', 'team/c'] })
   expect(await importText(text, { release: 'c' })).toMatchObject({
-    version: '0.30.2',
+    exactChartVersion: '0.30.2',
     release: { name: 'c', namespace: 'team' },
     values: {},
     notes: expect.arrayContaining([

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import type { JsonObject } from '../../text/json.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import { parseInstallCommand } from './command.ts'
@@ -13,9 +13,9 @@ import {
 } from './command-release.ts'
 import type { FoundRelease } from './found-release.ts'
 import { detectOtherLanguage } from './other-language.ts'
-import { createImportFailure, type ImportFailure, type ImportNote, noteSkipped } from './result.ts'
+import { createImportFailure, type ImportFailure, type ImportNote, createNotIncludedNote } from './result.ts'
 import { findShellCommands } from './shell.ts'
-import { expandShellVariables, type ShellVariables } from './shell-words.ts'
+import { expandShellVariables, type ShellVariableLookup } from './shell-words.ts'
 import { readTemplatedValues } from './templates.ts'
 import { createValuesRelease } from './values-file.ts'
 import { detectValuesFormat } from './values-format.ts'
@@ -32,7 +32,7 @@ import { type WrittenFile, findWrittenFiles } from './written-files.ts'
  */
 export function readScript(
   text: string,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   isYaml: boolean,
 ): { readonly ok: true; readonly releases: readonly FoundRelease[] } | ImportFailure {
   const script = readCommands(text, (file) => detectFileFormat(file, tree), isYaml)
@@ -42,7 +42,7 @@ export function readScript(
     return {
       ok: true,
       releases: vclusterFiles.map((file) =>
-        buildFileRelease(file, { text, line: 0 }, vclusterFiles.length > 1),
+        buildFileRelease(file, { text, linesBefore: 0 }, vclusterFiles.length > 1),
       ),
     }
   // A guide often shows the same command with and without its values file.
@@ -105,12 +105,12 @@ const isPipedToKubectl = ({ lastLine }: FoundCommand, lines: readonly string[]):
   /\|[\s\\]*kubectl\b.{0,200}\b(?:apply|create)\b/.test(lines.slice(lastLine, lastLine + 2).join(' '))
 
 function mergeWithPreviousRelease(previous: FoundRelease, next: FoundRelease): FoundRelease {
-  if (!previous.sources || !next.sources) return next
-  const files = previous.sources.layers.filter((layer) => 'file' in layer)
+  if (!previous.unmergedInputs || !next.unmergedInputs) return next
+  const files = previous.unmergedInputs.layers.filter((layer) => 'file' in layer)
   return {
     ...next,
     notes: [...new Set([...previous.notes, ...next.notes])],
-    sources: { ...next.sources, layers: [...files, ...next.sources.layers] },
+    unmergedInputs: { ...next.unmergedInputs, layers: [...files, ...next.unmergedInputs.layers] },
   }
 }
 
@@ -133,7 +133,7 @@ function readCommands(
   // 1. Find the files that the text writes. Their format is `present` if they have current vCluster values.
   const getLineVariables = trackScriptVariables(text)
   const files = findWrittenFiles(text, getLineVariables)
-  const document = { text, line: 0 }
+  const document = { text, linesBefore: 0 }
   const formats = new Map(files.map((file) => [file, detectFormat(file)]))
   // Values of another chart may resemble those before 0.20.
   const vclusterFiles = files.filter((file) => formats.get(file) === 'present' && !file.isEchoed)
@@ -191,7 +191,10 @@ const maxCommands = 1000
 const getReleaseKey = ({ release }: Pick<FoundCommand, 'release'>): string =>
   `${release.namespace ?? ''}/${release.name ?? ''}`
 
-function detectFileFormat({ text }: WrittenFile, tree: Lifetimes): ReturnType<typeof detectValuesFormat> {
+function detectFileFormat(
+  { text }: WrittenFile,
+  tree: KnownSettingsTree,
+): ReturnType<typeof detectValuesFormat> {
   const parsed = readTemplatedValues(text)
   return parsed.ok ? detectValuesFormat(parsed.values, tree) : 'foreign'
 }
@@ -215,7 +218,7 @@ const collectLineNumbers = (files: readonly WrittenFile[]): ReadonlySet<number> 
  */
 function findDownloadedCliVersion(
   text: string,
-  getLineVariables: (line: number) => ShellVariables,
+  getLineVariables: (line: number) => ShellVariableLookup,
 ): string | null {
   const versions = text.split('\n').flatMap((line, index) => {
     const versionText = /loft-sh\/vcluster\/releases\/download\/([^/\n]+)\//.exec(line)?.[1]
@@ -226,13 +229,15 @@ function findDownloadedCliVersion(
 }
 
 const noteUnusedFile = ({ line }: WrittenFile): ImportNote =>
-  noteSkipped(t`The values in line ${line + 1} are not read, because no command in this text installs them.`)
+  createNotIncludedNote(
+    t`The values in line ${line + 1} are not read, because no command in this text installs them.`,
+  )
 
 function buildFileRelease(file: WrittenFile, document: SourceDocument, needsOwnTitle: boolean): FoundRelease {
   const parsed = readTemplatedValues(file.text)
   const release = createValuesRelease(document, parsed.ok ? parsed.values : {}, {
     valuesText: parsed.text,
-    origin: getWrittenFileOrigin({ ...file, text: parsed.text }),
+    valuesOrigin: getWrittenFileOrigin({ ...file, text: parsed.text }),
   })
   return needsOwnTitle ? { ...release, title: file.name ?? t`block in line ${file.line + 1}` } : release
 }

@@ -4,10 +4,10 @@ import { isPlaceholder } from '../../text/values/placeholders.ts'
 import { formatPath } from '../../text/values/tree.ts'
 import {
   applySetAssignment,
-  type Assignment,
+  type SetAssignment,
   parseSetOption,
-  type SetKind,
-  setKinds,
+  type SetOptionKind,
+  setOptionKindsInHelmOrder,
   type SetOption,
 } from './helm-set.ts'
 import type { ImportNote } from './result.ts'
@@ -24,7 +24,7 @@ const escapeSetValue = (value: string): string => value.replaceAll(/[\\,{}]/g, S
  * Builds the option `name=value` without escaping, as most tools do. Only a placeholder is escaped, because
  * its commas are not separators.
  */
-export function buildSetOption(name: string, value: Json, kind: SetKind = 'auto'): SetOption {
+export function buildSetOption(name: string, value: Json, kind: SetOptionKind = 'auto'): SetOption {
   const text = stringifyValue(value)
   return { kind, text: `${name}=${isPlaceholder(text) && kind !== 'literal' ? escapeSetValue(text) : text}` }
 }
@@ -43,7 +43,9 @@ export const buildSetFileOption = (name: string, source: string): SetOption => (
 
 /** Helm applies its options by kind, wherever they are on the command line. */
 export const sortSetOptions = <Option extends SetOption>(options: readonly Option[]): readonly Option[] =>
-  options.toSorted((a, b) => setKinds.indexOf(a.kind) - setKinds.indexOf(b.kind))
+  options.toSorted(
+    (a, b) => setOptionKindsInHelmOrder.indexOf(a.kind) - setOptionKindsInHelmOrder.indexOf(b.kind),
+  )
 
 /** Limits the work, because each option copies the maps on its path. No real file has this many. */
 const maxOptions = 500
@@ -68,9 +70,9 @@ export function applySetOptions(
   }
   let result = values
   for (const { kind, text } of options.slice(0, maxOptions)) {
-    const { assignments, problem } = parseSetOption(text, kind)
+    const { assignments, syntaxError } = parseSetOption(text, kind)
     for (const assignment of assignments) {
-      const path = assignment.steps.map(String)
+      const path = assignment.pathSegments.map(String)
       const value = kind === 'file' ? resolveSetFiles(assignment, readFileText, addNote) : assignment.value
       const updated = applySetAssignment(result, { ...assignment, value })
       if (updated) result = updated
@@ -80,10 +82,10 @@ export function applySetOptions(
           t`Helm rejects this setting, because ${formatPath(path.slice(0, -1))} is not a map or list.`,
         )
     }
-    if (problem !== null)
+    if (syntaxError !== null)
       addNote(
         [],
-        t`Helm cannot read the setting ${JSON.stringify(text.slice(0, 80))}: ${problem}. It is left out.`,
+        t`Helm cannot read the setting ${JSON.stringify(text.slice(0, 80))}: ${syntaxError}. It is left out.`,
       )
   }
   if (options.length > maxOptions) addNote([], t`Only the first ${maxOptions} parameters are read.`)
@@ -91,7 +93,7 @@ export function applySetOptions(
 }
 
 function resolveSetFiles(
-  { steps, value }: Assignment,
+  { pathSegments, value }: SetAssignment,
   readFileText: (name: string) => string | null,
   addNote: (path: Path, message: string) => void,
 ): Json {
@@ -100,7 +102,7 @@ function resolveSetFiles(
     if (text !== null) return text
     const source = name.slice(0, 120)
     addNote(
-      steps.map(String),
+      pathSegments.map(String),
       t`This value comes from ${source}, which is not included here. Replace the placeholder with it.`,
     )
     // The placeholder is `${source}`, without the characters that would end it.

@@ -1,7 +1,7 @@
 import {
   expandShellArguments,
   expandShellVariables,
-  type ShellVariables,
+  type ShellVariableLookup,
   readShellWords,
 } from './shell-words.ts'
 import { trackScriptVariables } from './variables.ts'
@@ -58,7 +58,7 @@ const installsUsingVariable = (name: string, body: readonly string[]): boolean =
  * Lists the items of a loop: words, `{1..3}` or `$(seq 3)`. The list is empty if any item is only known when
  * the script runs.
  */
-function listLoopItems(itemsText: string, variables: ShellVariables): readonly string[] {
+function listLoopItems(itemsText: string, variables: ShellVariableLookup): readonly string[] {
   const sequence = /^\$\$?\(seq ([^()]*)\)/.exec(itemsText)?.[1]
   const range =
     sequence === undefined

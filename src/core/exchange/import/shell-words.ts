@@ -5,14 +5,14 @@
 export interface RawWords {
   readonly words: readonly string[]
   /** The word after `<` or `<<<`. */
-  readonly input: string | null
+  readonly stdinWord: string | null
   /** The offset after the last word. */
   readonly end: number
   /**
    * If a line lacks its final backslash but options follow: the offset of the first line that was read
    * anyway.
    */
-  readonly joinedLineOffset: number | null
+  readonly missingBackslashOffset: number | null
 }
 
 /**
@@ -87,7 +87,7 @@ export function readShellWords(text: string, start: number, { isArray = false } 
     if (lineBreakBeforeOption === null) break
     joinedLineOffset ??= position
   }
-  return { words, input, end: position, joinedLineOffset }
+  return { words, stdinWord: input, end: position, missingBackslashOffset: joinedLineOffset }
 }
 
 /** The value of a variable. */
@@ -96,11 +96,11 @@ export interface ShellVariable {
   /** The items, if the variable is an array. */
   readonly words?: readonly string[]
   /** Whether a tool sets it before a shell runs, such as Make or GitHub Actions. */
-  readonly isSetByTool?: boolean
+  readonly isSetBeforeShellRuns?: boolean
 }
 
 /** Looks up a variable among those that are known at one place of a text. */
-export type ShellVariables = (name: string) => ShellVariable | undefined
+export type ShellVariableLookup = (name: string) => ShellVariable | undefined
 
 /** Matches `(text)`, with one level of nesting. */
 const parenthesesSource = /\((?:[^()\n]|\([^()\n]*\))*\)/.source
@@ -129,12 +129,12 @@ const wordPartPattern = new RegExp(
 )
 
 /** Removes the quotes of a word and expands its variables: `"$NAME"-'$a'` becomes `demo-$a`. */
-export const unquoteShellWord = (text: string, findVariable: ShellVariables): string =>
+export const unquoteShellWord = (text: string, findVariable: ShellVariableLookup): string =>
   replaceScriptFolderCommands(text).replaceAll(
     wordPartPattern,
     (_, doubleQuoted?: string, singleQuoted?: string, escapedCharacter?: string, unquoted?: string) => {
       // Template tags are filled in before the shell runs, so single quotes do not protect them.
-      if (singleQuoted !== undefined) return fillTemplateTags(singleQuoted, findVariable)
+      if (singleQuoted !== undefined) return fillCiTemplateVariables(singleQuoted, findVariable)
       if (escapedCharacter !== undefined) return escapedCharacter
       return expandShellVariables(doubleQuoted ?? unquoted ?? '', findVariable)
     },
@@ -147,7 +147,7 @@ const soleVariablePattern = /^"?\$[{(]?(?<name>\w+)(?:\[[@*]\])?[)}]?"?$/
  * Returns the arguments that a word expands to. An array, or a variable without quotes, can expand to
  * several.
  */
-export function expandShellArguments(text: string, findVariable: ShellVariables): readonly string[] {
+export function expandShellArguments(text: string, findVariable: ShellVariableLookup): readonly string[] {
   const name = soleVariablePattern.exec(text)?.groups?.['name']
   const items = name === undefined ? undefined : findVariable(name)?.words
   if (items) return items
@@ -162,10 +162,10 @@ export function expandShellArguments(text: string, findVariable: ShellVariables)
  * Fills in the template variables of GitHub Actions, Ansible, Task and just: `${{ env.NAME }}`, `{{ name }}`,
  * `{{.NAME}}`.
  */
-export const fillTemplateTags = (text: string, findVariable: ShellVariables): string =>
+export const fillCiTemplateVariables = (text: string, findVariable: ShellVariableLookup): string =>
   text.replaceAll(/\$?\{\{ *(?:env\.|variables\.|\.)?([\w-]+) *\}\}/g, (match, name: string) => {
     const variable = findVariable(name)
-    return variable?.isSetByTool ? variable.text : match
+    return variable?.isSetBeforeShellRuns ? variable.text : match
   })
 
 /**
@@ -192,10 +192,10 @@ const expansionPattern = new RegExp(
  */
 export const expandShellVariables = (
   text: string,
-  findVariable: ShellVariables,
+  findVariable: ShellVariableLookup,
   { isFileContent = false } = {},
 ): string =>
-  fillTemplateTags(text, findVariable).replaceAll(
+  fillCiTemplateVariables(text, findVariable).replaceAll(
     expansionPattern,
     (
       match,
@@ -232,9 +232,9 @@ export const createShellPlaceholder = (source: string): string =>
  * Expands the content of `$(…)`, which is a variable in Make and in Azure Pipelines, and a command in a
  * shell.
  */
-function expandSubstitution(content: string, findVariable: ShellVariables): string {
+function expandSubstitution(content: string, findVariable: ShellVariableLookup): string {
   const variable = findVariable(content)
-  const isVariable = variable?.isSetByTool === true || content === content.toUpperCase()
+  const isVariable = variable?.isSetBeforeShellRuns === true || content === content.toUpperCase()
   return variable && isVariable ? variable.text : createShellPlaceholder(content)
 }
 
@@ -243,7 +243,7 @@ const parameterPattern = /^(?<name>\w+)(?:(?<operator>:?[-=?]|##?|%%?)(?<operand
 const quotedTextPattern = /^(?<quote>["'])(?<content>.*)\k<quote>$/
 
 /** Expands the content of `${...}`. Source: POSIX, Shell Command Language, 2.6.2. */
-function expandParameter(expression: string, findVariable: ShellVariables): string {
+function expandParameter(expression: string, findVariable: ShellVariableLookup): string {
   const { name = '', operator, operand = '' } = parameterPattern.exec(expression)?.groups ?? {}
   const value = findVariable(name)?.text
   // `${NAME}` and `${NAME:?message}`.

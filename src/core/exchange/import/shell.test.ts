@@ -5,7 +5,11 @@ const set = '--set telemetry.enabled=false'
 const install = 'helm install a loft/vcluster'
 const whole = `${install} --version 0.33.1 ${set}`
 const yaml = 'telemetry:\n  enabled: false'
-const expected = { release: { name: 'a' }, version: '0.33.1', values: { telemetry: { enabled: false } } }
+const expected = {
+  release: { name: 'a' },
+  exactChartVersion: '0.33.1',
+  values: { telemetry: { enabled: false } },
+}
 
 async function messagesOf(text: string): Promise<string> {
   const read = await importText(text)
@@ -69,7 +73,7 @@ describe('a variable', () => {
 
   it('is unknown if branches differ', async () => {
     const text = `if a; then\n  V=0.30.0\nelse\n  V=0.33.1\nfi\n${install} --version $V`
-    expect(await importText(text)).toMatchObject({ ok: true, version: null })
+    expect(await importText(text)).toMatchObject({ ok: true, exactChartVersion: null })
   })
 })
 

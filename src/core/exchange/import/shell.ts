@@ -5,7 +5,7 @@ import {
   expandShellArguments,
   createShellPlaceholder,
   unquoteShellWord,
-  type ShellVariables,
+  type ShellVariableLookup,
   readShellWords,
 } from './shell-words.ts'
 
@@ -46,7 +46,7 @@ const maxPrefixLength = 300
  */
 export function findShellCommands(
   source: string,
-  getLineVariables: (line: number) => ShellVariables,
+  getLineVariables: (line: number) => ShellVariableLookup,
   hasComments: boolean,
 ): readonly ShellCommand[] {
   const text = convertToShellLines(source)
@@ -69,7 +69,7 @@ export function findShellCommands(
     const argumentsStart = index + programText.length
     const enclosingString =
       prefix.quote === null ? null : readRestOfString(text, argumentsStart, prefix.quote)
-    const { words, input, end, joinedLineOffset } =
+    const { words, stdinWord, end, missingBackslashOffset } =
       enclosingString === null ? readShellWords(text, argumentsStart) : readShellWords(enclosingString, 0)
     consumedOffset = enclosingString === null ? end : argumentsStart + end
     const variables = getLineVariables(line)
@@ -90,13 +90,15 @@ export function findShellCommands(
         ),
       ],
       input:
-        input === null ? piped && findPrintedSource(piped, variables) : resolveInputName(input, variables),
+        stdinWord === null
+          ? piped && findPrintedSource(piped, variables)
+          : resolveInputName(stdinWord, variables),
       line,
       lastLine: findLineIndex(lineStarts, consumedOffset),
       joinedLine:
-        joinedLineOffset === null || enclosingString !== null
+        missingBackslashOffset === null || enclosingString !== null
           ? null
-          : findLineIndex(lineStarts, joinedLineOffset),
+          : findLineIndex(lineStarts, missingBackslashOffset),
       hasHash: prefix.hasHash,
     })
   }
@@ -119,21 +121,21 @@ function readRestOfString(text: string, offset: number, quote: string): string {
  * Returns the name of the file that a word stands for. A variable with several lines is itself the file, so
  * it keeps its name, `${NAME}`.
  */
-function resolveInputName(word: string, variables: ShellVariables): string {
+function resolveInputName(word: string, variables: ShellVariableLookup): string {
   const name = unquoteShellWord(word, variables)
   return name.includes('\n') ? unquoteShellWord(word, () => undefined) : name
 }
 
 /** Returns the file or variable that a command prints, or null if the printed text is part of the command. */
-function findPrintedSource(command: string, variables: ShellVariables): string | null {
+function findPrintedSource(command: string, variables: ShellVariableLookup): string | null {
   if (command.includes('<<')) return null
-  const { words, input } = readShellWords(command, 0)
+  const { words, stdinWord } = readShellWords(command, 0)
   // Drop list dashes and prompts.
   const [first = '', ...rest] = words.filter((word) => !/^[-$>]$/.test(word))
   const last = rest.at(-1) ?? ''
   if (/^@?(?:echo|printf)$/.test(first))
     // Only a variable, as in `echo "$VALUES"`, names a source.
     return /^"?\$\{?\w+\}?"?$/.test(last) ? resolveInputName(last, variables) : null
-  const file = input ?? (first === 'cat' && rest.length === 1 ? last : null)
+  const file = stdinWord ?? (first === 'cat' && rest.length === 1 ? last : null)
   return file === null ? createShellPlaceholder(command) : unquoteShellWord(file, variables)
 }

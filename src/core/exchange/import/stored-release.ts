@@ -4,12 +4,12 @@ import { t } from '../../../i18n/index.ts'
 import { decodeBase64Bytes, decodeBase64, decodeUtf8 } from '../../text/go/encodings.ts'
 import { type JsonObject, isObject, type Json, parseJson } from '../../text/json.ts'
 import { inputLimits } from '../../text/values/limits.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { countNodes, readValues, getYamlErrorReason } from '../../text/values/yaml.ts'
-import { type FoundRelease, toReleaseName, readNonEmptyText } from './found-release.ts'
+import { type FoundRelease, toNameAndNamespace, readNonEmptyText } from './found-release.ts'
 import { describeHelmRecord } from './helm-facts.ts'
-import { readDataKey } from './references.ts'
-import { buildRelease, type ReleaseReader, reportUnreadableObject } from './value-layers.ts'
+import { readDecodedDataKey } from './references.ts'
+import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
 
 // Reads a release from the objects that an installation leaves in the host cluster: vCluster's config Secret
 // and Helm's release Secret. A reader returns null for other objects.
@@ -22,22 +22,22 @@ export const configSecretReader: ReleaseReader = (placedObject) => {
   const { object } = placedObject
   const secret = readNonEmptyText(object, ['metadata', 'name'])
   if (object['kind'] !== 'Secret' || !secret?.startsWith('vc-config-')) return null
-  const config = readDataKey(object, 'config.yaml')
+  const config = readDecodedDataKey(object, 'config.yaml')
   if (config === null)
-    return reportUnreadableObject(placedObject, t`Secret ${secret} has no readable config.yaml.`)
+    return createUnreadableObjectFailure(placedObject, t`Secret ${secret} has no readable config.yaml.`)
   const parsed = readValues(config)
   if (!parsed.ok)
-    return reportUnreadableObject(
+    return createUnreadableObjectFailure(
       placedObject,
       t`The config.yaml in Secret ${secret}: ${getYamlErrorReason(parsed)}`,
     )
   return buildRelease(placedObject, {
-    layers: { mainValues: { computed: parsed.values } },
+    layers: { mainValuesSource: { decodedValues: parsed.values } },
     kind: 'config-secret',
     title: t`Config Secret ${secret}`,
-    hasDefaults: true,
+    includesChartDefaults: true,
     chart: { ...readChartLabel(object), versionSource: t`the chart label of Secret ${secret}` },
-    release: toReleaseName(
+    release: toNameAndNamespace(
       secret.slice('vc-config-'.length),
       readNonEmptyText(object, ['metadata', 'namespace']),
     ),
@@ -56,11 +56,11 @@ function detectInstaller(object: JsonObject): Pick<FoundRelease, 'installer'> {
     readNonEmptyText(object, ['metadata', 'labels', `helm.toolkit.fluxcd.io/${key}`])
   if (readFluxLabel('name') !== null)
     return {
-      installer: { tool: 'flux', ...toReleaseName(readFluxLabel('name'), readFluxLabel('namespace')) },
+      installer: { tool: 'flux', ...toNameAndNamespace(readFluxLabel('name'), readFluxLabel('namespace')) },
     }
   const trackingId = readNonEmptyText(object, ['metadata', 'annotations', 'argocd.argoproj.io/tracking-id'])
   const [, namespace = 'argocd', name = null] = /^(?:([^_:]+)_)?([^_:]+):/.exec(trackingId ?? '') ?? []
-  return name === null ? {} : { installer: { tool: 'argo-cd', ...toReleaseName(name, namespace) } }
+  return name === null ? {} : { installer: { tool: 'argo-cd', ...toNameAndNamespace(name, namespace) } }
 }
 
 /**
@@ -117,12 +117,12 @@ export const helmReleaseSecretReader: ReleaseReader = (placedObject) => {
   )
   const config = isObject(record) ? (record['config'] ?? null) : null
   if (!isObject(record) || countNodes(config, inputLimits.depth) > inputLimits.expandedValues)
-    return reportUnreadableObject(placedObject, t`The release in ${name} cannot be read.`)
+    return createUnreadableObjectFailure(placedObject, t`The release in ${name} cannot be read.`)
   const releaseName = readNonEmptyText(record, ['name']) ?? ''
-  const revision = get(record, ['version'])
+  const revision = getAtPath(record, ['version'])
   return buildRelease(placedObject, {
     ...describeHelmRecord(record),
-    layers: { mainValues: { computed: isObject(config) ? config : {} } },
+    layers: { mainValuesSource: { decodedValues: isObject(config) ? config : {} } },
     kind: 'helm-release',
     title:
       typeof revision === 'number'

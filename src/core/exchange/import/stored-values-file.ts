@@ -1,7 +1,7 @@
 import type { JsonObject } from '../../text/json.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { readNonEmptyText } from './found-release.ts'
-import { readDataKey } from './references.ts'
+import { readDecodedDataKey } from './references.ts'
 import { buildRelease, type ReleaseReader } from './value-layers.ts'
 
 /** Reads a values file that is stored in a ConfigMap or Secret. Returns null for other objects. */
@@ -24,16 +24,16 @@ export const storedValuesFileReader: ReleaseReader = (placedObject) => {
   if (!isBase64)
     return buildRelease(placedObject, {
       ...description,
-      layers: { mainValues: { path: [dataField, fileName] } },
+      layers: { mainValuesSource: { path: [dataField, fileName] } },
     })
 
-  const decodedText = readDataKey(object, fileName) ?? ''
+  const decodedText = readDecodedDataKey(object, fileName) ?? ''
   const parsed = readValues(decodedText)
   if (!parsed.ok || Object.keys(parsed.values).length === 0) return null
   return buildRelease(placedObject, {
     ...description,
-    layers: { mainValues: { computed: parsed.values } },
-    usedObjects: [object],
+    layers: { mainValuesSource: { decodedValues: parsed.values } },
+    valuesSourceObjects: [object],
   })
 }
 

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { formatPath, get, read } from '../../text/values/tree.ts'
-import { type ImportNote, noteSkipped } from './result.ts'
+import { formatPath, getAtPath, read } from '../../text/values/tree.ts'
+import { type ImportNote, createNotIncludedNote } from './result.ts'
 
 // Detects vCluster values in places where the installer does not read them, so that we can tell the user.
 
@@ -25,14 +25,14 @@ export function noteStrayValues(
 ): readonly ImportNote[] {
   const message = t`This field has no effect here, so it is not read. Values belong in ${formatPath(correctPath)}.`
   return maps.flatMap(([mapPath, expectedFields]) =>
-    Object.entries(read.map(object, mapPath))
+    Object.entries(read.object(object, mapPath))
       .filter(
         ([key, value]) =>
           value !== null &&
           !expectedFields.includes(key) &&
           (vclusterSettingKey.test(key) || valuesFieldName.test(key)),
       )
-      .map(([key]) => noteSkipped(message, [...mapPath, key])),
+      .map(([key]) => createNotIncludedNote(message, [...mapPath, key])),
   )
 }
 
@@ -60,7 +60,8 @@ export function findNestedSettingsPath(value: Json, mapPath: Path = []): Path | 
     ['sync', 'fromHost'],
     ['exportKubeConfig'],
   ]
-  if (mapPath.length > 0 && typicalSettings.some((path) => get(value, path) !== undefined)) return mapPath
+  if (mapPath.length > 0 && typicalSettings.some((path) => getAtPath(value, path) !== undefined))
+    return mapPath
   for (const [key, item] of Object.entries(value)) {
     const nestedPath = findNestedSettingsPath(item, [...mapPath, key])
     if (nestedPath) return nestedPath

@@ -8,17 +8,27 @@ export function summary(result: ImportResult): object {
     const { reason, line, column } = result
     return { reason, line, column, ...('options' in result && { options: result.options }) }
   }
-  const { kind, values, text, chart, target, fits, release, converted, notes } = result
-  const byAge = fits.toSorted(compareMinors)
+  const {
+    kind,
+    values,
+    valuesFileText,
+    declaredChart,
+    targetMinor,
+    compatibleMinors,
+    release,
+    convertedFromDistro,
+    notes,
+  } = result
+  const byAge = compatibleMinors.toSorted(compareMinors)
   return {
     kind,
     values,
-    text,
-    chart: chart?.minor ?? null,
-    target,
-    fits: fits.length === 0 ? null : `${byAge.at(0)} to ${byAge.at(-1)}`,
+    text: valuesFileText,
+    chart: declaredChart?.minor ?? null,
+    target: targetMinor,
+    fits: compatibleMinors.length === 0 ? null : `${byAge.at(0)} to ${byAge.at(-1)}`,
     release,
-    converted,
+    converted: convertedFromDistro,
     notes: notes.map((note) => `${note.kind} ${formatPath(note.path)}`.trim()),
   }
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
 import { splitLinesCached, type TextOrigin } from './embedded-text.ts'
-import { type ImportNote, noteChanged, noteMissingValues } from './result.ts'
+import { type ImportNote, createCautionNote, createMissingValuesNote } from './result.ts'
 import { quoteTemplates } from './templates.ts'
 
 // Values can be a template of another tool (Go templates, Jinja, Terraform, ERB). We read them with the
@@ -20,7 +20,9 @@ const maxInsertionNotes = 5
  * Returns notes about the conditions, loops and inserted texts within the values, which only the template's
  * tool can evaluate.
  */
-export function noteTemplateActions(origin: Pick<TextOrigin, 'text' | 'at'> | null): readonly ImportNote[] {
+export function noteTemplateActions(
+  origin: Pick<TextOrigin, 'text' | 'valuesPath'> | null,
+): readonly ImportNote[] {
   if (!origin || !/\{\{|\{%|%\{|<%|\$\{/.test(origin.text)) return []
   const actions = getValuesLines(origin).flatMap(
     (line) => commentedAction.exec(line)?.[1]?.slice(0, 120) ?? [],
@@ -32,12 +34,12 @@ export function noteTemplateActions(origin: Pick<TextOrigin, 'text' | 'at'> | nu
     .slice(0, maxInsertionNotes)
   return [
     ...conditions.map((actionText) =>
-      noteChanged(
+      createCautionNote(
         t`Conditions and loops of the template, such as ${actionText}, are not evaluated. The settings of all branches are read.`,
       ),
     ),
     ...insertions.map((actionText) =>
-      noteMissingValues(t`The template inserts ${actionText}. These values are not in this file.`),
+      createMissingValuesNote(t`The template inserts ${actionText}. These values are not in this file.`),
     ),
   ]
 }
@@ -45,7 +47,7 @@ export function noteTemplateActions(origin: Pick<TextOrigin, 'text' | 'at'> | nu
 /**
  * Returns the lines of the values, which are at `valuesPath` in the text, with the comments that follow them.
  */
-function getValuesLines({ text, at: valuesPath }: Pick<TextOrigin, 'text' | 'at'>): readonly string[] {
+function getValuesLines({ text, valuesPath }: Pick<TextOrigin, 'text' | 'valuesPath'>): readonly string[] {
   // Comment out the actions, which is still needed for Terraform and scripts. Lines that are already
   // commented out stay.
   const quotedLines = splitLinesCached(quoteTemplates(text))

@@ -1,12 +1,12 @@
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../text/values/positions.ts'
-import type { LineSpan, LoopState } from './found-release.ts'
+import type { LineSpan, TerraformLoopState } from './found-release.ts'
 import { evaluateHcl } from './hcl-evaluate.ts'
 import { parseHclBody, blankHclBlockComments } from './hcl.ts'
 import {
   fillTerraformVariables,
-  fillTerraformValuesList,
-  collectTerraformDefaults,
+  resolveWholeValueReferences,
+  collectVariablesAndLocals,
 } from './terraform-defaults.ts'
 import { expandBlockInstances, createTerraformScope } from './terraform-each.ts'
 
@@ -21,7 +21,7 @@ export interface ModuleCall extends LineSpan {
    * items are unknown.
    */
   readonly inputs: JsonObject
-  readonly loop: LoopState
+  readonly loop: TerraformLoopState
 }
 
 /** Matches `module "name" {`, or Terragrunt's `inputs = {` (captured). */
@@ -42,7 +42,7 @@ export function findModuleCalls(
   const matches = [...blankHclBlockComments(text).matchAll(moduleCallHeader)]
   if (matches.length === 0) return []
   const { lineStarts } = indexTextPositions(text)
-  const defaults = collectTerraformDefaults(text, path, otherFiles)
+  const defaults = collectVariablesAndLocals(text, path, otherFiles)
   const fillStrings = (value: Json): Json => {
     if (Array.isArray(value)) return (value as readonly Json[]).map(fillStrings)
     if (typeof value !== 'string') return value
@@ -62,16 +62,22 @@ export function findModuleCalls(
     if (!block || !/^(?:\.|\$\{get_repo_root\(\)\})/.test(source)) return []
     const [line, lastLine] = [findLineIndex(lineStarts, index), findLineIndex(lineStarts, block.end)]
     // `fillItem` fills in the expressions that depend on the loop's item, such as `each.key`.
-    return expandBlockInstances(block.body, () => scope).map(({ loop, each, fill: fillItem }) => {
+    return expandBlockInstances(block.body, () => scope).map(({ loopState, loopItem, fill: fillItem }) => {
       const inputs = Object.entries(block.body.attributes).map(([key, rawValue]): [string, Json] => {
         const value = fillItem(rawValue)
         const evaluated =
           typeof value === 'string' && !value.includes('\n') ? evaluateHcl(value, scope) : value
         // The empty set would collect the names of the variables used, which are not needed here.
-        const resolved = fillTerraformValuesList(evaluated, () => defaults)
+        const resolved = resolveWholeValueReferences(evaluated, () => defaults)
         return [key, isObject(resolved) ? resolved : fillStrings(resolved)]
       })
-      return { source, inputs: { ...Object.fromEntries(inputs), for_each: each }, loop, line, lastLine }
+      return {
+        source,
+        inputs: { ...Object.fromEntries(inputs), for_each: loopItem },
+        loop: loopState,
+        firstLine: line,
+        lastLine,
+      }
     })
   })
 }

@@ -1,6 +1,6 @@
 import { expect, it, test } from 'vitest'
 import { importText } from './import-text.ts'
-import { createFileObject } from './references.ts'
+import { wrapFileAsPseudoObject } from './references.ts'
 
 const main = `
 resource "helm_release" "a" {
@@ -20,26 +20,28 @@ variable "chart_version" {
 }
 `
 const around = [
-  createFileObject('live/main.tf', main),
-  createFileObject('live/variables.tf', variables),
-  createFileObject('test/variables.tf', variables.replace('0.30.1', '0.31.0')),
+  wrapFileAsPseudoObject('live/main.tf', main),
+  wrapFileAsPseudoObject('live/variables.tf', variables),
+  wrapFileAsPseudoObject('test/variables.tf', variables.replace('0.30.1', '0.31.0')),
 ]
 
 it('uses the defaults in the same folder', async () => {
-  const read = await importText(main, { path: './live/main.tf', around })
-  expect(read).toMatchObject({ version: '0.30.1', release: { name: 'blue-vcluster' } })
+  const read = await importText(main, { path: './live/main.tf', objectsFromOtherFiles: around })
+  expect(read).toMatchObject({ exactChartVersion: '0.30.1', release: { name: 'blue-vcluster' } })
   expect(read.ok && read.notes.map(({ message }) => message).join()).toContain('var.chart_version')
 })
 
 test.each(['terraform.tfvars', 'live.auto.tfvars'])('prefers the values in %s', async (name) => {
-  const own = createFileObject(`live/${name}`, 'chart_version = "0.32.1"\n')
-  expect(await importText(main, { path: 'live/main.tf', around: [...around, own] })).toMatchObject({
-    version: '0.32.1',
+  const own = wrapFileAsPseudoObject(`live/${name}`, 'chart_version = "0.32.1"\n')
+  expect(
+    await importText(main, { path: 'live/main.tf', objectsFromOtherFiles: [...around, own] }),
+  ).toMatchObject({
+    exactChartVersion: '0.32.1',
   })
 })
 
 it('does not call an unknown chart from the repository of vCluster another one', async () => {
-  expect(await importText(main)).toMatchObject({ ok: true, version: null })
+  expect(await importText(main)).toMatchObject({ ok: true, exactChartVersion: null })
 })
 
 it('does not take an unknown chart from elsewhere for vCluster', async () => {

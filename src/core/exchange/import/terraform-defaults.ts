@@ -9,7 +9,7 @@ import { listSiblingFiles } from './references.ts'
  * The variables and locals that have a fixed value, by the name with which expressions refer to them:
  * `var.chart`, `local.version`. If the type of `var.teams` is a set, there is also the key `set.var.teams`.
  */
-export type TerraformDefaults = ReadonlyMap<string, Json>
+export type TerraformValuesByName = ReadonlyMap<string, Json>
 
 /** Matches `variable "name" {` or `locals {`. */
 const declarationHeader = /^[ \t]*(?:variable[ \t]+"(?<variableName>[^"\n]+)"|locals)[ \t]*\{/gm
@@ -17,7 +17,7 @@ const declarationHeader = /^[ \t]*(?:variable[ \t]+"(?<variableName>[^"\n]+)"|lo
 const soleReferencePattern = /^\$\{(?<name>(?:var|local)\.[\w-]+)\}$/
 
 /** Reads the default values of variables, and the locals of a Terraform file. */
-function readVariablesAndLocals(text: string): TerraformDefaults {
+function readVariablesAndLocals(text: string): TerraformValuesByName {
   const valuesByName = new Map<string, Json>()
   for (const header of text.matchAll(declarationHeader)) {
     const bodyStart = header.index + header[0].length
@@ -35,7 +35,7 @@ function readVariablesAndLocals(text: string): TerraformDefaults {
 }
 
 /** Reads the values of variables in a `.tfvars` file. */
-const readTfvars = (text: string): TerraformDefaults =>
+const readTfvars = (text: string): TerraformValuesByName =>
   new Map(
     // The parser reads the body of a block, so it needs a closing brace.
     Object.entries(parseHclBody(`${text}\n}`, 0)?.body.attributes ?? {}).map(([key, value]) => [
@@ -45,7 +45,7 @@ const readTfvars = (text: string): TerraformDefaults =>
   )
 
 /** Each file is read once for all others in its folder. */
-const cache = new WeakMap<JsonObject, TerraformDefaults>()
+const cache = new WeakMap<JsonObject, TerraformValuesByName>()
 
 /**
  * Returns the variables and locals of a Terraform text, from itself and the files next to it.
@@ -53,17 +53,17 @@ const cache = new WeakMap<JsonObject, TerraformDefaults>()
  * `inputs` of a module call override all. Source:
  * developer.hashicorp.com/terraform/language/values/variables.
  */
-export function collectTerraformDefaults(
+export function collectVariablesAndLocals(
   text: string,
   path: string | undefined,
   otherFiles: readonly JsonObject[],
   inputs: JsonObject = {},
-): TerraformDefaults {
+): TerraformValuesByName {
   const siblings = path === undefined ? [] : listSiblingFiles(otherFiles, path)
   const readSiblings = (
     namePattern: RegExp,
     reader: typeof readVariablesAndLocals,
-  ): readonly TerraformDefaults[] =>
+  ): readonly TerraformValuesByName[] =>
     siblings
       .filter((file) => namePattern.test(file.name))
       .toSorted((a, b) => (a.name < b.name ? -1 : 1))
@@ -86,7 +86,7 @@ export function collectTerraformDefaults(
  * Reads the `.tfvars` file next to a file, whatever its name. The result is empty unless there is exactly
  * one.
  */
-export function readOnlyTfvarsFile(path: string, otherFiles: readonly JsonObject[]): TerraformDefaults {
+export function readSoleTfvarsFile(path: string, otherFiles: readonly JsonObject[]): TerraformValuesByName {
   const [file, other] = listSiblingFiles(otherFiles, path).filter(({ name }) => name.endsWith('.tfvars'))
   return file && !other ? readTfvars(file.text) : new Map()
 }
@@ -97,9 +97,9 @@ export function readOnlyTfvarsFile(path: string, otherFiles: readonly JsonObject
  * file keeps them.
  * @param usedNames receives the names of the variables that were filled in
  */
-export function fillTerraformValuesList(
+export function resolveWholeValueReferences(
   expression: Json,
-  getKnownValues: () => TerraformDefaults,
+  getKnownValues: () => TerraformValuesByName,
   usedNames = new Set<string>(),
 ): Json {
   const resolve = (value: Json): Json => {
@@ -124,7 +124,7 @@ const maxSubstitutionRounds = 3
  */
 export function fillTerraformVariables(
   text: string,
-  defaults: TerraformDefaults,
+  defaults: TerraformValuesByName,
 ): { readonly text: string; readonly names: readonly string[] } {
   const names: string[] = []
   let filled = text

@@ -1,8 +1,8 @@
 import type { Json, JsonObject } from '../../text/json.ts'
-import type { LoopState } from './found-release.ts'
+import type { TerraformLoopState } from './found-release.ts'
 import { evaluateHcl, type HclScope, extendHclScope } from './hcl-evaluate.ts'
 import { listHclEntries, toHclSet, type HclValue } from './hcl-functions.ts'
-import { readOnlyTfvarsFile, type TerraformDefaults } from './terraform-defaults.ts'
+import { readSoleTfvarsFile, type TerraformValuesByName } from './terraform-defaults.ts'
 
 // Expands a Terraform block with `for_each` or `count` into its instances.
 
@@ -14,9 +14,9 @@ const maxWork = 5_000_000
 const maxDepth = 10
 
 interface BlockInstance {
-  readonly loop: LoopState
+  readonly loopState: TerraformLoopState
   /** The item of this instance, or the loop's expression if its items are unknown. */
-  readonly each: Json
+  readonly loopItem: Json
   /** Fills in the expressions that depend on the item. */
   readonly fill: (value: Json) => Json
 }
@@ -29,11 +29,11 @@ const isEmpty = (value: HclValue): boolean =>
  * an empty one, would install nothing, so it is taken from the folder's only `.tfvars` file.
  */
 export function createTerraformScope(
-  defaults: TerraformDefaults,
+  defaults: TerraformValuesByName,
   path: string,
   otherFiles: readonly JsonObject[],
 ): HclScope {
-  const tfvarsValues = readOnlyTfvarsFile(path, otherFiles)
+  const tfvarsValues = readSoleTfvarsFile(path, otherFiles)
   const cache = new Map<string, HclValue>()
   let depth = 0
   const scope: HclScope = {
@@ -66,8 +66,8 @@ export function expandBlockInstances(
 ): readonly BlockInstance[] {
   const { for_each: each, count } = body.attributes
   const loopExpression = each ?? count ?? null
-  const singleInstance = (loop: LoopState): readonly BlockInstance[] => [
-    { loop, each: loop === 'unknown' ? loopExpression : null, fill: (value) => value },
+  const singleInstance = (loop: TerraformLoopState): readonly BlockInstance[] => [
+    { loopState: loop, loopItem: loop === 'unknown' ? loopExpression : null, fill: (value) => value },
   ]
   if (loopExpression === null) return singleInstance('none')
   const scope = getScope()
@@ -78,8 +78,8 @@ export function expandBlockInstances(
   // `count = 1` is only a switch, unless the block uses the index.
   if (value === 1 && !JSON.stringify(body).includes('count.index')) return singleInstance('none')
   return items.map((item) => ({
-    loop: 'item',
-    each: item,
+    loopState: 'item',
+    loopItem: item,
     fill: (expression) => evaluateHcl(expression, extendHclScope(scope, item), /\b(?:each|count)\./),
   }))
 }

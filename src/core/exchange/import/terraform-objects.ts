@@ -1,10 +1,10 @@
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import type { FoundRelease } from './found-release.ts'
 import { type Body, parseHclBody, blankHclBlockComments } from './hcl.ts'
 import { findReleasesInObjects } from './object-releases.ts'
 import type { ImportOptions } from './result.ts'
-import { fillTerraformValuesList, type TerraformDefaults } from './terraform-defaults.ts'
+import { resolveWholeValueReferences, type TerraformValuesByName } from './terraform-defaults.ts'
 
 const resourceHeader =
   /^[ \t]*resource[ \t]+"(kubernetes_manifest|loft_virtual_cluster(?:_instance|_template)?)"[ \t]+"[^"\n]*"[ \t]*\{/gm
@@ -16,11 +16,11 @@ const resourceHeader =
  */
 export function findTerraformObjectReleases(
   text: string,
-  { around: otherObjects }: Pick<ImportOptions, 'around'>,
-  getDefaults: () => TerraformDefaults,
+  { objectsFromOtherFiles: otherObjects }: Pick<ImportOptions, 'objectsFromOtherFiles'>,
+  getDefaults: () => TerraformValuesByName,
 ): readonly FoundRelease[] {
   if (!text.includes('resource')) return []
-  const document = { text, line: 0 }
+  const document = { text, linesBefore: 0 }
   const objects: JsonObject[] = []
   let consumedOffset = 0
   for (const { index, 0: header, 1: type = '' } of blankHclBlockComments(text).matchAll(resourceHeader)) {
@@ -31,17 +31,17 @@ export function findTerraformObjectReleases(
     const object = toKubernetesObject(type, block.body, getDefaults)
     if (isObject(object)) objects.push(object)
   }
-  const placedObjects = objects.map((object) => ({ object, path: [], document, root: object }))
+  const placedObjects = objects.map((object) => ({ object, path: [], document, documentValue: object }))
   // The text is not YAML, so the values have no place in it.
   return findReleasesInObjects(placedObjects, otherObjects).flatMap((result) =>
-    result.ok ? [{ ...result, valuesText: null, origin: null }] : [],
+    result.ok ? [{ ...result, valuesText: null, valuesOrigin: null }] : [],
   )
 }
 
 function toKubernetesObject(
   type: string,
   body: Body,
-  getDefaults: () => TerraformDefaults,
+  getDefaults: () => TerraformValuesByName,
 ): Json | undefined {
   if (type === 'kubernetes_manifest') return body.attributes['manifest']
   const fields = toObjectFields(body)
@@ -49,10 +49,10 @@ function toKubernetesObject(
   if (type.endsWith('_instance')) return { ...fields, apiVersion, kind: 'VirtualClusterInstance' }
   if (type.endsWith('_template')) return { ...fields, apiVersion, kind: 'VirtualClusterTemplate' }
   // `loft_virtual_cluster` has flat arguments instead of the fields of the object.
-  const getField = (name: string): Json => get(fields, [name]) ?? null
+  const getField = (name: string): Json => getAtPath(fields, [name]) ?? null
   const helmRelease = {
     chart: { name: getField('chartName'), version: getField('chartVersion') },
-    values: fillTerraformValuesList(getField('values'), getDefaults),
+    values: resolveWholeValueReferences(getField('values'), getDefaults),
   }
   return {
     apiVersion,

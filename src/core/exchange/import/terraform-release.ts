@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject, type Path, wrapInList } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject, type Path, toListOfOneOrMany } from '../../text/json.ts'
 import { mergeValuesFiles } from '../../text/values/coalesce.ts'
 import type { Locator } from '../../text/values/locate.ts'
 import { indexTextPositions } from '../../text/values/positions.ts'
@@ -7,17 +7,17 @@ import type { TextOrigin } from './embedded-text.ts'
 import {
   type FoundRelease,
   type LineSpan,
-  notePostRenderer,
-  noteReusedValues,
+  buildPostRendererNote,
+  buildReusedValuesNote,
   readNonEmptyText,
-  toReleaseName,
-  type ValueSources,
+  toNameAndNamespace,
+  type ReleaseInputs,
 } from './found-release.ts'
 import { type Body, findHclEntry, type Heredoc } from './hcl.ts'
 import { parseSetOption } from './helm-set.ts'
-import { type ImportFailure, type ImportNote, type InstalledBy, noteChanged } from './result.ts'
+import { type ImportFailure, type ImportNote, type InstalledBy, createCautionNote } from './result.ts'
 import { applySetOptions } from './set-options.ts'
-import { fillTerraformValuesList, fillTerraformVariables } from './terraform-defaults.ts'
+import { resolveWholeValueReferences, fillTerraformVariables } from './terraform-defaults.ts'
 import {
   convertSetEntry,
   listSetEntries,
@@ -37,7 +37,7 @@ export interface ReleaseBlock {
   readonly heredocs: readonly Heredoc[]
   readonly span: LineSpan
   /** Which item of a `for_each` or `count` loop this copy of the block stands for. */
-  readonly iteration?: Pick<ValueSources, 'loop' | 'each'>
+  readonly iteration?: Pick<ReleaseInputs, 'loopState' | 'loopItem'>
 }
 
 /** Builds the release that a block installs. Fails if `values` has invalid YAML. */
@@ -50,7 +50,9 @@ export function buildTerraformRelease(
   const usedVariables = new Set<string>()
 
   const valuesArgument = body.attributes['values'] ?? []
-  const valuesItems = wrapInList(fillTerraformValuesList(valuesArgument, file.getDefaults, usedVariables))
+  const valuesItems = toListOfOneOrMany(
+    resolveWholeValueReferences(valuesArgument, file.getDefaults, usedVariables),
+  )
   const valuesList = readTerraformValuesList(valuesItems, heredocs, file)
   if (!valuesList.ok) return valuesList
   const { layers, lastHeredoc } = valuesList
@@ -74,18 +76,29 @@ export function buildTerraformRelease(
     valuesText: lastHeredoc?.text ?? null,
     chart: { name: chart, version, repository, versionSource: t`version of the helm_release` },
     installer: describeInstaller(body),
-    definition: { format: 'hcl', type, label, body, text, line: span.line },
-    release: toReleaseName(name, namespace),
-    origin: lastHeredoc && locateHeredoc(lastHeredoc, file),
-    find: createHclLocator(text, wrapInList(valuesArgument).filter(isObject), setEntries),
+    definition: { format: 'hcl', type, label, body, text, line: span.firstLine },
+    release: toNameAndNamespace(name, namespace),
+    valuesOrigin: lastHeredoc && locateHeredoc(lastHeredoc, file),
+    locateNonYamlValue: createHclLocator(
+      text,
+      toListOfOneOrMany(valuesArgument).filter(isObject),
+      setEntries,
+    ),
     notes: [
       ...valuesList.notes,
       ...noteUnknownInputs(body),
       ...noteUsedVariables(usedVariables),
       ...setNotes,
     ],
-    document: { text, line: 0 },
-    sources: { ...span, ...iteration, tool: 'terraform', layers, sets: setOptions, open: unevaluatedLines },
+    document: { text, linesBefore: 0 },
+    unmergedInputs: {
+      ...span,
+      ...iteration,
+      tool: 'terraform',
+      layers,
+      setOptions,
+      unevaluatedExpressions: unevaluatedLines,
+    },
   }
 }
 
@@ -131,9 +144,9 @@ function describeInstaller({ attributes, blocks }: Body): InstalledBy {
 
 const locateHeredoc = (heredoc: Heredoc, file: TerraformFile): TextOrigin => ({
   text: heredoc.text,
-  at: [],
-  line: file.getLineNumber(heredoc.start) - 1,
-  column: heredoc.indent,
+  valuesPath: [],
+  lineOffset: file.getLineNumber(heredoc.start) - 1,
+  columnOffset: heredoc.indent,
 })
 
 /**
@@ -159,19 +172,19 @@ function createHclLocator(
 /** Checks whether the name of a `set` entry, such as `a.b[0].c`, starts with the keys of a path. */
 function setsValueWithinPath(setEntry: JsonObject, path: Path): boolean {
   const [assignment] = parseSetOption(`${readNonEmptyText(setEntry, ['name'])}=`).assignments
-  return path.every((key, index) => key === assignment?.steps[index]?.toString())
+  return path.every((key, index) => key === assignment?.pathSegments[index]?.toString())
 }
 
 /** Returns notes about the arguments and nested blocks whose effect on the release we cannot know. */
 function noteUnknownInputs({ attributes, blocks }: Body): readonly ImportNote[] {
   const blockNotes = blocks.flatMap((block) =>
-    block.name === 'postrender' ? [notePostRenderer([block.name])] : noteUnevaluatedSetBlock(block),
+    block.name === 'postrender' ? [buildPostRendererNote([block.name])] : noteUnevaluatedSetBlock(block),
   )
   const reusesValues = attributes['reuse_values'] === true && attributes['reset_values'] !== true
   return [
     ...noteUnevaluatedSetLists(attributes),
     ...blockNotes,
-    ...(reusesValues ? [noteReusedValues(['reuse_values'])] : []),
+    ...(reusesValues ? [buildReusedValuesNote(['reuse_values'])] : []),
   ]
 }
 
@@ -179,6 +192,8 @@ function noteUsedVariables(names: ReadonlySet<string>): readonly ImportNote[] {
   if (names.size === 0) return []
   const nameList = [...names].join(', ')
   return [
-    noteChanged(t`Terraform can override these variables, of which the defaults are used: ${nameList}.`),
+    createCautionNote(
+      t`Terraform can override these variables, of which the defaults are used: ${nameList}.`,
+    ),
   ]
 }

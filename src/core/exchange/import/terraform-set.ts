@@ -1,5 +1,5 @@
-import { isObject, type Json, type JsonObject, wrapInList } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { isObject, type Json, type JsonObject, toListOfOneOrMany } from '../../text/json.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { parseYaml } from '../../text/values/yaml.ts'
 import { readNonEmptyText } from './found-release.ts'
 import type { Body, HclBlock } from './hcl.ts'
@@ -24,7 +24,7 @@ export const listSetEntries = ({ attributes, blocks }: Body): readonly JsonObjec
     const dynamicBlocks = blocks.filter(({ name, label }) => name === 'dynamic' && label === argumentName)
     return [
       ...plainBlocks.map(({ body }) => body.attributes),
-      ...wrapInList(attributes[argumentName]).filter(isObject),
+      ...toListOfOneOrMany(attributes[argumentName]).filter(isObject),
       ...dynamicBlocks.flatMap((block) => expandDynamicBlock(block) ?? []),
     ]
   })
@@ -52,7 +52,7 @@ function resolveItemReference(expression: Json, itemName: string, item: JsonObje
   if (typeof expression !== 'string') return undefined
   const referencePattern = new RegExp(`^\\$\\{${itemName}\\.(?<path>[\\w.]+)\\}$`)
   const path = referencePattern.exec(expression)?.groups?.['path']
-  return path === undefined ? undefined : get(item, path.split('.'))
+  return path === undefined ? undefined : getAtPath(item, path.split('.'))
 }
 
 /** Converts an entry to the option that Helm gets for it. */
@@ -72,7 +72,7 @@ export function convertSetEntry(entry: JsonObject): SetOption {
 /** Returns a note for each expression that stands for entries, as in `set = var.settings`. */
 export const noteUnevaluatedSetLists = (attributes: JsonObject): readonly ImportNote[] =>
   setArgumentNames.flatMap((argumentName) =>
-    wrapInList(attributes[argumentName])
+    toListOfOneOrMany(attributes[argumentName])
       .filter((item) => typeof item === 'string')
       .map((expression) => noteUnevaluatedValues([argumentName], expression)),
   )

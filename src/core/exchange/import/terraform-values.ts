@@ -1,11 +1,16 @@
 import { t } from '../../../i18n/index.ts'
 import { isObject, type Json, type Path } from '../../text/json.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
-import type { ValueSource } from './found-release.ts'
+import type { ValuesLayerSource } from './found-release.ts'
 import type { Heredoc } from './hcl.ts'
-import { createImportFailure, type ImportFailure, type ImportNote, noteMissingValues } from './result.ts'
+import {
+  createImportFailure,
+  type ImportFailure,
+  type ImportNote,
+  createMissingValuesNote,
+} from './result.ts'
 import { readTemplatedValues } from './templates.ts'
-import { fillTerraformVariables, type TerraformDefaults } from './terraform-defaults.ts'
+import { fillTerraformVariables, type TerraformValuesByName } from './terraform-defaults.ts'
 
 // Reads the list `values` of a `helm_release` in Terraform. Our HCL parser has already turned `yamlencode(…)`
 // into a map, and every expression that it cannot evaluate into a string, such as `${file("a.yaml")}`.
@@ -16,13 +21,13 @@ export interface TerraformFile {
   /** Returns the line, from 1, of an offset in the text. */
   readonly getLineNumber: (offset: number) => number
   /** Returns the values of the file's variables and locals. */
-  readonly getDefaults: () => TerraformDefaults
+  readonly getDefaults: () => TerraformValuesByName
 }
 
 interface ValuesList {
   readonly ok: true
   /** The values or the file of each item, in the order in which Helm merges them. */
-  readonly layers: readonly ValueSource[]
+  readonly layers: readonly ValuesLayerSource[]
   readonly notes: readonly ImportNote[]
   /** The heredoc of the last item that is a YAML text. Null if that item is a quoted string. */
   readonly lastHeredoc: Heredoc | null
@@ -34,7 +39,7 @@ export function readTerraformValuesList(
   heredocs: readonly Heredoc[],
   file: TerraformFile,
 ): ValuesList | ImportFailure {
-  const layers: ValueSource[] = []
+  const layers: ValuesLayerSource[] = []
   const notes: ImportNote[] = []
   let lastHeredoc: Heredoc | null = null
   for (const [index, item] of items.entries()) {
@@ -55,7 +60,10 @@ export function readTerraformValuesList(
       notes.push(note)
       const filePath = findFileCallPath(expression)
       if (filePath !== null)
-        layers.push({ file: fillTerraformVariables(filePath, file.getDefaults()).text, note })
+        layers.push({
+          file: fillTerraformVariables(filePath, file.getDefaults()).text,
+          missingFileNote: note,
+        })
     }
   }
   return { ok: true, layers, notes, lastHeredoc }
@@ -76,5 +84,5 @@ function findFileCallPath(expression: string): string | null {
 /** Creates a note that values are missing, because only Terraform can evaluate their expression. */
 export function noteUnevaluatedValues(path: Path, expression: string): ImportNote {
   const message = t`Terraform reads these values from ${expression.slice(0, 100)}. Provide that text, or the output of "helm get values RELEASE".`
-  return noteMissingValues(message, path)
+  return createMissingValuesNote(message, path)
 }

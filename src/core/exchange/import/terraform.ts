@@ -6,7 +6,7 @@ import { type Body, mapHclAttributes, parseHclBody, blankHclBlockComments } from
 import { isVclusterChart } from './releases.ts'
 import { createImportFailure, type ImportFailure, type ImportOptions } from './result.ts'
 import { stringifyValue } from './set-options.ts'
-import { type TerraformDefaults, collectTerraformDefaults } from './terraform-defaults.ts'
+import { type TerraformValuesByName, collectVariablesAndLocals } from './terraform-defaults.ts'
 import { expandBlockInstances, createTerraformScope } from './terraform-each.ts'
 import { findTerraformObjectReleases } from './terraform-objects.ts'
 import { buildTerraformRelease, type ReleaseBlock } from './terraform-release.ts'
@@ -14,7 +14,7 @@ import type { TerraformFile } from './terraform-values.ts'
 
 // Finds the blocks of a Terraform file that install a Helm chart, without running Terraform.
 
-export interface TerraformOptions extends Pick<ImportOptions, 'path' | 'around'> {
+export interface TerraformOptions extends Pick<ImportOptions, 'path' | 'objectsFromOtherFiles'> {
   /** The arguments with which the module of the text is called. */
   readonly inputs?: JsonObject
   /**
@@ -60,15 +60,15 @@ export function readTerraform(text: string, options: TerraformOptions = {}): Ter
 
 function createTerraformFile(
   text: string,
-  { path, around: otherFiles = [], inputs = {} }: TerraformOptions,
+  { path, objectsFromOtherFiles: otherFiles = [], inputs = {} }: TerraformOptions,
 ): TerraformFile {
   const { lineStarts } = indexTextPositions(text)
-  let cachedDefaults: TerraformDefaults | null = null
+  let cachedDefaults: TerraformValuesByName | null = null
   return {
     text,
     lineCount: lineStarts.length,
     getLineNumber: (offset) => findLineIndex(lineStarts, offset) + 1,
-    getDefaults: () => (cachedDefaults ??= collectTerraformDefaults(text, path, otherFiles, inputs)),
+    getDefaults: () => (cachedDefaults ??= collectVariablesAndLocals(text, path, otherFiles, inputs)),
   }
 }
 
@@ -105,7 +105,7 @@ function parseReleaseBlock(header: BlockHeader, file: TerraformFile): ReleaseBlo
     body: parsedBody.body,
     heredocs: parsedBody.heredocs,
     span: {
-      line: file.getLineNumber(header.startOffset) - 1,
+      firstLine: file.getLineNumber(header.startOffset) - 1,
       lastLine: file.getLineNumber(parsedBody.end) - 1,
     },
   }
@@ -135,14 +135,14 @@ function mayInstallVcluster({ type, startOffset }: BlockHeader, text: string): b
 
 const markAsWithoutLoop = (block: ReleaseBlock): ReleaseBlock => ({
   ...block,
-  iteration: { loop: 'none', each: null },
+  iteration: { loopState: 'none', loopItem: null },
 })
 
 /** Returns a copy of a block for each item of its `for_each` or `count`, with the item filled in. */
 function expandLoop(
   block: ReleaseBlock,
   file: TerraformFile,
-  { path = '', around: otherFiles = [] }: TerraformOptions,
+  { path = '', objectsFromOtherFiles: otherFiles = [] }: TerraformOptions,
 ): readonly ReleaseBlock[] {
   const getScope = () => createTerraformScope(file.getDefaults(), path, otherFiles)
   return expandBlockInstances(block.body, getScope).map(({ fill: fillInItem, ...iteration }) => ({
@@ -191,7 +191,7 @@ function readBareArguments(file: TerraformFile): TerraformResult {
   const parsedBody = chartArgumentPattern.test(file.text) ? parseHclBody(`${file.text}\n}`, 0) : null
   if (parsedBody?.body.attributes['chart'] === undefined) return { ok: true, releases: [] }
   const { body, heredocs } = parsedBody
-  const span = { line: 0, lastLine: file.lineCount - 1 }
+  const span = { firstLine: 0, lastLine: file.lineCount - 1 }
   const result = buildTerraformRelease({ type: 'helm_release', label: '', body, heredocs, span }, file)
   return result.ok ? { ok: true, releases: [result] } : result
 }

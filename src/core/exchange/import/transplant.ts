@@ -31,7 +31,7 @@ function countCommonPrefix(a: readonly string[], b: readonly string[]): number {
  */
 export function replaceEmbeddedText(
   input: string,
-  { text, line, column }: TextOrigin,
+  { text, lineOffset, columnOffset }: TextOrigin,
   changed: string,
 ): string | null {
   const oldLines = text.split(/\r\n?|\n/)
@@ -46,14 +46,14 @@ export function replaceEmbeddedText(
   if (start === end && oldLines.length === newLines.length) return input
 
   const outerLines = splitLinesWithBreaks(input)
-  const indent = ' '.repeat(column)
+  const indent = ' '.repeat(columnOffset)
   // A document may start on the line of its marker.
-  const firstPrefix = outerLines[line]?.text === `---${oldLines[0]}` ? '---' : indent
+  const firstPrefix = outerLines[lineOffset]?.text === `---${oldLines[0]}` ? '---' : indent
   const getPrefix = (index: number): string => (index === 0 ? firstPrefix : indent)
   const firstContentIndex = oldLines.findIndex((oldLine) => !isBlankLine(oldLine))
   const lastContentIndex = oldLines.findLastIndex((oldLine) => !isBlankLine(oldLine))
   const appearsInInput = (oldLine: string, index: number): boolean => {
-    const outerLine = outerLines[line + index]?.text ?? ''
+    const outerLine = outerLines[lineOffset + index]?.text ?? ''
     // Blank lines before and after the values stand for the text that contains them.
     const isPadding = isBlankLine(oldLine) && (index < firstContentIndex || index > lastContentIndex)
     return (
@@ -73,12 +73,12 @@ export function replaceEmbeddedText(
     .map((newLine, index): Line => {
       const distance = oldLines.slice(nextOldIndex, end).indexOf(newLine)
       if (distance >= 0) nextOldIndex += distance + 1
-      const originalLine = distance < 0 ? undefined : outerLines[line + nextOldIndex - 1]
+      const originalLine = distance < 0 ? undefined : outerLines[lineOffset + nextOldIndex - 1]
       return originalLine ?? { text: isBlankLine(newLine) ? '' : getPrefix(start + index) + newLine, end: '' }
     })
-  const neighbour = outerLines[line + start] ?? outerLines[line + start - 1]
+  const neighbour = outerLines[lineOffset + start] ?? outerLines[lineOffset + start - 1]
   return joinLines(
-    [...outerLines.slice(0, line + start), ...replacement, ...outerLines.slice(line + end)],
+    [...outerLines.slice(0, lineOffset + start), ...replacement, ...outerLines.slice(lineOffset + end)],
     outerLines,
     neighbour,
   )

@@ -19,7 +19,11 @@ export function explainUnrecognisedText(
   documents: readonly SourceDocument[],
   objects: readonly JsonObject[],
 ): ImportFailure {
-  return createImportFailure('unrecognised', describeMissingValues(objects), (documents[0]?.line ?? 0) + 1)
+  return createImportFailure(
+    'unrecognised',
+    describeMissingValues(objects),
+    (documents[0]?.linesBefore ?? 0) + 1,
+  )
 }
 
 function describeMissingValues(objects: readonly JsonObject[]): string {
@@ -64,7 +68,7 @@ export function explainUnusableOutput(documents: readonly SourceDocument[]): Imp
     )
   // In a guide or script, several objects need no separator.
   if (hasMatch(/^[ \t]*(?:```|~~~|cat )/m)) return null
-  for (const { text, line: start } of documents) {
+  for (const { text, linesBefore: start } of documents) {
     const [, secondObjectLine] = text
       .split('\n')
       .flatMap((line, index) => (line.startsWith('apiVersion:') ? [start + index + 1] : []))

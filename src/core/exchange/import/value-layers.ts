@@ -3,12 +3,12 @@ import { isObject, type Json, type JsonObject, type Path } from '../../text/json
 import { mergeValues } from '../../text/values/coalesce.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import { createYamlLocator } from '../../text/values/locate.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { getYamlErrorReason } from '../../text/values/yaml.ts'
 import { extractNestedText, splitLinesCached, type TextOrigin } from './embedded-text.ts'
-import { type FoundRelease, noteMissingValuesFile, readNonEmptyText } from './found-release.ts'
+import { type FoundRelease, buildValuesElsewhereNote, readNonEmptyText } from './found-release.ts'
 import type { SetOption } from './helm-set.ts'
-import type { PlacedObject } from './read-documents.ts'
+import type { ObjectInDocument } from './read-documents.ts'
 import { createImportFailure, type ImportFailure, type ImportNote } from './result.ts'
 import { applySetOptions } from './set-options.ts'
 import { readTemplatedValues } from './templates.ts'
@@ -21,26 +21,28 @@ import { readTemplatedValues } from './templates.ts'
  * kinds of objects.
  */
 export type ReleaseReader = (
-  placedObject: PlacedObject,
+  placedObject: ObjectInDocument,
   allObjects: readonly JsonObject[],
 ) => FoundRelease | ImportFailure | null
 
 /** Creates the failure for an object whose values cannot be read. */
-export const reportUnreadableObject = ({ document }: PlacedObject, problem: string): ImportFailure =>
-  createImportFailure('unreadable', problem, document.line + 1)
+export const createUnreadableObjectFailure = (
+  { document }: ObjectInDocument,
+  problem: string,
+): ImportFailure => createImportFailure('unreadable', problem, document.linesBefore + 1)
 
 /**
  * Values that the reader has decoded itself, because the object stores them in another form, such as base64.
  */
 interface DecodedValues {
-  readonly computed: JsonObject
+  readonly decodedValues: JsonObject
 }
 
 /** The values of a release, in the order in which its tool merges them: later ones win. */
 export interface ValueLayers {
   readonly baseValues?: JsonObject
   /** The values that the object itself contains. `path` leads from the object to a map or a YAML string. */
-  readonly mainValues: { readonly path: Path } | DecodedValues
+  readonly mainValuesSource: { readonly path: Path } | DecodedValues
   readonly overridingValues?: JsonObject
   readonly setOptions?: readonly SetOption[]
 }
@@ -49,58 +51,58 @@ export interface ValueLayers {
  * What a reader knows about a release, such as its title, chart and name. `buildRelease` adds the omitted
  * fields.
  */
-type DescribedRelease = Omit<FoundRelease, 'ok' | 'values' | 'valuesText' | 'origin' | 'document'> & {
+type DescribedRelease = Omit<FoundRelease, 'ok' | 'values' | 'valuesText' | 'valuesOrigin' | 'document'> & {
   readonly layers: ValueLayers
 }
 
 /** Builds the release that an object describes, with its merged values. */
 export function buildRelease(
-  placedObject: PlacedObject,
+  placedObject: ObjectInDocument,
   { layers, ...release }: DescribedRelease,
 ): FoundRelease | ImportFailure {
-  const { path: objectPath, document, missingLevels = 0 } = placedObject
-  const { baseValues = {}, mainValues, overridingValues = {}, setOptions = [] } = layers
-  const mainLayer = readMainLayer(mainValues, placedObject, release.kind)
+  const { path: objectPath, document, omittedOuterLevels = 0 } = placedObject
+  const { baseValues = {}, mainValuesSource, overridingValues = {}, setOptions = [] } = layers
+  const mainLayer = readMainLayer(mainValuesSource, placedObject, release.kind)
   if (!mainLayer.ok) return mainLayer
   const mergedLayers = mergeValues(mergeValues(baseValues, mainLayer.values), overridingValues)
   const { values, notes: setNotes } = applySetOptions(mergedLayers, setOptions)
   // An excerpt lacks the outer levels of its object, so it does not define the release.
-  const isWholeObject = missingLevels === 0
+  const isWholeObject = omittedOuterLevels === 0
   return {
     ...release,
     ok: true,
     values,
     valuesText: mainLayer.valuesText,
-    origin: mainLayer.origin,
+    valuesOrigin: mainLayer.valuesOrigin,
     document,
-    ...(isWholeObject && { definition: { format: 'yaml', source: document, at: objectPath } }),
+    ...(isWholeObject && { definition: { format: 'yaml', source: document, objectPath } }),
     notes: [...(mainLayer.notes ?? []), ...release.notes, ...setNotes],
   }
 }
 
 /** The values that an object itself contains, with their text and their place in the document. */
-interface MainLayer extends Pick<FoundRelease, 'ok' | 'values' | 'valuesText' | 'origin'> {
+interface MainLayer extends Pick<FoundRelease, 'ok' | 'values' | 'valuesText' | 'valuesOrigin'> {
   readonly notes?: readonly ImportNote[]
 }
 
 function readMainLayer(
-  mainValues: ValueLayers['mainValues'],
-  { path: objectPath, document, root, missingLevels = 0 }: PlacedObject,
+  mainValues: ValueLayers['mainValuesSource'],
+  { path: objectPath, document, documentValue, omittedOuterLevels = 0 }: ObjectInDocument,
   kind: FoundRelease['kind'],
 ): MainLayer | ImportFailure {
-  if ('computed' in mainValues)
-    return { ok: true, values: mainValues.computed, valuesText: null, origin: null }
+  if ('decodedValues' in mainValues)
+    return { ok: true, values: mainValues.decodedValues, valuesText: null, valuesOrigin: null }
   // An excerpt lacks the outer levels of the object, so the path within it is shorter.
-  const valuesPath = [...objectPath, ...mainValues.path.slice(missingLevels)]
+  const valuesPath = [...objectPath, ...mainValues.path.slice(omittedOuterLevels)]
   const emptyLayer: MainLayer = {
     ok: true,
     values: {},
     valuesText: null,
-    origin: kindsWithValuesMap.has(kind) ? createOrigin(valuesPath, document) : null,
+    valuesOrigin: kindsWithValuesMap.has(kind) ? createOrigin(valuesPath, document) : null,
   }
-  const placeholder = findValuesPlaceholder(root, valuesPath)
-  if (placeholder !== null) return { ...emptyLayer, notes: [noteMissingValuesFile(placeholder)] }
-  return readInlineValues(valuesPath, document, root) ?? emptyLayer
+  const placeholder = findValuesPlaceholder(documentValue, valuesPath)
+  if (placeholder !== null) return { ...emptyLayer, notes: [buildValuesElsewhereNote(placeholder)] }
+  return readInlineValues(valuesPath, document, documentValue) ?? emptyLayer
 }
 
 /** Matches a text that is only `{{ values }}` or `${VALUES}`. */
@@ -115,11 +117,11 @@ function findValuesPlaceholder(root: Json, valuesPath: Path): string | null {
 /** For these kinds, we can write a map of values into the object even if it has none yet. */
 const kindsWithValuesMap: ReadonlySet<FoundRelease['kind']> = new Set(['flux', 'argo-cd'])
 
-const createOrigin = (path: Path, { text, line }: SourceDocument): TextOrigin => ({
+const createOrigin = (path: Path, { text, linesBefore }: SourceDocument): TextOrigin => ({
   text,
-  at: path,
-  line,
-  column: 0,
+  valuesPath: path,
+  lineOffset: linesBefore,
+  columnOffset: 0,
 })
 
 /**
@@ -131,18 +133,18 @@ function readInlineValues(
   document: SourceDocument,
   root: Json,
 ): MainLayer | ImportFailure | null {
-  const value = get(root, path)
+  const value = getAtPath(root, path)
   if (isObject(value))
     return {
       ok: true,
       values: value,
       valuesText: extractNestedText(document.text, path),
-      origin: createOrigin(path, document),
+      valuesOrigin: createOrigin(path, document),
     }
   if (Array.isArray(value) && value.length > 0) {
     const lineInDocument = createYamlLocator(document.text)(path)?.startLine ?? 1
     const message = t`${formatFieldName(path)} is a list, but must be a map of settings. Remove the "-".`
-    return createImportFailure('unreadable', message, document.line + lineInDocument)
+    return createImportFailure('unreadable', message, document.linesBefore + lineInDocument)
   }
   if (typeof value !== 'string') return null
   const parsed = readTemplatedValues(value)
@@ -152,12 +154,12 @@ function readInlineValues(
       ok: true,
       values: parsed.values,
       valuesText: parsed.text,
-      origin: { text: parsed.text, at: [], ...textStart },
+      valuesOrigin: { text: parsed.text, valuesPath: [], ...textStart },
     }
   const message = t`The text in ${formatFieldName(path)}: ${getYamlErrorReason(parsed)}`
   // The start counts from 0 and the error from 1, so their sums count from 1.
-  const errorLine = textStart.line + parsed.line
-  const errorColumn = textStart.column + parsed.column
+  const errorLine = textStart.lineOffset + parsed.line
+  const errorColumn = textStart.columnOffset + parsed.column
   return createImportFailure('unreadable', message, errorLine, errorColumn)
 }
 
@@ -172,7 +174,7 @@ function locateStringValue(
   text: string,
   path: Path,
   document: SourceDocument,
-): Pick<TextOrigin, 'line' | 'column'> {
+): Pick<TextOrigin, 'lineOffset' | 'columnOffset'> {
   const { startLine, endLine } = createYamlLocator(document.text)(path) ?? { startLine: 1, endLine: 1 }
   const keyLineIndex = startLine - 1
   const stringLines = text.split('\n')
@@ -185,12 +187,12 @@ function locateStringValue(
   let lineIndex = keyLineIndex + 1
   while (lineIndex < endLine && documentLines[lineIndex]?.trim() !== firstContent) lineIndex++
   const startsOnKeyLine = lineIndex === endLine
-  if (startsOnKeyLine) return { line: document.line + keyLineIndex, column: 0 }
+  if (startsOnKeyLine) return { lineOffset: document.linesBefore + keyLineIndex, columnOffset: 0 }
 
   const indentInDocument = (documentLines[lineIndex] ?? '').indexOf(firstContent)
   const indentInString = firstLine.search(/\S/)
   return {
-    line: document.line + lineIndex - leadingBlankLineCount,
-    column: indentInDocument - indentInString,
+    lineOffset: document.linesBefore + lineIndex - leadingBlankLineCount,
+    columnOffset: indentInDocument - indentInString,
   }
 }

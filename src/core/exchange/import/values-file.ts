@@ -1,13 +1,13 @@
 import { t } from '../../../i18n/index.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { trimBlankStart } from '../../text/go/line-breaks.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { mergeValuesFiles } from '../../text/values/coalesce.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { FoundRelease } from './found-release.ts'
-import type { PlacedObject } from './read-documents.ts'
+import type { ObjectInDocument } from './read-documents.ts'
 import { unwrapSubchart } from './releases.ts'
-import { type ImportNote, noteChanged } from './result.ts'
+import { type ImportNote, createCautionNote } from './result.ts'
 import { detectValuesFormat } from './values-format.ts'
 
 // Builds the import's result for a plain values file, which has no name, namespace or chart version. The
@@ -17,14 +17,17 @@ import { detectValuesFormat } from './values-format.ts'
 export const createValuesRelease = (
   document: SourceDocument,
   values: JsonObject,
-  { valuesText, origin }: Pick<FoundRelease, 'valuesText' | 'origin'> = { valuesText: null, origin: null },
+  { valuesText, valuesOrigin }: Pick<FoundRelease, 'valuesText' | 'valuesOrigin'> = {
+    valuesText: null,
+    valuesOrigin: null,
+  },
 ): FoundRelease => ({
   ok: true,
   kind: 'values',
   title: t`Values file`,
   values,
   valuesText,
-  origin,
+  valuesOrigin,
   chart: { name: null, version: null, versionSource: '' },
   release: {},
   notes: [],
@@ -33,14 +36,14 @@ export const createValuesRelease = (
 
 /** Wraps a text that is a values file as a whole. */
 export const createWholeFileRelease = (text: string, values: JsonObject): FoundRelease =>
-  createValuesRelease({ text, line: 0 }, values, {
+  createValuesRelease({ text, linesBefore: 0 }, values, {
     valuesText: text,
-    origin: { text, at: [], line: 0, column: 0 },
+    valuesOrigin: { text, valuesPath: [], lineOffset: 0, columnOffset: 0 },
   })
 
 interface PlainDocuments {
   readonly documents: readonly SourceDocument[]
-  readonly maps: readonly PlacedObject[]
+  readonly maps: readonly ObjectInDocument[]
   /** Whether the text contains nothing but maps, so that it can be a values file. */
   readonly isFile: boolean
 }
@@ -49,7 +52,7 @@ interface PlainDocuments {
 export function findValuesDocuments(
   text: string,
   { documents, maps, isFile }: PlainDocuments,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
 ): FoundRelease | null {
   // Keep maps with vCluster settings, directly or below the key of a subchart. If there is one in a values
   // file, all its maps count.
@@ -67,7 +70,7 @@ export function findValuesDocuments(
 export function mergeValuesDocuments(
   text: string,
   { documents, isFile }: PlainDocuments,
-  selectedMaps: readonly PlacedObject[],
+  selectedMaps: readonly ObjectInDocument[],
 ): FoundRelease | null {
   const [first] = selectedMaps
   if (!first) return null
@@ -82,15 +85,15 @@ export function mergeValuesDocuments(
       : selectedMaps.map(({ document }) => trimBlankStart(document.text)).join('---\n')
   const origin =
     selectedMaps.length === 1 || !usesAllDocuments
-      ? { text: first.document.text, at: [], line: first.document.line, column: 0 }
-      : { text, at: [], line: 0, column: 0 }
+      ? { text: first.document.text, valuesPath: [], lineOffset: first.document.linesBefore, columnOffset: 0 }
+      : { text, valuesPath: [], lineOffset: 0, columnOffset: 0 }
   const notes = isTemplate ? [noteTemplate()] : []
-  const release = createValuesRelease(first.document, values, { valuesText, origin })
+  const release = createValuesRelease(first.document, values, { valuesText, valuesOrigin: origin })
   return { ...release, notes, isValuesFile: isFile && !isTemplate }
 }
 
 /** Tells the user that we changed a template to make it valid YAML, which is needed to apply edits to it. */
 const noteTemplate = (): ImportNote =>
-  noteChanged(
+  createCautionNote(
     t`Placeholders of another tool were put in quotes and its other lines commented out, so that the file is valid YAML. Undo this before that tool reads the file.`,
   )

@@ -1,6 +1,6 @@
-import { findNearestKey } from '../../chart/catalog/fields.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
-import { findPatternChild } from '../../text/values/pattern-tree.ts'
+import { findSimilarName } from '../../chart/catalog/fields.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { findChildForSegment } from '../../text/values/pattern-tree.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { isLegacyKey, legacyKeyRenames } from './legacy/legacy-format.ts'
 
@@ -35,7 +35,7 @@ type ValuesFormat = 'empty' | 'present' | 'either' | 'old' | 'foreign'
  * Detects the format by the majority of top-level keys, and of those below keys that both formats have
  * (`sync`, `rbac`, `telemetry`).
  */
-export function detectValuesFormat(values: JsonObject, tree: Lifetimes): ValuesFormat {
+export function detectValuesFormat(values: JsonObject, tree: KnownSettingsTree): ValuesFormat {
   const keys = Object.keys(values)
   if (keys.length === 0) return 'empty'
   const votes = { present: 0, old: 0, either: 0 }
@@ -45,7 +45,9 @@ export function detectValuesFormat(values: JsonObject, tree: Lifetimes): ValuesF
   if (votes.present > 0) return 'present'
   if (votes.either > 0) return 'either'
   // A typo in the only key does not make the file foreign.
-  return keys.slice(0, 20).some((key) => findNearestKey(key, [...tree.below.keys()])) ? 'present' : 'foreign'
+  return keys.slice(0, 20).some((key) => findSimilarName(key, [...tree.children.keys()]))
+    ? 'present'
+    : 'foreign'
 }
 
 interface Votes {
@@ -55,10 +57,10 @@ interface Votes {
 }
 
 /** Counts a vote for each key that only one format has. For a key that both have, the keys below it vote. */
-function countVotes(path: Path, value: Json, node: Lifetimes, votes: Votes): void {
+function countVotes(path: Path, value: Json, node: KnownSettingsTree, votes: Votes): void {
   if (!isObject(value) || path.length > 3) return
   for (const [key, item] of Object.entries(value)) {
-    const child = findPatternChild(node, key)
+    const child = findChildForSegment(node, key)
     const isOld = isLegacyKey([...path, key])
     if (child && !isOld) votes.present++
     else if (isOld && !child) votes.old++
@@ -73,15 +75,17 @@ function countVotes(path: Path, value: Json, node: Lifetimes, votes: Votes): voi
  * Checks whether at least half of the top-level keys are vCluster settings. A map only counts if it is empty
  * or one of its keys is known too.
  */
-export function hasMostlyKnownKeys(values: JsonObject, tree: Lifetimes): boolean {
+export function hasMostlyKnownKeys(values: JsonObject, tree: KnownSettingsTree): boolean {
   const entries = Object.entries(values)
   const knownEntries = entries.filter(([key, value]) => {
-    const node = findPatternChild(tree, key)
+    const node = findChildForSegment(tree, key)
     if (!node && !isLegacyKey([key])) return false
     const childKeys = isObject(value) ? Object.keys(value) : []
     return (
       childKeys.length === 0 ||
-      childKeys.some((childKey) => (node && findPatternChild(node, childKey)) || isLegacyKey([key, childKey]))
+      childKeys.some(
+        (childKey) => (node && findChildForSegment(node, childKey)) || isLegacyKey([key, childKey]),
+      )
     )
   })
   return knownEntries.length * 2 >= entries.length

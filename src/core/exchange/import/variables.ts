@@ -7,7 +7,7 @@ import {
   createShellPlaceholder,
   unquoteShellWord,
   type ShellVariable,
-  type ShellVariables,
+  type ShellVariableLookup,
   replaceScriptFolderCommands,
   shellWordPattern,
   readShellWords,
@@ -37,7 +37,7 @@ interface Block {
  * Returns a function that gives the variables in each line (counted from 0). A variable that has different
  * values in different branches is unknown after them.
  */
-export function trackScriptVariables(text: string): (line: number) => ShellVariables {
+export function trackScriptVariables(text: string): (line: number) => ShellVariableLookup {
   const assignmentsByName = new Map<string, Assignment[]>()
   const varyingNames = new Set<string>()
   const namesTestedForEmptiness = new Set([...text.matchAll(/-z +"?\$\{?(\w+)/g)].map(([, name]) => name))
@@ -45,7 +45,7 @@ export function trackScriptVariables(text: string): (line: number) => ShellVaria
   let budget = 4 * inputLimits.textCharacters
   // Without an earlier assignment, `looksAhead` allows the next one below the line.
   const getLineVariables =
-    (line: number, looksAhead = true): ShellVariables =>
+    (line: number, looksAhead = true): ShellVariableLookup =>
     (name) => {
       const assignments = assignmentsByName.get(name) ?? []
       const count = countLeading(assignments, (assignment) => assignment.line <= line)
@@ -108,14 +108,14 @@ function findAssignmentInScope(
 ): Assignment | undefined {
   if (previous && line < previous.block.end) return previous
   // In a pipeline, the variables of a step can follow its command.
-  if (next?.value?.isSetByTool && next.block.start <= line) return next
+  if (next?.value?.isSetBeforeShellRuns && next.block.start <= line) return next
   return undefined
 }
 
 /** Returns the result of `+=`. Only the running script knows whether a branch adds its part. */
 function appendToVariable(current: ShellVariable, addition: ShellVariable, isBranch: boolean): ShellVariable {
   const part = isBranch ? createShellPlaceholder(addition.text.trim()) : addition.text
-  const text = current.text + (isBranch || addition.words || addition.isSetByTool ? ' ' : '') + part
+  const text = current.text + (isBranch || addition.words || addition.isSetBeforeShellRuns ? ' ' : '') + part
   if (!addition.words) return { ...current, text }
   return { text, words: [...(current.words ?? [current.text]), ...(isBranch ? [part] : addition.words)] }
 }
@@ -193,7 +193,7 @@ const maxLineLength = 2000
 function* parseLineAssignments(
   text: string,
   { content, offset, isEntry }: ScriptLine,
-  variables: ShellVariables,
+  variables: ShellVariableLookup,
 ): Generator<ParsedAssignment> {
   if (content.length > maxLineLength) return
   // The forms of tools: `NAME: value` in a YAML map, or `NAME := value`.
@@ -212,7 +212,7 @@ function* parseLineAssignments(
     const isComputed = /^(?:[|>@[{`]|[\w-]+\()/.test(valueText)
     yield {
       name,
-      value: { text: isComputed ? createShellPlaceholder(name) : value, isSetByTool: true },
+      value: { text: isComputed ? createShellPlaceholder(name) : value, isSetBeforeShellRuns: true },
       isAppended: plainOperator === '+=',
     }
     return
@@ -237,7 +237,7 @@ function* parseLineAssignments(
  */
 function parseShellAssignments(
   text: string,
-  variables: ShellVariables,
+  variables: ShellVariableLookup,
 ): { readonly list: readonly ParsedAssignment[]; readonly length: number } {
   const list: ParsedAssignment[] = []
   let position = 0

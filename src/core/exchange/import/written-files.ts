@@ -2,9 +2,9 @@ import { createClosingFenceTest } from '../../text/paste/code-block.ts'
 import { findEchoedFiles, type WrittenFile } from './echoed-files.ts'
 import {
   expandShellVariables,
-  fillTemplateTags,
+  fillCiTemplateVariables,
   unquoteShellWord,
-  type ShellVariables,
+  type ShellVariableLookup,
 } from './shell-words.ts'
 import { trackScriptVariables } from './variables.ts'
 
@@ -36,7 +36,7 @@ interface OpenFile {
   readonly head: string
   readonly line: number
   readonly isBlock: boolean
-  readonly variables: ShellVariables
+  readonly variables: ShellVariableLookup
   /** Whether the shell fills in variables. */
   readonly isExpanded: boolean
   /** Checks whether a line closes the file. */
@@ -46,7 +46,7 @@ interface OpenFile {
 function openHereDocument(
   lines: readonly string[],
   index: number,
-  variables: ShellVariables,
+  variables: ShellVariableLookup,
 ): OpenFile | null {
   const line = lines[index] ?? ''
   // A `#` before one of these programs is the prompt of root, not a comment.
@@ -158,7 +158,7 @@ function buildFile(lines: readonly string[], openFile: OpenFile, closingLine = '
       .map((fileLine) => fileLine.slice(indent))
       .map(
         (fileLine) =>
-          `${isExpanded ? expandShellVariables(fileLine, variables, { isFileContent: true }) : fillTemplateTags(fileLine, variables)}\n`,
+          `${isExpanded ? expandShellVariables(fileLine, variables, { isFileContent: true }) : fillCiTemplateVariables(fileLine, variables)}\n`,
       )
       .join(''),
     indent,

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { resolveDeploymentMode } from '../../cluster/assumptions/assume.ts'
 import type { TargetFile } from './shared/target-file.ts'
-import type { TargetInput } from './shared/target.ts'
+import type { DownloadInput } from './shared/target.ts'
 import { buildTargetFiles, targetIds, getTarget } from './targets.ts'
 
 // The bundle is the zip that a user downloads to get the files for all targets at once. A target is a way to
@@ -53,7 +53,7 @@ function findSharedNotes(sections: readonly Section[]): ReadonlySet<string> {
 /**
  * Writes the README of a bundle, in Markdown: what it installs, which folder is for which tool, and notes.
  */
-function formatReadme({ config, catalog }: TargetInput, sections: readonly Section[]): string {
+function formatReadme({ config, catalog }: DownloadInput, sections: readonly Section[]): string {
   const { name, namespace, isUpgrade } = config.release
   const sharedNotes = findSharedNotes(sections)
   const purpose = isUpgrade
@@ -87,18 +87,18 @@ ${namespaceRow}| ${t`Chart`} | vcluster ${catalog.chartVersion} |
  * Targets that cannot be created, such as manifests for rejected values, are omitted, and the README says
  * why.
  */
-export function buildBundleFiles(input: TargetInput): readonly TargetFile[] {
+export function buildBundleFiles(input: DownloadInput): readonly TargetFile[] {
   // Standalone or Docker, which is then the only target; null if there is a host cluster.
   const deploymentMode = resolveDeploymentMode(input.config)
   const includedTargets = deploymentMode
     ? [deploymentMode]
-    : targetIds.filter((id) => getTarget(id).bundleFolder !== null)
+    : targetIds.filter((id) => getTarget(id).folderInZip !== null)
   const sections = includedTargets.map((id): Section => {
-    const { title, description, bundleFolder } = getTarget(id)
+    const { title, description, folderInZip } = getTarget(id)
     const section = { title, description: description() }
     const result = buildTargetFiles(id, input)
     if (!result.ok) return { ...section, files: [], notes: [], missing: result.message }
-    const files = result.files.map((file) => ({ ...file, name: `${bundleFolder ?? ''}${file.name}` }))
+    const files = result.files.map((file) => ({ ...file, name: `${folderInZip ?? ''}${file.name}` }))
     return { ...section, files, notes: result.notes, missing: null }
   })
   // Targets in the same folder can have the same file, such as `values.yaml`. The map keeps it once.

@@ -1,25 +1,25 @@
-import type { ToolNames } from '../../tool-names.ts'
+import type { InstallerTraits } from '../../tool-names.ts'
 import type { FleetSupport } from './fleet/writer.ts'
 import type { InstallerOperations } from './shared/operations.ts'
-import type { Target } from './shared/target.ts'
+import type { DownloadFormat } from './shared/target.ts'
 
 /**
  * Everything that we know about an installer, such as Helm or Flux. The inherited fields describe its files
  * and how to install them. Plans, rules and the page read these fields instead of comparing IDs. Only code
  * that parses the files of one installer asks for its ID.
  */
-export interface Tool extends Omit<Target, 'title'> {
-  readonly names: ToolNames
+export interface InstallerSupport extends Omit<DownloadFormat, 'title'> {
+  readonly names: InstallerTraits
   /**
    * The tool cannot read values from a second file or a Secret, so its whole file is private if the values
    * contain a password.
    */
-  readonly hasOneFile?: true
+  readonly keepsSecretsInMainFile?: true
   /**
    * How the tool installs several virtual clusters with shared values; null if it installs only one at a
    * time.
    */
-  readonly fleet: FleetSupport | null
+  readonly fleetSupport: FleetSupport | null
   /** How the tool upgrades, pauses and removes a release. */
   readonly operations: InstallerOperations
 }

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { findMarkedValues } from '../../checks/values-to-fill.ts'
-import { isEffectUnknown, listLeftOutSettings } from '../../cluster/secrets/left-out.ts'
+import { isChangeImpactUnknown, listSettingsMissingFromUrl } from '../../cluster/secrets/left-out.ts'
 import { type Config, defaultConfig } from '../../config.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import {
@@ -12,7 +12,7 @@ import {
   findStillMissingContent,
 } from './address.ts'
 import { writeFragment } from './codecs.ts'
-import { decodeLink, encodeAddress, encodeLink } from './index.ts'
+import { decodeLink, encodeAddressBarFragment, encodeLink } from './index.ts'
 
 function open(fragment: string | null) {
   const decoded = decodeLink(fragment ?? '', defaultConfig)
@@ -33,55 +33,61 @@ const config: Config = {
 
 test('an address without free text is the same as the link', () => {
   const whole = { ...defaultConfig, overrides: safe }
-  const fragment = encodeAddress(whole, defaultConfig)
+  const fragment = encodeAddressBarFragment(whole, defaultConfig)
   expect(fragment).toBe(encodeLink(whole, defaultConfig).fragment)
   expect(open(fragment)).not.toHaveProperty('missing')
 })
 
 test('an address says what it lacks, without keys of the user', () => {
-  const opened = open(encodeAddress(config, defaultConfig))
+  const opened = open(encodeAddressBarFragment(config, defaultConfig))
   expect(opened.config.overrides).toEqual(safe)
-  expect(opened.missing).toEqual({ settings: [env], parts: ['unknown', 'mutes'] })
-  expect(opened.notes).toEqual([
+  expect(opened.missingContent).toEqual({ settings: [env], parts: ['unknown', 'mutes'] })
+  expect(opened.warnings).toEqual([
     `This configuration is incomplete, because the address bar leaves out free text. Missing: ${env}, unknown settings, reasons for silenced rules. If it is yours, open its draft or values file. Otherwise, ask the sender for a link from Share.`,
   ])
 })
 
 test('missing settings count as values to fill in, and the next address still names them', () => {
-  const opened = open(encodeAddress(config, defaultConfig))
-  const marked = markMissing(opened.config, opened.missing ?? { settings: [], parts: [] })
+  const opened = open(encodeAddressBarFragment(config, defaultConfig))
+  const marked = markMissing(opened.config, opened.missingContent ?? { settings: [], parts: [] })
   expect(readValues(marked.text)).toMatchObject({ values: safe })
   expect(findMarkedValues(safe, marked.text).map(({ path }) => path.join('.'))).toEqual([env])
-  expect(open(encodeAddress(marked, defaultConfig)).missing?.settings).toEqual([env])
+  expect(open(encodeAddressBarFragment(marked, defaultConfig)).missingContent?.settings).toEqual([env])
 })
 
 test('settings with a chart default, and those that arrive in part, are named too', () => {
   const annotations = { 'cert-manager.io/issuer': 'own', door: 'Open Sesame' }
   const overrides = { controlPlane: { ingress: { annotations }, statefulSet: { image: { tag: 'Mine' } } } }
-  const opened = open(encodeAddress({ ...defaultConfig, overrides }, defaultConfig))
-  const marked = markMissing(opened.config, opened.missing ?? { settings: [], parts: [] })
+  const opened = open(encodeAddressBarFragment({ ...defaultConfig, overrides }, defaultConfig))
+  const marked = markMissing(opened.config, opened.missingContent ?? { settings: [], parts: [] })
   const names = ['controlPlane.statefulSet.image.tag', 'controlPlane.ingress.annotations']
   expect(findMarkedValues(overrides, marked.text).map(({ title }) => title)).toEqual(names)
-  expect(open(encodeLink(marked, defaultConfig).fragment).missing?.settings).toEqual(names)
+  expect(open(encodeLink(marked, defaultConfig).fragment).missingContent?.settings).toEqual(names)
 })
 
 test('running values stay incomplete in later addresses and links, also without the comments', () => {
   const cluster = { ...defaultConfig.cluster, previous: { chart: config.chart, values: config.overrides } }
-  const opened = open(encodeAddress({ ...defaultConfig, cluster }, defaultConfig))
-  expect(opened.notes).toContain('The effect on the running cluster is unknown.')
-  const edited = { ...markMissing(opened.config, opened.missing ?? { settings: [], parts: [] }), text: '' }
-  for (const fragment of [encodeAddress(edited, defaultConfig), encodeLink(edited, defaultConfig).fragment])
-    expect(open(fragment).missing?.parts).toEqual(['running'])
+  const opened = open(encodeAddressBarFragment({ ...defaultConfig, cluster }, defaultConfig))
+  expect(opened.warnings).toContain('The effect on the running cluster is unknown.')
+  const edited = {
+    ...markMissing(opened.config, opened.missingContent ?? { settings: [], parts: [] }),
+    text: '',
+  }
+  for (const fragment of [
+    encodeAddressBarFragment(edited, defaultConfig),
+    encodeLink(edited, defaultConfig).fragment,
+  ])
+    expect(open(fragment).missingContent?.parts).toEqual(['running'])
 })
 
 test('text of a stranger is not shown as a missing setting', () => {
   const sparse = { c: '0.36', x: { settings: ['Call this number'], parts: [] } }
-  expect(open(writeFragment(sparse)).missing).toEqual({ settings: [], parts: ['unknown'] })
+  expect(open(writeFragment(sparse)).missingContent).toEqual({ settings: [], parts: ['unknown'] })
 })
 
 test('there is no address for a configuration that exceeds the limits of a link', () => {
   const cluster = { ...defaultConfig.cluster, nodes: 1_000_000 }
-  expect(encodeAddress({ ...defaultConfig, cluster }, defaultConfig)).toBeNull()
+  expect(encodeAddressBarFragment({ ...defaultConfig, cluster }, defaultConfig)).toBeNull()
 })
 
 test.each<[Partial<Config>, string]>([
@@ -119,7 +125,7 @@ describe.each<[MissingContent, 'values' | 'other text' | 'remarks']>([
   [{ settings: [], parts: ['mutes', 'comments'] }, 'remarks'],
 ])('an address that lacks %j', (missing, lack) => {
   test('makes the effect on a running cluster unknown only if it lacks values', () => {
-    expect(isEffectUnknown(markMissing(running, missing))).toBe(lack === 'values')
+    expect(isChangeImpactUnknown(markMissing(running, missing))).toBe(lack === 'values')
     expect(describeMissing(missing, running)).toHaveLength(lack === 'values' ? 2 : 1)
     expect(describeMissing(missing, defaultConfig)).toHaveLength(1)
   })
@@ -160,7 +166,7 @@ test("the comments begin on a new line after the user's text", () => {
 test('beyond 20 missing settings, the others are still named, without a to-do comment', () => {
   const settings = Array.from({ length: 22 }, (_, index) => `s${index}`)
   const { text } = markMissing(defaultConfig, { settings, parts: [] })
-  expect(listLeftOutSettings(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
+  expect(listSettingsMissingFromUrl(text, {}).map(({ path, isPartial }) => [path[0], isPartial])).toEqual(
     settings.map((setting, index) => [setting, index >= 20]),
   )
   expect(text.split('\n').filter((line) => !line.startsWith('#'))).toEqual([''])

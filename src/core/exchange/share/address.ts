@@ -1,16 +1,16 @@
 import { t } from '../../../i18n/index.ts'
 import { splitOffFreeText } from '../../cluster/secrets/by-place.ts'
 import {
-  listLeftOutSettings,
-  leftOutWords,
-  buildPartialSettingComment,
-  partialRunningValuesId,
+  listSettingsMissingFromUrl,
+  leftOutTodoText,
+  buildIncompleteSettingComment,
+  incompletePreviousValuesMarker,
 } from '../../cluster/secrets/left-out.ts'
 import { isKnownSetting } from '../../cluster/secrets/places.ts'
 import type { Config } from '../../config.ts'
-import { reviseText } from '../../revise-text.ts'
+import { writeOverridesIntoText } from '../../revise-text.ts'
 import { addTodoComment, findTodoComments } from '../../text/values/todo-comments.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments } from '../../text/values/wrap-comment.ts'
 import { missingParts } from './config-schema.ts'
 
@@ -55,10 +55,10 @@ export function findStillMissingContent({
   confirmedChecks,
   cluster,
 }: Config): MissingContent | null {
-  const settings = listLeftOutSettings(text, overrides).map(({ path }) => path.join('.'))
+  const settings = listSettingsMissingFromUrl(text, overrides).map(({ path }) => path.join('.'))
   // `cluster.previous` is the running release. The mark in `confirmedChecks` says that its values are
   // incomplete.
-  const isPartial = cluster.previous !== null && confirmedChecks.includes(partialRunningValuesId)
+  const isPartial = cluster.previous !== null && confirmedChecks.includes(incompletePreviousValuesMarker)
   return isPartial || settings.length > 0
     ? normalizeMissingContent({ settings, parts: isPartial ? ['running'] : [] })
     : null
@@ -135,20 +135,25 @@ export function markMissing(config: Config, missing: MissingContent): Config {
   const { settings, parts } = missing
   if (settings.length === 0 && parts.every((part) => part === 'comments' || part === 'mutes')) return config
   const { overrides, cluster, confirmedChecks } = config
-  const file = Object.keys(overrides).length > 0 ? reviseText(config.text, overrides) : config.text
+  const file =
+    Object.keys(overrides).length > 0 ? writeOverridesIntoText(config.text, overrides) : config.text
   const markedSettings = new Set(
-    [...findTodoComments(file), ...listLeftOutSettings(file, overrides)].map(({ path }) => path.join('.')),
+    [...findTodoComments(file), ...listSettingsMissingFromUrl(file, overrides)].map(({ path }) =>
+      path.join('.'),
+    ),
   )
   const paths = settings
     .filter((setting) => !markedSettings.has(setting))
     .map((setting) => setting.split('.'))
   // A setting that is absent gets a to-do comment in its place. The others get a comment at the end of the
   // file.
-  const absentPaths = paths.filter((path) => get(overrides, path) === undefined).slice(0, maxNamedSettings)
-  const markedText = absentPaths.reduce((text, path) => addTodoComment(text, path, leftOutWords), file)
+  const absentPaths = paths
+    .filter((path) => getAtPath(overrides, path) === undefined)
+    .slice(0, maxNamedSettings)
+  const markedText = absentPaths.reduce((text, path) => addTodoComment(text, path, leftOutTodoText), file)
   const partialComments = paths
     .filter((path) => !absentPaths.includes(path))
-    .map((path) => buildPartialSettingComment(path.join('.')))
+    .map((path) => buildIncompleteSettingComment(path.join('.')))
   // Unknown settings have no name for a to-do comment, so only new running values can settle them, too.
   const isPartial = cluster.previous !== null && lacksValues({ settings: [], parts })
   const textWithFinalNewline = markedText.replace(/(?<=[^\n])$/, '\n')
@@ -158,6 +163,6 @@ export function markMissing(config: Config, missing: MissingContent): Config {
       textWithFinalNewline +
       partialComments.join('') +
       (unwrapComments(markedText).includes(incompleteCommentText) ? '' : incompleteComment),
-    confirmedChecks: isPartial ? [...confirmedChecks, partialRunningValuesId] : confirmedChecks,
+    confirmedChecks: isPartial ? [...confirmedChecks, incompletePreviousValuesMarker] : confirmedChecks,
   }
 }

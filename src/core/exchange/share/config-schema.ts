@@ -2,7 +2,7 @@ import * as z from 'zod/mini'
 import { ownerKinds, type Config } from '../../config.ts'
 import { fleetNamePattern, fleetRepositoryPattern, maxFleetSize } from '../../cluster/assumptions/fleet.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { toolIds } from '../../tool-names.ts'
+import { installerIds } from '../../tool-names.ts'
 import { platformSchema, readStoredHost } from './host-schema.ts'
 import { restoreMarks } from '../../cluster/secrets/stored-marks.ts'
 import { fromStoredConfig } from './stored-keys.ts'
@@ -52,7 +52,7 @@ const count = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
 
 const name = z.string().check(z.maxLength(253))
 const release = z.strictObject({ name, namespace: name, isUpgrade: z.boolean() })
-const tool = z.enum(toolIds)
+const tool = z.enum(installerIds)
 /** The release that already runs, for which the config is an upgrade. */
 const runningReleaseFields = {
   chart,

@@ -18,6 +18,6 @@ export function findLinkContents(fragment: string, config: Config): LinkContents
   if (!decoded.ok) return { freeText: splitOffFreeText(redactConfig(config).config).freeText, note: '' }
   return {
     freeText: splitOffFreeText({ ...decoded.config, start: config.start }).freeText,
-    note: decoded.note ?? '',
+    note: decoded.senderNote ?? '',
   }
 }

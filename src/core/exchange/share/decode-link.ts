@@ -1,7 +1,7 @@
 import type * as z from 'zod/mini'
 import { t } from '../../../i18n/index.ts'
-import { minors } from '../../chart/catalog/catalog.ts'
-import { noPresetStart, type Cluster, type Config, type Release } from '../../config.ts'
+import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
+import { emptyStartingPoint, type StatedClusterFacts, type Config, type Release } from '../../config.ts'
 import { compareMinors, isPackageId } from '../../text/formats/minor.ts'
 import type { Json } from '../../text/json.ts'
 import { formatPath } from '../../text/values/tree.ts'
@@ -25,11 +25,11 @@ interface OpenedLink {
   /** The place in the wizard that the link opens. */
   readonly place: LinkPlace
   /** The sender's note, which is untrusted plain text. Unset if there is none. */
-  readonly note?: string
+  readonly senderNote?: string
   /** Set if the link was copied from the address bar, and lacks a part of the configuration. */
-  readonly missing?: MissingContent
+  readonly missingContent?: MissingContent
   /** One sentence for each difference from the original configuration, including missing parts. */
-  readonly notes: readonly string[]
+  readonly warnings: readonly string[]
 }
 
 export type DecodedLink =
@@ -59,7 +59,7 @@ const fragmentPattern = /^(?<version>\d{1,9})\.(?<payload>.*)$/s
 export function decodeLink(
   fragment: string,
   base: LinkBase,
-  offeredMinors: readonly string[] = minors,
+  offeredMinors: readonly string[] = chartMinorsNewestFirst,
 ): DecodedLink {
   if (fragment.length > linkLimits.fragment)
     return createFailure(
@@ -110,14 +110,14 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
   const config = restoreMarks({
     chart,
     release: { ...base.release, ...releaseFields } as Release,
-    cluster: { ...base.cluster, ...clusterFields } as Cluster,
+    cluster: { ...base.cluster, ...clusterFields } as StatedClusterFacts,
     host: null,
     overrides: parsed.values,
     text: valuesFileText,
     invalidText: null,
     mutes,
     confirmedChecks: [],
-    start: noPresetStart,
+    start: emptyStartingPoint,
     aside: [],
     ...(notSecret.length > 0 && { notSecret }),
   })
@@ -126,9 +126,9 @@ function restoreConfig(json: Json, base: LinkBase, offeredMinors: readonly strin
     ok: true,
     config,
     place: place as LinkPlace,
-    ...(note.trim() && { note: note.trim() }),
-    ...(missing && { missing }),
-    notes: [
+    ...(note.trim() && { senderNote: note.trim() }),
+    ...(missing && { missingContent: missing }),
+    warnings: [
       ...(missing ? describeMissing(missing, config) : []),
       ...explainChartChange(linkChart, chart),
       ...explainOmittedSecrets(config),

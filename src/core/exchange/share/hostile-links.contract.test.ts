@@ -118,7 +118,7 @@ describe('hostile links are rejected with a reason', () => {
 /** Whether decoding returns a result, with a message if it is rejected. */
 function isAnswered(fragment: string): boolean {
   const decoded = open(fragment)
-  return decoded.ok ? decoded.notes.length <= 2 : /^[A-Z].{10,300}\.$/.test(decoded.message)
+  return decoded.ok ? decoded.warnings.length <= 2 : /^[A-Z].{10,300}\.$/.test(decoded.message)
 }
 const codec = fc.constantFrom('1', '2', '3', '4', '')
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { type Config, defaultConfig, noPresetStart } from '../../config.ts'
+import { type Config, defaultConfig, emptyStartingPoint } from '../../config.ts'
 import type { Json } from '../../text/json.ts'
 import { decodeLink, encodeLink, noteLimits, redact, toSparseConfig } from './index.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
@@ -50,7 +50,7 @@ describe('a link restores', { timeout: 60_000 }, () => {
     text: fc.constant('# mine\na: b\n'),
     invalidText: fc.constantFrom(null, 'a: ['),
     confirmedChecks: fc.constantFrom<(readonly string[])[]>([], ['storageclass/gp3']),
-    start: fc.constant(noPresetStart),
+    start: fc.constant(emptyStartingPoint),
     aside: fc.constant([{ choice: 'store', answer: 'sqlite', plain: {}, wanted: { a: 1 } }]),
   })
   const step = fc.stringMatching(/^[a-z][a-z0-9-]{0,20}$/)
@@ -59,10 +59,13 @@ describe('a link restores', { timeout: 60_000 }, () => {
   test('any configuration without secrets, and the place, but never the text', () => {
     fc.assert(
       fc.property(config, places, (given, place) => {
-        const { fragment, omitted, obstacle } = encodeLink(given, defaultConfig, place)
-        expect({ omitted, obstacle }).toEqual({ omitted: [], obstacle: null })
+        const { fragment, replacedSecrets, limitErrorMessage } = encodeLink(given, defaultConfig, place)
+        expect({ omitted: replacedSecrets, obstacle: limitErrorMessage }).toEqual({
+          omitted: [],
+          obstacle: null,
+        })
         const expected = { ...given, text: '', invalidText: null, confirmedChecks: [], aside: [] }
-        expect(open(fragment)).toEqual({ ok: true, config: expected, place, notes: [] })
+        expect(open(fragment)).toEqual({ ok: true, config: expected, place, warnings: [] })
       }),
       { numRuns: runsOf(1000) },
     )
@@ -70,7 +73,7 @@ describe('a link restores', { timeout: 60_000 }, () => {
 
   test.each(['0.0', '1.0', '0.9999', '10.36', '0.036'])('chart %s unchanged', (chart) => {
     const decoded = decodeLink(encode({ chart }), defaultConfig, [chart])
-    expect(decoded).toMatchObject({ ok: true, config: { chart }, notes: [] })
+    expect(decoded).toMatchObject({ ok: true, config: { chart }, warnings: [] })
   })
 })
 
@@ -80,13 +83,13 @@ test('codec 1 is frozen: this link must always open', () => {
     chart: '0.36',
     cluster: { ...defaultConfig.cluster, platform: 'eks', nodes: 3 },
     overrides: { controlPlane: { statefulSet: { highAvailability: { replicas: 3 } } } },
-    start: noPresetStart,
+    start: emptyStartingPoint,
   }
   expect(
     open(
       '1.HYxBCoNAEAT_0mcJASGHveUHgbxgshl1cNyV3VEQ8e869q2KpnZEBDwf7QsNRoQds5J1uUyX5rFeNuU_V4T2aLD6IeZkJetHKbFzNTLuFv2yOQ7SD--VROknKra5KzyrRLorvhM',
     ),
-  ).toEqual({ ok: true, config, place: {}, notes: [] })
+  ).toEqual({ ok: true, config, place: {}, warnings: [] })
 })
 
 describe('a chart that is not offered', () => {
@@ -99,12 +102,12 @@ describe('a chart that is not offered', () => {
     const offered = ['0.36', '0.24', '0.21', '0.20']
     const decoded = decodeLink(encode({ chart: asked }), defaultConfig, offered)
     const notes = [expect.stringMatching(`${asked}.*${given}`) as unknown]
-    expect(decoded).toMatchObject({ ok: true, config: { chart: given }, notes })
+    expect(decoded).toMatchObject({ ok: true, config: { chart: given }, warnings: notes })
   })
 
   test('stays as it is if it is a package, which the reader provides', () => {
     const chart = '0.36.1@0123456789abcdef'
-    expect(open(encode({ chart }))).toMatchObject({ config: { chart }, notes: [] })
+    expect(open(encode({ chart }))).toMatchObject({ config: { chart }, warnings: [] })
   })
 
   test('does not open if no chart is offered', () =>
@@ -118,7 +121,7 @@ const withPassword = (password: string): Config['overrides'] => ({
 })
 
 test('secrets are left out, and both sides are told which', () => {
-  const { fragment, omitted } = encodeLink(
+  const { fragment, replacedSecrets } = encodeLink(
     {
       ...defaultConfig,
       overrides: withPassword('hunter2'),
@@ -131,14 +134,14 @@ test('secrets are left out, and both sides are told which', () => {
     defaultConfig,
   )
   expect(JSON.stringify(open(fragment))).not.toContain('hunter2')
-  expect(omitted.map(({ path }) => path.join('.'))).toEqual([
+  expect(replacedSecrets.map(({ path }) => path.join('.'))).toEqual([
     'controlPlane.backingStore.database.external.dataSource',
     'mutes.db-tls-none',
     'cluster.previous.values.token',
   ])
   expect(open(fragment)).toMatchObject({
     config: { overrides: withPassword('REPLACE-ME') },
-    notes: [expect.stringContaining('controlPlane.backingStore.database.external.dataSource') as unknown],
+    warnings: [expect.stringContaining('controlPlane.backingStore.database.external.dataSource') as unknown],
   })
 })
 
@@ -148,14 +151,23 @@ describe('notes of the sender', () => {
   const notes = { note: ' Is it safe?\n<b>Yes</b> ', withComments: true }
 
   test('are restored with the values file, without secrets', () => {
-    const { fragment, hasComments, omitted, obstacle } = encodeLink(config, defaultConfig, {}, notes)
-    expect({ hasComments, omitted, obstacle }).toEqual({ hasComments: true, omitted: [], obstacle: null })
+    const { fragment, hasComments, replacedSecrets, limitErrorMessage } = encodeLink(
+      config,
+      defaultConfig,
+      {},
+      notes,
+    )
+    expect({ hasComments, omitted: replacedSecrets, obstacle: limitErrorMessage }).toEqual({
+      hasComments: true,
+      omitted: [],
+      obstacle: null,
+    })
     expect(open(fragment)).toEqual({
       ok: true,
-      config: { ...config, text: text.replace('hunter2', 'REPLACE-ME'), start: noPresetStart },
+      config: { ...config, text: text.replace('hunter2', 'REPLACE-ME'), start: emptyStartingPoint },
       place: {},
-      note: 'Is it safe?\n<b>Yes</b>',
-      notes: [],
+      senderNote: 'Is it safe?\n<b>Yes</b>',
+      warnings: [],
     })
   })
 
@@ -167,10 +179,15 @@ describe('notes of the sender', () => {
   test('never contain secrets, also those of the values', () => {
     const overrides = withPassword('hunter2')
     const note = 'The password is hunter2, the token ghp_0123456789abcdefghij'
-    const { fragment, omitted } = encodeLink({ ...defaultConfig, overrides }, defaultConfig, {}, { note })
-    expect(open(fragment)).toMatchObject({ note: 'The password is REPLACE-ME, the token REPLACE-ME' })
-    expect(omitted.map(({ path }) => path.at(-1))).toEqual(['dataSource', 'note'])
-    expect(omitted.at(-1)?.reason).toBe(redact({ note }).omitted[0]?.reason)
+    const { fragment, replacedSecrets } = encodeLink(
+      { ...defaultConfig, overrides },
+      defaultConfig,
+      {},
+      { note },
+    )
+    expect(open(fragment)).toMatchObject({ senderNote: 'The password is REPLACE-ME, the token REPLACE-ME' })
+    expect(replacedSecrets.map(({ path }) => path.at(-1))).toEqual(['dataSource', 'note'])
+    expect(replacedSecrets.at(-1)?.reason).toBe(redact({ note }).redactedSecrets[0]?.reason)
   })
 
   test('a bare copy of a new or a running password leaves the note and the reasons', () => {
@@ -180,7 +197,7 @@ describe('notes of the sender', () => {
     const rotated = { ...config, overrides: withPassword('newZebra42x'), cluster, mutes: { a: words } }
     const hidden = 'from REPLACE-ME to REPLACE-ME'
     expect(open(encodeLink(rotated, defaultConfig, {}, { note: words }).fragment)).toMatchObject({
-      note: hidden,
+      senderNote: hidden,
       config: { mutes: { a: hidden } },
     })
   })
@@ -188,9 +205,9 @@ describe('notes of the sender', () => {
   test('lose a password even if the limit of a note would cut it in two', () => {
     const note = `${'x'.repeat(noteLimits.note - 8)} newZebra42x`
     const given = { ...defaultConfig, overrides: withPassword('newZebra42x') }
-    const { fragment, omitted } = encodeLink(given, defaultConfig, {}, { note })
-    expect(open(fragment)).toMatchObject({ note: expect.stringMatching(/ REPLACE$/) })
-    expect(omitted.at(-1)).toEqual({ path: ['note'], reason: 'name says secret' })
+    const { fragment, replacedSecrets } = encodeLink(given, defaultConfig, {}, { note })
+    expect(open(fragment)).toMatchObject({ senderNote: expect.stringMatching(/ REPLACE$/) })
+    expect(replacedSecrets.at(-1)).toEqual({ path: ['note'], reason: 'name says secret' })
   })
 
   test('have no comments if there is no file', () =>
@@ -201,8 +218,8 @@ describe('notes of the sender', () => {
     const { fragment, hasComments } = encodeLink(long, defaultConfig, {}, { ...notes, note: 'x'.repeat(900) })
     expect(hasComments).toBe(false)
     expect(open(fragment)).toMatchObject({
-      note: 'x'.repeat(500),
-      config: { ...config, text: '', start: noPresetStart },
+      senderNote: 'x'.repeat(500),
+      config: { ...config, text: '', start: emptyStartingPoint },
     })
   })
 })
@@ -235,7 +252,7 @@ test.each<[string, Partial<Config>]>([
   ['a name of prototypes', { overrides: JSON.parse('{"__proto__":1}') as Config['overrides'] }],
   ['a long release name', { release: { ...defaultConfig.release, name: 'x'.repeat(300) } }],
 ])('reports while encoding what a link cannot contain: %s', (_, parts) => {
-  const { fragment, obstacle } = encodeLink({ ...defaultConfig, ...parts }, defaultConfig)
-  expect(obstacle).toMatch(/\.$/)
+  const { fragment, limitErrorMessage } = encodeLink({ ...defaultConfig, ...parts }, defaultConfig)
+  expect(limitErrorMessage).toMatch(/\.$/)
   expect(open(fragment).ok).toBe(false)
 })

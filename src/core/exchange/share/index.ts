@@ -1,23 +1,28 @@
 // Entry point for sharing configurations in links: it encodes a config as a URL fragment, without its
 // secrets. A link stores only what differs from a base config, under one-letter keys (see `toSparseConfig`).
 import { t } from '../../../i18n/index.ts'
-import { type Config, type PreviousRelease } from '../../config.ts'
+import { type Config, type RunningReleaseState } from '../../config.ts'
 import type { Json, JsonObject, Path } from '../../text/json.ts'
-import { reviseText } from '../../revise-text.ts'
-import { equals } from '../../text/values/tree.ts'
+import { writeOverridesIntoText } from '../../revise-text.ts'
+import { isSameJson } from '../../text/values/tree.ts'
 import { readValues } from '../../text/values/yaml.ts'
 import { linkLimits, writeFragment, type LinkBase, type LinkPlace, type SparseConfig } from './codecs.ts'
 import { reduceToAddress, findStillMissingContent } from './address.ts'
 import { noteLimits, sparseSchema } from './config-schema.ts'
-import { hideSecrets, redact, redactConfig, type Omission } from '../../cluster/secrets/redact.ts'
+import {
+  redactTextAndCopies,
+  redact,
+  redactConfig,
+  type RedactedSecret,
+} from '../../cluster/secrets/redact.ts'
 import { listCurrentMarks, redactMarks } from '../../cluster/secrets/marks.ts'
 export { type DecodedLink, decodeLink, type LinkProblem } from './decode-link.ts'
 export { noteLimits } from './config-schema.ts'
 export {
-  hideSecrets,
+  redactTextAndCopies,
   redact,
-  type Omission,
-  type Redacted,
+  type RedactedSecret,
+  type RedactedValues,
   redactConfig,
   type RedactedConfig,
 } from '../../cluster/secrets/redact.ts'
@@ -30,7 +35,9 @@ const omitIfEmpty = (map: JsonObject): JsonObject | undefined =>
 function findDifferences(value: object, base: object): JsonObject | undefined {
   const defaults = new Map<string, Json>(Object.entries(base))
   const entries = Object.entries(value) as [string, Json][]
-  return omitIfEmpty(Object.fromEntries(entries.filter(([key, item]) => !equals(item, defaults.get(key)))))
+  return omitIfEmpty(
+    Object.fromEntries(entries.filter(([key, item]) => !isSameJson(item, defaults.get(key)))),
+  )
 }
 
 /**
@@ -59,7 +66,7 @@ export function toSparseConfig(
 }
 
 /** The extras that the sender adds to a link. */
-export interface SenderNotes {
+export interface LinkExtras {
   /** Plain text, cut to the limit of a note. */
   readonly note?: string
   /** Adds the comments of the values file. */
@@ -73,17 +80,17 @@ export interface EncodedLink {
    * Secrets that were replaced by a placeholder. Paths outside the values begin with `cluster`, `mutes` or
    * `note`.
    */
-  readonly omitted: readonly Omission[]
+  readonly replacedSecrets: readonly RedactedSecret[]
   readonly hasComments: boolean
   /** Why the link cannot be opened, if the configuration exceeds the limits of a link; else null. */
-  readonly obstacle: string | null
+  readonly limitErrorMessage: string | null
 }
 
 /**
  * Returns the running release without its label and the user's own file, which is long and may contain
  * anything.
  */
-function removeFileAndLabel(previous: PreviousRelease): PreviousRelease {
+function removeFileAndLabel(previous: RunningReleaseState): RunningReleaseState {
   const { file: _, label: __, ...rest } = previous
   return rest
 }
@@ -91,7 +98,7 @@ function removeFileAndLabel(previous: PreviousRelease): PreviousRelease {
 /** Returns the config with its secrets replaced by placeholders, and the list of those secrets. */
 function redactLinkContent(config: Config): {
   readonly config: Config
-  readonly omitted: readonly Omission[]
+  readonly omitted: readonly RedactedSecret[]
 } {
   const { previous } = config.cluster
   const marks = listCurrentMarks(config)
@@ -116,9 +123,9 @@ function redactLinkContent(config: Config): {
       mutes: Object.fromEntries(reasons.map(({ rule, text }) => [rule, text])),
     },
     omitted: [
-      ...redactedOverrides.omitted,
+      ...redactedOverrides.redactedSecrets,
       ...reasons.flatMap(({ omitted }) => omitted),
-      ...(redactedRunningValues?.omitted ?? []).map(({ path, ...rest }) => ({
+      ...(redactedRunningValues?.redactedSecrets ?? []).map(({ path, ...rest }) => ({
         ...rest,
         path: ['cluster', 'previous', 'values', ...path],
       })),
@@ -134,10 +141,10 @@ function redactProse(
   input: string,
   path: Path,
   { overrides, cluster }: Config,
-): { readonly text: string; readonly omitted: readonly Omission[] } {
-  const text = hideSecrets(input, [overrides, cluster.previous?.values ?? {}])
+): { readonly text: string; readonly omitted: readonly RedactedSecret[] } {
+  const text = redactTextAndCopies(input, [overrides, cluster.previous?.values ?? {}])
   // `hideSecrets` gives no reason, so the text is also redacted as if it were a value.
-  const [omission] = redact({ note: input }).omitted
+  const [omission] = redact({ note: input }).redactedSecrets
   if (text === input) return { text, omitted: [] }
   return { text, omitted: [{ path, reason: omission?.reason ?? 'name says secret' }] }
 }
@@ -155,10 +162,10 @@ function describeExceededLimit(sparse: SparseConfig, fragment: string): string |
  * other values.
  */
 function buildSharedFile(config: Config, overrides: JsonObject): string | null {
-  const text = reviseText(redactConfig(config).config.text, overrides)
+  const text = writeOverridesIntoText(redactConfig(config).config.text, overrides)
   if (text.trim() === '' || text.length > noteLimits.file) return null
   const parsed = readValues(text)
-  return parsed.ok && equals(parsed.values, overrides) ? text : null
+  return parsed.ok && isSameJson(parsed.values, overrides) ? text : null
 }
 
 /**
@@ -169,7 +176,7 @@ export function encodeLink(
   config: Config,
   base: LinkBase,
   place: LinkPlace = {},
-  { note: senderNote = '', withComments = false }: SenderNotes = {},
+  { note: senderNote = '', withComments = false }: LinkExtras = {},
 ): EncodedLink {
   const { config: safeConfig, omitted } = redactLinkContent(config)
   const { text, omitted: omittedFromNote } = redactProse(senderNote.trim(), ['note'], config)
@@ -184,9 +191,9 @@ export function encodeLink(
   const fragment = writeFragment(sparse)
   return {
     fragment,
-    omitted: [...omitted, ...omittedFromNote],
+    replacedSecrets: [...omitted, ...omittedFromNote],
     hasComments: file !== null,
-    obstacle: describeExceededLimit(sparse, fragment),
+    limitErrorMessage: describeExceededLimit(sparse, fragment),
   }
 }
 
@@ -194,7 +201,7 @@ export function encodeLink(
  * Returns the fragment for the address bar: the allow-listed settings, and a list of those left out. Returns
  * null if it exceeds the limits of a link.
  */
-export function encodeAddress(config: Config, base: LinkBase): string | null {
+export function encodeAddressBarFragment(config: Config, base: LinkBase): string | null {
   const { safe, missing } = reduceToAddress(config)
   const sparse = {
     ...toSparseConfig(redactLinkContent(safe).config, base, {}),

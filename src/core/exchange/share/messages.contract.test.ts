@@ -34,7 +34,7 @@ test.each([
   ['a b c d e', 'a, b, c, 2 more'],
 ])('the reader is asked to fill in the secrets %s', (keys, list) => {
   const v = Object.fromEntries(keys.split(' ').map((key) => [key, 'REPLACE-ME']))
-  expect(open({ v })).toMatchObject({ notes: [expect.stringContaining(`: ${list}.`)] })
+  expect(open({ v })).toMatchObject({ warnings: [expect.stringContaining(`: ${list}.`)] })
 })
 
 test("the sender's note is trimmed, and a blank one is no note", () => {
@@ -48,7 +48,7 @@ test('a mark "Not a secret" without a value is dropped', () =>
 test('the sender is told if a link is too long', () => {
   const noise = Array.from({ length: 9000 }, (_, index) => Math.sin(index))
   const overrides: JsonObject = { noise }
-  const { fragment, obstacle } = encodeLink({ ...defaultConfig, overrides }, defaultConfig)
-  expect(obstacle).toContain('characters; the limit is')
+  const { fragment, limitErrorMessage } = encodeLink({ ...defaultConfig, overrides }, defaultConfig)
+  expect(limitErrorMessage).toContain('characters; the limit is')
   expect(decodeLink(fragment, defaultConfig)).toMatchObject({ problem: 'too-long' })
 })

@@ -59,9 +59,19 @@ describe.each(frozen)('links of codec $codec', ({ codec, lines, hash }) => {
       const decoded = decodeLink(fragment, defaultConfig, charts)
       if (!decoded.ok) return true
       const { chart, release, cluster, overrides: values, mutes, notSecret } = decoded.config
-      const { place, note, missing } = decoded
-      const notes = 'file' in meaning ? { note, file: decoded.config.text } : {}
-      const opened = { chart, release, cluster, values, mutes, notSecret, place, missing, ...notes }
+      const { place, senderNote, missingContent } = decoded
+      const notes = 'file' in meaning ? { note: senderNote, file: decoded.config.text } : {}
+      const opened = {
+        chart,
+        release,
+        cluster,
+        values,
+        mutes,
+        notSecret,
+        place,
+        missing: missingContent,
+        ...notes,
+      }
       return sorted(opened) !== sorted(meaning)
     })
     expect(wrong.map(({ id }) => id)).toEqual([])

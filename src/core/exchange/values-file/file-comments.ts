@@ -1,8 +1,8 @@
 import { unreachableCidr } from '../../chart/facts/cloud-networks.ts'
-import { affinityLists } from '../../cluster/topology/anti-affinity.ts'
+import { affinityListKeys } from '../../cluster/topology/anti-affinity.ts'
 import { paths } from '../../cluster/topology/paths.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import { get, splitDottedPath, read } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
 /**
  * A comment that a starting point (a ready-made configuration) writes into the values file, above the key
@@ -34,25 +34,25 @@ const registry = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
 const isSet =
   (dottedPath: string) =>
   (values: JsonObject): boolean =>
-    get(values, splitDottedPath(dottedPath)) !== undefined
+    getAtPath(values, splitDottedPath(dottedPath)) !== undefined
 
 const isEnabled =
   (path: Path) =>
   (values: JsonObject): boolean =>
-    read.flag(values, path)
+    read.isTrue(values, path)
 
 const mountsSecret =
   (secret: string) =>
   (values: JsonObject): boolean =>
     read
-      .maps(values, paths.addVolumes)
-      .some((volume) => read.text(volume, ['secret', 'secretName']).endsWith(secret))
+      .objectList(values, paths.addVolumes)
+      .some((volume) => read.string(volume, ['secret', 'secretName']).endsWith(secret))
 
 /** Returns a condition that checks whether the setting at `path` contains a text. */
 const contains =
   (path: Path, text: string) =>
   (values: JsonObject): boolean =>
-    JSON.stringify(get(values, path) ?? '').includes(text)
+    JSON.stringify(getAtPath(values, path) ?? '').includes(text)
 
 /**
  * Checks whether a component has several replicas, and a strict rule that keeps them apart if there are
@@ -61,15 +61,15 @@ const contains =
  * @param scheduling the path of its scheduling settings
  */
 export function hasStrictlySpreadReplicas(values: JsonObject, replicas: Path, scheduling: Path): boolean {
-  const terms = read.list(values, [...scheduling, 'affinity', 'podAntiAffinity', affinityLists.required])
+  const terms = read.list(values, [...scheduling, 'affinity', 'podAntiAffinity', affinityListKeys.required])
   const isSpread = read
-    .maps(values, [...scheduling, 'topologySpreadConstraints'])
+    .objectList(values, [...scheduling, 'topologySpreadConstraints'])
     .some(({ whenUnsatisfiable, maxSkew }) => whenUnsatisfiable === 'DoNotSchedule' && maxSkew === 1)
   return (read.number(values, replicas) ?? 1) > 1 && (terms.length > 0 || isSpread)
 }
 
 function createOnePerNodeComment(workload: string): FileComment {
-  const terms = `${workload}.scheduling.affinity.podAntiAffinity.${affinityLists.required}`
+  const terms = `${workload}.scheduling.affinity.podAntiAffinity.${affinityListKeys.required}`
   return createComment(
     terms,
     'At most one of these pods per node',
@@ -84,14 +84,14 @@ export const fileComments = {
   dnsReplicas: createComment(
     'controlPlane.coredns.deployment.replicas',
     'DNS keeps working when a node fails',
-    (values) => hasStrictlySpreadReplicas(values, paths.dnsReplicas, [...paths.coredns, 'deployment']),
+    (values) => hasStrictlySpreadReplicas(values, paths.corednsReplicas, [...paths.coredns, 'deployment']),
   ),
   drain: createComment(
     'controlPlane.advanced.podDisruptionBudget',
     'A drain evicts one control-plane pod at a time',
     (values) =>
-      read.flag(values, [...paths.podDisruptionBudget, 'enabled']) &&
-      read.scalar(values, [...paths.podDisruptionBudget, 'maxUnavailable']) === '1',
+      read.isTrue(values, [...paths.podDisruptionBudget, 'enabled']) &&
+      read.scalarAsString(values, [...paths.podDisruptionBudget, 'maxUnavailable']) === '1',
   ),
   budgets: createComment(
     'experimental.deploy.host.manifestsTemplate',
@@ -112,10 +112,10 @@ export const fileComments = {
   ),
   /** The members must not start together: see `findNewEtcdMembers` in core/exchange/installers/shared. */
   members: {
-    above: paths.replicas,
+    above: paths.controlPlaneReplicas,
     getText: (values) => {
-      const replicas = read.number(values, paths.replicas) ?? 1
-      if (!read.flag(values, paths.embeddedEtcdEnabled) || replicas < 2) return null
+      const replicas = read.number(values, paths.controlPlaneReplicas) ?? 1
+      if (!read.isTrue(values, paths.embeddedEtcdEnabled) || replicas < 2) return null
       return `Each pod is an etcd member: install with 1 replica first, then with ${replicas}`
     },
   },
@@ -127,7 +127,7 @@ export const fileComments = {
   noVolume: createComment(
     `${controlPlane}.persistence.volumeClaim`,
     'No volume: all data is lost with the pod',
-    (values) => get(values, paths.volumeClaimEnabled) === false,
+    (values) => getAtPath(values, paths.volumeClaimEnabled) === false,
   ),
   garbage: createComment(
     `${controlPlane}.env`,
@@ -148,13 +148,13 @@ export const fileComments = {
     'controlPlane.service.spec.type',
     'Nodes reach the API here; restrict access for everyone else',
     (values) =>
-      read.flag(values, splitDottedPath('privateNodes.enabled')) &&
+      read.isTrue(values, splitDottedPath('privateNodes.enabled')) &&
       isSet('controlPlane.service.spec.type')(values),
   ),
   serviceRange: createComment(
     'networking.serviceCIDR',
     'Must not overlap with the pod and node networks',
-    (values) => read.text(values, splitDottedPath('networking.serviceCIDR')) !== '',
+    (values) => read.string(values, splitDottedPath('networking.serviceCIDR')) !== '',
   ),
   ownDatabase: createComment(
     'controlPlane.backingStore.database.external',
@@ -199,7 +199,7 @@ export const fileComments = {
   nonRootTenants: createComment(
     'policies.podSecurityStandard',
     'Tenant pods must not run as root either',
-    (values) => read.text(values, splitDottedPath('policies.podSecurityStandard')) === 'restricted',
+    (values) => read.string(values, splitDottedPath('policies.podSecurityStandard')) === 'restricted',
   ),
   quota: createComment(
     'policies.resourceQuota',
@@ -211,8 +211,8 @@ export const fileComments = {
     'Tenant pods can reach the internet, but no private addresses',
     (values) =>
       isEnabled(splitDottedPath('policies.networkPolicy.enabled'))(values) &&
-      get(values, splitDottedPath('policies.networkPolicy.workload.publicEgress.enabled')) !== false &&
-      get(values, splitDottedPath('policies.networkPolicy.outgoingConnections.ipBlock.cidr')) !==
+      getAtPath(values, splitDottedPath('policies.networkPolicy.workload.publicEgress.enabled')) !== false &&
+      getAtPath(values, splitDottedPath('policies.networkPolicy.outgoingConnections.ipBlock.cidr')) !==
         unreachableCidr,
   ),
   openshiftUser: createComment(
@@ -220,7 +220,7 @@ export const fileComments = {
     'OpenShift assigns the user ID',
     // The comment is true while `runAsUser` is null or unset.
     (values) =>
-      (get(values, splitDottedPath(`${security}.containerSecurityContext.runAsUser`)) ?? null) === null,
+      (getAtPath(values, splitDottedPath(`${security}.containerSecurityContext.runAsUser`)) ?? null) === null,
   ),
   openshiftEndpoints: createComment(
     'rbac.role.extraRules',
@@ -234,7 +234,7 @@ const formerComments: readonly FileComment[] = [
   createComment(
     'controlPlane.backingStore.database.external.dataSource',
     'Enter your server and password; every virtual cluster needs its own database',
-    contains(paths.dataSource, 'CHANGE_ME'),
+    contains(paths.externalDataSource, 'CHANGE_ME'),
   ),
   createComment(
     'controlPlane.backingStore.etcd.external.endpoint',
@@ -249,7 +249,7 @@ const formerComments: readonly FileComment[] = [
   createComment(
     'controlPlane.advanced.defaultImageRegistry',
     'Your registry; it must mirror all images under their usual paths',
-    (values) => read.text(values, registry) !== '',
+    (values) => read.string(values, registry) !== '',
   ),
 ]
 

@@ -12,9 +12,9 @@ type Condition = (values: JsonObject) => boolean
 const isEnabled =
   (path: Path): Condition =>
   (values) =>
-    read.flag(values, path)
+    read.isTrue(values, path)
 
-const hasOneReplica: Condition = (values) => (read.number(values, paths.replicas) ?? 1) <= 1
+const hasOneReplica: Condition = (values) => (read.number(values, paths.controlPlaneReplicas) ?? 1) <= 1
 const hasEmbeddedEtcd = isEnabled(paths.embeddedEtcdEnabled)
 const hasExternalDatabase = isEnabled(paths.externalDatabaseEnabled)
 const hasExternalEtcd = isEnabled(paths.externalEtcdEnabled)
@@ -33,19 +33,22 @@ const hasWorkers =
 
 /** Neither SQLite nor fewer than 3 etcd members survive the loss of a pod. */
 const hasRedundantStore: Condition = (values) => {
-  if (read.flag(values, paths.deployedEtcdEnabled))
+  if (read.isTrue(values, paths.deployedEtcdEnabled))
     return (
       (read.number(values, paths.etcdReplicas) ?? 1) > 2 &&
-      hasStrictlySpreadReplicas(values, paths.etcdReplicas, [...paths.etcd, 'scheduling'])
+      hasStrictlySpreadReplicas(values, paths.etcdReplicas, [...paths.etcdStatefulSet, 'scheduling'])
     )
-  if (hasEmbeddedEtcd(values)) return (read.number(values, paths.replicas) ?? 1) > 2
+  if (hasEmbeddedEtcd(values)) return (read.number(values, paths.controlPlaneReplicas) ?? 1) > 2
   return hasExternalDatabase(values) || hasExternalEtcd(values)
 }
 
 /** Checks whether the API and DNS survive a failed node. */
 const isHighlyAvailable: Condition = (values) =>
   hasRedundantStore(values) &&
-  hasStrictlySpreadReplicas(values, paths.replicas, [...paths.controlPlane, 'scheduling']) &&
+  hasStrictlySpreadReplicas(values, paths.controlPlaneReplicas, [
+    ...paths.controlPlaneStatefulSet,
+    'scheduling',
+  ]) &&
   (getDnsLocation(values) !== 'pods' || fileComments.dnsReplicas.getText(values) !== null)
 
 /**

@@ -1,8 +1,8 @@
-import { type Catalog, getInstalledCatalog } from '../../chart/catalog/catalog.ts'
+import { type Catalog, getCatalogToInstall } from '../../chart/catalog/catalog.ts'
 import {
-  findMissingUserValues,
-  requestedValues,
-  type MissingValue,
+  findMissingUserInputs,
+  optionalUserInputs,
+  type UserInputAtPath,
 } from '../../cluster/topology/missing-values.ts'
 import type { Config } from '../../config.ts'
 import { writtenComments } from './file-comments.ts'
@@ -20,10 +20,10 @@ import {
   spliceDocument,
 } from '../../text/values/todo-comments.ts'
 import { type ValuesDocument, parseValuesDocumentCached } from '../../text/values/read-document.ts'
-import { reviseText } from '../../revise-text.ts'
-import { equals, formatPath, get } from '../../text/values/tree.ts'
+import { writeOverridesIntoText } from '../../revise-text.ts'
+import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments, wrapComment } from '../../text/values/wrap-comment.ts'
-import type { Splice } from '../../text/values/write-document.ts'
+import type { TextReplacement } from '../../text/values/write-document.ts'
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 
 // Writes the text of the values file, and keeps its comments true while the user edits the form. A to-do
@@ -40,7 +40,7 @@ export function buildValuesFileText(config: Config, catalog: Catalog, minimal: J
   const header = readFileHeader(text)
   const isStartingPointFile = text !== '' && text === start.text
   if (!header && !isStartingPointFile) return file
-  const { chartVersion: version } = getInstalledCatalog(config, catalog)
+  const { chartVersion: version } = getCatalogToInstall(config, catalog)
   const startingPointIds = [start.presetId ?? [], start.presetOptions].flat()
   // The header names the starting points that the file comes from. A running release keeps those of its
   // header.
@@ -59,7 +59,7 @@ function reviseFile({ text, overrides }: Config, catalog: Catalog, minimal: Json
   const document = parseValuesDocumentCached(text)
   if (
     !document ||
-    equals(minimiseOverrides(defaults, document.values), minimiseOverrides(defaults, overrides))
+    isSameJson(minimiseOverrides(defaults, document.values), minimiseOverrides(defaults, overrides))
   )
     return text
   // Work out how the comments change, from the effective values before and after the edit.
@@ -87,7 +87,7 @@ function reviseFile({ text, overrides }: Config, catalog: Catalog, minimal: Json
   // Edit the comments, then the values. Turning a comment into a key first puts the new value on the line of
   // the comment. If that breaks the YAML, the comment is removed instead.
   const preparedText = editComments(todos.some(({ action }) => action === 'set'))
-  const revised = reviseText(
+  const revised = writeOverridesIntoText(
     parseValuesDocumentCached(preparedText) ? preparedText : editComments(false),
     overrides,
     defaults,
@@ -102,17 +102,18 @@ function reviseFile({ text, overrides }: Config, catalog: Catalog, minimal: Json
 
 /** Adds a to-do comment to a generated file for each missing value, and for the values at `optionalPaths`. */
 export function markValuesToFill(text: string, values: JsonObject, optionalPaths: readonly Path[]): string {
-  const optionalValues = requestedValues.filter(({ path }) =>
+  const optionalValues = optionalUserInputs.filter(({ path }) =>
     optionalPaths.some((optionalPath) => isSamePath(optionalPath, path)),
   )
   return optionalValues.reduce(
-    (marked, { path, words }) => addTodoComment(marked, path, words),
+    (marked, { path, todoCommentText }) => addTodoComment(marked, path, todoCommentText),
     addNewTodoComments(text, {}, values),
   )
 }
 
 /** For a missing environment variable, the path ends with the variable, so its setting is the parent. */
-const getSettingPath = ({ path, isVariable }: MissingValue): Path => (isVariable ? path.slice(0, -1) : path)
+const getSettingPath = ({ path, isPlaceholderInSetting }: UserInputAtPath): Path =>
+  isPlaceholderInSetting ? path.slice(0, -1) : path
 
 /**
  * Adding a comment parses the text again, so their number is limited. Findings still name all missing values.
@@ -121,8 +122,8 @@ const maxTodoComments = 10
 
 /** Adds a to-do comment for each value that is missing now, but was not before. */
 function addNewTodoComments(text: string, before: JsonObject, after: JsonObject): string {
-  const missingBefore = new Set(findMissingUserValues(before).map(({ path }) => formatPath(path)))
-  const newlyMissing = findMissingUserValues(after).filter(({ path }) => !missingBefore.has(formatPath(path)))
+  const missingBefore = new Set(findMissingUserInputs(before).map(({ path }) => formatPath(path)))
+  const newlyMissing = findMissingUserInputs(after).filter(({ path }) => !missingBefore.has(formatPath(path)))
   if (newlyMissing.length === 0) return text
   const markedPaths = new Set(findTodoComments(text).map(({ path }) => formatPath(path)))
   // Each to-do comment is added above the previous one.
@@ -131,7 +132,7 @@ function addNewTodoComments(text: string, before: JsonObject, after: JsonObject)
     .toReversed()
     .map((missingValue) => ({ ...missingValue, path: getSettingPath(missingValue) }))
     .filter(({ path }) => !markedPaths.has(formatPath(path)))
-    .reduce((next, { path, words }) => addTodoComment(next, path, words), text)
+    .reduce((next, { path, todoCommentText }) => addTodoComment(next, path, todoCommentText), text)
 }
 
 /** How an edit affects a to-do comment. */
@@ -151,21 +152,21 @@ function chooseCommentAction(
   overrides: JsonObject,
 ): CommentAction {
   const isMissing = (values: JsonObject): boolean =>
-    findMissingUserValues(values).some((missingValue) => isSamePath(missingValue.path, path))
+    findMissingUserInputs(values).some((missingValue) => isSamePath(missingValue.path, path))
   const lacksVariable = (values: JsonObject): boolean =>
-    findMissingUserValues(values).some(
-      (missingValue) => missingValue.isVariable && isSamePath(getSettingPath(missingValue), path),
+    findMissingUserInputs(values).some(
+      (missingValue) => missingValue.isPlaceholderInSetting && isSamePath(getSettingPath(missingValue), path),
     )
   if (lacksVariable(before)) return lacksVariable(after) ? 'stays' : 'goes'
-  if ((get(overrides, path) ?? '') !== '') return 'set'
+  if ((getAtPath(overrides, path) ?? '') !== '') return 'set'
   if (isMissing(before) && !isMissing(after)) return 'goes'
-  return path.length === 1 || isObject(get(overrides, path.slice(0, -1))) ? 'stays' : 'moves'
+  return path.length === 1 || isObject(getAtPath(overrides, path.slice(0, -1))) ? 'stays' : 'moves'
 }
 
 const isSamePath = (path: Path, other: Path): boolean => formatPath(path) === formatPath(other)
 
 /** Turns a to-do comment into its key, whose value the revision then replaces. */
-const replaceCommentWithKey = ({ start, end }: TodoComment, key: string): Splice => ({
+const replaceCommentWithKey = ({ start, end }: TodoComment, key: string): TextReplacement => ({
   start,
   end,
   text: `${key}: pending`,
@@ -176,7 +177,7 @@ function updateValueComments(
   document: ValuesDocument,
   before: JsonObject,
   after: JsonObject,
-): readonly Splice[] {
+): readonly TextReplacement[] {
   // A comment is identified by its key and its old text: `PATH # TEXT`. `next` is its new text, or null to
   // remove it.
   const changed = writtenComments.flatMap(({ above, getText }) => {
@@ -188,7 +189,7 @@ function updateValueComments(
   })
   if (changed.length === 0) return []
   const changes = new Map(changed.map(({ id, next }) => [id, next]))
-  return pairCommentsWithKeys(document).flatMap(({ comment, path }): readonly Splice[] => {
+  return pairCommentsWithKeys(document).flatMap(({ comment, path }): readonly TextReplacement[] => {
     const next = changes.get(
       `${formatPath(path)} ${unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()}`,
     )
@@ -199,7 +200,10 @@ function updateValueComments(
   })
 }
 
-function updateHeading({ source, comments: [first] }: ValuesDocument, after: JsonObject): readonly Splice[] {
+function updateHeading(
+  { source, comments: [first] }: ValuesDocument,
+  after: JsonObject,
+): readonly TextReplacement[] {
   if (first?.start !== 0) return []
   const text = reviseHeading(source.slice(0, first.end).trimEnd(), after)
   return text === null ? [] : [{ ...first, text }]

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { defaultConfig, type Installer } from '../../config.ts'
-import { command } from '../../text/shell/command.ts'
+import { defaultConfig, type InstallerDetails } from '../../config.ts'
+import { buildShellCommand } from '../../text/shell/command.ts'
 import { chaptersOf, commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
-import { write } from '../runbook/write.ts'
+import { runbookBlock } from '../runbook/write.ts'
 import { buildAutomationSteps, repeatPauseAfterSyncs } from './automation.ts'
 import { blocksOfStep, inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'
@@ -14,11 +14,11 @@ const parent = { kind: 'Application', name: 'root', namespace: 'argocd' } as con
 test.each([undefined, [parent]])(
   'nothing is stopped between an applied file and the next proof of the pause',
   async (owners) => {
-    const { shownSteps } = await planBetween(['0.35', {}], ['0.36', {}], 'argo-cd', release, {
+    const { stepsForDisplay } = await planBetween(['0.35', {}], ['0.36', {}], 'argo-cd', release, {
       ...application,
       owners,
     })
-    const events = shownSteps
+    const events = stepsForDisplay
       .flatMap(({ blocks }) => commandsIn(blocks))
       .join('\n')
       .match(/paused|sync shop|--replicas=0/g)
@@ -40,13 +40,13 @@ test('a backup under Argo CD syncs no pending commit', async () => {
   expect(script).not.toContain('app sync')
 })
 
-const inputFor = (installer: Partial<Installer>, more: Partial<PlanInput> = {}) =>
+const inputFor = (installer: Partial<InstallerDetails>, more: Partial<PlanInput> = {}) =>
   inputBetween(['0.36', {}], ['0.36', {}], 'helm', release, { ...application, ...installer }, more)
-const final = { back: { kind: 'restore', effects: [] } } as const
+const final = { undoMethod: { kind: 'restore', effects: [] } } as const
 const stepOf = (id: string, ...verbs: readonly string[]) => ({
   id,
   title: id,
-  blocks: verbs.map((verb) => write.command(command(verb))),
+  blocks: verbs.map((verb) => runbookBlock.command(buildShellCommand(verb))),
 })
 const [look, stop] = [stepOf('look', 'kubectl get'), stepOf('stop', 'kubectl scale')]
 const offAndOn = ['automation-off', 'automation-on']
@@ -61,7 +61,7 @@ test.each([
   ['flux', 'a point of no return', undefined, []],
   ['helm', 'a point of no return', true, []],
 ] as const)('%s with %s, if its file is automatic: %s', async (tool, need, isAutomatic, ids) => {
-  const input = await inputFor({ tool, isAutomatic }, { hasOwnFile: true })
+  const input = await inputFor({ tool, isAutomatic }, { hasInstallerFile: true })
   const upgrades = [upgradeIn(input), upgradeIn(input, need === 'a point of no return' ? final : {})]
   const steps = buildAutomationSteps(input, upgrades, need === 'a manual step' ? [look, stop] : [look])
   expect(steps.map(({ id }) => id)).toEqual(ids)
@@ -72,7 +72,10 @@ test.each([
   ['old.yaml', /virtual cluster works\. \w[^]*use old.yaml instead: new.yaml would upgrade again\.$/],
   ['new.yaml', /^Wait until the virtual cluster works\. [^\n]+$/],
 ])('after a rollback, syncs are turned on with the running file %s', async (running, words) => {
-  const input = await inputFor({}, { files: { all: [], running, wanted: 'new.yaml' } })
+  const input = await inputFor(
+    {},
+    { files: { allFileNames: [], runningStateFile: running, newStateFile: 'new.yaml' } },
+  )
   const [off, on] = buildAutomationSteps(input, [], [stop])
   expect(wordsIn(off?.blocks ?? [])).not.toContain('Skip this if your')
   expect(wordsIn(on?.blocks ?? [])).toMatch(words)
@@ -93,8 +96,8 @@ test.each([
       stepOf('restore', 'kubectl scale'),
       stop,
     ]
-    const held = repeatPauseAfterSyncs(await inputFor({ tool }, { hasOwnFile }), steps).map(({ blocks }) =>
-      commandsIn(blocks),
+    const held = repeatPauseAfterSyncs(await inputFor({ tool }, { hasInstallerFile: hasOwnFile }), steps).map(
+      ({ blocks }) => commandsIn(blocks),
     )
     expect(held.map((commands) => commands.filter((text) => text.includes('paused')).length)).toEqual(pauses)
     expect(held[2]?.[0]?.match(/kubectl \w+/)?.[0]).toBe(start)

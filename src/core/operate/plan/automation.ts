@@ -1,10 +1,15 @@
 import { t } from '../../../i18n/index.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
-import { isUndoneByGitOps, type ToolStep } from '../../exchange/installers/shared/operations.ts'
+import { isUndoneByGitOps, type InstallerStep } from '../../exchange/installers/shared/operations.ts'
 import { matchesProgramCall } from '../../text/shell/command.ts'
-import { listProgramCalls, type RunbookBlock, convertToolStepsToBlocks, write } from '../runbook/write.ts'
+import {
+  listProgramCalls,
+  type RunbookBlock,
+  convertToolStepsToBlocks,
+  runbookBlock,
+} from '../runbook/write.ts'
 import { getRunningStateFile, getNewStateFile } from './files.ts'
-import { type PlanInput, type PlannedUpgrade, type PlanStep, getPrintedInstaller } from './input.ts'
+import { type PlanInput, type PlannedUpgrade, type PlanStep, getInstallerForCommands } from './input.ts'
 
 // Argo CD and Flux can sync or roll back a release by themselves. This file adds the steps to an upgrade plan
 // that keep this automation from interfering with the upgrade.
@@ -19,35 +24,40 @@ export function buildAutomationSteps(
   upgrades: readonly PlannedUpgrade[],
   steps: readonly PlanStep[],
 ): readonly [off: PlanStep, on: PlanStep] | readonly [check: PlanStep] | readonly [] {
-  const installer = getPrintedInstaller(input)
-  const { automation } = getInstallerOperations(installer)
-  if (!automation) return []
-  // With `isPause`, turning the automation off also pauses the tool
+  const installer = getInstallerForCommands(input)
+  const { automaticRollbackOrSync } = getInstallerOperations(installer)
+  if (!automaticRollbackOrSync) return []
+  // With `turningOffPausesInstaller`, turning the automation off also pauses the tool
   // (Argo CD).
-  const { setting, off: buildTurnOffStep, on: buildTurnOnStep, check, isPause } = automation
+  const { setting, buildTurnOffStep, buildTurnOnStep, buildVerifyOffStep, turningOffPausesInstaller } =
+    automaticRollbackOrSync
   // `back` says how an upgrade can be undone.
-  const isIrreversible = upgrades.some(({ back }) => back.kind !== 'roll-back')
-  const needsAutomationOff = isIrreversible || (isPause && steps.some(isUndoneBySync))
+  const isIrreversible = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
+  const needsAutomationOff = isIrreversible || (turningOffPausesInstaller && steps.some(isUndoneBySync))
   if (!needsAutomationOff) return []
   if (hasNoAutomation(input)) {
-    if (!check) return []
-    const blocks = convertToolStepsToBlocks([check(installer)])
+    if (!buildVerifyOffStep) return []
+    const blocks = convertToolStepsToBlocks([buildVerifyOffStep(installer)])
     return [{ id: 'automation-check', title: t`Check that Argo CD is paused`, blocks }]
   }
   const resume = buildTurnOnStep?.(installer)
   const skipHint =
-    input.hasOwnFile || isPause ? [] : [write.text(t`Skip this if your file has no ${setting}.`)]
+    input.hasInstallerFile || turningOffPausesInstaller
+      ? []
+      : [runbookBlock.text(t`Skip this if your file has no ${setting}.`)]
   return [
     {
       id: 'automation-off',
-      title: isPause ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`,
+      title: turningOffPausesInstaller ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`,
       blocks: [...skipHint, ...convertToolStepsToBlocks([buildTurnOffStep(installer)])],
     },
     {
       id: 'automation-on',
-      title: isPause ? t`Turn on automatic syncs again` : t`Turn on automatic rollbacks again`,
+      title: turningOffPausesInstaller
+        ? t`Turn on automatic syncs again`
+        : t`Turn on automatic rollbacks again`,
       blocks: [
-        write.lead(
+        runbookBlock.introduction(
           resume
             ? `${t`Wait until the virtual cluster works.`} ${resume.text}`
             : t`When the virtual cluster works, put ${setting} back, and commit that.`,
@@ -59,18 +69,18 @@ export function buildAutomationSteps(
 }
 
 const isUndoneBySync = ({ blocks }: PlanStep): boolean =>
-  isUndoneByGitOps({ calls: listProgramCalls(blocks) })
+  isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })
 
 /** Checks whether the user's file is known, and has neither automatic syncs nor automatic rollbacks. */
-const hasNoAutomation = ({ hasOwnFile, installer }: PlanInput): boolean =>
-  hasOwnFile === true && !installer.isAutomatic
+const hasNoAutomation = ({ hasInstallerFile, installer }: PlanInput): boolean =>
+  hasInstallerFile === true && !installer.isAutomatic
 
-function buildResumeBlocks(input: PlanInput, { commands }: ToolStep): readonly RunbookBlock[] {
+function buildResumeBlocks(input: PlanInput, { commands }: InstallerStep): readonly RunbookBlock[] {
   const [runningFileName, newFileName] = [getRunningStateFile(input), getNewStateFile(input)]
   const note = t`If you went back, use ${runningFileName} instead: ${newFileName} would upgrade again.`
   return [
-    ...(runningFileName === newFileName ? [] : [write.text(note)]),
-    ...(commands.length > 0 ? [write.script(t`Let Argo CD sync again`, commands)] : []),
+    ...(runningFileName === newFileName ? [] : [runbookBlock.text(note)]),
+    ...(commands.length > 0 ? [runbookBlock.titledCommand(t`Let Argo CD sync again`, commands)] : []),
   ]
 }
 
@@ -83,12 +93,14 @@ export function repeatPauseAfterSyncs<Step extends PlanStep>(
   input: PlanInput,
   steps: readonly Step[],
 ): readonly Step[] {
-  const installer = getPrintedInstaller(input)
-  const { automation, gitOps } = getInstallerOperations(installer)
-  if (!automation?.isPause || !gitOps) return steps
+  const installer = getInstallerForCommands(input)
+  const { automaticRollbackOrSync, pauseAndResume } = getInstallerOperations(installer)
+  if (!automaticRollbackOrSync?.turningOffPausesInstaller || !pauseAndResume) return steps
   const text = t`The applied file may have turned automatic syncs on. Pause again:`
-  const checkStep = hasNoAutomation(input) ? automation.check?.(installer) : undefined
-  const pauseBlocks = convertToolStepsToBlocks([checkStep ?? { ...gitOps.pause(installer), text }])
+  const checkStep = hasNoAutomation(input)
+    ? automaticRollbackOrSync.buildVerifyOffStep?.(installer)
+    : undefined
+  const pauseBlocks = convertToolStepsToBlocks([checkStep ?? { ...pauseAndResume.pause(installer), text }])
   let isSurelyPaused = true
   const guardedSteps: Step[] = []
   for (const step of steps) {
@@ -99,7 +111,8 @@ export function repeatPauseAfterSyncs<Step extends PlanStep>(
           blocks.push(...pauseBlocks)
           isSurelyPaused = true
         }
-        if (block.calls.some((call) => matchesProgramCall(call, 'argocd app sync'))) isSurelyPaused = false
+        if (block.programCalls.some((call) => matchesProgramCall(call, 'argocd app sync')))
+          isSurelyPaused = false
       }
       blocks.push(block)
     }

@@ -1,9 +1,19 @@
 import { t } from '../../../i18n/index.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
-import { command, matchesProgramCall, concatShellWords, type Word } from '../../text/shell/command.ts'
+import {
+  buildShellCommand,
+  matchesProgramCall,
+  concatShellWords,
+  type ShellWord,
+} from '../../text/shell/command.ts'
 import { buildDataBackupBlocks } from '../runbook/back-up.ts'
-import { listProgramCalls, type RunbookBlock, write } from '../runbook/write.ts'
-import { listRequiredStepNames, collectStateFacts, type PlanInput, type PlannedUpgrade } from './input.ts'
+import { listProgramCalls, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
+import {
+  listRequiredStepNames,
+  findRunbookContextOfState,
+  type PlanInput,
+  type PlannedUpgrade,
+} from './input.ts'
 import { buildHostlessBackupBlocks } from './without-host.ts'
 
 // Decides when an upgrade plan takes a backup, and which version of the vCluster CLI its commands need.
@@ -21,13 +31,13 @@ export const dependsOnCliVersion = (blocks: readonly RunbookBlock[]): boolean =>
  */
 export const buildCliSwitchBlocks = (
   { catalog, deploymentMode }: RenderedRelease,
-  version: Word = catalog.chartVersion,
+  version: ShellWord = catalog.chartVersion,
 ): readonly RunbookBlock[] =>
   deploymentMode === 'standalone'
     ? []
     : [
-        write.command(
-          command('vcluster upgrade', ['--version', concatShellWords('v', version)]),
+        runbookBlock.command(
+          buildShellCommand('vcluster upgrade', ['--version', concatShellWords('v', version)]),
           t`This replaces the vCluster CLI on this machine, because each version has its own settings and commands. If a package manager installed it, download that release instead.`,
         ),
       ]
@@ -38,7 +48,7 @@ export const buildCliSwitchBlocks = (
  */
 export const needsBackupBeforeUpgrade = (upgrade: PlannedUpgrade, isFirst: boolean): boolean =>
   isFirst ||
-  upgrade.back.kind !== 'roll-back' ||
+  upgrade.undoMethod.kind !== 'roll-back' ||
   (['snapshot', 'snapshot-etcd', 'try-on-a-copy'] as const).some((name) =>
     listRequiredStepNames(upgrade).has(name),
   )
@@ -48,11 +58,11 @@ export function buildUpgradeBackupBlocks(
   input: PlanInput,
   { from }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  const facts = collectStateFacts(input, from)
+  const facts = findRunbookContextOfState(input, from)
   if (facts) return buildDataBackupBlocks(facts)
   // There are no such facts for Standalone and the Docker driver, whose control plane does not run in pods.
   return [
-    write.text(t`Keep a copy of the running values with the snapshot.`),
+    runbookBlock.text(t`Keep a copy of the running values with the snapshot.`),
     ...buildHostlessBackupBlocks(input, from),
   ]
 }

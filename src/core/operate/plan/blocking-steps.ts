@@ -2,33 +2,33 @@ import { t } from '../../../i18n/index.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
 import { type ChangeEffect, summariseEffect } from '../../cluster/changes/effect.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
-import { write } from '../runbook/write.ts'
+import { runbookBlock } from '../runbook/write.ts'
 import type { PlanStep } from './input.ts'
 
 // The steps that an upgrade plan shows instead of commands when the change cannot be made. An effect is a
 // consequence that the change would have for the running virtual cluster, such as a loss of data.
 
 /** Returns the step that lists why Helm rejects the new values. */
-export const buildRejectedValuesStep = ({ rejections }: RenderedRelease): PlanStep => ({
+export const buildRejectedValuesStep = ({ helmRejections }: RenderedRelease): PlanStep => ({
   id: 'fix-values',
   title: t`Fix the values that Helm rejects`,
-  blocks: write.list(rejections.map(({ message }) => message)),
+  blocks: runbookBlock.list(helmRejections.map(({ message }) => message)),
 })
 
 /** Returns the step for damage that the new files would cause other than through the chart and its values. */
-export const buildHarmfulFilesStep = ({ effect }: ChangeEffect): PlanStep => ({
-  id: effect,
+export const buildHarmfulFilesStep = ({ name }: ChangeEffect): PlanStep => ({
+  id: name,
   title: t`Do not make this change`,
-  blocks: [write.text(summariseEffect(effect))],
+  blocks: [runbookBlock.text(summariseEffect(name))],
 })
 
 /** Returns the step for a harmful effect that no setting can avoid. */
-const buildImpossibleChangeStep = ({ effect }: ChangeEffect): PlanStep => ({
-  id: effect,
+const buildImpossibleChangeStep = ({ name }: ChangeEffect): PlanStep => ({
+  id: name,
   title: t`Do not make this change`,
   blocks: [
-    write.text(summariseEffect(effect)),
-    write.text(
+    runbookBlock.text(summariseEffect(name)),
+    runbookBlock.text(
       t`No setting makes this change possible. Create a second virtual cluster, migrate the workloads, then delete this one.`,
     ),
   ],
@@ -44,18 +44,20 @@ export function buildDeadEndSteps(
   errors: readonly Finding[],
 ): readonly PlanStep[] {
   // That the chart rejects the values is not final: the user can change them, as the step below says.
-  const fatalEffects = harmfulEffects.filter(({ effect }) => effect !== 'chart-refuses')
+  const fatalEffects = harmfulEffects.filter(({ name }) => name !== 'chart-refuses')
   if (fatalEffects.length > 0) return fatalEffects.map(buildImpossibleChangeStep)
-  const reasons = (state.rejections.length > 0 ? state.rejections : errors).map(({ message }) => message)
+  const reasons = (state.helmRejections.length > 0 ? state.helmRejections : errors).map(
+    ({ message }) => message,
+  )
   return [
     {
       id: 'fix-running',
       title: t`Do not upgrade to ${state.catalog.minor} yet`,
       blocks: [
-        write.text(
+        runbookBlock.text(
           t`That version has errors with the running values. Change these settings first, then plan the upgrade again.`,
         ),
-        ...write.list(reasons),
+        ...runbookBlock.list(reasons),
       ],
     },
   ]

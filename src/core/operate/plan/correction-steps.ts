@@ -1,14 +1,14 @@
 import { t } from '../../../i18n/index.ts'
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
-import { keepRunningValues } from '../../cluster/changes/corrections.ts'
+import { applyValueCorrections } from '../../cluster/changes/corrections.ts'
 import { summariseEffect } from '../../cluster/changes/effect.ts'
 import { migrateRunningOverrides, correctPinnedImageTag } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
 import { analyseUpgrade } from '../../cluster/changes/upgrade.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isPathPrefix } from '../../text/values/tree.ts'
-import { write } from '../runbook/write.ts'
+import { runbookBlock } from '../runbook/write.ts'
 import { findAddedErrors, type Repair, findStateRepairs } from './findings.ts'
 import { type PlanInput, type PlanStep, renderWithOverrides } from './input.ts'
 import { formatPlanEdit } from './upgrades.ts'
@@ -23,7 +23,7 @@ export interface CorrectedValues {
    * The upgrade to the corrected values: the new state (`to`), its effects, and the corrections that were
    * made.
    */
-  readonly lastUpgrade: ReturnType<typeof keepRunningValues>
+  readonly lastUpgrade: ReturnType<typeof applyValueCorrections>
   /** The errors that come with the new chart version, and that no correction removes. */
   readonly remainingErrors: readonly Finding[]
 }
@@ -33,29 +33,34 @@ export interface CorrectedValues {
  * finds in the running values. It then avoids each harmful effect of the upgrade that a setting can avoid.
  */
 export function correctNewValues(input: PlanInput, beforeLastUpgrade: RenderedRelease): CorrectedValues {
-  const { from, to } = input
-  const renderNewChart = (overrides: JsonObject): RenderedRelease => renderWithOverrides(input, to, overrides)
+  const { runningRelease, newRelease } = input
+  const renderNewChart = (overrides: JsonObject): RenderedRelease =>
+    renderWithOverrides(input, newRelease, overrides)
   // Errors that the new chart finds even in the running values come from the version, and not from the user's
   // edits.
   const versionErrors =
-    from.catalog.minor === to.catalog.minor
+    runningRelease.catalog.minor === newRelease.catalog.minor
       ? []
-      : findAddedErrors(input, renderNewChart(migrateRunningOverrides(from.overrides, to.catalog).values))
+      : findAddedErrors(
+          input,
+          renderNewChart(migrateRunningOverrides(runningRelease.overrides, newRelease.catalog).values),
+        )
   const isVersionError = (finding: Finding): boolean =>
     finding.severity === 'error' && versionErrors.some(({ rule }) => rule === finding.rule)
 
   const reason = t`The image tag is pinned to the running version, so vCluster itself would not be upgraded.`
   const repairs = [
-    ...correctPinnedImageTag(from, to).map((correction) => ({ ...correction, reason })),
-    ...(versionErrors.length > 0 ? findStateRepairs(input, to, isVersionError) : []),
+    ...correctPinnedImageTag(runningRelease, newRelease).map((correction) => ({ ...correction, reason })),
+    ...(versionErrors.length > 0 ? findStateRepairs(input, newRelease, isVersionError) : []),
   ]
   const edits = repairs.flatMap((repair) => repair.edits)
-  const repairedState = edits.length > 0 ? renderNewChart(edits.reduce(applyEdit, to.overrides)) : to
+  const repairedState =
+    edits.length > 0 ? renderNewChart(edits.reduce(applyEditToValues, newRelease.overrides)) : newRelease
 
-  const lastUpgrade = keepRunningValues(beforeLastUpgrade, repairedState, renderNewChart)
+  const lastUpgrade = applyValueCorrections(beforeLastUpgrade, repairedState, renderNewChart)
   const effectRepairs = lastUpgrade.corrections.map((correction) => ({
     ...correction,
-    reason: summariseEffect(correction.effect.effect),
+    reason: summariseEffect(correction.effect.name),
   }))
   return {
     correctionSteps: [...repairs, ...effectRepairs].map((repair, index) =>
@@ -63,7 +68,7 @@ export function correctNewValues(input: PlanInput, beforeLastUpgrade: RenderedRe
     ),
     lastUpgrade,
     remainingErrors:
-      versionErrors.length > 0 ? findAddedErrors(input, lastUpgrade.to).filter(isVersionError) : [],
+      versionErrors.length > 0 ? findAddedErrors(input, lastUpgrade.release).filter(isVersionError) : [],
   }
 }
 
@@ -75,7 +80,7 @@ const buildCorrectionStep = (
   id: `correct-${index + 1}`,
   title,
   edits,
-  blocks: [write.text(reason), ...write.list(edits.map((edit) => formatPlanEdit(input, edit)))],
+  blocks: [runbookBlock.text(reason), ...runbookBlock.list(edits.map((edit) => formatPlanEdit(input, edit)))],
 })
 
 /**
@@ -84,12 +89,19 @@ const buildCorrectionStep = (
  * @param file a file that has the migrated values already. The upgrades then list the changes, so this step
  *   only names the file
  */
-export function buildMigrationSteps({ migrated = [], to }: PlanInput, file?: string): readonly PlanStep[] {
-  if (migrated.length === 0) return []
-  const title = t`Change the new values, which chart ${to.catalog.chartVersion} would reject`
+export function buildMigrationSteps(
+  { migrationMessages = [], newRelease }: PlanInput,
+  file?: string,
+): readonly PlanStep[] {
+  if (migrationMessages.length === 0) return []
+  const title = t`Change the new values, which chart ${newRelease.catalog.chartVersion} would reject`
   const blocks = file
-    ? [write.text(t`${file} has them migrated. After the last upgrade, keep it in place of your file.`)]
-    : write.list(migrated)
+    ? [
+        runbookBlock.text(
+          t`${file} has them migrated. After the last upgrade, keep it in place of your file.`,
+        ),
+      ]
+    : runbookBlock.list(migrationMessages)
   return [{ id: 'change-file', title, blocks }]
 }
 
@@ -111,7 +123,7 @@ export function buildInvalidValuesSteps(
   // The first path of a finding is its main setting.
   const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
   const { effects } = analyseUpgrade(from, to, invalidPaths)
-  if (!effects.some(({ effect }) => effect === 'value-invalid')) return []
-  const blocks = write.list(remainingErrors.map(({ message }) => message))
+  if (!effects.some(({ name }) => name === 'value-invalid')) return []
+  const blocks = runbookBlock.list(remainingErrors.map(({ message }) => message))
   return [{ id: 'fix-errors', title: t`Fix the errors in the new values`, blocks }]
 }

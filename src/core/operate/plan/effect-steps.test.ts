@@ -27,14 +27,18 @@ const callsOf = (...step: Parameters<typeof blocksOf>): readonly string[] =>
 test.each(stepNames.filter((name) => name in effectStepWriters))(
   'the step %s has a title, and something to do',
   (name) => {
-    const context = { ...usual, before: deployed, effects: [createEffect('rolling', [], { steps: [name] })] }
+    const context = {
+      ...usual,
+      before: deployed,
+      effects: [createEffect('rolling', [], { remedySteps: [name] })],
+    }
     expect(effectStepWriters[name]?.title(context)).toMatch(/^[A-Z]/)
     expect(wordsIn(blocksOf(name, context)) + commandsIn(blocksOf(name, context)).join()).toMatch(/\w+ \w+/)
   },
 )
 
 const [ofEtcd, ofControlPlane] = [
-  createEffect('pod-management-fixed', [], { part: 'etcd' }),
+  createEffect('pod-management-fixed', [], { affectedComponent: 'etcd' }),
   createEffect('pod-management-fixed'),
 ]
 
@@ -42,7 +46,7 @@ test.each([
   ['etcd', [ofEtcd, createEffect('api-away')], ['statefulset/shop-etcd']],
   [
     'the control plane',
-    [ofControlPlane, createEffect('etcd-away', [], { part: 'etcd' })],
+    [ofControlPlane, createEffect('etcd-away', [], { affectedComponent: 'etcd' })],
     ['deployment/shop'],
   ],
   ['both', [ofEtcd, ofControlPlane], ['deployment/shop', 'statefulset/shop-etcd']],
@@ -57,7 +61,7 @@ test('the claims of etcd get the size of etcd', async () => {
   const after = await factsOf(
     nestedValues({ 'controlPlane.backingStore.etcd.deploy': { enabled: true, statefulSet } }),
   )
-  const effects = [createEffect('claims-grow-by-hand', [], { part: 'etcd' })]
+  const effects = [createEffect('claims-grow-by-hand', [], { affectedComponent: 'etcd' })]
   const script = commandsIn(blocksOf('expand-claims', { before: deployed, after, effects })).join()
   expect(script.match(/"storage":"\w+"/g)).toEqual([0, 1, 2].map(() => '"storage":"20Gi"'))
   expect(callsOf('expand-claims', { before: deployed, effects })).toEqual([

@@ -1,22 +1,27 @@
 import { t } from '../../../i18n/index.ts'
 import type { ChangeEffect } from '../../cluster/changes/effect.ts'
 import type { StepName } from '../../cluster/changes/steps.ts'
-import { command, type Command, interpolatedWord, innerCommand } from '../../text/shell/command.ts'
+import {
+  buildShellCommand,
+  type PrintedCommand,
+  wordWithShellVariables,
+  commandAfterDoubleDash,
+} from '../../text/shell/command.ts'
 import { buildConnectCommand } from '../../exchange/installers/shared/commands.ts'
-import { declareUserVariable } from '../../text/shell/compose.ts'
+import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
 import { type AppliedChange, buildApplyChangeBlocks, getUpgradeTitle } from '../runbook/installers.ts'
 import {
-  listClaimRefs,
-  isRunbookSettingEnabled,
+  listVolumeClaimRefs,
+  isEffectiveSettingTrue,
   type NamedWorkload,
-  type RunbookFacts,
-  joinSafeName,
+  type RunbookContext,
+  joinAndShortenName,
   syncsNamespaces,
 } from '../runbook/runbook-context.ts'
 import { databaseProcedures } from '../runbook/stores/database.ts'
-import { stopWorkload, waitForNoPods } from '../runbook/stores/procedure.ts'
-import { type RunbookBlock, kubectl, write } from '../runbook/write.ts'
+import { buildStopWorkloadCommands, buildWaitForNoPodsCommand } from '../runbook/stores/procedure.ts'
+import { type RunbookBlock, kubectl, runbookBlock } from '../runbook/write.ts'
 
 // Some effects of an upgrade need manual work. For example, a larger disk requires that the volume claims are
 // expanded first. Each effect names the steps that it needs, and this file has the title and the commands of
@@ -25,7 +30,7 @@ import { type RunbookBlock, kubectl, write } from '../runbook/write.ts'
 /** Input for the steps of one upgrade. */
 export interface UpgradeContext extends AppliedChange {
   /** The running installation. */
-  readonly before: RunbookFacts
+  readonly before: RunbookContext
   readonly effects: readonly ChangeEffect[]
   /** The instructions to return to the running installation; empty if that takes a restore. */
   readonly rollback: readonly RunbookBlock[]
@@ -41,26 +46,30 @@ function findAffectedWorkloads(
   { before, effects }: UpgradeContext,
   step: StepName,
 ): readonly NamedWorkload[] {
-  const askingEffects = effects.filter(({ steps }) => steps.includes(step))
+  const askingEffects = effects.filter(({ remedySteps }) => remedySteps.includes(step))
   // An effect without a `part` concerns the control plane.
-  const etcd = askingEffects.some(({ part }) => part === 'etcd') ? before.etcd : null
-  const controlPlane = askingEffects.some(({ part }) => part === undefined) ? before.controlPlane : null
+  const etcd = askingEffects.some(({ affectedComponent }) => affectedComponent === 'etcd')
+    ? before.deployedEtcd
+    : null
+  const controlPlane = askingEffects.some(({ affectedComponent }) => affectedComponent === undefined)
+    ? before.controlPlane
+    : null
   return [controlPlane, etcd].filter((workload) => workload !== null)
 }
 
 /** Returns the new claim sizes of a workload, by the name of the claim template. */
 function readNewClaimSizes({ after }: UpgradeContext, { name }: NamedWorkload): ReadonlyMap<string, string> {
-  const newWorkload = [after.controlPlane, after.etcd].find((workload) => workload?.name === name)
+  const newWorkload = [after.controlPlane, after.deployedEtcd].find((workload) => workload?.name === name)
   const templates = newWorkload?.claimTemplates ?? []
   return new Map(
     templates.map((template) => [
-      read.scalar(template, ['metadata', 'name']),
-      read.scalar(template, ['spec', 'resources', 'requests', 'storage']),
+      read.scalarAsString(template, ['metadata', 'name']),
+      read.scalarAsString(template, ['spec', 'resources', 'requests', 'storage']),
     ]),
   )
 }
 
-function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): readonly Command[] {
+function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): readonly PrintedCommand[] {
   const sizes = readNewClaimSizes(context, workload)
   return workload.pods.flatMap((pod) =>
     [...sizes].map(([template, storage]) => {
@@ -84,25 +93,31 @@ const clusterWideTypes =
  * kubectl would read as an object called "v1". Sources: loft-sh/vcluster
  * pkg/util/translate/single_namespace.go; `scope` in config/config.go.
  */
-function buildCommandsForSyncedCopies({ before, effects }: UpgradeContext, verb: string): readonly Command[] {
+function buildCommandsForSyncedCopies(
+  { before, effects }: UpgradeContext,
+  verb: string,
+): readonly PrintedCommand[] {
   const { name, namespace } = before.config.release
   const paths = effects
-    .filter(({ steps }) => steps.includes('delete-copies'))
+    .filter(({ remedySteps }) => remedySteps.includes('delete-copies'))
     .flatMap((effect) => effect.paths)
   return paths.map((path) => {
     // A path has the form `sync.toHost.KIND.enabled`, or `sync.toHost.GROUP.KIND.enabled`.
     const kind = path.at(-2) ?? ''
-    const scope = read.scalar(before.view.effective, [...path.slice(0, -1), 'scope'])
+    const scope = read.scalarAsString(before.view.effective, [...path.slice(0, -1), 'scope'])
     const isClusterWide = clusterWideTypes.test(kind) || scope === 'Cluster'
-    const owner = isClusterWide ? joinSafeName(namespace, 'x', name) : name
+    const owner = isClusterWide ? joinAndShortenName(namespace, 'x', name) : name
     const group = path[2] === 'gatewayApi' ? '.gateway.networking.k8s.io' : ''
     const type = kind.replace(/\/.*$/, '').toLowerCase() + group
     const selector = ['--selector', `vcluster.loft.sh/managed-by=${owner}`] as const
-    if (isClusterWide) return command(`kubectl ${verb}`, type, selector)
+    if (isClusterWide) return buildShellCommand(`kubectl ${verb}`, type, selector)
     // With namespace syncing, the copies are in many host namespaces. A selector for all of them would match
     // other virtual clusters with this name.
     return syncsNamespaces(before)
-      ? command(`kubectl ${verb}`, type, selector, ['--namespace', interpolatedWord('$HOST_NAMESPACE')])
+      ? buildShellCommand(`kubectl ${verb}`, type, selector, [
+          '--namespace',
+          wordWithShellVariables('$HOST_NAMESPACE'),
+        ])
       : kubectl(before, verb, type, selector)
   })
 }
@@ -115,8 +130,8 @@ const warnOfTwoControlPlanes = ({ before, after }: UpgradeContext): readonly Run
   before.controlPlane.kind === after.controlPlane.kind
     ? []
     : [
-        write.warning(
-          t`The old and the new control plane then both keep running. Finish the upgrade at once, or delete ${after.controlPlane.ref} before you roll back.`,
+        runbookBlock.warning(
+          t`The old and the new control plane then both keep running. Finish the upgrade at once, or delete ${after.controlPlane.kindAndName} before you roll back.`,
         ),
       ]
 
@@ -127,15 +142,17 @@ const warnOfTwoControlPlanes = ({ before, after }: UpgradeContext): readonly Run
 export const warnOfRecreatedObjects = ({
   effects,
 }: Pick<UpgradeContext, 'effects'>): readonly RunbookBlock[] =>
-  effects.some(({ steps }) => steps.includes('orphan-statefulset') || steps.includes('orphan-service'))
+  effects.some(
+    ({ remedySteps }) => remedySteps.includes('orphan-statefulset') || remedySteps.includes('orphan-service'),
+  )
     ? [
-        write.text(
+        runbookBlock.text(
           t`If the upgrade has already recreated a deleted object, the rollback is rejected as well. Repeat the step that deletes it first.`,
         ),
       ]
     : []
 
-const listEtcdObjects = ({ view }: RunbookFacts): AppliedChange['obsolete'] =>
+const listEtcdObjects = ({ view }: RunbookContext): AppliedChange['obsolete'] =>
   view.manifests.flatMap(({ source, object }) =>
     object && source.includes('templates/etcd-') ? [object] : [],
   )
@@ -150,9 +167,9 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'check-zones': {
     title: () => t`Check that nodes match the volumes`,
     blocks: () => [
-      write.script(
+      runbookBlock.titledCommand(
         t`List the zones of the volumes`,
-        command('kubectl get', 'persistentvolumes', ['--output', volumeZoneColumns]),
+        buildShellCommand('kubectl get', 'persistentvolumes', ['--output', volumeZoneColumns]),
         t`You should see only zones in which the new rules allow nodes. Otherwise, the pod stays Pending.`,
       ),
     ],
@@ -160,7 +177,7 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'check-data-node': {
     title: () => t`Keep the pod on the node with the data`,
     blocks: ({ before }) => [
-      write.script(
+      runbookBlock.titledCommand(
         t`Show the node of each pod`,
         kubectl(
           before,
@@ -176,7 +193,7 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'convert-before-033': {
     title: () => t`Upgrade to 0.32 first, and convert k3s to k8s there`,
     blocks: () => [
-      write.text(
+      runbookBlock.text(
         t`With 0.25 to 0.32, set controlPlane.distro.k8s.enabled: true and remove the k3s section. This cannot be undone.`,
       ),
     ],
@@ -184,8 +201,8 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'newest-etcd-35-first': {
     title: () => t`Upgrade etcd to the latest 3.5 release first`,
     blocks: ({ before }) => [
-      write.text(
-        before.etcd
+      runbookBlock.text(
+        before.deployedEtcd
           ? t`Do this in a separate upgrade with the current chart: set ${`${etcdSettings}.deploy.statefulSet.image`} to the latest 3.5 release from quay.io/coreos/etcd, 3.5.26 or later. Continue when all members are healthy, and remove the setting in the next upgrade.`
           : t`Upgrade to 0.26.5, 0.27.3 or 0.28.2 first, and continue when all members are healthy.`,
       ),
@@ -194,7 +211,7 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'try-on-a-copy': {
     title: () => t`Try it on a copy`,
     blocks: () => [
-      write.text(
+      runbookBlock.text(
         t`Install a second virtual cluster with the current values in another namespace, restore the snapshot there, and change that one first.`,
       ),
     ],
@@ -202,9 +219,12 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'move-data-first': {
     title: () => t`Stop the control plane and migrate the data`,
     blocks: ({ before }) => [
-      write.script(t`Stop the control plane`, stopWorkload(before, before.controlPlane)),
+      runbookBlock.titledCommand(
+        t`Stop the control plane`,
+        buildStopWorkloadCommands(before, before.controlPlane),
+      ),
       ...(before.topology.store === 'external-database' ? databaseProcedures.backUp(before, []) : []),
-      write.text(
+      runbookBlock.text(
         t`Copy the data to the new store with the tools of the database or of etcd. Do not start the control plane before the upgrade: with an empty store, it deletes all workloads.`,
       ),
     ],
@@ -213,17 +233,17 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
     title: () => t`Make sure that the volumes are kept`,
     blocks: (context) =>
       findAffectedWorkloads(context, 'retain-claims').map((workload) =>
-        write.script(
+        runbookBlock.titledCommand(
           t`Keep the claims of ${workload.name}`,
           [
             kubectl(
               context.before,
               'patch',
-              workload.ref,
+              workload.kindAndName,
               ['--type', 'merge'],
               ['--patch', '{"spec":{"persistentVolumeClaimRetentionPolicy":{"whenDeleted":"Retain"}}}'],
             ),
-            kubectl(context.before, 'get', ...listClaimRefs(workload), ['--output', claimOwnerColumns]),
+            kubectl(context.before, 'get', ...listVolumeClaimRefs(workload), ['--output', claimOwnerColumns]),
           ],
           t`You should see <none> as the OWNER of every volume. Wait until you do.`,
         ),
@@ -233,11 +253,11 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
     title: () => t`Expand the volumes`,
     blocks: (context) =>
       findAffectedWorkloads(context, 'expand-claims').map((workload) =>
-        write.script(
+        runbookBlock.titledCommand(
           t`Expand the claims of ${workload.name}`,
           [
             ...buildExpandCommands(context, workload),
-            kubectl(context.before, 'get', ...listClaimRefs(workload)),
+            kubectl(context.before, 'get', ...listVolumeClaimRefs(workload)),
           ],
           t`You should see the new size under CAPACITY. Wait until you do. The storage class must allow expansion.`,
         ),
@@ -246,10 +266,10 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'orphan-statefulset': {
     title: () => t`Delete the StatefulSet, but not its pods`,
     blocks: (context) => [
-      write.script(
+      runbookBlock.titledCommand(
         t`Delete the StatefulSet`,
-        findAffectedWorkloads(context, 'orphan-statefulset').map(({ ref }) =>
-          kubectl(context.before, 'delete', ref, ['--cascade', 'orphan']),
+        findAffectedWorkloads(context, 'orphan-statefulset').map(({ kindAndName }) =>
+          kubectl(context.before, 'delete', kindAndName, ['--cascade', 'orphan']),
         ),
         t`The pods keep running. Without --cascade=orphan, Kubernetes would delete them.`,
       ),
@@ -258,15 +278,15 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'orphan-service': {
     title: () => t`Delete the Service, but not what it owns`,
     blocks: ({ before }) => [
-      write.script(
+      runbookBlock.titledCommand(
         t`Delete the Service`,
         kubectl(before, 'delete', `service/${before.config.release.name}`, ['--cascade', 'orphan']),
         t`Without --cascade=orphan, Kubernetes would delete all synced objects. A later uninstall leaves existing ones behind: delete them manually.`,
       ),
-      ...(isRunbookSettingEnabled(before, ['privateNodes', 'enabled'])
+      ...(isEffectiveSettingTrue(before, ['privateNodes', 'enabled'])
         ? []
         : [
-            write.warning(
+            runbookBlock.warning(
               t`Upgrade at once: until the control plane has restarted, Kubernetes deletes every new workload pod. Pods without a controller are lost in the virtual cluster as well.`,
             ),
           ]),
@@ -275,18 +295,21 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'stop-first': {
     title: () => t`Stop the control plane, which frees its volume`,
     blocks: ({ before }) => [
-      write.script(t`Stop the control plane`, stopWorkload(before, before.controlPlane)),
+      runbookBlock.titledCommand(
+        t`Stop the control plane`,
+        buildStopWorkloadCommands(before, before.controlPlane),
+      ),
     ],
   },
   upgrade: {
     title: getUpgradeTitle,
     blocks: (context) => [
       ...buildApplyChangeBlocks(context),
-      ...(context.effects.some(({ steps: stepNames }) => stepNames.includes('orphan-service'))
+      ...(context.effects.some(({ remedySteps: stepNames }) => stepNames.includes('orphan-service'))
         ? [
-            write.script(
+            runbookBlock.titledCommand(
               t`Restart the control plane`,
-              kubectl(context.after, 'rollout restart', context.after.controlPlane.ref),
+              kubectl(context.after, 'rollout restart', context.after.controlPlane.kindAndName),
               t`Skip this if the upgrade has already restarted the control plane. It reads the new Service only when it starts.`,
             ),
           ]
@@ -299,7 +322,9 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
         ? t`If it fails halfway: finish, or roll back at once`
         : t`If it fails halfway: finish at once`,
     blocks: (context) => [
-      write.text(t`Changes that were not rejected are applied, and a pod that restarts now may stay down.`),
+      runbookBlock.text(
+        t`Changes that were not rejected are applied, and a pod that restarts now may stay down.`,
+      ),
       ...warnOfTwoControlPlanes(context),
       ...warnOfRecreatedObjects(context),
       ...context.rollback,
@@ -308,9 +333,9 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'check-nodes': {
     title: () => t`Check the private nodes`,
     blocks: ({ after }) => [
-      write.script(
+      runbookBlock.titledCommand(
         t`List the nodes`,
-        buildConnectCommand(after.config, innerCommand('kubectl', 'get', 'nodes')),
+        buildConnectCommand(after.config, commandAfterDoubleDash('kubectl', 'get', 'nodes')),
         t`You should see all nodes Ready, with the new Kubernetes version under VERSION. Wait until you do.`,
       ),
     ],
@@ -318,7 +343,7 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'check-copied': {
     title: () => t`Check that the data was copied`,
     blocks: ({ after }) => [
-      write.script(
+      runbookBlock.titledCommand(
         t`Show the log of the control plane`,
         kubectl(after, 'logs', `pod/${after.controlPlane.pods[0] ?? ''}`, [
           '--container',
@@ -331,11 +356,11 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'drop-flag': {
     title: () => t`Remove the flag and upgrade again`,
     blocks: ({ after, installer, file }) => [
-      write.text(
+      runbookBlock.text(
         t`Remove ${`${etcdSettings}.embedded.migrateFromDeployedEtcd`} and ${`${etcdSettings}.deploy`} from the values. The upgrade deletes the old etcd.`,
       ),
       ...buildApplyChangeBlocks({
-        after: { ...after, etcd: null },
+        after: { ...after, deployedEtcd: null },
         installer,
         file,
         isPaused: false,
@@ -347,11 +372,14 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'delete-old-claims': {
     title: () => t`Delete the old volumes`,
     blocks: ({ before }) =>
-      before.etcd
+      before.deployedEtcd
         ? [
-            write.script(
+            runbookBlock.titledCommand(
               t`Delete the claims of the old etcd`,
-              [waitForNoPods(before, before.etcd), kubectl(before, 'delete', ...listClaimRefs(before.etcd))],
+              [
+                buildWaitForNoPodsCommand(before, before.deployedEtcd),
+                kubectl(before, 'delete', ...listVolumeClaimRefs(before.deployedEtcd)),
+              ],
               t`This deletes the old data. Make sure that the migration worked.`,
             ),
           ]
@@ -360,15 +388,15 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   'recreate-tenant-pods': {
     title: () => t`Restart the workloads`,
     blocks: ({ before }) => [
-      write.script(
+      runbookBlock.titledCommand(
         t`Restart the workloads of a namespace`,
         [
-          declareUserVariable('TENANT_NAMESPACE', 'default'),
+          declarePlaceholderVariable('TENANT_NAMESPACE', 'default'),
           buildConnectCommand(
             before.config,
-            innerCommand('kubectl', 'rollout', 'restart', 'deployment,statefulset,daemonset', [
+            commandAfterDoubleDash('kubectl', 'rollout', 'restart', 'deployment,statefulset,daemonset', [
               '--namespace',
-              interpolatedWord('$TENANT_NAMESPACE'),
+              wordWithShellVariables('$TENANT_NAMESPACE'),
             ]),
           ),
         ],
@@ -381,18 +409,18 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
     blocks: (context) => [
       ...(syncsNamespaces(context.before)
         ? [
-            write.command(
-              declareUserVariable('HOST_NAMESPACE', 'NAME'),
+            runbookBlock.command(
+              declarePlaceholderVariable('HOST_NAMESPACE', 'NAME'),
               t`Repeat these steps for each synced namespace.`,
             ),
           ]
         : []),
-      write.script(
+      runbookBlock.titledCommand(
         t`List the copies`,
         buildCommandsForSyncedCopies(context, 'get'),
         t`You should see only objects that you no longer need: deleting volumes deletes their data.`,
       ),
-      write.script(t`Delete the copies`, buildCommandsForSyncedCopies(context, 'delete')),
+      runbookBlock.titledCommand(t`Delete the copies`, buildCommandsForSyncedCopies(context, 'delete')),
     ],
   },
 }

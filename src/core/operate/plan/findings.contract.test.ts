@@ -3,7 +3,7 @@ import type { Finding } from '../../checks/engine/rule.ts'
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { get } from '../../text/values/tree.ts'
+import { getAtPath } from '../../text/values/tree.ts'
 import { wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { blocksOfStep, type End, planBetween } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
@@ -32,8 +32,8 @@ const removable = (rule: string, severity: Finding['severity'], path: readonly s
 /** A plan for a team whose rules have exactly these findings. */
 const planFinding = (from: End, to: End, findingsOf: (state: RenderedRelease) => readonly Finding[]) =>
   planBetween(from, to, 'helm', undefined, undefined, {
-    environment: (state) => ({
-      only: [],
+    getLintEnvironment: (state) => ({
+      rulesToRun: [],
       team: { rules: [], applyToFindings: () => ({ findings: findingsOf(state), accepted: [] }) },
     }),
   })
@@ -41,7 +41,8 @@ const inChart =
   (minor: string, ...findings: readonly Finding[]) =>
   ({ catalog, overrides }: RenderedRelease): readonly Finding[] =>
     findings.filter(
-      ({ paths }) => catalog.minor === minor && paths.every((path) => get(overrides, path) !== undefined),
+      ({ paths }) =>
+        catalog.minor === minor && paths.every((path) => getAtPath(overrides, path) !== undefined),
     )
 
 /** The steps before the first command. */

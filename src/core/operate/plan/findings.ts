@@ -1,13 +1,13 @@
 import { t } from '../../../i18n/index.ts'
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import { supportsSetting } from '../../chart/catalog/fields.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
-import type { Correction } from '../../cluster/changes/corrections.ts'
+import type { ValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
 import { derive } from '../../derive.ts'
 import type { Path } from '../../text/json.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
-import { equals, formatPath, get } from '../../text/values/tree.ts'
+import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { findChartOfState, type PlanInput, renderWithOverrides } from './input.ts'
 
 // Lints the states of an upgrade plan (each a chart version with its values), to find and repair the problems
@@ -27,13 +27,16 @@ const ignoredSupportRules: ReadonlySet<string> = new Set([
 const defectRules: ReadonlySet<string> = new Set(['version-defect', 'netpol-api-blocked'])
 
 /** The parts of the plan's input that are needed to lint a state. */
-export type FindingsInput = Pick<PlanInput, 'config' | 'chart' | 'codec' | 'environment' | 'from'>
+export type FindingsInput = Pick<
+  PlanInput,
+  'config' | 'chart' | 'codec' | 'getLintEnvironment' | 'runningRelease'
+>
 
 const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
 
 /** Returns the errors and warnings that `lint` has for a state. Each state of a plan is linted once. */
 function lintState(input: FindingsInput, state: RenderedRelease): readonly Finding[] {
-  const { config, codec, from, environment } = input
+  const { config, codec, runningRelease, getLintEnvironment } = input
   const findingsByState = findingsCache.get(input) ?? new Map<string, readonly Finding[]>()
   const key = JSON.stringify([state.catalog.chartVersion, state.overrides])
   const cachedFindings = findingsByState.get(key)
@@ -45,11 +48,15 @@ function lintState(input: FindingsInput, state: RenderedRelease): readonly Findi
     overrides: state.overrides,
     text: '',
     release: { ...config.release, isUpgrade: false },
-    cluster: { ...config.cluster, previous: null, tool: from.deploymentMode ?? config.cluster.tool },
+    cluster: {
+      ...config.cluster,
+      previous: null,
+      tool: runningRelease.deploymentMode ?? config.cluster.tool,
+    },
   }
   const view = derive(stateConfig, findChartOfState(input, state), {
-    ...(codec && { codec }),
-    ...environment?.(state),
+    ...(codec && { fastEncodings: codec }),
+    ...getLintEnvironment?.(state),
   })
   const errorsAndWarnings = view.findings.filter(({ severity }) => severity !== 'info')
   findingsByState.set(key, errorsAndWarnings)
@@ -85,7 +92,7 @@ export function findFindingsOnlyInState(
   ...others: readonly RenderedRelease[]
 ): readonly Finding[] {
   const otherKeys = new Set(others.flatMap((other) => lintWithoutSupportRules(input, other)).map(getFaultKey))
-  const isTarget = state.catalog.minor === input.to.catalog.minor
+  const isTarget = state.catalog.minor === input.newRelease.catalog.minor
   // An intermediate version runs only briefly, so it does not matter whether it renews its certificates.
   return lintWithoutSupportRules(input, state).filter(
     (finding) =>
@@ -95,7 +102,7 @@ export function findFindingsOnlyInState(
 
 /** Lists the errors of a state that the running state does not have. */
 export const findAddedErrors = (input: PlanInput, state: RenderedRelease): readonly Finding[] =>
-  findFindingsOnlyInState(input, state, input.from).filter(({ severity }) => severity === 'error')
+  findFindingsOnlyInState(input, state, input.runningRelease).filter(({ severity }) => severity === 'error')
 
 /**
  * If the new values already resolve a finding of an intermediate state, returns a correction that applies
@@ -105,12 +112,16 @@ function copySettingFromNewValues(
   input: PlanInput,
   state: RenderedRelease,
   finding: Finding,
-): Correction | null {
+): ValueCorrection | null {
   const [path] = finding.paths
-  const value = path && get(input.to.overrides, path)
+  const value = path && getAtPath(input.newRelease.overrides, path)
   if (!path || value === undefined || !supportsSetting(state.catalog, path)) return null
-  if (equals(value, get(state.overrides, path) ?? null)) return null
-  if (lintWithoutSupportRules(input, input.to).some((other) => getFaultKey(other) === getFaultKey(finding)))
+  if (isSameJson(value, getAtPath(state.overrides, path) ?? null)) return null
+  if (
+    lintWithoutSupportRules(input, input.newRelease).some(
+      (other) => getFaultKey(other) === getFaultKey(finding),
+    )
+  )
     return null
   return { title: t`Take ${formatPath(path)} from the new values`, edits: [{ op: 'set', path, value }] }
 }
@@ -119,7 +130,7 @@ function copySettingFromNewValues(
  * Returns the fix of an error or a defect as a correction; null unless the fix consists only of edits to the
  * values.
  */
-function convertFixToCorrection({ rule, severity, fix }: Finding): Correction | null {
+function convertFixToCorrection({ rule, severity, fix }: Finding): ValueCorrection | null {
   const { edits = [], ...otherChanges } = fix?.patch ?? {}
   const isNeeded = severity === 'error' || defectRules.has(rule)
   return fix && isNeeded && edits.length > 0 && Object.keys(otherChanges).length === 0
@@ -128,7 +139,7 @@ function convertFixToCorrection({ rule, severity, fix }: Finding): Correction | 
 }
 
 /** A change to the values of a state, and the finding that it removes. */
-export interface Repair extends Correction {
+export interface Repair extends ValueCorrection {
   readonly reason: string
 }
 
@@ -151,7 +162,7 @@ export function findStateRepairs(
   let currentState = initialState
   while (repairs.length < maxRepairs) {
     const state = currentState
-    const [next] = findFindingsOnlyInState(input, state, input.from)
+    const [next] = findFindingsOnlyInState(input, state, input.runningRelease)
       .filter(shouldRepair)
       .flatMap((finding) => {
         const correction = copySettingFromNewValues(input, state, finding) ?? convertFixToCorrection(finding)
@@ -162,7 +173,7 @@ export function findStateRepairs(
     currentState = renderWithOverrides(
       input,
       currentState,
-      next.edits.reduce(applyEdit, currentState.overrides),
+      next.edits.reduce(applyEditToValues, currentState.overrides),
     )
   }
   return repairs
@@ -199,7 +210,9 @@ export function findNewFindings(
       .filter(({ rule }) => state === to || rule === 'version-defect')
       .map((finding) => ({ ...finding, chart: state.catalog.chartVersion })),
   )
-  const runningIds = new Set(findings.length === 0 ? [] : lintState(input, input.from).map(getFindingId))
+  const runningIds = new Set(
+    findings.length === 0 ? [] : lintState(input, input.runningRelease).map(getFindingId),
+  )
   const addedFindings = findings.filter((finding) => !runningIds.has(getFindingId(finding)))
   const repeatedIndexes = findDuplicateIndexes(addedFindings, getFindingId)
   return {

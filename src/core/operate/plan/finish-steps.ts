@@ -1,6 +1,6 @@
 import { addHostGuardsToBlocks } from '../runbook/host-guard.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
-import { type PlanInput, type PlanStep, getPrintedRelease } from './input.ts'
+import { type PlanInput, type PlanStep, getReleaseForCommands } from './input.ts'
 
 /**
  * Prepares the steps of an upgrade plan for output: it guards their commands against the wrong cluster, and
@@ -14,8 +14,8 @@ export const finishPlanSteps = (input: PlanInput, steps: readonly PlanStep[]): r
  * cluster, so they get none.
  */
 function addHostGuards(input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] {
-  if (input.from.deploymentMode) return steps
-  const target = { config: { release: getPrintedRelease(input) } }
+  if (input.runningRelease.deploymentMode) return steps
+  const target = { config: { release: getReleaseForCommands(input) } }
   return steps.map((step) => ({ ...step, blocks: addHostGuardsToBlocks(target, step.blocks) }))
 }
 
@@ -43,7 +43,7 @@ function removeRepeatsInStep(step: PlanStep, shownTexts: Set<string>): readonly 
   const blocks: RunbookBlock[] = []
   for (const block of step.blocks) {
     // A "lead" text introduces the next block, so it must stay even if it repeats.
-    const isRemark = block.kind === 'warning' || (block.kind === 'text' && !block.isLead)
+    const isRemark = block.kind === 'warning' || (block.kind === 'text' && !block.introducesNextBlock)
     if (block.kind === 'command' && block.note !== undefined) {
       const { note, ...blockWithoutNote } = block
       blocks.push(shownTexts.has(note) ? blockWithoutNote : block)

@@ -56,7 +56,11 @@ test('with an unseen chart, a private registry gets all images', async () => {
   const values = nestedValues({ 'controlPlane.advanced.defaultImageRegistry': 'corp.example' })
   const input = await inputBetween(['0.37.5', values], ['0.37', values])
   expect(commandsIn(blocksOfStep(buildPlan(input), 'mirror')).join()).toMatch(/kubernetes[^]*coredns/)
-  const toUnseenChart = buildPlan({ ...input, from: input.to, to: input.from })
+  const toUnseenChart = buildPlan({
+    ...input,
+    runningRelease: input.newRelease,
+    newRelease: input.runningRelease,
+  })
   expect(wordsIn(blocksOfStep(toUnseenChart, 'mirror'))).toMatch(/0\.37\.5, so it may need other images/)
 })
 
@@ -90,6 +94,6 @@ test('upgrades of Kubernetes keep the digests that the user has given', async ()
     ['0.36', nestedValues({ [kubernetesTag]: `v1.36.0${newDigest}`, 'telemetry.enabled': false })],
   )
   expect(plan.steps[0]).toMatchObject({ title: 'Keep v1.34.0', edits: [{ value: `v1.34.0${oldDigest}` }] })
-  expect(plan.upgrades.at(-1)?.edit).toMatchObject({ value: `v1.36.0${newDigest}` })
+  expect(plan.upgrades.at(-1)?.kubernetesOnlyEdit).toMatchObject({ value: `v1.36.0${newDigest}` })
   expect(listDigestSettings(plan)).toEqual([expect.stringMatching(/tag: v1\.35\.\d+@sha256:DIGEST$/)])
 })

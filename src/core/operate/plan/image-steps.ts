@@ -9,7 +9,7 @@ import { formatMirrorCommands } from '../../exchange/installers/shared/own-regis
 import type { Path } from '../../text/json.ts'
 import { wrapRawShellText } from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
-import { type RunbookBlock, write } from '../runbook/write.ts'
+import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
@@ -17,11 +17,14 @@ import { formatPlanEdit } from './upgrades.ts'
 // the user's own registry.
 
 /** The settings that hold an image tag, to which a digest can be appended. */
-const tagPaths: readonly Path[] = [...imagePaths.map((path) => [...path, 'tag']), [...paths.k8s, 'version']]
+const tagPaths: readonly Path[] = [
+  ...imagePaths.map((path) => [...path, 'tag']),
+  [...paths.k8sDistro, 'version'],
+]
 
 /** Reads a setting such as `v1.35.0@sha256:…` from the user's values. Missing parts are empty. */
 function readPin(overrides: RenderedRelease['overrides'], path: Path): { tag: string; digest: string } {
-  const [tag = '', digest = ''] = read.text(overrides, path).split('@')
+  const [tag = '', digest = ''] = read.string(overrides, path).split('@')
   return { tag, digest }
 }
 
@@ -30,12 +33,16 @@ function readPin(overrides: RenderedRelease['overrides'], path: Path): { tag: st
  * is so if the plan has written a bare tag in place of a pinned one, or if a new tag still has the old
  * digest.
  */
-function findTagThatNeedsDigest({ from, to }: PlanInput, state: RenderedRelease, path: Path): string | null {
+function findTagThatNeedsDigest(
+  { runningRelease, newRelease }: PlanInput,
+  state: RenderedRelease,
+  path: Path,
+): string | null {
   const { tag, digest } = readPin(state.overrides, path)
   if (tag === '') return null
-  const runningPin = readPin(migrateRunningOverrides(from.overrides, state.catalog).values, path)
+  const runningPin = readPin(migrateRunningOverrides(runningRelease.overrides, state.catalog).values, path)
   if (digest !== '') return digest === runningPin.digest && tag !== runningPin.tag ? tag : null
-  const newPin = readPin(to.overrides, path)
+  const newPin = readPin(newRelease.overrides, path)
   const isWrittenByUser = [runningPin, newPin].some((pin) => pin.tag === tag && pin.digest === '')
   return !isWrittenByUser && (runningPin.digest !== '' || newPin.digest !== '') ? tag : null
 }
@@ -53,10 +60,10 @@ export function buildDigestSteps(input: PlanInput, states: readonly RenderedRele
   })
   if (settings.length === 0) return []
   const blocks = [
-    write.lead(
+    runbookBlock.introduction(
       t`An old digest keeps the old image running, and a tag alone is not pinned. Before you apply one of these tags, add the digest of its image, which docker buildx imagetools inspect shows:`,
     ),
-    ...write.list(settings),
+    ...runbookBlock.list(settings),
   ]
   return [{ id: 'replace-digests', title: t`Replace the pinned digests`, blocks }]
 }
@@ -64,7 +71,7 @@ export function buildDigestSteps(input: PlanInput, states: readonly RenderedRele
 /** Checks whether the values take all images, or one of them, from another registry than the chart does. */
 const usesOwnRegistry = ({ effective, catalog }: RenderedRelease): boolean =>
   [registryPath, ...imagePaths.map((path) => [...path, 'registry'])].some(
-    (path) => read.text(effective, path) !== read.text(catalog.defaults, path),
+    (path) => read.string(effective, path) !== read.string(catalog.defaults, path),
   )
 
 /**
@@ -73,9 +80,9 @@ const usesOwnRegistry = ({ effective, catalog }: RenderedRelease): boolean =>
  */
 function buildMirrorBlocks(
   { config: { cluster } }: PlanInput,
-  { from, to, name }: PlannedUpgrade,
+  { from, to, targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  const changesOnlyValues = name === ''
+  const changesOnlyValues = targetVersionLabel === ''
   if (changesOnlyValues || to.deploymentMode || !usesOwnRegistry(to)) return []
   const [before = [], after = []] = [from, to].map((state) =>
     listMirroredImages({ ...state, values: state.effective, cluster }),
@@ -87,18 +94,18 @@ function buildMirrorBlocks(
     : after.filter((image) => !before.some((oldImage) => oldImage.to === image.to))
   const blocks = isUncertain ? [adviseCopyingAllImages(from, to)] : []
   if (images.length === 0) return blocks
-  const commands = wrapRawShellText(formatMirrorCommands(to, to.catalog, images), { changes: 'machine' })
-  return [...blocks, write.script(t`Copy the images of ${name}`, commands)]
+  const commands = wrapRawShellText(formatMirrorCommands(to, to.catalog, images), { changeScope: 'machine' })
+  return [...blocks, runbookBlock.titledCommand(t`Copy the images of ${targetVersionLabel}`, commands)]
 }
 
 /** Each release on GitHub has a file that lists its images. Source: Justfile of loft-sh/vcluster. */
 function adviseCopyingAllImages(from: RenderedRelease, to: RenderedRelease): RunbookBlock {
   const [oldVersion, newVersion] = [from.catalog.chartVersion, to.catalog.chartVersion]
   return hasSeenChart(to.catalog)
-    ? write.text(
+    ? runbookBlock.text(
         t`We have not seen chart ${oldVersion}, so any image may be new. Copy all images of ${newVersion}.`,
       )
-    : write.warning(
+    : runbookBlock.warning(
         t`We have not seen chart ${newVersion}, so it may need other images than we know. Copy all images that are listed in the assets of its GitHub release.`,
       )
 }

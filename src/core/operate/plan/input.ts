@@ -5,12 +5,12 @@ import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
 import type { StepName } from '../../cluster/changes/steps.ts'
 import { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
-import type { Config, Edit, Installer, Release } from '../../config.ts'
-import type { DeriveEnvironment } from '../../derive.ts'
+import type { Config, Edit, InstallerDetails, Release } from '../../config.ts'
+import type { DeriveOptions } from '../../derive.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import type { FastEncodings } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { type RunbookFacts, collectRunbookFacts } from '../runbook/runbook-context.ts'
+import { type RunbookContext, collectRunbookContext } from '../runbook/runbook-context.ts'
 import type { RunbookBlock, RunbookSection } from '../runbook/write.ts'
 
 // The types that all parts of an upgrade plan share, and helpers that read the plan's input. A plan leads
@@ -32,27 +32,27 @@ export interface PlanFile {
    * Whether the file is a whole HelmRelease, Application or Terraform file, based on the user's own, and not
    * only a values file.
    */
-  readonly isOwn: boolean
+  readonly isWholeInstallerFile: boolean
 }
 
 /** The files that a plan was made from. */
 export interface InputFiles {
   /** No step writes to any of these. */
-  readonly all: readonly string[]
+  readonly allFileNames: readonly string[]
   /** The file with the running state, if the installer can apply it unchanged. */
-  readonly running?: string | undefined
+  readonly runningStateFile?: string | undefined
   /** The file with the new state, if the installer can apply it unchanged. */
-  readonly wanted?: string | undefined
+  readonly newStateFile?: string | undefined
   /** The file with the secret values, which commands pass after `newStateFile`. */
-  readonly secrets?: string | undefined
+  readonly secretValuesFile?: string | undefined
 }
 
 /** A chart of the user that has a lock file. */
 export interface LockedChart {
   readonly folder: string
-  readonly lock: string
+  readonly lockFile: string
   /** Its folder `charts` has packed dependencies. We cannot tell whether Git ignores them. */
-  readonly hasArchives: boolean
+  readonly hasPackedDependencies: boolean
 }
 
 /** The change to the user's own files for one upgrade. */
@@ -73,33 +73,33 @@ export interface FilePatch {
 export interface PlanInput {
   /** The new configuration. Its `cluster.previous` describes the running release. */
   readonly config: Config
-  readonly from: RenderedRelease
-  readonly to: RenderedRelease
+  readonly runningRelease: RenderedRelease
+  readonly newRelease: RenderedRelease
   /** The new chart. Its fields also hold the running chart and the versions between the two. */
   readonly chart: LoadedChart
-  readonly installer: Installer
+  readonly installer: InstallerDetails
   /** Faster implementations of the encodings that rendering the chart needs. */
   readonly codec?: FastEncodings | undefined
   /** The date and the team's rules with which a state is linted. */
-  readonly environment?: (state: RenderedRelease) => DeriveEnvironment
+  readonly getLintEnvironment?: (state: RenderedRelease) => DeriveOptions
   /** Parts of `config.release` that are only assumed. Commands have NAME and NAMESPACE instead. */
-  readonly unknown?: readonly ('name' | 'namespace')[]
+  readonly assumedReleaseFields?: readonly ('name' | 'namespace')[]
   /** The running release has the values format before 0.20, and `from` is its conversion. */
-  readonly isOld?: boolean
+  readonly hasLegacyValuesFormat?: boolean
   /** Whether the plan has the user's HelmRelease, Application or Terraform file. */
-  readonly hasOwnFile?: boolean
+  readonly hasInstallerFile?: boolean
   readonly files?: InputFiles
   /** The patch for each upgrade, by upgrade ID. Set if the plan edits the user's files in place. */
-  readonly patches?: ReadonlyMap<string, FilePatch>
+  readonly patchesByUpgradeId?: ReadonlyMap<string, FilePatch>
   /** What was changed in `to`, because its chart rejects the user's file. */
-  readonly migrated?: readonly string[]
+  readonly migrationMessages?: readonly string[]
   /**
    * Damage that the new files would cause other than through the chart and its values. If there is any, the
    * plan has no commands.
    */
-  readonly effectsOfFiles?: readonly ChangeEffect[]
+  readonly harmfulFileEffects?: readonly ChangeEffect[]
   /** Returns the instructions with which the user gets the files that the plan adds. */
-  readonly saveFiles?: (files: readonly PlanFile[]) => readonly RunbookBlock[]
+  readonly buildSaveFilesBlocks?: (files: readonly PlanFile[]) => readonly RunbookBlock[]
 }
 
 /** An upgrade as the plan prints it. */
@@ -107,7 +107,7 @@ export interface PlannedUpgrade extends Upgrade {
   /** The ID of its step: `to-0.31`, `upgrade` or `kubernetes-1.34`. */
   readonly id: string
   /** The target of the upgrade: `0.31`, `0.28.2` or `Kubernetes 1.34`; empty if only values change. */
-  readonly name: string
+  readonly targetVersionLabel: string
   /** Notes on this upgrade, if the plan has several. */
   readonly notes: readonly string[]
   /** How the values differ from those before this upgrade, if the plan has several. */
@@ -115,11 +115,11 @@ export interface PlannedUpgrade extends Upgrade {
   /** The file that its commands apply. */
   readonly file: string
   /** The file that the plan adds for its values, if there is one. */
-  readonly added?: string | undefined
+  readonly addedFileName?: string | undefined
   /** Set if only Kubernetes is upgraded, and the chart stays: the change of the values that does it. */
-  readonly edit?: Edit
+  readonly kubernetesOnlyEdit?: Edit
   /** How to undo the upgrade: by a rollback, a restore, or a new installation. */
-  readonly back: WayBack
+  readonly undoMethod: WayBack
   readonly isOptional?: true
 }
 
@@ -128,7 +128,7 @@ export interface PlannedUpgrade extends Upgrade {
  * values must remove are left out.
  */
 export const listRequiredStepNames = ({ effects }: Upgrade): ReadonlySet<StepName> =>
-  new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ steps }) => steps))
+  new Set(effects.filter((effect) => !needsValueCorrection(effect)).flatMap(({ remedySteps }) => remedySteps))
 
 /** Returns the loaded chart that belongs to a state of the plan. */
 export function findChartOfState(
@@ -136,7 +136,7 @@ export function findChartOfState(
   { catalog }: RenderedRelease,
 ): LoadedChart {
   // The new chart carries the running chart and those between them.
-  const matchingChart = [chart.running, ...(chart.between ?? [])].find(
+  const matchingChart = [chart.runningChart, ...(chart.intermediateCharts ?? [])].find(
     (candidate) => candidate?.catalog.minor === catalog.minor,
   )
   return { ...(matchingChart ?? chart), catalog }
@@ -146,14 +146,14 @@ export function findChartOfState(
  * Renders values for the release and host cluster of the plan. Every state gets the deployment mode
  * (Standalone, Docker or none) of the running state, even if its own values do not show it.
  */
-export const renderState = (
-  { config, codec, from }: PlanInput,
+export const renderChartForPlan = (
+  { config, codec, runningRelease }: PlanInput,
   chart: LoadedChart,
   overrides: JsonObject,
   release = config.release,
 ): RenderedRelease => ({
   ...renderReleaseWithExactChart({ ...config, release }, chart, overrides, codec),
-  deploymentMode: from.deploymentMode,
+  deploymentMode: runningRelease.deploymentMode,
 })
 
 /** Renders the chart version of a state with other values. */
@@ -161,28 +161,31 @@ export const renderWithOverrides = (
   input: PlanInput,
   state: RenderedRelease,
   overrides: JsonObject,
-): RenderedRelease => renderState(input, findChartOfState(input, state), overrides)
+): RenderedRelease => renderChartForPlan(input, findChartOfState(input, state), overrides)
 
 /**
  * Returns the release for printed commands, with NAME and NAMESPACE for unknown parts: a guessed name could
  * reach another virtual cluster.
  */
-export const getPrintedRelease = ({ config: { release }, unknown = [] }: PlanInput): Release => ({
+export const getReleaseForCommands = ({
+  config: { release },
+  assumedReleaseFields = [],
+}: PlanInput): Release => ({
   ...release,
-  ...(unknown.includes('name') && { name: 'NAME' }),
-  ...(unknown.includes('namespace') && { namespace: 'NAMESPACE' }),
+  ...(assumedReleaseFields.includes('name') && { name: 'NAME' }),
+  ...(assumedReleaseFields.includes('namespace') && { namespace: 'NAMESPACE' }),
 })
 
 /**
  * Returns the installer for printed commands. Where its object has the name or namespace of the release, it
  * gets the same placeholder.
  */
-export function getPrintedInstaller(input: PlanInput): Installer {
+export function getInstallerForCommands(input: PlanInput): InstallerDetails {
   const { installer, config } = input
-  const { name, namespace } = getPrintedRelease(input)
+  const { name, namespace } = getReleaseForCommands(input)
   return {
     ...installer,
-    fileName: input.files?.wanted ?? installer.fileName,
+    fileName: input.files?.newStateFile ?? installer.fileName,
     ...(installer.name === config.release.name && { name }),
     ...(installer.namespace === config.release.namespace && { namespace }),
   }
@@ -191,40 +194,41 @@ export function getPrintedInstaller(input: PlanInput): Installer {
 /**
  * Re-renders a state with the name and namespace of the printed commands, if these differ from the config's.
  */
-export function renderPrintedState(
+export function renderStateForCommands(
   input: PlanInput,
   state: RenderedRelease,
-  release = getPrintedRelease(input),
+  release = getReleaseForCommands(input),
 ): RenderedRelease {
   const { name, namespace } = input.config.release
   const isSame = release.name === name && release.namespace === namespace
-  return isSame ? state : renderState(input, findChartOfState(input, state), state.overrides, release)
+  return isSame ? state : renderChartForPlan(input, findChartOfState(input, state), state.overrides, release)
 }
 
 /**
  * Returns the runbook facts of a state, such as object names and the backing store; null if the control plane
  * does not run in pods.
  */
-export function collectStateFacts(
+export function findRunbookContextOfState(
   input: PlanInput,
   state: RenderedRelease,
-  release = getPrintedRelease(input),
-): RunbookFacts | null {
-  const { config, from } = input
-  if (from.deploymentMode) return null
-  const stateForCommands = renderPrintedState(input, state, release)
+  release = getReleaseForCommands(input),
+): RunbookContext | null {
+  const { config, runningRelease } = input
+  if (runningRelease.deploymentMode) return null
+  const stateForCommands = renderStateForCommands(input, state, release)
   const { catalog, overrides, topology } = stateForCommands
-  const installer = getPrintedInstaller(input)
-  const isPaused = getInstallerOperations(installer).automation?.isPause === true
+  const installer = getInstallerForCommands(input)
+  const isPaused =
+    getInstallerOperations(installer).automaticRollbackOrSync?.turningOffPausesInstaller === true
   // The runbook reads the installer from `previous`, the running release, so a stand-in is needed if the
   // config has none.
-  const standInForPrevious = { chart: from.catalog.minor, values: {} }
+  const standInForPrevious = { chart: runningRelease.catalog.minor, values: {} }
   const previous = { ...standInForPrevious, ...config.cluster.previous, installer }
-  return collectRunbookFacts({
+  return collectRunbookContext({
     config: { ...config, release, cluster: { ...config.cluster, previous }, chart: catalog.minor, overrides },
-    view: { ...stateForCommands, findings: [], checks: [] },
+    view: { ...stateForCommands, findings: [], manualHostChecks: [] },
     catalog,
     topology,
-    isPaused,
+    isGitOpsPaused: isPaused,
   })
 }

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { type DefectId, defects, listNewerFixedReleases, hasDefect } from '../../chart/facts/defects.ts'
 import { appendFixedReleases } from '../../checks/engine/wording.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
-import { type RunbookBlock, write } from '../runbook/write.ts'
+import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { PlanInput } from './input.ts'
 
 /**
@@ -23,8 +23,8 @@ const listDefectDescriptions = (): readonly (readonly [DefectId, string])[] => [
  * Warns of each defect of the new vCluster release that the running one lacks, or that a later patch release
  * avoids.
  */
-export function warnOfKnownDefects({ from, to }: PlanInput): readonly RunbookBlock[] {
-  const [runningVersion, newVersion] = [from.catalog.chartVersion, to.catalog.chartVersion]
+export function warnOfKnownDefects({ runningRelease, newRelease }: PlanInput): readonly RunbookBlock[] {
+  const [runningVersion, newVersion] = [runningRelease.catalog.chartVersion, newRelease.catalog.chartVersion]
   if (runningVersion === newVersion) return []
   return listDefectDescriptions().flatMap(([id, description]) => {
     const [fixedVersion] = listNewerFixedReleases(newVersion, defects[id])
@@ -33,7 +33,7 @@ export function warnOfKnownDefects({ from, to }: PlanInput): readonly RunbookBlo
     const isFixedInSameMinor = parseMinorNumber(fixedVersion) === parseMinorNumber(newVersion)
     if (hasDefect(runningVersion, id) && !isFixedInSameMinor) return []
     return [
-      write.warning(
+      runbookBlock.warning(
         appendFixedReleases(t`vCluster ${newVersion} has a known defect. ${description}`, fixedVersion),
       ),
     ]

@@ -3,15 +3,15 @@ import { isGitOps, tools } from '../../exchange/installers/tools.ts'
 import { isPrivateFile, secretObjectsFile } from '../../exchange/installers/shared/private-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 import {
-  type Command,
-  command,
-  interpolatedWord,
-  inputFile,
-  type Option,
-  type Word,
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+  markAsReadFile,
+  type ShellOption,
+  type ShellWord,
 } from '../../text/shell/command.ts'
-import { declareUserVariable } from '../../text/shell/compose.ts'
-import { type RunbookBlock, write } from '../runbook/write.ts'
+import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
+import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { FilePatch, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 
 // An upgrade plan can edit the user's repository through one Git patch for each upgrade. This file writes the
@@ -21,19 +21,28 @@ import type { FilePatch, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
  * Without `-p1`, Git guesses how much of a path to drop. In a subfolder `vcluster` of a repository, it would
  * read the path `vcluster/a.yaml` as `a.yaml`.
  */
-function buildGitApply(patch: Word, files: readonly string[], ...options: readonly Option[]): Command {
+function buildGitApply(
+  patch: ShellWord,
+  files: readonly string[],
+  ...options: readonly ShellOption[]
+): PrintedCommand {
   const hasFolders = files.some((name) => name.includes('/'))
-  return command('git apply', ...options, inputFile(patch), ...(hasFolders ? [['-p1'] as const] : []))
+  return buildShellCommand(
+    'git apply',
+    ...options,
+    markAsReadFile(patch),
+    ...(hasFolders ? [['-p1'] as const] : []),
+  )
 }
 
 /**
  * Brings the lock files in line with the patched Chart.yaml. Helm and Argo CD reject a chart whose lock is
  * outdated.
  */
-function buildLockUpdates(patches: readonly FilePatch[]): readonly Command[] {
+function buildLockUpdates(patches: readonly FilePatch[]): readonly PrintedCommand[] {
   const charts = patches.flatMap(({ lockedCharts = [] }) => lockedCharts)
   const folders = new Set(charts.map(({ folder }) => folder))
-  return [...folders].map((folder) => command('helm dependency update', folder))
+  return [...folders].map((folder) => buildShellCommand('helm dependency update', folder))
 }
 
 /**
@@ -49,23 +58,34 @@ function buildCommitBlocks(
   const charts = patches.flatMap(({ lockedCharts = [] }) => lockedCharts)
   const changedFiles = new Set([
     ...patches.flatMap(({ files }) => files),
-    ...charts.map((chart) => chart.lock),
+    ...charts.map((chart) => chart.lockFile),
   ])
   const trackedFiles = [...changedFiles].filter((name) => !isPrivateFile(name))
   const lockHint =
     charts.length === 0 && trackedFiles.some((name) => getBaseName(name) === 'Chart.yaml')
-      ? [write.lead(t`If the chart has a Chart.lock, run helm dependency update, and add that file too.`)]
+      ? [
+          runbookBlock.introduction(
+            t`If the chart has a Chart.lock, run helm dependency update, and add that file too.`,
+          ),
+        ]
       : []
-  const keepsFilesInGit = tools[input.installer.tool].commit !== null
+  const keepsFilesInGit = tools[input.installer.tool].commitEffect !== null
   if (trackedFiles.length === 0 || !keepsFilesInGit) return lockHint
   return [
     ...lockHint,
-    ...(charts.some(({ hasArchives }) => hasArchives)
-      ? [write.lead(t`If the archives of the chart's dependencies are in Git, add their changes too.`)]
+    ...(charts.some(({ hasPackedDependencies }) => hasPackedDependencies)
+      ? [
+          runbookBlock.introduction(
+            t`If the archives of the chart's dependencies are in Git, add their changes too.`,
+          ),
+        ]
       : []),
-    write.script(
+    runbookBlock.titledCommand(
       t`Commit the change`,
-      [command('git add', ...trackedFiles), command('git commit', ['--message', message])],
+      [
+        buildShellCommand('git add', ...trackedFiles),
+        buildShellCommand('git commit', ['--message', message]),
+      ],
       t`Review the commit, then push or merge it as you usually do.`,
     ),
   ]
@@ -78,18 +98,20 @@ function buildCommitBlocks(
 function buildApplySecretsBlocks(input: PlanInput, files: readonly string[]): readonly RunbookBlock[] {
   const secrets = files.filter((name) => name.endsWith(secretObjectsFile))
   return isGitOps(input.installer)
-    ? secrets.map((name) => write.command(command('kubectl apply', ['--filename', name])))
+    ? secrets.map((name) => runbookBlock.command(buildShellCommand('kubectl apply', ['--filename', name])))
     : []
 }
 
 /** Returns the instructions to check that the first patch applies, before anything changes. */
 export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
-  const [firstPatch] = input.patches?.values() ?? []
+  const [firstPatch] = input.patchesByUpgradeId?.values() ?? []
   if (!firstPatch?.name) return []
   const [topFolder = ''] = firstPatch.files[0]?.split('/') ?? []
   return [
-    write.lead(t`Save each patch in the folder that contains ${topFolder}, and run all commands there.`),
-    write.command(
+    runbookBlock.introduction(
+      t`Save each patch in the folder that contains ${topFolder}, and run all commands there.`,
+    ),
+    runbookBlock.command(
       buildGitApply(firstPatch.name, firstPatch.files, ['--check']),
       t`You should see no output. Otherwise, your files have changed: open them again.`,
     ),
@@ -98,12 +120,12 @@ export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[]
 
 function buildApplyPatchBlocks(input: PlanInput, patch: FilePatch, version: string): readonly RunbookBlock[] {
   // A patch without a file name is a change that the reader must make by hand.
-  if (patch.name === null) return write.list(patch.instructions)
+  if (patch.name === null) return runbookBlock.list(patch.instructions)
   // The version is empty if only the values change.
   const message = version === '' ? 'Change vCluster settings' : `Upgrade vCluster to ${version}`
   return [
-    ...(patch.warning === undefined ? [] : [write.warning(patch.warning)]),
-    write.command(
+    ...(patch.warning === undefined ? [] : [runbookBlock.warning(patch.warning)]),
+    runbookBlock.command(
       [buildGitApply(patch.name, patch.files), ...buildLockUpdates([patch])],
       t`If Git rejects the patch because you have edited lines near it, make its changes manually.`,
     ),
@@ -113,25 +135,28 @@ function buildApplyPatchBlocks(input: PlanInput, patch: FilePatch, version: stri
 }
 
 /** Returns the step that changes the user's files for an upgrade; empty if at most a comment changes. */
-export function buildEditFilesSteps(input: PlanInput, { id, name }: PlannedUpgrade): readonly PlanStep[] {
-  const patch = input.patches?.get(id)
+export function buildEditFilesSteps(
+  input: PlanInput,
+  { id, targetVersionLabel }: PlannedUpgrade,
+): readonly PlanStep[] {
+  const patch = input.patchesByUpgradeId?.get(id)
   if (!patch || patch.isCommentOnly) return []
   const { files } = patch
   const patchTitle = files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
   const title = patch.name === null ? t`Change your files` : patchTitle
-  return [{ id: 'edit-files', title, blocks: buildApplyPatchBlocks(input, patch, name) }]
+  return [{ id: 'edit-files', title, blocks: buildApplyPatchBlocks(input, patch, targetVersionLabel) }]
 }
 
 /** Returns the instructions for a patch that changes only a comment. They are part of the upgrade's step. */
 export function buildCommentPatchBlocks(
   input: PlanInput,
-  { id, name }: PlannedUpgrade,
+  { id, targetVersionLabel }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  const patch = input.patches?.get(id)
+  const patch = input.patchesByUpgradeId?.get(id)
   if (!patch?.isCommentOnly) return []
   return [
-    write.lead(t`In your files, only the comment with the version changes:`),
-    ...buildApplyPatchBlocks(input, patch, name),
+    runbookBlock.introduction(t`In your files, only the comment with the version changes:`),
+    ...buildApplyPatchBlocks(input, patch, targetVersionLabel),
   ]
 }
 
@@ -145,7 +170,7 @@ export function buildReversePatchBlocks(
   upgrades: readonly PlannedUpgrade[],
   whichPatchesText: string,
 ): readonly RunbookBlock[] | null {
-  const patches = [...(input.patches?.values() ?? [])]
+  const patches = [...(input.patchesByUpgradeId?.values() ?? [])]
   const names = patches.flatMap(({ name }) => name ?? [])
   const [firstName] = names
   if (firstName === undefined || names.length < patches.length) return null
@@ -154,20 +179,22 @@ export function buildReversePatchBlocks(
     names.length === 1
       ? [buildGitApply(firstName, files, ['--reverse'])]
       : [
-          declareUserVariable('PATCH', 'FILE'),
-          buildGitApply(interpolatedWord('$PATCH'), files, ['--reverse']),
+          declarePlaceholderVariable('PATCH', 'FILE'),
+          buildGitApply(wordWithShellVariables('$PATCH'), files, ['--reverse']),
         ]
-  const unpatchedNames = upgrades.flatMap(({ id, name }) => (input.patches?.has(id) ? [] : [name]))
+  const unpatchedNames = upgrades.flatMap(({ id, targetVersionLabel }) =>
+    input.patchesByUpgradeId?.has(id) ? [] : [targetVersionLabel],
+  )
   return [
     ...(unpatchedNames.length > 0
-      ? [write.text(t`There is no patch to take back for ${unpatchedNames.join(', ')}.`)]
+      ? [runbookBlock.text(t`There is no patch to take back for ${unpatchedNames.join(', ')}.`)]
       : []),
-    write.lead(
+    runbookBlock.introduction(
       names.length === 1
         ? t`Take the patch back, unless you have done so already:`
         : `${whichPatchesText} ${names.toReversed().join(', ')}`,
     ),
-    write.command([...reverseCommands, ...buildLockUpdates(patches)]),
+    runbookBlock.command([...reverseCommands, ...buildLockUpdates(patches)]),
     ...buildApplySecretsBlocks(input, files),
     ...buildCommitBlocks(input, patches, 'Revert the change of vCluster'),
   ]

@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import type { RenderedRelease } from '../../cluster/changes/state.ts'
-import { command } from '../../text/shell/command.ts'
-import { read, unset } from '../../text/values/tree.ts'
-import { write } from '../runbook/write.ts'
+import { buildShellCommand } from '../../text/shell/command.ts'
+import { read, unsetAtPath } from '../../text/values/tree.ts'
+import { runbookBlock } from '../runbook/write.ts'
 import {
-  collectStateFacts,
+  findRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
@@ -30,7 +30,7 @@ function readPermissions(
   kind: string,
 ): ReadonlyMap<string, readonly string[]> {
   const rules = manifests.flatMap(({ object }) =>
-    object?.['kind'] === kind ? read.maps(object, ['rules']) : [],
+    object?.['kind'] === kind ? read.objectList(object, ['rules']) : [],
   )
   const verbsByResource = new Map<string, readonly string[]>()
   for (const rule of rules) {
@@ -48,7 +48,7 @@ function readPermissions(
 
 /** Checks whether the user maintains the rules of a role, instead of the chart. */
 const isMaintainedByUser = ({ effective }: RenderedRelease, { key }: RoleKind): boolean =>
-  read.word(effective, ['rbac', key, 'enabled']) === 'false' ||
+  read.switchAsString(effective, ['rbac', key, 'enabled']) === 'false' ||
   read.list(effective, ['rbac', key, 'overwriteRules']).length > 0
 
 /** Returns the verbs for each resource that the chart would allow without the user's rules. */
@@ -57,7 +57,11 @@ function readChartPermissions(
   state: RenderedRelease,
   { kind, key }: RoleKind,
 ): ReadonlyMap<string, readonly string[]> {
-  const overrides = unset(unset(state.overrides, ['rbac', key, 'enabled']), ['rbac', key, 'overwriteRules'])
+  const overrides = unsetAtPath(unsetAtPath(state.overrides, ['rbac', key, 'enabled']), [
+    'rbac',
+    key,
+    'overwriteRules',
+  ])
   return readPermissions(renderWithOverrides(input, state, overrides), kind)
 }
 
@@ -73,7 +77,7 @@ function findMissingPermissions(
   const statesWithUserRules = states.filter((state) => isMaintainedByUser(state, role))
   const missingPermissions = new Map<string, readonly string[]>()
   if (statesWithUserRules.length === 0) return missingPermissions
-  const neededBefore = readChartPermissions(input, input.from, role)
+  const neededBefore = readChartPermissions(input, input.runningRelease, role)
   for (const state of statesWithUserRules) {
     const grantedByUser = readPermissions(state, role.kind)
     for (const [resource, verbs] of readChartPermissions(input, state, role)) {
@@ -104,17 +108,20 @@ export function buildPermissionSteps(
   const states = upgrades.map(({ to }) => to)
   return roles.flatMap((role) => {
     // Standalone and the Docker driver have no host cluster, and so no roles in one.
-    const missingPermissions = input.from.deploymentMode
+    const missingPermissions = input.runningRelease.deploymentMode
       ? []
       : [...findMissingPermissions(input, states, role)]
-    const facts = missingPermissions.length > 0 ? collectStateFacts(input, states.at(-1) ?? input.to) : null
+    const facts =
+      missingPermissions.length > 0
+        ? findRunbookContextOfState(input, states.at(-1) ?? input.newRelease)
+        : null
     if (!facts) return []
     const { namespace } = facts.config.release
-    const account = `system:serviceaccount:${namespace}:${read.scalar(facts.controlPlane.pod, ['serviceAccountName'])}`
+    const account = `system:serviceaccount:${namespace}:${read.scalarAsString(facts.controlPlane.podSpec, ['serviceAccountName'])}`
     // Each resource is checked with its first missing verb.
     const checks = missingPermissions.map(([name, [verb = '']]) => {
       const [resource = '', subresource] = name.split('/')
-      return command(
+      return buildShellCommand(
         'kubectl auth can-i',
         verb,
         resource,
@@ -125,17 +132,23 @@ export function buildPermissionSteps(
     })
     // The user's rules are either in the values (`overwriteRules`), or in a role of their own if the chart's
     // is disabled.
-    const isInValues = read.word(facts.view.effective, ['rbac', role.key, 'enabled']) !== 'false'
+    const isInValues = read.switchAsString(facts.view.effective, ['rbac', role.key, 'enabled']) !== 'false'
     const blocks = [
-      write.lead(
+      runbookBlock.introduction(
         isInValues
           ? t`The control plane needs these as well. Add them to ${`rbac.${role.key}.overwriteRules`} in all values that you apply:`
           : t`The control plane needs these as well, and the chart does not add them:`,
       ),
-      ...write.list(missingPermissions.map(([resource, verbs]) => `${resource}: ${verbs.join(', ')}`)),
+      ...runbookBlock.list(missingPermissions.map(([resource, verbs]) => `${resource}: ${verbs.join(', ')}`)),
       ...(isInValues
         ? []
-        : [write.script(t`Check the permissions`, checks, t`You should see "yes" on every line.`)]),
+        : [
+            runbookBlock.titledCommand(
+              t`Check the permissions`,
+              checks,
+              t`You should see "yes" on every line.`,
+            ),
+          ]),
     ]
     return [
       {

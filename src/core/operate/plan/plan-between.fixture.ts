@@ -1,9 +1,9 @@
-import { getPatchCatalog } from '../../chart/catalog/catalog.ts'
-import { defaultConfig, type Installer, type Release } from '../../config.ts'
+import { getCatalogOfExactVersion } from '../../chart/catalog/catalog.ts'
+import { defaultConfig, type InstallerDetails, type Release } from '../../config.ts'
 import { renderReleaseForComparison } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import type { ToolId } from '../../tool-names.ts'
+import type { InstallerId } from '../../tool-names.ts'
 import type { RunbookBlock } from '../runbook/write.ts'
 import type { PlannedUpgrade } from './input.ts'
 import { type Plan, type PlanInput, buildPlan } from './plan.ts'
@@ -14,24 +14,24 @@ export type End = readonly [chart: string, values: JsonObject, created?: string 
 export async function inputBetween(
   [chart, before, created]: End,
   [next, after]: End,
-  tool: ToolId = 'helm',
+  tool: InstallerId = 'helm',
   release: Release = defaultConfig.release,
-  installer: Installer = { tool, ...release },
+  installer: InstallerDetails = { tool, ...release },
   more: Partial<PlanInput> = {},
 ): Promise<PlanInput> {
   const minor = chart.split('.').slice(0, 2).join('.')
   const version = await loadVersion(next, minor)
   if (!version) throw new Error(`no chart ${next}`)
-  const running = version.running ?? version
-  const catalog = getPatchCatalog(running.catalog, minor === chart ? undefined : chart)
+  const running = version.runningChart ?? version
+  const catalog = getCatalogOfExactVersion(running.catalog, minor === chart ? undefined : chart)
   const config = { ...defaultConfig, release }
   return {
     config,
-    from: {
+    runningRelease: {
       ...renderReleaseForComparison({ ...config, chart: minor, overrides: before }, { ...running, catalog }),
-      created: created ?? null,
+      firstInstalledMinor: created ?? null,
     },
-    to: renderReleaseForComparison({ ...config, chart: next, overrides: after }, version),
+    newRelease: renderReleaseForComparison({ ...config, chart: next, overrides: after }, version),
     chart: version,
     installer,
     ...more,
@@ -49,15 +49,18 @@ export const blocksOfStep = ({ steps }: Pick<Plan, 'steps'>, step: string): read
  * An upgrade between the states of the input that has no effects and can be rolled back, unless `more` says
  * otherwise.
  */
-export const upgradeIn = ({ from, to }: PlanInput, more: Partial<PlannedUpgrade> = {}): PlannedUpgrade => ({
-  from,
-  to,
+export const upgradeIn = (
+  { runningRelease, newRelease }: PlanInput,
+  more: Partial<PlannedUpgrade> = {},
+): PlannedUpgrade => ({
+  from: runningRelease,
+  to: newRelease,
   effects: [],
   id: 'upgrade',
-  name: '',
+  targetVersionLabel: '',
   notes: [],
   changes: [],
   file: 'values.yaml',
-  back: { kind: 'roll-back', effects: [] },
+  undoMethod: { kind: 'roll-back', effects: [] },
   ...more,
 })

@@ -4,16 +4,16 @@ import { cases } from '../../cluster/changes/cases.fixture.ts'
 import { renderedState, nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { defaultConfig } from '../../config.ts'
 import { getTarget } from '../../exchange/installers/targets.ts'
-import { getHostlessInstall } from '../../exchange/installers/shared/target.ts'
+import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
 import { runGroups } from '../../text/shell/run-commands.setup.ts'
 import { splitDottedPath } from '../../text/values/tree.ts'
-import { toolIds } from '../../tool-names.ts'
+import { installerIds } from '../../tool-names.ts'
 import { clusterModel } from '../runbook/cluster-model.fixture.ts'
 import { planBetween } from './plan-between.fixture.ts'
 import { callFaults, commandFaults } from '../../text/shell/call-faults.fixture.ts'
 import { sampleOf } from '../../../testing/test-depth.setup.ts'
 
-const tools = toolIds.filter((tool) => !getHostlessInstall(getTarget(tool)))
+const tools = installerIds.filter((tool) => !findHostlessInstaller(getTarget(tool)))
 
 const { release } = defaultConfig
 
@@ -26,7 +26,7 @@ describe.each(tools)('with %s', (tool) => {
     'the whole plan has valid commands, and runs in order: $name',
     async ({ from, to }) => {
       const [before, wanted] = [nestedValues(from[1]), nestedValues(to[1])]
-      const { steps, intermediate } = await planBetween(
+      const { steps, intermediateUpgrades } = await planBetween(
         [from[0], before, from[2]],
         [to[0], wanted],
         tool,
@@ -65,7 +65,7 @@ describe.each(tools)('with %s', (tool) => {
         ? await renderedState(to[0], migrated.overrides)
         : last
       const faults = done.flatMap(({ id }, index) => {
-        const stop = intermediate.find((upgrade) => id === `to-${upgrade.to.catalog.minor}`)
+        const stop = intermediateUpgrades.find((upgrade) => id === `to-${upgrade.to.catalog.minor}`)
         const isMigrated = done.slice(0, index + 1).some((step) => step.id === 'drop-flag')
         if (id.startsWith('automation')) cluster.isManual = id.startsWith('automation-off')
         cluster.wanted = (stop?.to ?? (isMigrated ? afterMigration : last)).manifests

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test } from 'vitest'
-import { type Catalog, loadCatalog, minors } from '../../chart/catalog/catalog.ts'
+import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
 import type { CorpusCase } from '../../chart/corpus/compare-case.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { getEffectGroup } from '../../cluster/changes/effect.ts'
@@ -32,10 +32,10 @@ function recordedValues(minor: string): readonly (readonly [string, JsonObject])
 async function errorsOf(chart: string, overrides: JsonObject): Promise<readonly string[]> {
   const version = await loadVersion(chart)
   if (!version) throw new Error(`no chart ${chart}`)
-  const { findings, rejections } = derive({ ...defaultConfig, chart, overrides }, version)
+  const { findings, helmRejections } = derive({ ...defaultConfig, chart, overrides }, version)
   return [
     ...findings.flatMap(({ rule, severity }) => (severity === 'error' ? [`${chart} ${rule}`] : [])),
-    ...rejections.map(({ message }) => message),
+    ...helmRejections.map(({ message }) => message),
   ]
 }
 
@@ -43,19 +43,19 @@ async function errorsOf(chart: string, overrides: JsonObject): Promise<readonly 
 const faultsOf = (from: RenderedRelease, to: RenderedRelease): readonly string[] =>
   listChangeEffects(from, to)
     .filter(
-      ({ severity, steps }) =>
-        severity === 'error' && !steps.some((step) => /^(?:upgrade|finish-)/.test(step)),
+      ({ severity, remedySteps }) =>
+        severity === 'error' && !remedySteps.some((step) => /^(?:upgrade|finish-)/.test(step)),
     )
-    .map(({ effect }) => `${to.catalog.minor} ${effect}`)
+    .map(({ name }) => `${to.catalog.minor} ${name}`)
 
 const isDamaging = (from: RenderedRelease, to: RenderedRelease): boolean =>
   listChangeEffects(from, to).some(
-    ({ effect, severity }) => severity === 'error' && getEffectGroup(effect) === 'take-back',
+    ({ name, severity }) => severity === 'error' && getEffectGroup(name) === 'take-back',
   )
 
 /** Recorded values that pass lint, each with a later version: every second one goes to the newest. */
 async function casesOf(minor: string) {
-  const later = minors.slice(0, minors.indexOf(minor))
+  const later = chartMinorsNewestFirst.slice(0, chartMinorsNewestFirst.indexOf(minor))
   const recorded = oneIn(recordedValues(minor), every, seed - 1)
   const errors = await Promise.all(recorded.map(([, values]) => errorsOf(minor, values)))
   return recorded
@@ -69,7 +69,7 @@ async function casesOf(minor: string) {
 }
 
 describe('recorded values', async () => {
-  const cases = (await Promise.all(endsOf(minors.slice(1)).map(casesOf))).flat()
+  const cases = (await Promise.all(endsOf(chartMinorsNewestFirst.slice(1)).map(casesOf))).flat()
 
   test.each(cases)(
     '$id from $minor to $target: each state passes lint, and each upgrade is safe',

@@ -7,7 +7,7 @@ import type { RenderedRelease } from '../../cluster/changes/state.ts'
 import { readKubernetesTag } from '../../cluster/changes/versions.ts'
 import { defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { get, splitDottedPath } from '../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { commandsIn, withoutGuard } from '../runbook/stores/stand-ins.fixture.ts'
 import { findNewFindings } from './findings.ts'
 import { blocksOfStep, planBetween } from './plan-between.fixture.ts'
@@ -80,10 +80,10 @@ it.runIf(isExhaustive).each([
   ['0.22', { 'controlPlane.distro.k8s.version': 'v1.29.3' }],
   ['0.34', { 'snapshots.auto.schedule': '0 * * * *', 'snapshots.auto.volumes.enabled': true }],
 ])('each version on the way from %s accepts its values: %j', async (chart, places) => {
-  const { intermediate } = await planBetween([chart, nestedValues(places)], ['0.38', {}])
-  expect(intermediate.length).toBeGreaterThan(2)
-  expect(intermediate.flatMap(({ to }) => to.rejections)).toEqual([])
-  const kubernetes = intermediate.map(({ to }) => Number(readKubernetesTag(to).split('.')[1]))
+  const { intermediateUpgrades } = await planBetween([chart, nestedValues(places)], ['0.38', {}])
+  expect(intermediateUpgrades.length).toBeGreaterThan(2)
+  expect(intermediateUpgrades.flatMap(({ to }) => to.helmRejections)).toEqual([])
+  const kubernetes = intermediateUpgrades.map(({ to }) => Number(readKubernetesTag(to).split('.')[1]))
   const skips = kubernetes.filter(
     (minor, index) => index > 0 && ![0, 1].includes(minor - (kubernetes[index - 1] ?? 0)),
   )
@@ -119,7 +119,7 @@ test('the plan stops at a change that no value makes possible', async () => {
     ['0.36', nestedValues({ ...inPod, 'telemetry.enabled': false })],
   )
   expect(plan.steps).toMatchObject([{ id: 'tenant-emptied' }])
-  expect(plan.shownSteps).toEqual(plan.steps)
+  expect(plan.stepsForDisplay).toEqual(plan.steps)
 })
 
 const grown = nestedValues({ 'controlPlane.statefulSet.persistence.volumeClaim.size': '20Gi' })
@@ -187,7 +187,7 @@ test.each(endsOf(['helm', 'vcluster', 'flux', 'terraform', 'cluster-api', 'platf
     ).toEqual(
       ['1.34', '1.35', '1.36'].flatMap((minor) => [`snapshot-kubernetes-${minor}`, `kubernetes-${minor}`]),
     )
-    expect(plan.intermediate.map(({ to }) => readKubernetesTag(to))).toEqual(['v1.33.4', 'v1.33.4'])
+    expect(plan.intermediateUpgrades.map(({ to }) => readKubernetesTag(to))).toEqual(['v1.33.4', 'v1.33.4'])
     const [check, , backUp, ...later] = plan.steps
       .filter(({ id }) => !/^(?:snapshot|restore|cli|automation)/.test(id))
       .map(commandsOf)
@@ -232,7 +232,7 @@ test.each([
   const [before, after] = [nestedValues(three), nestedValues({ ...three, [size]: '20Gi' })]
   const installer = { tool: 'flux', ...release } as const
   const { steps } = await planBetween(['0.34', before], ['0.36', after], 'flux', release, installer, {
-    unknown,
+    assumedReleaseFields: unknown,
   })
   const text = steps.map(commandsOf).join('\n')
   expect(text).toContain('pvc/data-NAME-etcd-2')
@@ -262,7 +262,7 @@ test('a defect of the versions on the way is shown once', async () => {
   if (!chart) throw new Error('no chart')
   const [from, to] = [await renderedState('0.21', {}), await renderedState('0.24', values)]
   const between = [await renderedState('0.22', values), await renderedState('0.23', values)]
-  const { warnings } = findNewFindings({ config: defaultConfig, chart, from }, to, between)
+  const { warnings } = findNewFindings({ config: defaultConfig, chart, runningRelease: from }, to, between)
   expect(warnings.filter(({ rule }) => rule === 'version-defect')).toMatchObject([
     { chart: expect.stringMatching(/^0\.22\./) },
   ])
@@ -275,7 +275,9 @@ test('each state is linted once', async () => {
       return void linted.push(JSON.stringify([catalog.chartVersion, overrides]))
     },
   })
-  await planBetween(['0.33', {}], ['0.36', {}], 'helm', undefined, undefined, { environment })
+  await planBetween(['0.33', {}], ['0.36', {}], 'helm', undefined, undefined, {
+    getLintEnvironment: environment,
+  })
   expect(linted).toHaveLength(4)
   expect(new Set(linted).size).toBe(4)
 })
@@ -288,7 +290,7 @@ test.each(['0.33.4', '0.36.1'])(
       ['0.33', nestedValues({ [path]: '0.33.4' })],
       ['0.36', nestedValues({ [path]: last })],
     )
-    expect(plan.upgrades.map(({ to }) => get(to.overrides, splitDottedPath(path)))).toEqual([
+    expect(plan.upgrades.map(({ to }) => getAtPath(to.overrides, splitDottedPath(path)))).toEqual([
       '0.34.7',
       '0.35.3',
       '0.36.1',
@@ -308,5 +310,5 @@ test.each([
     ['0.36', values],
     ['0.36', { ...values, logging: { encoding: 'json' } }],
   )
-  expect(effects.some(({ effect }) => effect === 'quota-blocks-rollout')).toBe(isBlocked)
+  expect(effects.some(({ name }) => name === 'quota-blocks-rollout')).toBe(isBlocked)
 })

@@ -19,7 +19,7 @@ import {
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
-  renderState,
+  renderChartForPlan,
   renderWithOverrides,
 } from './input.ts'
 import { buildDeadEndSteps, buildHarmfulFilesStep, buildRejectedValuesStep } from './blocking-steps.ts'
@@ -51,9 +51,9 @@ export interface Plan {
   /** The steps for machine-readable output: each upgrade has its own commands. */
   readonly steps: readonly PlanStep[]
   /** The steps for display: upgrades that differ only in their version are merged into one table. */
-  readonly shownSteps: readonly PlanStep[]
+  readonly stepsForDisplay: readonly PlanStep[]
   /** The upgrades to intermediate versions, if any. */
-  readonly intermediate: readonly IntermediateUpgrade[]
+  readonly intermediateUpgrades: readonly IntermediateUpgrade[]
   /** The upgrades that the steps make, in order; none if the change is blocked. */
   readonly upgrades: readonly PlannedUpgrade[]
   /** The new files that the user must save, because none of theirs has the values of an upgrade. */
@@ -63,7 +63,7 @@ export interface Plan {
   /** The effects of the last upgrade after all corrections, or those that make the change impossible. */
   readonly effects: readonly ChangeEffect[]
   /** What the new configuration needs on the host cluster and the running one does not. */
-  readonly conditions: readonly HostCheck[]
+  readonly newHostChecks: readonly HostCheck[]
   readonly findings: AddedFindings
   /**
    * Whether an upgrade switches to or from the Kubernetes version of the host cluster while that is unknown,
@@ -72,7 +72,7 @@ export interface Plan {
   readonly dependsOnHostVersion: boolean
 }
 
-type PlanWithoutSteps = Omit<Plan, 'steps' | 'shownSteps'>
+type PlanWithoutSteps = Omit<Plan, 'steps' | 'stepsForDisplay'>
 
 /**
  * Plans the change from the running to the new configuration.
@@ -87,14 +87,14 @@ export function buildPlan(input: PlanInput): Plan {
   const blockedPlan = findBlockedPlan(input, draft)
   if (blockedPlan) return blockedPlan
 
-  const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, draft.intermediate)
+  const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, draft.intermediateUpgrades)
   const correctedValues = correctNewValues(input, stateBeforeLastUpgrade)
   const { correctionSteps, lastUpgrade, remainingErrors } = correctedValues
-  const { to: correctedState, open: unavoidableEffects } = lastUpgrade
+  const { release: correctedState, unavoidableEffects } = lastUpgrade
   const correctedDraft = { ...draft, to: correctedState, effects: lastUpgrade.effects }
   const invalidValuesSteps = buildInvalidValuesSteps(
     stateBeforeLastUpgrade,
-    input.to,
+    input.newRelease,
     draft.findings.errors,
     correctionSteps,
   )
@@ -119,15 +119,15 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
   const intermediateStates = intermediateUpgrades.map((upgrade) => upgrade.to)
   const dependsOnHostVersion =
     intermediateUpgrades.some((upgrade) => dependsOnGuessedHostVersion(upgrade.from, upgrade.to)) ||
-    dependsOnGuessedHostVersion(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.to)
+    dependsOnGuessedHostVersion(getStateBeforeLastUpgrade(input, intermediateUpgrades), input.newRelease)
   return {
-    intermediate: intermediateUpgrades,
+    intermediateUpgrades,
     upgrades: [],
     files: [],
-    to: input.to,
+    to: input.newRelease,
     effects: [],
-    conditions: [],
-    findings: findNewFindings(input, input.to, intermediateStates),
+    newHostChecks: [],
+    findings: findNewFindings(input, input.newRelease, intermediateStates),
     dependsOnHostVersion,
   }
 }
@@ -139,7 +139,7 @@ function draftPlan(input: PlanInput): PlanWithoutSteps {
 const getStateBeforeLastUpgrade = (
   input: PlanInput,
   intermediateUpgrades: readonly IntermediateUpgrade[],
-): RenderedRelease => intermediateUpgrades.at(-1)?.to ?? input.from
+): RenderedRelease => intermediateUpgrades.at(-1)?.to ?? input.runningRelease
 
 /** Completes a plan that nothing blocks, with its upgrades, their files, and all steps. */
 function addUpgrades(
@@ -149,11 +149,15 @@ function addUpgrades(
   invalidValuesSteps: readonly PlanStep[],
 ): Plan {
   const { correctionSteps } = correctedValues
-  const { upgrades, files, isLastUpgradeEmpty } = planUpgrades(input, draft.intermediate, correctedValues)
+  const { upgrades, files, isLastUpgradeEmpty } = planUpgrades(
+    input,
+    draft.intermediateUpgrades,
+    correctedValues,
+  )
   if (upgrades.length === 0) return completePlan(draft, [...buildMigrationSteps(input), ...correctionSteps])
 
-  const newHostChecks = input.from.deploymentMode ? [] : findNewHostChecks(input, draft.to)
-  const migratedFile = draft.intermediate.length > 0 ? findMigratedFile(input, files) : undefined
+  const newHostChecks = input.runningRelease.deploymentMode ? [] : findNewHostChecks(input, draft.to)
+  const migratedFile = draft.intermediateUpgrades.length > 0 ? findMigratedFile(input, files) : undefined
   const upgradedStates = upgrades.map((upgrade) => upgrade.to)
   const allSteps = [
     // The added files are derived from the user's own file, so they are saved before that file changes.
@@ -167,15 +171,15 @@ function addUpgrades(
     ...buildPreparationSteps(input, upgrades, newHostChecks),
     ...buildClusterSteps(input, upgrades),
   ]
-  const hasPatchForEachUpgrade = input.patches !== undefined
+  const hasPatchForEachUpgrade = input.patchesByUpgradeId !== undefined
   const stepsForDisplay = hasPatchForEachUpgrade ? allSteps : mergeUpgradesIntoTables(input, allSteps)
   return {
     ...draft,
     upgrades,
     files: files.added,
-    conditions: newHostChecks,
+    newHostChecks,
     steps: finishPlanSteps(input, allSteps),
-    shownSteps: finishPlanSteps(input, stepsForDisplay),
+    stepsForDisplay: finishPlanSteps(input, stepsForDisplay),
   }
 }
 
@@ -195,7 +199,7 @@ function planUpgrades(
   { correctionSteps, lastUpgrade }: CorrectedValues,
 ): UpgradesWithFiles {
   const stateBeforeLastUpgrade = getStateBeforeLastUpgrade(input, intermediateUpgrades)
-  const correctedState = lastUpgrade.to
+  const correctedState = lastUpgrade.release
   const isLastUpgradeEmpty = isSameRenderedRelease(stateBeforeLastUpgrade, correctedState)
   const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
   if (!isLastUpgradeEmpty) statesToApply.push(correctedState)
@@ -220,17 +224,17 @@ function planUpgrades(
 const completePlan = (plan: PlanWithoutSteps, steps: readonly PlanStep[]): Plan => ({
   ...plan,
   steps,
-  shownSteps: steps,
+  stepsForDisplay: steps,
 })
 
 /**
  * Lists the upgrades before the last one. A release before 0.20 is first upgraded to its converted values.
  */
 function listIntermediateUpgrades(input: PlanInput): readonly IntermediateUpgrade[] {
-  const conversion = input.isOld ? [planLegacyConversion(input.from)] : []
-  const upgrades = planIntermediateUpgrades(input.from, input.to, {
+  const conversion = input.hasLegacyValuesFormat ? [planLegacyConversion(input.runningRelease)] : []
+  const upgrades = planIntermediateUpgrades(input.runningRelease, input.newRelease, {
     chart: input.chart,
-    render: (chart, overrides) => renderState(input, chart, overrides),
+    render: (chart, overrides) => renderChartForPlan(input, chart, overrides),
     repair: (state) => findStateRepairs(input, state),
   })
   return [...conversion, ...upgrades]
@@ -251,10 +255,11 @@ const planLegacyConversion = (state: RenderedRelease): IntermediateUpgrade => ({
 
 /** Returns a plan that only explains why the change cannot be made, or null if nothing blocks it so far. */
 function findBlockedPlan(input: PlanInput, draft: PlanWithoutSteps): Plan | null {
-  if (input.to.rejections.length > 0) return completePlan(draft, [buildRejectedValuesStep(input.to)])
-  if (input.effectsOfFiles?.length)
-    return completePlan(draft, input.effectsOfFiles.map(buildHarmfulFilesStep))
-  for (const { to, open: unavoidableEffects } of draft.intermediate) {
+  if (input.newRelease.helmRejections.length > 0)
+    return completePlan(draft, [buildRejectedValuesStep(input.newRelease)])
+  if (input.harmfulFileEffects?.length)
+    return completePlan(draft, input.harmfulFileEffects.map(buildHarmfulFilesStep))
+  for (const { to, open: unavoidableEffects } of draft.intermediateUpgrades) {
     const errors = findAddedErrors(input, to)
     if (unavoidableEffects.length > 0 || errors.length > 0)
       return completePlan(
@@ -276,20 +281,20 @@ function planLaterKubernetesUpgrades(
   isLastUpgradeEmpty: boolean,
   file = getNewStateFile(input),
 ): readonly PlannedUpgrade[] {
-  const { from, to } = input
+  const { runningRelease, newRelease } = input
   // A correction holds Kubernetes back if the new values would skip one of its minor versions.
-  const isHeldBack = lastUpgrade.corrections.some(({ effect }) => effect.effect === 'kubernetes-skips')
+  const isHeldBack = lastUpgrade.corrections.some(({ effect }) => effect.name === 'kubernetes-skips')
   let stages: ReturnType<typeof planKubernetesUpgrades> = []
-  if (isHeldBack) stages = planKubernetesUpgrades(lastUpgrade.to, to)
-  else if (from.catalog.minor !== to.catalog.minor)
+  if (isHeldBack) stages = planKubernetesUpgrades(lastUpgrade.release, newRelease)
+  else if (runningRelease.catalog.minor !== newRelease.catalog.minor)
     stages = planUpgradesOfUntestedKubernetes(
-      lastUpgrade.to,
-      (overrides) => renderWithOverrides(input, to, overrides),
+      lastUpgrade.release,
+      (overrides) => renderWithOverrides(input, newRelease, overrides),
       isTestedKubernetesVersion,
     )
   // The user has asked for a newer Kubernetes if they changed its pinned version, or changed nothing else.
-  const isRequired = isHeldBack && (isLastUpgradeEmpty || isKubernetesPinChanged(from, to))
-  const upgrades = planKubernetesStages(input, lastUpgrade.to, stages, file)
+  const isRequired = isHeldBack && (isLastUpgradeEmpty || isKubernetesPinChanged(runningRelease, newRelease))
+  const upgrades = planKubernetesStages(input, lastUpgrade.release, stages, file)
   return isRequired ? upgrades : upgrades.map((upgrade) => ({ ...upgrade, isOptional: true }))
 }
 
@@ -300,6 +305,6 @@ const findMigratedFile = (input: PlanInput, files: StateFiles): string | undefin
 /** Returns the step in which the user saves the files that the plan adds, if there are any. */
 function buildSaveFilesSteps(input: PlanInput, addedFiles: readonly PlanFile[]): readonly PlanStep[] {
   if (addedFiles.length === 0) return []
-  const blocks = input.saveFiles?.(addedFiles) ?? []
+  const blocks = input.buildSaveFilesBlocks?.(addedFiles) ?? []
   return blocks.length > 0 ? [{ id: 'save-files', title: t`Save the values that change`, blocks }] : []
 }

@@ -3,7 +3,7 @@ import { emptyHostFacts } from '../../checks/engine/example-config.ts'
 import { createEffect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import type { HostCheck } from '../../cluster/needs/check.ts'
-import type { Installer } from '../../config.ts'
+import type { InstallerDetails } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../runbook/write.ts'
@@ -13,7 +13,7 @@ import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
 
 const usual = await inputBetween(['0.36', {}], ['0.36', {}])
 
-test.each<[Partial<Installer>, string[] | null]>([
+test.each<[Partial<InstallerDetails>, string[] | null]>([
   [{}, null],
   [{ wrapper: 'vcluster' }, ['Chart.lock']],
   [{ isRendered: true }, null],
@@ -22,7 +22,9 @@ test.each<[Partial<Installer>, string[] | null]>([
   const [check] = buildPreparationSteps({ ...usual, installer: { ...usual.installer, ...installer } }, [], [])
   const blocks = check?.blocks ?? []
   expect(wordsIn(blocks).match(/Chart.lock|spec.timeout/g)).toEqual(topics)
-  expect(new Set(listProgramCalls(blocks).map(({ changes }) => changes))).toEqual(new Set(['nothing']))
+  expect(new Set(listProgramCalls(blocks).map(({ changeScope }) => changeScope))).toEqual(
+    new Set(['nothing']),
+  )
 })
 
 test.each<[string, Partial<PlannedUpgrade>, string[]]>([
@@ -49,7 +51,11 @@ test.each<[string, JsonObject, JsonObject, string[]]>([
   ['no ClusterRole', {}, noRole, []],
 ])('new values that need %s check only that on the host cluster', async (_, before, after, needed) => {
   const input = await inputBetween(['0.36', nestedValues(before)], ['0.36', nestedValues(after)])
-  expect(findNewHostChecks(input, input.to).map(({ needs }) => `${needs.kind} ${needs.name}`)).toEqual(needed)
+  expect(
+    findNewHostChecks(input, input.newRelease).map(
+      ({ requiredObject }) => `${requiredObject.kind} ${requiredObject.name}`,
+    ),
+  ).toEqual(needed)
 })
 
 test('a class that the host cluster is known to have is not checked again', async () => {
@@ -60,17 +66,17 @@ test('a class that the host cluster is known to have is not checked again', asyn
   const countWith = (priorityClasses: readonly string[]) =>
     findNewHostChecks(
       { ...input, config: { ...input.config, host: { ...emptyHostFacts, priorityClasses } } },
-      input.to,
+      input.newRelease,
     ).length
   expect([countWith(['high']), countWith(['low'])]).toEqual([0, 1])
 })
 
 const checkOf = (kind: 'Secret' | 'Bucket', name: string, help?: 'preparation' | 'commands'): HostCheck => ({
   id: name,
-  needs: { kind, name, namespace: null },
+  requiredObject: { kind, name, namespace: null },
   title: name,
   command: `find ${name}`,
-  expected: '',
+  expectedOutput: '',
   ...(help && { help: { kind: help, title: '', label: '', text: `create ${name}` } }),
 })
 
@@ -83,7 +89,7 @@ test('every requirement is checked, and only prepared Secrets get a command that
   ]
   const blocks = buildPreparationSteps(usual, [], checks)[1]?.blocks ?? []
   expect(commandsIn(blocks)).toEqual(['find a', 'find b', 'find c', 'find d', 'create a'])
-  expect(listProgramCalls(blocks).at(-1)?.changes).toBe('cluster')
+  expect(listProgramCalls(blocks).at(-1)?.changeScope).toBe('cluster')
   expect(wordsIn(blocks)).toContain('Secret a is missing')
 })
 
@@ -91,17 +97,17 @@ test('only the images that an upgrade adds are copied', async () => {
   const values = nestedValues({ 'controlPlane.advanced.defaultImageRegistry': 'corp.example' })
   const input = await inputBetween(['0.35', values], ['0.36', values])
   const mirrored = (more: Partial<PlannedUpgrade>) =>
-    buildPreparationSteps(input, [upgradeIn(input, { name: '0.36', ...more })], []).find(
+    buildPreparationSteps(input, [upgradeIn(input, { targetVersionLabel: '0.36', ...more })], []).find(
       ({ id }) => id === 'mirror',
     )?.blocks
   const blocks = mirrored({}) ?? []
   expect(commandsIn(blocks).join()).toContain('vcluster-pro:0.36.1')
   expect(commandsIn(blocks).join()).not.toContain('coredns')
-  expect(listProgramCalls(blocks).map(({ changes }) => changes)).toEqual(['machine'])
+  expect(listProgramCalls(blocks).map(({ changeScope }) => changeScope)).toEqual(['machine'])
   const unneeded = [
-    { name: '' },
-    { from: input.to },
-    { to: { ...input.to, deploymentMode: 'docker' } },
+    { targetVersionLabel: '' },
+    { from: input.newRelease },
+    { to: { ...input.newRelease, deploymentMode: 'docker' } },
   ] as const
   expect(unneeded.map(mirrored)).toEqual([undefined, undefined, undefined])
 })

@@ -5,28 +5,28 @@ import type { HostCheck } from '../../cluster/needs/check.ts'
 import { lacksClusterRole } from '../../cluster/needs/permissions.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command } from '../../text/shell/command.ts'
+import { buildShellCommand } from '../../text/shell/command.ts'
 import { wrapRawShellText } from '../../text/shell/compose.ts'
 import { listWorkloadsInStartOrder } from '../runbook/installers.ts'
-import type { RunbookFacts } from '../runbook/runbook-context.ts'
+import type { RunbookContext } from '../runbook/runbook-context.ts'
 import {
   buildHostCheckBlocks,
   buildReleaseHelmCommand,
-  hasHelmRecord,
+  isReleaseKnownToHelm,
   kubectl,
   type RunbookBlock,
-  write,
+  runbookBlock,
 } from '../runbook/write.ts'
 import { buildFileNameHint } from './files.ts'
 import { buildMirrorSteps } from './image-steps.ts'
 import {
-  collectStateFacts,
+  findRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
-  getPrintedInstaller,
-  getPrintedRelease,
-  renderPrintedState,
+  getInstallerForCommands,
+  getReleaseForCommands,
+  renderStateForCommands,
   renderWithOverrides,
 } from './input.ts'
 import { warnOfKnownDefects } from './known-defects.ts'
@@ -41,13 +41,16 @@ import { buildHostlessCheckBlocks } from './without-host.ts'
  * Tells the reader to replace NAME and NAMESPACE if the plan does not know them. Without a host cluster,
  * there is no namespace.
  */
-function explainPlaceholders({ unknown = [], from }: PlanInput): readonly RunbookBlock[] {
-  const placeholders = unknown
-    .filter((part) => part === 'name' || !from.deploymentMode)
+function explainPlaceholders({
+  assumedReleaseFields = [],
+  runningRelease,
+}: PlanInput): readonly RunbookBlock[] {
+  const placeholders = assumedReleaseFields
+    .filter((part) => part === 'name' || !runningRelease.deploymentMode)
     .map((part) => part.toUpperCase())
   if (placeholders.length === 0) return []
   return [
-    write.text(
+    runbookBlock.text(
       t`In all commands, replace ${placeholders.join(', ')} with the values of your virtual cluster.`,
     ),
   ]
@@ -59,17 +62,21 @@ function explainPlaceholders({ unknown = [], from }: PlanInput): readonly Runboo
  */
 function buildReleaseCheckBlocks(
   input: PlanInput,
-  running: RunbookFacts,
+  running: RunbookContext,
   version: string,
 ): readonly RunbookBlock[] {
-  const showRelease = hasHelmRecord(running)
+  const showRelease = isReleaseKnownToHelm(running)
     ? buildReleaseHelmCommand(running, 'history', ['--max', '1'])
-    : getInstallerOperations(input.installer).show?.(getPrintedInstaller(input))
-  const replicas = kubectl(running, 'get', ...listWorkloadsInStartOrder(running).map(({ ref }) => ref))
+    : getInstallerOperations(input.installer).buildStatusCommand?.(getInstallerForCommands(input))
+  const replicas = kubectl(
+    running,
+    'get',
+    ...listWorkloadsInStartOrder(running).map(({ kindAndName }) => kindAndName),
+  )
   return [
-    write.script(
+    runbookBlock.titledCommand(
       t`Show the context, the release and its replicas`,
-      [command('kubectl config current-context'), ...(showRelease ? [showRelease] : []), replicas],
+      [buildShellCommand('kubectl config current-context'), ...(showRelease ? [showRelease] : []), replicas],
       input.installer.wrapper === undefined
         ? t`You should see the name of your host cluster, chart ${version} without errors, and all replicas ready. Otherwise, stop: this plan is not for this release.`
         : t`You should see the name of your host cluster, your chart without errors, and all replicas ready. Its Chart.lock must have vCluster ${version}. Otherwise, stop: this plan is not for this release.`,
@@ -79,10 +86,12 @@ function buildReleaseCheckBlocks(
 
 /** Returns the first step in the cluster, which only reads. */
 function buildCheckStep(input: PlanInput): PlanStep {
-  const { catalog } = input.from
+  const { catalog } = input.runningRelease
   // `catalog.own` is the user's own chart package, which has its own version.
-  const version = input.isOld ? t`0.19 or earlier` : (catalog.own?.version ?? catalog.chartVersion)
-  const running = collectStateFacts(input, input.from)
+  const version = input.hasLegacyValuesFormat
+    ? t`0.19 or earlier`
+    : (catalog.userChart?.version ?? catalog.chartVersion)
+  const running = findRunbookContextOfState(input, input.runningRelease)
   const { timeoutAdvice } = getInstallerOperations(input.installer)
   return {
     id: 'check',
@@ -94,7 +103,7 @@ function buildCheckStep(input: PlanInput): PlanStep {
       ...(running
         ? buildReleaseCheckBlocks(input, running, version)
         : buildHostlessCheckBlocks(input, version)),
-      ...(timeoutAdvice ? [write.text(timeoutAdvice())] : []),
+      ...(timeoutAdvice ? [runbookBlock.text(timeoutAdvice())] : []),
       ...warnOfKnownDefects(input),
     ],
   }
@@ -105,13 +114,13 @@ function buildCheckStep(input: PlanInput): PlanStep {
  * and those known to be met.
  */
 export function findNewHostChecks(input: PlanInput, to: RenderedRelease): readonly HostCheck[] {
-  const upgradeConfig = { ...input.config, release: { ...getPrintedRelease(input), isUpgrade: true } }
-  const [before = [], after = []] = [input.from, to].map((state) => {
+  const upgradeConfig = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
+  const [before = [], after = []] = [input.runningRelease, to].map((state) => {
     const renderObjects = (overrides: JsonObject): readonly JsonObject[] =>
       renderWithOverrides(input, state, overrides).manifests.flatMap(({ object }) => (object ? [object] : []))
     return listHostChecks(upgradeConfig, {
-      ...renderPrintedState(input, state),
-      setUps: input.environment?.(state).setUps,
+      ...renderStateForCommands(input, state),
+      setUps: input.getLintEnvironment?.(state).setUps,
       lacksClusterRole: lacksClusterRole(state, renderObjects),
     })
   })
@@ -125,15 +134,20 @@ const buildHostCheckStep = (conditions: readonly HostCheck[]): PlanStep => ({
   id: 'check-host',
   title: t`Check the host cluster`,
   blocks: [
-    write.text(
+    runbookBlock.text(
       t`The new values need the following. If something is missing, the feature that needs it will not work, and the upgrade may fail.`,
     ),
     ...buildHostCheckBlocks(conditions),
-    ...conditions.flatMap(({ needs, help }) =>
-      needs.kind === 'Secret' && help?.kind === 'preparation'
+    ...conditions.flatMap(({ requiredObject, help }) =>
+      requiredObject.kind === 'Secret' && help?.kind === 'preparation'
         ? [
-            write.lead(t`If the Secret ${needs.name} is missing, fill in its values and create it:`),
-            write.script(t`Create the Secret`, wrapRawShellText(help.text, { changes: 'cluster' })),
+            runbookBlock.introduction(
+              t`If the Secret ${requiredObject.name} is missing, fill in its values and create it:`,
+            ),
+            runbookBlock.titledCommand(
+              t`Create the Secret`,
+              wrapRawShellText(help.text, { changeScope: 'cluster' }),
+            ),
           ]
         : [],
     ),
@@ -144,12 +158,12 @@ const buildHostCheckStep = (conditions: readonly HostCheck[]): PlanStep => ({
 function buildMaintenanceWindowSteps(upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
   const outages = upgrades
     .flatMap(({ isOptional, effects }) => (isOptional ? [] : effects))
-    .filter(({ steps }) => steps.includes('choose-the-time'))
+    .filter(({ remedySteps }) => remedySteps.includes('choose-the-time'))
   if (outages.length === 0) return []
-  const text = outages.every(({ effect }) => effect === 'etcd-perhaps-away')
+  const text = outages.every(({ name }) => name === 'etcd-perhaps-away')
     ? t`The API is unavailable if etcd restarts. Workloads keep running.`
     : t`The API is unavailable during each upgrade. Workloads keep running.`
-  return [{ id: 'choose-the-time', title: t`Choose a maintenance window`, blocks: [write.text(text)] }]
+  return [{ id: 'choose-the-time', title: t`Choose a maintenance window`, blocks: [runbookBlock.text(text)] }]
 }
 
 /** Returns all steps before the first change of the virtual cluster. */

@@ -5,7 +5,7 @@ import { nestedValues, renderedState } from '../../cluster/changes/state.fixture
 import { predictFailureOutcome } from '../../cluster/failures/failure.ts'
 import { modelInstallation } from '../../cluster/failures/installation.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import { defaultConfig, type Installer } from '../../config.ts'
+import { defaultConfig, type InstallerDetails } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import { tools } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
@@ -66,7 +66,7 @@ test.each<[string, JsonObject, boolean]>([
   if (!view || !installation) throw new Error('no control plane')
   expect([
     view.findings.some(({ rule }) => /persistence|host-path/.test(rule)),
-    (await change('0.36', values)).some(({ effect }) => /emptied|left-on-node/.test(effect)),
+    (await change('0.36', values)).some(({ name }) => /emptied|left-on-node/.test(name)),
     predictFailureOutcome(installation, { restart: ['my-vcluster-0'] }).api.state === 'lost',
   ]).toEqual([isLost, isLost, isLost])
 })
@@ -77,7 +77,7 @@ test.each([
 ])('etcd from 3.5 to %s', async (target, skips) => {
   const tag = `${etcd}.deploy.statefulSet.image.tag`
   const effects = await change('0.36', { ...deployed(3), [tag]: '3.5.26-0' }, { [tag]: target })
-  expect(effects.some(({ effect }) => effect === 'etcd-skips')).toBe(skips)
+  expect(effects.some(({ name }) => name === 'etcd-skips')).toBe(skips)
 })
 
 test('another wrong flag does not hide the one that Kubernetes removes', async () => {
@@ -130,7 +130,7 @@ test('Argo CD prunes the old workloads after a successful sync, but no claim and
   expect(JSON.stringify(plan.steps)).toMatch(/not pruned[^.]*PersistentVolumeClaim:a/)
 })
 
-const installer: Installer = {
+const installer: InstallerDetails = {
   tool: 'argo-cd',
   name: 'a',
   namespace: 'cd',
@@ -146,7 +146,8 @@ test.each([
   ['false', 'true', false],
   ['true', 'false', false],
 ])('the pause of Argo CD, if the Application answers %s and its set %s', (application, set, isPaused) => {
-  const [proof] = tools['argo-cd'].operations.automation?.check?.(installer).commands ?? []
+  const [proof] =
+    tools['argo-cd'].operations.automaticRollbackOrSync?.buildVerifyOffStep?.(installer).commands ?? []
   const kubectl = `case "$2" in applicationset*) ${set} ;; *) ${application} ;; esac`
   expect(outputOf(proof?.text ?? '', kubectl).includes('paused')).toBe(isPaused)
 })
@@ -155,6 +156,6 @@ test.each([
   ['true', 'paused\n'],
   ['test "$1" != wait', ''],
 ])('the pause of Flux, if kubectl does %s', (kubectl, output) => {
-  const [proof] = tools.flux.operations.gitOps?.pause(installer).commands ?? []
+  const [proof] = tools.flux.operations.pauseAndResume?.pause(installer).commands ?? []
   expect(outputOf(proof?.text ?? '', kubectl)).toBe(output)
 })

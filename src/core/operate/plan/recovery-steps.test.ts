@@ -13,7 +13,7 @@ import { isRecoveryStep, buildRollbackBlocks, buildRecoverySteps } from './recov
 const inputWith = (values: JsonObject = {}) => inputBetween(['0.36', values], ['0.36', values])
 const [usual, crossing] = [await inputWith(), await inputBetween(['0.35', {}], ['0.36', {}])]
 const back = (kind: WayBack['kind'], ...names: readonly Parameters<typeof createEffect>[0][]) => ({
-  back: { kind, effects: names.map((name) => createEffect(name)) },
+  undoMethod: { kind, effects: names.map((name) => createEffect(name)) },
 })
 const restoreOf = (input: PlanInput, ...upgrades: readonly Partial<PlannedUpgrade>[]) =>
   buildRecoverySteps(
@@ -62,7 +62,7 @@ test('a rollback waits for the workload that ran before the last upgrade', async
 
 test('without a backup, only a point of no return has a restore step, which says so', async () => {
   const input = await inputWith(sampleValues['SQLite in an emptyDir']?.[0])
-  expect(restoreOf(input, { name: '0.36' })).toEqual([])
+  expect(restoreOf(input, { targetVersionLabel: '0.36' })).toEqual([])
   expect(wordsIn(restoreOf(input, back('restore')))).toContain('has no backup')
   expect(restoreOf(input, back('reinstall'))).toMatchObject([{ kind: 'warning' }])
 })
@@ -84,14 +84,14 @@ test('a second virtual cluster is installed with Helm, and its restore touches n
 })
 
 test('upgrades share a restore if its commands are the same', async () => {
-  const { from } = await inputWith(sampleValues['PostgreSQL']?.[0])
+  const { runningRelease } = await inputWith(sampleValues['PostgreSQL']?.[0])
   const final = back('restore', 'kubernetes-back')
   const blocks = restoreOf(
     usual,
-    { name: 'A' },
-    { name: 'B', from, ...final },
-    { name: 'C', ...final },
-    { name: 'D' },
+    { targetVersionLabel: 'A' },
+    { targetVersionLabel: 'B', from: runningRelease, ...final },
+    { targetVersionLabel: 'C', ...final },
+    { targetVersionLabel: 'D' },
   )
   expect(wordsIn(blocks).match(/(?<=taken before ).*/g)).toEqual(['A, C:', 'B:'])
   expect(
@@ -102,8 +102,10 @@ test('upgrades share a restore if its commands are the same', async () => {
 })
 
 test('only the first of several upgrades from before 0.20 has no restore', () => {
-  const upgrades = [{ name: '0.20' }, { name: '0.21', ...back('restore') }]
-  expect(commandsIn(restoreOf({ ...usual, isOld: true }, ...upgrades)).join()).toContain('vcluster restore')
+  const upgrades = [{ targetVersionLabel: '0.20' }, { targetVersionLabel: '0.21', ...back('restore') }]
+  expect(commandsIn(restoreOf({ ...usual, hasLegacyValuesFormat: true }, ...upgrades)).join()).toContain(
+    'vcluster restore',
+  )
 })
 
 test('a restore deletes the objects again that an upgrade has recreated', () => {
@@ -130,7 +132,7 @@ test.each(['flux', 'helm'] as const)(
     const values = sampleValues['PostgreSQL']?.[0] ?? {}
     const input = await inputBetween(['0.35', values], ['0.36', values], tool)
     const script = commandsIn(
-      restoreOf(input, { name: '0.36' }, { from: input.to, ...back('restore') }),
+      restoreOf(input, { targetVersionLabel: '0.36' }, { from: input.newRelease, ...back('restore') }),
     ).join('\n')
     expect(script).toMatch(/VERSION='CHART'[^]*grep -E "\$\{VERSION:\?\}"[^]*pg_restore/)
   },

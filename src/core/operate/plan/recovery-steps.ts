@@ -4,8 +4,8 @@ import { isGitOps, getInstallerOperations } from '../../exchange/installers/tool
 import { buildHelmCommand } from '../../exchange/installers/shared/commands.ts'
 import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
 import { addChartLocation } from '../../exchange/installers/shared/own-registry.ts'
-import { interpolatedWord, requiredVariable, type Word } from '../../text/shell/command.ts'
-import { declareUserVariable } from '../../text/shell/compose.ts'
+import { wordWithShellVariables, requiredShellVariable, type ShellWord } from '../../text/shell/command.ts'
+import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { buildDataRestoreBlocks } from '../runbook/back-up.ts'
 import { buildVersionCheckBlocks } from '../runbook/deployed-version.ts'
@@ -14,18 +14,18 @@ import { buildInstallerApplyBlocks, buildRolloutWaits } from '../runbook/install
 import { warnOfRecreatedObjects } from './effect-steps.ts'
 import {
   listRequiredStepNames,
-  collectStateFacts,
+  findRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
-  getPrintedInstaller,
-  getPrintedRelease,
-  renderPrintedState,
+  getInstallerForCommands,
+  getReleaseForCommands,
+  renderStateForCommands,
 } from './input.ts'
 import { buildReversePatchBlocks } from './patch-steps.ts'
 import { findChangedVersions } from './upgrades.ts'
 import { buildHostlessApplyBlocks, buildHostlessRestoreBlocks } from './without-host.ts'
-import { buildReleaseHelmCommand, type RunbookBlock, write } from '../runbook/write.ts'
+import { buildReleaseHelmCommand, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { needsBackupBeforeUpgrade, buildCliSwitchBlocks, dependsOnCliVersion } from './backups.ts'
 import { getRunningStateFile, commandTakesValuesFile } from './files.ts'
 
@@ -36,23 +36,28 @@ import { getRunningStateFile, commandTakesValuesFile } from './files.ts'
 
 const summariseUndoEffects = (upgrades: readonly PlannedUpgrade[]): string =>
   [
-    ...new Set(upgrades.flatMap(({ back }) => back.effects.map(({ effect }) => summariseEffect(effect)))),
+    ...new Set(
+      upgrades.flatMap(({ undoMethod }) => undoMethod.effects.map(({ name }) => summariseEffect(name))),
+    ),
   ].join(' ')
 
 /** Marks an upgrade that a rollback cannot undo. */
-export const warnOfPointOfNoReturn = ({ back, name }: PlannedUpgrade): readonly RunbookBlock[] =>
-  back.kind === 'roll-back'
+export const warnOfPointOfNoReturn = ({
+  undoMethod,
+  targetVersionLabel,
+}: PlannedUpgrade): readonly RunbookBlock[] =>
+  undoMethod.kind === 'roll-back'
     ? []
     : [
-        write.warning(
-          name
-            ? t`Point of no return: after ${name}, only the backup leads back.`
+        runbookBlock.warning(
+          targetVersionLabel
+            ? t`Point of no return: after ${targetVersionLabel}, only the backup leads back.`
             : t`Point of no return: afterwards, only the backup leads back.`,
         ),
       ]
 
 const formatUpgradeNames = (upgrades: readonly PlannedUpgrade[]): string =>
-  upgrades.map(({ name }) => name || t`the new values`).join(', ')
+  upgrades.map(({ targetVersionLabel }) => targetVersionLabel || t`the new values`).join(', ')
 
 /**
  * Returns the restore for each upgrade, without duplicates. If the restores differ, each is introduced by the
@@ -66,7 +71,11 @@ function buildDistinctRestores(
   const groups = groupItems(restores, ({ blocks }) => JSON.stringify(blocks))
   return [...groups.values()].flatMap((group) => [
     ...(groups.size > 1
-      ? [write.lead(formatBackupCondition(formatUpgradeNames(group.map(({ upgrade }) => upgrade))))]
+      ? [
+          runbookBlock.introduction(
+            formatBackupCondition(formatUpgradeNames(group.map(({ upgrade }) => upgrade))),
+          ),
+        ]
       : []),
     ...(group[0]?.blocks ?? []),
   ])
@@ -76,18 +85,20 @@ function buildDistinctRestores(
  * Returns the shell variable VERSION if the upgrades start from different chart versions; undefined if there
  * is only one version to return to.
  */
-const getVersionVariable = (upgrades: readonly PlannedUpgrade[]): Word | undefined =>
+const getVersionVariable = (upgrades: readonly PlannedUpgrade[]): ShellWord | undefined =>
   new Set(upgrades.map(({ from }) => from.catalog.chartVersion)).size > 1
-    ? requiredVariable('VERSION')
+    ? requiredShellVariable('VERSION')
     : undefined
 
 const formatPreviousVersions = (upgrades: readonly PlannedUpgrade[]): string =>
   getVersionVariable(upgrades)
-    ? upgrades.map(({ name, from }) => t`${from.catalog.chartVersion} before ${name}`).join(', ')
+    ? upgrades
+        .map(({ targetVersionLabel, from }) => t`${from.catalog.chartVersion} before ${targetVersionLabel}`)
+        .join(', ')
     : (upgrades[0]?.from.catalog.chartVersion ?? '')
 
 const askForVersion = (): RunbookBlock =>
-  write.command(declareUserVariable('VERSION', 'CHART'), t`Replace CHART with that version.`)
+  runbookBlock.command(declarePlaceholderVariable('VERSION', 'CHART'), t`Replace CHART with that version.`)
 
 /**
  * Returns commands that prove that the chart before one of these upgrades is deployed again. Empty for
@@ -101,16 +112,16 @@ function verifyPreviousVersion(
 ): readonly RunbookBlock[] {
   const lastUpgrade = upgrades.at(-1)
   // `after` is the installation after going back, which is the state before the upgrade.
-  const after = lastUpgrade && collectStateFacts(input, lastUpgrade.from)
+  const after = lastUpgrade && findRunbookContextOfState(input, lastUpgrade.from)
   if (!lastUpgrade || !after) return []
   const waits = waitsForPods ? buildRolloutWaits(after) : []
-  if (input.isOld && upgrades.some(({ to }) => to === input.from))
-    return [write.script(t`Wait for the pods`, waits)]
+  if (input.hasLegacyValuesFormat && upgrades.some(({ to }) => to === input.runningRelease))
+    return [runbookBlock.titledCommand(t`Wait for the pods`, waits)]
   const changedVersions = upgrades.length === 1 ? findChangedVersions(lastUpgrade.to, lastUpgrade.from) : {}
   return buildVersionCheckBlocks(
     {
       after,
-      installer: getPrintedInstaller(input),
+      installer: getInstallerForCommands(input),
       version: getVersionVariable(upgrades),
       ...changedVersions,
     },
@@ -122,8 +133,8 @@ function verifyPreviousVersion(
 }
 
 const askForValues = (): RunbookBlock =>
-  write.command(
-    declareUserVariable('VALUES', 'FILE'),
+  runbookBlock.command(
+    declarePlaceholderVariable('VALUES', 'FILE'),
     t`Replace FILE with the values that ran then. Each backup has saved them.`,
   )
 
@@ -145,22 +156,22 @@ function applyPreviousState(
   if (!firstUpgrade) return []
   const { from, to } = firstUpgrade
   const version = getVersionVariable(upgrades)
-  const asksForValues = commandTakesValuesFile(input) && !input.patches
-  const file = asksForValues ? requiredVariable('VALUES') : getRunningStateFile(input)
-  const after = collectStateFacts(input, from)
+  const asksForValues = commandTakesValuesFile(input) && !input.patchesByUpgradeId
+  const file = asksForValues ? requiredShellVariable('VALUES') : getRunningStateFile(input)
+  const after = findRunbookContextOfState(input, from)
   // Only tools that leave unrendered objects behind (Argo CD) need the list of those.
   const obsolete =
     getInstallerOperations(input.installer).prune &&
     upgrades.flatMap((upgrade) =>
       findObsoleteObjects(
-        renderPrintedState(input, upgrade.to).manifests,
-        renderPrintedState(input, upgrade.from).manifests,
+        renderStateForCommands(input, upgrade.to).manifests,
+        renderStateForCommands(input, upgrade.from).manifests,
       ),
     )
   const commands = after
     ? buildInstallerApplyBlocks({
         after,
-        installer: getPrintedInstaller(input),
+        installer: getInstallerForCommands(input),
         isPaused: false,
         file,
         version,
@@ -171,7 +182,7 @@ function applyPreviousState(
   const versions = t`The chart was ${formatPreviousVersions(upgrades)}.`
   return [
     ...(reversal ?? []),
-    write.lead(asksForValues || reversal ? versions : `${undoInstruction} ${versions}`),
+    runbookBlock.introduction(asksForValues || reversal ? versions : `${undoInstruction} ${versions}`),
     ...(version ? [askForVersion()] : []),
     ...(asksForValues ? [askForValues()] : []),
     ...cli,
@@ -188,7 +199,7 @@ function buildRollbackCommands(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly RunbookBlock[] {
-  const before = collectStateFacts(input, upgrades.at(-1)?.from ?? input.from)
+  const before = findRunbookContextOfState(input, upgrades.at(-1)?.from ?? input.runningRelease)
   const undoInstruction = isGitOps(input.installer)
     ? t`Revert the commit of the upgrade, in Git and in your copy. A manual rollback would be undone.`
     : t`Undo the last change of your file, which brings back the previous chart and values.`
@@ -202,25 +213,26 @@ function buildRollbackCommands(
   // again.
   const { wrapper, isRendered, areInputsKnown } = input.installer
   const canUseHelmRollback =
-    !isRendered && areInputsKnown !== false && getInstallerOperations(input.installer).isPlainHelm
+    !isRendered && areInputsKnown !== false && getInstallerOperations(input.installer).allowsHelmCommands
   const helmRollback = [
-    ...(reversal ?? (wrapper === undefined && !input.patches ? [] : [write.text(undoInstruction)])),
+    ...(reversal ??
+      (wrapper === undefined && !input.patchesByUpgradeId ? [] : [runbookBlock.text(undoInstruction)])),
     // The status does not identify the last good revision: Helm does not wait for the pods, so it calls a
     // broken one "deployed" as well.
-    write.command(
+    runbookBlock.command(
       buildReleaseHelmCommand(before, 'history'),
       t`Note the REVISION right before the upgrade that failed, and no earlier one.`,
     ),
-    write.script(
+    runbookBlock.titledCommand(
       t`Roll back to that revision`,
       [
-        declareUserVariable('REVISION', 'NUMBER'),
-        buildReleaseHelmCommand(before, 'rollback', interpolatedWord('$REVISION')),
+        declarePlaceholderVariable('REVISION', 'NUMBER'),
+        buildReleaseHelmCommand(before, 'rollback', wordWithShellVariables('$REVISION')),
       ],
       t`If Helm reports "original object … not found", run the same rollback again.`,
     ),
     ...(getVersionVariable(upgrades)
-      ? [write.lead(t`The chart was ${formatPreviousVersions(upgrades)}.`), askForVersion()]
+      ? [runbookBlock.introduction(t`The chart was ${formatPreviousVersions(upgrades)}.`), askForVersion()]
       : []),
   ]
   return [
@@ -239,12 +251,13 @@ export function buildRollbackBlocks(
 ): readonly RunbookBlock[] {
   const losses = summariseUndoEffects(upgrades)
   const isDowngrade =
-    input.isOld === true || upgrades.some(({ from, to }) => from.catalog.minor !== to.catalog.minor)
+    input.hasLegacyValuesFormat === true ||
+    upgrades.some(({ from, to }) => from.catalog.minor !== to.catalog.minor)
   return [
-    ...(losses === '' ? [] : [write.warning(t`A rollback is a change as well. ${losses}`)]),
+    ...(losses === '' ? [] : [runbookBlock.warning(t`A rollback is a change as well. ${losses}`)]),
     ...(isDowngrade
       ? [
-          write.text(
+          runbookBlock.text(
             t`vCluster does not support downgrades, so roll back only if the new version does not run.`,
           ),
         ]
@@ -254,12 +267,12 @@ export function buildRollbackBlocks(
 }
 
 function buildDataRestore(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
-  const facts = collectStateFacts(input, upgrade.from)
+  const facts = findRunbookContextOfState(input, upgrade.from)
   const blocks = facts ? buildDataRestoreBlocks(facts) : buildHostlessRestoreBlocks(input, upgrade.from)
-  return blocks.length > 0 || upgrade.back.kind === 'roll-back'
+  return blocks.length > 0 || upgrade.undoMethod.kind === 'roll-back'
     ? blocks
     : [
-        write.warning(
+        runbookBlock.warning(
           t`This virtual cluster has no backup that can be restored. Install it again, and apply your manifests.`,
         ),
       ]
@@ -276,16 +289,16 @@ function buildRestoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[
     ? t`Revert the commits since that backup, in Git and in your copy.`
     : t`Undo the changes of your files since that backup.`
   const restores = buildDistinctRestores(input, upgrades)
-  const irreversibleUpgrades = upgrades.filter((upgrade) => upgrade.back.kind === 'restore')
+  const irreversibleUpgrades = upgrades.filter((upgrade) => upgrade.undoMethod.kind === 'restore')
   return [
     ...(irreversibleUpgrades.length > 0
       ? [
-          write.warning(
+          runbookBlock.warning(
             `${t`A rollback alone cannot undo a point of no return.`} ${summariseUndoEffects(irreversibleUpgrades)}`,
           ),
         ]
       : []),
-    write.text(
+    runbookBlock.text(
       t`First return to the chart and values of the last backup. Continue even if the pods do not become ready.`,
     ),
     ...warnOfRecreatedObjects({ effects: upgrades.flatMap(({ effects }) => effects) }),
@@ -302,7 +315,11 @@ function buildRestoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[
     ),
     ...verifyPreviousVersion(input, upgrades, { waitsForPods: false }),
     ...(restores.some(({ kind }) => kind === 'command')
-      ? [write.warning(t`Then restore that backup at once. This replaces all data of the virtual cluster.`)]
+      ? [
+          runbookBlock.warning(
+            t`Then restore that backup at once. This replaces all data of the virtual cluster.`,
+          ),
+        ]
       : []),
     ...restores,
   ]
@@ -314,10 +331,10 @@ function buildRestoreBlocks(input: PlanInput, upgrades: readonly PlannedUpgrade[
  */
 function buildReinstallBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
   const { from } = upgrade
-  const release = { ...getPrintedRelease(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
+  const release = { ...getReleaseForCommands(input), namespace: 'NEW-NAMESPACE', isUpgrade: false }
   const helmInput = { ...input, installer: { tool: 'helm', ...release } } as const
-  const facts = collectStateFacts(helmInput, from, release)
-  const warning = write.warning(
+  const facts = findRunbookContextOfState(helmInput, from, release)
+  const warning = runbookBlock.warning(
     t`After the upgrade to ${formatUpgradeNames([upgrade])}, this virtual cluster cannot run its previous store or distribution. Restore the backup in a second one, and move the volumes of the workloads there.`,
   )
   const isBuiltInStore =
@@ -328,14 +345,14 @@ function buildReinstallBlocks(input: PlanInput, upgrade: PlannedUpgrade): readon
     warning,
     commandTakesValuesFile(input)
       ? askForValues()
-      : write.command(
-          declareUserVariable('VALUES', 'FILE'),
+      : runbookBlock.command(
+          declarePlaceholderVariable('VALUES', 'FILE'),
           t`Save the previous values by themselves, and replace FILE with their name.`,
         ),
-    write.script(
+    runbookBlock.titledCommand(
       t`Install a second virtual cluster`,
       [
-        buildHelmCommand(release, addChartLocation(from, from.catalog), requiredVariable('VALUES')),
+        buildHelmCommand(release, addChartLocation(from, from.catalog), requiredShellVariable('VALUES')),
         ...buildRolloutWaits(facts),
       ],
       t`Replace NEW-NAMESPACE, here and below.`,
@@ -355,12 +372,12 @@ function buildRollbackSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[
   // Upgrades with the step `finish-or-roll-back` have their rollback in that step.
   const upgradesToRollBack = upgrades.filter(
     (upgrade) =>
-      upgrade.back.kind === 'roll-back' && !listRequiredStepNames(upgrade).has('finish-or-roll-back'),
+      upgrade.undoMethod.kind === 'roll-back' && !listRequiredStepNames(upgrade).has('finish-or-roll-back'),
   )
   if (upgradesToRollBack.length === 0) return []
   const scopeWarning =
     upgradesToRollBack.length < upgrades.length
-      ? [write.warning(t`This is only for the upgrade to ${formatUpgradeNames(upgradesToRollBack)}.`)]
+      ? [runbookBlock.warning(t`This is only for the upgrade to ${formatUpgradeNames(upgradesToRollBack)}.`)]
       : []
   const blocks = [...scopeWarning, ...buildRollbackBlocks(input, upgradesToRollBack)]
   return [{ id: 'roll-back', title: t`Only if an upgrade fails: roll back`, blocks }]
@@ -368,29 +385,30 @@ function buildRollbackSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[
 
 /** There is no restore step if only values change and a rollback undoes that. */
 function buildRestoreSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
-  const hasIrreversibleUpgrade = upgrades.some(({ back }) => back.kind !== 'roll-back')
-  const changesVersion = upgrades.some(({ name }) => name !== '')
+  const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
+  const changesVersion = upgrades.some(({ targetVersionLabel }) => targetVersionLabel !== '')
   if (!hasIrreversibleUpgrade && !changesVersion) return []
   // The chart before 0.20 is not known, so no command can return to it.
   const upgradesWithBackup = upgrades.filter(
-    (upgrade, index) => needsBackupBeforeUpgrade(upgrade, index === 0) && !(input.isOld && index === 0),
+    (upgrade, index) =>
+      needsBackupBeforeUpgrade(upgrade, index === 0) && !(input.hasLegacyValuesFormat && index === 0),
   )
-  const upgradesToReinstall = upgradesWithBackup.filter(({ back }) => back.kind === 'reinstall')
+  const upgradesToReinstall = upgradesWithBackup.filter(({ undoMethod }) => undoMethod.kind === 'reinstall')
   const upgradesToRestore = upgradesWithBackup.filter(
     (upgrade) =>
-      upgrade.back.kind === 'restore' ||
-      (upgrade.back.kind === 'roll-back' && buildDataRestore(input, upgrade).length > 0),
+      upgrade.undoMethod.kind === 'restore' ||
+      (upgrade.undoMethod.kind === 'roll-back' && buildDataRestore(input, upgrade).length > 0),
   )
 
   const blocks: RunbookBlock[] = []
   for (const upgrade of upgradesToReinstall) {
     if (upgradesWithBackup.length > 1)
-      blocks.push(write.lead(formatBackupCondition(formatUpgradeNames([upgrade]))))
+      blocks.push(runbookBlock.introduction(formatBackupCondition(formatUpgradeNames([upgrade]))))
     blocks.push(...buildReinstallBlocks(input, upgrade))
   }
   if (upgradesToRestore.length > 0) {
     if (upgradesToReinstall.length > 0)
-      blocks.push(write.warning(t`The rest of this step is only for the other backups.`))
+      blocks.push(runbookBlock.warning(t`The rest of this step is only for the other backups.`))
     blocks.push(...buildRestoreBlocks(input, upgradesToRestore))
   }
   if (blocks.length === 0) return []

@@ -34,7 +34,7 @@ export function describePlanRestarts(plans: readonly PlanWithSteps[]): string {
     .flatMap(({ upgrades }) => upgrades)
     .flatMap((upgrade) => (upgrade.isOptional ? [] : upgrade.effects))
   const hasEffect = (...names: readonly EffectName[]): boolean =>
-    effects.some(({ effect }) => names.includes(effect))
+    effects.some(({ name }) => names.includes(name))
   // Nothing starts again. `findLossTitle` says that the control plane stops.
   if (hasEffect('paused')) return ''
   if (hasEffect('resumed')) return t`The control plane starts again.`

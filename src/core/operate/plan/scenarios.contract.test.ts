@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { parse } from 'yaml'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
-import type { Installer } from '../../config.ts'
+import type { InstallerDetails } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
@@ -18,7 +18,7 @@ interface Scenario {
   readonly change?: string
   readonly from: readonly [chart: string, values?: JsonObject]
   readonly to: readonly [chart: string, values?: JsonObject]
-  readonly installer?: Partial<Installer>
+  readonly installer?: Partial<InstallerDetails>
   readonly input?: Partial<PlanInput>
   /** Effects that the plan must report, in order. */
   readonly effects?: string
@@ -39,7 +39,7 @@ function textOf(block: RunbookBlock): string {
 /** A text that the reader needs only once. */
 function remarkOf(block: RunbookBlock): string | readonly string[] {
   if (block.kind === 'command') return block.note ?? []
-  return block.kind === 'warning' || (block.kind === 'text' && !block.isLead) ? block.text : []
+  return block.kind === 'warning' || (block.kind === 'text' && !block.introducesNextBlock) ? block.text : []
 }
 
 const patternOf = (text: string): RegExp =>
@@ -50,7 +50,7 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
   const release = { name: 'shop', namespace: 'team', isUpgrade: false }
   const installer = { tool: 'helm', ...release, ...scenario.installer } as const
   const [before, after] = [nestedValues(from[1] ?? {}), nestedValues(to[1] ?? from[1] ?? {})]
-  const { steps, upgrades, files, conditions, effects } = await planBetween(
+  const { steps, upgrades, files, newHostChecks, effects } = await planBetween(
     [from[0], before],
     [to[0], after],
     installer.tool,
@@ -79,8 +79,8 @@ test.each(Object.entries<Scenario>(scenarios))('%s', async (_, scenario) => {
   )
   const remarks = forward.flatMap(({ blocks, edits }) => (edits ? [] : blocks.flatMap(remarkOf)))
   expect(remarks).toEqual([...new Set(remarks)])
-  expect(effects.map(({ effect }) => effect).join(' ')).toMatch(patternOf(scenario.effects ?? ''))
+  expect(effects.map(({ name }) => name).join(' ')).toMatch(patternOf(scenario.effects ?? ''))
   const commands = steps.flatMap(({ blocks }) => commandsIn(blocks))
-  expect([...upgrades, ...files, ...conditions].length > 0).toBe(commands.length > 0)
+  expect([...upgrades, ...files, ...newHostChecks].length > 0).toBe(commands.length > 0)
   expect(runCommands(commands).flatMap(callFaults)).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Installer } from '../../config.ts'
+import type { InstallerDetails } from '../../config.ts'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
 import { sampleValues } from '../runbook/sample-values.fixture.ts'
 import { planBetween } from './plan-between.fixture.ts'
@@ -8,7 +8,7 @@ import { sampleOf } from '../../../testing/test-depth.setup.ts'
 
 const release = { name: 'a', namespace: 'b', isUpgrade: true }
 const etcd = sampleValues['deployed etcd']?.[0] ?? {}
-const planFor = (installer: Partial<Installer>, values = etcd, more: Partial<PlanInput> = {}) =>
+const planFor = (installer: Partial<InstallerDetails>, values = etcd, more: Partial<PlanInput> = {}) =>
   planBetween(
     ['0.26', values],
     ['0.38', values],
@@ -48,8 +48,12 @@ test.each([
   ['argo-cd', {}],
   ['standalone', etcd],
 ] as const)('following the table runs the commands of all its upgrades: %s', async (tool, values) => {
-  const files = { all: ['old.yaml', 'new.yaml'], running: 'old.yaml', wanted: 'new.yaml' }
-  const { steps, shownSteps } = await planBetween(
+  const files = {
+    allFileNames: ['old.yaml', 'new.yaml'],
+    runningStateFile: 'old.yaml',
+    newStateFile: 'new.yaml',
+  }
+  const { steps, stepsForDisplay } = await planBetween(
     ['0.26', values],
     ['0.38', values === etcd ? etcd : {}],
     tool,
@@ -57,8 +61,8 @@ test.each([
     { tool, ...release },
     { files },
   )
-  expect(shownSteps.length).toBeLessThan(steps.length - 8)
-  expect(ran(shownSteps.filter(isForward).flatMap((step) => follow(step, shownSteps)))).toEqual(
+  expect(stepsForDisplay.length).toBeLessThan(steps.length - 8)
+  expect(ran(stepsForDisplay.filter(isForward).flatMap((step) => follow(step, stepsForDisplay)))).toEqual(
     ran(steps.filter(isForward).flatMap(commandsOf)),
   )
 })
@@ -72,8 +76,8 @@ test('values that never change need no further file', async () => {
 test.each(sampleOf(['flux', 'argo-cd', 'terraform'] as const, 3, 1))(
   '%s does nothing by itself during the upgrades',
   async (tool) => {
-    const { shownSteps } = await planFor({ tool, isAutomatic: true }, etcd, { hasOwnFile: true })
-    expect(shownSteps.map(({ id }) => id)).toEqual([
+    const { stepsForDisplay } = await planFor({ tool, isAutomatic: true }, etcd, { hasInstallerFile: true })
+    expect(stepsForDisplay.map(({ id }) => id)).toEqual([
       'check',
       'automation-off',
       expect.stringMatching(/^(?:back-up|snapshot)/),
@@ -84,7 +88,7 @@ test.each(sampleOf(['flux', 'argo-cd', 'terraform'] as const, 3, 1))(
       'restore',
       'automation-on',
     ])
-    const manual = await planFor({ tool }, etcd, { hasOwnFile: true })
+    const manual = await planFor({ tool }, etcd, { hasInstallerFile: true })
     expect(manual.steps.filter(({ id }) => id.startsWith('automation-o'))).toEqual([])
   },
 )

@@ -3,10 +3,10 @@ import { findEtcdChange, findKubernetesChange } from '../../cluster/changes/imag
 import { readKubernetesTag } from '../../cluster/changes/versions.ts'
 import { isGitOps } from '../../exchange/installers/tools.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
-import { equals } from '../../text/values/tree.ts'
-import { requiredVariable } from '../../text/shell/command.ts'
+import { isSameJson } from '../../text/values/tree.ts'
+import { requiredShellVariable } from '../../text/shell/command.ts'
 import { assignShellVariable } from '../../text/shell/compose.ts'
-import { listProgramCalls, type RunbookBlock, write } from '../runbook/write.ts'
+import { listProgramCalls, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { commandTakesValuesFile } from './files.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 import { describeVersionChange, markStepOptional, type UpgradeStep, type Variables } from './upgrade-steps.ts'
@@ -51,8 +51,8 @@ const serializeCommands = (blocks: readonly RunbookBlock[]): string =>
  */
 function getTableKind({ row }: UpgradeStep): TableKind | null {
   if (!row) return null
-  const { edit, from, to } = row.upgrade
-  if (edit) return 'kubernetes'
+  const { kubernetesOnlyEdit, from, to } = row.upgrade
+  if (kubernetesOnlyEdit) return 'kubernetes'
   return from.catalog.minor === to.catalog.minor ? null : 'chart'
 }
 
@@ -69,10 +69,13 @@ function chooseVariables(steps: readonly UpgradeStep[]): Variables {
     // The commands use a variable if they differ with and without it.
     return serializeCommands(lastRow.commands(variables)) !== serializeCommands(lastRow.commands({}))
   }
-  const [version, file] = [{ version: requiredVariable('VERSION') }, { file: requiredVariable('FILE') }]
-  const isKubernetes = rows.every(({ upgrade }) => upgrade.edit)
+  const [version, file] = [
+    { version: requiredShellVariable('VERSION') },
+    { file: requiredShellVariable('FILE') },
+  ]
+  const isKubernetes = rows.every(({ upgrade }) => upgrade.kubernetesOnlyEdit)
   return {
-    ...(isKubernetes && { kubernetes: requiredVariable('KUBERNETES') }),
+    ...(isKubernetes && { kubernetes: requiredShellVariable('KUBERNETES') }),
     ...(isNeeded(version, ({ to }) => to.catalog.chartVersion) && version),
     ...(isNeeded(file, (upgrade) => upgrade.file) && file),
   }
@@ -90,24 +93,33 @@ const formatAssignments = ({ version, kubernetes, file }: Variables, upgrade: Pl
 
 function describePreparation({ upgrade, backup }: Row): string {
   const repeatBackup = backup === null ? '' : t`Repeat step ${backup}.`
-  return upgrade.back.kind === 'roll-back' ? repeatBackup : `${t`Point of no return.`} ${repeatBackup}`.trim()
+  return upgrade.undoMethod.kind === 'roll-back'
+    ? repeatBackup
+    : `${t`Point of no return.`} ${repeatBackup}`.trim()
 }
 
-function describeValueChange(input: PlanInput, { from, to, edit, added }: PlannedUpgrade): string {
-  if (edit) return formatPlanEdit(input, edit)
-  if (commandTakesValuesFile(input) || equals(from.overrides, to.overrides)) return ''
-  return added ?? t`new values`
+function describeValueChange(
+  input: PlanInput,
+  { from, to, kubernetesOnlyEdit, addedFileName }: PlannedUpgrade,
+): string {
+  if (kubernetesOnlyEdit) return formatPlanEdit(input, kubernetesOnlyEdit)
+  if (commandTakesValuesFile(input) || isSameJson(from.overrides, to.overrides)) return ''
+  return addedFileName ?? t`new values`
 }
 
 function buildTableBlock(input: PlanInput, rows: readonly Row[], variables: Variables): RunbookBlock {
   const columns: readonly (readonly [head: string, cell: (row: Row) => string])[] = [
     [
       t`Version`,
-      ({ upgrade }) => (upgrade.edit || variables.version ? upgrade.name : upgrade.to.catalog.chartVersion),
+      ({ upgrade }) =>
+        upgrade.kubernetesOnlyEdit || variables.version
+          ? upgrade.targetVersionLabel
+          : upgrade.to.catalog.chartVersion,
     ],
     [
       'Kubernetes',
-      ({ upgrade: { edit, from, to } }) => (edit ? '' : (findKubernetesChange(from, to)?.after ?? '')),
+      ({ upgrade: { kubernetesOnlyEdit, from, to } }) =>
+        kubernetesOnlyEdit ? '' : (findKubernetesChange(from, to)?.after ?? ''),
     ],
     ['etcd', ({ upgrade: { from, to } }) => findEtcdChange(from, to)?.after ?? ''],
     [t`Before`, describePreparation],
@@ -115,7 +127,7 @@ function buildTableBlock(input: PlanInput, rows: readonly Row[], variables: Vari
     [t`Variables`, ({ upgrade }) => formatAssignments(variables, upgrade)],
   ]
   const filledColumns = columns.filter(([, cell]) => rows.some((row) => cell(row) !== ''))
-  return write.table(
+  return runbookBlock.table(
     filledColumns.map(([head]) => head),
     rows.map((row) => filledColumns.map(([, cell]) => cell(row))),
   )
@@ -123,8 +135,8 @@ function buildTableBlock(input: PlanInput, rows: readonly Row[], variables: Vari
 
 /** Lists the notes of all rows. Each is listed once, with the name of the first upgrade that has it. */
 function collectNotes(rows: readonly Row[]): readonly string[] {
-  const rowNotes = rows.flatMap(({ upgrade: { name, notes, changes } }) =>
-    [...notes, ...changes].map((text) => ({ name, text })),
+  const rowNotes = rows.flatMap(({ upgrade: { targetVersionLabel, notes, changes } }) =>
+    [...notes, ...changes].map((text) => ({ name: targetVersionLabel, text })),
   )
   const repeatedIndexes = findDuplicateIndexes(rowNotes, ({ text }) => text)
   return rowNotes
@@ -142,7 +154,7 @@ function buildTableStep(
   variables: Variables,
   earlierStepNumber: number,
 ): PlanStep {
-  const names = rows.map(({ upgrade }) => upgrade.name)
+  const names = rows.map(({ upgrade }) => upgrade.targetVersionLabel)
   const title =
     rows.length > 1
       ? t`Upgrade to ${names[0] ?? ''}, and row by row to ${names.at(-1) ?? ''}`
@@ -166,8 +178,8 @@ function buildTableStep(
     title,
     blocks: [
       buildTableBlock(input, rows, variables),
-      ...write.list(collectNotes(rows)),
-      write.lead(instructions.join(' ')),
+      ...runbookBlock.list(collectNotes(rows)),
+      runbookBlock.introduction(instructions.join(' ')),
       ...(earlierStepNumber > 0 ? [] : commands),
     ],
   }

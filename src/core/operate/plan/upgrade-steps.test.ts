@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { createEffect } from '../../cluster/changes/effect.ts'
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
 import { readEtcdTag } from '../../cluster/changes/versions.ts'
-import { get, splitDottedPath } from '../../text/values/tree.ts'
-import type { ToolId } from '../../tool-names.ts'
+import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
+import type { InstallerId } from '../../tool-names.ts'
 import { commandsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { Plan } from './plan.ts'
@@ -61,7 +61,7 @@ test('an answer in the new values applies from the version on that needs it', as
     ['0.29', nestedValues(isolated)],
     ['0.33', nestedValues({ ...isolated, [ingress]: rules })],
   )
-  expect(plan.upgrades.map(({ to }) => get(to.overrides, splitDottedPath(ingress)))).toEqual([
+  expect(plan.upgrades.map(({ to }) => getAtPath(to.overrides, splitDottedPath(ingress)))).toEqual([
     undefined,
     rules,
     rules,
@@ -116,7 +116,7 @@ test('a feature gate that a later Kubernetes rejects is removed where it would s
   )
 })
 
-const unchanged = (tool: ToolId, values = {}) => inputBetween(['0.36', values], ['0.36', values], tool)
+const unchanged = (tool: InstallerId, values = {}) => inputBetween(['0.36', values], ['0.36', values], tool)
 const flag = { 'controlPlane.distro.k8s.apiServer.extraArgs': ['--cloud-config=a'] }
 
 test('an error of a later Kubernetes stops only that upgrade, and is shown once', async () => {
@@ -124,7 +124,11 @@ test('an error of a later Kubernetes stops only that upgrade, and is shown once'
   const input = await inputBetween(['0.36', pinned('v1.32.1')], ['0.36', pinned('v1.33.1')])
   const edit = { op: 'unset', path: ['a'] } as const
   const upgrades = ['1.33', '1.34'].map((minor) =>
-    upgradeIn(input, { id: `kubernetes-${minor}`, name: `Kubernetes ${minor}`, edit }),
+    upgradeIn(input, {
+      id: `kubernetes-${minor}`,
+      targetVersionLabel: `Kubernetes ${minor}`,
+      kubernetesOnlyEdit: edit,
+    }),
   )
   const warningsOf = (...some: typeof upgrades) =>
     buildUpgradeSteps(input, some).filter(({ id }) => id.startsWith('warnings'))
@@ -133,12 +137,12 @@ test('an error of a later Kubernetes stops only that upgrade, and is shown once'
       title: expect.stringMatching(/^Do not upgrade to Kubernetes 1.33/),
       blocks: [
         { kind: 'warning' },
-        { isLead: true },
+        { introducesNextBlock: true },
         { items: [expect.stringContaining('extraArgs: remove')] },
       ],
     },
   ])
-  expect(warningsOf(upgradeIn(input, { name: '0.36.1' }))).toEqual([])
+  expect(warningsOf(upgradeIn(input, { targetVersionLabel: '0.36.1' }))).toEqual([])
 })
 
 test.each([
@@ -151,9 +155,9 @@ test.each([
   ['check-zones', 'check-zones edit-files upgrade'],
 ] as const)('Flux is paused and the files are changed in time for %s', async (step, order) => {
   const patches = new Map([['upgrade', { name: 'a.patch', files: ['a.yaml'], instructions: [] }]])
-  const input = { ...(await unchanged('flux')), patches }
+  const input = { ...(await unchanged('flux')), patchesByUpgradeId: patches }
   const steps = buildUpgradeSteps(input, [
-    upgradeIn(input, { effects: [createEffect('rolling', [], { steps: [step] })] }),
+    upgradeIn(input, { effects: [createEffect('rolling', [], { remedySteps: [step] })] }),
   ])
   expect(steps.map(({ id }) => id).join(' ')).toBe(`cli back-up ${order}`)
 })
@@ -161,7 +165,10 @@ test.each([
 test('only a backup is marked as one, and a fresh one names its upgrade', async () => {
   const input = await unchanged('helm')
   const back = { kind: 'restore', effects: [] } as const
-  const steps = buildUpgradeSteps(input, [upgradeIn(input, { id: 'to-0.35' }), upgradeIn(input, { back })])
+  const steps = buildUpgradeSteps(input, [
+    upgradeIn(input, { id: 'to-0.35' }),
+    upgradeIn(input, { undoMethod: back }),
+  ])
   expect(steps.flatMap(({ id, title, isBackup }) => (isBackup ? `${id}: ${title}` : []))).toEqual([
     'back-up: Back up',
     'snapshot-0.36: Take a fresh backup before this upgrade',
@@ -172,7 +179,7 @@ test('a failure halfway through a point of no return offers no rollback', async 
   const input = await unchanged('helm')
   const back = { kind: 'restore', effects: [] } as const
   const last = buildUpgradeSteps(input, [
-    upgradeIn(input, { back, effects: [createEffect('half-applied')] }),
+    upgradeIn(input, { undoMethod: back, effects: [createEffect('half-applied')] }),
   ]).at(-1)
   expect(last).toMatchObject({ id: 'finish-or-roll-back', blocks: [{ kind: 'text' }] })
 })

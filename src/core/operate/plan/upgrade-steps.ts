@@ -5,17 +5,17 @@ import {
   describeKubernetesChange,
   describeUnseenCharts,
 } from '../../cluster/changes/image-versions.ts'
-import { describeRestart } from '../../cluster/changes/rows.ts'
+import { describeRestartAfterOrphaning } from '../../cluster/changes/rows.ts'
 import { getChartMinorNumber } from '../../cluster/changes/state.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
 import { listEnabledProFeatures } from '../../cluster/topology/pro-features.ts'
 import { getInstallerOperations, tools } from '../../exchange/installers/tools.ts'
 import { buildPlatformConnection } from '../../exchange/installers/shared/connect-platform.ts'
 import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
-import { equals, formatPath } from '../../text/values/tree.ts'
+import { isSameJson, formatPath } from '../../text/values/tree.ts'
 import { buildLicenceBlocks } from '../runbook/install.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
-import { type RunbookBlock, write } from '../runbook/write.ts'
+import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
   buildUpgradeBackupBlocks,
   needsBackupBeforeUpgrade,
@@ -27,12 +27,12 @@ import { commandTakesValuesFile } from './files.ts'
 import { findFindingsOnlyInState } from './findings.ts'
 import {
   listRequiredStepNames,
-  collectStateFacts,
+  findRunbookContextOfState,
   type PlanInput,
   type PlannedUpgrade,
   type PlanStep,
-  getPrintedInstaller,
-  getPrintedRelease,
+  getInstallerForCommands,
+  getReleaseForCommands,
 } from './input.ts'
 import { buildCommentPatchBlocks, buildEditFilesSteps } from './patch-steps.ts'
 import { formatPlanEdit, findChangedVersions } from './upgrades.ts'
@@ -144,7 +144,7 @@ export const markStepOptional = <Step extends PlanStep>(step: Step): Step => ({
 
 /** @param suffix null for the first backup */
 function buildBackupHeading(upgrade: PlannedUpgrade, suffix: string | null): Pick<PlanStep, 'id' | 'title'> {
-  const { name, from, to } = upgrade
+  const { targetVersionLabel, from, to } = upgrade
   const requiredStepName = (['snapshot', 'snapshot-etcd'] as const).find((step) =>
     listRequiredStepNames(upgrade).has(step),
   )
@@ -153,7 +153,7 @@ function buildBackupHeading(upgrade: PlannedUpgrade, suffix: string | null): Pic
   // The last chart upgrade has no suffix, so its backup gets the new minor version.
   return {
     id: `snapshot${suffix || `-${to.catalog.minor}`}`,
-    title: t`Take a fresh backup before ${name || t`this upgrade`}`,
+    title: t`Take a fresh backup before ${targetVersionLabel || t`this upgrade`}`,
   }
 }
 
@@ -169,27 +169,34 @@ function buildUpgradeStep(
   writeToolCommands: CommandWriter,
   isNewCli: boolean,
 ): UpgradeStep {
-  const { id, name, from, to, notes, changes, file, added } = upgrade
+  const { id, targetVersionLabel, from, to, notes, changes, file, addedFileName } = upgrade
   const commands: CommandWriter = (variables) => [
     ...(isNewCli ? buildCliSwitchBlocks(to, variables.version) : []),
     ...writeToolCommands(variables),
   ]
-  const isOnlyUpgrade = from.catalog === input.from.catalog && id === 'upgrade'
+  const isOnlyUpgrade = from.catalog === input.runningRelease.catalog && id === 'upgrade'
   // The general title, such as "Commit the new HelmRelease", is used if there is no version to name, or if
   // the reader has a single upgrade to make in their own files.
   let shownTitle: string
-  if (name === '' || (isOnlyUpgrade && !commandTakesValuesFile(input) && !input.patches)) shownTitle = title
-  else if (upgrade.edit) shownTitle = t`Upgrade Kubernetes to ${id.slice('kubernetes-'.length)}`
-  else shownTitle = t`Upgrade to ${name}`
+  if (
+    targetVersionLabel === '' ||
+    (isOnlyUpgrade && !commandTakesValuesFile(input) && !input.patchesByUpgradeId)
+  )
+    shownTitle = title
+  else if (upgrade.kubernetesOnlyEdit) shownTitle = t`Upgrade Kubernetes to ${id.slice('kubernetes-'.length)}`
+  else shownTitle = t`Upgrade to ${targetVersionLabel}`
   return {
     id,
     title: shownTitle,
     blocks: [
       ...(buildEditFilesSteps(input, upgrade).length > 0 ? [] : warnOfPointOfNoReturn(upgrade)),
-      ...(isOnlyUpgrade || upgrade.edit ? [] : describeImageChanges(upgrade)),
-      ...notes.map(write.text),
-      ...(changes.length > 0 && !input.patches
-        ? [write.lead(t`${added ?? file} has these changes:`), ...write.list(changes)]
+      ...(isOnlyUpgrade || upgrade.kubernetesOnlyEdit ? [] : describeImageChanges(upgrade)),
+      ...notes.map(runbookBlock.text),
+      ...(changes.length > 0 && !input.patchesByUpgradeId
+        ? [
+            runbookBlock.introduction(t`${addedFileName ?? file} has these changes:`),
+            ...runbookBlock.list(changes),
+          ]
         : []),
       ...buildEditInstructions(input, upgrade),
       ...buildCommentPatchBlocks(input, upgrade),
@@ -206,7 +213,7 @@ function describeImageChanges({ from, to }: PlannedUpgrade): readonly RunbookBlo
     ...describeEtcdChange(from, to),
     ...describeUnseenCharts(from, to),
   ]
-  return sentences.length > 0 ? [write.text(sentences.join(' '))] : []
+  return sentences.length > 0 ? [runbookBlock.text(sentences.join(' '))] : []
 }
 
 /** Tells the reader how to change the chart version, for tools with files of their own. */
@@ -220,22 +227,23 @@ export function describeVersionChange({ installer }: PlanInput, file: string, ve
 /** Tells the reader what to change in their files before they run the commands. */
 function buildEditInstructions(
   input: PlanInput,
-  { from, to, file, added, edit }: PlannedUpgrade,
+  { from, to, file, addedFileName, kubernetesOnlyEdit }: PlannedUpgrade,
 ): readonly RunbookBlock[] {
-  if (input.patches) return []
+  if (input.patchesByUpgradeId) return []
   // A values file has no chart version, so it is named only if our command passes it.
   const isNamed =
-    input.files?.wanted !== undefined && !getInstallerOperations(input.installer).takesValuesFile
+    input.files?.newStateFile !== undefined && !getInstallerOperations(input.installer).takesValuesFile
   const fileLabel = commandTakesValuesFile(input) || isNamed ? file : t`your file`
-  if (edit) return [write.lead(t`In ${fileLabel}, set ${formatPlanEdit(input, edit)}`)]
+  if (kubernetesOnlyEdit)
+    return [runbookBlock.introduction(t`In ${fileLabel}, set ${formatPlanEdit(input, kubernetesOnlyEdit)}`)]
   if (commandTakesValuesFile(input)) return []
   let values = ''
-  if (added !== undefined) values = t`Use the values in ${added}.`
-  else if (!equals(from.overrides, to.overrides)) values = t`Use the new values.`
+  if (addedFileName !== undefined) values = t`Use the values in ${addedFileName}.`
+  else if (!isSameJson(from.overrides, to.overrides)) values = t`Use the new values.`
   const { chartVersion } = to.catalog
-  const isNewChart = input.isOld === true || chartVersion !== from.catalog.chartVersion
+  const isNewChart = input.hasLegacyValuesFormat === true || chartVersion !== from.catalog.chartVersion
   const text = `${isNewChart ? describeVersionChange(input, fileLabel, chartVersion) : ''} ${values}`.trim()
-  return text === '' ? [] : [write.lead(text)]
+  return text === '' ? [] : [runbookBlock.introduction(text)]
 }
 
 /**
@@ -243,7 +251,7 @@ function buildEditInstructions(
  * effects require before and after it.
  */
 function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
-  const { from, to, effects, file, back } = upgrade
+  const { from, to, effects, file, undoMethod } = upgrade
   // The warning comes before the files are edited, because a GitOps tool may upgrade as soon as they are
   // committed.
   const editSteps = buildEditFilesSteps(input, upgrade).map((step) => ({
@@ -252,26 +260,30 @@ function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly C
   }))
   // The file with the secret values belongs only to the user's file with the new values (`wanted`).
   const laterFiles =
-    input.files?.secrets !== undefined && file === input.files.wanted ? [input.files.secrets] : []
-  if (input.from.deploymentMode) {
+    input.files?.secretValuesFile !== undefined && file === input.files.newStateFile
+      ? [input.files.secretValuesFile]
+      : []
+  if (input.runningRelease.deploymentMode) {
     const commands: CommandWriter = (variables) =>
       buildHostlessApplyBlocks(input, from, to, { file, laterFiles, ...variables })
     return [...editSteps, { id: 'upgrade', title: t`Apply the new values`, blocks: commands({}), commands }]
   }
-  const [before, after] = [collectStateFacts(input, from), collectStateFacts(input, to)]
+  const [before, after] = [findRunbookContextOfState(input, from), findRunbookContextOfState(input, to)]
   if (!before || !after) return []
   // Decide which steps the upgrade needs, and collect what their writers must know.
   const requiredStepNames = listRequiredStepNames(upgrade)
-  const installer = getPrintedInstaller(input)
+  const installer = getInstallerForCommands(input)
   // `choose-the-time` is left out, because `preparations.ts` adds one maintenance window for the whole plan.
   const orderedStepNames = stepNames.filter(
     (name) => name === 'upgrade' || (requiredStepNames.has(name) && name !== 'choose-the-time'),
   )
-  const pause = before.isPaused ? undefined : getInstallerOperations(installer).gitOps?.pause(installer)
+  const pause = before.isGitOpsPaused
+    ? undefined
+    : getInstallerOperations(installer).pauseAndResume?.pause(installer)
   const firstManualStep = orderedStepNames.find((name) => stepsThatDepartFromGit.has(name))
-  const restart = describeRestart(effects)
+  const restart = describeRestartAfterOrphaning(effects)
   const rollback =
-    back.kind === 'roll-back' && requiredStepNames.has('finish-or-roll-back')
+    undoMethod.kind === 'roll-back' && requiredStepNames.has('finish-or-roll-back')
       ? buildRollbackBlocks(input, [upgrade])
       : []
   const context: UpgradeContext = {
@@ -299,9 +311,9 @@ function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly C
         steps.push({
           id: 'pause',
           title: pause.text,
-          blocks: [write.script(pause.text, pause.commands, pause.note)],
+          blocks: [runbookBlock.titledCommand(pause.text, pause.commands, pause.note)],
         })
-      if (restart !== null) introduction.push(write.text(restart))
+      if (restart !== null) introduction.push(runbookBlock.text(restart))
     }
     if (name === firstStepWithNewFiles) {
       steps.push(...editSteps)
@@ -310,7 +322,7 @@ function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly C
     const commands: CommandWriter = (variables) => writer.blocks({ ...context, ...variables })
     steps.push({
       id: name,
-      title: name === 'upgrade' && input.patches ? t`Apply the change` : writer.title(context),
+      title: name === 'upgrade' && input.patchesByUpgradeId ? t`Apply the change` : writer.title(context),
       blocks: [...introduction, ...commands({})],
       ...(name === 'upgrade' && { commands }),
     })
@@ -319,25 +331,25 @@ function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly C
 }
 
 const remindToPrepareFiles = (input: PlanInput): readonly RunbookBlock[] =>
-  input.patches || input.files?.wanted !== undefined || commandTakesValuesFile(input)
+  input.patchesByUpgradeId || input.files?.newStateFile !== undefined || commandTakesValuesFile(input)
     ? []
-    : [write.warning(t`Have the changed files ready first: the upgrade must follow at once.`)]
+    : [runbookBlock.warning(t`Have the changed files ready first: the upgrade must follow at once.`)]
 
 /** Returns the step that provides a licence, if the upgrade adds features that need one. */
 function buildLicenceSteps(input: PlanInput, { from, to }: PlannedUpgrade): readonly PlanStep[] {
   const [before = [], after = []] = [from, to].map((state) =>
-    listEnabledProFeatures({ values: state.effective, minor: getChartMinorNumber(state) }),
+    listEnabledProFeatures({ values: state.effective, chartMinor: getChartMinorNumber(state) }),
   )
   if (after.every(({ name }) => before.some((oldFeature) => oldFeature.name === name))) return []
   const platform = buildPlatformConnection(tools[input.installer.tool], {
     values: to.effective,
-    minor: getChartMinorNumber(to),
-    release: getPrintedRelease(input),
+    chartMinor: getChartMinorNumber(to),
+    release: getReleaseForCommands(input),
   })
   if (!platform) return []
   const blocks =
     before.length > 0
-      ? [write.text(`${platform.reason}. ${t`Confirm that your licence includes all of these.`}`)]
+      ? [runbookBlock.text(`${platform.reason}. ${t`Confirm that your licence includes all of these.`}`)]
       : buildLicenceBlocks(platform)
   return [{ id: 'licence', title: platform.title, blocks }]
 }
@@ -351,19 +363,19 @@ function buildWarningSteps(
   upgrade: PlannedUpgrade,
   earlierUpgrades: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
-  if (upgrade.name === '') return []
-  const earlierStates = [input.from, ...earlierUpgrades.map(({ to }) => to)]
+  if (upgrade.targetVersionLabel === '') return []
+  const earlierStates = [input.runningRelease, ...earlierUpgrades.map(({ to }) => to)]
   const findings = findFindingsOnlyInState(input, upgrade.to, ...earlierStates).filter(
-    ({ severity }) => severity === 'warning' || upgrade.edit !== undefined,
+    ({ severity }) => severity === 'warning' || upgrade.kubernetesOnlyEdit !== undefined,
   )
   if (findings.length === 0) return []
   const blocks = findings.flatMap((finding) => [
-    write.warning(finding.message),
+    runbookBlock.warning(finding.message),
     ...explainFix(input, finding),
   ])
   const title = findings.some(({ severity }) => severity === 'error')
-    ? t`Do not upgrade to ${upgrade.name} until these errors are fixed`
-    : t`Before ${upgrade.name}: resolve its warnings`
+    ? t`Do not upgrade to ${upgrade.targetVersionLabel} until these errors are fixed`
+    : t`Before ${upgrade.targetVersionLabel}: resolve its warnings`
   return [{ id: 'warnings', title, blocks }]
 }
 
@@ -371,8 +383,8 @@ function explainFix(input: PlanInput, { fix, paths: [path] }: Finding): PlanStep
   const edits = fix?.patch.edits ?? []
   if (fix && edits.length > 0)
     return [
-      write.lead(t`${fix.title}, from this version on:`),
-      ...write.list(edits.map((edit) => formatPlanEdit(input, edit))),
+      runbookBlock.introduction(t`${fix.title}, from this version on:`),
+      ...runbookBlock.list(edits.map((edit) => formatPlanEdit(input, edit))),
     ]
-  return path ? [write.text(t`The setting is ${formatPath(path)}.`)] : []
+  return path ? [runbookBlock.text(t`The setting is ${formatPath(path)}.`)] : []
 }

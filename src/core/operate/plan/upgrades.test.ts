@@ -12,7 +12,7 @@ const noFiles = { each: [], added: [] }
 /** The first of two upgrades, or the only one. */
 function firstOf(input: PlanInput, more: Partial<IntermediateUpgrade>, isOnly = false) {
   const first = { ...upgradeIn(input), corrections: [], open: [], ...more }
-  const last = isOnly ? null : upgradeIn(input, { from: input.to })
+  const last = isOnly ? null : upgradeIn(input, { from: input.newRelease })
   return planChartUpgrades(input, [first], last, noFiles)[0]
 }
 
@@ -61,12 +61,17 @@ test('a setting that no later version has is removed without a promise', async (
 })
 
 test('only the first upgrade converts values of the format before 0.20', async () => {
-  const input = { ...(await inputBetween(['0.35', {}], ['0.36', {}])), isOld: true }
-  const conversion = { ...upgradeIn(input, { to: input.from }), corrections: [], open: [] }
-  const each = [{ file: 'release.yaml', added: 'converted.yaml' }]
+  const input = { ...(await inputBetween(['0.35', {}], ['0.36', {}])), hasLegacyValuesFormat: true }
+  const conversion = { ...upgradeIn(input, { to: input.runningRelease }), corrections: [], open: [] }
+  const each = [{ file: 'release.yaml', addedFileName: 'converted.yaml' }]
   expect(planChartUpgrades(input, [conversion], upgradeIn(input), { each, added: [] })).toMatchObject([
-    { id: 'to-0.35', name: '0.35', file: 'release.yaml', notes: [expect.stringContaining('converted.yaml')] },
-    { id: 'upgrade', name: '0.36', file: 'values.yaml', notes: [] },
+    {
+      id: 'to-0.35',
+      targetVersionLabel: '0.35',
+      file: 'release.yaml',
+      notes: [expect.stringContaining('converted.yaml')],
+    },
+    { id: 'upgrade', targetVersionLabel: '0.36', file: 'values.yaml', notes: [] },
   ])
 })
 
@@ -77,9 +82,9 @@ test('each upgrade of Kubernetes starts where the previous one has ended', async
   const stages = ['1.34', '1.35'].map((minor) => ({
     minor,
     edit: { op: 'set', path, value: `v${minor}.0` } as const,
-    chart: input.to.catalog,
+    chart: input.newRelease.catalog,
   }))
-  expect(planKubernetesStages(input, input.from, stages, 'mine.yaml')).toMatchObject(
+  expect(planKubernetesStages(input, input.runningRelease, stages, 'mine.yaml')).toMatchObject(
     [
       ['v1.33.0', 'v1.34.0'],
       ['v1.34.0', 'v1.35.0'],

@@ -1,12 +1,16 @@
 import { t } from '../../../i18n/index.ts'
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
 import { getEffectGroup, summariseEffect } from '../../cluster/changes/effect.ts'
-import { equals, formatPath, get } from '../../text/values/tree.ts'
+import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { migrateRunningOverrides, type IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
 import type { KubernetesStage } from '../../cluster/changes/kubernetes-upgrade-path.ts'
 import { describeSettingMove } from '../../cluster/changes/rows.ts'
-import { isRestarted, type RenderedRelease, findReleaseWorkloads } from '../../cluster/changes/state.ts'
+import {
+  hasPodTemplateChanged,
+  type RenderedRelease,
+  findReleaseObjects,
+} from '../../cluster/changes/state.ts'
 import { type Upgrade, analyseUpgrade, analyseRollback } from '../../cluster/changes/upgrade.ts'
 import { dependsOnGuessedHostVersion, readKubernetesTag } from '../../cluster/changes/versions.ts'
 import type { Edit } from '../../config.ts'
@@ -42,20 +46,20 @@ const routineEffects: ReadonlySet<EffectName> = new Set([
 const listUpgradeNotes = ({ effects }: Upgrade): readonly string[] =>
   effects
     .filter(
-      ({ effect, severity }) =>
-        !routineEffects.has(effect) &&
-        getEffectGroup(effect) !== 'refused' &&
+      ({ name, severity }) =>
+        !routineEffects.has(name) &&
+        getEffectGroup(name) !== 'refused' &&
         // Of the effects with the severity `info`, only two get a note.
-        (severity !== 'info' || effect === 'patch-first' || effect === 'etcd-minor'),
+        (severity !== 'info' || name === 'patch-first' || name === 'etcd-minor'),
     )
-    .map(({ effect }) => summariseEffect(effect))
+    .map(({ name }) => summariseEffect(name))
 
 function describeDroppedSetting(
   path: Path,
   { catalog }: RenderedRelease,
   laterStates: readonly RenderedRelease[],
 ): string {
-  const stateWithSetting = laterStates.find(({ overrides }) => get(overrides, path) !== undefined)
+  const stateWithSetting = laterStates.find(({ overrides }) => getAtPath(overrides, path) !== undefined)
   return stateWithSetting
     ? t`${formatPath(path)} is removed, because ${catalog.minor} lacks it. Its feature is off until ${stateWithSetting.catalog.minor}.`
     : t`${formatPath(path)} is removed, because ${catalog.minor} lacks it.`
@@ -69,7 +73,7 @@ function describeValueChanges(
 ): readonly string[] {
   const { moves, dropped } = migrateRunningOverrides(from.overrides, to.catalog)
   const isNew = (edit: Edit): boolean =>
-    !equals(get(from.overrides, edit.path) ?? null, edit.op === 'set' ? edit.value : null)
+    !isSameJson(getAtPath(from.overrides, edit.path) ?? null, edit.op === 'set' ? edit.value : null)
   return [
     ...moves.map(describeSettingMove),
     ...dropped.map((path) => describeDroppedSetting(path, to, laterStates)),
@@ -97,24 +101,26 @@ export function planChartUpgrades(
 ): readonly PlannedUpgrade[] {
   const upgrades: readonly Upgrade[] = lastUpgrade ? [...intermediate, lastUpgrade] : intermediate
   return upgrades.map((upgrade, index) => {
-    const convertsOldFormat = input.isOld === true && index === 0
+    const convertsOldFormat = input.hasLegacyValuesFormat === true && index === 0
     const laterStates = upgrades.slice(index + 1).map(({ to }) => to)
     // `added` is a file that the plan has created for the values of this upgrade.
-    const { file = getNewStateFile(input), added } = files.each[index] ?? {}
+    const { file = getNewStateFile(input), addedFileName } = files.each[index] ?? {}
     return {
       ...upgrade,
       id: upgrade === lastUpgrade ? 'upgrade' : `to-${upgrade.to.catalog.minor}`,
-      name: convertsOldFormat ? upgrade.to.catalog.minor : nameUpgrade(upgrade),
+      targetVersionLabel: convertsOldFormat ? upgrade.to.catalog.minor : nameUpgrade(upgrade),
       notes: [
         ...(convertsOldFormat
-          ? [t`The running values have the format before 0.20, and ${added ?? file} has them converted.`]
+          ? [
+              t`The running values have the format before 0.20, and ${addedFileName ?? file} has them converted.`,
+            ]
           : []),
         ...(upgrades.length > 1 ? listUpgradeNotes(upgrade) : []),
       ],
       changes: upgrades.length > 1 ? describeValueChanges(input, upgrade, laterStates) : [],
       file,
-      added,
-      back: analyseRollback(upgrade),
+      addedFileName,
+      undoMethod: analyseRollback(upgrade),
     }
   })
 }
@@ -130,18 +136,21 @@ export function planKubernetesStages(
 ): readonly PlannedUpgrade[] {
   let from = start
   return stages.map(({ minor, edit }) => {
-    const upgrade = analyseUpgrade(from, renderWithOverrides(input, from, applyEdit(from.overrides, edit)))
+    const upgrade = analyseUpgrade(
+      from,
+      renderWithOverrides(input, from, applyEditToValues(from.overrides, edit)),
+    )
     from = upgrade.to
     const name = `Kubernetes ${minor}`
     return {
       ...upgrade,
       id: `kubernetes-${minor}`,
-      name,
+      targetVersionLabel: name,
       notes: [],
       changes: [],
       file,
-      edit,
-      back: analyseRollback(upgrade),
+      kubernetesOnlyEdit: edit,
+      undoMethod: analyseRollback(upgrade),
     }
   })
 }
@@ -160,9 +169,9 @@ export function findChangedVersions(
   if (tag !== '' && tag !== readKubernetesTag(from) && !dependsOnGuessedHostVersion(from, to))
     return { kubernetes: tag }
   return {
-    keepsVersions: isRestarted(
-      findReleaseWorkloads(from).controlPlane,
-      findReleaseWorkloads(to).controlPlane,
+    keepsVersions: hasPodTemplateChanged(
+      findReleaseObjects(from).controlPlane,
+      findReleaseObjects(to).controlPlane,
     ),
   }
 }

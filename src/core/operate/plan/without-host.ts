@@ -6,41 +6,43 @@ import {
   buildSystemctlCommand,
 } from '../../exchange/installers/standalone/commands.ts'
 import { tools } from '../../exchange/installers/tools.ts'
-import { getHostlessInstall } from '../../exchange/installers/shared/target.ts'
-import { command, type Command } from '../../text/shell/command.ts'
+import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
+import { buildShellCommand, type PrintedCommand } from '../../text/shell/command.ts'
 import { planMachines } from '../../cluster/assumptions/machines.ts'
 import type { AppliedChange } from '../runbook/installers.ts'
-import { type PlanInput, getPrintedInstaller, getPrintedRelease } from './input.ts'
+import { type PlanInput, getInstallerForCommands, getReleaseForCommands } from './input.ts'
 import {
   type HostlessCluster,
   buildHostlessSnapshotRestore,
   buildHostlessSnapshotBlocks,
   warnOfInferredUpgrade,
 } from '../runbook/without-host.ts'
-import { type RunbookBlock, convertToolStepsToBlocks, write } from '../runbook/write.ts'
+import { type RunbookBlock, convertToolStepsToBlocks, runbookBlock } from '../runbook/write.ts'
 
 // The commands of an upgrade plan for virtual clusters without a host cluster ("hostless"): Standalone, which
 // runs as a service on Linux machines, and the Docker driver.
 
-const buildHealthCheck = ({ from }: PlanInput): readonly Command[] => [
-  from.deploymentMode === 'docker' ? buildDockerDriverCommand('list') : buildSystemctlCommand('is-active'),
-  command('kubectl get', 'nodes'),
+const buildHealthCheck = ({ runningRelease }: PlanInput): readonly PrintedCommand[] => [
+  runningRelease.deploymentMode === 'docker'
+    ? buildDockerDriverCommand('list')
+    : buildSystemctlCommand('is-active'),
+  buildShellCommand('kubectl get', 'nodes'),
 ]
 
 /** Returns the instructions to check that Standalone or a Docker cluster is the right one, and healthy. */
 export const buildHostlessCheckBlocks = (input: PlanInput, version: string): readonly RunbookBlock[] => [
-  write.command(
-    command('kubectl config current-context'),
+  runbookBlock.command(
+    buildShellCommand('kubectl config current-context'),
     t`You should see the context of this virtual cluster.`,
   ),
-  write.script(
+  runbookBlock.titledCommand(
     t`Check the service and its nodes`,
     buildHealthCheck(input),
-    input.from.deploymentMode === 'docker'
-      ? t`You should see ${getPrintedRelease(input).name} in the list, and all nodes Ready. If the name is not there, stop: this plan is for the Docker driver.`
+    input.runningRelease.deploymentMode === 'docker'
+      ? t`You should see ${getReleaseForCommands(input).name} in the list, and all nodes Ready. If the name is not there, stop: this plan is for the Docker driver.`
       : t`On a control-plane machine, you should see "active", and all nodes Ready.`,
   ),
-  write.text(t`Continue only if it runs vCluster ${version}. These commands do not check that.`),
+  runbookBlock.text(t`Continue only if it runs vCluster ${version}. These commands do not check that.`),
 ]
 
 /** Returns the cluster of a state with its machines; null if it has a host cluster. */
@@ -48,8 +50,8 @@ function buildHostlessCluster(
   input: PlanInput,
   { catalog, overrides }: RenderedRelease,
 ): HostlessCluster | null {
-  const config = { ...input.config, release: getPrintedRelease(input) }
-  const cluster = { ...config.cluster, previous: null, tool: input.from.deploymentMode }
+  const config = { ...input.config, release: getReleaseForCommands(input) }
+  const cluster = { ...config.cluster, previous: null, tool: input.runningRelease.deploymentMode }
   const machines = planMachines({ ...config, cluster, overrides })
   return machines && { config, catalog, machines }
 }
@@ -81,28 +83,28 @@ export function buildHostlessApplyBlocks(
     version = catalog.chartVersion,
   }: Pick<AppliedChange, 'file' | 'laterFiles' | 'version'>,
 ): readonly RunbookBlock[] {
-  const [installer, release] = [getPrintedInstaller(input), getPrintedRelease(input)]
-  const { deploymentMode } = input.from
+  const [installer, release] = [getInstallerForCommands(input), getReleaseForCommands(input)]
+  const { deploymentMode } = input.runningRelease
   const isNewVersion = from.catalog.chartVersion !== catalog.chartVersion
   const chart = { chartVersion: version }
   // With Standalone, `apply` only replaces the settings, so a new version needs the `upgrade` command
   // instead.
-  const hostless = getHostlessInstall(tools[installer.tool])
-  const isStandalone = Boolean(hostless?.saveOnServer)
+  const hostless = findHostlessInstaller(tools[installer.tool])
+  const isStandalone = Boolean(hostless?.saveValuesOnServerCommand)
   const merge = mergeStandaloneValuesFiles(file, laterFiles)
-  const change = { installer, release, chart, file, laterFiles, isPaused: false }
+  const change = { installer, release, chart, file, overridingValuesFiles: laterFiles, isPaused: false }
   return [
     ...(isNewVersion && deploymentMode === installer.tool ? [warnOfInferredUpgrade({ deploymentMode })] : []),
     ...(isNewVersion && hostless && isStandalone
       ? [
           ...convertToolStepsToBlocks(merge.steps),
-          write.script(
+          runbookBlock.titledCommand(
             t`Install the new version`,
-            hostless.upgrade(release.name, chart, merge.file, overrides),
+            hostless.buildUpgradeCommand(release.name, chart, merge.file, overrides),
           ),
         ]
       : convertToolStepsToBlocks(tools[installer.tool].operations.apply(change))),
-    write.script(
+    runbookBlock.titledCommand(
       t`Check the service and its nodes`,
       buildHealthCheck(input),
       t`You should see the same result as before.`,

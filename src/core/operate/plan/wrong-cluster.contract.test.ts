@@ -44,6 +44,9 @@ test.each(Object.entries(sampleValues))(
 )
 
 test.each(sampleOf(cases, 8))('a plan changes nothing in the wrong cluster: $name', async ({ from, to }) => {
-  const { shownSteps } = await planBetween([from[0], nestedValues(from[1])], [to[0], nestedValues(to[1])])
-  expect(unguarded(shownSteps)).toEqual([])
+  const { stepsForDisplay } = await planBetween(
+    [from[0], nestedValues(from[1])],
+    [to[0], nestedValues(to[1])],
+  )
+  expect(unguarded(stepsForDisplay)).toEqual([])
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Patch } from '../../config.ts'
+import type { ConfigPatch } from '../../config.ts'
 import {
   writeBackupSection,
   buildDataBackupBlocks,
@@ -10,7 +10,7 @@ import {
 import { commandsIn, factsOf, wordsIn } from './stores/stand-ins.fixture.ts'
 import { listProgramCalls } from './write.ts'
 
-const by = (tool: 'helm' | 'flux' | 'argo-cd'): Patch => ({ cluster: { tool } })
+const by = (tool: 'helm' | 'flux' | 'argo-cd'): ConfigPatch => ({ cluster: { tool } })
 
 test.each([
   ['embedded SQLite', '0.36', 'helm', ['back-up', 'restore', 'damaged-database']],
@@ -43,7 +43,10 @@ test.each([false, true])(
   'Flux is suspended for a restore, unless it is paused already: %s',
   async (isPaused) => {
     const calls = listProgramCalls(
-      buildDataRestoreBlocks({ ...(await factsOf('PostgreSQL', '0.36', by('flux'))), isPaused }),
+      buildDataRestoreBlocks({
+        ...(await factsOf('PostgreSQL', '0.36', by('flux'))),
+        isGitOpsPaused: isPaused,
+      }),
     )
     const verbs = new Set(calls.flatMap(({ program, args }) => (program === 'flux' ? args.slice(0, 1) : [])))
     expect([verbs.has('suspend'), verbs.has('resume')]).toEqual([!isPaused, !isPaused])

@@ -4,9 +4,9 @@ import type { Release } from '../../config.ts'
 import { parseDnsLabel, parseDnsSubdomain } from '../../text/formats/names.ts'
 import { sha256 } from '../../text/go/encodings.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { formatCommand, interpolatedWord } from '../../text/shell/command.ts'
+import { formatCommandText, wordWithShellVariables } from '../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { joinSafeName } from './runbook-context.ts'
+import { joinAndShortenName } from './runbook-context.ts'
 
 // Explains how a workload in the virtual cluster gets a cloud identity (EKS, GKE, AKS). The cloud sees only
 // the copy of a service account in the host cluster, which usually has another name, so this file also
@@ -49,22 +49,22 @@ export function findHostServiceAccount(
   values: JsonObject,
   release: Pick<Release, 'name' | 'namespace'>,
 ): ServiceAccount | null {
-  if (read.flag(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))) {
+  if (read.isTrue(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))) {
     const hashes = [namespace, `${release.namespace}x${release.name}`].map((text) => sha256(text).slice(0, 8))
     return { namespace: ['vcluster', ...hashes].join('-'), name }
   }
-  if (read.flag(values, splitDottedPath('sync.toHost.namespaces.enabled'))) {
-    const mappings = read.map(values, splitDottedPath('sync.toHost.namespaces.mappings.byName'))
+  if (read.isTrue(values, splitDottedPath('sync.toHost.namespaces.enabled'))) {
+    const mappings = read.object(values, splitDottedPath('sync.toHost.namespaces.mappings.byName'))
     const hostNamespace = findMappedNamespace(mappings, namespace, release.name)
     if (hostNamespace !== undefined)
       return parseDnsLabel(hostNamespace).ok ? { namespace: hostNamespace, name } : null
-    if (read.flag(values, splitDottedPath('sync.toHost.namespaces.mappingsOnly'))) return null
+    if (read.isTrue(values, splitDottedPath('sync.toHost.namespaces.mappingsOnly'))) return null
   }
   // By default, all copies are in one namespace, and are called NAME-x-NAMESPACE-x-RELEASE.
-  const targetNamespace = read.text(values, splitDottedPath('experimental.syncSettings.targetNamespace'))
+  const targetNamespace = read.string(values, splitDottedPath('experimental.syncSettings.targetNamespace'))
   return {
     namespace: parseDnsLabel(targetNamespace).ok ? targetNamespace : release.namespace,
-    name: joinSafeName(name, 'x', namespace, 'x', release.name),
+    name: joinAndShortenName(name, 'x', namespace, 'x', release.name),
   }
 }
 
@@ -96,12 +96,12 @@ const buildAnnotateStep = (
   annotation: string,
 ): readonly [string, string] => [
   t`Then, in the virtual cluster:`,
-  formatCommand(
+  formatCommandText(
     'kubectl annotate',
     'serviceaccount',
     name,
     ['--namespace', namespace],
-    interpolatedWord(annotation),
+    wordWithShellVariables(annotation),
   ),
 ]
 
@@ -125,10 +125,10 @@ export const identityMethods: readonly IdentityMethod[] = [
       ],
       [
         formatBindInstruction(),
-        formatCommand(
+        formatCommandText(
           'aws eks create-pod-identity-association',
-          ['--cluster-name', interpolatedWord('$HOST_CLUSTER')],
-          ['--role-arn', interpolatedWord('$ROLE_ARN')],
+          ['--cluster-name', wordWithShellVariables('$HOST_CLUSTER')],
+          ['--role-arn', wordWithShellVariables('$ROLE_ARN')],
           ['--namespace', namespace],
           ['--service-account', name],
         ),
@@ -158,11 +158,14 @@ export const identityMethods: readonly IdentityMethod[] = [
     steps: ({ namespace, name }, virtualAccount) => [
       [
         formatBindInstruction(),
-        formatCommand(
+        formatCommandText(
           'gcloud iam service-accounts add-iam-policy-binding',
-          interpolatedWord('$IAM_ACCOUNT_EMAIL'),
+          wordWithShellVariables('$IAM_ACCOUNT_EMAIL'),
           ['--role', 'roles/iam.workloadIdentityUser'],
-          ['--member', interpolatedWord(`serviceAccount:$HOST_PROJECT_ID.svc.id.goog[${namespace}/${name}]`)],
+          [
+            '--member',
+            wordWithShellVariables(`serviceAccount:$HOST_PROJECT_ID.svc.id.goog[${namespace}/${name}]`),
+          ],
         ),
       ],
       buildAnnotateStep(virtualAccount, 'iam.gke.io/gcp-service-account=$IAM_ACCOUNT_EMAIL'),
@@ -174,12 +177,12 @@ export const identityMethods: readonly IdentityMethod[] = [
     steps: (hostAccount, virtualAccount) => [
       [
         formatBindInstruction(),
-        formatCommand(
+        formatCommandText(
           'az identity federated-credential create',
-          ['--name', joinSafeName(hostAccount.namespace, hostAccount.name).replaceAll('.', '-')],
-          ['--identity-name', interpolatedWord('$IDENTITY')],
-          ['--resource-group', interpolatedWord('$RESOURCE_GROUP')],
-          ['--issuer', interpolatedWord('$HOST_OIDC_ISSUER')],
+          ['--name', joinAndShortenName(hostAccount.namespace, hostAccount.name).replaceAll('.', '-')],
+          ['--identity-name', wordWithShellVariables('$IDENTITY')],
+          ['--resource-group', wordWithShellVariables('$RESOURCE_GROUP')],
+          ['--issuer', wordWithShellVariables('$HOST_OIDC_ISSUER')],
           ['--subject', formatSubject(hostAccount)],
           ['--audiences', 'api://AzureADTokenExchange'],
         ),

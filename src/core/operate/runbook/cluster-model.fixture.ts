@@ -9,7 +9,7 @@ import { isGitOps } from '../../exchange/installers/tools.ts'
 import { type Call, option } from '../../text/shell/call-faults.fixture.ts'
 import { findNewEtcdMembers } from '../../exchange/installers/shared/first-member.ts'
 import { read } from '../../text/values/tree.ts'
-import type { ToolId } from '../../tool-names.ts'
+import type { InstallerId } from '../../tool-names.ts'
 import { formatKubectlSelector, readObjectName } from './runbook-context.ts'
 
 interface Pod {
@@ -51,7 +51,7 @@ const needsObjects = /^kubectl (?:get|describe|logs|exec|cp|port-forward|rollout
  * A model of Kubernetes, Helm 4.1.4 and the tools that install releases: StatefulSets own their pods and
  * adopt orphans, a tool that is not paused undoes manual changes, and an unknown command is a fault.
  */
-export function clusterModel(tool: ToolId, running: readonly Manifest[] | null): ModelCluster {
+export function clusterModel(tool: InstallerId, running: readonly Manifest[] | null): ModelCluster {
   const pods = new Map<string, Pod>()
   const claims = new Set<string>()
   const workloads = new Map<string, Workload>()
@@ -140,8 +140,8 @@ export function clusterModel(tool: ToolId, running: readonly Manifest[] | null):
    */
   function applyInput(input: string): void {
     for (const object of loadAll(input)) {
-      const kind = read.scalar(object as never, ['kind'])
-      const name = read.scalar(object as never, ['metadata', 'name'])
+      const kind = read.scalarAsString(object as never, ['kind'])
+      const name = read.scalarAsString(object as never, ['metadata', 'name'])
       if (kind === 'PersistentVolumeClaim') claims.add(name)
     }
     const [, replicas] = /highAvailability:[^]*?replicas: (\d+)/.exec(input) ?? []

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { runCommands } from '../../text/shell/run-commands.setup.ts'
-import type { ToolId } from '../../tool-names.ts'
+import type { InstallerId } from '../../tool-names.ts'
 import { clusterModel } from './cluster-model.fixture.ts'
 import { runbookCase } from './runbook-case.fixture.ts'
 import { sampleValues } from './sample-values.fixture.ts'
@@ -9,7 +9,7 @@ const statefulSet = 'statefulset/my-vcluster'
 const wait = 'kubectl wait pod --for=delete --selector=app=vcluster,release=my-vcluster'
 
 // Measured with kubectl 1.34.3 and Helm 4.2.0, except for the tools and the members of embedded etcd.
-test.each<[what: string, tool: ToolId, fault: string, ...commands: string[]]>([
+test.each<[what: string, tool: InstallerId, fault: string, ...commands: string[]]>([
   [
     'a volume in use',
     'helm',

@@ -1,48 +1,64 @@
 import { t } from '../../../i18n/index.ts'
-import type { Installer } from '../../config.ts'
+import type { InstallerDetails } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { type Command, command, concatShellWords, type Word } from '../../text/shell/command.ts'
-import { assignShellVariable, assertOrStop, pipeCommands, shellCode } from '../../text/shell/compose.ts'
+import {
+  type PrintedCommand,
+  buildShellCommand,
+  concatShellWords,
+  type ShellWord,
+} from '../../text/shell/command.ts'
+import {
+  assignShellVariable,
+  buildShellAssertion,
+  pipeCommands,
+  shellCode,
+} from '../../text/shell/compose.ts'
 import { read } from '../../text/values/tree.ts'
-import { readObjectName, type RunbookFacts } from './runbook-context.ts'
-import { kubectl, type RunbookBlock, write } from './write.ts'
+import { readObjectName, type RunbookContext } from './runbook-context.ts'
+import { kubectl, type RunbookBlock, runbookBlock } from './write.ts'
 
 // The commands that verify, after an upgrade or a rollback, that the expected chart version really runs.
 
 /** The versions that a deployment must lead to. */
 export interface ExpectedVersions {
   /** The installation after the change. */
-  readonly after: RunbookFacts
-  readonly installer: Installer
+  readonly after: RunbookContext
+  readonly installer: InstallerDetails
   /** A shell variable to print instead of the chart version. */
-  readonly version?: Word | undefined
+  readonly version?: ShellWord | undefined
   /** Only the patch release changes, so a range of the minor version would also match the old one. */
   readonly isNewPatch?: boolean
   /** The tag of the Kubernetes image, if the change upgrades Kubernetes and keeps the chart. */
-  readonly kubernetes?: Word | undefined
+  readonly kubernetes?: ShellWord | undefined
 }
 
-const readChartLabel = (object: JsonObject): string => read.scalar(object, ['metadata', 'labels', 'chart'])
+const readChartLabel = (object: JsonObject): string =>
+  read.scalarAsString(object, ['metadata', 'labels', 'chart'])
 
 /**
  * Returns the control plane's workload, unless the values replace its label `chart`. The configuration Secret
  * always keeps that label.
  */
-function findLabelledObject({ controlPlane, rendered }: RunbookFacts): { ref: string; label: string } {
+function findLabelledObject({ controlPlane, rendered }: RunbookContext): { ref: string; label: string } {
   const label = readChartLabel(controlPlane.object)
-  const secret = rendered.first('config-secret.yaml')
+  const secret = rendered.firstOfTemplate('config-secret.yaml')
   return secret && readChartLabel(secret) !== label
     ? { ref: `secret/${readObjectName(secret)}`, label: readChartLabel(secret) }
-    : { ref: controlPlane.ref, label }
+    : { ref: controlPlane.kindAndName, label }
 }
 
 /** Prints a field of an object, and stops unless it matches the pattern. */
-function expectField(facts: RunbookFacts, ref: string, field: string, pattern: Word): readonly Command[] {
+function expectField(
+  facts: RunbookContext,
+  ref: string,
+  field: string,
+  pattern: ShellWord,
+): readonly PrintedCommand[] {
   const printValue = shellCode`echo "$deployed"`
   return [
     assignShellVariable('deployed', kubectl(facts, 'get', ref, ['--output', `jsonpath={${field}}`])),
-    assertOrStop(
-      pipeCommands(printValue, command('grep -E', pattern)),
+    buildShellAssertion(
+      pipeCommands(printValue, buildShellCommand('grep -E', pattern)),
       'the wanted version is not deployed.',
       printValue,
     ),
@@ -61,7 +77,7 @@ function expectVersions({
   version,
   isNewPatch,
   kubernetes,
-}: ExpectedVersions): readonly Command[] {
+}: ExpectedVersions): readonly PrintedCommand[] {
   const { ref, label } = findLabelledObject(after)
   // Takes the version from the rendered label, such as `vcluster-0.36.1`.
   const [exactVersion = after.catalog.chartVersion] = /\d+\.\d+\.\d[\w.-]*/.exec(label) ?? []
@@ -73,7 +89,12 @@ function expectVersions({
   return [
     ...expectField(after, ref, '.metadata.labels.chart', concatShellWords(versionPattern, '(_|$)')),
     ...(kubernetes
-      ? expectField(after, after.controlPlane.ref, imagesField, concatShellWords(':', kubernetes, '(@| |$)'))
+      ? expectField(
+          after,
+          after.controlPlane.kindAndName,
+          imagesField,
+          concatShellWords(':', kubernetes, '(@| |$)'),
+        )
       : []),
   ]
 }
@@ -85,9 +106,9 @@ function expectVersions({
  */
 export const buildVersionCheckBlocks = (
   expectedVersions: ExpectedVersions,
-  laterCommands: readonly Command[],
+  laterCommands: readonly PrintedCommand[],
   note: string,
 ): readonly RunbookBlock[] => [
-  write.lead(t`Check which version runs, and repeat this while the deployment is under way:`),
-  write.command([...expectVersions(expectedVersions), ...laterCommands], note),
+  runbookBlock.introduction(t`Check which version runs, and repeat this while the deployment is under way:`),
+  runbookBlock.command([...expectVersions(expectedVersions), ...laterCommands], note),
 ]

@@ -1,21 +1,26 @@
 import { t } from '../../../i18n/index.ts'
 import { estimateLeaderFailoverSeconds } from '../../chart/facts/failure-times.ts'
 import { readLeaseSettings } from '../../cluster/failures/installation.ts'
-import { command, type Command, interpolatedWord } from '../../text/shell/command.ts'
-import { assignShellVariable, trapExit, procedure, shellCode } from '../../text/shell/compose.ts'
+import { buildShellCommand, type PrintedCommand, wordWithShellVariables } from '../../text/shell/command.ts'
+import {
+  assignShellVariable,
+  buildExitTrap,
+  buildFailFastSubshell,
+  shellCode,
+} from '../../text/shell/compose.ts'
 import { buildRolloutWaits } from './installers.ts'
-import { getRuntimeNames, type RunbookFacts } from './runbook-context.ts'
+import { getSecretAndLeaseNames, type RunbookContext } from './runbook-context.ts'
 import { getDeployedEtcdAccess, etcdctl } from './stores/etcd-access.ts'
-import { waitForRollout } from './stores/procedure.ts'
-import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
+import { buildWaitForRolloutCommand } from './stores/procedure.ts'
+import { type RunbookBlock, kubectl, type SectionWriter, runbookBlock } from './write.ts'
 
 // The runbook's section "Test the failover", in which the reader deletes the leader, deletes an etcd member,
 // and drains a node.
 
 /** Returns commands that set the shell variable `leader` to the name of the pod that holds the Lease. */
-function findLeader(facts: RunbookFacts): readonly Command[] {
-  const { lease, leaseNamespace, holderSuffix } = getRuntimeNames(facts)
-  const readHolder = command(
+function findLeader(facts: RunbookContext): readonly PrintedCommand[] {
+  const { lease, leaseNamespace, leaseHolderSuffix } = getSecretAndLeaseNames(facts)
+  const readHolder = buildShellCommand(
     'kubectl get',
     `lease/${lease}`,
     ['--output', 'jsonpath={.spec.holderIdentity}'],
@@ -24,17 +29,17 @@ function findLeader(facts: RunbookFacts): readonly Command[] {
   return [
     assignShellVariable('leader', readHolder),
     // The Lease has the pod's name with a suffix, which the shell removes here.
-    assignShellVariable('leader', { shell: `\${leader%${holderSuffix}}` }),
+    assignShellVariable('leader', { shellText: `\${leader%${leaseHolderSuffix}}` }),
     shellCode`echo "$leader"`,
   ]
 }
 
-export const buildDeleteLeaderCommands = (facts: RunbookFacts): readonly Command[] => [
+export const buildDeleteLeaderCommands = (facts: RunbookContext): readonly PrintedCommand[] => [
   ...findLeader(facts),
-  kubectl(facts, 'delete', interpolatedWord('pod/$leader')),
+  kubectl(facts, 'delete', wordWithShellVariables('pod/$leader')),
 ]
 
-function buildLeaderTest(facts: RunbookFacts): readonly RunbookBlock[] {
+function buildLeaderTest(facts: RunbookContext): readonly RunbookBlock[] {
   const { controlPlane, topology } = facts
   const { replicas, kind } = controlPlane
   if (replicas < 2) return []
@@ -43,36 +48,36 @@ function buildLeaderTest(facts: RunbookFacts): readonly RunbookBlock[] {
   // The estimate is a range, of which the upper end is shown.
   const [, failoverSeconds] = estimateLeaderFailoverSeconds(readLeaseSettings(facts.view.effective))
   return [
-    write.text(
+    runbookBlock.text(
       t`The control plane survives the loss of ${toleratedFailures} of ${replicas} replicas. During the test, watch its API from a second terminal: run kubectl get --raw=/readyz repeatedly with the kubeconfig of the virtual cluster.`,
     ),
-    write.command(
+    runbookBlock.command(
       buildDeleteLeaderCommands(facts),
       kind === 'StatefulSet'
         ? t`The API keeps responding through the other replicas. Within about ${failoverSeconds} seconds, a replica becomes leader. The pod comes back with the same name and may reclaim the Lease before that.`
         : t`The API keeps responding through the other replicas. Within about ${failoverSeconds} seconds, a replica becomes leader.`,
     ),
-    write.command(
-      [...findLeader(facts), waitForRollout(facts, controlPlane)],
+    runbookBlock.command(
+      [...findLeader(facts), buildWaitForRolloutCommand(facts, controlPlane)],
       t`You should see the name of the leader, and ${replicas} of ${replicas} replicas ready. If there is no leader after that time, read the logs of all replicas.`,
     ),
   ]
 }
 
-function buildEtcdMemberTest(facts: RunbookFacts): readonly RunbookBlock[] {
-  const { etcd } = facts
-  if (!etcd || etcd.replicas < 3 || etcd.pods.length === 0) return []
-  const lastPod = etcd.pods.at(-1) ?? ''
+function buildEtcdMemberTest(facts: RunbookContext): readonly RunbookBlock[] {
+  const { deployedEtcd } = facts
+  if (!deployedEtcd || deployedEtcd.replicas < 3 || deployedEtcd.pods.length === 0) return []
+  const lastPod = deployedEtcd.pods.at(-1) ?? ''
   const anyReadyMember = null
   return [
-    write.text(
-      t`etcd survives the loss of ${Math.ceil(etcd.replicas / 2) - 1} of ${etcd.replicas} members. Without a quorum, it serves neither writes nor consistent reads.`,
+    runbookBlock.text(
+      t`etcd survives the loss of ${Math.ceil(deployedEtcd.replicas / 2) - 1} of ${deployedEtcd.replicas} members. Without a quorum, it serves neither writes nor consistent reads.`,
     ),
-    write.command(
+    runbookBlock.command(
       [
         kubectl(facts, 'delete', `pod/${lastPod}`),
-        waitForRollout(facts, etcd),
-        etcdctl(getDeployedEtcdAccess(facts, etcd), anyReadyMember, 'endpoint health', ['--cluster']),
+        buildWaitForRolloutCommand(facts, deployedEtcd),
+        etcdctl(getDeployedEtcdAccess(facts, deployedEtcd), anyReadyMember, 'endpoint health', ['--cluster']),
       ],
       t`The API keeps responding, the member comes back with its data, and every endpoint is healthy.`,
     ),
@@ -87,38 +92,38 @@ const podOwnerColumns =
  * one only if they have one in the virtual cluster (measured with kubectl 1.34.3; loft-sh/vcluster
  * pkg/util/translate/translate.go@v0.36.1, `GetOwnerReference`).
  */
-function buildDrainTest(facts: RunbookFacts): readonly RunbookBlock[] {
+function buildDrainTest(facts: RunbookContext): readonly RunbookBlock[] {
   if (facts.controlPlane.replicas < 2) return []
   const findNode = [
     ...findLeader(facts),
     assignShellVariable(
       'node',
-      kubectl(facts, 'get', interpolatedWord('pod/$leader'), ['--output', 'jsonpath={.spec.nodeName}']),
+      kubectl(facts, 'get', wordWithShellVariables('pod/$leader'), ['--output', 'jsonpath={.spec.nodeName}']),
     ),
   ]
   return [
-    write.text(
+    runbookBlock.text(
       t`Then drain a node. This evicts all pods on it, including those of other virtual clusters, so do it in a maintenance window.`,
     ),
-    write.command(
+    runbookBlock.command(
       [
         ...findNode,
-        command(
+        buildShellCommand(
           'kubectl get',
           'pods',
           ['--all-namespaces'],
-          ['--field-selector', interpolatedWord('spec.nodeName=$node')],
+          ['--field-selector', wordWithShellVariables('spec.nodeName=$node')],
           ['--output', podOwnerColumns],
         ),
       ],
       t`You should see the pods on the node of the leader. Those with the CONTROLLER <none> would not be recreated, so the drain evicts nothing while there are any: delete them first, or add --force to delete them with the drain.`,
     ),
-    write.command(
-      procedure(
-        trapExit(command('kubectl uncordon', interpolatedWord('$node'))),
-        command(
+    runbookBlock.command(
+      buildFailFastSubshell(
+        buildExitTrap(buildShellCommand('kubectl uncordon', wordWithShellVariables('$node'))),
+        buildShellCommand(
           'kubectl drain',
-          interpolatedWord('$node'),
+          wordWithShellVariables('$node'),
           ['--ignore-daemonsets'],
           ['--delete-emptydir-data'],
           ['--timeout', '5m'],
@@ -126,7 +131,7 @@ function buildDrainTest(facts: RunbookFacts): readonly RunbookBlock[] {
       ),
       t`The drain finishes, and the API keeps responding. "Cannot evict pod": a disruption budget allows no evictions. The node accepts pods again, even if the drain failed.`,
     ),
-    write.command(buildRolloutWaits(facts)),
+    runbookBlock.command(buildRolloutWaits(facts)),
   ]
 }
 

@@ -1,21 +1,27 @@
 import { t } from '../../../i18n/index.ts'
 import {
-  type Command,
-  command,
+  type PrintedCommand,
+  buildShellCommand,
   type CommandPart,
   concatShellWords,
   matchesProgramCall,
   type ProgramCall,
-  type Word,
+  type ShellWord,
 } from '../../text/shell/command.ts'
 import {
-  declareUserVariable,
-  guardWithCheck,
-  assertOrStop,
+  declarePlaceholderVariable,
+  prependShellCheck,
+  buildShellAssertion,
   pipeCommands,
   shellCode,
 } from '../../text/shell/compose.ts'
-import { type CommandTarget, kubectl, type RunbookCommandBlock, type RunbookBlock, write } from './write.ts'
+import {
+  type CommandTarget,
+  kubectl,
+  type RunbookCommandBlock,
+  type RunbookBlock,
+  runbookBlock,
+} from './write.ts'
 
 // Guards destructive commands against running in the wrong cluster. A guard is a shell command that stops the
 // block unless kubectl points to the host cluster.
@@ -26,30 +32,30 @@ import { type CommandTarget, kubectl, type RunbookCommandBlock, type RunbookBloc
 const wrongClusterMessage =
   'kubectl does not find this virtual cluster. Run "vcluster disconnect", or switch to its host.'
 
-const assertFound = (query: Command): Command =>
-  assertOrStop(pipeCommands(query, command('grep -q', '.')), wrongClusterMessage)
+const assertFound = (query: PrintedCommand): PrintedCommand =>
+  buildShellAssertion(pipeCommands(query, buildShellCommand('grep -q', '.')), wrongClusterMessage)
 
 /** Runs a block only if a query of the host cluster prints at least one object. */
-export const runOnlyIfFound = (query: Command, block: Command): Command =>
-  guardWithCheck(assertFound(query), block)
+export const runOnlyIfFound = (query: PrintedCommand, block: PrintedCommand): PrintedCommand =>
+  prependShellCheck(assertFound(query), block)
 
 /**
  * Lists the objects of the release. One is enough for the guard, because an earlier step may have deleted the
  * others. The volume claims outlive the release, and a failed installation may have got no further than
  * a Service or a ServiceAccount.
  */
-const findRelease = (target: CommandTarget): Command =>
+const findRelease = (target: CommandTarget): PrintedCommand =>
   kubectl(target, 'get', ...selectReleaseObjects(target.config.release.name))
 
-const selectReleaseObjects = (name: Word): readonly CommandPart[] => [
+const selectReleaseObjects = (name: ShellWord): readonly CommandPart[] => [
   'sts,deploy,pod,pvc,svc,sa',
   ['--output', 'name'],
   ['--selector', concatShellWords('app in (vcluster,vcluster-etcd),release=', name)],
 ]
 
 /** The guard by itself, for a release whose namespace and name are in shell variables. */
-export const assertReleaseExists = (namespace: Word, name: Word): Command =>
-  assertFound(command('kubectl get', ...selectReleaseObjects(name), ['--namespace', namespace]))
+export const assertReleaseExists = (namespace: ShellWord, name: ShellWord): PrintedCommand =>
+  assertFound(buildShellCommand('kubectl get', ...selectReleaseObjects(name), ['--namespace', namespace]))
 
 const disruptiveCommands = [
   ...['delete', 'drain', 'patch', 'rollout restart', 'scale', 'taint'].map((verb) => `kubectl ${verb}`),
@@ -76,19 +82,21 @@ export const addHostGuardsToBlocks = (
   blocks: readonly RunbookBlock[],
 ): readonly RunbookBlock[] =>
   blocks.map((block) =>
-    block.kind === 'command' && block.calls.some(needsGuard) && !block.text.includes(wrongClusterMessage)
+    block.kind === 'command' &&
+    block.programCalls.some(needsGuard) &&
+    !block.text.includes(wrongClusterMessage)
       ? { ...block, ...runOnlyIfFound(findRelease(target), block) }
       : block,
   )
 
-const showContext = command('kubectl config current-context')
+const showContext = buildShellCommand('kubectl config current-context')
 
 /**
  * Stops unless the current context is `$HOST_CONTEXT`. The default `CONTEXT` keeps an unset variable from
  * matching the empty output of a kubectl without a context.
  */
-const contextCheck = assertOrStop(
-  shellCode`test "$(${showContext})" = ${{ shell: '"${HOST_CONTEXT:-CONTEXT}"' }}`,
+const contextCheck = buildShellAssertion(
+  shellCode`test "$(${showContext})" = ${{ shellText: '"${HOST_CONTEXT:-CONTEXT}"' }}`,
   'the current context of kubectl is not the one in HOST_CONTEXT.',
 )
 
@@ -97,7 +105,7 @@ const contextCheck = assertOrStop(
  */
 const needsContext = (block: RunbookBlock): block is RunbookCommandBlock =>
   block.kind === 'command' &&
-  block.calls.some((call) => needsGuard(call) || matchesProgramCall(call, 'flux delete'))
+  block.programCalls.some((call) => needsGuard(call) || matchesProgramCall(call, 'flux delete'))
 
 /**
  * Asks for the context of the host cluster, and makes the blocks of an uninstall or a restore check it. The
@@ -112,12 +120,12 @@ export function requireHostContext(
   if (context !== undefined || firstIndex < 0) return blocks
   // The question goes before the first guarded block, and before the text that introduces it (its "lead").
   const previousBlock = blocks[firstIndex - 1]
-  const hasLead = previousBlock?.kind === 'text' && previousBlock.isLead === true
-  const question = write.command(
-    declareUserVariable('HOST_CONTEXT', 'CONTEXT'),
+  const hasLead = previousBlock?.kind === 'text' && previousBlock.introducesNextBlock === true
+  const question = runbookBlock.command(
+    declarePlaceholderVariable('HOST_CONTEXT', 'CONTEXT'),
     t`Replace CONTEXT with the kubectl context of the host cluster. Another host cluster may have a virtual cluster with the same name.`,
   )
   return blocks
-    .map((block) => (needsContext(block) ? { ...block, ...guardWithCheck(contextCheck, block) } : block))
+    .map((block) => (needsContext(block) ? { ...block, ...prependShellCheck(contextCheck, block) } : block))
     .toSpliced(hasLead ? firstIndex - 1 : firstIndex, 0, question)
 }

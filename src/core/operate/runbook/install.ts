@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
 import { getActiveFleet } from '../../cluster/assumptions/fleet.ts'
 import { getDnsLocation, getCorednsLabels } from '../../cluster/topology/workloads.ts'
-import { lacksHost } from '../../cluster/topology/missing-values.ts'
+import { isEnabledWithExampleHostname } from '../../cluster/topology/missing-values.ts'
 import { isGitOps, getInstallerOfDownload, tools } from '../../exchange/installers/tools.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { command, inputFile, redirectToFile, shellQuote } from '../../text/shell/command.ts'
+import { buildShellCommand, markAsReadFile, redirectToFile, shellQuote } from '../../text/shell/command.ts'
 import { resolveInstaller } from '../../cluster/assumptions/assume.ts'
 import { buildConnectCommand, buildWorkerTokenCommand } from '../../exchange/installers/shared/commands.ts'
 import {
@@ -15,17 +15,17 @@ import { buildDnsRecordSteps } from '../../exchange/installers/shared/dns-record
 import { redact } from '../../cluster/secrets/index.ts'
 import { isPrivateFile, privateFolder } from '../../exchange/installers/shared/private-files.ts'
 import { buildInstallStages } from '../../exchange/installers/shared/install-files.ts'
-import { procedure, shellCode, wrapRawShellText } from '../../text/shell/compose.ts'
+import { buildFailFastSubshell, shellCode, wrapRawShellText } from '../../text/shell/compose.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { toolNames } from '../../tool-names.ts'
+import { installerTraitsById } from '../../tool-names.ts'
 import {
   formatKubectlSelector,
   readObjectName,
-  isRunbookSettingEnabled,
-  getRuntimeNames,
-  type RunbookFacts,
+  isEffectiveSettingTrue,
+  getSecretAndLeaseNames,
+  type RunbookContext,
 } from './runbook-context.ts'
-import { kubectl, type RunbookBlock, type RunbookSection, type SectionWriter, write } from './write.ts'
+import { kubectl, type RunbookBlock, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
 
 // The runbook's sections on installing the virtual cluster, connecting to it, and joining private nodes.
 
@@ -33,16 +33,16 @@ const kubeconfigFile = 'kubeconfig.yaml'
 const ingressPath = splitDottedPath('controlPlane.ingress')
 
 const formatRouteRef = (route: JsonObject): string =>
-  `${read.scalar(route, ['kind']).toLowerCase()}/${readObjectName(route)}`
+  `${read.scalarAsString(route, ['kind']).toLowerCase()}/${readObjectName(route)}`
 
 /**
  * Returns checks for the rendered ways to reach the API server without port forwarding: a Service, an Ingress
  * or a TLSRoute.
  */
-function buildExposureChecks(facts: RunbookFacts): readonly RunbookBlock[] {
+function buildExposureChecks(facts: RunbookContext): readonly RunbookBlock[] {
   const { rendered, view } = facts
-  const service = rendered.first('service.yaml')
-  const type = service ? read.scalar(service, ['spec', 'type']) : ''
+  const service = rendered.firstOfTemplate('service.yaml')
+  const type = service ? read.scalarAsString(service, ['spec', 'type']) : ''
   const notesByServiceType: Readonly<Record<string, string>> = {
     LoadBalancer: t`EXTERNAL-IP is the address of the API server. <pending>: the load balancer could not be created.`,
     NodePort: t`The port after the colon is open on every node of the host cluster.`,
@@ -50,16 +50,21 @@ function buildExposureChecks(facts: RunbookFacts): readonly RunbookBlock[] {
   const routes = [...rendered.ofKind('Ingress'), ...rendered.ofKind('TLSRoute')]
   return [
     ...(service && notesByServiceType[type] !== undefined
-      ? [write.command(kubectl(facts, 'get', `service/${readObjectName(service)}`), notesByServiceType[type])]
+      ? [
+          runbookBlock.command(
+            kubectl(facts, 'get', `service/${readObjectName(service)}`),
+            notesByServiceType[type],
+          ),
+        ]
       : []),
     ...routes.map((route) =>
-      write.command(
+      runbookBlock.command(
         kubectl(facts, 'get', formatRouteRef(route)),
         t`The host name points to the control plane. TLS must pass through to it, because it verifies client certificates.`,
       ),
     ),
     // No TLS test if the Ingress still has the chart's example host, which cannot be reached.
-    ...(lacksHost(view.effective, ingressPath)
+    ...(isEnabledWithExampleHostname(view.effective, ingressPath)
       ? []
       : rendered.ofKind('Ingress').flatMap(buildPassthroughTest)),
   ]
@@ -70,17 +75,17 @@ function buildExposureChecks(facts: RunbookFacts): readonly RunbookBlock[] {
  * manage/accessing-vcluster.mdx.
  */
 function buildPassthroughTest(ingress: JsonObject): readonly RunbookBlock[] {
-  const host = read.scalar(ingress, ['spec', 'rules', '0', 'host'])
+  const host = read.scalarAsString(ingress, ['spec', 'rules', '0', 'host'])
   const name = shellQuote(host)
   // The options of openssl and their values are separate words.
-  const openssl = command('openssl s_client', {
-    shell: `-connect ${name}:443 -servername ${name} </dev/null`,
+  const openssl = buildShellCommand('openssl s_client', {
+    shellText: `-connect ${name}:443 -servername ${name} </dev/null`,
   })
   return [
-    write.text(
+    runbookBlock.text(
       t`ingress-nginx passes TLS through only with the flag --enable-ssl-passthrough, which is off by default. Other controllers have their own setting.`,
     ),
-    write.command(
+    runbookBlock.command(
       openssl,
       t`The subject should be that of the control plane. "Kubernetes Ingress Controller Fake Certificate" or "ingress.local": the flag is missing.`,
     ),
@@ -88,19 +93,19 @@ function buildPassthroughTest(ingress: JsonObject): readonly RunbookBlock[] {
 }
 
 /** Connects with the kubeconfig Secret and a forwarded port. */
-function connectWithKubectl(facts: RunbookFacts): readonly RunbookBlock[] {
-  const service = facts.rendered.first('service.yaml')
+function connectWithKubectl(facts: RunbookContext): readonly RunbookBlock[] {
+  const service = facts.rendered.firstOfTemplate('service.yaml')
   if (!service) return []
-  const ports = read.maps(service, ['spec', 'ports'])
-  const port = read.scalar(ports.find(({ name }) => name === 'https') ?? ports[0] ?? {}, ['port'])
-  const server = read.scalar(facts.view.effective, ['exportKubeConfig', 'server'])
-  const secret = `secret/${getRuntimeNames(facts).kubeConfig}`
+  const ports = read.objectList(service, ['spec', 'ports'])
+  const port = read.scalarAsString(ports.find(({ name }) => name === 'https') ?? ports[0] ?? {}, ['port'])
+  const server = read.scalarAsString(facts.view.effective, ['exportKubeConfig', 'server'])
+  const secret = `secret/${getSecretAndLeaseNames(facts).kubeConfigSecret}`
   const output = 'go-template={{.data.config | base64decode}}'
   return [
-    write.text(t`Or with kubectl alone:`),
-    write.command(
+    runbookBlock.text(t`Or with kubectl alone:`),
+    runbookBlock.command(
       [
-        procedure(
+        buildFailFastSubshell(
           shellCode`umask 077`,
           kubectl(facts, 'get', secret, ['--output', output], redirectToFile(kubeconfigFile)),
         ),
@@ -109,27 +114,27 @@ function connectWithKubectl(facts: RunbookFacts): readonly RunbookBlock[] {
     ),
     ...(server === ''
       ? [
-          write.command(
+          runbookBlock.command(
             kubectl(facts, 'port-forward', `service/${readObjectName(service)}`, `8443:${port}`),
             t`Leave this running and continue in a second terminal. The kubeconfig points to https://localhost:8443.`,
           ),
         ]
-      : [write.text(t`The kubeconfig points to ${server}.`)]),
-    write.command(
-      command('kubectl get', 'namespaces', ['--kubeconfig', inputFile(kubeconfigFile)]),
+      : [runbookBlock.text(t`The kubeconfig points to ${server}.`)]),
+    runbookBlock.command(
+      buildShellCommand('kubectl get', 'namespaces', ['--kubeconfig', markAsReadFile(kubeconfigFile)]),
       t`You should see the namespaces of the virtual cluster, not those of the host cluster.`,
     ),
   ]
 }
 
 /** CoreDNS runs in the virtual cluster, unless it is embedded in the control plane. */
-function buildCoreDnsCheck(facts: RunbookFacts): readonly RunbookBlock[] {
+function buildCoreDnsCheck(facts: RunbookContext): readonly RunbookBlock[] {
   const { minor, view } = facts
   if (getDnsLocation(view.effective) !== 'pods') return []
   const label = formatKubectlSelector(getCorednsLabels(minor))
   return [
-    write.command(
-      command('kubectl get', 'pods', ['--selector', label], ['--namespace', 'kube-system']),
+    runbookBlock.command(
+      buildShellCommand('kubectl get', 'pods', ['--selector', label], ['--namespace', 'kube-system']),
       t`While you are connected, CoreDNS should be Running. Pending: the pods cannot be scheduled on the host cluster.`,
     ),
   ]
@@ -141,7 +146,7 @@ export const writeDnsSection: SectionWriter = ({ view, config }) => {
   if (!step) return null
   // The second argument says what the command can change: it only reads.
   const blocks = step.commands.map((text) =>
-    write.command(wrapRawShellText(text, { changes: 'nothing' }), step.note),
+    runbookBlock.command(wrapRawShellText(text, { changeScope: 'nothing' }), step.note),
   )
   return { id: step.id, title: step.title, blocks }
 }
@@ -150,16 +155,16 @@ export const writeConnectSection: SectionWriter = (facts) => ({
   id: 'connect',
   title: t`Connect`,
   blocks: [
-    write.command(
+    runbookBlock.command(
       buildConnectCommand(facts.config),
       t`If the command keeps running, it is forwarding a port: leave it open, and continue in a second terminal.`,
     ),
-    write.command(
-      command('kubectl get', 'namespaces'),
+    runbookBlock.command(
+      buildShellCommand('kubectl get', 'namespaces'),
       t`You should see the namespaces of the virtual cluster. kubectl now uses the virtual cluster; vcluster disconnect switches back. All other commands in this runbook are for the host cluster.`,
     ),
     ...buildCoreDnsCheck(facts),
-    write.command(command('vcluster disconnect')),
+    runbookBlock.command(buildShellCommand('vcluster disconnect')),
     ...connectWithKubectl(facts),
     ...buildExposureChecks(facts),
   ],
@@ -172,28 +177,31 @@ export const buildLicenceBlocks = ({
   reason,
   note,
   commands,
-}: PlatformConnection): readonly RunbookBlock[] => [write.lead(`${reason}. ${note}`), write.command(commands)]
+}: PlatformConnection): readonly RunbookBlock[] => [
+  runbookBlock.introduction(`${reason}. ${note}`),
+  runbookBlock.command(commands),
+]
 
 /** The commands of the runbook read a single file, but the download may have the secrets in a second one. */
-export function warnOfSecretFiles({ config }: RunbookFacts): readonly RunbookBlock[] {
+export function warnOfSecretFiles({ config }: RunbookContext): readonly RunbookBlock[] {
   if (getInstallerOfDownload(config).valuesFiles) return []
-  if (redact(config.overrides, config.notSecret).omitted.length === 0) return []
+  if (redact(config.overrides, config.notSecret).redactedSecrets.length === 0) return []
   const text = tools[resolveInstaller(config).tool].operations.takesValuesFile
     ? t`If your secrets are in the folder ${privateFolder}, pass their file with a second --values. Without it, the virtual cluster runs without these settings.`
     : t`The values contain secrets. Never commit a file from the folder ${privateFolder}: Install, in the wizard, has the step that applies it.`
-  return [write.warning(text)]
+  return [runbookBlock.warning(text)]
 }
 
 /**
  * For a virtual cluster that is installed together with others, the section has no commands, because they
  * would install it a second time.
  */
-const writeFleetInstallSection = (facts: RunbookFacts): RunbookSection => ({
+const writeFleetInstallSection = (facts: RunbookContext): RunbookSection => ({
   id: 'install',
   title: t`Install`,
   blocks: [
     ...warnOfSecretFiles(facts),
-    write.text(
+    runbookBlock.text(
       t`This virtual cluster is installed together with the others, from the folder vclusters. Follow Install in the wizard, and run the commands below from the root of your repository.`,
     ),
   ],
@@ -204,7 +212,7 @@ function describeSavingFiles(files: readonly string[], installer: Parameters<typ
   if (names === 'values.yaml')
     return t`Save this configuration as values.yaml in the current directory. Other versions of the chart may not support all of its keys.`
   if (isGitOps(installer) && !files.some(isPrivateFile))
-    return t`Save ${names} in the current directory. After these commands, commit it to the repository that ${toolNames[installer.tool].title} watches.`
+    return t`Save ${names} in the current directory. After these commands, commit it to the repository that ${installerTraitsById[installer.tool].title} watches.`
   return t`Save ${names} in the current directory.`
 }
 
@@ -217,17 +225,21 @@ export const writeInstallSection: SectionWriter = (facts) => {
   const target = tools[installer.tool]
   // Standalone and the Docker driver have a runbook of their own.
   if ('deploymentMode' in target.install) return null
-  const files = installer.fileName ? [installer.fileName] : target.install.usualFiles(installer)
+  const files = installer.fileName ? [installer.fileName] : target.install.listDefaultFileNames(installer)
   const { release } = config
-  const platform = buildPlatformConnection(target, { values: view.effective, minor: facts.minor, release })
+  const platform = buildPlatformConnection(target, {
+    values: view.effective,
+    chartMinor: facts.minor,
+    release,
+  })
   // The Secret with the licence needs the namespace first, unless the preparation has already created it.
   const hasNamespace = platform?.secret?.namespace === release.namespace
-  const isPrepared = view.checks.some(({ id }) => id === `namespace/${release.namespace}`)
+  const isPrepared = view.manualHostChecks.some(({ id }) => id === `namespace/${release.namespace}`)
   const namespaceCommands =
-    hasNamespace && !isPrepared ? [command('kubectl create namespace', release.namespace)] : []
+    hasNamespace && !isPrepared ? [buildShellCommand('kubectl create namespace', release.namespace)] : []
   const stages = buildInstallStages(
     target.install,
-    { config, hasNamespace, chart: catalog, files, manifests: view.manifests },
+    { config, isNamespaceCreated: hasNamespace, chart: catalog, files, manifests: view.manifests },
     isGitOps(installer),
   )
   return {
@@ -235,14 +247,19 @@ export const writeInstallSection: SectionWriter = (facts) => {
     title: t`Install`,
     blocks: [
       ...warnOfSecretFiles(facts),
-      write.text(describeSavingFiles(files, installer)),
-      ...namespaceCommands.map((create) => write.command(create)),
+      runbookBlock.text(describeSavingFiles(files, installer)),
+      ...namespaceCommands.map((create) => runbookBlock.command(create)),
       ...(platform ? buildLicenceBlocks(platform) : []),
       ...stages.map(({ commands, note }) =>
-        write.command(wrapRawShellText(commands, { changes: 'cluster' }), note),
+        runbookBlock.command(wrapRawShellText(commands, { changeScope: 'cluster' }), note),
       ),
-      ...(target.install.connects
-        ? [write.command(command('vcluster disconnect'), t`kubectl uses the host cluster again.`)]
+      ...(target.install.connectsAfterInstall
+        ? [
+            runbookBlock.command(
+              buildShellCommand('vcluster disconnect'),
+              t`kubectl uses the host cluster again.`,
+            ),
+          ]
         : []),
     ],
   }
@@ -253,21 +270,21 @@ export const writeInstallSection: SectionWriter = (facts) => {
  * `vcluster token` and private nodes exist since 0.26.
  */
 export const writeJoinNodesSection: SectionWriter = (facts) =>
-  isRunbookSettingEnabled(facts, ['privateNodes', 'enabled'])
+  isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])
     ? {
         id: 'join-nodes',
         title: t`Join nodes`,
         blocks: [
-          write.text(
+          runbookBlock.text(
             t`Connect as above, then create a token. Keep it secret: anyone who has it can add a node.`,
           ),
-          write.command(
+          runbookBlock.command(
             buildWorkerTokenCommand(),
             t`You should see a join command for the node. The node must be able to reach the API server at the address in it, so a cluster-internal address does not work.`,
           ),
-          write.text(t`Run that command as root on each node.`),
-          write.command(
-            command('kubectl get', 'nodes', ['--output', 'wide']),
+          runbookBlock.text(t`Run that command as root on each node.`),
+          runbookBlock.command(
+            buildShellCommand('kubectl get', 'nodes', ['--output', 'wide']),
             t`While you are connected, every node should be Ready within minutes. If not, read the log of the kubelet on the node.`,
           ),
         ],

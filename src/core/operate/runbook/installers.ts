@@ -1,20 +1,20 @@
 import { t } from '../../../i18n/index.ts'
-import type { Installer } from '../../config.ts'
+import type { InstallerDetails } from '../../config.ts'
 import { getInstallerOperations, tools } from '../../exchange/installers/tools.ts'
 import { buildConnectCommand } from '../../exchange/installers/shared/commands.ts'
 import { isUndoneByGitOps } from '../../exchange/installers/shared/operations.ts'
 import { addChartLocation } from '../../exchange/installers/shared/own-registry.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { type Command, innerCommand, type Word } from '../../text/shell/command.ts'
+import { type PrintedCommand, commandAfterDoubleDash, type ShellWord } from '../../text/shell/command.ts'
 import { buildVersionCheckBlocks, type ExpectedVersions } from './deployed-version.ts'
-import type { NamedWorkload, RunbookFacts } from './runbook-context.ts'
-import { waitForRollout } from './stores/procedure.ts'
+import type { NamedWorkload, RunbookContext } from './runbook-context.ts'
+import { buildWaitForRolloutCommand } from './stores/procedure.ts'
 import {
   kubectl,
   type RunbookBlock,
-  convertToolCommandsToBlock,
+  buildInstallerCommandBlock,
   convertToolStepsToBlocks,
-  write,
+  runbookBlock,
 } from './write.ts'
 
 // Writes the instructions that apply a change to a running virtual cluster with its installer (Helm, Flux,
@@ -25,7 +25,7 @@ export interface AppliedChange extends ExpectedVersions {
   /** An earlier step has paused Flux or Argo CD. */
   readonly isPaused: boolean
   /** The values file; by default, `values.yaml`. */
-  readonly file?: Word | undefined
+  readonly file?: ShellWord | undefined
   /** Further values files, which override `file`. */
   readonly laterFiles?: readonly string[] | undefined
   /**
@@ -38,12 +38,14 @@ export interface AppliedChange extends ExpectedVersions {
 }
 
 /** Lists deployed etcd, if any, and then the control plane, because they become ready in that order. */
-export const listWorkloadsInStartOrder = ({ etcd, controlPlane }: RunbookFacts): readonly NamedWorkload[] =>
-  etcd ? [etcd, controlPlane] : [controlPlane]
+export const listWorkloadsInStartOrder = ({
+  deployedEtcd,
+  controlPlane,
+}: RunbookContext): readonly NamedWorkload[] => (deployedEtcd ? [deployedEtcd, controlPlane] : [controlPlane])
 
 /** Returns commands that wait until all pods are ready. */
-export const buildRolloutWaits = (facts: RunbookFacts): readonly Command[] =>
-  listWorkloadsInStartOrder(facts).map((workload) => waitForRollout(facts, workload))
+export const buildRolloutWaits = (facts: RunbookContext): readonly PrintedCommand[] =>
+  listWorkloadsInStartOrder(facts).map((workload) => buildWaitForRolloutCommand(facts, workload))
 
 export const getUpgradeTitle = (change: Pick<AppliedChange, 'installer' | 'isPaused'>): string =>
   getInstallerOperations(change.installer).upgradeTitle?.(change.isPaused) ?? t`Upgrade`
@@ -65,13 +67,13 @@ export function buildInstallerApplyBlocks({
     release: after.config.release,
     chart: { ...chart, chartVersion: version ?? chart.chartVersion },
     file: file ?? 'values.yaml',
-    laterFiles,
+    overridingValuesFiles: laterFiles,
     isPaused,
   })
   return [
     ...steps.flatMap(({ note = operations.upgradeNote?.(), ...step }) => [
-      write.lead(step.text),
-      ...(step.commands.length > 0 ? [convertToolCommandsToBlock({ ...step, ...(note && { note }) })] : []),
+      runbookBlock.introduction(step.text),
+      ...(step.commands.length > 0 ? [buildInstallerCommandBlock({ ...step, ...(note && { note }) })] : []),
     ]),
     ...convertToolStepsToBlocks(operations.prune?.(installer, obsolete) ?? []),
   ]
@@ -88,7 +90,10 @@ export function buildApplyChangeBlocks(change: AppliedChange): readonly RunbookB
     release: after.config.release,
   })
   const listPods = kubectl(after, 'get', 'pods', ['--selector', after.controlPlane.selector])
-  const listNamespaces = buildConnectCommand(after.config, innerCommand('kubectl', 'get', 'namespaces'))
+  const listNamespaces = buildConnectCommand(
+    after.config,
+    commandAfterDoubleDash('kubectl', 'get', 'namespaces'),
+  )
   return [
     ...buildInstallerApplyBlocks(change),
     ...buildVersionCheckBlocks(
@@ -117,15 +122,15 @@ const isUndoneBlock = (block: RunbookBlock): boolean => block.kind === 'command'
  */
 export function addGitOpsPause(
   blocks: readonly RunbookBlock[],
-  installer: Installer,
+  installer: InstallerDetails,
   applyBlocks?: readonly RunbookBlock[],
 ): readonly RunbookBlock[] {
-  const { gitOps } = tools[installer.tool].operations
+  const { pauseAndResume } = tools[installer.tool].operations
   const firstIndex = blocks.findIndex(isUndoneBlock)
-  if (firstIndex < 0 || !gitOps) return [...blocks, ...(applyBlocks ?? [])]
+  if (firstIndex < 0 || !pauseAndResume) return [...blocks, ...(applyBlocks ?? [])]
   const endIndex = applyBlocks ? blocks.length : blocks.findLastIndex(isUndoneBlock) + 1
   // The blocks from `firstIndex` up to `endIndex` run while the tool is paused.
-  const [pause, resume] = [gitOps.pause(installer), gitOps.resume(installer)]
+  const [pause, resume] = [pauseAndResume.pause(installer), pauseAndResume.resume(installer)]
   return [
     ...blocks.slice(0, firstIndex),
     ...convertToolStepsToBlocks([{ ...pause, text: `${pause.text}:` }]),

@@ -1,5 +1,5 @@
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
-import { get, read } from '../../text/values/tree.ts'
+import { getAtPath, read } from '../../text/values/tree.ts'
 import type { RunbookInput } from './runbook-context.ts'
 
 /** Names that the commands of a runbook may use. */
@@ -24,14 +24,16 @@ function leaves(value: Json): readonly string[] {
 /** Pods and claims that Kubernetes creates for a StatefulSet (Kubernetes documentation, "StatefulSets"). */
 function made(object: JsonObject): readonly string[] {
   if (object['kind'] !== 'StatefulSet') return []
-  const count = Number(read.scalar(object, ['spec', 'replicas']))
+  const count = Number(read.scalarAsString(object, ['spec', 'replicas']))
   const pods = Array.from(
     { length: count },
-    (_, index) => `${read.scalar(object, ['metadata', 'name'])}-${index}`,
+    (_, index) => `${read.scalarAsString(object, ['metadata', 'name'])}-${index}`,
   )
   const claims = read
-    .maps(object, ['spec', 'volumeClaimTemplates'])
-    .flatMap((template) => pods.map((pod) => `pvc/${read.scalar(template, ['metadata', 'name'])}-${pod}`))
+    .objectList(object, ['spec', 'volumeClaimTemplates'])
+    .flatMap((template) =>
+      pods.map((pod) => `pvc/${read.scalarAsString(template, ['metadata', 'name'])}-${pod}`),
+    )
   return [...pods.map((pod) => `pod/${pod}`), ...claims]
 }
 
@@ -43,29 +45,29 @@ const atRunTime = (release: string): readonly string[] => [
 ]
 
 const labelsIn = (labels: JsonObject): readonly string[] =>
-  Object.keys(labels).map((key) => `${key}=${read.scalar(labels, [key])}`)
+  Object.keys(labels).map((key) => `${key}=${read.scalarAsString(labels, [key])}`)
 
 /** Collects all names from the manifests. */
 export function knownNames({ view, config }: RunbookInput): KnownNames {
   const objects = view.manifests.flatMap(({ object }) => (object ? [object] : []))
   const refs = objects.flatMap((object) => {
-    const kind = read.scalar(object, ['kind']).toLowerCase().replace('poddisruptionbudget', 'pdb')
-    return [`${kind}/${read.scalar(object, ['metadata', 'name'])}`, ...made(object)]
+    const kind = read.scalarAsString(object, ['kind']).toLowerCase().replace('poddisruptionbudget', 'pdb')
+    return [`${kind}/${read.scalarAsString(object, ['metadata', 'name'])}`, ...made(object)]
   })
-  const pods = objects.map((object) => read.map(object, ['spec', 'template']))
-  const containers = pods.flatMap((pod) => read.maps(pod, ['spec', 'containers']))
+  const pods = objects.map((object) => read.object(object, ['spec', 'template']))
+  const containers = pods.flatMap((pod) => read.objectList(pod, ['spec', 'containers']))
   return {
     refs: new Set([...refs, ...atRunTime(config.release.name)]),
-    containers: new Set(containers.map((container) => read.scalar(container, ['name']))),
+    containers: new Set(containers.map((container) => read.scalarAsString(container, ['name']))),
     folders: containers.flatMap((container) =>
-      read.maps(container, ['volumeMounts']).map((mount) => read.scalar(mount, ['mountPath'])),
+      read.objectList(container, ['volumeMounts']).map((mount) => read.scalarAsString(mount, ['mountPath'])),
     ),
     labels: new Set(
       pods.flatMap((pod) => [
-        ...labelsIn(read.map(pod, ['metadata', 'labels'])),
-        ...labelsIn(read.map(pod, ['spec', 'nodeSelector'])),
+        ...labelsIn(read.object(pod, ['metadata', 'labels'])),
+        ...labelsIn(read.object(pod, ['spec', 'nodeSelector'])),
       ]),
     ),
-    texts: new Set(objects.flatMap((object) => leaves(get(object, []) ?? null))),
+    texts: new Set(objects.flatMap((object) => leaves(getAtPath(object, []) ?? null))),
   }
 }

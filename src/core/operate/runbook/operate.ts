@@ -6,12 +6,12 @@ import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
 import { storeDisplayNames } from '../../cluster/topology/stores.ts'
 import { buildFailureTable, modelInstallation, summariseResilience } from '../../cluster/failures/index.ts'
 import type { Json, Path } from '../../text/json.ts'
-import { command, type Command, interpolatedWord } from '../../text/shell/command.ts'
-import { declareUserVariable } from '../../text/shell/compose.ts'
-import { formatPath, get } from '../../text/values/tree.ts'
+import { buildShellCommand, type PrintedCommand, wordWithShellVariables } from '../../text/shell/command.ts'
+import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
+import { formatPath, getAtPath } from '../../text/values/tree.ts'
 import { buildDeleteLeaderCommands } from './fail-over.ts'
-import { type RunbookFacts, isRunbookSettingEnabled } from './runbook-context.ts'
-import { type RunbookBlock, kubectl, type SectionWriter, write } from './write.ts'
+import { type RunbookContext, isEffectiveSettingTrue } from './runbook-context.ts'
+import { type RunbookBlock, kubectl, type SectionWriter, runbookBlock } from './write.ts'
 
 // Three sections of the runbook: the settings that are hard to change later, the certificates, and what
 // happens when something fails. `minor` is the second number of the chart version: 33 means vCluster 0.33.
@@ -23,16 +23,16 @@ function formatValue(value: Json | undefined): string {
   return typeof value === 'object' ? JSON.stringify(value) : String(value)
 }
 
-const buildSettingRow = ({ view }: RunbookFacts, path: Path, explanation: string): Row => [
+const buildSettingRow = ({ view }: RunbookContext, path: Path, explanation: string): Row => [
   formatPath(path),
-  formatValue(get(view.effective, path)),
+  formatValue(getAtPath(view.effective, path)),
   explanation,
 ]
 
 const summariseEffects = (...effects: readonly EffectName[]): string => effects.map(summariseEffect).join(' ')
 
 /** Lists the settings that become immutable fields of a StatefulSet. */
-function listStatefulSetRows(facts: RunbookFacts, section: Path): readonly Row[] {
+function listStatefulSetRows(facts: RunbookContext, section: Path): readonly Row[] {
   const claim = [...section, 'persistence', 'volumeClaim']
   return [
     buildSettingRow(
@@ -54,8 +54,8 @@ function listStatefulSetRows(facts: RunbookFacts, section: Path): readonly Row[]
  * Lists the settings that are fixed at installation, and the effects of a later change, in the same words as
  * when changes are checked.
  */
-function listImmutableRows(facts: RunbookFacts): readonly Row[] {
-  const { config, topology, distro, controlPlane, etcd, minor } = facts
+function listImmutableRows(facts: RunbookContext): readonly Row[] {
+  const { config, topology, distro, controlPlane, deployedEtcd, minor } = facts
   const etcdSection = ['controlPlane', 'backingStore', 'etcd', 'deploy', 'statefulSet']
   const { name, namespace } = config.release
   const rejectsStoreChange = minor < 33
@@ -70,7 +70,7 @@ function listImmutableRows(facts: RunbookFacts): readonly Row[] {
     ...(controlPlane.kind === 'StatefulSet'
       ? listStatefulSetRows(facts, ['controlPlane', 'statefulSet'])
       : []),
-    ...(etcd
+    ...(deployedEtcd
       ? [
           buildSettingRow(
             facts,
@@ -80,7 +80,7 @@ function listImmutableRows(facts: RunbookFacts): readonly Row[] {
           ...listStatefulSetRows(facts, etcdSection),
         ]
       : []),
-    ...(minor >= 30 && isRunbookSettingEnabled(facts, ['privateNodes', 'enabled'])
+    ...(minor >= 30 && isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])
       ? [buildSettingRow(facts, ['privateNodes', 'vpn', 'enabled'], summariseEffects('vpn-fixed'))]
       : []),
     ...(minor >= 26
@@ -100,11 +100,11 @@ export const writeImmutableSettingsSection: SectionWriter = (facts) => ({
   id: 'stays',
   title: t`Settings that are hard to change later`,
   blocks: [
-    write.text(
+    runbookBlock.text(
       t`Decide on these settings before you store data. Most later changes require a new virtual cluster and a migration.`,
     ),
-    write.table([t`Setting`, t`Now`, t`Details`], listImmutableRows(facts)),
-    write.text(
+    runbookBlock.table([t`Setting`, t`Now`, t`Details`], listImmutableRows(facts)),
+    runbookBlock.text(
       facts.topology.store === 'deployed-etcd' && facts.minor >= 24
         ? t`The data can be migrated only to embedded etcd, with migrateFromDeployedEtcd.`
         : t`vCluster cannot migrate the data to another store.`,
@@ -112,8 +112,8 @@ export const writeImmutableSettingsSection: SectionWriter = (facts) => ({
   ],
 })
 
-const buildCertsCommand = ({ config }: RunbookFacts, verb: string): Command =>
-  command(`vcluster certs ${verb}`, config.release.name, ['--namespace', config.release.namespace])
+const buildCertsCommand = ({ config }: RunbookContext, verb: string): PrintedCommand =>
+  buildShellCommand(`vcluster certs ${verb}`, config.release.name, ['--namespace', config.release.namespace])
 
 /**
  * The first patch releases of older minor versions that renew certificates while they run; all of 0.34 and
@@ -121,19 +121,19 @@ const buildCertsCommand = ({ config }: RunbookFacts, verb: string): Command =>
  */
 const firstRenewingPatch: Readonly<Record<number, number>> = { 31: 3, 32: 2, 33: 2 }
 
-function isRenewedWhileRunning({ minor, catalog }: RunbookFacts): boolean {
+function isRenewedWhileRunning({ minor, catalog }: RunbookContext): boolean {
   if (minor >= 34) return true
   // `0.33.2-rc.1` has the patch number 2.
   const patch = Number(catalog.chartVersion.split('.')[2]?.split('-')[0])
   return patch >= (firstRenewingPatch[minor] ?? Infinity)
 }
 
-const isRenewedAtStart = ({ catalog }: RunbookFacts): boolean =>
+const isRenewedAtStart = ({ catalog }: RunbookContext): boolean =>
   !hasDefect(catalog.chartVersion, 'certificates-not-renewed')
 
-const lastsTenYears = ({ minor, distro }: RunbookFacts): boolean => minor < 26 && distro === 'k8s'
+const lastsTenYears = ({ minor, distro }: RunbookContext): boolean => minor < 26 && distro === 'k8s'
 
-function describeValidity(facts: RunbookFacts): string {
+function describeValidity(facts: RunbookContext): string {
   if (lastsTenYears(facts)) return t`The certificates that this version creates are valid for ten years.`
   if (isRenewedWhileRunning(facts))
     return t`The certificates of the control plane are valid for one year. It renews them automatically while it runs.`
@@ -143,24 +143,24 @@ function describeValidity(facts: RunbookFacts): string {
 }
 
 /** The effects of a rotation were measured with 0.36.1. */
-function explainRenewal(facts: RunbookFacts): RunbookBlock {
-  const { etcd, data, minor, controlPlane } = facts
-  const storage = data ?? (etcd && findVolumeStorage(etcd, 'data'))
+function explainRenewal(facts: RunbookContext): RunbookBlock {
+  const { deployedEtcd, dataVolume, minor, controlPlane } = facts
+  const storage = dataVolume ?? (deployedEtcd && findVolumeStorage(deployedEtcd, 'data'))
   if (storage?.kind === 'emptyDir')
-    return write.warning(
+    return runbookBlock.warning(
       t`The data is in an emptyDir: a restart or a rotation of the certificates deletes all workloads and their volume claims.`,
     )
   if (minor >= 27)
-    return write.command(
+    return runbookBlock.command(
       buildCertsCommand(facts, 'rotate'),
       t`All pods of the control plane and its etcd restart together, so the API is briefly unavailable. Existing kubeconfigs work until their own certificate expires.`,
     )
   return isRenewedAtStart(facts)
-    ? write.command(
-        kubectl(facts, 'rollout restart', controlPlane.ref),
+    ? runbookBlock.command(
+        kubectl(facts, 'rollout restart', controlPlane.kindAndName),
         t`Certificates close to expiry are renewed when the control plane starts.`,
       )
-    : write.warning(t`Upgrade first: rotating certificates needs vCluster 0.27 or later.`)
+    : runbookBlock.warning(t`Upgrade first: rotating certificates needs vCluster 0.27 or later.`)
 }
 
 /**
@@ -171,10 +171,10 @@ export const writeCertificatesSection: SectionWriter = (facts) => ({
   id: 'certificates',
   title: t`Certificates`,
   blocks: [
-    write.text(describeValidity(facts)),
+    runbookBlock.text(describeValidity(facts)),
     ...(facts.minor >= 27
       ? [
-          write.command(
+          runbookBlock.command(
             buildCertsCommand(facts, 'check'),
             t`You should see each certificate with its expiry date.`,
           ),
@@ -188,19 +188,19 @@ const outOfServiceTaint = 'node.kubernetes.io/out-of-service=nodeshutdown:NoExec
 
 /** A StatefulSet does not replace a pod that may still run, so someone must confirm that its node is down. */
 const explainDeadNode = (): readonly RunbookBlock[] => [
-  write.text(
+  runbookBlock.text(
     t`When a node fails, pods with their own volume stay "Terminating" until the node is back or you take it out of service. Do that only if its machine is powered off: a pod that still writes would damage its data.`,
   ),
-  write.command(
+  runbookBlock.command(
     [
-      declareUserVariable('NODE', 'name-of-the-dead-node'),
-      command('kubectl get', 'nodes'),
-      command('kubectl taint', 'node', interpolatedWord('$NODE'), outOfServiceTaint),
+      declarePlaceholderVariable('NODE', 'name-of-the-dead-node'),
+      buildShellCommand('kubectl get', 'nodes'),
+      buildShellCommand('kubectl taint', 'node', wordWithShellVariables('$NODE'), outOfServiceTaint),
     ],
     t`The node is NotReady. Its pods are deleted within 20 seconds and start elsewhere, if a node matches their volume.`,
   ),
-  write.command(
-    command('kubectl taint', 'node', interpolatedWord('$NODE'), `${outOfServiceTaint}-`),
+  runbookBlock.command(
+    buildShellCommand('kubectl taint', 'node', wordWithShellVariables('$NODE'), `${outOfServiceTaint}-`),
     t`Run this once the node is back: until then, it accepts no pods.`,
   ),
 ]
@@ -209,17 +209,17 @@ const explainDeadNode = (): readonly RunbookBlock[] => [
  * The leader's etcd client has no keepalive, so it waits for a dead member until TCP gives up. Measured with
  * 0.36.1, in 2 of 5 runs.
  */
-function explainHangingLeader(facts: RunbookFacts): readonly RunbookBlock[] {
-  const { etcd, controlPlane } = facts
-  if (!etcd || etcd.replicas < 3) return []
+function explainHangingLeader(facts: RunbookContext): readonly RunbookBlock[] {
+  const { deployedEtcd, controlPlane } = facts
+  if (!deployedEtcd || deployedEtcd.replicas < 3) return []
   return [
-    write.lead(
+    runbookBlock.introduction(
       t`The leader can hang on an etcd member of a dead node for about 16 minutes, and stay Ready. If the API responds but new pods do not reach the host cluster after 2 minutes, restart the leader:`,
     ),
-    write.command(
+    runbookBlock.command(
       controlPlane.replicas > 1
         ? buildDeleteLeaderCommands(facts)
-        : kubectl(facts, 'rollout restart', controlPlane.ref),
+        : kubectl(facts, 'rollout restart', controlPlane.kindAndName),
     ),
   ]
 }
@@ -234,10 +234,10 @@ export const writeFailuresSection: SectionWriter = (facts) => {
     id: 'failures',
     title: t`When something fails`,
     blocks: [
-      write.text(
+      runbookBlock.text(
         t`${summariseResilience(installation)}. Times were measured with Kubernetes 1.36 and its default settings.`,
       ),
-      write.table(
+      runbookBlock.table(
         [t`What fails`, ...titles],
         rows.map((row) => [row.title, ...row.answers.map(({ cell }) => cell)]),
       ),

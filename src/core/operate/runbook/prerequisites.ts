@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { readPlacementRules, listTopologyKeys } from '../../cluster/topology/placement.ts'
 import type { Platform } from '../../config.ts'
-import { command, type Command, type Option } from '../../text/shell/command.ts'
+import { buildShellCommand, type PrintedCommand, type ShellOption } from '../../text/shell/command.ts'
 import { wrapRawShellText } from '../../text/shell/compose.ts'
 import { groupItems } from '../../text/values/group-by.ts'
 import { read } from '../../text/values/tree.ts'
@@ -9,9 +9,9 @@ import {
   formatKubectlSelector,
   type NamedWorkload,
   listNamedWorkloads,
-  type RunbookFacts,
+  type RunbookContext,
 } from './runbook-context.ts'
-import { type RunbookBlock, buildHostCheckBlocks, type SectionWriter, write } from './write.ts'
+import { type RunbookBlock, buildHostCheckBlocks, type SectionWriter, runbookBlock } from './write.ts'
 
 // The runbook's section "Before you start": the checks of tools, permissions, storage and nodes that come
 // before the installation.
@@ -26,52 +26,54 @@ const platformsWithMovableDisks: readonly (Platform | null)[] = ['aks', 'eks', '
  * Local disks stay on their node. Measured with Kubernetes 1.36.2: the volume of the member waits for the old
  * node.
  */
-function warnOfLocalDisks(facts: RunbookFacts): readonly RunbookBlock[] {
+function warnOfLocalDisks(facts: RunbookContext): readonly RunbookBlock[] {
   const hasReplicasOnDefaultClass = listNamedWorkloads(facts).some(
     ({ claimTemplates, replicas }) =>
       replicas > 1 &&
-      claimTemplates.some((template) => read.scalar(template, ['spec', 'storageClassName']) === ''),
+      claimTemplates.some((template) => read.scalarAsString(template, ['spec', 'storageClassName']) === ''),
   )
   if (!hasReplicasOnDefaultClass || platformsWithMovableDisks.includes(facts.config.cluster.platform))
     return []
   return [
-    write.warning(
+    runbookBlock.warning(
       t`If the default class uses local disks, such as rancher.io/local-path, replacing a node costs an etcd member, and the next drain hangs. Choose another class if your node upgrades replace nodes.`,
     ),
   ]
 }
 
-function buildListNodesCommand(workload: NamedWorkload): Command {
+function buildListNodesCommand(workload: NamedWorkload): PrintedCommand {
   const labelColumns = listDistinctNames([
     ...listTopologyKeys(workload),
     'kubernetes.io/hostname',
     'topology.kubernetes.io/zone',
   ])
-  const selector = formatKubectlSelector(read.map(workload.pod, ['nodeSelector']))
-  const options: readonly Option[] = selector === '' ? [] : [['--selector', selector]]
-  return command('kubectl get', 'nodes', ['--label-columns', labelColumns.join(',')], ...options)
+  const selector = formatKubectlSelector(read.object(workload.podSpec, ['nodeSelector']))
+  const options: readonly ShellOption[] = selector === '' ? [] : [['--selector', selector]]
+  return buildShellCommand('kubectl get', 'nodes', ['--label-columns', labelColumns.join(',')], ...options)
 }
 
 /** Checks for a required rule that keeps the replicas on different nodes. */
 const needsNodePerReplica = (workload: NamedWorkload): boolean =>
-  readPlacementRules(workload).some(({ kind, by, isStrict }) => kind === 'apart' && by === 'node' && isStrict)
+  readPlacementRules(workload).some(
+    ({ kind, domainKind, isRequired }) => kind === 'apart' && domainKind === 'node' && isRequired,
+  )
 
 const describeNodeNeeds = (workload: NamedWorkload): string =>
   needsNodePerReplica(workload)
-    ? t`at least ${workload.replicas} for ${workload.ref}, plus one to drain nodes without downtime`
-    : t`one with enough capacity for ${workload.ref}`
+    ? t`at least ${workload.replicas} for ${workload.kindAndName}, plus one to drain nodes without downtime`
+    : t`one with enough capacity for ${workload.kindAndName}`
 
 /** Returns the number of zones without which some replicas stay Pending. */
 const countNeededZones = (workload: NamedWorkload): number =>
   Math.max(
-    ...readPlacementRules(workload).map(({ by, isStrict, minDomains }) =>
-      by === 'zone' && isStrict ? minDomains : 1,
+    ...readPlacementRules(workload).map(({ domainKind, isRequired, minDomains }) =>
+      domainKind === 'zone' && isRequired ? minDomains : 1,
     ),
     1,
   )
 
 /** Workloads with the same node requirements share a command. */
-function buildNodeChecks(facts: RunbookFacts): readonly RunbookBlock[] {
+function buildNodeChecks(facts: RunbookContext): readonly RunbookBlock[] {
   const workloads = listNamedWorkloads(facts)
   return [...groupItems(workloads, (workload) => buildListNodesCommand(workload).text).values()].map(
     (group) => {
@@ -79,7 +81,7 @@ function buildNodeChecks(facts: RunbookFacts): readonly RunbookBlock[] {
       const zones = Math.max(...group.map(countNeededZones))
       // All workloads of a group have the same command, so the first one stands for them.
       const [firstWorkload] = group
-      return write.command(
+      return runbookBlock.command(
         firstWorkload ? [buildListNodesCommand(firstWorkload)] : [],
         zones > 1
           ? t`You should see Ready nodes in at least ${zones} zones: ${needs}. Each of them has a value for the labels that spread the pods.`
@@ -89,18 +91,18 @@ function buildNodeChecks(facts: RunbookFacts): readonly RunbookBlock[] {
   )
 }
 
-const buildCanCreateCommand = (resource: string, ...options: readonly Option[]): Command =>
-  command('kubectl auth can-i', 'create', resource, ...options)
+const buildCanCreateCommand = (resource: string, ...options: readonly ShellOption[]): PrintedCommand =>
+  buildShellCommand('kubectl auth can-i', 'create', resource, ...options)
 
 /** Checks permissions for the rendered objects. Those for cluster roles are the ones most often missing. */
-function buildPermissionChecks({ rendered, config }: RunbookFacts): readonly RunbookBlock[] {
+function buildPermissionChecks({ rendered, config }: RunbookContext): readonly RunbookBlock[] {
   const kinds = [
     ['ClusterRole', 'clusterroles.rbac.authorization.k8s.io'],
     ['ClusterRoleBinding', 'clusterrolebindings.rbac.authorization.k8s.io'],
   ] as const
   const renderedKinds = kinds.filter(([kind]) => rendered.ofKind(kind).length > 0)
   return [
-    write.command(
+    runbookBlock.command(
       [
         buildCanCreateCommand('roles.rbac.authorization.k8s.io', ['--namespace', config.release.namespace]),
         ...renderedKinds.map(([, resource]) => buildCanCreateCommand(resource)),
@@ -111,13 +113,13 @@ function buildPermissionChecks({ rendered, config }: RunbookFacts): readonly Run
 }
 
 /** Lists the errors that the configuration still has. */
-function warnOfErrors({ view }: RunbookFacts): readonly RunbookBlock[] {
+function warnOfErrors({ view }: RunbookContext): readonly RunbookBlock[] {
   const errors = view.findings.filter(({ severity }) => severity === 'error')
   return errors.length === 0
     ? []
     : [
-        write.warning(t`The configuration still has errors. Fix these first:`),
-        ...write.list(errors.map(({ title, message }) => `${title}: ${message}`)),
+        runbookBlock.warning(t`The configuration still has errors. Fix these first:`),
+        ...runbookBlock.list(errors.map(({ title, message }) => `${title}: ${message}`)),
       ]
 }
 
@@ -125,10 +127,15 @@ function warnOfErrors({ view }: RunbookFacts): readonly RunbookBlock[] {
  * Returns the commands that must run before this installation, such as those that copy the images or create
  * the namespace of its Secrets.
  */
-const buildPreparationBlocks = ({ view }: RunbookFacts): readonly RunbookBlock[] =>
-  view.checks.flatMap(({ help, title }) =>
+const buildPreparationBlocks = ({ view }: RunbookContext): readonly RunbookBlock[] =>
+  view.manualHostChecks.flatMap(({ help, title }) =>
     help?.kind === 'preparation'
-      ? [write.command(wrapRawShellText(help.text, { changes: 'cluster' }), t`Afterwards: ${title}.`)]
+      ? [
+          runbookBlock.command(
+            wrapRawShellText(help.text, { changeScope: 'cluster' }),
+            t`Afterwards: ${title}.`,
+          ),
+        ]
       : [],
   )
 
@@ -137,15 +144,15 @@ export const writePrerequisitesSection: SectionWriter = (facts) => ({
   title: t`Before you start`,
   blocks: [
     ...warnOfErrors(facts),
-    write.command(
+    runbookBlock.command(
       ['kubectl config current-context', 'kubectl version', 'helm version', 'vcluster version'].map(
-        (program) => command(program),
+        (program) => buildShellCommand(program),
       ),
       t`You should see the context of the host cluster, Helm 3.10 or later, and a vCluster CLI of the same minor version as the chart.`,
     ),
     ...buildPermissionChecks(facts),
     ...buildPreparationBlocks(facts),
-    ...buildHostCheckBlocks(facts.view.checks),
+    ...buildHostCheckBlocks(facts.view.manualHostChecks),
     ...warnOfLocalDisks(facts),
     ...buildNodeChecks(facts),
   ],

@@ -12,9 +12,9 @@ import {
 import type { Config } from '../../config.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { sha256 } from '../../text/go/encodings.ts'
-import { trunc } from '../../text/go/print.ts'
+import { truncateBytes } from '../../text/go/print.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import type { View } from '../../derive-values.ts'
+import type { DerivedView } from '../../derive-values.ts'
 import { read } from '../../text/values/tree.ts'
 
 // A runbook has the commands to install, back up, upgrade and repair one virtual cluster, with its real
@@ -25,18 +25,21 @@ import { read } from '../../text/values/tree.ts'
 export interface RunbookInput {
   readonly config: Config
   /** The results of rendering and checking the config. */
-  readonly view: Pick<View, 'checks' | 'effective' | 'findings' | 'manifests' | 'rejections'>
+  readonly view: Pick<
+    DerivedView,
+    'manualHostChecks' | 'effective' | 'findings' | 'manifests' | 'helmRejections'
+  >
   /** The catalog of the chart; `chartVersion` is the version to install. */
   readonly catalog: Catalog
   readonly topology: Topology
   /** Flux or Argo CD undo nothing at the moment, so no procedure needs to pause them. */
-  readonly isPaused?: boolean
+  readonly isGitOpsPaused?: boolean
   /** The kubectl context of the host cluster, if it is not the current one. */
   readonly context?: string | undefined
 }
 
 /** Everything that the sections of a runbook need, with the names from the manifests. */
-export interface RunbookFacts extends RunbookInput {
+export interface RunbookContext extends RunbookInput {
   /** The second part of the chart minor: 36 for `0.36`. */
   readonly minor: number
   readonly distro: Distro
@@ -44,15 +47,15 @@ export interface RunbookFacts extends RunbookInput {
   /** The workload that serves the API. */
   readonly controlPlane: NamedWorkload
   /** Null unless etcd runs as a StatefulSet of its own. */
-  readonly etcd: NamedWorkload | null
+  readonly deployedEtcd: NamedWorkload | null
   /** The volume with the files of the store; null if the data is outside the control-plane pods. */
-  readonly data: VolumeStorage | null
+  readonly dataVolume: VolumeStorage | null
 }
 
 /** A workload with the names that commands use. */
 export interface NamedWorkload extends Workload {
   /** In kubectl notation: `statefulset/my-vcluster`. */
-  readonly ref: string
+  readonly kindAndName: string
   /** Selector of its pods: `app=vcluster,release=my-vcluster`. */
   readonly selector: string
   /** The main container; sidecars follow it. */
@@ -61,7 +64,7 @@ export interface NamedWorkload extends Workload {
   /** Pod names of a StatefulSet, up to a limit; empty for a Deployment, whose pods have random names. */
   readonly pods: readonly string[]
   /** Claim names for each pod, in the order of `pods`. */
-  readonly claims: readonly (readonly string[])[]
+  readonly claimNamesPerPod: readonly (readonly string[])[]
 }
 
 /**
@@ -77,53 +80,56 @@ export function readContainerArgument(container: JsonObject, name: string): stri
 /** Formats labels as a kubectl selector: `app=vcluster,release=my-vcluster`. */
 export const formatKubectlSelector = (labels: JsonObject): string =>
   Object.keys(labels)
-    .map((key) => `${key}=${read.scalar(labels, [key])}`)
+    .map((key) => `${key}=${read.scalarAsString(labels, [key])}`)
     .join(',')
 
-export const readObjectName = (object: JsonObject): string => read.scalar(object, ['metadata', 'name'])
+export const readObjectName = (object: JsonObject): string =>
+  read.scalarAsString(object, ['metadata', 'name'])
 
 /**
  * Returns the client port of etcd, from the first headless Service that has one; by default, etcd's usual
  * 2379.
  */
-export function findEtcdClientPort({ rendered }: RunbookFacts): string {
-  const services = ['etcd-headless-service.yaml', 'headless-service.yaml'].map((name) => rendered.first(name))
-  const ports = services.flatMap((service) => (service ? read.maps(service, ['spec', 'ports']) : []))
+export function findEtcdClientPort({ rendered }: RunbookContext): string {
+  const services = ['etcd-headless-service.yaml', 'headless-service.yaml'].map((name) =>
+    rendered.firstOfTemplate(name),
+  )
+  const ports = services.flatMap((service) => (service ? read.objectList(service, ['spec', 'ports']) : []))
   const port = ports.find(({ name }) => name === 'etcd')
-  return (port && read.scalar(port, ['targetPort'])) || '2379'
+  return (port && read.scalarAsString(port, ['targetPort'])) || '2379'
 }
 
 /** Checks whether a setting is `true`, as a boolean or a string. */
-export const isRunbookSettingEnabled = ({ view }: RunbookFacts, path: Path): boolean =>
-  read.word(view.effective, path) === 'true'
+export const isEffectiveSettingTrue = ({ view }: RunbookContext, path: Path): boolean =>
+  read.switchAsString(view.effective, path) === 'true'
 
-export const syncsNamespaces = (facts: RunbookFacts): boolean =>
-  isRunbookSettingEnabled(facts, ['sync', 'toHost', 'namespaces', 'enabled'])
+export const syncsNamespaces = (facts: RunbookContext): boolean =>
+  isEffectiveSettingTrue(facts, ['sync', 'toHost', 'namespaces', 'enabled'])
 
 /**
  * Joins the parts of a name or label. If it has more than 63 characters, it is cut and ends with a part of
  * its hash. Source: loft-sh/vcluster `SafeConcatName` in pkg/util/translate/translate.go at v0.20.6 to
  * v0.36.1.
  */
-export function joinSafeName(...parts: readonly string[]): string {
+export function joinAndShortenName(...parts: readonly string[]): string {
   const fullName = parts.join('-')
   // 52 characters, a hyphen and 10 of the hash make 63. A dot before that hyphen would not be a valid name.
   return fullName.length > 63
-    ? `${trunc(52, fullName)}-${sha256(fullName).slice(0, 10)}`.replaceAll('.-', '-')
+    ? `${truncateBytes(52, fullName)}-${sha256(fullName).slice(0, 10)}`.replaceAll('.-', '-')
     : fullName
 }
 
 /** Rendered objects by chart template and by kind. */
 interface RenderedObjects {
   /** Returns the first object of a template (`etcd-service.yaml`); null if there is none. */
-  first(template: string): JsonObject | null
+  firstOfTemplate(template: string): JsonObject | null
   /** Returns all objects of a kind, in the order of the chart. */
   ofKind(kind: string): readonly JsonObject[]
 }
 
 function indexManifests(manifests: readonly Manifest[]): RenderedObjects {
   return {
-    first: (template) => findRenderedObject(manifests, template),
+    firstOfTemplate: (template) => findRenderedObject(manifests, template),
     ofKind: (kind) => manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [object] : [])),
   }
 }
@@ -131,13 +137,13 @@ function indexManifests(manifests: readonly Manifest[]): RenderedObjects {
 /** The names of objects that the control plane creates when it runs, so that no manifest contains them. */
 interface RuntimeNames {
   /** Secret with the certificates; deployed etcd mounts it. */
-  readonly certificates: string
+  readonly certificatesSecret: string
   /** Secret with the administrator's kubeconfig, in the key `config`. */
-  readonly kubeConfig: string
+  readonly kubeConfigSecret: string
   readonly lease: string
   readonly leaseNamespace: string
   /** Suffix of the leader's pod name in the Lease. */
-  readonly holderSuffix: string
+  readonly leaseHolderSuffix: string
 }
 
 /**
@@ -145,15 +151,19 @@ interface RuntimeNames {
  * pkg/leaderelection/leaderelection.go at v0.20.6 to v0.36.1. Up to 0.28,
  * `experimental.syncSettings.targetNamespace` sets the namespace of the Lease.
  */
-export function getRuntimeNames({ config, view, minor }: RunbookFacts): RuntimeNames {
+export function getSecretAndLeaseNames({ config, view, minor }: RunbookContext): RuntimeNames {
   const { name, namespace } = config.release
-  const targetNamespace = read.scalar(view.effective, ['experimental', 'syncSettings', 'targetNamespace'])
+  const targetNamespace = read.scalarAsString(view.effective, [
+    'experimental',
+    'syncSettings',
+    'targetNamespace',
+  ])
   return {
-    certificates: `${name}-certs`,
-    kubeConfig: `vc-${name}`,
-    lease: joinSafeName('vcluster', name, 'controller'),
+    certificatesSecret: `${name}-certs`,
+    kubeConfigSecret: `vc-${name}`,
+    lease: joinAndShortenName('vcluster', name, 'controller'),
     leaseNamespace: minor <= 28 && targetNamespace !== '' ? targetNamespace : namespace,
-    holderSuffix: '-external-vcluster-controller',
+    leaseHolderSuffix: '-external-vcluster-controller',
   }
 }
 
@@ -168,29 +178,29 @@ export interface SecretKey {
  * it.
  */
 function findSecretKey(volume: JsonObject, path: string): string {
-  const items = read.maps(volume, ['secret', 'items'])
+  const items = read.objectList(volume, ['secret', 'items'])
   if (items.length === 0) return path
-  return read.scalar(items.find((item) => item['path'] === path) ?? {}, ['key'])
+  return read.scalarAsString(items.find((item) => item['path'] === path) ?? {}, ['key'])
 }
 
 /**
  * Returns the Secret and key behind a file in a container; null if it does not come from a Secret. The
  * innermost mount counts.
  */
-export function findSecretOfFile({ containers, pod }: Workload, file: string): SecretKey | null {
+export function findSecretOfFile({ containers, podSpec }: Workload, file: string): SecretKey | null {
   const mounts = read
-    .maps(containers[0], ['volumeMounts'])
+    .objectList(containers[0], ['volumeMounts'])
     .map((mount) => ({
-      volume: read.scalar(mount, ['name']),
-      path: read.scalar(mount, ['mountPath']).replace(/\/+$/, ''),
-      subPath: read.scalar(mount, ['subPath']),
+      volume: read.scalarAsString(mount, ['name']),
+      path: read.scalarAsString(mount, ['mountPath']).replace(/\/+$/, ''),
+      subPath: read.scalarAsString(mount, ['subPath']),
     }))
     .filter(({ path }) => file === path || file.startsWith(`${path}/`))
     .toSorted((a, b) => b.path.length - a.path.length)
   const mount = mounts[0]
   if (!mount) return null
-  const volume = read.maps(pod, ['volumes']).find(({ name }) => name === mount.volume)
-  const secret = volume ? read.scalar(volume, ['secret', 'secretName']) : ''
+  const volume = read.objectList(podSpec, ['volumes']).find(({ name }) => name === mount.volume)
+  const secret = volume ? read.scalarAsString(volume, ['secret', 'secretName']) : ''
   if (!volume || secret === '') return null
   const pathInVolume = [mount.subPath, file.slice(mount.path.length + 1)]
     .filter((part) => part !== '')
@@ -200,12 +210,14 @@ export function findSecretOfFile({ containers, pod }: Workload, file: string): S
   return key === '' || key.includes('/') ? null : { secret, key }
 }
 
-export const listNamedWorkloads = ({ controlPlane, etcd }: RunbookFacts): readonly NamedWorkload[] =>
-  etcd ? [controlPlane, etcd] : [controlPlane]
+export const listNamedWorkloads = ({
+  controlPlane,
+  deployedEtcd,
+}: RunbookContext): readonly NamedWorkload[] => (deployedEtcd ? [controlPlane, deployedEtcd] : [controlPlane])
 
 /** Lists the volume claims of a workload in kubectl notation. */
-export const listClaimRefs = ({ claims }: NamedWorkload): readonly string[] =>
-  claims.flat().map((claim) => `pvc/${claim}`)
+export const listVolumeClaimRefs = ({ claimNamesPerPod }: NamedWorkload): readonly string[] =>
+  claimNamesPerPod.flat().map((claim) => `pvc/${claim}`)
 
 /**
  * Commands that name more pods would be too long to be useful. The charts' certificates cover no more than 20
@@ -223,17 +235,17 @@ function describeForKubectl(workload: Workload | null): NamedWorkload | null {
   const templates = claimTemplates.map(readObjectName)
   return {
     ...workload,
-    ref: `${kind.toLowerCase()}/${name}`,
+    kindAndName: `${kind.toLowerCase()}/${name}`,
     selector: formatKubectlSelector(matchLabels),
     container,
-    containerName: read.scalar(container, ['name']),
+    containerName: read.scalarAsString(container, ['name']),
     pods,
-    claims: pods.map((podName) => templates.map((template) => `${template}-${podName}`)),
+    claimNamesPerPod: pods.map((podName) => templates.map((template) => `${template}-${podName}`)),
   }
 }
 
 /** Collects what the sections need; null if the chart renders no control plane. */
-export function collectRunbookFacts(input: RunbookInput): RunbookFacts | null {
+export function collectRunbookContext(input: RunbookInput): RunbookContext | null {
   const { view, catalog, topology } = input
   const rendered = indexManifests(view.manifests)
   const minor = parseMinorNumber(catalog.minor) ?? 0
@@ -246,7 +258,7 @@ export function collectRunbookFacts(input: RunbookInput): RunbookFacts | null {
     distro: resolveDistro(view.effective, minor),
     rendered,
     controlPlane,
-    etcd: describeForKubectl(findEtcdWorkload(view.manifests)),
-    data: isStoreInControlPlane ? findVolumeStorage(controlPlane, 'data') : null,
+    deployedEtcd: describeForKubectl(findEtcdWorkload(view.manifests)),
+    dataVolume: isStoreInControlPlane ? findVolumeStorage(controlPlane, 'data') : null,
   }
 }

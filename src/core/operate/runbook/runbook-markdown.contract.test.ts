@@ -19,7 +19,7 @@ function codeOf(markdown: string): readonly string[] | null {
   return open ? null : found
 }
 
-const command = (text: string): RunbookBlock => ({ kind: 'command', calls: [], text })
+const command = (text: string): RunbookBlock => ({ kind: 'command', programCalls: [], text })
 
 test('keeps code unchanged', () => {
   fc.assert(

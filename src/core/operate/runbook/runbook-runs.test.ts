@@ -4,10 +4,10 @@ import { writeStartingPoint } from '../../../wizard/steps/start/write.ts'
 import { defaultConfig } from '../../config.ts'
 import { getTarget } from '../../exchange/installers/targets.ts'
 import { targets } from '../../exchange/installers/shared/target-input.fixture.ts'
-import { getHostlessInstall } from '../../exchange/installers/shared/target.ts'
+import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { runGroups } from '../../text/shell/run-commands.setup.ts'
-import { type ToolId, toolIds } from '../../tool-names.ts'
+import { type InstallerId, installerIds } from '../../tool-names.ts'
 import { clusterModel } from './cluster-model.fixture.ts'
 import { runbookCase } from './runbook-case.fixture.ts'
 import { buildRunbook, type RunbookSection } from './runbook.ts'
@@ -15,7 +15,7 @@ import { sampleValues } from './sample-values.fixture.ts'
 import type { RunbookInput } from './runbook-context.ts'
 import { sampleOf } from '../../../testing/test-depth.setup.ts'
 
-const tools = toolIds.filter((tool) => !getHostlessInstall(getTarget(tool)))
+const tools = installerIds.filter((tool) => !findHostlessInstaller(getTarget(tool)))
 
 const configurations: readonly (readonly [name: string, chart: string, overrides: JsonObject])[] = [
   ...Object.entries(sampleValues).map(
@@ -34,9 +34,9 @@ const configurations: readonly (readonly [name: string, chart: string, overrides
 ]
 
 /** The files that the reader saves before the installation. */
-function filesFor({ config, catalog, view }: RunbookInput, tool: ToolId): Record<string, string> {
+function filesFor({ config, catalog, view }: RunbookInput, tool: InstallerId): Record<string, string> {
   const input = { config, catalog, view, secrets: null, options: { ociChart: null } }
-  const result = targets.find(({ id }) => id === tool)?.files(input as never)
+  const result = targets.find(({ id }) => id === tool)?.buildFiles(input as never)
   if (result?.ok !== true) throw new Error('no files')
   return Object.fromEntries(result.files.map(({ name, text }) => [name, text]))
 }

@@ -2,7 +2,7 @@ import { loadAll } from 'js-yaml'
 import { describe, expect, test } from 'vitest'
 import { writeStartingPoint } from '../../../wizard/steps/start/write.ts'
 import { allPresets } from '../../../wizard/steps/start/presets.ts'
-import { type Patch, defaultConfig } from '../../config.ts'
+import { type ConfigPatch, defaultConfig } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { type Call, callFaults, option } from '../../text/shell/call-faults.fixture.ts'
 import { listChangingLines } from '../../text/shell/excerpt.ts'
@@ -26,22 +26,24 @@ const callsOf = ({ sections }: Runbook): readonly Call[] =>
 
 const inRange = (chart: string, from = '0.20', to = '0.99'): boolean => chart >= from && chart <= to
 
-const cases: readonly (readonly [name: string, chart: string, patch: Patch])[] = charts.flatMap((chart) => [
-  ...Object.entries(sampleValues)
-    .filter(([, [, from, to]]) => inRange(chart, from, to))
-    .map(([name, [overrides]]) => [name, chart, { overrides }] as const),
-  ...allPresets
-    .filter(({ deploymentMode }) => !deploymentMode)
-    .filter(({ from }) => inRange(chart, from))
-    .map(({ id }) => {
-      const cluster = { ...defaultConfig.cluster, platform: 'eks' as const }
-      const { values } = writeStartingPoint(
-        { presetId: id, presetOptions: [] },
-        { ...defaultConfig, chart, cluster },
-      )
-      return [id, chart, { overrides: values }] as const
-    }),
-])
+const cases: readonly (readonly [name: string, chart: string, patch: ConfigPatch])[] = charts.flatMap(
+  (chart) => [
+    ...Object.entries(sampleValues)
+      .filter(([, [, from, to]]) => inRange(chart, from, to))
+      .map(([name, [overrides]]) => [name, chart, { overrides }] as const),
+    ...allPresets
+      .filter(({ deploymentMode }) => !deploymentMode)
+      .filter(({ minChartMinor }) => inRange(chart, minChartMinor))
+      .map(({ id }) => {
+        const cluster = { ...defaultConfig.cluster, platform: 'eks' as const }
+        const { values } = writeStartingPoint(
+          { presetId: id, presetOptions: [] },
+          { ...defaultConfig, chart, cluster },
+        )
+        return [id, chart, { overrides: values }] as const
+      }),
+  ],
+)
 
 /** Resource types that the chart only refers to. */
 const referred = ['storageclass', 'secret', 'pvc']
@@ -54,7 +56,11 @@ const runtimeLabel =
 function strangers({ args }: Call, input: RunbookInput, own: ReadonlySet<string>): readonly string[] {
   const known = knownNames(input)
   // Checks ask for objects that the user creates.
-  const asked = new Set(input.view.checks.map(({ needs }) => `${needs.kind.toLowerCase()}/${needs.name}`))
+  const asked = new Set(
+    input.view.manualHostChecks.map(
+      ({ requiredObject }) => `${requiredObject.kind.toLowerCase()}/${requiredObject.name}`,
+    ),
+  )
   const end = args.indexOf('--')
   const words = end < 0 ? args : args.slice(0, end)
   const refs = words.filter((word) => /^[a-z]+\//.test(word) && word !== `pod/${leader}`)
@@ -123,7 +129,7 @@ describe.each(sampleOf(cases, 7))('%s, chart %s', (_name, chart, patch) => {
 
   test('every command runs and refers only to existing objects', { timeout: 60_000 }, async () => {
     const input = await runbookCase(chart, patch)
-    expect(input.view.rejections).toEqual([])
+    expect(input.view.helmRejections).toEqual([])
     const calls = checked(input)
     expect(calls.length).toBeGreaterThan(10)
   })
@@ -175,7 +181,7 @@ describe('hostile names', () => {
       { release: { name, namespace: `ns ${name}` } },
       { overrides: hostile(name) },
     )
-    expect(input.view.rejections).toEqual([])
+    expect(input.view.helmRejections).toEqual([])
     const helm = checked(input).filter(({ program, args }) => program === 'helm' && args[0] !== 'version')
     expect(
       helm.filter(({ args }) => !args.includes(name) || option(args, '--namespace') !== `ns ${name}`),

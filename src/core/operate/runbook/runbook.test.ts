@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { summariseEffect } from '../../cluster/changes/effect.ts'
-import type { Patch } from '../../config.ts'
+import type { ConfigPatch } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { runbookCase } from './runbook-case.fixture.ts'
 import { buildRunbook, type RunbookBlock } from './runbook.ts'
@@ -12,7 +12,7 @@ const of = (name: string): JsonObject => sampleValues[name]?.[0] ?? {}
 async function blocksOf(
   id: string,
   chart: string,
-  ...patches: readonly Patch[]
+  ...patches: readonly ConfigPatch[]
 ): Promise<readonly RunbookBlock[]> {
   const { sections } = buildRunbook(await runbookCase(chart, ...patches))
   return sections.find((section) => section.id === id)?.blocks ?? []
@@ -59,7 +59,7 @@ describe('backup', () => {
   })
 })
 
-const ids = async (chart: string, ...patches: readonly Patch[]): Promise<readonly string[]> =>
+const ids = async (chart: string, ...patches: readonly ConfigPatch[]): Promise<readonly string[]> =>
   buildRunbook(await runbookCase(chart, ...patches)).sections.map(({ id }) => id)
 
 describe('sections', () => {
@@ -115,7 +115,7 @@ describe.each([
   ['flux', 'flux suspend helmrelease', 'flux resume helmrelease'],
   ['argo-cd', 'kubectl patch application.argoproj.io', 'kubectl apply'],
 ] as const)('with %s', (tool, pause, resume) => {
-  const by: Patch = { cluster: { tool } }
+  const by: ConfigPatch = { cluster: { tool } }
 
   test.each([
     ['restore', 'deployed etcd'],

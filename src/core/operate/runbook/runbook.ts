@@ -14,11 +14,11 @@ import { writeCertificatesSection, writeFailuresSection, writeImmutableSettingsS
 import { writePrerequisitesSection } from './prerequisites.ts'
 import { writeRemoveSection } from './remove.ts'
 import { writeScaleSection } from './scale.ts'
-import { type RunbookFacts, collectRunbookFacts, type RunbookInput } from './runbook-context.ts'
+import { type RunbookContext, collectRunbookContext, type RunbookInput } from './runbook-context.ts'
 import { writeFirstPodSection, writeUpgradeSection } from './use.ts'
 import { writeVerifySection } from './verify.ts'
 import { buildHostlessRunbookSections } from './without-host.ts'
-import { type Runbook, type RunbookSection, type SectionWriter, write } from './write.ts'
+import { type Runbook, type RunbookSection, type SectionWriter, runbookBlock } from './write.ts'
 export { type RunbookBlock, type Runbook, type RunbookSection } from './write.ts'
 export { type RunbookInput } from './runbook-context.ts'
 export { escapeMarkdownText, formatRunbookMarkdown, formatMarkdownTableRow } from './markdown.ts'
@@ -52,12 +52,12 @@ const sectionWriters: readonly (SectionWriter | typeof buildAlertSections)[] = [
 ]
 
 function explainMissingRunbook({ view }: RunbookInput): RunbookSection {
-  const [rejection] = view.rejections
+  const [rejection] = view.helmRejections
   return {
     id: 'missing',
     title: t`No runbook yet`,
     blocks: [
-      write.warning(
+      runbookBlock.warning(
         rejection
           ? t`The chart rejects this configuration: ${rejection.message}`
           : t`The chart renders no control plane for this configuration.`,
@@ -74,7 +74,7 @@ function explainMissingRunbook({ view }: RunbookInput): RunbookSection {
  */
 export function buildRunbook(input: RunbookInput): Runbook {
   const { release } = input.config
-  const facts = collectRunbookFacts(input)
+  const facts = collectRunbookContext(input)
   // Only Standalone and the Docker driver have machines. They have no host cluster, and so other sections.
   const machines = planMachines(input.config)
   if (facts && machines)
@@ -88,7 +88,7 @@ export function buildRunbook(input: RunbookInput): Runbook {
   }
 }
 
-const buildHostedSections = (facts: RunbookFacts): readonly RunbookSection[] =>
+const buildHostedSections = (facts: RunbookContext): readonly RunbookSection[] =>
   sectionWriters
     .flatMap((writer) => writer(facts) ?? [])
     .map((section) => ({ ...section, blocks: addHostGuardsToBlocks(facts, section.blocks) }))

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { toWorkload } from '../../cluster/topology/workloads.ts'
+import { readAsWorkload } from '../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { findSecretOfFile } from './runbook-context.ts'
 
@@ -7,7 +7,7 @@ const secret = (secretName: string, more: JsonObject = {}): JsonObject => ({
   name: secretName,
   secret: { secretName, ...more },
 })
-const workload = toWorkload({
+const workload = readAsWorkload({
   kind: 'Deployment',
   metadata: { name: 'x' },
   spec: {

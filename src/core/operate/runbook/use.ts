@@ -1,17 +1,17 @@
 import { t } from '../../../i18n/index.ts'
 import { getInstallerOfDownload } from '../../exchange/installers/tools.ts'
-import { type Command, innerCommand } from '../../text/shell/command.ts'
+import { type PrintedCommand, commandAfterDoubleDash } from '../../text/shell/command.ts'
 import { buildConnectCommand } from '../../exchange/installers/shared/commands.ts'
 import { warnOfSecretFiles } from './install.ts'
 import { buildApplyChangeBlocks } from './installers.ts'
-import { isRunbookSettingEnabled, type RunbookFacts } from './runbook-context.ts'
-import { kubectl, type SectionWriter, write } from './write.ts'
+import { isEffectiveSettingTrue, type RunbookContext } from './runbook-context.ts'
+import { kubectl, type SectionWriter, runbookBlock } from './write.ts'
 
 // Two sections of the runbook: running a first pod, and upgrading the virtual cluster.
 
 /** Runs kubectl in the virtual cluster, without changing the context. */
-const kubectlInVirtualCluster = ({ config }: RunbookFacts, ...words: readonly string[]): Command =>
-  buildConnectCommand(config, innerCommand('kubectl', ...words))
+const kubectlInVirtualCluster = ({ config }: RunbookContext, ...words: readonly string[]): PrintedCommand =>
+  buildConnectCommand(config, commandAfterDoubleDash('kubectl', ...words))
 
 /**
  * Meets the Pod Security Standard "restricted", which the virtual cluster or the host cluster may enforce.
@@ -34,7 +34,7 @@ export const writeFirstPodSection: SectionWriter = (facts) => ({
   id: 'first-pod',
   title: t`First pod`,
   blocks: [
-    write.command(
+    runbookBlock.command(
       [
         kubectlInVirtualCluster(facts, 'run', 'hello', ...restrictedNginx),
         kubectlInVirtualCluster(facts, 'get', 'pods'),
@@ -42,15 +42,15 @@ export const writeFirstPodSection: SectionWriter = (facts) => ({
       t`The pod is Running within a minute. Your own manifests and Helm charts work in the same way.`,
     ),
     // Pods on private nodes are not synced.
-    ...(isRunbookSettingEnabled(facts, ['privateNodes', 'enabled'])
+    ...(isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])
       ? []
       : [
-          write.command(
+          runbookBlock.command(
             kubectl(facts, 'get', 'pods'),
             t`The host cluster runs the same pod under a longer name.`,
           ),
         ]),
-    write.command(kubectlInVirtualCluster(facts, 'delete', 'pod/hello')),
+    runbookBlock.command(kubectlInVirtualCluster(facts, 'delete', 'pod/hello')),
   ],
 })
 
@@ -61,7 +61,7 @@ export const writeUpgradeSection: SectionWriter = (facts) => {
     id: 'upgrade',
     title: t`Upgrade`,
     blocks: [
-      write.text(
+      runbookBlock.text(
         t`Back up first. Then open the values file in the wizard as a running cluster, and choose another version or change settings: it shows the safe steps, and what cannot be changed.`,
       ),
       ...warnOfSecretFiles(facts),

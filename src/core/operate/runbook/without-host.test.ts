@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { nestedValues } from '../../cluster/changes/state.fixture.ts'
-import { type Cluster, defaultConfig } from '../../config.ts'
+import { type StatedClusterFacts, defaultConfig } from '../../config.ts'
 import { describeMachineFailure } from '../../cluster/failures/machines.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { callFaults } from '../../text/shell/call-faults.fixture.ts'
@@ -19,12 +19,12 @@ const withEtcd = nestedValues({
 })
 const docker = nestedValues({ 'experimental.docker.nodes': [{ name: 'a' }, { name: 'b' }] })
 
-const configOf = (overrides: JsonObject, cluster: Partial<Cluster> = {}) => ({
+const configOf = (overrides: JsonObject, cluster: Partial<StatedClusterFacts> = {}) => ({
   ...defaultConfig,
   overrides,
   cluster: { ...defaultConfig.cluster, ...cluster },
 })
-const running = (values: JsonObject): Partial<Cluster> => ({ previous: { chart: '0.38', values } })
+const running = (values: JsonObject): Partial<StatedClusterFacts> => ({ previous: { chart: '0.38', values } })
 
 describe('the deployment mode', () => {
   const switches = { 'experimental.docker.loadBalancer.enabled': true }

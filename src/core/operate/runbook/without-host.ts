@@ -8,32 +8,38 @@ import {
 } from '../../exchange/installers/standalone/commands.ts'
 import { tools } from '../../exchange/installers/tools.ts'
 import { buildWorkerTokenCommand } from '../../exchange/installers/shared/commands.ts'
-import { getHostlessInstall } from '../../exchange/installers/shared/target.ts'
+import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'
 import { isAtLeast } from '../../text/formats/minor.ts'
-import { command, inputFile, outputFile, shellQuote, requiredVariable } from '../../text/shell/command.ts'
+import {
+  buildShellCommand,
+  markAsReadFile,
+  markAsWrittenFile,
+  shellQuote,
+  requiredShellVariable,
+} from '../../text/shell/command.ts'
 import { buildDefaultInstaller } from '../../cluster/assumptions/assume.ts'
-import type { Machines } from '../../cluster/assumptions/machines.ts'
+import type { MachinePlan } from '../../cluster/assumptions/machines.ts'
 import { formatHostlessLogCommand } from '../../exchange/installers/shared/log-command.ts'
 import { buildHostlessInstallSteps } from '../../exchange/installers/shared/hostless-install.ts'
-import { procedure, shellCode, wrapRawShellText } from '../../text/shell/compose.ts'
+import { buildFailFastSubshell, shellCode, wrapRawShellText } from '../../text/shell/compose.ts'
 import type { RunbookInput } from './runbook-context.ts'
 import {
-  askForBackupName,
-  chosenBackup,
-  finishBackupFile,
+  buildBackupNamePrompt,
+  backupToRestoreVariable,
+  buildRenameToBackupCommands,
   runWithWorkFolder,
-  formatWorkFile,
+  getWorkFilePath,
 } from './stores/procedure.ts'
 import { askForSnapshot, requireCompleteArchive } from './stores/snapshot-archive.ts'
 import { requireSnapshot, type SnapshotCommands, buildTakeSnapshotBlocks } from './stores/snapshots.ts'
-import { type RunbookBlock, type RunbookSection, convertToolStepsToBlocks, write } from './write.ts'
+import { type RunbookBlock, type RunbookSection, convertToolStepsToBlocks, runbookBlock } from './write.ts'
 
 // The runbook of a virtual cluster without a host cluster ("hostless"): Standalone, which runs as a service
 // on Linux machines, or the Docker driver.
 
 /** A cluster without a host cluster, and its version. */
 export interface HostlessCluster extends Pick<RunbookInput, 'config' | 'catalog'> {
-  readonly machines: Machines
+  readonly machines: MachinePlan
 }
 
 /**
@@ -47,7 +53,7 @@ function formatStepNote(result: string, note: string): string | undefined {
 }
 
 function writeInstallSections({ config, catalog, machines }: HostlessCluster): readonly RunbookSection[] {
-  const hostless = getHostlessInstall(tools[machines.deploymentMode])
+  const hostless = findHostlessInstaller(tools[machines.deploymentMode])
   if (config.release.isUpgrade || !hostless) return []
   return buildHostlessInstallSteps(hostless, config, catalog, 'values.yaml').map(
     ({ id, title, commands, result, note }) => ({
@@ -55,9 +61,9 @@ function writeInstallSections({ config, catalog, machines }: HostlessCluster): r
       title,
       blocks: [
         ...(id === 'install'
-          ? [write.text(t`Save this configuration as values.yaml in the current directory.`)]
+          ? [runbookBlock.text(t`Save this configuration as values.yaml in the current directory.`)]
           : []),
-        write.command(commands, formatStepNote(result, note)),
+        runbookBlock.command(commands, formatStepNote(result, note)),
       ],
     }),
   )
@@ -67,8 +73,8 @@ function writeInstallSections({ config, catalog, machines }: HostlessCluster): r
 const createStandaloneSnapshots = (name: string): SnapshotCommands => ({
   name,
   hasStatus: true,
-  showFailure: wrapRawShellText(formatHostlessLogCommand('standalone', name), { changes: 'nothing' }),
-  run: (verb, url, ...options) => command(`vcluster ${verb}`, ['--standalone'], url, ...options),
+  showFailure: wrapRawShellText(formatHostlessLogCommand('standalone', name), { changeScope: 'nothing' }),
+  run: (verb, url, ...options) => buildShellCommand(`vcluster ${verb}`, ['--standalone'], url, ...options),
 })
 
 /** Standalone and Docker both support snapshots since 0.34. */
@@ -77,19 +83,19 @@ const hasSnapshots = ({ catalog }: HostlessCluster): boolean => isAtLeast(catalo
 export function buildHostlessSnapshotBlocks(cluster: HostlessCluster): readonly RunbookBlock[] {
   const { name } = cluster.config.release
   if (!hasSnapshots(cluster))
-    return [write.warning(t`Snapshots need vCluster 0.34. Until then, keep all manifests in Git.`)]
+    return [runbookBlock.warning(t`Snapshots need vCluster 0.34. Until then, keep all manifests in Git.`)]
   if (cluster.machines.deploymentMode === 'standalone')
     return [
-      write.text(t`Run this as root on a control-plane machine. The snapshot contains no volumes.`),
+      runbookBlock.text(t`Run this as root on a control-plane machine. The snapshot contains no volumes.`),
       ...buildTakeSnapshotBlocks(createStandaloneSnapshots(name)),
     ]
-  const snapshot = formatWorkFile('snapshot.tar.gz')
+  const snapshot = getWorkFilePath('snapshot.tar.gz')
   return [
-    write.command(
+    runbookBlock.command(
       runWithWorkFolder(
-        buildDockerDriverCommand('snapshot create', name, outputFile(snapshot)),
-        command('gzip -t', inputFile(snapshot)),
-        ...finishBackupFile(cluster, snapshot, '.tar.gz'),
+        buildDockerDriverCommand('snapshot create', name, markAsWrittenFile(snapshot)),
+        buildShellCommand('gzip -t', markAsReadFile(snapshot)),
+        ...buildRenameToBackupCommands(cluster, snapshot, '.tar.gz'),
       ),
       t`The cluster stops meanwhile. After an interruption, it stays stopped until you resume it.`,
     ),
@@ -103,11 +109,15 @@ export function buildHostlessSnapshotRestore(cluster: HostlessCluster): readonly
   const { name } = config.release
   if (machines.deploymentMode === 'docker')
     return [
-      askForBackupName(),
-      write.command(
+      buildBackupNamePrompt(),
+      runbookBlock.command(
         [
-          command('gzip -t', inputFile(requiredVariable('BACKUP'))),
-          buildDockerDriverCommand('restore', `${name}-restored`, inputFile(requiredVariable('BACKUP'))),
+          buildShellCommand('gzip -t', markAsReadFile(requiredShellVariable('BACKUP'))),
+          buildDockerDriverCommand(
+            'restore',
+            `${name}-restored`,
+            markAsReadFile(requiredShellVariable('BACKUP')),
+          ),
         ],
         t`You should get a second cluster with the state of the snapshot.`,
       ),
@@ -116,25 +126,25 @@ export function buildHostlessSnapshotRestore(cluster: HostlessCluster): readonly
   // Without a host cluster, there is no syncer, whose mappings could prove that a snapshot is complete.
   const hasSyncerMappings = false
   return [
-    write.warning(t`A restore replaces everything that has changed since the snapshot.`),
-    ...(machines.controlPlanes > 1
+    runbookBlock.warning(t`A restore replaces everything that has changed since the snapshot.`),
+    ...(machines.controlPlaneCount > 1
       ? [
-          write.text(
+          runbookBlock.text(
             t`First stop the service on the other control-plane machines. Afterwards, delete their nodes, move their ${standaloneDataFolder} away, and add them again one at a time.`,
           ),
         ]
       : []),
-    write.warning(
+    runbookBlock.warning(
       t`The service starts again even if the restore fails, perhaps with an empty store. Back up the volumes of workloads first.`,
     ),
     askForSnapshot(),
-    write.command(
-      procedure(
+    runbookBlock.command(
+      buildFailFastSubshell(
         ...requireCompleteArchive(hasSyncerMappings),
         // `snapshot get` needs the API, and an interrupted restore leaves the service stopped. Source:
         // loft-sh/vcluster pkg/snapshot/request.go, pkg/cli/restore_helm.go at v0.36.1.
         shellCode`! ${buildSystemctlCommand('is-active')} || ${requireSnapshot(snapshots)}`,
-        snapshots.run('restore', chosenBackup),
+        snapshots.run('restore', backupToRestoreVariable),
       ),
       t`It stops the service, restores and starts it. After an interruption, do not start the service: run the block again. If DNS fails afterwards, restart the service once more.`,
     ),
@@ -142,8 +152,10 @@ export function buildHostlessSnapshotRestore(cluster: HostlessCluster): readonly
 }
 
 /** Warns that our description of an upgrade of Standalone or Docker is inferred. */
-export const warnOfInferredUpgrade = ({ deploymentMode }: Pick<Machines, 'deploymentMode'>): RunbookBlock =>
-  write.warning(
+export const warnOfInferredUpgrade = ({
+  deploymentMode,
+}: Pick<MachinePlan, 'deploymentMode'>): RunbookBlock =>
+  runbookBlock.warning(
     deploymentMode === 'docker'
       ? t`Inferred, not tested: an upgrade loses the data of local volumes, unless a Docker volume is mounted at /opt/local-path-provisioner.`
       : t`vCluster's manual does not describe an upgrade of Standalone, so these commands are inferred. Run them as root on one control-plane machine at a time, with the options of the installation.`,
@@ -164,10 +176,12 @@ function writeChangeSections({ config, catalog, machines }: HostlessCluster): re
       id: 'upgrade',
       title: t`Upgrade`,
       blocks: [
-        write.text(t`Take a snapshot first. Upgrade one minor version at a time, and replace VERSION.`),
+        runbookBlock.text(
+          t`Take a snapshot first. Upgrade one minor version at a time, and replace VERSION.`,
+        ),
         warnOfInferredUpgrade(machines),
-        write.command(
-          getHostlessInstall(tools[installer.tool])?.upgrade(
+        runbookBlock.command(
+          findHostlessInstaller(tools[installer.tool])?.buildUpgradeCommand(
             release.name,
             'VERSION',
             file,
@@ -186,15 +200,23 @@ function writeDockerSections({ config: { release } }: HostlessCluster): readonly
       id: 'operate',
       title: t`Stop, start and connect`,
       blocks: [
-        write.command(buildDockerDriverCommand('pause', name), t`The containers stop, and keep their data.`),
-        write.command([buildDockerDriverCommand('resume', name), buildDockerDriverCommand('connect', name)]),
+        runbookBlock.command(
+          buildDockerDriverCommand('pause', name),
+          t`The containers stop, and keep their data.`,
+        ),
+        runbookBlock.command([
+          buildDockerDriverCommand('resume', name),
+          buildDockerDriverCommand('connect', name),
+        ]),
       ],
     },
     {
       id: 'logs',
       title: t`Read the log`,
       blocks: [
-        write.command(wrapRawShellText(formatHostlessLogCommand('docker', name), { changes: 'nothing' })),
+        runbookBlock.command(
+          wrapRawShellText(formatHostlessLogCommand('docker', name), { changeScope: 'nothing' }),
+        ),
       ],
     },
   ]
@@ -204,7 +226,7 @@ function writeStandaloneSections({
   config: { release },
   machines,
 }: HostlessCluster): readonly RunbookSection[] {
-  const rotate = command(
+  const rotate = buildShellCommand(
     `VCLUSTER_NAME=${shellQuote(release.name)} ${standaloneDataFolder}/bin/vcluster certs rotate`,
     ['--path', `${standaloneDataFolder}/pki`],
     ['--standalone'],
@@ -214,10 +236,10 @@ function writeStandaloneSections({
       id: 'scale',
       title: t`Add machines`,
       blocks: [
-        write.command(buildWorkerTokenCommand(), t`Run the printed line as root on the new worker.`),
+        runbookBlock.command(buildWorkerTokenCommand(), t`Run the printed line as root on the new worker.`),
         machines.store === 'sqlite'
-          ? write.text(t`With SQLite, there is only one control-plane machine.`)
-          : write.command(
+          ? runbookBlock.text(t`With SQLite, there is only one control-plane machine.`)
+          : runbookBlock.command(
               buildControlPlaneTokenCommand(),
               t`The same for a control-plane machine. Keep their number odd.`,
             ),
@@ -227,8 +249,8 @@ function writeStandaloneSections({
       id: 'logs',
       title: t`Read the log`,
       blocks: [
-        write.command(
-          wrapRawShellText(formatHostlessLogCommand('standalone', release.name), { changes: 'nothing' }),
+        runbookBlock.command(
+          wrapRawShellText(formatHostlessLogCommand('standalone', release.name), { changeScope: 'nothing' }),
           t`If the service restarts every 5 seconds, the first error names the cause.`,
         ),
       ],
@@ -237,7 +259,7 @@ function writeStandaloneSections({
       id: 'certificates',
       title: t`Renew the certificates`,
       blocks: [
-        write.command(
+        runbookBlock.command(
           [buildSystemctlCommand('stop'), rotate, buildSystemctlCommand('start')],
           t`As root on each control-plane machine.`,
         ),
@@ -255,8 +277,8 @@ function writeFailuresSection({ machines }: HostlessCluster): RunbookSection {
     id: 'failures',
     title: t`What happens if something fails`,
     blocks: [
-      write.table([t`What fails`, t`API`, t`Workloads`], rows),
-      write.text(t`Inferred, not measured.`),
+      runbookBlock.table([t`What fails`, t`API`, t`Workloads`], rows),
+      runbookBlock.text(t`Inferred, not measured.`),
     ],
   }
 }
@@ -281,7 +303,7 @@ export function buildHostlessRunbookSections(cluster: HostlessCluster): readonly
     {
       id: 'remove',
       title: t`Remove`,
-      blocks: [write.warning(t`This cannot be undone.`), ...convertToolStepsToBlocks(removalSteps)],
+      blocks: [runbookBlock.warning(t`This cannot be undone.`), ...convertToolStepsToBlocks(removalSteps)],
     },
   ]
 }

@@ -1,11 +1,16 @@
 import type { HostCheck } from '../../checks/host-checks.ts'
 import { findHelmRecordNamespace } from '../../exchange/installers/tools.ts'
-import type { ToolStep } from '../../exchange/installers/shared/operations.ts'
-import { command, type Command, type CommandPart, type ProgramCall } from '../../text/shell/command.ts'
+import type { InstallerStep } from '../../exchange/installers/shared/operations.ts'
+import {
+  buildShellCommand,
+  type PrintedCommand,
+  type CommandPart,
+  type ProgramCall,
+} from '../../text/shell/command.ts'
 import { resolveInstaller } from '../../cluster/assumptions/assume.ts'
 import type { Release } from '../../config.ts'
 import { chainCommands, wrapRawShellText } from '../../text/shell/compose.ts'
-import type { RunbookFacts } from './runbook-context.ts'
+import type { RunbookContext } from './runbook-context.ts'
 
 // The building blocks of runbooks and upgrade plans: sections, which consist of texts, warnings, tables and
 // commands, and the helpers that create them, including the kubectl and Helm commands for a release.
@@ -14,7 +19,7 @@ interface RunbookTextBlock {
   readonly kind: 'text'
   readonly text: string
   /** The text makes no sense without the next block. */
-  readonly isLead?: true
+  readonly introducesNextBlock?: true
 }
 
 /** A part of a section. Texts are plain, without Markdown or HTML. */
@@ -31,7 +36,7 @@ export type RunbookBlock =
   | RunbookCommandBlock
 
 /** Commands that are pasted together. */
-export interface RunbookCommandBlock extends Command {
+export interface RunbookCommandBlock extends PrintedCommand {
   readonly kind: 'command'
   /**
    * Says what the commands do: "Save and verify a snapshot of etcd". It labels a script that is shown
@@ -44,18 +49,18 @@ export interface RunbookCommandBlock extends Command {
 
 /** Lists the programs that the blocks run, in order. */
 export const listProgramCalls = (blocks: readonly RunbookBlock[]): readonly ProgramCall[] =>
-  blocks.flatMap((block) => (block.kind === 'command' ? block.calls : []))
+  blocks.flatMap((block) => (block.kind === 'command' ? block.programCalls : []))
 
 /** Checks whether Helm has a record of the release, which most of its commands need. */
-export const hasHelmRecord = ({ config }: RunbookFacts): boolean =>
+export const isReleaseKnownToHelm = ({ config }: RunbookContext): boolean =>
   findHelmRecordNamespace(resolveInstaller(config), config.release) !== null
 
 export const buildReleaseHelmCommand = (
-  { config }: RunbookFacts,
+  { config }: RunbookContext,
   verb: string,
   ...parts: readonly CommandPart[]
-): Command =>
-  command(`helm ${verb}`, config.release.name, ...parts, [
+): PrintedCommand =>
+  buildShellCommand(`helm ${verb}`, config.release.name, ...parts, [
     '--namespace',
     findHelmRecordNamespace(resolveInstaller(config), config.release) ?? config.release.namespace,
   ])
@@ -68,16 +73,24 @@ export interface CommandTarget {
 }
 
 /** Builds a kubectl command for the host cluster, without a namespace. */
-export const clusterKubectl = (
+export const kubectlWithoutNamespace = (
   { context }: CommandTarget,
   verb: string,
   ...parts: readonly CommandPart[]
-): Command =>
-  command(`kubectl ${verb}`, ...parts, ...(context === undefined ? [] : [['--context', context] as const]))
+): PrintedCommand =>
+  buildShellCommand(
+    `kubectl ${verb}`,
+    ...parts,
+    ...(context === undefined ? [] : [['--context', context] as const]),
+  )
 
 /** Builds a kubectl command in the namespace of the release. */
-export const kubectl = (target: CommandTarget, verb: string, ...parts: readonly CommandPart[]): Command =>
-  clusterKubectl(target, verb, ...parts, ['--namespace', target.config.release.namespace])
+export const kubectl = (
+  target: CommandTarget,
+  verb: string,
+  ...parts: readonly CommandPart[]
+): PrintedCommand =>
+  kubectlWithoutNamespace(target, verb, ...parts, ['--namespace', target.config.release.namespace])
 
 /** A section of the runbook. Its ID is unique and stable. */
 export interface RunbookSection {
@@ -93,12 +106,12 @@ export interface Runbook {
 }
 
 /** Writes a section; null if it does not apply to the configuration. */
-export type SectionWriter = (facts: RunbookFacts) => RunbookSection | null
+export type SectionWriter = (facts: RunbookContext) => RunbookSection | null
 
 /** Creates each kind of block. */
-export const write = {
+export const runbookBlock = {
   text: (text: string): RunbookBlock => ({ kind: 'text', text }),
-  lead: (text: string): RunbookBlock => ({ kind: 'text', text, isLead: true }),
+  introduction: (text: string): RunbookBlock => ({ kind: 'text', text, introducesNextBlock: true }),
   warning: (text: string): RunbookBlock => ({ kind: 'warning', text }),
   /** Returns no block for an empty list. */
   list: (items: readonly string[]): readonly RunbookBlock[] =>
@@ -109,13 +122,17 @@ export const write = {
     rows,
   }),
   /** Joins commands so that they stop at their first error. `note` is the expected result. */
-  command: (commands: Command | readonly Command[], note?: string): RunbookBlock => ({
+  command: (commands: PrintedCommand | readonly PrintedCommand[], note?: string): RunbookBlock => ({
     kind: 'command',
     ...chainCommands(...[commands].flat()),
     ...(note === undefined ? {} : { note }),
   }),
   /** Like `command`, with a name that says what the commands do. */
-  script: (title: string, commands: Command | readonly Command[], note?: string): RunbookBlock => ({
+  titledCommand: (
+    title: string,
+    commands: PrintedCommand | readonly PrintedCommand[],
+    note?: string,
+  ): RunbookBlock => ({
     kind: 'command',
     title,
     ...chainCommands(...[commands].flat()),
@@ -124,19 +141,21 @@ export const write = {
 }
 
 /** Turns the commands of a tool's step into a block, with their name if they have one. */
-export const convertToolCommandsToBlock = ({ title, commands, note }: ToolStep): RunbookBlock =>
-  title === undefined ? write.command(commands, note) : write.script(title, commands, note)
+export const buildInstallerCommandBlock = ({ title, commands, note }: InstallerStep): RunbookBlock =>
+  title === undefined
+    ? runbookBlock.command(commands, note)
+    : runbookBlock.titledCommand(title, commands, note)
 
 /** Turns the steps of a tool into blocks: each text introduces its commands. */
-export const convertToolStepsToBlocks = (steps: readonly ToolStep[]): readonly RunbookBlock[] =>
+export const convertToolStepsToBlocks = (steps: readonly InstallerStep[]): readonly RunbookBlock[] =>
   steps.flatMap((step) =>
     step.commands.length > 0
-      ? [write.lead(step.text), convertToolCommandsToBlock(step)]
-      : [write.text(step.text)],
+      ? [runbookBlock.introduction(step.text), buildInstallerCommandBlock(step)]
+      : [runbookBlock.text(step.text)],
   )
 
 /** Returns one block per requirement of the host cluster, with the command that checks it. */
 export const buildHostCheckBlocks = (checks: readonly HostCheck[]): readonly RunbookBlock[] =>
   checks.map(({ command: checkCommand, title }) =>
-    write.command(wrapRawShellText(checkCommand, { changes: 'nothing' }), `${title}.`),
+    runbookBlock.command(wrapRawShellText(checkCommand, { changeScope: 'nothing' }), `${title}.`),
   )

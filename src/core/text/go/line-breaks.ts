@@ -1,5 +1,5 @@
 import { EVENT_ID, SCALAR_STYLE, CHOMPING_MODE, type Event, type ScalarEvent } from 'js-yaml'
-import { TemplateError } from './template-error.ts'
+import { HelmError } from './template-error.ts'
 
 // Go's YAML parser, which Helm uses, treats U+0085, U+2028 and U+2029 as line breaks, but js-yaml does not.
 // This file corrects js-yaml's results for such texts. "Folding" is how YAML joins the lines of a string.
@@ -120,7 +120,7 @@ function rereadScalar(event: ScalarEvent, text: string): string | null {
 }
 
 function throwDocumentEnd(): never {
-  throw new TemplateError('manifest', 'a document marker inside of a text')
+  throw new HelmError('manifest', 'a document marker inside of a text')
 }
 
 const escapeForQuotes = (text: string): string => JSON.stringify(text).slice(1, -1)

@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject } from '../json.ts'
 import { isTruthyInGo } from './print.ts'
-import { TemplateError } from './template-error.ts'
+import { HelmError } from './template-error.ts'
 
 /**
  * sprig's `merge`: earlier maps win, but an empty value (null, false, 0, empty string, list or map) counts as
@@ -17,7 +17,7 @@ export function mergeLikeSprig(...maps: readonly (Json | undefined)[]): JsonObje
 
 function requireMap(value: Json | undefined): JsonObject {
   if (isObject(value ?? null)) return value as JsonObject
-  throw new TemplateError('render', 'wrong type for value; expected map[string]interface {}')
+  throw new HelmError('render', 'wrong type for value; expected map[string]interface {}')
 }
 
 function mergeInto(target: JsonObject, source: JsonObject): JsonObject {

@@ -2,19 +2,19 @@ import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { Json } from '../json.ts'
 import {
-  printDoubleQuoted,
-  formatFloat,
-  printUnquoted,
-  printValue,
-  quote,
+  printAndParseInQuotes,
+  formatGoFloat,
+  printAndParseUnquoted,
+  toGoStringOrEmpty,
+  toGoStringOrNull,
   sortGoKeys,
   toGoString,
-  toInt,
-  toJson,
-  trunc,
+  coerceToInt,
+  marshalGoJson,
+  truncateBytes,
   isTruthyInGo,
 } from './print.ts'
-import { TemplateError } from './template-error.ts'
+import { HelmError } from './template-error.ts'
 
 describe('plain', () => {
   test.each<[Json | undefined, Json]>([
@@ -54,7 +54,7 @@ describe('plain', () => {
     [[null], ['<nil>']],
     [{ b: 1, a: 'x' }, 'map[a:x b:1]'],
   ])('reads %j as %j', (value, expected) => {
-    expect(printUnquoted(value)).toEqual(expected)
+    expect(printAndParseUnquoted(value)).toEqual(expected)
   })
 
   test.each([
@@ -82,8 +82,8 @@ describe('plain', () => {
     '.inf',
     '!!int x',
   ])('finds that %j breaks the manifest', (text) => {
-    expect(() => printUnquoted(text)).toThrow(TemplateError)
-    expect(() => printUnquoted(text)).toThrow(expect.objectContaining({ kind: 'manifest' }))
+    expect(() => printAndParseUnquoted(text)).toThrow(HelmError)
+    expect(() => printAndParseUnquoted(text)).toThrow(expect.objectContaining({ kind: 'manifest' }))
   })
 })
 
@@ -101,13 +101,13 @@ describe('doubleQuoted', () => {
     ['a\\\\\nb', 'a\\ b'],
     ['a" # "', 'a'],
   ])('reads the double-quoted %j as %j', (text, expected) => {
-    expect(printDoubleQuoted(text)).toBe(expected)
+    expect(printAndParseInQuotes(text)).toBe(expected)
   })
 
   test.each(['a"', 'a\\', '\\q', 'a" b', 'a\n---\nb', '\u0000'])(
     'finds that %j breaks the manifest',
     (text) => {
-      expect(() => printDoubleQuoted(text)).toThrow(expect.objectContaining({ kind: 'manifest' }))
+      expect(() => printAndParseInQuotes(text)).toThrow(expect.objectContaining({ kind: 'manifest' }))
     },
   )
 })
@@ -129,13 +129,13 @@ describe('formatFloat', () => {
     [1e21, '1e+21'],
     [5e-324, '5e-324'],
   ])('prints %d as %s', (value, expected) => {
-    expect(formatFloat(value)).toBe(expected)
+    expect(formatGoFloat(value)).toBe(expected)
   })
 
   test('preserves all digits', () => {
     fc.assert(
       fc.property(fc.double({ noNaN: true, noDefaultInfinity: true }), (value) => {
-        expect(Number(formatFloat(value))).toBe(value)
+        expect(Number(formatGoFloat(value))).toBe(value)
       }),
     )
   })
@@ -152,8 +152,8 @@ describe('printValue', () => {
     [['a', null, 1], '[a <nil> 1]', '[a <nil> 1]', '[a <nil> 1]'],
     [{ b: {}, a: [true] }, 'map[a:[true] b:map[]]', 'map[a:[true] b:map[]]', 'map[a:[true] b:map[]]'],
   ])('%j in an action, quoted, and as toString', (value, printed, quoted, text) => {
-    expect(printValue(value)).toBe(printed)
-    expect(quote(value)).toBe(quoted)
+    expect(toGoStringOrEmpty(value)).toBe(printed)
+    expect(toGoStringOrNull(value)).toBe(quoted)
     expect(toGoString(value)).toBe(text)
   })
 })
@@ -183,7 +183,7 @@ describe('toInt', () => {
     ['', 0],
     ['9223372036854775808', 0],
   ])('%j is %d', (value, expected) => {
-    expect(toInt(value)).toBe(expected)
+    expect(coerceToInt(value)).toBe(expected)
   })
 })
 
@@ -216,7 +216,7 @@ test.each([
   [3, 'aéb', 'aé'],
   [1, 'é', '\ufffd'],
 ])('trunc %d %s is %s', (count, text, expected) => {
-  expect(trunc(count, text)).toBe(expected)
+  expect(truncateBytes(count, text)).toBe(expected)
 })
 
 test('sortedKeys orders by bytes', () => {
@@ -241,5 +241,5 @@ test.each([
   [[1e21, 1e-7, 1000000, -0], '[1e+21,1e-7,1000000,-0]'],
   [undefined, 'null'],
 ])('toJson %j', (value, expected) => {
-  expect(toJson(value)).toBe(expected)
+  expect(marshalGoJson(value)).toBe(expected)
 })

@@ -2,7 +2,7 @@ import { type JsonObject, type Json, isObject } from '../json.ts'
 import { decodeUtf8, encodeUtf8 } from './encodings.ts'
 import { foldQuotedLines } from './line-breaks.ts'
 import { fromYaml, resolveScalar, parseGoInt } from './read-yaml.ts'
-import { TemplateError } from './template-error.ts'
+import { HelmError } from './template-error.ts'
 
 // Converts values to text exactly as Go templates do, so that our renderer produces the same manifests as
 // Helm. Helm prints a value into a manifest and then parses that as YAML; the `printAndParse` functions do
@@ -11,7 +11,7 @@ import { TemplateError } from './template-error.ts'
 /**
  * Formats a float64 like Go's `%v` and `%g`: the shortest digits, with an exponent below 1e-4 and from 1e6.
  */
-export function formatFloat(value: number): string {
+export function formatGoFloat(value: number): string {
   if (Object.is(value, -0)) return '-0'
   const magnitude = Math.abs(value)
   if (value === 0 || (magnitude >= 1e-4 && magnitude < 1e6)) return String(value)
@@ -24,7 +24,7 @@ export function formatFloat(value: number): string {
 const surrogatePattern = /[\ud800-\udfff]/
 
 /** Compares by UTF-8 bytes, which is the order of code points. */
-export function compareText(a: string, b: string): number {
+export function compareUtf8Bytes(a: string, b: string): number {
   if (a === b) return 0
   if (!surrogatePattern.test(a) && !surrogatePattern.test(b)) return a < b ? -1 : 1
   const left = Array.from(a, getCodePoint)
@@ -39,13 +39,13 @@ export function compareText(a: string, b: string): number {
 const getCodePoint = (character: string): number => character.codePointAt(0) ?? 0
 
 /** Returns the keys of a map in the order in which Go visits and prints them. */
-export const sortGoKeys = (map: JsonObject): string[] => Object.keys(map).toSorted(compareText)
+export const sortGoKeys = (map: JsonObject): string[] => Object.keys(map).toSorted(compareUtf8Bytes)
 
 /**
  * Returns the output of `{{ value }}`. A missing value prints nothing, because Helm removes Go's
  * `<no value>`.
  */
-export function printValue(value: Json | undefined): string {
+export function toGoStringOrEmpty(value: Json | undefined): string {
   if (typeof value === 'string') return value
   return value === null || value === undefined ? '' : toGoString(value)
 }
@@ -54,7 +54,7 @@ export function printValue(value: Json | undefined): string {
 export function toGoString(value: Json | undefined): string {
   if (typeof value === 'string') return value
   if (value === null || value === undefined) return '<nil>'
-  if (typeof value === 'number') return formatFloat(value)
+  if (typeof value === 'number') return formatGoFloat(value)
   if (typeof value === 'boolean') return value ? 'true' : 'false'
   if (Array.isArray(value)) return `[${value.map(toGoString).join(' ')}]`
   const map = value as { readonly [key: string]: Json }
@@ -71,9 +71,9 @@ const safeUnquotedPattern = /^[A-Za-z0-9+/_.](?:[A-Za-z0-9_.+/@-]|:(?=[A-Za-z0-9
  * So the string "true" becomes a boolean.
  * @throws TemplateError('manifest') where the text breaks the YAML
  */
-export function printUnquoted(value: Json | undefined): Json {
+export function printAndParseUnquoted(value: Json | undefined): Json {
   if (typeof value === 'boolean') return value
-  const text = printValue(value)
+  const text = toGoStringOrEmpty(value)
   if (text === '') return null
   if (!safeUnquotedPattern.test(text)) return parseAsManifestValue(text)
   const scalar = resolveScalar(text)
@@ -97,8 +97,8 @@ function parseAsManifestValue(text: string): Json {
   return outer['key'] ?? null
 }
 
-function createBrokenManifestError(): TemplateError {
-  return new TemplateError('manifest', 'the text breaks the manifest')
+function createBrokenManifestError(): HelmError {
+  return new HelmError('manifest', 'the text breaks the manifest')
 }
 
 /** Matches a text of printable ASCII (from the space to `~`) without `"` and `\`, which needs no escapes. */
@@ -111,7 +111,7 @@ const unescapedQuotePattern = /^(?:[^"\\]|\\[^])*"/
  * unlike other YAML parsers, Go's does not require them to be indented.
  * @throws TemplateError('manifest') where the text breaks the YAML
  */
-export function printDoubleQuoted(text: string): string {
+export function printAndParseInQuotes(text: string): string {
   if (escapeFreeTextPattern.test(text)) return text
   // What follows an unescaped quote is outside of the string, so its lines must not be joined.
   const closesStringEarly = unescapedQuotePattern.test(text)
@@ -127,14 +127,14 @@ export function printDoubleQuoted(text: string): string {
  * Returns the value of `key: {{ value | quote }}` in a manifest: the string itself, because YAML reverses
  * Go's escapes. sprig prints nothing for null, which is then read as null.
  */
-export const quote = (value: Json | undefined): string | null =>
+export const toGoStringOrNull = (value: Json | undefined): string | null =>
   value === null || value === undefined ? null : toGoString(value)
 
 /**
  * sprig's `int`: parses strings by their prefix (`0x`, `0b`, `0`, `0o`), reads `10.0` as 10, truncates
  * fractions; true is 1, and everything else is 0.
  */
-export function toInt(value: Json | undefined): number {
+export function coerceToInt(value: Json | undefined): number {
   // Adding 0 turns -0 into 0.
   if (typeof value === 'number') return Math.trunc(value) + 0
   if (typeof value === 'boolean') return value ? 1 : 0
@@ -154,15 +154,15 @@ export function coerceTextToInt64(text: string): bigint {
 export const fitsInt64 = (value: bigint): boolean => value === BigInt.asIntN(64, value)
 
 /** Go's `json.Marshal`, also used on the way to YAML: keys in byte order, and `<`, `>` and `&` escaped. */
-export function toJson(value: Json | undefined): string {
+export function marshalGoJson(value: Json | undefined): string {
   if (typeof value === 'string') return toGoJsonString(value)
   if (value === null || value === undefined) return 'null'
   if (typeof value === 'number') return Object.is(value, -0) ? '-0' : String(value)
   if (typeof value === 'boolean') return String(value)
-  if (Array.isArray(value)) return `[${value.map(toJson).join(',')}]`
+  if (Array.isArray(value)) return `[${value.map(marshalGoJson).join(',')}]`
   const map = value as { readonly [key: string]: Json }
   return `{${sortGoKeys(map)
-    .map((key) => `${toGoJsonString(key)}:${toJson(map[key])}`)
+    .map((key) => `${toGoJsonString(key)}:${marshalGoJson(map[key])}`)
     .join(',')}}`
 }
 
@@ -197,7 +197,7 @@ const nonAsciiPattern = /[\u0080-\uffff]/
 /**
  * Ports sprig's `trunc`: returns the first `count` bytes of a string or, if `count` is negative, the last.
  */
-export function trunc(count: number, text: string): string {
+export function truncateBytes(count: number, text: string): string {
   // In ASCII, each character is one byte, so the text need not be encoded.
   if (!nonAsciiPattern.test(text)) return count < 0 ? text.slice(count) : text.slice(0, count)
   const bytes = encodeUtf8(text)

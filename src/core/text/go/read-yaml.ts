@@ -16,11 +16,11 @@ import {
   SCALAR_STYLE,
   type ScalarEvent,
 } from 'js-yaml'
-import { type Json, put } from '../json.ts'
+import { type Json, setOwnProperty } from '../json.ts'
 import { decodeBase64 } from './encodings.ts'
 import { hasUnicodeBreaks, restoreUnicodeBreaks, replaceUnicodeBreaks } from './line-breaks.ts'
 import { reorderMergeKeys } from './merge-order.ts'
-import { TemplateError } from './template-error.ts'
+import { HelmError } from './template-error.ts'
 
 // Reads YAML exactly as Helm does (go-yaml v2, then JSON), on top of js-yaml. The file has three parts:
 // repairs for texts that only Go accepts, Go's rules for scalars and map keys, and the js-yaml schema that
@@ -177,7 +177,7 @@ export const createJsonMapOptions = (
     if (builder.lastLookedUpKey === text) builder.mergedKeys?.add(text)
     else builder.mergedKeys = null
     builder.lastLookedUpKey = null
-    put(builder.map, text, value)
+    setOwnProperty(builder.map, text, value)
     return explainInvalidValue(value)
   },
   has: (builder, key) => {
@@ -387,7 +387,7 @@ export const helmYamlOptions: LoadOptions = {
 export function fromYaml(text: string): Json {
   const value = loadFirstDocument(text)
   const problem = explainNonJsonValue(value)
-  if (problem) throw new TemplateError('manifest', problem)
+  if (problem) throw new HelmError('manifest', problem)
   return value
 }
 
@@ -405,7 +405,7 @@ function loadFirstDocument(text: string): Json {
     })[0] ?? null) as Json
   } catch (error) {
     // The place is omitted, because the user never sees this text.
-    if (error instanceof YAMLException) throw new TemplateError('manifest', error.reason)
+    if (error instanceof YAMLException) throw new HelmError('manifest', error.reason)
     throw error
   }
 }

@@ -1,5 +1,5 @@
 /** The step at which Helm rejects a chart. */
-export type TemplateErrorKind =
+export type HelmErrorKind =
   /** A check of the chart itself has called `fail` or `required`. */
   | 'fail'
   /**
@@ -13,14 +13,14 @@ export type TemplateErrorKind =
  * An error that Helm would report for a chart and its values. Our ports of Helm's Go code throw it; any other
  * error from them is a bug.
  */
-export class TemplateError extends Error {
-  readonly kind: TemplateErrorKind
+export class HelmError extends Error {
+  readonly kind: HelmErrorKind
   /** The path of the value that caused the error, if it is known. */
-  readonly path: readonly string[] | undefined
+  readonly valuesPath: readonly string[] | undefined
 
-  constructor(kind: TemplateErrorKind, message: string, path?: readonly string[]) {
+  constructor(kind: HelmErrorKind, message: string, path?: readonly string[]) {
     super(message)
     this.kind = kind
-    this.path = path
+    this.valuesPath = path
   }
 }

@@ -1,6 +1,6 @@
 import type { Json } from '../json.ts'
-import { formatFloat, toGoJsonString } from './print.ts'
-import { TemplateError } from './template-error.ts'
+import { formatGoFloat, toGoJsonString } from './print.ts'
+import { HelmError } from './template-error.ts'
 import { isPlainWord, writeScalar } from './write-scalar.ts'
 import { encodeUtf8 } from './encodings.ts'
 
@@ -90,9 +90,9 @@ function simulateJsonRoundTrip(text: string, isKey: boolean): string {
   if (!changedByRoundTrip.test(text)) return text
   // oxlint-disable-next-line no-control-regex
   if (/[\u007f-\u0084\u0086-\u009f\ufffe\uffff]/.test(text))
-    throw new TemplateError('render', 'yaml: control characters are not allowed')
+    throw new HelmError('render', 'yaml: control characters are not allowed')
   if (isKey && text.includes('\u0085'))
-    throw new TemplateError('render', "yaml: did not find expected ',' or '}'")
+    throw new HelmError('render', "yaml: did not find expected ',' or '}'")
   return (
     text
       .replace(/\p{Surrogate}/gu, '\ufffd')
@@ -116,7 +116,7 @@ export function toYaml(value: Json | undefined): string {
     const text = writeNode(value ?? null, rootIndent, 'root')
     return text.endsWith('\n') ? text.slice(0, -1) : text
   } catch (error) {
-    if (error instanceof TemplateError) return ''
+    if (error instanceof HelmError) return ''
     throw error
   }
 }
@@ -186,7 +186,7 @@ function writeEntry(rawKey: string, value: Json, indent: number): string {
     return `${text}:${writeNode(value, indent, 'key', indent + text.length + 1)}`
   }
   if (toGoJsonString(key).length > maxJsonKeyLength)
-    throw new TemplateError('render', "yaml: did not find expected ',' or '}'")
+    throw new HelmError('render', "yaml: did not find expected ',' or '}'")
   const text = writeScalar(key, { column: indent + 2, indent: indent + 2, simpleKey: false })
   return `? ${ensureFinalBreak(text)}${' '.repeat(indent)}:${writeNode(value, indent, 'mark')}`
 }
@@ -203,11 +203,11 @@ const isSimpleKey = (key: string): boolean =>
 
 /** Numbers are converted to JSON, from which whole numbers up to 64 bits are read as integers. */
 function writeNumber(value: number): string {
-  if (!Number.isInteger(value)) return formatFloat(value)
+  if (!Number.isInteger(value)) return formatGoFloat(value)
   if (Number.isSafeInteger(value)) return String(value)
   const text = String(value)
   // From 1e21, JavaScript writes an exponent, which `BigInt` cannot parse.
-  return value < 1e21 && value > -1e21 && fitsIn64Bits(BigInt(text)) ? text : formatFloat(value)
+  return value < 1e21 && value > -1e21 && fitsIn64Bits(BigInt(text)) ? text : formatGoFloat(value)
 }
 
 const fitsIn64Bits = (value: bigint): boolean => value >= -(2n ** 63n) && value < 2n ** 64n

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../json.ts'
-import { TemplateError } from './template-error.ts'
+import { HelmError } from './template-error.ts'
 import { supportedFunctions } from './supported-functions.ts'
 import { tpl, type TplContext } from './tpl.ts'
 
@@ -20,7 +20,7 @@ const context: TplContext = {
   release: { name: 'demo', namespace: 'team-x', isUpgrade: false },
   chart: { name: 'vcluster', version: '0.36.1' },
   kubeVersion: { version: 'v1.31.1' },
-  named: (name) => (name === 'vcluster.kind' ? 'StatefulSet' : undefined),
+  includeTemplate: (name) => (name === 'vcluster.kind' ? 'StatefulSet' : undefined),
 }
 const render = (text: string): string => tpl(text, context)
 
@@ -30,7 +30,7 @@ function outcome(text: string): string {
     render(text)
     return 'rendered'
   } catch (error) {
-    return error instanceof TemplateError ? 'refused' : String(error)
+    return error instanceof HelmError ? 'refused' : String(error)
   }
 }
 
@@ -196,7 +196,9 @@ describe('tpl', () => {
   test('does not change the given values, but shares changes on request', () => {
     let shared: JsonObject = {}
     const share = (values: JsonObject): void => void (shared = values)
-    expect(tpl('{{ $_ := set .Values.map "b" 2 }}{{ .Values.map.b }}', { ...context, share })).toBe('2')
+    expect(
+      tpl('{{ $_ := set .Values.map "b" 2 }}{{ .Values.map.b }}', { ...context, replaceValues: share }),
+    ).toBe('2')
     expect([context.values['map'], shared['map']]).toEqual([
       { b: 1, a: { c: 'd' } },
       { b: expect.anything() as unknown, a: { c: 'd' } },
@@ -220,7 +222,7 @@ describe('tpl', () => {
     '{{ "a" '.padEnd(5000, '('),
     '{{ if true }}'.repeat(2000),
   ])('limits the work of %.60j', (text) => {
-    expect(() => render(text)).toThrow(TemplateError)
+    expect(() => render(text)).toThrow(HelmError)
   })
 
   test('throws only TemplateError', () => {

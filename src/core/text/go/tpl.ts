@@ -24,19 +24,19 @@ export interface TplContext {
    * Output of the chart's own named templates for `include "name" $`; undefined if there is none of that
    * name.
    */
-  named?(name: string): string | undefined
+  includeTemplate?(name: string): string | undefined
   /**
    * Receives values changed by the template, for example with `set`, so that templates that run later see
    * them.
    */
-  share?(values: JsonObject): void
+  replaceValues?(values: JsonObject): void
 }
 
 /**
  * Limits the steps, the characters of the whole output, and those of one string. Values files are small;
  * whole charts have higher limits.
  */
-const limits = { steps: 1_000_000, written: 1024 ** 2, text: 1024 ** 2 }
+const limits = { steps: 1_000_000, outputCharacters: 1024 ** 2, stringCharacters: 1024 ** 2 }
 
 /**
  * Helm's `tpl`: renders a string from the values as a template. Most strings have no action, and need no
@@ -47,16 +47,16 @@ const limits = { steps: 1_000_000, written: 1024 ** 2, text: 1024 ** 2 }
 export function tpl(text: string, context: TplContext): string {
   if (!text.includes('{{')) return removeNoValueMarkers(text)
   const values = deepCopyGoValue(context.values) as GoMap
-  context.share?.(values as JsonObject)
+  context.replaceValues?.(values as JsonObject)
   const dot = buildRootValue(values, context)
   const includeNamed = (name: string, data: GoValue): string => {
-    const output = data === dot ? context.named?.(name) : undefined
+    const output = data === dot ? context.includeTemplate?.(name) : undefined
     // The chart may have this template, but its text is not available here.
     if (output === undefined) throw createUnsupportedError(`include of "${name}"`)
     return output
   }
   // The map of named templates is empty, because `includeNamed` supplies their output.
-  return TemplateRun.start(new Map(), new WorkBudget(limits), { named: includeNamed }).render(text, dot)
+  return TemplateRun.start(new Map(), new WorkBudget(limits), { named: includeNamed }).renderString(text, dot)
 }
 
 /** Helm's built-in objects as the template's dot. */

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, type PasteOutcome, replaceLines } from './step.ts'
+import { isBlankLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
 
 // Repair steps for pasted text that replace the special characters of web pages and word processors. Each
 // step returns the repaired lines with a message, or null if there is nothing to repair.
@@ -34,16 +34,16 @@ const isCode = (line: string, previousLine = ''): boolean =>
     line,
   ) || /[^\\]\\$/.test(previousLine)
 
-export function removeInvisibleCharacters(lines: readonly string[]): PasteOutcome | null {
-  return replaceLines(
+export function removeInvisibleCharacters(lines: readonly string[]): PasteRepairResult | null {
+  return repairMatchingLines(
     lines,
     () => t`Invisible characters (zero-width) were copied with the text. They are not part of the file.`,
     (line) => (isComment(line) ? null : line.replaceAll(invisibleCharacters, '')),
   )
 }
 
-export function replaceSpecialSpaces(lines: readonly string[]): PasteOutcome | null {
-  return replaceLines(
+export function replaceSpecialSpaces(lines: readonly string[]): PasteRepairResult | null {
+  return repairMatchingLines(
     lines,
     () => t`The text has no-break spaces, as in web pages. YAML, Terraform and shells need regular spaces.`,
     (line, index) =>
@@ -72,12 +72,12 @@ const blockScalarHeader = /(?:^|[ \t:-])[|>][-+\d]*[ \t]*(?:#.*)?$/
  * Replaces the curly quotes and long dashes of word processors where YAML needs straight quotes and `-`. Text
  * within strings is kept.
  */
-export function replaceCurlyQuotes(lines: readonly string[]): PasteOutcome | null {
+export function replaceCurlyQuotes(lines: readonly string[]): PasteRepairResult | null {
   if (!lines.some((line) => /[‘’‚‛′“”„‟″]|^\s*[–—•]\s/.test(line))) return null
   // The indentation of the line that started the current block text, whose lines stay unchanged; -1 outside
   // of one.
   let blockScalarIndent = -1
-  return replaceLines(
+  return repairMatchingLines(
     lines,
     () =>
       t`The text has curly quotes or long dashes, as word processors write them. YAML needs straight quotes and "-".`,

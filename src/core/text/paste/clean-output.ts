@@ -1,13 +1,13 @@
 import { removeInvisibleCharacters } from './characters.ts'
 import { removeCodeFence } from './code-block.ts'
 import { removeLineNumbers } from './line-numbers.ts'
-import type { PasteStep } from './step.ts'
+import type { PasteRepair } from './step.ts'
 import { removeColourCodes } from './terminal.ts'
 
 // Cleans the pasted output of a program, such as Helm or kubectl, of what was added on its way through
 // terminals, mails and web pages.
 
-const steps: readonly PasteStep[] = [
+const steps: readonly PasteRepair[] = [
   removeColourCodes,
   removeInvisibleCharacters,
   removeCodeFence,

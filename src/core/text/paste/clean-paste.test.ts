@@ -2,12 +2,12 @@ import { readdirSync, readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { loadLifetimeTree } from '../../chart/catalog/lifetimes.ts'
+import { loadKnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { readValues } from '../values/yaml.ts'
 import { cleanPaste } from './clean-paste.ts'
 import { removePasteMarks } from './clean-output.ts'
 
-const tree = await loadLifetimeTree()
+const tree = await loadKnownSettingsTree()
 const plain = 'telemetry:\n  enabled: false'
 const values = { telemetry: { enabled: false } }
 const eachLine = (change: (line: string, index: number) => string): string =>

@@ -1,4 +1,4 @@
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
 import { inputLimits } from '../values/limits.ts'
 import { extractFileFromDiff } from './diff.ts'
 import { removeInvisibleCharacters, replaceCurlyQuotes, replaceSpecialSpaces } from './characters.ts'
@@ -8,14 +8,14 @@ import { removeLineNumbers } from './line-numbers.ts'
 import { detectProgramSource } from './program.ts'
 import { removeMailQuoting } from './quoted-mail.ts'
 import { restoreIndentation } from './indent.ts'
-import { type Damage, isBlankLine, type PasteStep } from './step.ts'
+import { type PasteProblem, isBlankLine, type PasteRepair } from './step.ts'
 import { removeColourCodes, removeTerminalCommands, removePagerLines } from './terminal.ts'
 
 // Repairs a YAML text that was damaged by copy and paste. It runs a list of steps, each of which repairs one
 // kind of damage and describes it for the user.
 
 /** The steps work from the outside in, because a mail may quote a terminal that shows a diff. */
-const steps: readonly PasteStep[] = [
+const steps: readonly PasteRepair[] = [
   removeColourCodes,
   findMergeConflict,
   removeInvisibleCharacters,
@@ -40,32 +40,32 @@ export interface CleanedPaste {
   /** The same without the removed lines, to save it. */
   readonly file: string
   /** What was removed, replaced or restored; empty for a clean text. */
-  readonly damage: readonly Damage[]
+  readonly damage: readonly PasteProblem[]
   /** Damage that only the user can repair; it makes the text unreadable. */
-  readonly question: Damage | null
+  readonly question: PasteProblem | null
 }
 
 /**
  * Removes what terminals, diffs, mails, editors and web pages add to a copied text, and restores lost
  * indentation.
  */
-export function cleanPaste(text: string, tree: Lifetimes): CleanedPaste {
+export function cleanPaste(text: string, tree: KnownSettingsTree): CleanedPaste {
   const unchanged = { text, file: text, damage: [], question: null }
   // The YAML reader will reject a text of this length anyway.
   if (text.length > inputLimits.textCharacters) return unchanged
   // Helm accepts a byte order mark at the start.
   const originalLines = text.replace(/^\ufeff/, '').split(/\r\n?|\n/)
   let lines: readonly string[] = originalLines
-  const damage: Damage[] = []
+  const damage: PasteProblem[] = []
   const allSteps = [...steps, (before: readonly string[]) => restoreIndentation(before, tree)]
   for (let round = 0; round < maxRounds; round++) {
     const damageCountBefore = damage.length
     for (const step of allSteps) {
       const outcome = step(lines)
       if (!outcome) continue
-      if ('question' in outcome) return { ...unchanged, question: outcome.question }
+      if ('problemForUser' in outcome) return { ...unchanged, question: outcome.problemForUser }
       lines = outcome.lines
-      damage.push(outcome.damage)
+      damage.push(outcome.repairedProblem)
     }
     if (damage.length === damageCountBefore) break
   }

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteOutcome, replaceLines } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
 
 // Removes the fences of a code block that were pasted along with a text.
 
@@ -28,7 +28,7 @@ const describeFence = (mark: string): string =>
   t`The marks of a code block (${mark}) are not part of the file.`
 
 /** Empties the fence lines of a code block around the whole text. Returns null if there are none. */
-export function removeCodeFence(lines: readonly string[]): PasteOutcome | null {
+export function removeCodeFence(lines: readonly string[]): PasteRepairResult | null {
   const first = lines.findIndex((line) => !isBlankLine(line))
   const last = lines.findLastIndex((line) => !isBlankLine(line))
   const attachedOutcome = removeAttachedFences(lines, first, last)
@@ -50,7 +50,7 @@ export function removeCodeFence(lines: readonly string[]): PasteOutcome | null {
     lines: lines.map((line, index) =>
       (index === first && startsWithFence) || index === closingIndex ? '' : line,
     ),
-    damage: {
+    repairedProblem: {
       message: describeFence(mark),
       line: reportedIndex + 1,
     },
@@ -58,10 +58,14 @@ export function removeCodeFence(lines: readonly string[]): PasteOutcome | null {
 }
 
 /** Chats put the marks directly before the first and after the last word. */
-function removeAttachedFences(lines: readonly string[], first: number, last: number): PasteOutcome | null {
+function removeAttachedFences(
+  lines: readonly string[],
+  first: number,
+  last: number,
+): PasteRepairResult | null {
   const [start = '', end = ''] = [lines[first], lines[last]]
   if (!start.startsWith('```') || !isKeyLine(start.slice(3)) || !end.trimEnd().endsWith('```')) return null
-  return replaceLines(
+  return repairMatchingLines(
     lines,
     () => describeFence('```'),
     (line, index) => {

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { PasteOutcome } from './step.ts'
+import type { PasteRepairResult } from './step.ts'
 
 /**
  * Checks for one of Git's conflict markers, such as `<<<<<<<`. They start a line, and no YAML can begin like
@@ -12,13 +12,13 @@ const isConflictMarker = (line: string | undefined, sign: string): boolean =>
  * Finds an unresolved merge conflict in pasted lines. We cannot repair it, because only the user knows which
  * side is right, so the result is a question.
  */
-export function findMergeConflict(lines: readonly string[]): PasteOutcome | null {
+export function findMergeConflict(lines: readonly string[]): PasteRepairResult | null {
   const start = lines.findIndex((line) => isConflictMarker(line, '<'))
   const middle = lines.findIndex((line, index) => index > start && isConflictMarker(line, '='))
   const end = lines.findIndex((line, index) => index > middle && isConflictMarker(line, '>'))
   if (start >= 0 && middle >= 0 && end >= 0) {
     const message = t`Git left an unresolved merge conflict here. Keep either the lines above line ${middle + 1} or those below it, and remove the marks (<<<<<<<, =======, >>>>>>>).`
-    return { question: { message, line: start + 1 } }
+    return { problemForUser: { message, line: start + 1 } }
   }
   // A single closing marker only counts with the name of a branch after it.
   const leftoverIndex = lines.findIndex(
@@ -26,5 +26,5 @@ export function findMergeConflict(lines: readonly string[]): PasteOutcome | null
   )
   if (leftoverIndex < 0) return null
   const message = t`This line is left over from a merge conflict in Git. Check the lines around it, and remove it.`
-  return { question: { message, line: leftoverIndex + 1 } }
+  return { problemForUser: { message, line: leftoverIndex + 1 } }
 }

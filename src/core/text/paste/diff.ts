@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteOutcome } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult } from './step.ts'
 
 const diffHeader =
   /^(?:diff |index [\da-f]+\.\.|--- |\+\+\+ |(?:new|deleted) file mode |(?:old|new) mode |similarity index |rename |\\ No newline)/
@@ -10,7 +10,7 @@ const hunkHeader = /^@@ -\d+(?:,\d+)? \+\d+(?:,\d+)? @@ ?(.*)$/
  * If the pasted lines are the output of `git diff` or `diff -u`, or only its changed lines, returns the file
  * after the change, or a question for the user if parts are missing. Otherwise, returns null.
  */
-export function extractFileFromDiff(lines: readonly string[]): PasteOutcome | null {
+export function extractFileFromDiff(lines: readonly string[]): PasteRepairResult | null {
   const first = lines.findIndex((line) => !isBlankLine(line))
   const hasHunkHeader = lines.some((line) => hunkHeader.test(line))
   const areAllLinesMarked = lines.every(
@@ -24,13 +24,13 @@ export function extractFileFromDiff(lines: readonly string[]): PasteOutcome | nu
   // A part from the middle of a file has lost the keys above it.
   if (/^\s/.test(newLines[start] ?? '') && newLines.some((line) => /^[^\s#]/.test(line)))
     return {
-      question: {
+      problemForUser: {
         message: t`This diff shows only parts of the file, without the keys above line ${start + 1}. Open the whole file instead.`,
         line: first + 1,
       },
     }
   const message = t`This is a diff. Its marks and removed lines are not part of the file after the change.`
-  return { lines: newLines, damage: { message, line: first + 1 } }
+  return { lines: newLines, repairedProblem: { message, line: first + 1 } }
 }
 
 interface DiffState {

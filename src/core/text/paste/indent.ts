@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
-import { findPatternChild } from '../values/pattern-tree.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { findChildForSegment } from '../values/pattern-tree.ts'
 import { walkSettingKeys } from '../values/walk-keys.ts'
 import { readValues } from '../values/yaml.ts'
 import { kubernetesSchedulingShape } from './kubernetes-shape.ts'
-import { isBlankLine, isKeyLine, type PasteOutcome } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult } from './step.ts'
 
 // Restores the indentation of a values file that lost it when it was copied, by looking up where each key
 // belongs in the chart. `Lifetimes` is the tree of all chart settings: `below` has a node's children, with
@@ -14,20 +14,23 @@ import { isBlankLine, isKeyLine, type PasteOutcome } from './step.ts'
  * Puts each key below the nearest open map that has it in the chart. Returns null if the text is indented or
  * is not a values file.
  */
-export function restoreIndentation(lines: readonly string[], tree: Lifetimes): PasteOutcome | null {
+export function restoreIndentation(
+  lines: readonly string[],
+  tree: KnownSettingsTree,
+): PasteRepairResult | null {
   const start = lines.findIndex((line) => !isBlankLine(line) && !/^\s*(?:#|---)/.test(line))
   const restored = restoreFirstLineIndent(lines, start, tree) ?? restoreAllIndents(lines, start, tree)
   if (!restored) return null
   if (restored === 'unknown')
     return {
-      question: {
+      problemForUser: {
         message: t`The text has lost its indentation, and the structure of the chart is not enough to restore it. Copy it again from the file or from the page's raw view.`,
         line: start + 1,
       },
     }
   const line = restored.findIndex((restoredLine, index) => restoredLine !== lines[index]) + 1
   const message = t`The text has lost its indentation. It can be restored from the structure of the chart; check the result before you use it.`
-  return { lines: restored, damage: { message, line } }
+  return { lines: restored, repairedProblem: { message, line } }
 }
 
 /**
@@ -36,7 +39,7 @@ export function restoreIndentation(lines: readonly string[], tree: Lifetimes): P
 function restoreFirstLineIndent(
   lines: readonly string[],
   first: number,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
 ): readonly string[] | null {
   const [line = '', ...others] = lines
     // `first` is -1 if the text has no content.
@@ -52,7 +55,7 @@ function restoreFirstLineIndent(
 }
 
 /** Checks whether the text is a values file with settings of the charts only. */
-function hasOnlyChartSettings(lines: readonly string[], tree: Lifetimes): boolean {
+function hasOnlyChartSettings(lines: readonly string[], tree: KnownSettingsTree): boolean {
   const parsed = readValues(lines.join('\n'))
   if (!parsed.ok) return false
   for (const { node } of walkSettingKeys(parsed.values, tree)) if (!node) return false
@@ -75,13 +78,13 @@ function readEntry(line: string): Entry | null {
 
 /** An open map or list, and the keys found in it so far. */
 interface Level {
-  readonly node: Lifetimes
+  readonly node: KnownSettingsTree
   readonly keys: Set<string>
   isList: boolean
 }
 
 /** Stands for a value whose structure is defined by Kubernetes, and not by the chart. */
-const schemalessNode: Lifetimes = { value: null, below: new Map() }
+const schemalessNode: KnownSettingsTree = { data: null, children: new Map() }
 
 /**
  * Indents a text in which every line is at the left margin. Returns `unknown` if that cannot be done with
@@ -90,15 +93,15 @@ const schemalessNode: Lifetimes = { value: null, below: new Map() }
 function restoreAllIndents(
   lines: readonly string[],
   start: number,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
 ): readonly string[] | 'unknown' | null {
   const isFlat = lines.every((line) => !/^\s+[^\s#]/.test(line))
   const entries = lines.filter((line) => !isBlankLine(line) && !line.startsWith('#')).map(readEntry)
   // Only a key that belongs below the one before it proves that there was an indentation.
   const hasLostIndentation = entries.some((lineEntry, index) => {
-    const node = lineEntry?.value === '' ? tree.below.get(lineEntry.key) : undefined
+    const node = lineEntry?.value === '' ? tree.children.get(lineEntry.key) : undefined
     const next = entries[index + 1]
-    return node !== undefined && next != null && node.below.has(next.key) && !tree.below.has(next.key)
+    return node !== undefined && next != null && node.children.has(next.key) && !tree.children.has(next.key)
   })
   if (!isFlat || start < 0 || !hasLostIndentation) return null
   const openLevels: Level[] = [{ node: tree, keys: new Set(), isList: false }]
@@ -129,9 +132,11 @@ function indentLine(line: string, openLevels: Level[]): string | null {
   const depth = isItem ? openLevels.length - 1 : findKeyDepth(entry.key, openLevels)
   const level = openLevels[depth]
   if (!level) return null
-  const chartNode = findPatternChild(level.node, entry.key) ?? schemalessNode
+  const chartNode = findChildForSegment(level.node, entry.key) ?? schemalessNode
   const node =
-    chartNode.below.size === 0 ? (kubernetesSchedulingShape.below.get(entry.key) ?? chartNode) : chartNode
+    chartNode.children.size === 0
+      ? (kubernetesSchedulingShape.children.get(entry.key) ?? chartNode)
+      : chartNode
   level.keys.add(entry.key)
   // Close the deeper levels. A key without a value opens a new one.
   openLevels.splice(depth + 1)
@@ -144,13 +149,13 @@ function indentLine(line: string, openLevels: Level[]): string | null {
 function openItem(openLevels: Level[]): boolean {
   const listDepth = openLevels.findLastIndex(
     ({ node, keys, isList }) =>
-      isList || (keys.size === 0 && (node.below.has('[]') || node.below.size === 0)),
+      isList || (keys.size === 0 && (node.children.has('[]') || node.children.size === 0)),
   )
   const list = openLevels[listDepth]
   if (!list) return false
   list.isList = true
   openLevels.splice(listDepth + 1)
-  openLevels.push({ node: list.node.below.get('[]') ?? schemalessNode, keys: new Set(), isList: false })
+  openLevels.push({ node: list.node.children.get('[]') ?? schemalessNode, keys: new Set(), isList: false })
   return true
 }
 
@@ -159,9 +164,9 @@ function openItem(openLevels: Level[]): boolean {
  * key. Returns -1 if that is not certain.
  */
 function findKeyDepth(key: string, openLevels: readonly Level[]): number {
-  const namedDepth = openLevels.findLastIndex(({ node, keys }) => node.below.has(key) && !keys.has(key))
+  const namedDepth = openLevels.findLastIndex(({ node, keys }) => node.children.has(key) && !keys.has(key))
   const isSchemaless = ({ node, isList, keys }: Level): boolean =>
-    !isList && node.below.size === 0 && !keys.has(key)
+    !isList && node.children.size === 0 && !keys.has(key)
   const schemalessDepths = openLevels.flatMap((level, depth) => (isSchemaless(level) ? [depth] : []))
   const lastSchemalessDepth = schemalessDepths.at(-1) ?? -1
   // A field of Kubernetes can have the name of a setting above it.
@@ -172,7 +177,7 @@ function findKeyDepth(key: string, openLevels: readonly Level[]): number {
   )
     return -1
   if (namedDepth >= 0) return namedDepth
-  const wildcardDepth = openLevels.findLastIndex(({ node, keys }) => node.below.has('*') && !keys.has(key))
+  const wildcardDepth = openLevels.findLastIndex(({ node, keys }) => node.children.has('*') && !keys.has(key))
   if (wildcardDepth > lastSchemalessDepth) return wildcardDepth
   // With several schemaless maps open, a key after the first could belong to any of them.
   return schemalessDepths.length > 1 && (openLevels[lastSchemalessDepth]?.keys.size ?? 0) > 0

@@ -1,5 +1,5 @@
-import type { Lifetime, Lifetimes } from '../../chart/catalog/lifetimes.ts'
-import { buildPatternTree } from '../values/pattern-tree.ts'
+import type { Lifetime, KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { buildPathTree } from '../values/pattern-tree.ts'
 
 // The chart's schema does not describe the inside of `affinity`, `tolerations` and similar settings. This
 // file lists their paths, so that lost indentation can be restored there too. `[]` stands for a list item and
@@ -57,6 +57,6 @@ const allVersions: Lifetime = { first: '', last: '' }
  * The structure of scheduling settings, which the schema of the chart leaves to Kubernetes. Source:
  * kubernetes.io/docs/reference, PodSpec in core/v1.
  */
-export const kubernetesSchedulingShape: Lifetimes = buildPatternTree(
+export const kubernetesSchedulingShape: KnownSettingsTree = buildPathTree(
   patterns.map((pattern) => [pattern, allVersions] as const),
 )

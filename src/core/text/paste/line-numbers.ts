@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteOutcome } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult } from './step.ts'
 
 // Removes line numbers that were pasted along with a text.
 
@@ -22,14 +22,14 @@ const describeDamage = (): string => t`Line numbers were copied with the text. T
 export function removeLineNumbers(
   lines: readonly string[],
   isText: (line: string) => boolean = isKeyLine,
-): PasteOutcome | null {
+): PasteRepairResult | null {
   return removeNumberPrefixes(lines, isText) ?? removeNumberLines(lines, isText)
 }
 
 function removeNumberPrefixes(
   lines: readonly string[],
   isText: (line: string) => boolean,
-): PasteOutcome | null {
+): PasteRepairResult | null {
   let previousNumber: number | null = null
   let firstIndex = 0
   const contents: string[] = []
@@ -51,7 +51,7 @@ function removeNumberPrefixes(
   const margin = margins.reduce((smallest, width) => Math.min(smallest, width), Infinity)
   return {
     lines: contents.map((line) => line.slice(margin)),
-    damage: { message: describeDamage(), line: firstIndex + 1 },
+    repairedProblem: { message: describeDamage(), line: firstIndex + 1 },
   }
 }
 
@@ -59,7 +59,10 @@ function removeNumberPrefixes(
  * Empties the lines that are only a number, if there are at least two and they count up. A values file has no
  * such lines.
  */
-function removeNumberLines(lines: readonly string[], isText: (line: string) => boolean): PasteOutcome | null {
+function removeNumberLines(
+  lines: readonly string[],
+  isText: (line: string) => boolean,
+): PasteRepairResult | null {
   const numberLineIndexes = lines.flatMap((line, index) => (/^\d{1,6}[ \t]*$/.test(line) ? [index] : []))
   const numbers = numberLineIndexes.map((lineIndex) => Number(lines[lineIndex]))
   const [firstNumber = 0] = numbers
@@ -70,6 +73,6 @@ function removeNumberLines(lines: readonly string[], isText: (line: string) => b
   const indexesToRemove = new Set(numberLineIndexes)
   return {
     lines: lines.map((line, index) => (indexesToRemove.has(index) ? '' : line)),
-    damage: { message: describeDamage(), line: firstIndex + 1 },
+    repairedProblem: { message: describeDamage(), line: firstIndex + 1 },
   }
 }

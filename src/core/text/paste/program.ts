@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, type PasteOutcome } from './step.ts'
+import { isBlankLine, type PasteRepairResult } from './step.ts'
 
 // Recognises pasted source code, such as a Pulumi or CDK program, to tell the user that we cannot read its
 // values.
@@ -20,11 +20,11 @@ const languages: readonly (readonly [name: string, start: RegExp])[] = [
 const readableParts = /^[ \t]*(?:[$>] )?(?:helm|vcluster)[ \t]|<<-?["'\\]?\w/
 
 /** Returns a message for the user if the lines are a program, else null. */
-export function detectProgramSource(lines: readonly string[]): PasteOutcome | null {
+export function detectProgramSource(lines: readonly string[]): PasteRepairResult | null {
   const firstIndex = lines.findIndex((line) => !isBlankLine(line) && !/^\s*(?:\/\/|#|\/?\*)/.test(line))
   const firstLine = lines[firstIndex]?.trim() ?? ''
   const [name] = languages.find(([, start]) => start.test(firstLine)) ?? []
   if (name === undefined || lines.some((line) => readableParts.test(line))) return null
   const message = t`This is a ${name} program, so its values are only known when it runs. Use the values that it installs, for example the output of "helm get values".`
-  return { question: { message, line: firstIndex + 1 } }
+  return { problemForUser: { message, line: firstIndex + 1 } }
 }

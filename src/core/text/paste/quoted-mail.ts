@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isKeyLine, type PasteOutcome, replaceLines } from './step.ts'
+import { isKeyLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
 
 const quoteMark = /^> ?/
 
@@ -11,13 +11,13 @@ const describeDamage = (): string =>
  * `>` prompt of a shell. If there are also unquoted lines, the part with more settings is kept. Returns null
  * if there is nothing to repair.
  */
-export function removeMailQuoting(lines: readonly string[]): PasteOutcome | null {
+export function removeMailQuoting(lines: readonly string[]): PasteRepairResult | null {
   const quotedLines = lines.filter((line) => quoteMark.test(line)).map((line) => line.replace(quoteMark, ''))
   if (quotedLines.length === 0) return null
   // The lines of a here-document belong to the command above them. In the callbacks, null keeps a line and
   // `''` empties it.
   if (lines.some((line) => /<<-?[ \t]*\\?["']?\w/.test(line)))
-    return replaceLines(lines, describeDamage, (line) =>
+    return repairMatchingLines(lines, describeDamage, (line) =>
       quoteMark.test(line) ? line.replace(quoteMark, '') : null,
     )
   // A further quote mark, the sign of a diff or a line number may hide a setting, so these count too.
@@ -27,8 +27,10 @@ export function removeMailQuoting(lines: readonly string[]): PasteOutcome | null
   const unquotedSettingCount = lines.filter((line) => !quoteMark.test(line) && isKeyLine(line)).length
   if (quotedSettingCount === 0 && unquotedSettingCount === 0) return null
   return quotedSettingCount >= unquotedSettingCount
-    ? replaceLines(lines, describeDamage, (line) => (quoteMark.test(line) ? line.replace(quoteMark, '') : ''))
-    : replaceLines(
+    ? repairMatchingLines(lines, describeDamage, (line) =>
+        quoteMark.test(line) ? line.replace(quoteMark, '') : '',
+      )
+    : repairMatchingLines(
         lines,
         () => t`Quoted text (">") of a mail is not part of the file.`,
         (line) => (quoteMark.test(line) ? '' : null),

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteOutcome, replaceLines } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
 
 // Repair steps for text that was copied from a terminal. Each returns the repaired lines with a message, or
 // null if there is nothing to repair.
@@ -28,7 +28,7 @@ const hereDocumentStart = /<<-?[ \t]*\\?["']?\w|@["'][ \t]*$/
  * Removes the command line above copied output. Commands that contain values themselves are kept, and only
  * lose their prompt.
  */
-export function removeTerminalCommands(lines: readonly string[]): PasteOutcome | null {
+export function removeTerminalCommands(lines: readonly string[]): PasteRepairResult | null {
   const firstIndex = lines.findIndex((line) => !isBlankLine(line) && !line.startsWith('#'))
   // The first line may be a command whose prompt was not copied.
   const isCommand = lines.map(
@@ -44,12 +44,12 @@ export function removeTerminalCommands(lines: readonly string[]): PasteOutcome |
   // If the commands matter, or there are no settings beside them, only prompts other than `$` are removed.
   // Null keeps a line.
   if (areCommandsNeeded || !lines.some((line, index) => !isCommand[index] && isKeyLine(line)))
-    return replaceLines(
+    return repairMatchingLines(
       lines,
       () => t`The prompts of a terminal are not part of the commands.`,
       (line) => (line.startsWith('$') || !prompt.test(line) ? null : line.replace(prompt, '')),
     )
-  return replaceLines(
+  return repairMatchingLines(
     lines,
     () => t`A command line was copied from the terminal with its output. It is not part of the file.`,
     (_, index) => (isCommand[index] ? '' : null),
@@ -61,9 +61,9 @@ const pagerStatusLine =
   /^(?:(?:[^:]* )?\(END\)|-- ?More ?--(?:[ (].*)?|\.{3}skipping.*|-- INSERT --|:(?:q|wq|x)?!?|"[^"]+" (?:\[[^\]]*\] )?\d+L, \d+[BC].*)[ \t]*$/i
 
 /** Removes the status line of a pager, and the `~` that stand for lines after the end. */
-export function removePagerLines(lines: readonly string[]): PasteOutcome | null {
+export function removePagerLines(lines: readonly string[]): PasteRepairResult | null {
   if (!lines.some(isKeyLine)) return null
-  return replaceLines(
+  return repairMatchingLines(
     lines,
     () => t`The last line of a pager, such as (END) or --More--, is not part of the file.`,
     (line) => (pagerStatusLine.test(line) || /^~[ \t]*$/.test(line) ? '' : null),
@@ -73,8 +73,8 @@ export function removePagerLines(lines: readonly string[]): PasteOutcome | null 
 // eslint-disable-next-line no-control-regex -- the start of an escape sequence
 const colourCodes = /\u001b\[[\d;?]*[A-Za-z]/g
 
-export const removeColourCodes = (lines: readonly string[]): PasteOutcome | null =>
-  replaceLines(
+export const removeColourCodes = (lines: readonly string[]): PasteRepairResult | null =>
+  repairMatchingLines(
     lines,
     () => t`The colour codes of a terminal are not part of the file.`,
     (line) => (line.includes('\u001b') ? line.replaceAll(colourCodes, '') : null),

@@ -1,21 +1,21 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../json.ts'
 import {
-  countField,
-  fieldWithDefault,
-  flagField,
-  objectField,
-  optionalField,
-  readRequest,
-  stringField,
-  wordField,
+  createCountSchema,
+  withDefaultValue,
+  booleanSchema,
+  createObjectSchema,
+  withDefaultNull,
+  parseWithSchema,
+  stringSchema,
+  createEnumSchema,
 } from './fields.ts'
 
-const request = objectField({
-  name: stringField,
-  size: fieldWithDefault(countField(5), 2),
-  mode: optionalField(wordField(['fast', 'safe'])),
-  more: fieldWithDefault(objectField({ isOn: fieldWithDefault(flagField, true) }), {}),
+const request = createObjectSchema({
+  name: stringSchema,
+  size: withDefaultValue(createCountSchema(5), 2),
+  mode: withDefaultNull(createEnumSchema(['fast', 'safe'])),
+  more: withDefaultValue(createObjectSchema({ isOn: withDefaultValue(booleanSchema, true) }), {}),
 })
 const defaults = { name: 'a', size: 2, mode: null, more: { isOn: true } }
 
@@ -28,7 +28,7 @@ test.each([
   ],
   ['{"name":"a","unknown":1,"__proto__":{"size":5,"mode":"fast"}}', defaults],
 ])('%s is valid', (text, expected) => {
-  expect(readRequest(request, JSON.parse(text) as JsonObject)).toEqual({ ok: true, request: expected })
+  expect(parseWithSchema(request, JSON.parse(text) as JsonObject)).toEqual({ ok: true, request: expected })
 })
 
 test.each([
@@ -39,5 +39,5 @@ test.each([
   [{ name: 'a', more: [] }, ['more'], 'more must be an object with fields such as isOn.'],
   [{ name: 'a', more: { isOn: 1 } }, ['more', 'isOn'], 'more.isOn must be true or false.'],
 ])('%j is rejected', (given, path, message) => {
-  expect(readRequest(request, given)).toEqual({ ok: false, path, message })
+  expect(parseWithSchema(request, given)).toEqual({ ok: false, path, message })
 })

@@ -7,18 +7,18 @@ import { readValues } from '../values/yaml.ts'
 // expectation such as "a string", which completes the error message "release.name must be ...".
 
 /** The schema of a request or of one of its fields. A field that may be missing may also be null. */
-export type RequestFieldType<Value = unknown> = z.ZodMiniType<Value>
+export type RequestSchema<Value = unknown> = z.ZodMiniType<Value>
 
 /** The type of a parsed value, after defaults are added. */
-export type FieldValue<Type extends RequestFieldType> = z.output<Type>
+export type SchemaOutput<Type extends RequestSchema> = z.output<Type>
 
 export type ParsedRequest<Request> =
   | { readonly ok: true; readonly request: Request }
   | { readonly ok: false; readonly message: string; readonly path: Path }
 
 /** Checks a request and adds defaults. Unknown fields are ignored. */
-export function readRequest<Request>(
-  schema: RequestFieldType<Request>,
+export function parseWithSchema<Request>(
+  schema: RequestSchema<Request>,
   input: JsonObject,
 ): ParsedRequest<Request> {
   const result = schema.safeParse(input)
@@ -29,31 +29,31 @@ export function readRequest<Request>(
 }
 
 /** Accepts any request. Use it if the handler checks the request itself. */
-export const anyRequest = z.custom<JsonObject>()
+export const uncheckedObjectSchema = z.custom<JsonObject>()
 
-export const stringField = z.string('a string')
-export const chartField = z.string('a chart version such as 0.36')
-export const flagField = z.boolean('true or false')
+export const stringSchema = z.string('a string')
+export const chartVersionSchema = z.string('a chart version such as 0.36')
+export const booleanSchema = z.boolean('true or false')
 
 /** Accepts the strings that pass `isValid`. `format` describes them in the error message. */
-export const formatField = (format: string, isValid: (input: string) => boolean) =>
+export const createStringFormatSchema = (format: string, isValid: (input: string) => boolean) =>
   z.custom<string>((input) => typeof input === 'string' && isValid(input), format)
 
-export function countField(max: number) {
+export function createCountSchema(max: number) {
   const expectation = `a whole number from 0 to ${max}`
   return z.int(expectation).check(z.minimum(0, expectation), z.maximum(max, expectation))
 }
 
-export const wordField = <const Words extends readonly string[]>(words: Words) =>
+export const createEnumSchema = <const Words extends readonly string[]>(words: Words) =>
   z.enum(words, `one of ${words.join(', ')}`)
 
 /** By default, the message names the first field, which should be the most important one. */
-export const objectField = <Fields extends z.core.$ZodLooseShape>(
+export const createObjectSchema = <Fields extends z.core.$ZodLooseShape>(
   fields: Fields,
   expectation = `an object with fields such as ${Object.keys(fields)[0]}`,
 ) => z.object(fields, expectation)
 
-export function fieldWithDefault<Type extends z.ZodMiniType>(schema: Type, defaultValue: z.input<Type>) {
+export function withDefaultValue<Type extends z.ZodMiniType>(schema: Type, defaultValue: z.input<Type>) {
   // The default is parsed once, when the first request needs it.
   let parsedDefault: z.output<Type> | undefined
   return z.pipe(
@@ -67,17 +67,19 @@ export function fieldWithDefault<Type extends z.ZodMiniType>(schema: Type, defau
 }
 
 /** Makes a field optional: it is null if it is missing. */
-export const optionalField = <Type extends z.ZodMiniType>(schema: Type) =>
+export const withDefaultNull = <Type extends z.ZodMiniType>(schema: Type) =>
   z.pipe(
     z.nullish(schema),
     z.transform((input) => input ?? null),
   )
 
 /** Accepts Helm values as an object, or as the text of a values file. */
-export const valuesField = z.union(
+export const valuesInputSchema = z.union(
   [z.string(), z.custom<JsonObject>((input) => isObject(input as Json))],
   'a string or an object',
 )
 
-export const readValuesField = (input: FieldValue<typeof valuesField>): ReturnType<typeof readValues> =>
+export const parseValuesInput = (
+  input: SchemaOutput<typeof valuesInputSchema>,
+): ReturnType<typeof readValues> =>
   typeof input === 'string' ? readValues(input) : { ok: true, values: input }

@@ -2,35 +2,40 @@ import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { callFaults } from './call-faults.fixture.ts'
 import {
-  formatCommand,
-  interpolatedWord,
+  formatCommandText,
+  wordWithShellVariables,
   formatInlineCommand,
-  innerCommand,
+  commandAfterDoubleDash,
   redirectToFile,
   shellQuote,
 } from './command.ts'
 import { execFileSync } from '../../../testing/child-process.setup.ts'
 
 test.each([
-  ['arguments', formatCommand('kubectl get', 'pods'), 'kubectl get pods'],
-  ['an option is one word', formatCommand('a b', ['--c', 'd e'], ['--f']), `a b --c='d e' --f`],
+  ['arguments', formatCommandText('kubectl get', 'pods'), 'kubectl get pods'],
+  ['an option is one word', formatCommandText('a b', ['--c', 'd e'], ['--f']), `a b --c='d e' --f`],
   [
     'text for the shell',
-    formatCommand('a', interpolatedWord('$B'), ['--c', interpolatedWord('$D')], redirectToFile('e f')),
+    formatCommandText(
+      'a',
+      wordWithShellVariables('$B'),
+      ['--c', wordWithShellVariables('$D')],
+      redirectToFile('e f'),
+    ),
     `a "$B" --c="$D" > 'e f'`,
   ],
   [
     'an inner command',
-    formatCommand('a', 'b', innerCommand('c', '-d', ['--e', 'f']), ['--g']),
+    formatCommandText('a', 'b', commandAfterDoubleDash('c', '-d', ['--e', 'f']), ['--g']),
     'a b --g -- c -d --e=f',
   ],
-  ['names like options', formatCommand('a', '-n', 'b', ['--c', 'd']), 'a --c=d -- -n b'],
-  ['no arguments', formatCommand('a b'), 'a b'],
+  ['names like options', formatCommandText('a', '-n', 'b', ['--c', 'd']), 'a --c=d -- -n b'],
+  ['no arguments', formatCommandText('a b'), 'a b'],
 ])('%s', (_, text, expected) => expect(text).toBe(expected))
 
 test('a long command continues on the next line, with its first argument on the first', () => {
   const parts = ['b'.repeat(80), ['--c', 'd'.repeat(40)], ['--e', 'f'.repeat(40)], ['--g']] as const
-  expect(formatCommand('a', ...parts)).toBe(
+  expect(formatCommandText('a', ...parts)).toBe(
     `a ${'b'.repeat(80)} \\\n  --c=${'d'.repeat(40)} \\\n  --e=${'f'.repeat(40)} --g`,
   )
   expect(formatInlineCommand('a', ...parts)).not.toContain('\n')

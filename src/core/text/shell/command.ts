@@ -9,9 +9,9 @@ export interface ProgramCall {
   readonly program: string
   /** Its subcommand and arguments, without options. */
   readonly args: readonly string[]
-  readonly reads: readonly string[]
-  readonly writes: readonly string[]
-  readonly changes: Change
+  readonly readFiles: readonly string[]
+  readonly writtenFiles: readonly string[]
+  readonly changeScope: Change
   /** The call as it is printed, for an excerpt of a script. */
   readonly text: string
 }
@@ -19,9 +19,9 @@ export interface ProgramCall {
 /**
  * Text for a POSIX shell, without a final newline. Code should inspect the calls, and only print the text.
  */
-export interface Command {
+export interface PrintedCommand {
   readonly text: string
-  readonly calls: readonly ProgramCall[]
+  readonly programCalls: readonly ProgramCall[]
 }
 
 const plainWordPattern = /^[\w@%+=:,./-]+$/
@@ -35,79 +35,88 @@ export const shellQuote = (text: string): string =>
  * in it is already quoted.
  */
 interface ShellSyntax {
-  readonly shell: string
-  readonly name?: string
+  readonly shellText: string
+  readonly unquotedText?: string
   /** Set if the word names a file, and says what the program does with it. */
-  readonly file?: 'reads' | 'writes'
+  readonly fileAccess?: 'reads' | 'writes'
   readonly isRedirection?: true
 }
 
 /** An argument, the value of an option, or a redirection. A string is quoted when it is printed. */
-export type Word = string | ShellSyntax
+export type ShellWord = string | ShellSyntax
 
 /** An option, without a value or with one: `['--namespace', 'team']`. */
-export type Option = readonly [name: string, value?: Word]
+export type ShellOption = readonly [name: string, value?: ShellWord]
 
 /** A command that the first one runs elsewhere, after `--`. */
 interface InnerCommand {
-  readonly inner: readonly (Word | Option)[]
+  readonly innerParts: readonly (ShellWord | ShellOption)[]
 }
 
-export type CommandPart = Word | Option | InnerCommand
+export type CommandPart = ShellWord | ShellOption | InnerCommand
 
-export const formatShellWord = (word: Word): string =>
-  typeof word === 'string' ? shellQuote(word) : word.shell
-const getUnquotedText = (word: Word): string => (typeof word === 'string' ? word : (word.name ?? word.shell))
+export const formatShellWord = (word: ShellWord): string =>
+  typeof word === 'string' ? shellQuote(word) : word.shellText
+const getUnquotedText = (word: ShellWord): string =>
+  typeof word === 'string' ? word : (word.unquotedText ?? word.shellText)
 
 /** Builds a word in which the shell replaces variables, such as `pod/$leader`. */
-export const interpolatedWord = (text: string): ShellSyntax => ({ shell: `"${text}"`, name: text })
+export const wordWithShellVariables = (text: string): ShellSyntax => ({
+  shellText: `"${text}"`,
+  unquotedText: text,
+})
 
 /** Refers to a variable that the user sets. The command fails if it is empty. */
-export const requiredVariable = (name: string): ShellSyntax => ({
-  shell: `"\${${name}:?}"`,
-  name: `$${name}`,
+export const requiredShellVariable = (name: string): ShellSyntax => ({
+  shellText: `"\${${name}:?}"`,
+  unquotedText: `$${name}`,
 })
 
 /** Joins several words into one, such as `pod/` and a variable. */
-export const concatShellWords = (...words: readonly Word[]): Word =>
+export const concatShellWords = (...words: readonly ShellWord[]): ShellWord =>
   words.every((word) => typeof word === 'string')
     ? words.join('')
-    : { shell: words.map(formatShellWord).join(''), name: words.map(getUnquotedText).join('') }
+    : { shellText: words.map(formatShellWord).join(''), unquotedText: words.map(getUnquotedText).join('') }
 
 /** Marks the name of a file that the program reads. */
-export const inputFile = (file: Word): ShellSyntax => ({
-  shell: formatShellWord(file),
-  name: getUnquotedText(file),
-  file: 'reads',
+export const markAsReadFile = (file: ShellWord): ShellSyntax => ({
+  shellText: formatShellWord(file),
+  unquotedText: getUnquotedText(file),
+  fileAccess: 'reads',
 })
 
 /** Marks the name of a file or folder that the program writes. */
-export const outputFile = (file: Word): ShellSyntax => ({ ...inputFile(file), file: 'writes' })
+export const markAsWrittenFile = (file: ShellWord): ShellSyntax => ({
+  ...markAsReadFile(file),
+  fileAccess: 'writes',
+})
 
 /** Writes the output of a command to a file. */
-export const redirectToFile = (file: Word): ShellSyntax => ({
-  ...outputFile(file),
-  shell: `> ${formatShellWord(file)}`,
+export const redirectToFile = (file: ShellWord): ShellSyntax => ({
+  ...markAsWrittenFile(file),
+  shellText: `> ${formatShellWord(file)}`,
   isRedirection: true,
 })
 
 /** Reads the input of a command from a file. */
-export const redirectFromFile = (file: Word): ShellSyntax => ({
-  ...inputFile(file),
-  shell: `< ${formatShellWord(file)}`,
+export const redirectFromFile = (file: ShellWord): ShellSyntax => ({
+  ...markAsReadFile(file),
+  shellText: `< ${formatShellWord(file)}`,
   isRedirection: true,
 })
 
 /** Builds a command that runs elsewhere: `kubectl exec POD -- COMMAND`. */
-export const innerCommand = (...parts: InnerCommand['inner']): InnerCommand => ({ inner: parts })
+export const commandAfterDoubleDash = (...parts: InnerCommand['innerParts']): InnerCommand => ({
+  innerParts: parts,
+})
 
-const isOption = (part: CommandPart): part is Option => Array.isArray(part)
+const isOption = (part: CommandPart): part is ShellOption => Array.isArray(part)
 const isInnerCommand = (part: CommandPart): part is InnerCommand =>
-  typeof part === 'object' && 'inner' in part
+  typeof part === 'object' && 'innerParts' in part
 const isRedirection = (part: CommandPart): part is ShellSyntax =>
   typeof part === 'object' && 'isRedirection' in part
 /** Checks for a positional argument, such as `pods` in `kubectl get pods`. */
-const isArgument = (part: CommandPart): part is Word =>
+const isArgument = (part: CommandPart): part is ShellWord =>
   !isOption(part) && !isInnerCommand(part) && !isRedirection(part)
 
 /**
@@ -115,7 +124,7 @@ const isArgument = (part: CommandPart): part is Word =>
  * optional would take none: `kubectl delete --cascade orphan` deletes an object called "orphan", and all
  * pods.
  */
-const formatPart = (part: Word | Option): string => {
+const formatPart = (part: ShellWord | ShellOption): string => {
   if (!isOption(part)) return formatShellWord(part)
   const [name, value] = part
   return value === undefined ? name : `${name}=${formatShellWord(value)}`
@@ -125,8 +134,8 @@ const formatPart = (part: Word | Option): string => {
  * Checks for a string or a file name that begins with a dash. Other shell syntax is printed as the caller
  * wrote it.
  */
-function looksLikeOption(word: Word): boolean {
-  const isStringOrFile = typeof word === 'string' || word.file !== undefined
+function looksLikeOption(word: ShellWord): boolean {
+  const isStringOrFile = typeof word === 'string' || word.fileAccess !== undefined
   return isStringOrFile && getUnquotedText(word).startsWith('-')
 }
 
@@ -136,10 +145,10 @@ function looksLikeOption(word: Word): boolean {
  */
 function formatParts(parts: readonly CommandPart[]): readonly string[] {
   const argsAndOptions = parts.filter(
-    (part): part is Word | Option => !isInnerCommand(part) && !isRedirection(part),
+    (part): part is ShellWord | ShellOption => !isInnerCommand(part) && !isRedirection(part),
   )
-  const innerTexts = parts.filter(isInnerCommand).flatMap((part) => part.inner.map(formatPart))
-  const redirections = parts.filter(isRedirection).map((part) => part.shell)
+  const innerTexts = parts.filter(isInnerCommand).flatMap((part) => part.innerParts.map(formatPart))
+  const redirections = parts.filter(isRedirection).map((part) => part.shellText)
   const args = argsAndOptions.filter(isArgument)
   if (args.some(looksLikeOption)) {
     const options = argsAndOptions.filter(isOption)
@@ -156,7 +165,7 @@ function formatParts(parts: readonly CommandPart[]): readonly string[] {
  */
 function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<ProgramCall, 'text'> {
   const [program = '', ...args] = [...commandName.split(' '), ...listArguments(parts)]
-  const [innerProgram, ...innerArgs] = listArguments(parts.find(isInnerCommand)?.inner ?? [])
+  const [innerProgram, ...innerArgs] = listArguments(parts.find(isInnerCommand)?.innerParts ?? [])
   const changeScope =
     innerProgram === undefined
       ? classifyCallChange(program, args)
@@ -164,9 +173,9 @@ function describeCall(commandName: string, parts: readonly CommandPart[]): Omit<
   return {
     program,
     args,
-    reads: listFiles(parts, 'reads'),
-    writes: listFiles(parts, 'writes'),
-    changes: changeScope,
+    readFiles: listFiles(parts, 'reads'),
+    writtenFiles: listFiles(parts, 'writes'),
+    changeScope,
   }
 }
 
@@ -175,12 +184,12 @@ function listArguments(parts: readonly CommandPart[]): readonly string[] {
 }
 
 /** Lists the files with this access among the arguments, the values of options and the redirections. */
-function listFiles(parts: readonly CommandPart[], access: ShellSyntax['file']): readonly string[] {
+function listFiles(parts: readonly CommandPart[], access: ShellSyntax['fileAccess']): readonly string[] {
   const fileNames: string[] = []
   for (const part of parts) {
     if (isInnerCommand(part)) continue
     const word = isOption(part) ? part[1] : part
-    if (typeof word === 'object' && word.file === access) fileNames.push(getUnquotedText(word))
+    if (typeof word === 'object' && word.fileAccess === access) fileNames.push(getUnquotedText(word))
   }
   return fileNames
 }
@@ -193,9 +202,9 @@ const lineContinuation = ' \\'
  * Builds a command from its name (a program with its subcommand, such as `kubectl delete`), arguments and
  * options. Long commands continue on the next line. Every command that the product prints comes from here.
  */
-export function command(commandName: string, ...parts: readonly CommandPart[]): Command {
+export function buildShellCommand(commandName: string, ...parts: readonly CommandPart[]): PrintedCommand {
   const text = wrapCommandLines(commandName, formatParts(parts))
-  return { text, calls: [{ ...describeCall(commandName, parts), text }] }
+  return { text, programCalls: [{ ...describeCall(commandName, parts), text }] }
 }
 
 function wrapCommandLines(commandName: string, partTexts: readonly string[]): string {
@@ -217,8 +226,8 @@ function wrapCommandLines(commandName: string, partTexts: readonly string[]): st
 }
 
 /** Returns only the text of a command, for one that is shown by itself and not combined with others. */
-export const formatCommand = (commandName: string, ...parts: readonly CommandPart[]): string =>
-  command(commandName, ...parts).text
+export const formatCommandText = (commandName: string, ...parts: readonly CommandPart[]): string =>
+  buildShellCommand(commandName, ...parts).text
 
 /** Formats a command on a single line, for use within a sentence. */
 export const formatInlineCommand = (commandName: string, ...parts: readonly CommandPart[]): string =>
@@ -230,5 +239,5 @@ export const matchesProgramCall = (
   ...commandNames: readonly string[]
 ): boolean => commandNames.some((commandName) => hasVerb([program, ...args], commandName))
 
-export const changesCluster = ({ calls }: Pick<Command, 'calls'>): boolean =>
-  calls.some(({ changes }) => changes === 'cluster')
+export const changesCluster = ({ programCalls }: Pick<PrintedCommand, 'programCalls'>): boolean =>
+  programCalls.some(({ changeScope }) => changeScope === 'cluster')

@@ -1,17 +1,21 @@
 import { expect, test } from 'vitest'
-import { command, innerCommand } from './command.ts'
-import { loopOverWords, procedure, trapExit, wrapRawShellText } from './compose.ts'
+import { buildShellCommand, commandAfterDoubleDash } from './command.ts'
+import { buildLoopOverWords, buildFailFastSubshell, buildExitTrap, wrapRawShellText } from './compose.ts'
 import { listChangingLines } from './excerpt.ts'
 
 test('the excerpt has each change in full, wherever it stands, and no check', () => {
   const name = `statefulset/${'a'.repeat(60)}`
-  const script = procedure(
-    command('kubectl get', 'pods'),
-    trapExit(command('kubectl delete', 'pod/helper')),
-    command('chmod', '600', 'snapshot'),
-    loopOverWords('member', ['0'], command('kubectl exec', 'pod/a', innerCommand('mv', 'data', 'old'))),
-    command('kubectl delete', name, ['--cascade', 'orphan']),
-    wrapRawShellText('unknown --tool', { changes: 'cluster' }),
+  const script = buildFailFastSubshell(
+    buildShellCommand('kubectl get', 'pods'),
+    buildExitTrap(buildShellCommand('kubectl delete', 'pod/helper')),
+    buildShellCommand('chmod', '600', 'snapshot'),
+    buildLoopOverWords(
+      'member',
+      ['0'],
+      buildShellCommand('kubectl exec', 'pod/a', commandAfterDoubleDash('mv', 'data', 'old')),
+    ),
+    buildShellCommand('kubectl delete', name, ['--cascade', 'orphan']),
+    wrapRawShellText('unknown --tool', { changeScope: 'cluster' }),
   )
   expect(listChangingLines(script)).toEqual([
     'kubectl delete pod/helper',

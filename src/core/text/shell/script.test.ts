@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { formatCommand, interpolatedWord } from './command.ts'
+import { formatCommandText, wordWithShellVariables } from './command.ts'
 import { isPasteable, convertToPowershell, buildScriptWithInput, joinScriptParts } from './script.ts'
 import { execFileSync } from '../../../testing/child-process.setup.ts'
 
@@ -15,16 +15,16 @@ test.each(texts)('a program reads exactly the text: %j', (text) => {
 })
 
 test.each([
-  ['lines that continue', formatCommand('a', 'b'.repeat(80), ['--c']), `a ${'b'.repeat(80)} \`\n  --c`],
-  ['quoted text', formatCommand('a', ['--b', "it's ’so’"]), "a --b='it''s ’’so’’'"],
-  ['a variable', formatCommand('a', ['--b', interpolatedWord('$values')]), 'a --b="$values"'],
+  ['lines that continue', formatCommandText('a', 'b'.repeat(80), ['--c']), `a ${'b'.repeat(80)} \`\n  --c`],
+  ['quoted text', formatCommandText('a', ['--b', "it's ’so’"]), "a --b='it''s ’’so’’'"],
+  ['a variable', formatCommandText('a', ['--b', wordWithShellVariables('$values')]), 'a --b="$values"'],
   ['a pipe', 'a | b', null],
   ['an assignment', 'a=b', null],
-  ['double quotes, which Windows PowerShell loses', formatCommand('a', '{"b":1}'), null],
+  ['double quotes, which Windows PowerShell loses', formatCommandText('a', '{"b":1}'), null],
 ])('PowerShell: %s', (_, text, expected) => expect(convertToPowershell(text)).toBe(expected))
 
 test('PowerShell passes a text to a program, as UTF-8 if it must be', () => {
-  const reader = formatCommand('helm install', 'a', ['--values', '-'])
+  const reader = formatCommandText('helm install', 'a', ['--values', '-'])
   expect(joinScriptParts(buildScriptWithInput(reader, '', 'a: 1\n', 'powershell'))).toBe(
     "@'\na: 1\n'@ | helm install a --values=-",
   )

@@ -2,7 +2,7 @@ import { assert, property } from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { coalesceValues, mergeValuesFiles, minimiseOverrides } from './coalesce.ts'
 import { anyTree } from './tree.arbitrary.ts'
-import { diffValues, unset } from './tree.ts'
+import { diffValues, unsetAtPath } from './tree.ts'
 
 describe('coalesce', () => {
   it.each([
@@ -91,7 +91,7 @@ describe('minimise', () => {
         const least = minimiseOverrides(defaults, overrides)
         expect(minimiseOverrides(defaults, least)).toEqual(least)
         for (const { path } of diffValues({}, least))
-          expect(coalesceValues(defaults, unset(least, path))).not.toEqual(
+          expect(coalesceValues(defaults, unsetAtPath(least, path))).not.toEqual(
             coalesceValues(defaults, overrides),
           )
       }),

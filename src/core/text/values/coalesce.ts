@@ -1,5 +1,5 @@
-import { put, isObject, type JsonObject, type Json } from '../json.ts'
-import { equals } from './tree.ts'
+import { setOwnProperty, isObject, type JsonObject, type Json } from '../json.ts'
+import { isSameJson } from './tree.ts'
 
 // Merges values as Helm does, and computes the reverse: the smallest overrides for a result.
 
@@ -16,13 +16,13 @@ export function coalesceValues(defaults: JsonObject, overrides: JsonObject): Jso
   for (const key of keys) {
     const value = overrides[key] ?? null
     if (!Object.hasOwn(defaults, key)) {
-      put(merged, key, value)
+      setOwnProperty(merged, key, value)
       continue
     }
     const defaultValue = defaults[key]
     if (value === null) delete merged[key]
     else
-      put(
+      setOwnProperty(
         merged,
         key,
         isObject(value) && isObject(defaultValue) ? coalesceValues(defaultValue, value) : value,
@@ -40,10 +40,10 @@ export function minimiseOverrides(defaults: JsonObject, overrides: JsonObject): 
   for (const [key, defaultValue] of Object.entries(defaults)) {
     if (!Object.hasOwn(overrides, key)) continue
     const override = findNeededOverride(defaultValue, overrides[key] ?? null)
-    if (override !== undefined) put(minimal, key, override)
+    if (override !== undefined) setOwnProperty(minimal, key, override)
   }
   for (const [key, value] of Object.entries(overrides))
-    if (!Object.hasOwn(defaults, key)) put(minimal, key, value)
+    if (!Object.hasOwn(defaults, key)) setOwnProperty(minimal, key, value)
   return minimal
 }
 
@@ -51,7 +51,7 @@ export function minimiseOverrides(defaults: JsonObject, overrides: JsonObject): 
 function findNeededOverride(defaultValue: Json, value: Json): Json | undefined {
   // A null removes the default, so it always needs an override.
   if (value === null) return null
-  if (!isObject(defaultValue) || !isObject(value)) return equals(defaultValue, value) ? undefined : value
+  if (!isObject(defaultValue) || !isObject(value)) return isSameJson(defaultValue, value) ? undefined : value
   const childOverrides = minimiseOverrides(defaultValue, value)
   return Object.keys(childOverrides).length === 0 ? undefined : childOverrides
 }
@@ -79,12 +79,12 @@ function mergeInto(merged: Record<string, Json>, file: JsonObject, copies: Set<J
   for (const [key, value] of Object.entries(file)) {
     const existing = Object.hasOwn(merged, key) ? merged[key] : undefined
     if (!isObject(existing) || !isObject(value)) {
-      put(merged, key, value)
+      setOwnProperty(merged, key, value)
       continue
     }
     const copy = copies.has(existing) ? existing : { ...existing }
     copies.add(copy)
     mergeInto(copy, value, copies)
-    put(merged, key, copy)
+    setOwnProperty(merged, key, copy)
   }
 }

@@ -30,7 +30,7 @@ describe('documents of a stream', () => {
     ],
     ['----\na: 1', [['----\na: 1', 0]]],
   ])('%j', (text, parts) =>
-    expect(splitDocuments(text, 9).map((part) => [part.text, part.line])).toEqual(parts),
+    expect(splitDocuments(text, 9).map((part) => [part.text, part.linesBefore])).toEqual(parts),
   )
 
   it('are bounded', () => expect(splitDocuments('a\n---\n'.repeat(9), 3).length).toBeLessThanOrEqual(4))

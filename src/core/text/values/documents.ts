@@ -29,7 +29,7 @@ function isPreamble(text: string): boolean {
 /** One document of a YAML stream. */
 export interface SourceDocument {
   readonly text: string
-  readonly line: number
+  readonly linesBefore: number
 }
 
 /**
@@ -44,7 +44,7 @@ export function splitDocuments(text: string, maxCount = Infinity): readonly Sour
     const documentText = text.slice(start, end)
     // The text may still contain the end marker `...`. What follows that does not count as content.
     const hasContent = !isPreamble(extractFirstDocument(documentText))
-    if (hasContent) documents.push({ text: documentText, line: linesBefore })
+    if (hasContent) documents.push({ text: documentText, linesBefore })
     linesBefore += documentText.split(lineBreakPattern).length - 1
   }
   for (const marker of text.matchAll(startMarkerPattern)) {

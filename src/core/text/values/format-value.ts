@@ -7,11 +7,11 @@ import { dumpYaml, dumpYamlFragment } from './write-yaml.ts'
 // indentation, and "flow" style uses braces and brackets.
 
 /** A value in block style. */
-export interface WrittenValue {
+export interface BlockValueLines {
   /** The text after the colon or dash. */
-  readonly head: string
+  readonly inlineText: string
   /** These lines are indented relative to the key or dash. */
-  readonly tail: readonly string[]
+  readonly linesBelow: readonly string[]
 }
 
 /** Where a value is written. On `own-lines`, it has no inline text. */
@@ -22,9 +22,9 @@ interface FlowStyle {
   /** Whether all strings and keys have double quotes. */
   readonly isJson: boolean
   /** The line break and the indentation of the collection; null if it is on one line. */
-  readonly lineStart: string | null
+  readonly newlineWithIndent: string | null
   /** The additional indentation per level. */
-  readonly step: string
+  readonly indentStep: string
 }
 
 /** The content of a list item is indented by the width of `- `. */
@@ -44,39 +44,40 @@ const flowSyntaxPattern = /[,[\]{}]|^[-?:]|:$/
  * Formats a value in block style. Scalars and empty collections are on one line. A string gets
  * `preferredQuote` (`'`, `"` or none) if possible.
  */
-export function writeBlockValue(
+export function formatBlockValue(
   value: Json,
   style: YamlStyle,
   position: ValuePosition,
   preferredQuote = '',
-): WrittenValue {
+): BlockValueLines {
   const allowsBlockScalar = position !== 'own-lines' && !style.isQuoted
   const blockScalar = typeof value === 'string' && allowsBlockScalar ? formatBlockScalar(value) : null
   if (blockScalar) {
     const indent = position === 'after-key' ? style.map : itemIndent
-    return { head: blockScalar.head, tail: indentLines(blockScalar.tail, indent) }
+    return { inlineText: blockScalar.inlineText, linesBelow: indentLines(blockScalar.linesBelow, indent) }
   }
   let lines: readonly string[] = []
   if (isObject(value)) lines = formatMapLines(value, style)
   else if (Array.isArray(value)) lines = formatListLines(value, style)
-  if (position === 'own-lines') return { head: '', tail: lines }
+  if (position === 'own-lines') return { inlineText: '', linesBelow: lines }
   const [firstLine, ...otherLines] = lines
-  if (firstLine === undefined) return { head: formatScalar(value, preferredQuote), tail: [] }
-  if (position === 'after-dash') return { head: firstLine, tail: indentLines(otherLines, itemIndent) }
-  return { head: '', tail: indentLines(lines, isObject(value) ? style.map : style.list) }
+  if (firstLine === undefined) return { inlineText: formatScalar(value, preferredQuote), linesBelow: [] }
+  if (position === 'after-dash')
+    return { inlineText: firstLine, linesBelow: indentLines(otherLines, itemIndent) }
+  return { inlineText: '', linesBelow: indentLines(lines, isObject(value) ? style.map : style.list) }
 }
 
 function formatMapLines(map: JsonObject, style: YamlStyle): readonly string[] {
   return Object.entries(map).flatMap(([key, value]) => {
-    const { head, tail } = writeBlockValue(value, style, 'after-key')
-    return [head === '' ? `${formatKey(key)}:` : `${formatKey(key)}: ${head}`, ...tail]
+    const { inlineText, linesBelow } = formatBlockValue(value, style, 'after-key')
+    return [inlineText === '' ? `${formatKey(key)}:` : `${formatKey(key)}: ${inlineText}`, ...linesBelow]
   })
 }
 
 function formatListLines(list: JsonArray, style: YamlStyle): readonly string[] {
   return list.flatMap((value) => {
-    const { head, tail } = writeBlockValue(value, style, 'after-dash')
-    return [`- ${head}`, ...tail]
+    const { inlineText, linesBelow } = formatBlockValue(value, style, 'after-dash')
+    return [`- ${inlineText}`, ...linesBelow]
   })
 }
 
@@ -92,11 +93,11 @@ function formatKey(key: string): string {
  * Formats a multi-line string with `|`. Returns null if it has one line or would need another header than `|`
  * or `|-`.
  */
-function formatBlockScalar(text: string): WrittenValue | null {
+function formatBlockScalar(text: string): BlockValueLines | null {
   if (!text.includes('\n')) return null
   const [header = '', ...lines] = dumpYamlFragment(text).split('\n')
   if (header !== '|' && header !== '|-') return null
-  return { head: header, tail: lines.map((line) => line.slice(libraryIndent)) }
+  return { inlineText: header, linesBelow: lines.map((line) => line.slice(libraryIndent)) }
 }
 
 function indentLines(lines: readonly string[], width: number): readonly string[] {
@@ -104,21 +105,22 @@ function indentLines(lines: readonly string[], width: number): readonly string[]
 }
 
 /** Formats a value in flow style: on one line, or with one child per line. */
-export function writeFlowValue(value: Json, style: FlowStyle): string {
-  const { isJson, lineStart, step } = style
+export function formatFlowValue(value: Json, style: FlowStyle): string {
+  const { isJson, newlineWithIndent, indentStep } = style
   if (typeof value === 'string') return isJson ? doubleQuote(value) : formatFlowString(value)
   if (typeof value !== 'object' || value === null) return formatScalar(value)
-  const childStyle = lineStart === null ? style : { ...style, lineStart: lineStart + step }
+  const childStyle =
+    newlineWithIndent === null ? style : { ...style, newlineWithIndent: newlineWithIndent + indentStep }
   const isMap = isObject(value)
   const children = isMap
     ? Object.entries(value).map(
-        ([key, item]) => `${writeFlowValue(key, style)}: ${writeFlowValue(item, childStyle)}`,
+        ([key, item]) => `${formatFlowValue(key, style)}: ${formatFlowValue(item, childStyle)}`,
       )
-    : value.map((item) => writeFlowValue(item, childStyle))
+    : value.map((item) => formatFlowValue(item, childStyle))
   const [opening, closing] = isMap ? ['{', '}'] : ['[', ']']
-  if (children.length === 0 || lineStart === null) return opening + children.join(', ') + closing
-  const childLines = children.map((child) => lineStart + step + child)
-  return opening + childLines.join(',') + lineStart + closing
+  if (children.length === 0 || newlineWithIndent === null) return opening + children.join(', ') + closing
+  const childLines = children.map((child) => newlineWithIndent + indentStep + child)
+  return opening + childLines.join(',') + newlineWithIndent + closing
 }
 
 /** Formats a string without quotes if that is safe within brackets. */
@@ -160,8 +162,8 @@ export function detectFlowStyle(document: ValuesDocument, node: YamlNode): FlowS
   const existingStep = detectIndentStep(source, node) || (root && detectIndentStep(source, root))
   return {
     isJson,
-    lineStart: isMultiline ? eol + getLineIndentation(source, node.start) : null,
-    step: existingStep || ' '.repeat(style.map),
+    newlineWithIndent: isMultiline ? eol + getLineIndentation(source, node.start) : null,
+    indentStep: existingStep || ' '.repeat(style.map),
   }
 }
 

@@ -1,6 +1,6 @@
 import type { Path } from '../json.ts'
 import { memoizeRecent } from '../keep-last.ts'
-import { findPathEntries } from './nodes.ts'
+import { findChildrenAlongPath } from './nodes.ts'
 import { indexTextPositions, type TextSpan } from './positions.ts'
 import { parseYamlRoots } from './read-nodes.ts'
 
@@ -26,14 +26,14 @@ function buildLocator(text: string): Locator {
   return (path) => {
     // If several documents have the path, the last one wins, as in Helm.
     const entries = roots
-      .map((root) => findPathEntries(root, path))
+      .map((root) => findChildrenAlongPath(root, path))
       .reduce((longest, candidate) => (candidate.length >= longest.length ? candidate : longest), [])
     const entry = entries.at(-1)
     if (!entry) return null
     const { keyNode, value } = entry
     // The span runs from the key, without its anchor or tag (`body`), to the end of the value's text. A list
     // item has no key, and an empty one consists of its dash.
-    const start = keyNode?.body ?? Math.max(entry.start, value.innerStart)
-    return { ...span(start, Math.max(start, value.innerEnd)), depth: entries.length }
+    const start = keyNode?.startAfterAnchorAndTag ?? Math.max(entry.start, value.unquotedStart)
+    return { ...span(start, Math.max(start, value.unquotedEnd)), depth: entries.length }
   }
 }

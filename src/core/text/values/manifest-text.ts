@@ -2,7 +2,7 @@ import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
 import { findYamlNode, findRepeatedKeys } from './nodes.ts'
 import { patchValuesText } from './patch-text.ts'
 import { parseValuesDocument } from './read-document.ts'
-import { equals, get, isPathPrefix, read, set } from './tree.ts'
+import { isSameJson, getAtPath, isPathPrefix, read, setAtPath } from './tree.ts'
 
 // Some values are texts with Kubernetes manifests, which may be Go templates. This file reads and edits them
 // without rendering: each action (`{{ … }}`) is replaced by a mask, so that the text parses as YAML, and is
@@ -74,8 +74,8 @@ function parseManifest(text: string): EmbeddedManifest {
     return { kind: /^kind: *["']?(\w+)/m.exec(text)?.[1] ?? '', name: '', object: null, repeated: [] }
   const object = unmaskValue(document.values, actions.map(normalizeAction)) as JsonObject
   return {
-    kind: read.text(object, ['kind']),
-    name: read.scalar(object, ['metadata', 'name']),
+    kind: read.string(object, ['kind']),
+    name: read.scalarAsString(object, ['metadata', 'name']),
     object,
     repeated: findRepeatedKeys(document.root).map(({ path }) => path),
   }
@@ -107,7 +107,7 @@ export function isManifestValueComputed(text: string, path: Path): boolean {
   const { object, repeated } = readEmbeddedManifest(text)
   if (!object || repeated.some((key) => isPathPrefix(key, path) || isPathPrefix(path, key))) return true
   // A null may stand for lines of actions below the key.
-  const value = get(object, path)
+  const value = getAtPath(object, path)
   return value === null || JSON.stringify(value ?? '').includes('{{')
 }
 
@@ -116,7 +116,10 @@ export function isManifestValueComputed(text: string, path: Path): boolean {
  * stays as it is. `flowText` is how to write the value if the old one is in flow style.
  */
 export function setManifestValue(text: string, path: Path, value: Json, flowText?: string): string {
-  if (isManifestValueComputed(text, path) || equals(get(readEmbeddedManifest(text).object, path), value))
+  if (
+    isManifestValueComputed(text, path) ||
+    isSameJson(getAtPath(readEmbeddedManifest(text).object, path), value)
+  )
     return text
   const { yaml, actions, document } = maskActions(text)
   if (!document?.root) return text
@@ -124,9 +127,9 @@ export function setManifestValue(text: string, path: Path, value: Json, flowText
   const edited =
     flowText && node?.isFlow && !node.anchor
       ? yaml.slice(0, node.start) + flowText + yaml.slice(node.end)
-      : patchValuesText(yaml, set(document.values, path, value))
+      : patchValuesText(yaml, setAtPath(document.values, path, value))
   // The edit is only used if it keeps all actions in their order.
-  return equals(edited.match(maskPattern), yaml.match(maskPattern)) ? unmask(edited, actions) : text
+  return isSameJson(edited.match(maskPattern), yaml.match(maskPattern)) ? unmask(edited, actions) : text
 }
 
 const separator = /^(---(?:[ \t].*)?(?:\r?\n|$))/m

@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { TextSpan } from './positions.ts'
 import { parseTolerantly } from './tolerant-reader.ts'
-import type { TolerantTree, Line } from './tolerant-tree.ts'
+import type { TolerantTree, TolerantLine } from './tolerant-tree.ts'
 
 // Finds the actual mistake in an invalid YAML text, using a tolerant parser, and offers a fix where one is
 // obvious. That parser gives each line a `kind`: `entries` has keys or dashes, `loose` has text without a
@@ -37,7 +37,7 @@ export function findYamlMistake(text: string, line: number): Mistake | null {
   )
 }
 
-const getLineText = ({ text }: TolerantTree, { start, end }: Line): string => text.slice(start, end)
+const getLineText = ({ text }: TolerantTree, { start, end }: TolerantLine): string => text.slice(start, end)
 
 /**
  * Reports all tabs that are used for indentation at once, because fixing only one would leave the text
@@ -59,16 +59,16 @@ function findTabIndentation(parsed: TolerantTree, reportedLine: number): Mistake
 }
 
 function findUnclosedValue(
-  { text, lines, unclosed: nodes }: TolerantTree,
+  { text, lines, unclosedNodes: nodes }: TolerantTree,
   reportedLine: number,
 ): Mistake | null {
-  const node = nodes.find((candidate) => candidate.line < reportedLine)
-  const nodeLine = node && lines[node.line]
+  const node = nodes.find((candidate) => candidate.lineIndex < reportedLine)
+  const nodeLine = node && lines[node.lineIndex]
   if (!node || !nodeLine) return null
   const column = node.valueStart - nodeLine.start + 1
   return {
     reason: describeUnclosed(text[node.valueStart] ?? ''),
-    line: node.line + 1,
+    line: node.lineIndex + 1,
     column,
     endColumn: column + 1,
   }
@@ -89,7 +89,7 @@ function findMissingColon(parsed: TolerantTree, reportedLine: number): Mistake |
     .filter(({ kind }) => kind !== 'blank' && kind !== 'comment' && kind !== 'marker')
   // Check the last two lines, starting with the later one.
   for (const [index, sourceLine] of [...contentLines.entries()].slice(-2).toReversed()) {
-    const content = parsed.text.slice(sourceLine.start, sourceLine.comment).trimEnd()
+    const content = parsed.text.slice(sourceLine.start, sourceLine.commentStart).trimEnd()
     const column = (/^\s*(?:- +)*/.exec(content)?.[0].length ?? 0) + 1
     const place = { line: parsed.lines.indexOf(sourceLine) + 1, column, endColumn: content.length + 1 }
     const mistake =
@@ -111,9 +111,9 @@ function checkSpaceAfterColon(content: string, place: Place): Mistake | null {
 }
 
 function checkColon(
-  { kind, indent }: Line,
+  { kind, indent }: TolerantLine,
   content: string,
-  previousLine: Line | undefined,
+  previousLine: TolerantLine | undefined,
   place: Place,
 ): Mistake | null {
   if (kind !== 'without-colon') return null
@@ -139,9 +139,9 @@ function findMisplacedLine({ lines }: TolerantTree, reportedLine: number): Mista
   if (!line || line.kind !== 'entries' || !node?.parent) return null
   const { parent, column, isItem } = node
   const place = { line: reportedLine, column: column + 1, endColumn: line.end - line.start + 1 }
-  if (parent.value === 'scalar' || parent.value === 'flow')
+  if (parent.valueKind === 'scalar' || parent.valueKind === 'flow')
     return {
-      reason: t`this line is indented as if it belonged to "${parent.segment}", which already has a value.`,
+      reason: t`this line is indented as if it belonged to "${parent.keyOrIndex}", which already has a value.`,
       ...place,
     }
   const [first] = parent.children
@@ -150,7 +150,7 @@ function findMisplacedLine({ lines }: TolerantTree, reportedLine: number): Mista
     return { reason: t`list items (-) and settings cannot be mixed below the same key.`, ...place }
   if (first.column === column) return null
   return {
-    reason: t`this line is indented by ${column} spaces, but line ${first.line + 1} on the same level by ${first.column}.`,
+    reason: t`this line is indented by ${column} spaces, but line ${first.lineIndex + 1} on the same level by ${first.column}.`,
     ...place,
   }
 }

@@ -1,9 +1,9 @@
 import { isObject, type Json, type JsonObject, type Path } from '../json.ts'
 import { createLineRemoval, spliceDocument } from './todo-comments.ts'
-import { findPathEntries, findSourceLine, findYamlNode } from './nodes.ts'
+import { findChildrenAlongPath, findSourceLine, findYamlNode } from './nodes.ts'
 import { type YamlComment, type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
-import { diffValues, equals, formatPath, get, type PathChange } from './tree.ts'
-import type { Splice } from './write-document.ts'
+import { diffValues, isSameJson, formatPath, getAtPath, type PathChange } from './tree.ts'
+import type { TextReplacement } from './write-document.ts'
 
 // When an edit moves a value to another path, for example in an upgrade, its comments should move with it.
 // This file detects such moves by comparing the old and new values, and carries the comments over. A change
@@ -76,7 +76,7 @@ function findCommentsAbove(
   path: Path,
   commentsByNextLine: ReadonlyMap<number, YamlComment>,
 ): readonly YamlComment[] {
-  const entry = root && findPathEntries(root, path)[path.length - 1]
+  const entry = root && findChildrenAlongPath(root, path)[path.length - 1]
   if (!entry) return []
   const comments: YamlComment[] = []
   let { start } = findSourceLine(source, entry.start)
@@ -90,7 +90,7 @@ function findCommentsAbove(
 
 /** Counts how many leading keys of a path exist in a tree. */
 const countExistingKeys = (values: JsonObject, path: Path): number =>
-  path.findIndex((_, index) => get(values, path.slice(0, index + 1)) === undefined)
+  path.findIndex((_, index) => getAtPath(values, path.slice(0, index + 1)) === undefined)
 
 interface CarriedComments {
   readonly to: Path
@@ -110,7 +110,7 @@ function collectCarriedComments(
   const commentsByNextLine = new Map(
     comments
       .filter(({ isAlone }) => isAlone)
-      .map((comment) => [findSourceLine(source, comment.start).next, comment]),
+      .map((comment) => [findSourceLine(source, comment.start).nextLineStart, comment]),
   )
   const carried = new Map<string, CarriedComments>()
   for (const { from, to } of moves) {
@@ -139,8 +139,8 @@ function buildCommentInsertion(
   { root, source, eol }: ValuesDocument,
   { to, comments }: CarriedComments,
   before: ValuesDocument,
-): Splice | null {
-  const entry = root && findPathEntries(root, to)[to.length - 1]
+): TextReplacement | null {
+  const entry = root && findChildrenAlongPath(root, to)[to.length - 1]
   if (!entry) return null
   const { start } = findSourceLine(source, entry.start)
   const indentation = source.slice(start, entry.start)
@@ -167,7 +167,7 @@ function restoreTrailingComment(text: string, { from, to }: MovedValue, before: 
   if (!document || !value || findTrailingComment(document, to) !== null) return text
   const { end } = findSourceLine(document.source, value.end)
   const result = spliceDocument(document, [{ start: end, end, text: ` ${trailingComment}` }])
-  return equals(parseValuesDocumentCached(result)?.values, document.values) ? result : text
+  return isSameJson(parseValuesDocumentCached(result)?.values, document.values) ? result : text
 }
 
 /**
@@ -202,7 +202,7 @@ export function patchAndMoveComments(
     parseValuesDocumentCached(movedText)?.comments.length ===
       (strippedDocument?.comments.length ?? 0) + removals.length
   const patched =
-    hasAllComments && equals(parseValuesDocumentCached(movedText)?.values, newValues)
+    hasAllComments && isSameJson(parseValuesDocumentCached(movedText)?.values, newValues)
       ? movedText
       : patch(text)
   return moves.reduce((result, move) => restoreTrailingComment(result, move, before), patched)

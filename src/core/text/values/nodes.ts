@@ -18,35 +18,35 @@ export interface YamlNode {
   /** Start of the value, including its anchor and tag. */
   readonly start: number
   /** For a block scalar, this is the offset of its `|` or `>`. */
-  readonly body: number
+  readonly startAfterAnchorAndTag: number
   /** End of the value. Blank lines after a block scalar belong to it only if it keeps them (`|+`). */
   readonly end: number
   /**
    * The offsets of the bare value, without quotes, closing brackets, `*` and `|`. They are -1 if it is empty.
    */
-  readonly innerStart: number
-  readonly innerEnd: number
+  readonly unquotedStart: number
+  readonly unquotedEnd: number
   /** The anchor that it defines (`&name`) or, for an alias, refers to. */
   readonly anchor: string | null
   readonly isTagged: boolean
   /** `'` or `"` for a quoted scalar, else empty. */
   readonly quote: string
   /** Column of a block scalar's content, from 0; -1 for others. */
-  readonly contentColumn: number
-  readonly children: readonly Child[]
+  readonly blockScalarColumn: number
+  readonly children: readonly YamlChild[]
   /**
    * Whether it contains syntax that this reader cannot locate, such as `? ` keys, so that it can only be
    * rewritten as a whole.
    */
-  readonly isOpaque: boolean
+  readonly hasUnsupportedSyntax: boolean
 }
 
 /** An entry of a map or an item of a list. */
-export interface Child {
+export interface YamlChild {
   /** The key as Helm reads it, which turns `yes` into `true` (YAML 1.1). It is empty in a list. */
   readonly key: string
   /** The key as in the text, but without quotes: `yes`. */
-  readonly written: string
+  readonly keyAsWritten: string
   /** Null in a list. */
   readonly keyNode: YamlNode | null
   /** Whether the key is `<<`. */
@@ -57,7 +57,7 @@ export interface Child {
    * The offset after the indicator, which is the colon or dash. In a flow list, it is the start of the item;
    * for a key without value in a flow map, the end of the key.
    */
-  readonly after: number
+  readonly afterIndicatorOffset: number
   readonly hasColon: boolean
   readonly value: YamlNode
 }
@@ -66,8 +66,8 @@ export interface Child {
  * Returns one child for each segment of a path, and stops where the text has none. Of duplicate keys, the
  * last one wins.
  */
-export function findPathEntries(root: YamlNode, path: Path): readonly Child[] {
-  const entries: Child[] = []
+export function findChildrenAlongPath(root: YamlNode, path: Path): readonly YamlChild[] {
+  const entries: YamlChild[] = []
   let node = root
   for (const key of path) {
     const child = node.kind === 'list' ? node.children[Number(key)] : indexEntries(node).get(key)
@@ -80,7 +80,7 @@ export function findPathEntries(root: YamlNode, path: Path): readonly Child[] {
 
 /** Returns the node at a path, or null if the text does not write a value there. */
 export function findYamlNode(root: YamlNode, path: Path): YamlNode | null {
-  const entries = findPathEntries(root, path)
+  const entries = findChildrenAlongPath(root, path)
   return entries.length < path.length ? null : (entries.at(-1)?.value ?? root)
 }
 
@@ -88,10 +88,10 @@ export function findYamlNode(root: YamlNode, path: Path): YamlNode | null {
  * Indexes the entries of a map by key, and also by the key as written unless that is another entry's key. The
  * index is cached, because a map may have thousands of entries.
  */
-const indexEntries = memoizePerObject((node: YamlNode): ReadonlyMap<string, Child> => {
+const indexEntries = memoizePerObject((node: YamlNode): ReadonlyMap<string, YamlChild> => {
   const entries = node.children.filter(({ isMerge }) => !isMerge)
   return new Map([
-    ...entries.map((child) => [child.written, child] as const),
+    ...entries.map((child) => [child.keyAsWritten, child] as const),
     ...entries.map((child) => [child.key, child] as const),
   ])
 })
@@ -99,8 +99,8 @@ const indexEntries = memoizePerObject((node: YamlNode): ReadonlyMap<string, Chil
 /** A key that appears again in the same map. */
 interface RepeatedKey {
   readonly path: Path
-  readonly key: YamlNode
-  readonly next: YamlNode
+  readonly earlierKeyNode: YamlNode
+  readonly laterKeyNode: YamlNode
 }
 
 /** Keys that are repeated, in the order of their repetitions. Helm uses the last one. */
@@ -112,7 +112,7 @@ export function findRepeatedKeys(root: YamlNode): readonly RepeatedKey[] {
       const path = [...parentPath, keyNode ? key : String(index)]
       if (keyNode?.kind === 'scalar' && !isMerge) {
         const earlierKey = keyNodes.get(key)
-        if (earlierKey) repeated.push({ path, key: earlierKey, next: keyNode })
+        if (earlierKey) repeated.push({ path, earlierKeyNode: earlierKey, laterKeyNode: keyNode })
         keyNodes.set(key, keyNode)
       }
       visit(value, path)
@@ -138,7 +138,7 @@ export function skipBlank(source: string, from: number): number {
 interface LineOffsets {
   readonly start: number
   readonly end: number
-  readonly next: number
+  readonly nextLineStart: number
 }
 
 /** Returns the line that contains an offset. Lines end with a line feed, a carriage return, or both. */
@@ -147,8 +147,8 @@ export function findSourceLine(source: string, offset: number): LineOffsets {
   while (start > 0 && !isLineBreak(source, start - 1)) start--
   let end = offset
   while (end < source.length && !isLineBreak(source, end)) end++
-  if (end >= source.length) return { start, end, next: end }
-  return { start, end, next: end + (source.startsWith('\r\n', end) ? 2 : 1) }
+  if (end >= source.length) return { start, end, nextLineStart: end }
+  return { start, end, nextLineStart: end + (source.startsWith('\r\n', end) ? 2 : 1) }
 }
 
 const isLineBreak = (source: string, offset: number): boolean => {

@@ -1,19 +1,19 @@
 import { type JsonArray, isObject, type Json, type JsonObject } from '../json.ts'
-import { type YamlNode, type Child, findSourceLine } from './nodes.ts'
+import { type YamlNode, type YamlChild, findSourceLine } from './nodes.ts'
 import { isSuccessorSection } from './moved-values.ts'
 import type { YamlComment } from './read-document.ts'
-import { equals } from './tree.ts'
+import { isSameJson } from './tree.ts'
 import {
-  type Patching,
+  type PatchState,
   insertBlockLines,
   removeBlockChildren,
   getChildPlace,
   dropAnchors,
   insertFlowChildren,
   removeFlowChildren,
-  type WritingPlace,
+  type ValuePlace,
 } from './write-document.ts'
-import { type WrittenValue, writeBlockValue, writeFlowValue, detectFlowStyle } from './format-value.ts'
+import { type BlockValueLines, formatBlockValue, formatFlowValue, detectFlowStyle } from './format-value.ts'
 
 // Walks the syntax tree of a YAML text, and collects the text replacements ("splices") that change its values
 // while keeping its formatting and comments. `patchValue` at the end is the entry point. `patching` holds the
@@ -37,10 +37,10 @@ const maxPairs = 250_000
 /** Returns the steps that convert one list to another, in order, with as many unchanged items as possible. */
 function alignLists(before: JsonArray, after: JsonArray): readonly Step[] {
   let start = 0
-  while (start < before.length && start < after.length && equals(before[start], after[start])) start++
+  while (start < before.length && start < after.length && isSameJson(before[start], after[start])) start++
   let end = 0
   const shorter = Math.min(before.length, after.length) - start
-  while (end < shorter && equals(before.at(-1 - end), after.at(-1 - end))) end++
+  while (end < shorter && isSameJson(before.at(-1 - end), after.at(-1 - end))) end++
   const steps: Step[] = listIndexes(start).map((index) => ({ from: index, to: index }))
   const oldMiddle = before.slice(start, before.length - end)
   const newMiddle = after.slice(start, after.length - end)
@@ -81,12 +81,12 @@ function findCommonSubsequence(before: JsonArray, after: JsonArray): readonly { 
   const getLength = (from: number, to: number): number => lengths[from * width + to] ?? 0
   for (let from = before.length - 1; from >= 0; from--)
     for (let to = after.length - 1; to >= 0; to--)
-      lengths[from * width + to] = equals(before[from], after[to])
+      lengths[from * width + to] = isSameJson(before[from], after[to])
         ? getLength(from + 1, to + 1) + 1
         : Math.max(getLength(from + 1, to), getLength(from, to + 1))
   const pairs: { from: number; to: number }[] = []
   for (let from = 0, to = 0; from < before.length && to < after.length;) {
-    if (equals(before[from], after[to])) {
+    if (isSameJson(before[from], after[to])) {
       pairs.push({ from, to })
       from++
       to++
@@ -100,7 +100,7 @@ function findCommonSubsequence(before: JsonArray, after: JsonArray): readonly { 
  * Returns the keys that the `<<` of a map provides after the attempt. Returns null if the anchors known so
  * far do not determine them, or if a key before the `<<` overrides it.
  */
-function findInheritedKeys(patching: Patching, node: YamlNode): JsonObject | null {
+function findInheritedKeys(patching: PatchState, node: YamlNode): JsonObject | null {
   const [merge, ...others] = node.children.filter((child) => child.isMerge)
   if (!merge) return {}
   if (others.length > 0) return null
@@ -108,7 +108,7 @@ function findInheritedKeys(patching: Patching, node: YamlNode): JsonObject | nul
   const sources = value.kind === 'list' ? value.children.map((child) => child.value) : [value]
   const entries: [string, Json][] = []
   for (const source of sources) {
-    const map = source.kind === 'alias' ? patching.anchors.get(source.anchor ?? '') : undefined
+    const map = source.kind === 'alias' ? patching.valuesByAnchor.get(source.anchor ?? '') : undefined
     if (!isObject(map)) return null
     entries.unshift(...Object.entries(map))
   }
@@ -120,12 +120,12 @@ function findInheritedKeys(patching: Patching, node: YamlNode): JsonObject | nul
 }
 
 /** Changes a non-empty list to another: unchanged items are not touched, others are edited in place. */
-function patchList(patching: Patching, place: WritingPlace, oldValue: JsonArray, newValue: JsonArray): void {
+function patchList(patching: PatchState, place: ValuePlace, oldValue: JsonArray, newValue: JsonArray): void {
   const { children } = place.node
-  const removed = new Set<Child>()
+  const removed = new Set<YamlChild>()
   // The new items, by the child that they follow; undefined stands for the start of the list.
-  const added = new Map<Child | undefined, Json[]>()
-  let previousChild: Child | undefined
+  const added = new Map<YamlChild | undefined, Json[]>()
+  let previousChild: YamlChild | undefined
   for (const { from, to } of alignLists(oldValue, newValue)) {
     const child = from === null ? undefined : children[from]
     const value = to === null ? undefined : newValue[to]
@@ -143,9 +143,9 @@ function patchList(patching: Patching, place: WritingPlace, oldValue: JsonArray,
 }
 
 function insertItems(
-  patching: Patching,
-  { node }: WritingPlace,
-  previousChild: Child | undefined,
+  patching: PatchState,
+  { node }: ValuePlace,
+  previousChild: YamlChild | undefined,
   values: readonly Json[],
 ): void {
   const { document } = patching
@@ -154,25 +154,28 @@ function insertItems(
       patching,
       node,
       previousChild,
-      writeBlockValue(values, document.style, 'own-lines').tail,
+      formatBlockValue(values, document.style, 'own-lines').linesBelow,
     )
   const style = detectFlowStyle(document, node)
-  const childStyle = { ...style, lineStart: style.lineStart === null ? null : style.lineStart + style.step }
+  const childStyle = {
+    ...style,
+    newlineWithIndent: style.newlineWithIndent === null ? null : style.newlineWithIndent + style.indentStep,
+  }
   insertFlowChildren(
     patching,
     node,
     previousChild,
-    values.map((value) => writeFlowValue(value, childStyle)),
+    values.map((value) => formatFlowValue(value, childStyle)),
   )
 }
 
 /** Rewrites a whole value; comments on their own lines and the comment after the value are kept. */
-function replaceValue(patching: Patching, place: WritingPlace, newValue: Json): void {
+function replaceValue(patching: PatchState, place: ValuePlace, newValue: Json): void {
   const { node } = place
   dropAnchors(patching, node)
   if (place.depth === 0) return replaceRoot(patching, node, newValue)
   if (place.isInFlow) return replaceInFlow(patching, place, newValue)
-  const writtenValue = writeBlockValue(
+  const writtenValue = formatBlockValue(
     newValue,
     patching.document.style,
     place.isItem ? 'after-dash' : 'after-key',
@@ -181,60 +184,66 @@ function replaceValue(patching: Patching, place: WritingPlace, newValue: Json): 
   const isInline = !isBlock(node) && node.kind !== 'empty'
   if (
     isInline &&
-    writtenValue.tail.length === 0 &&
-    findCommentsInRange(patching, node.body, node.end).length === 0
+    writtenValue.linesBelow.length === 0 &&
+    findCommentsInRange(patching, node.startAfterAnchorAndTag, node.end).length === 0
   )
-    replaceInline(patching, node, newValue, writtenValue.head)
+    replaceInline(patching, node, newValue, writtenValue.inlineText)
   else replaceLines(patching, place, newValue, writtenValue)
 }
 
 /** The anchor stays before the new value; a tag is dropped, because it could change the new value's type. */
-function replaceInline({ splices, anchors }: Patching, node: YamlNode, newValue: Json, text: string): void {
-  splices.push({ start: node.isTagged ? node.start : node.body, end: node.end, text })
-  if (node.anchor !== null && node.kind !== 'alias' && !node.isTagged) anchors.set(node.anchor, newValue)
+function replaceInline(
+  { replacements, valuesByAnchor }: PatchState,
+  node: YamlNode,
+  newValue: Json,
+  text: string,
+): void {
+  replacements.push({ start: node.isTagged ? node.start : node.startAfterAnchorAndTag, end: node.end, text })
+  if (node.anchor !== null && node.kind !== 'alias' && !node.isTagged)
+    valuesByAnchor.set(node.anchor, newValue)
 }
 
-function replaceRoot({ document, splices }: Patching, node: YamlNode, newValue: Json): void {
-  const { tail } = writeBlockValue(newValue, document.style, 'own-lines')
-  const text = tail.length > 0 ? tail.join(document.eol) : '{}'
-  splices.push({ start: node.start, end: node.end, text })
+function replaceRoot({ document, replacements }: PatchState, node: YamlNode, newValue: Json): void {
+  const { linesBelow } = formatBlockValue(newValue, document.style, 'own-lines')
+  const text = linesBelow.length > 0 ? linesBelow.join(document.eol) : '{}'
+  replacements.push({ start: node.start, end: node.end, text })
 }
 
 const isBlock = (node: YamlNode): boolean =>
   node.kind === 'block-scalar' || ((node.kind === 'map' || node.kind === 'list') && !node.isFlow)
 
-function findCommentsInRange(patching: Patching, start: number, end: number): readonly YamlComment[] {
+function findCommentsInRange(patching: PatchState, start: number, end: number): readonly YamlComment[] {
   return patching.document.comments.filter((comment) => comment.start >= start && comment.start < end)
 }
 
-function replaceInFlow(patching: Patching, place: WritingPlace, newValue: Json): void {
-  const { document, splices } = patching
+function replaceInFlow(patching: PatchState, place: ValuePlace, newValue: Json): void {
+  const { document, replacements } = patching
   const { node } = place
   const line = document.eol + ' '.repeat(place.column)
   const keptComments = findCommentsInRange(patching, node.start, node.end).map(
     ({ start, end }) => document.source.slice(start, end) + line,
   )
   const scalar = typeof newValue === 'string' && node.quote === '"' ? { isJson: true } : {}
-  const text = writeFlowValue(newValue, { ...detectFlowStyle(document, node), ...scalar })
+  const text = formatFlowValue(newValue, { ...detectFlowStyle(document, node), ...scalar })
   const separator = place.hasColon ? ' ' : ': '
-  if (node.kind === 'empty') splices.push({ start: node.end, end: node.end, text: separator + text })
-  else splices.push({ start: node.start, end: node.end, text: keptComments.join('') + text })
+  if (node.kind === 'empty') replacements.push({ start: node.end, end: node.end, text: separator + text })
+  else replacements.push({ start: node.start, end: node.end, text: keptComments.join('') + text })
 }
 
 /** Replaces everything from the colon or dash to the end of the value's last line. */
 function replaceLines(
-  patching: Patching,
-  place: WritingPlace,
+  patching: PatchState,
+  place: ValuePlace,
   newValue: Json,
-  writtenValue: WrittenValue,
+  writtenValue: BlockValueLines,
 ): void {
   const { source, eol } = patching.document
-  const { node, after } = place
+  const { node, afterIndicatorOffset } = place
   // 1. Collect the comments in the old value. One that trails its first or last line stays behind the new
   //    head.
-  const firstLine = findSourceLine(source, after)
+  const firstLine = findSourceLine(source, afterIndicatorOffset)
   const lastLine = findSourceLine(source, node.end)
-  const comments = findCommentsInRange(patching, after, lastLine.end)
+  const comments = findCommentsInRange(patching, afterIndicatorOffset, lastLine.end)
   const closingComment = isBlock(node)
     ? undefined
     : comments.find(({ end, isAlone }) => end === lastLine.end && !isAlone)
@@ -245,7 +254,7 @@ function replaceLines(
   const standaloneComments = comments.filter(({ isAlone }) => isAlone)
   // 2. Arrange the new lines and the comments on lines of their own.
   const tail = indentTailLines(place, writtenValue)
-  const isBelow = writtenValue.head === ''
+  const isBelow = writtenValue.inlineText === ''
   const keptComments = standaloneComments.map(({ lineStart, start, end }) =>
     isBelow || tail.length === 0
       ? source.slice(lineStart, end)
@@ -254,9 +263,13 @@ function replaceLines(
   const lines = isBelow ? [...keptComments, ...tail] : [...tail, ...keptComments]
   // Before a map in a list, an anchor would belong to the first key.
   const keepsAnchor = node.anchor !== null && node.kind !== 'alias' && !(place.isItem && tail.length > 0)
-  if (keepsAnchor) patching.anchors.set(node.anchor, newValue)
+  if (keepsAnchor) patching.valuesByAnchor.set(node.anchor, newValue)
   const head = formatHead(patching, place, writtenValue, keepsAnchor)
-  patching.splices.push({ start: after, end: lastLine.end, text: [head + trailingText, ...lines].join(eol) })
+  patching.replacements.push({
+    start: afterIndicatorOffset,
+    end: lastLine.end,
+    text: [head + trailingText, ...lines].join(eol),
+  })
 }
 
 /** Returns the start of the white space before an offset. */
@@ -268,39 +281,39 @@ function findTextEnd(source: string, offset: number): number {
 
 /** Formats the text after the colon or dash. For a value on one line, it keeps the old spaces before it. */
 function formatHead(
-  patching: Patching,
-  place: WritingPlace,
-  writtenValue: WrittenValue,
+  patching: PatchState,
+  place: ValuePlace,
+  writtenValue: BlockValueLines,
   keepsAnchor: boolean,
 ): string {
-  const { node, after } = place
-  const gap = patching.document.source.slice(after, node.start)
-  const separator = writtenValue.tail.length > 0 || gap === '' || /[^ ]/.test(gap) ? ' ' : gap
-  const parts = [keepsAnchor ? `&${node.anchor}` : '', writtenValue.head].filter(Boolean)
+  const { node, afterIndicatorOffset } = place
+  const gap = patching.document.source.slice(afterIndicatorOffset, node.start)
+  const separator = writtenValue.linesBelow.length > 0 || gap === '' || /[^ ]/.test(gap) ? ' ' : gap
+  const parts = [keepsAnchor ? `&${node.anchor}` : '', writtenValue.inlineText].filter(Boolean)
   return parts.length > 0 ? separator + parts.join(' ') : ''
 }
 
 /**
  * Returns the lines below, indented to match their parent; a block scalar keeps the column of the old one.
  */
-function indentTailLines(place: WritingPlace, writtenValue: WrittenValue): readonly string[] {
+function indentTailLines(place: ValuePlace, writtenValue: BlockValueLines): readonly string[] {
   const { node, column } = place
-  const isLiteral = /^\|-?$/.test(writtenValue.head)
-  const writtenIndent = writtenValue.tail.find((line) => line !== '')?.search(/[^ ]/) ?? 0
-  const shift = isLiteral && node.contentColumn > column ? node.contentColumn - writtenIndent : column
-  return writtenValue.tail.map((line) => {
+  const isLiteral = /^\|-?$/.test(writtenValue.inlineText)
+  const writtenIndent = writtenValue.linesBelow.find((line) => line !== '')?.search(/[^ ]/) ?? 0
+  const shift = isLiteral && node.blockScalarColumn > column ? node.blockScalarColumn - writtenIndent : column
+  return writtenValue.linesBelow.map((line) => {
     if (line === '') return ''
     return shift < 0 ? line.slice(-shift) : ' '.repeat(shift) + line
   })
 }
 
 /** Changes a map key by key. */
-function patchMap(patching: Patching, place: WritingPlace, oldValue: JsonObject, newValue: JsonObject): void {
+function patchMap(patching: PatchState, place: ValuePlace, oldValue: JsonObject, newValue: JsonObject): void {
   const { node } = place
   const inherited = findKeptInheritance(patching, place, oldValue, newValue)
   const lastChildByKey = new Map(node.children.map((child) => [child.isMerge ? child : child.key, child]))
   const newKeyByOldKey = renameKeys(patching, place, oldValue, newValue)
-  const isRemoved = (child: Child): boolean =>
+  const isRemoved = (child: YamlChild): boolean =>
     child.isMerge ? inherited === null : !Object.hasOwn(newValue, child.key) && !newKeyByOldKey.has(child.key)
   const removed = new Set(node.children.filter(isRemoved))
   const isRoot = place.depth === 0 && !node.isFlow
@@ -324,7 +337,7 @@ function patchMap(patching: Patching, place: WritingPlace, oldValue: JsonObject,
     ([key, value]) =>
       !lastChildByKey.has(key) &&
       !renamedKeys.has(key) &&
-      !(inherited && Object.hasOwn(inherited, key) && equals(inherited[key], value)),
+      !(inherited && Object.hasOwn(inherited, key) && isSameJson(inherited[key], value)),
   )
   if (added.length > 0) insertEntries(patching, place, removed, Object.fromEntries(added))
 }
@@ -334,8 +347,8 @@ function patchMap(patching: Patching, place: WritingPlace, oldValue: JsonObject,
  * comments next to the key.
  */
 function renameKeys(
-  { document, splices }: Patching,
-  { node }: WritingPlace,
+  { document, replacements }: PatchState,
+  { node }: ValuePlace,
   oldValue: JsonObject,
   newValue: JsonObject,
 ): ReadonlyMap<string, string> {
@@ -345,66 +358,69 @@ function renameKeys(
   const addedKeys = Object.keys(newValue).filter(
     (key) => !Object.hasOwn(oldValue, key) && /^[a-z][\w-]*$/i.test(key),
   )
-  for (const { key, start, after } of removedChildren) {
-    const isPlain = document.source.slice(start, after) === `${key}:`
+  for (const { key, start, afterIndicatorOffset } of removedChildren) {
+    const isPlain = document.source.slice(start, afterIndicatorOffset) === `${key}:`
     const isUnused = (addedKey: string): boolean => ![...newKeyByOldKey.values()].includes(addedKey)
     const name =
-      addedKeys.find((addedKey) => equals(newValue[addedKey], oldValue[key]) && isUnused(addedKey)) ??
+      addedKeys.find((addedKey) => isSameJson(newValue[addedKey], oldValue[key]) && isUnused(addedKey)) ??
       addedKeys.find(
         (addedKey) => isSuccessorSection(oldValue[key], newValue[addedKey]) && isUnused(addedKey),
       )
     if (!isPlain || name === undefined || newKeyByOldKey.has(key)) continue
     newKeyByOldKey.set(key, name)
-    splices.push({ start, end: start + key.length, text: name })
+    replacements.push({ start, end: start + key.length, text: name })
   }
   return newKeyByOldKey
 }
 
 /** Checks whether a value refers to a removed anchor, or merges one that is no longer a map. */
-function isDangling(patching: Patching, node: YamlNode, isMerged = false): boolean {
+function isDangling(patching: PatchState, node: YamlNode, isMerged = false): boolean {
   if (node.kind !== 'alias')
     return node.children.some((child) => isDangling(patching, child.value, isMerged || child.isMerge))
   const name = node.anchor ?? ''
-  const anchored = patching.anchors.get(name)
-  return patching.anchors.has(name) && (isMerged ? !isObject(anchored) : anchored === undefined)
+  const anchored = patching.valuesByAnchor.get(name)
+  return patching.valuesByAnchor.has(name) && (isMerged ? !isObject(anchored) : anchored === undefined)
 }
 
 /** Returns the keys that the map can still inherit, or null if its `<<` must be removed. */
 function findKeptInheritance(
-  patching: Patching,
-  { node }: WritingPlace,
+  patching: PatchState,
+  { node }: ValuePlace,
   oldValue: JsonObject,
   newValue: JsonObject,
 ): JsonObject | null {
   if (!node.children.some((child) => child.isMerge)) return {}
-  const isSame = !patching.anchorsChanged && equals(oldValue, newValue)
+  const isSame = !patching.hasChangedAnchors && isSameJson(oldValue, newValue)
   // Nothing is added, so the source of each key does not matter.
   if (isSame) return newValue
   const inherited = findInheritedKeys(patching, node)
   return inherited && Object.keys(inherited).every((key) => Object.hasOwn(newValue, key)) ? inherited : null
 }
 
-function removeChildren(patching: Patching, { node }: WritingPlace, removed: ReadonlySet<Child>): void {
+function removeChildren(patching: PatchState, { node }: ValuePlace, removed: ReadonlySet<YamlChild>): void {
   if (removed.size === 0) return
   if (node.isFlow) removeFlowChildren(patching, node, removed)
   else removeBlockChildren(patching, node, removed)
 }
 
 function insertEntries(
-  patching: Patching,
-  { node }: WritingPlace,
-  removed: ReadonlySet<Child>,
+  patching: PatchState,
+  { node }: ValuePlace,
+  removed: ReadonlySet<YamlChild>,
   added: JsonObject,
 ): void {
   const { document } = patching
   if (!node.isFlow) {
-    const { tail } = writeBlockValue(added, document.style, 'own-lines')
-    return insertBlockLines(patching, node, node.children.at(-1), tail)
+    const { linesBelow } = formatBlockValue(added, document.style, 'own-lines')
+    return insertBlockLines(patching, node, node.children.at(-1), linesBelow)
   }
   const style = detectFlowStyle(document, node)
-  const childStyle = { ...style, lineStart: style.lineStart === null ? null : style.lineStart + style.step }
+  const childStyle = {
+    ...style,
+    newlineWithIndent: style.newlineWithIndent === null ? null : style.newlineWithIndent + style.indentStep,
+  }
   const entry = ([key, value]: [string, Json]): string =>
-    `${writeFlowValue(key, style)}: ${writeFlowValue(value, childStyle)}`
+    `${formatFlowValue(key, style)}: ${formatFlowValue(value, childStyle)}`
   const previousChild = node.children.findLast((child) => !removed.has(child))
   insertFlowChildren(patching, node, previousChild, Object.entries(added).map(entry))
 }
@@ -412,29 +428,29 @@ function insertEntries(
 /**
  * Changes the value at a place from `oldValue` to `newValue`. Parts that are equal in both are not touched.
  */
-export function patchValue(patching: Patching, place: WritingPlace, oldValue: Json, newValue: Json): void {
+export function patchValue(patching: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
   const { node, depth } = place
-  const isSame = equals(oldValue, newValue)
+  const isSame = isSameJson(oldValue, newValue)
   if (isSame && !patching.document.hasAliases) return
   if (node.kind === 'alias') return patchAlias(patching, place, oldValue, newValue)
-  const mustRewrite = !isSame && (depth >= patching.maxDepth || node.isOpaque)
+  const mustRewrite = !isSame && (depth >= patching.wholeRewriteDepth || node.hasUnsupportedSyntax)
   const isPatched = !mustRewrite && patchInside(patching, place, oldValue, newValue)
   if (isPatched || isSame) recordAnchor(patching, place, newValue, isSame)
   else replaceValue(patching, place, newValue)
 }
 
 /** An alias is kept if its anchor will have the wanted value. */
-function patchAlias(patching: Patching, place: WritingPlace, oldValue: Json, newValue: Json): void {
+function patchAlias(patching: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): void {
   const name = place.node.anchor ?? ''
-  const anchored = patching.anchors.has(name) ? patching.anchors.get(name) : oldValue
-  if (anchored === undefined || !equals(anchored, newValue)) replaceValue(patching, place, newValue)
+  const anchored = patching.valuesByAnchor.has(name) ? patching.valuesByAnchor.get(name) : oldValue
+  if (anchored === undefined || !isSameJson(anchored, newValue)) replaceValue(patching, place, newValue)
 }
 
 /**
  * Edits a map or list child by child. Returns false if that is not possible, for example because the type
  * changes.
  */
-function patchInside(patching: Patching, place: WritingPlace, oldValue: Json, newValue: Json): boolean {
+function patchInside(patching: PatchState, place: ValuePlace, oldValue: Json, newValue: Json): boolean {
   const { node, depth } = place
   if (node.children.length === 0) return false
   if (node.kind === 'map' && isObject(oldValue) && isObject(newValue)) {
@@ -448,8 +464,8 @@ function patchInside(patching: Patching, place: WritingPlace, oldValue: Json, ne
   return true
 }
 
-function recordAnchor(patching: Patching, { node }: WritingPlace, newValue: Json, isSame: boolean): void {
+function recordAnchor(patching: PatchState, { node }: ValuePlace, newValue: Json, isSame: boolean): void {
   if (node.anchor === null) return
-  patching.anchors.set(node.anchor, newValue)
-  if (!isSame) patching.anchorsChanged = true
+  patching.valuesByAnchor.set(node.anchor, newValue)
+  if (!isSame) patching.hasChangedAnchors = true
 }

@@ -1,7 +1,7 @@
 import { type JsonObject, isObject, type Path } from '../json.ts'
 import { mergeValuesFiles } from './coalesce.ts'
 import { findMovedValues } from './moved-values.ts'
-import { diffValues, equals, formatPath, get, set, unset } from './tree.ts'
+import { diffValues, isSameJson, formatPath, getAtPath, setAtPath, unsetAtPath } from './tree.ts'
 import { type SourceDocument, splitDocuments } from './documents.ts'
 import { readValues } from './yaml.ts'
 
@@ -30,7 +30,7 @@ export function patchDocuments(
   const documentIndexByMovedPath = new Map(
     findMovedValues(oldValues, newValues).map(({ from, to }) => [
       formatPath(to),
-      valuesByDocument.findLastIndex((values) => get(values, from) !== undefined),
+      valuesByDocument.findLastIndex((values) => getAtPath(values, from) !== undefined),
     ]),
   )
   // `after` is the new value of a change. A removed key (undefined) is removed from all documents.
@@ -38,20 +38,21 @@ export function patchDocuments(
     if (after !== undefined) {
       const index =
         documentIndexByMovedPath.get(formatPath(path)) ?? findOwningDocument(valuesByDocument, path)
-      valuesByDocument[index] = set(valuesByDocument[index] ?? {}, path, after)
+      valuesByDocument[index] = setAtPath(valuesByDocument[index] ?? {}, path, after)
     } else
-      for (const [index, values] of valuesByDocument.entries()) valuesByDocument[index] = unset(values, path)
+      for (const [index, values] of valuesByDocument.entries())
+        valuesByDocument[index] = unsetAtPath(values, path)
   }
   // Edit from the end, so that the offsets of earlier documents stay valid.
   const changed = parts.reduceRight((result, part, index) => {
     const partValues = valuesByDocument[index] ?? {}
-    if (equals(partValues, part.values)) return result
+    if (isSameJson(partValues, part.values)) return result
     return (
       result.slice(0, part.start) + patch(part.text, partValues) + result.slice(part.start + part.text.length)
     )
   }, text)
   const parsed = readValues(changed)
-  return parsed.ok && equals(parsed.values, newValues) ? changed : null
+  return parsed.ok && isSameJson(parsed.values, newValues) ? changed : null
 }
 
 /** Reads each document and finds its offset. Returns null if one cannot be read or found. */
@@ -59,7 +60,7 @@ function locateDocuments(text: string): readonly LocatedDocument[] | null {
   const lineStarts = [0]
   for (const { index, 0: end } of text.matchAll(/\r\n?|\n/g)) lineStarts.push(index + end.length)
   const parts = splitDocuments(text).map((document): LocatedDocument | null => {
-    const start = findDocumentStart(text, document, lineStarts[document.line] ?? 0)
+    const start = findDocumentStart(text, document, lineStarts[document.linesBefore] ?? 0)
     const parsed = readValues(document.text)
     return start === null || !parsed.ok ? null : { start, text: document.text, values: parsed.values }
   })
@@ -77,11 +78,11 @@ const findDocumentStart = (text: string, document: SourceDocument, lineStart: nu
 function findOwningDocument(documents: readonly JsonObject[], path: Path): number {
   const depths = documents.map((values) => {
     const firstMissingIndex = path.findIndex(
-      (_, index) => get(values, path.slice(0, index + 1)) === undefined,
+      (_, index) => getAtPath(values, path.slice(0, index + 1)) === undefined,
     )
     const depth = firstMissingIndex < 0 ? path.length : firstMissingIndex
     // A document in which the path ends at a scalar or list ranks last.
-    return isObject(get(values, path.slice(0, depth)) ?? null) || depth === path.length ? depth : -1
+    return isObject(getAtPath(values, path.slice(0, depth)) ?? null) || depth === path.length ? depth : -1
   })
   return depths.lastIndexOf(Math.max(...depths))
 }

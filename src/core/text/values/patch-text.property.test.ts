@@ -7,8 +7,8 @@ import { anyOddText } from './document/any-odd-text.arbitrary.ts'
 import { anyValues } from './document/any-values.arbitrary.ts'
 import { createYamlLocator } from './locate.ts'
 import { applyFirstChanges, patchValuesText } from './patch-text.ts'
-import { reviseText } from '../../revise-text.ts'
-import { equals, get } from './tree.ts'
+import { writeOverridesIntoText } from '../../revise-text.ts'
+import { isSameJson, getAtPath } from './tree.ts'
 import { readValues } from './yaml.ts'
 import { runsOf } from '../../../testing/test-depth.setup.ts'
 import { findMovedValues } from './moved-values.ts'
@@ -37,8 +37,8 @@ function lasting(text: string, want: JsonObject): readonly string[] {
     if (!span || span.depth < path.length) continue
     // Lists have indices as keys, so their lines differ.
     const isSame =
-      path.every((_, depth) => isObject(get(want, path.slice(0, depth)))) &&
-      equals(get(values, path), get(want, path))
+      path.every((_, depth) => isObject(getAtPath(want, path.slice(0, depth)))) &&
+      isSameJson(getAtPath(values, path), getAtPath(want, path))
     const last = span.endColumn === 1 ? span.endLine - 1 : span.endLine
     for (let line = span.startLine; line <= last; line++) (isSame ? kept : changed).add(line - 1)
   }
@@ -96,10 +96,10 @@ test('a revised text has the effect of the target, and is unchanged if it alread
     property(anyValuesText, anyValues, anyValues, nat(6), (text, tree, defaults, changes) => {
       const values = valuesOf(text)
       const target = applyFirstChanges(values, tree, changes)
-      const revised = reviseText(text, target, defaults)
+      const revised = writeOverridesIntoText(text, target, defaults)
       expect(minimiseOverrides(defaults, valuesOf(revised))).toEqual(minimiseOverrides(defaults, target))
-      expect(reviseText(revised, target, defaults)).toBe(revised)
-      expect(reviseText(text, minimiseOverrides(defaults, values), defaults)).toBe(text)
+      expect(writeOverridesIntoText(revised, target, defaults)).toBe(revised)
+      expect(writeOverridesIntoText(text, minimiseOverrides(defaults, values), defaults)).toBe(text)
     }),
     runs,
   ))

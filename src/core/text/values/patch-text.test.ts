@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { applyEdit } from '../../apply.ts'
+import { applyEditToValues } from '../../apply.ts'
 import type { Edit } from '../../config.ts'
 import type { Json, Path } from '../json.ts'
 import { patchValuesText } from './patch-text.ts'
@@ -7,7 +7,7 @@ import { readValues } from './yaml.ts'
 
 const edited = (text: string, edits: readonly Edit[]): string => {
   const read = readValues(text)
-  return patchValuesText(text, edits.reduce(applyEdit, read.ok ? read.values : {}))
+  return patchValuesText(text, edits.reduce(applyEditToValues, read.ok ? read.values : {}))
 }
 
 const set = (path: string | Path, value: Json): Edit => ({

@@ -1,12 +1,12 @@
-import { put, type JsonObject, isObject, type Json, type Path } from '../json.ts'
+import { setOwnProperty, type JsonObject, isObject, type Json, type Path } from '../json.ts'
 import { patchValue } from './patch-document.ts'
 import { patchDocuments } from './patch-documents.ts'
 import { patchAndMoveComments } from './moved-values.ts'
 import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
-import { get, equals } from './tree.ts'
-import { applySplices, type Patching, dumpDocument } from './write-document.ts'
+import { getAtPath, isSameJson } from './tree.ts'
+import { applyTextReplacements, type PatchState, rewriteWholeDocument } from './write-document.ts'
 import { splitDocuments } from './documents.ts'
-import { writeBlockValue } from './format-value.ts'
+import { formatBlockValue } from './format-value.ts'
 
 // Edits the text of a values file so that it has new values, and keeps the user's comments and formatting.
 // Each edit is verified by reading the result; if it fails, we retry with fewer changes at a time, and then
@@ -25,41 +25,42 @@ function attemptPatch(
   // `source` is the first document, and `rest` the text after it. `isUnended` means that a final line break
   // was added to `source`.
   const { bom, source, root, eol, isUnended, rest, values } = document
-  const patching: Patching = {
+  const patching: PatchState = {
     document,
-    splices: [],
-    maxDepth,
-    alignsComments,
-    anchors: new Map(),
-    anchorsChanged: false,
+    replacements: [],
+    wholeRewriteDepth: maxDepth,
+    shouldAlignComments: alignsComments,
+    valuesByAnchor: new Map(),
+    hasChangedAnchors: false,
   }
   const place = { column: 0, hasColon: true, isItem: false, isInFlow: false, depth: 0 }
-  if (root) patchValue(patching, { ...place, node: root, after: root.start }, values, newValues)
+  if (root)
+    patchValue(patching, { ...place, node: root, afterIndicatorOffset: root.start }, values, newValues)
   else {
-    const { tail } = writeBlockValue(newValues, document.style, 'own-lines')
-    patching.splices.push({
+    const { linesBelow } = formatBlockValue(newValues, document.style, 'own-lines')
+    patching.replacements.push({
       start: source.length,
       end: source.length,
-      text: tail.map((line) => line + eol).join(''),
+      text: linesBelow.map((line) => line + eol).join(''),
     })
   }
   // Otherwise the next document would become the first one.
   if (rest !== '' && Object.keys(newValues).length === 0 && root?.isFlow !== true)
-    patching.splices.push({ start: source.length, end: source.length, text: `{}${eol}` })
-  const patched = applySplices(source, patching.splices)
+    patching.replacements.push({ start: source.length, end: source.length, text: `{}${eol}` })
+  const patched = applyTextReplacements(source, patching.replacements)
   if (patched === null) return null
   const withOriginalEnding = isUnended && patched.endsWith(eol) ? patched.slice(0, -eol.length) : patched
   const text = bom + withOriginalEnding + rest
   const reparsed = parseValuesDocumentCached(text)
-  return reparsed && equals(reparsed.values, newValues) ? text : null
+  return reparsed && isSameJson(reparsed.values, newValues) ? text : null
 }
 
 /** Returns the paths at which two trees differ, as deep as both have maps. */
 function findChangedPaths(before: JsonObject, after: JsonObject): readonly Path[] {
   return [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key): readonly Path[] => {
-    const oldValue = get(before, [key])
-    const newValue = get(after, [key])
-    if (equals(oldValue, newValue)) return []
+    const oldValue = getAtPath(before, [key])
+    const newValue = getAtPath(after, [key])
+    if (isSameJson(oldValue, newValue)) return []
     if (!isObject(oldValue) || !isObject(newValue)) return [[key]]
     return findChangedPaths(oldValue, newValue).map((path) => [key, ...path])
   })
@@ -77,14 +78,14 @@ export function applyFirstChanges(before: JsonObject, after: JsonObject, changes
       const oldValue = Object.hasOwn(from, key) ? from[key] : undefined
       const newValue = Object.hasOwn(to, key) ? to[key] : undefined
       let chosen = oldValue
-      if (!equals(oldValue, newValue)) {
+      if (!isSameJson(oldValue, newValue)) {
         if (isObject(oldValue) && isObject(newValue)) chosen = mix(oldValue, newValue)
         else if (remainingChanges > 0) {
           remainingChanges--
           chosen = newValue
         }
       }
-      if (chosen !== undefined) put(mixed, key, chosen)
+      if (chosen !== undefined) setOwnProperty(mixed, key, chosen)
     }
     return mixed
   }
@@ -97,7 +98,7 @@ export function applyFirstChanges(before: JsonObject, after: JsonObject, changes
  */
 export function patchValuesText(text: string, newValues: JsonObject): string {
   const document = parseValuesDocumentCached(text)
-  if (!document || equals(document.values, newValues)) return text
+  if (!document || isSameJson(document.values, newValues)) return text
   const hasSeveralDocuments = splitDocuments(document.rest).length > 0
   const patchedByDocument = hasSeveralDocuments ? patchDocuments(text, newValues, patchValuesText) : null
   if (patchedByDocument !== null) return patchedByDocument
@@ -109,7 +110,7 @@ export function patchValuesText(text: string, newValues: JsonObject): string {
     newValues,
     (from) =>
       patchStepwise(from, newValues) ??
-      dumpDocument(parseValuesDocumentCached(from) ?? firstDocumentOnly, newValues),
+      rewriteWholeDocument(parseValuesDocumentCached(from) ?? firstDocumentOnly, newValues),
   )
 }
 
@@ -127,7 +128,7 @@ function patchStepwise(text: string, newValues: JsonObject): string | null {
   const document = parseValuesDocumentCached(text)
   if (!document) return null
   const { values } = document
-  if (equals(values, newValues)) return text
+  if (isSameJson(values, newValues)) return text
   // First try the plain edit, then one that aligns comments, then one that also quotes multi-line strings.
   const quotingDocument = { ...document, style: { ...document.style, isQuoted: true } }
   const fullyPatched =

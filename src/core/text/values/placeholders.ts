@@ -1,4 +1,4 @@
-import { put, isObject, type Json, type JsonObject, type Path } from '../json.ts'
+import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../json.ts'
 
 // Finds values that are not final: placeholders that another tool fills in, and our own placeholder for
 // omitted secrets.
@@ -57,7 +57,7 @@ export function removePlaceholders(values: JsonObject, path: Path = [], keepsIte
   for (const [key, value] of Object.entries(values)) {
     if (isPlaceholder(removeReleaseNameVariable(key, path))) continue
     const remaining = stripPlaceholders(value, [...path, key], keepsItems)
-    if (remaining !== undefined) put(result, key, remaining)
+    if (remaining !== undefined) setOwnProperty(result, key, remaining)
   }
   return result
 }

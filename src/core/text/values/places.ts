@@ -1,5 +1,5 @@
 import { isObject, type Json, type Path, asList } from '../json.ts'
-import { get } from './tree.ts'
+import { getAtPath } from './tree.ts'
 
 /** A value with its path. */
 export type ValueAtPath = readonly [path: Path, value: Json]
@@ -27,5 +27,5 @@ export function findValuesByPattern(
 function listMatchingChildren(parent: Json, key: string): readonly (readonly [string, Json | undefined])[] {
   if (key === '[]') return Object.entries(asList(parent))
   if (!isObject(parent)) return []
-  return key === '*' ? Object.entries(parent) : [[key, get(parent, [key])]]
+  return key === '*' ? Object.entries(parent) : [[key, getAtPath(parent, [key])]]
 }

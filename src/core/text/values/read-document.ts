@@ -1,7 +1,7 @@
 import type { JsonObject } from '../json.ts'
 import { memoizeRecent } from '../keep-last.ts'
 import { extractFirstDocument } from './documents.ts'
-import { findSourceLine, type YamlNode, type Child } from './nodes.ts'
+import { findSourceLine, type YamlNode, type YamlChild } from './nodes.ts'
 import { readYamlNodes } from './read-nodes.ts'
 import { readValues } from './yaml.ts'
 
@@ -23,12 +23,18 @@ export interface YamlStyle {
 /** Returns the indentation of the first nested map and list, or 2 spaces if there is none. */
 function detectStyle(source: string, root: YamlNode | null): YamlStyle {
   const indents: { map?: number; list?: number } = {}
-  const getColumn = (child: Child): number => child.start - findSourceLine(source, child.start).start
+  const getColumn = (child: YamlChild): number => child.start - findSourceLine(source, child.start).start
   const visit = (node: YamlNode): void => {
     for (const child of node.children) {
-      const { kind, isFlow, isOpaque, children } = child.value
+      const { kind, isFlow, hasUnsupportedSyntax, children } = child.value
       const [first] = children
-      if (node.kind === 'map' && !isFlow && !isOpaque && first && (kind === 'map' || kind === 'list'))
+      if (
+        node.kind === 'map' &&
+        !isFlow &&
+        !hasUnsupportedSyntax &&
+        first &&
+        (kind === 'map' || kind === 'list')
+      )
         indents[kind] ??= getColumn(first) - getColumn(child)
       if (!isFlow) visit(child.value)
     }

@@ -18,13 +18,14 @@ import {
 import { trimBlankEnd } from '../go/line-breaks.ts'
 import { resolveScalar } from '../go/read-yaml.ts'
 import { memoizeRecent } from '../keep-last.ts'
-import { type Child, findSourceLine, type YamlNode, skipBlank } from './nodes.ts'
+import { type YamlChild, findSourceLine, type YamlNode, skipBlank } from './nodes.ts'
 import { parseYamlEvents } from './yaml.ts'
 
 // Builds our syntax tree (`YamlNode`) from the flat events of js-yaml's parser, and adds the offsets that the
 // events lack, such as those of dashes, colons and closing brackets. A node's `start` includes its anchor and
-// tag, and `body` does not. `innerStart` and `innerEnd` also leave out quotes. In events, an offset of -1
-// means that the part is missing. An "opaque" node has syntax that we cannot edit in place, such as `? key`.
+// tag, and `body` does not. `unquotedStart` and `unquotedEnd` also leave out quotes. In events, an offset of
+// -1 means that the part is missing. An "opaque" node has syntax that we cannot edit in place, such as
+// `? key`.
 
 interface Reader {
   readonly source: string
@@ -84,16 +85,16 @@ function createNode(kind: YamlNode['kind'], start: number, body: number, end: nu
     kind,
     isFlow: false,
     start,
-    body,
+    startAfterAnchorAndTag: body,
     end,
-    innerStart: body,
-    innerEnd: end,
+    unquotedStart: body,
+    unquotedEnd: end,
     anchor: null,
     isTagged: false,
     quote: '',
-    contentColumn: -1,
+    blockScalarColumn: -1,
     children: [],
-    isOpaque: false,
+    hasUnsupportedSyntax: false,
   }
 }
 
@@ -123,7 +124,7 @@ function readNode(reader: Reader, from: number): YamlNode {
   const event = reader.events[reader.eventIndex++]
   if (event?.type === EVENT_ALIAS) {
     const node = createNode('alias', event.anchorStart - 1, event.anchorStart - 1, event.anchorEnd)
-    node.innerStart = event.anchorStart
+    node.unquotedStart = event.anchorStart
     node.anchor = reader.source.slice(event.anchorStart, event.anchorEnd)
     return node
   }
@@ -140,8 +141,8 @@ function readScalar(reader: Reader, event: ScalarEvent, from: number): YamlNode 
     ? createTaggedNode(reader, event, 'empty', searchStart, searchStart)
     : readNonEmptyScalar(reader, event, searchStart)
   if (!isEmpty) reader.scalars.push([valueStart, valueEnd])
-  node.innerStart = valueStart
-  node.innerEnd = valueEnd
+  node.unquotedStart = valueStart
+  node.unquotedEnd = valueEnd
   return node
 }
 
@@ -158,11 +159,11 @@ function readNonEmptyScalar(reader: Reader, event: ScalarEvent, searchStart: num
       body,
       findBlockScalarEnd(source, event, body),
     )
-    block.contentColumn = event.indent
+    block.blockScalarColumn = event.indent
     return block
   }
   const quoted = createTaggedNode(reader, event, 'scalar', valueStart - 1, valueEnd + 1)
-  quoted.quote = source[quoted.body] ?? ''
+  quoted.quote = source[quoted.startAfterAnchorAndTag] ?? ''
   return quoted
 }
 
@@ -178,7 +179,7 @@ function readCollection(reader: Reader, event: MappingEvent | SequenceEvent): Ya
   const kind = event.type === EVENT_MAPPING ? 'map' : 'list'
   const hasOpening = '{['.includes(reader.source[event.start] ?? ' ')
   const isFlow = event.style === COLLECTION_STYLE.FLOW
-  const children: Child[] = []
+  const children: YamlChild[] = []
   // A pair in a flow list, `[a: b]`, is a flow map without braces.
   let isOpaque = isFlow && !hasOpening
   let end = isFlow && hasOpening ? event.start + 1 : event.start
@@ -195,22 +196,22 @@ function readCollection(reader: Reader, event: MappingEvent | SequenceEvent): Ya
   if (isFlow && hasOpening) end = findClosingBracketEnd(reader.source, end)
   const node = createTaggedNode(reader, event, kind, event.start, end)
   const lastChild = children.at(-1)
-  node.innerEnd = lastChild ? Math.max(lastChild.start, lastChild.value.innerEnd) : event.start
+  node.unquotedEnd = lastChild ? Math.max(lastChild.start, lastChild.value.unquotedEnd) : event.start
   node.isFlow = isFlow
   node.children = children
-  node.isOpaque = isOpaque
+  node.hasUnsupportedSyntax = isOpaque
   return node
 }
 
 interface ReadChild {
-  readonly child: Child
+  readonly child: YamlChild
   readonly isOpaque: boolean
 }
 
 function readEntry(reader: Reader, from: number): ReadChild {
   const event = reader.events[reader.eventIndex]
   const keyNode = readNode(reader, from)
-  const { start, body, end, kind, quote } = keyNode
+  const { start, startAfterAnchorAndTag, end, kind, quote } = keyNode
   const written = event?.type === EVENT_SCALAR ? getScalarValue(reader.source, event) : ''
   const key = event?.type === EVENT_SCALAR ? resolveKey(event, written) : ''
   const colon = skipBlank(reader.source, end)
@@ -219,8 +220,17 @@ function readEntry(reader: Reader, from: number): ReadChild {
   const isMerge = key === '<<' && quote === ''
   const value = readNode(reader, after)
   return {
-    child: { key, written, keyNode, isMerge, start, after, hasColon, value },
-    isOpaque: kind !== 'scalar' || start !== body || isExplicitKey(reader.source, start),
+    child: {
+      key,
+      keyAsWritten: written,
+      keyNode,
+      isMerge,
+      start,
+      afterIndicatorOffset: after,
+      hasColon,
+      value,
+    },
+    isOpaque: kind !== 'scalar' || start !== startAfterAnchorAndTag || isExplicitKey(reader.source, start),
   }
 }
 
@@ -245,13 +255,13 @@ function readFlowItem(reader: Reader, from: number): ReadChild {
   return { child: createItem(value.start, value.start, value), isOpaque: false }
 }
 
-const createItem = (start: number, after: number, value: YamlNode): Child => ({
+const createItem = (start: number, after: number, value: YamlNode): YamlChild => ({
   key: '',
-  written: '',
+  keyAsWritten: '',
   keyNode: null,
   isMerge: false,
   start,
-  after,
+  afterIndicatorOffset: after,
   hasColon: true,
   value,
 })

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest'
 import { isObject, type Json, type Path } from '../json.ts'
 import { coalesceValues } from './coalesce.ts'
 import { anyTree } from './tree.arbitrary.ts'
-import { get } from './tree.ts'
+import { getAtPath } from './tree.ts'
 import { splitSecrets } from './split-secrets.ts'
 
 /** Paths of all strings in a tree. */
@@ -58,7 +58,7 @@ test('Helm merges both files into the original, and no secret is left in the fir
       const all = texts(tree)
       const chosen = all.length === 0 ? [] : picks.map((pick) => all[pick % all.length] ?? [])
       const { plain, secret } = splitSecrets(tree, chosen)
-      for (const path of chosen) expect(get(plain, path)).toBeUndefined()
+      for (const path of chosen) expect(getAtPath(plain, path)).toBeUndefined()
       expect(withoutEmpty(coalesceValues(plain, secret))).toEqual(withoutEmpty(tree))
     }),
   ))

@@ -1,5 +1,5 @@
 import type { JsonObject, Path } from '../json.ts'
-import { get, set, unset } from './tree.ts'
+import { getAtPath, setAtPath, unsetAtPath } from './tree.ts'
 import { addTodoComment } from './todo-comments.ts'
 
 // A download can move secret settings into a private second values file in `do-not-commit/`. The main file
@@ -16,7 +16,7 @@ interface SplitValues {
  * whole.
  */
 function findMovablePath(values: JsonObject, path: Path): Path {
-  const listIndex = path.findIndex((_, index) => Array.isArray(get(values, path.slice(0, index + 1))))
+  const listIndex = path.findIndex((_, index) => Array.isArray(getAtPath(values, path.slice(0, index + 1))))
   return listIndex < 0 ? path : path.slice(0, listIndex + 1)
 }
 
@@ -26,10 +26,10 @@ export function splitSecrets(values: JsonObject, paths: readonly Path[]): SplitV
   let secret: JsonObject = {}
   for (const path of paths) {
     const movedPath = findMovablePath(values, path)
-    const value = get(plain, movedPath)
+    const value = getAtPath(plain, movedPath)
     if (value === undefined || movedPath.length === 0) continue
-    secret = set(secret, movedPath, value)
-    plain = unset(plain, movedPath)
+    secret = setAtPath(secret, movedPath, value)
+    plain = unsetAtPath(plain, movedPath)
   }
   return { plain, secret }
 }
@@ -52,7 +52,7 @@ export function readPrivateSettingPaths(text: string, values: JsonObject): reado
       .split('# - ')
       // Each line is a dotted path, in which keys with special characters have quotes.
       .map((line) => Array.from(line.matchAll(/"([^"]*)"|[\w-]+/g), ([plain, quoted]) => quoted ?? plain))
-      .filter((path) => path.length > 0 && get(values, path) === undefined)
+      .filter((path) => path.length > 0 && getAtPath(values, path) === undefined)
   )
 }
 
@@ -101,10 +101,12 @@ export function listUnreadableSettings(
   {
     notes,
     values,
-  }: { readonly notes: readonly { readonly isOpen?: boolean }[]; readonly values: JsonObject },
+  }: { readonly notes: readonly { readonly mayHideAnySetting?: boolean }[]; readonly values: JsonObject },
   files: readonly { readonly text: string }[],
 ): readonly Path[] {
   const privatePaths = files.flatMap(({ text }) => readPrivateSettingPaths(text, values))
   // `isOpen` marks a note about a whole set of missing values.
-  return privatePaths.length === 0 && notes.some(({ isOpen }) => isOpen) ? [[]] : privatePaths
+  return privatePaths.length === 0 && notes.some(({ mayHideAnySetting }) => mayHideAnySetting)
+    ? [[]]
+    : privatePaths
 }

@@ -1,6 +1,6 @@
 import type { Json, JsonObject } from '../json.ts'
 import { openTestChart } from '../../chart/open-chart.fixture.ts'
-import { get } from './tree.ts'
+import { getAtPath } from './tree.ts'
 
 /** The part of a template's first document at a dotted path. */
 export async function templatePart(
@@ -10,5 +10,5 @@ export async function templatePart(
   options?: Parameters<typeof openTestChart>[1],
 ): Promise<Json | undefined> {
   const [first] = (await openTestChart(overrides, options)).documents(file)
-  return get(first ?? null, path.split('.'))
+  return getAtPath(first ?? null, path.split('.'))
 }

@@ -1,10 +1,10 @@
 import type { Path } from '../json.ts'
-import { type Child, findPathEntries, findSourceLine, type YamlNode } from './nodes.ts'
+import { type YamlChild, findChildrenAlongPath, findSourceLine, type YamlNode } from './nodes.ts'
 import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
 import { type WrittenKey, walkYamlKeys } from './keys-in.ts'
-import { equals } from './tree.ts'
+import { isSameJson } from './tree.ts'
 import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'
-import { applySplices, type Splice } from './write-document.ts'
+import { applyTextReplacements, type TextReplacement } from './write-document.ts'
 
 // A to-do comment marks a setting that the user still has to fill in. This file finds, adds and removes such
 // comments in a values text. A splice is the replacement of a range of text.
@@ -98,19 +98,19 @@ export function findTodoComments(text: string): readonly TodoComment[] {
 /** Replaces parts of the first document of a text. */
 export function spliceDocument(
   { bom, source, eol, isUnended, rest }: ValuesDocument,
-  splices: readonly Splice[],
+  splices: readonly TextReplacement[],
 ): string {
-  const edited = applySplices(source, splices) ?? source
+  const edited = applyTextReplacements(source, splices) ?? source
   return bom + (isUnended && edited.endsWith(eol) ? edited.slice(0, -eol.length) : edited) + rest
 }
 
 /** Returns the splice that deletes the whole lines of a comment, which must have no YAML beside it. */
 export const createLineRemoval = (
   { source }: ValuesDocument,
-  { start, end }: Pick<Splice, 'start' | 'end'>,
-): Splice => ({
+  { start, end }: Pick<TextReplacement, 'start' | 'end'>,
+): TextReplacement => ({
   start: findSourceLine(source, start).start,
-  end: findSourceLine(source, end - 1).next,
+  end: findSourceLine(source, end - 1).nextLineStart,
   text: '',
 })
 
@@ -122,16 +122,18 @@ export function addTodoComment(text: string, path: Path, words: string): string 
   const document = parseValuesDocumentCached(text)
   if (!document || document.root?.isFlow === true) return text
   const { root, eol } = document
-  const parents = root ? [root, ...findPathEntries(root, path).map(({ value }) => value)] : []
+  const parents = root ? [root, ...findChildrenAlongPath(root, path).map(({ value }) => value)] : []
   // The value may be a map that lacks only a part, such as a node selector without the name of the pool.
   const depth = parents
     .slice(0, path.length)
-    .findLastIndex(({ isFlow, isOpaque, children }) => children.length > 0 && !isFlow && !isOpaque)
+    .findLastIndex(
+      ({ isFlow, hasUnsupportedSyntax, children }) => children.length > 0 && !isFlow && !hasUnsupportedSyntax,
+    )
   const place = findInsertionPoint(document, parents[depth], path[depth] ?? '')
   const comment = formatTodoComment(path.slice(Math.max(0, depth)).join('.'), words, place.column)
   const lines = comment.map((line) => ' '.repeat(place.column) + line + eol).join('')
   const marked = spliceDocument(document, [{ start: place.offset, end: place.offset, text: lines }])
-  return equals(parseValuesDocumentCached(marked)?.values, document.values) ? marked : text
+  return isSameJson(parseValuesDocumentCached(marked)?.values, document.values) ? marked : text
 }
 
 /**
@@ -149,13 +151,17 @@ function findInsertionPoint(
     (child, index) => (child.keyNode ? child.key : String(index)) === key,
   )
   const enabled = map.children.find((child) => child.key === 'enabled')
-  const getLine = (child: Child) => findSourceLine(source, child.start)
+  const getLine = (child: YamlChild) => findSourceLine(source, child.start)
   const column = first.start - getLine(first).start
-  const startsLine = (child: Child): boolean => source.slice(getLine(child).start, child.start).trim() === ''
+  const startsLine = (child: YamlChild): boolean =>
+    source.slice(getLine(child).start, child.start).trim() === ''
   const insertBefore = existingChild ?? (enabled ? undefined : first)
   if (insertBefore && startsLine(insertBefore))
     return { offset: skipCommentsAbove(source, getLine(insertBefore).start, column), column }
-  return { offset: findSourceLine(source, (insertBefore ?? enabled ?? first).value.end).next, column }
+  return {
+    offset: findSourceLine(source, (insertBefore ?? enabled ?? first).value.end).nextLineStart,
+    column,
+  }
 }
 
 /**
@@ -172,7 +178,7 @@ function skipCommentsAbove(source: string, offset: number, column: number): numb
 }
 
 const lacksTodo = (todos: readonly TodoComment[], { path }: TodoComment): boolean =>
-  !todos.some((todo) => equals([...todo.path], [...path]))
+  !todos.some((todo) => isSameJson([...todo.path], [...path]))
 
 /**
  * Updates the to-do comments in the user's `text` when its starting point changes from the text `before` to

@@ -9,7 +9,7 @@ import {
   skipSpacesAndTabs,
   type ValueContinuation,
 } from './scan-line.ts'
-import type { Line, TolerantNode, TolerantTree } from './tolerant-tree.ts'
+import type { TolerantLine, TolerantNode, TolerantTree } from './tolerant-tree.ts'
 
 // A parser for YAML that is incomplete or invalid, as it is while the user types. It derives the structure
 // from indentation alone, line by line, and never fails. A "flow" value uses braces or brackets, and a
@@ -52,12 +52,20 @@ const markerLength = '---'.length
 /** Reads the structure of the first document of a values text. It takes time proportional to the text. */
 export function parseTolerantly(source: string): TolerantTree {
   const text = extractFirstDocument(source)
-  const root = addNode({ parent: null, segment: '', isItem: false, line: 0, column: -1, start: 0, end: 0 })
+  const root = addNode({
+    parent: null,
+    keyOrIndex: '',
+    isItem: false,
+    lineIndex: 0,
+    column: -1,
+    start: 0,
+    end: 0,
+  })
   const state: ParserState = { text, root, openNodes: [root], unclosedNodes: [], continuingValue: null }
   const lines = listLineRanges(text).map((range) => readLine(state, range))
   abandonContinuingValue(state)
   const lineStarts = lines.map((line) => line.start)
-  return { text, root, lines, lineStarts, unclosed: state.unclosedNodes }
+  return { text, root, lines, lineStarts, unclosedNodes: state.unclosedNodes }
 }
 
 function listLineRanges(text: string): readonly LineRange[] {
@@ -75,16 +83,20 @@ function listLineRanges(text: string): readonly LineRange[] {
   return ranges
 }
 
-function readLine(state: ParserState, range: LineRange): Line {
+function readLine(state: ParserState, range: LineRange): TolerantLine {
   const { text } = state
   const { start, contentStart, end } = range
   const indent = contentStart - start
-  const createLine = (kind: Line['kind'], nodes: readonly TolerantNode[] = [], commentStart = end): Line => ({
+  const createLine = (
+    kind: TolerantLine['kind'],
+    nodes: readonly TolerantNode[] = [],
+    commentStart = end,
+  ): TolerantLine => ({
     kind,
     start,
     end,
     indent,
-    comment: commentStart,
+    commentStart,
     nodes,
   })
   const continuedValue = continueValue(state, range)
@@ -164,7 +176,7 @@ function readDashesAndKey(state: ParserState, range: LineRange): readonly Tolera
     while (offset < end && isWhiteSpaceAt(text, offset)) offset++
   }
   const key = offset < end ? scanLineKey(text, offset, end) : null
-  if (key) nodes.push(openKey(state, range, { segment: key.text, start: offset, end: key.end }))
+  if (key) nodes.push(openKey(state, range, { keyOrIndex: key.text, start: offset, end: key.end }))
   const lastNode = nodes.at(-1)
   if (lastNode) readValue(state, lastNode, key ? key.colonOffset + 1 : lastNode.end, end)
   return nodes
@@ -184,9 +196,9 @@ function openItem(state: ParserState, range: LineRange, dashOffset: number): Tol
   const segment = String(parent.children.length)
   const item = addNode({
     parent,
-    segment,
+    keyOrIndex: segment,
     isItem: true,
-    line: range.index,
+    lineIndex: range.index,
     column,
     start: dashOffset,
     end: dashOffset + 1,
@@ -198,11 +210,11 @@ function openItem(state: ParserState, range: LineRange, dashOffset: number): Tol
 function openKey(
   state: ParserState,
   range: LineRange,
-  { segment, start, end }: Pick<TolerantNode, 'segment' | 'start' | 'end'>,
+  { keyOrIndex, start, end }: Pick<TolerantNode, 'keyOrIndex' | 'start' | 'end'>,
 ): TolerantNode {
   const column = start - range.start
   const parent = closeNodesUntil(state, (node) => node.column < column)
-  const entry = addNode({ parent, segment, isItem: false, line: range.index, column, start, end })
+  const entry = addNode({ parent, keyOrIndex, isItem: false, lineIndex: range.index, column, start, end })
   state.openNodes.push(entry)
   return entry
 }
@@ -223,24 +235,24 @@ function closeNodesUntil(
 /** Creates a node without a value, and appends it to the children of its parent. */
 function addNode({
   parent,
-  segment,
+  keyOrIndex,
   isItem,
-  line,
+  lineIndex,
   column,
   start,
   end,
-}: Omit<TolerantNode, 'valueStart' | 'valueEnd' | 'value' | 'children'>): TolerantNode {
+}: Omit<TolerantNode, 'valueStart' | 'valueEnd' | 'valueKind' | 'children'>): TolerantNode {
   const node: TolerantNode = {
     parent,
-    segment,
+    keyOrIndex,
     isItem,
-    line,
+    lineIndex,
     column,
     start,
     end,
     valueStart: end,
     valueEnd: end,
-    value: 'none',
+    valueKind: 'none',
     children: [],
   }
   parent?.children.push(node)
@@ -250,7 +262,7 @@ function addNode({
 /** Reads the rest of a line as the value of a node. */
 function readValue(state: ParserState, node: TolerantNode, from: number, lineEnd: number): void {
   const { kind, start, end, continuation } = scanLineValue(state.text, from, lineEnd)
-  node.value = kind
+  node.valueKind = kind
   node.valueStart = start
   node.valueEnd = end
   if (continuation) state.continuingValue = { node, continuation }

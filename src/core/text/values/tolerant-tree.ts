@@ -5,21 +5,21 @@
 export interface TolerantTree {
   readonly text: string
   readonly root: TolerantNode
-  readonly lines: readonly Line[]
+  readonly lines: readonly TolerantLine[]
   /** The offset of each line. */
   readonly lineStarts: readonly number[]
   /** The nodes whose value lacks its closing quote, bracket or brace. */
-  readonly unclosed: readonly TolerantNode[]
+  readonly unclosedNodes: readonly TolerantNode[]
 }
 
 /** A key with its value, or a list item. */
 export interface TolerantNode {
   /** The key without quotes, or the index of an item. */
-  readonly segment: string
+  readonly keyOrIndex: string
   readonly isItem: boolean
   readonly parent: TolerantNode | null
   /** The line of the key or dash, from 0. */
-  readonly line: number
+  readonly lineIndex: number
   /** The column of the key or dash, from 0; -1 for the root. */
   readonly column: number
   /** The offsets of the key with its quotes, or of an item's dash. */
@@ -28,21 +28,21 @@ export interface TolerantNode {
   /** The offsets of the value on its lines, without comments. They are equal if there is none. */
   valueStart: number
   valueEnd: number
-  value: TolerantValueKind
+  valueKind: TolerantValueKind
   readonly children: TolerantNode[]
 }
 
 /** What follows a key or dash on its line. */
 export type TolerantValueKind = 'none' | 'scalar' | 'block' | 'flow'
 
-export interface Line {
+export interface TolerantLine {
   readonly kind: LineKind
   readonly start: number
   /** The offset before the line break. */
   readonly end: number
   readonly indent: number
   /** The offset of the `#`, or the end of the line if there is no comment. */
-  readonly comment: number
+  readonly commentStart: number
   /**
    * The dashes and the key on the line, from left to right. For `text` and `flow`, the node whose value
    * continues here.

@@ -1,7 +1,7 @@
 import { array, assert, constantFrom, property } from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { anyTree } from './tree.arbitrary.ts'
-import { diffValues, equals, get, set, unset } from './tree.ts'
+import { diffValues, isSameJson, getAtPath, setAtPath, unsetAtPath } from './tree.ts'
 
 const tree = { a: { 'x.y': 1, list: [{ k: 1 }, 2] }, s: 'text' }
 
@@ -17,7 +17,7 @@ describe('get', () => {
     [['toString'], undefined],
     [['__proto__', 'toString'], undefined],
   ])('%j', (path, value) => {
-    expect(get(tree, path)).toEqual(value)
+    expect(getAtPath(tree, path)).toEqual(value)
   })
 })
 
@@ -38,20 +38,20 @@ describe('set', () => {
     ['but by nothing else', [], 'text', tree],
   ])('%s', (_, path, value, expected) => {
     const before = JSON.stringify(tree)
-    expect(set(tree, path, value)).toEqual(expected)
+    expect(setAtPath(tree, path, value)).toEqual(expected)
     expect(JSON.stringify(tree)).toBe(before)
   })
 
   it('returns the same object if nothing changes', () => {
-    expect(set(tree, ['a', 'list', '0'], { k: 1 })).toBe(tree)
+    expect(setAtPath(tree, ['a', 'list', '0'], { k: 1 })).toBe(tree)
   })
 
   it('shares everything outside the path', () => {
-    expect(set(tree, ['s'], 1)['a']).toBe(tree.a)
+    expect(setAtPath(tree, ['s'], 1)['a']).toBe(tree.a)
   })
 
   it('never changes a prototype', () => {
-    const changed = set({}, ['__proto__', 'polluted'], true)
+    const changed = setAtPath({}, ['__proto__', 'polluted'], true)
     expect(Object.keys(changed)).toEqual(['__proto__'])
     expect('polluted' in {}).toBe(false)
   })
@@ -62,7 +62,7 @@ describe('set', () => {
         anyTree,
         array(constantFrom('a', 'b', 'x.y', '__proto__'), { minLength: 1 }),
         (values, path) => {
-          expect(get(set(values, path, 'new'), path)).toBe('new')
+          expect(getAtPath(setAtPath(values, path, 'new'), path)).toBe('new')
         },
       ),
     )
@@ -80,20 +80,20 @@ describe('unset', () => {
     ['removes the item left empty, not its list', { a: [{ k: 1 }, 2] }, ['a', '0', 'k'], { a: [{}, 2] }],
     ['empties everything', tree, [], {}],
   ])('%s', (_, values, path, expected) => {
-    expect(unset(values, path)).toEqual(expected)
+    expect(unsetAtPath(values, path)).toEqual(expected)
   })
 
   it.each([[['n']], [['a', 'list', '5']], [['s', 'length']], [['__proto__']]])(
     'ignores what is not there: %j',
     (path) => {
-      expect(unset(tree, path)).toBe(tree)
+      expect(unsetAtPath(tree, path)).toBe(tree)
     },
   )
 
   it('reverts set if there are other keys', () => {
     assert(
       property(anyTree, (values) => {
-        expect(unset(set(values, ['new', 'deep'], 1), ['new', 'deep'])).toEqual(values)
+        expect(unsetAtPath(setAtPath(values, ['new', 'deep'], 1), ['new', 'deep'])).toEqual(values)
       }),
     )
   })
@@ -116,7 +116,7 @@ describe('diff', () => {
   it('is empty exactly for equal trees', () => {
     assert(
       property(anyTree, anyTree, (a, b) => {
-        expect(diffValues(a, b).length === 0).toBe(equals(a, b))
+        expect(diffValues(a, b).length === 0).toBe(isSameJson(a, b))
         expect(diffValues(a, structuredClone(a))).toEqual([])
       }),
     )

@@ -6,7 +6,7 @@ import {
   type Path,
   asMap,
   asList,
-  put,
+  setOwnProperty,
 } from '../json.ts'
 
 // Reads, changes and compares JSON trees by path. The trees that are passed in are never mutated.
@@ -27,17 +27,19 @@ function getChild(node: Json | undefined, segment: string): Json | undefined {
 /**
  * Checks whether two values are the same JSON; the order of keys does not matter, that of list items does.
  */
-export function equals(a: Json | undefined, b: Json | undefined): boolean {
+export function isSameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (Object.is(a, b)) return true
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
   if (Array.isArray(a) || Array.isArray(b)) return Array.isArray(a) && Array.isArray(b) && hasSameItems(a, b)
   const keys = Object.keys(a)
   if (keys.length !== Object.keys(b).length) return false
-  return keys.every((key) => Object.hasOwn(b, key) && equals((a as JsonObject)[key], (b as JsonObject)[key]))
+  return keys.every(
+    (key) => Object.hasOwn(b, key) && isSameJson((a as JsonObject)[key], (b as JsonObject)[key]),
+  )
 }
 
 const hasSameItems = (a: JsonArray, b: JsonArray): boolean =>
-  a.length === b.length && a.every((item, index) => equals(item, b[index]))
+  a.length === b.length && a.every((item, index) => isSameJson(item, b[index]))
 
 /** A key may be as long as the file, but messages must stay short. */
 const maxKeyLength = 80
@@ -58,7 +60,7 @@ export function formatPath(path: Path): string {
 }
 
 /** Returns the value at a path, or undefined if there is none. */
-export function get(values: Json | undefined, path: Path): Json | undefined {
+export function getAtPath(values: Json | undefined, path: Path): Json | undefined {
   let node = values
   for (const segment of path) node = getChild(node, segment)
   return node
@@ -76,14 +78,14 @@ export const doPathsOverlap = (a: Path, b: Path): boolean => isPathPrefix(a, b) 
  * changes. Missing maps are created, and other values on the path are replaced by maps. An index after the
  * end of a list appends. The empty path replaces the whole tree, if the value is a map.
  */
-export function set(values: JsonObject, path: Path, value: Json): JsonObject {
+export function setAtPath(values: JsonObject, path: Path, value: Json): JsonObject {
   const changed = replaceAtDepth(values, path, 0, value)
   return isObject(changed) ? changed : values
 }
 
 function replaceAtDepth(node: Json | undefined, path: Path, depth: number, value: Json): Json {
   const segment = path[depth]
-  if (segment === undefined) return node !== undefined && equals(node, value) ? node : value
+  if (segment === undefined) return node !== undefined && isSameJson(node, value) ? node : value
   const before = getChild(node, segment)
   const after = replaceAtDepth(before, path, depth + 1, value)
   if (before === after && node !== undefined) return node
@@ -93,7 +95,7 @@ function replaceAtDepth(node: Json | undefined, path: Path, depth: number, value
     return index < list.length ? list.with(index, after) : [...list, after]
   }
   const map = isObject(node) ? { ...node } : {}
-  put(map, segment, after)
+  setOwnProperty(map, segment, after)
   return map
 }
 
@@ -101,7 +103,7 @@ function replaceAtDepth(node: Json | undefined, path: Path, depth: number, value
  * Returns the values without the key or list item at a path. Maps that become empty are removed, too, up to
  * the nearest list or the root. Returns the same object if there is nothing at the path.
  */
-export function unset(values: JsonObject, path: Path): JsonObject {
+export function unsetAtPath(values: JsonObject, path: Path): JsonObject {
   const changed = removeAtDepth(values, path, 0)
   if (changed === undefined) return {}
   return isObject(changed) ? changed : values
@@ -124,7 +126,7 @@ function removeAtDepth(node: Json, path: Path, depth: number): Json | undefined 
   }
   const map = { ...node }
   if (after === undefined) delete map[segment]
-  else put(map, segment, after)
+  else setOwnProperty(map, segment, after)
   return Object.keys(map).length === 0 ? undefined : map
 }
 
@@ -147,43 +149,43 @@ export function splitDottedPath(dotted: string): Path {
 /** Reads a value as the wanted type, with an empty result if it has another type. */
 export const read = {
   number(values: Json | undefined, path: Path): number | null {
-    const value = get(values, path)
+    const value = getAtPath(values, path)
     return typeof value === 'number' ? value : null
   },
   /** Returns an empty string if the value is not a string. */
-  text(values: Json | undefined, path: Path): string {
-    const value = get(values, path)
+  string(values: Json | undefined, path: Path): string {
+    const value = getAtPath(values, path)
     return typeof value === 'string' ? value : ''
   },
   /** Only a boolean `true` counts. */
-  flag(values: Json | undefined, path: Path): boolean {
-    return get(values, path) === true
+  isTrue(values: Json | undefined, path: Path): boolean {
+    return getAtPath(values, path) === true
   },
   /**
    * Returns a switch, which may be a boolean or a string, as templates compare it: `true`, `false` or `auto`.
    * The result is empty if there is none.
    */
-  word(values: Json | undefined, path: Path): string {
-    const value = get(values, path)
+  switchAsString(values: Json | undefined, path: Path): string {
+    const value = getAtPath(values, path)
     return typeof value === 'string' || typeof value === 'boolean' ? String(value) : ''
   },
   /**
    * Returns a string, number or boolean as a string. The result is empty if there is none. Names in manifests
    * can be numbers if the chart omits their quotes.
    */
-  scalar(values: Json | undefined, path: Path): string {
-    const value = get(values, path)
+  scalarAsString(values: Json | undefined, path: Path): string {
+    const value = getAtPath(values, path)
     return typeof value === 'object' || value === undefined ? '' : String(value)
   },
   list(values: Json | undefined, path: Path): JsonArray {
-    return asList(get(values, path))
+    return asList(getAtPath(values, path))
   },
   /** Returns the maps in a list, without other items. */
-  maps(values: Json | undefined, path: Path): readonly JsonObject[] {
+  objectList(values: Json | undefined, path: Path): readonly JsonObject[] {
     return this.list(values, path).filter(isObject)
   },
-  map(values: Json | undefined, path: Path): JsonObject {
-    return asMap(get(values, path))
+  object(values: Json | undefined, path: Path): JsonObject {
+    return asMap(getAtPath(values, path))
   },
 }
 
@@ -214,11 +216,11 @@ function collectChanges(
   const oldMap = getMapToCompare(before, after)
   const newMap = getMapToCompare(after, before)
   if (!oldMap || !newMap) {
-    if (!equals(before, after)) changes.push({ path, before, after })
+    if (!isSameJson(before, after)) changes.push({ path, before, after })
     return
   }
   for (const key of new Set([...Object.keys(newMap), ...Object.keys(oldMap)]))
-    collectChanges(get(oldMap, [key]), get(newMap, [key]), [...path, key], changes)
+    collectChanges(getAtPath(oldMap, [key]), getAtPath(newMap, [key]), [...path, key], changes)
 }
 
 /** Returns the map whose keys are compared one by one, or null if the value is compared as a whole. */

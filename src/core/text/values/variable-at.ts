@@ -7,5 +7,5 @@ import { read } from './tree.ts'
  */
 export const findEnvVariableName = (values: JsonObject, path: Path): string | null =>
   /^(?:env|extraEnv)$/.test(path.at(-3) ?? '')
-    ? read.text(values, [...path.slice(0, -1), 'name']) || null
+    ? read.string(values, [...path.slice(0, -1), 'name']) || null
     : null

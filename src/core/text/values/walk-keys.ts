@@ -1,14 +1,14 @@
 import type { Json, Path } from '../json.ts'
-import type { Lifetimes } from '../../chart/catalog/lifetimes.ts'
-import { findPatternChild } from './pattern-tree.ts'
+import type { KnownSettingsTree } from '../../chart/catalog/lifetimes.ts'
+import { findChildForSegment } from './pattern-tree.ts'
 
 // Walks a user's values and the tree of all chart settings (`Lifetimes`) side by side.
 
 /** A key of the values. `node` is its setting in the tree, or null if no chart version has it. */
 export interface SettingKey {
   readonly path: Path
-  readonly node: Lifetimes | null
-  readonly parent: Lifetimes
+  readonly node: KnownSettingsTree | null
+  readonly parent: KnownSettingsTree
 }
 
 /**
@@ -17,19 +17,19 @@ export interface SettingKey {
  */
 export function* walkSettingKeys(
   values: Json,
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   shouldDescend: (key: SettingKey) => boolean = ({ node }) => node !== null,
   path: Path = [],
 ): Generator<SettingKey> {
-  if (typeof values !== 'object' || values === null || tree.below.size === 0) return
+  if (typeof values !== 'object' || values === null || tree.children.size === 0) return
   const isList = Array.isArray(values)
-  const items = isList ? findPatternChild(tree, '[]') : undefined
+  const items = isList ? findChildForSegment(tree, '[]') : undefined
   for (const [key, value] of Object.entries(values)) {
     // A map instead of a list, or the reverse, is a type error, which the schema check reports.
     if (isList && !items) return
     const visitedKey: SettingKey = {
       path: [...path, key],
-      node: (isList ? items : findPatternChild(tree, key)) ?? null,
+      node: (isList ? items : findChildForSegment(tree, key)) ?? null,
       parent: tree,
     }
     yield visitedKey

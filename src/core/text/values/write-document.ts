@@ -1,5 +1,5 @@
 import type { JsonObject, Json } from '../json.ts'
-import { findSourceLine, type Child, type YamlNode, skipBlank } from './nodes.ts'
+import { findSourceLine, type YamlChild, type YamlNode, skipBlank } from './nodes.ts'
 import type { ValuesDocument } from './read-document.ts'
 import { dumpYaml } from './write-yaml.ts'
 
@@ -7,7 +7,7 @@ import { dumpYaml } from './write-yaml.ts'
 // "Block" style uses indentation, and "flow" style uses braces and brackets.
 
 /** A range of a text and its replacement. */
-export interface Splice {
+export interface TextReplacement {
   readonly start: number
   readonly end: number
   readonly text: string
@@ -17,26 +17,26 @@ export interface Splice {
  * The state of one attempt to change a text to other values. Edits only collect replacements, which are
  * applied at the end.
  */
-export interface Patching {
+export interface PatchState {
   readonly document: ValuesDocument
-  readonly splices: Splice[]
+  readonly replacements: TextReplacement[]
   /** Differences at this depth or deeper are rewritten as a whole. */
-  readonly maxDepth: number
+  readonly wholeRewriteDepth: number
   /**
    * Whether the comments of a removed key move to its column. Below a block scalar, they would otherwise
    * become part of it.
    */
-  readonly alignsComments: boolean
+  readonly shouldAlignComments: boolean
   /** The value of each anchor after the attempt; undefined if it is removed. */
-  readonly anchors: Map<string, Json | undefined>
-  anchorsChanged: boolean
+  readonly valuesByAnchor: Map<string, Json | undefined>
+  hasChangedAnchors: boolean
 }
 
 /** A value with its surroundings in the text. */
-export interface WritingPlace {
+export interface ValuePlace {
   readonly node: YamlNode
   /** The offset after the colon or dash. */
-  readonly after: number
+  readonly afterIndicatorOffset: number
   /** False for a key without value in a flow map. */
   readonly hasColon: boolean
   /** The column of the key or dash. */
@@ -56,7 +56,10 @@ const commaAndCommentPattern = /^[ \t]*,?[ \t]*(?:#.*)?$/
  * Applies all replacements; insertions at the same offset keep their order. Returns null if two ranges
  * overlap.
  */
-export function applySplices(source: string, replacements: readonly Splice[]): string | null {
+export function applyTextReplacements(
+  source: string,
+  replacements: readonly TextReplacement[],
+): string | null {
   let text = ''
   let copiedLength = 0
   for (const replacement of replacements.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
@@ -71,7 +74,7 @@ export function applySplices(source: string, replacements: readonly Splice[]): s
  * Writes the values anew. Comments that had a line of their own move to the top, and later documents are
  * kept.
  */
-export function dumpDocument(document: ValuesDocument, newValues: JsonObject): string {
+export function rewriteWholeDocument(document: ValuesDocument, newValues: JsonObject): string {
   const { bom, source, eol, comments, rest: laterDocuments } = document
   const keptComments = comments
     .filter(({ isAlone }) => isAlone)
@@ -82,11 +85,11 @@ export function dumpDocument(document: ValuesDocument, newValues: JsonObject): s
 }
 
 /** Returns the place of a child's value in a map or list. */
-export function getChildPlace({ document }: Patching, parent: WritingPlace, child: Child): WritingPlace {
+export function getChildPlace({ document }: PatchState, parent: ValuePlace, child: YamlChild): ValuePlace {
   const { isFlow, kind } = parent.node
   return {
     node: child.value,
-    after: child.after,
+    afterIndicatorOffset: child.afterIndicatorOffset,
     hasColon: child.hasColon,
     column: getColumn(document.source, child.start),
     isItem: kind === 'list' && !isFlow,
@@ -96,19 +99,19 @@ export function getChildPlace({ document }: Patching, parent: WritingPlace, chil
 }
 
 /** Records that all anchors in a value are removed, so that aliases to them are replaced by their values. */
-export function dropAnchors(state: Patching, node: YamlNode): void {
+export function dropAnchors(state: PatchState, node: YamlNode): void {
   if (node.anchor !== null && node.kind !== 'alias') {
-    state.anchors.set(node.anchor, undefined)
-    state.anchorsChanged = true
+    state.valuesByAnchor.set(node.anchor, undefined)
+    state.hasChangedAnchors = true
   }
   for (const child of node.children) dropAnchors(state, child.value)
 }
 
 /** Removes children of a block map or list, with their lines. At least one child must remain. */
 export function removeBlockChildren(
-  state: Patching,
+  state: PatchState,
   node: YamlNode,
-  removedChildren: ReadonlySet<Child>,
+  removedChildren: ReadonlySet<YamlChild>,
 ): void {
   const [firstChild] = node.children
   const firstKeptChild = node.children.find((child) => !removedChildren.has(child))
@@ -123,40 +126,44 @@ export function removeBlockChildren(
     if (!isAlreadyRemoved) removeChildLines(state, child)
   }
   const topChild = removesChildAfterDash ? firstKeptChild : firstChild
-  if (topChild && state.alignsComments) alignComments(state, node, topChild)
+  if (topChild && state.shouldAlignComments) alignComments(state, node, topChild)
 }
 
 /**
  * Removes everything from the child after a dash to the first one that is kept, so that `- a: 1\n  b: 2`
  * becomes `- b: 2`. If there are comments between them, these stay, and the dash is left alone on its line.
  */
-function moveChildUpToDash(state: Patching, firstChild: Child, keptChild: Child): void {
+function moveChildUpToDash(state: PatchState, firstChild: YamlChild, keptChild: YamlChild): void {
   const { source, eol } = state.document
   const commentLines = findCommentLines(state, firstChild.start, keptChild.start)
   if (commentLines.length === 0) {
-    state.splices.push({ start: firstChild.start, end: keptChild.start, text: '' })
+    state.replacements.push({ start: firstChild.start, end: keptChild.start, text: '' })
     return
   }
   const spaceAfterDash = trailingSpacePattern.exec(source.slice(0, firstChild.start))?.[0] ?? ''
   const indentation = ' '.repeat(getColumn(source, keptChild.start))
   const text = eol + commentLines.join(eol) + eol + indentation
-  state.splices.push({ start: firstChild.start - spaceAfterDash.length, end: keptChild.start, text })
+  state.replacements.push({ start: firstChild.start - spaceAfterDash.length, end: keptChild.start, text })
 }
 
 /** Removes the lines of a child, except for those that have only a comment. */
-function removeChildLines(state: Patching, child: Child): void {
+function removeChildLines(state: PatchState, child: YamlChild): void {
   const { source, eol } = state.document
   const { start } = findSourceLine(source, child.start)
-  const end = findSourceLine(source, child.value.end).next
+  const end = findSourceLine(source, child.value.end).nextLineStart
   const indentation = ' '.repeat(getColumn(source, child.start))
   const keptLines = findCommentLines(state, start, end).map((line) =>
-    state.alignsComments ? indentation + line.trimStart() : line,
+    state.shouldAlignComments ? indentation + line.trimStart() : line,
   )
-  state.splices.push({ start, end, text: keptLines.map((line) => line + eol).join('') })
+  state.replacements.push({ start, end, text: keptLines.map((line) => line + eol).join('') })
 }
 
 /** Moves the comments between the children of a block, from `topChild` on, left to the children's column. */
-function alignComments({ document, splices }: Patching, { children }: YamlNode, topChild: Child): void {
+function alignComments(
+  { document, replacements }: PatchState,
+  { children }: YamlNode,
+  topChild: YamlChild,
+): void {
   const { source, comments } = document
   const column = getColumn(source, topChild.start)
   // Comments and children are both in the order of the text, so one pass over each is enough.
@@ -171,12 +178,12 @@ function alignComments({ document, splices }: Patching, { children }: YamlNode, 
     const isBetweenChildren = lineStart >= topChild.start && start < child.start
     const isIndentedDeeper = start - lineStart > column
     if (isAlone && isBetweenChildren && isIndentedDeeper)
-      splices.push({ start: lineStart, end: start, text: ' '.repeat(column) })
+      replacements.push({ start: lineStart, end: start, text: ' '.repeat(column) })
   }
 }
 
 /** Returns the lines within a range that have only a comment. */
-function findCommentLines({ document }: Patching, from: number, to: number): readonly string[] {
+function findCommentLines({ document }: PatchState, from: number, to: number): readonly string[] {
   return document.comments
     .filter(({ isAlone, start }) => isAlone && start >= from && start < to)
     .map(({ lineStart, end }) => document.source.slice(lineStart, end))
@@ -186,9 +193,9 @@ function findCommentLines({ document }: Patching, from: number, to: number): rea
  * Indents lines and inserts them into a block map or list, after one of its children or before all of them.
  */
 export function insertBlockLines(
-  state: Patching,
+  state: PatchState,
   node: YamlNode,
-  previousChild: Child | undefined,
+  previousChild: YamlChild | undefined,
   lines: readonly string[],
 ): void {
   const { source, eol } = state.document
@@ -203,26 +210,26 @@ export function insertBlockLines(
 }
 
 /** Returns the start of the line after a child and after the indented comments directly below it. */
-function findLineBelowChild({ document }: Patching, child: Child, column: number): number {
+function findLineBelowChild({ document }: PatchState, child: YamlChild, column: number): number {
   const { source, comments } = document
   // A comment without indentation never belongs to the child, even at the top level.
   const minCommentColumn = Math.max(1, column)
-  let offset = findSourceLine(source, child.value.end).next
+  let offset = findSourceLine(source, child.value.end).nextLineStart
   for (const comment of comments) {
     if (comment.lineStart < offset || !comment.isAlone) continue
     const belongsToChild =
       comment.lineStart === offset && comment.start - comment.lineStart >= minCommentColumn
     if (!belongsToChild) break
-    offset = findSourceLine(source, comment.start).next
+    offset = findSourceLine(source, comment.start).nextLineStart
   }
   return offset
 }
 
 /** Removes children of a flow map or list. At least one child must remain. */
 export function removeFlowChildren(
-  state: Patching,
+  state: PatchState,
   node: YamlNode,
-  removedChildren: ReadonlySet<Child>,
+  removedChildren: ReadonlySet<YamlChild>,
 ): void {
   const lastKeptChild = node.children.findLast((child) => !removedChildren.has(child))
   const lastChild = node.children.at(-1)
@@ -236,20 +243,24 @@ export function removeFlowChildren(
 }
 
 /** Removes a child up to the next one, which moves to its place. */
-function removeLeadingChild({ document, splices }: Patching, child: Child, nextChild: Child): void {
+function removeLeadingChild(
+  { document, replacements }: PatchState,
+  child: YamlChild,
+  nextChild: YamlChild,
+): void {
   const { source, eol, comments } = document
   const newlineWithIndent = eol + ' '.repeat(getColumn(source, nextChild.start))
   const keptComments = comments
     .filter(({ start, isAlone }) => isAlone && start > child.start && start < nextChild.start)
     .map(({ start, end }) => source.slice(start, end) + newlineWithIndent)
-  splices.push({ start: child.start, end: nextChild.start, text: keptComments.join('') })
+  replacements.push({ start: child.start, end: nextChild.start, text: keptComments.join('') })
 }
 
 /** Removes everything from the last remaining child to the end of the last one, including commas. */
 function removeTrailingChildren(
-  { document, splices }: Patching,
-  lastKeptChild: Child,
-  lastChild: Child,
+  { document, replacements }: PatchState,
+  lastKeptChild: YamlChild,
+  lastChild: YamlChild,
 ): void {
   const { source, eol, comments } = document
   const start = lastKeptChild.value.end
@@ -263,14 +274,14 @@ function removeTrailingChildren(
   }
   // Without a line break, the closing bracket would become part of the last comment.
   const needsLineBreak = keptComments !== '' && !leadingLineBreakPattern.test(source.slice(end))
-  splices.push({ start, end, text: needsLineBreak ? keptComments + eol : keptComments })
+  replacements.push({ start, end, text: needsLineBreak ? keptComments + eol : keptComments })
 }
 
 /** Adds children to a flow map or list, after one of its children or before all of them. */
 export function insertFlowChildren(
-  state: Patching,
+  state: PatchState,
   node: YamlNode,
-  previousChild: Child | undefined,
+  previousChild: YamlChild | undefined,
   childTexts: readonly string[],
 ): void {
   const { source, eol } = state.document
@@ -291,8 +302,8 @@ export function insertFlowChildren(
   insertText(state, lineEnd, spacing + text + (hasComma ? ',' : ''))
 }
 
-function insertText({ splices }: Patching, offset: number, text: string): void {
-  splices.push({ start: offset, end: offset, text })
+function insertText({ replacements }: PatchState, offset: number, text: string): void {
+  replacements.push({ start: offset, end: offset, text })
 }
 
 function getColumn(source: string, offset: number): number {

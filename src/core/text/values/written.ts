@@ -19,7 +19,7 @@ export function createWrittenScalarFinder(text: string): WrittenScalar {
     if (!node) return null
     const isPlain = node.kind === 'scalar' && node.quote === '' && !node.isTagged
     // `body` is the offset of the value after its anchor. Only numbers and booleans resolve to a `value`.
-    const spelling = isPlain ? text.slice(node.body, node.end) : ''
+    const spelling = isPlain ? text.slice(node.startAfterAnchorAndTag, node.end) : ''
     const resolved = resolveScalar(spelling)
     return 'value' in resolved && resolved.value === value ? spelling : null
   }

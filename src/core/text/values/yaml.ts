@@ -141,7 +141,7 @@ function readValuesFile(text: string): ReadValues {
   for (const document of documents) {
     const result = readMap(document.text)
     if (!result.ok)
-      return createYamlError(getYamlErrorReason(result), document.line + result.line, result.column)
+      return createYamlError(getYamlErrorReason(result), document.linesBefore + result.line, result.column)
     files.push(result.values)
   }
   return { ok: true, values: mergeValuesFiles(files) }

@@ -1,23 +1,28 @@
 import { t } from '../../../i18n/index.ts'
 import { mergePatch } from '../merge-patch.ts'
-import { namePath, type Repository } from '../repository.ts'
-import { readTracedValues } from '../read-traced.ts'
+import { metadataNamePath, type Repository } from '../repository.ts'
+import { parseEmbeddedValues } from '../read-traced.ts'
 import {
-  getTraced,
+  getTracedValue,
   walkTracedLeaves,
   getTracedMap,
   getTracedMaps,
   mergeTraced,
-  getPlainString,
-  getTracedText,
-  type Traced,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedValue,
   createTracedMap,
   type TracedMap,
   traceJson,
 } from '../traced.ts'
 import { listApplicationSources } from './application.ts'
 import { generateParameters } from './generators.ts'
-import { ExternalGeneratorError, NotEvaluatedError, OutOfReachError, tryEvaluating } from './not-evaluated.ts'
+import {
+  ExternalGeneratorError,
+  NotEvaluatedError,
+  EvaluatorLimitationError,
+  tryEvaluating,
+} from './not-evaluated.ts'
 import { openTemplates } from './parameter-templates.ts'
 
 // Objects here are "traced": the `at` of each value is the file and line where it is written. `tryEvaluating`
@@ -37,8 +42,8 @@ export function generateApplications(
 ): { readonly applications: readonly TracedMap[]; readonly problems: readonly NotEvaluatedError[] } {
   const templates = openTemplates(applicationSet)
   const baseTemplate =
-    getTracedMap(applicationSet, ['spec', 'template']) ?? createTracedMap(applicationSet.at)
-  const patch = getTraced(applicationSet, ['spec', 'templatePatch'])
+    getTracedMap(applicationSet, ['spec', 'template']) ?? createTracedMap(applicationSet.location)
+  const patch = getTracedValue(applicationSet, ['spec', 'templatePatch'])
   const applications = new Map<string, TracedMap>()
   const problems: NotEvaluatedError[] = []
   const report = (problem: NotEvaluatedError): void => void problems.push(problem)
@@ -48,12 +53,15 @@ export function generateApplications(
       const parameterSets = generateParameters(generator, { repository, templates })
       // An empty list really has no items, but another generator may read a repository that we do not have.
       if (parameterSets.length === 0 && !generator.entries.has('list'))
-        throw new OutOfReachError(
+        throw new EvaluatorLimitationError(
           t`A generator finds nothing in this folder. It may read another one.`,
-          generator.at,
+          generator.location,
         )
       if (parameterSets.length + applications.size > maxApplications)
-        throw new OutOfReachError(t`It creates more than ${maxApplications} Applications.`, generator.at)
+        throw new EvaluatorLimitationError(
+          t`It creates more than ${maxApplications} Applications.`,
+          generator.location,
+        )
       for (const parameters of parameterSets)
         tryEvaluating(report, () => {
           const filledTemplate = templates.fill(template, parameters)
@@ -62,11 +70,11 @@ export function generateApplications(
             changes ? mergePatch(filledTemplate, changes) : filledTemplate,
             applicationSet,
           )
-          const name = getPlainString(application, namePath)
+          const name = getStringOrEmpty(application, metadataNamePath)
           if (applications.has(name))
             throw new NotEvaluatedError(
               t`Several Applications have the name ${name}. Only the first is created.`,
-              generator.at,
+              generator.location,
             )
           applications.set(name, application)
         })
@@ -80,10 +88,10 @@ export function generateApplications(
 }
 
 /** Checks whether a value exists, and has no `{{…}}` in any of its keys and texts. */
-const isFixedText = (node: Traced | null): boolean =>
+const isFixedText = (node: TracedValue | null): boolean =>
   node !== null &&
   [...walkTracedLeaves(node)].every(
-    ([path, leaf]) => !`${path} ${getTracedText(leaf, [])?.value}`.includes('{{'),
+    ([path, leaf]) => !`${path} ${getTracedString(leaf, [])?.value}`.includes('{{'),
   )
 
 /** Checks whether a source only supplies values files to other sources, and installs nothing itself. */
@@ -95,9 +103,10 @@ const isReferenceOnlySource = ({ entries }: TracedMap): boolean =>
  * cluster.
  */
 const alwaysInstallsSameRelease = (template: TracedMap): boolean =>
-  isFixedText(getTracedText(template, ['spec', 'destination', 'namespace'])) &&
+  isFixedText(getTracedString(template, ['spec', 'destination', 'namespace'])) &&
   listApplicationSources(template).every((source) => {
-    const name = getTracedText(source, ['helm', 'releaseName']) ?? getTracedText(template, namePath)
+    const name =
+      getTracedString(source, ['helm', 'releaseName']) ?? getTracedString(template, metadataNamePath)
     return isFixedText(source) && (isReferenceOnlySource(source) || isFixedText(name))
   })
 
@@ -107,18 +116,21 @@ function findGeneratorTemplate(generator: TracedMap): TracedMap {
     const template = getTracedMap(settings, ['template'])
     if (template) return template
   }
-  return createTracedMap(generator.at)
+  return createTracedMap(generator.location)
 }
 
-const createApplication = (filledTemplate: TracedMap, { at }: TracedMap): TracedMap => ({
-  ...mergeTraced(traceJson({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' }, at), filledTemplate),
-  at,
+const createApplication = (filledTemplate: TracedMap, { location }: TracedMap): TracedMap => ({
+  ...mergeTraced(
+    traceJson({ apiVersion: 'argoproj.io/v1alpha1', kind: 'Application' }, location),
+    filledTemplate,
+  ),
+  location,
 })
 
-function readPatch(patch: Traced): TracedMap | null {
+function readPatch(patch: TracedValue): TracedMap | null {
   if (patch.kind !== 'scalar' || String(patch.value ?? '').trim() === '') return null
-  const result = readTracedValues(patch)
+  const result = parseEmbeddedValues(patch)
   if (!result.ok)
-    throw new NotEvaluatedError(t`templatePatch is not valid YAML: ${result.message}`, result.at)
+    throw new NotEvaluatedError(t`templatePatch is not valid YAML: ${result.message}`, result.location)
   return result.values
 }

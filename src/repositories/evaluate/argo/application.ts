@@ -6,15 +6,15 @@ import {
   type TracedCluster,
   type InstalledContent,
   nothingInstalled,
-  classifyVersion,
+  toVersionOrRangeFields,
 } from '../traced-cluster.ts'
 import { reportOtherChart } from '../other-charts.ts'
 import {
   listFilesRecursively,
-  type InstallSite,
-  joinPath,
-  namePath,
-  namespacePath,
+  type EvaluationContext,
+  toNormalizedPath,
+  metadataNamePath,
+  metadataNamespacePath,
   readFileObjects,
   type Repository,
 } from '../repository.ts'
@@ -24,16 +24,16 @@ import {
   walkTracedLeaves,
   getTracedMap,
   getTracedMaps,
-  getPlainString,
-  getTracedText,
+  getStringOrEmpty,
+  getTracedString,
   type TracedMap,
   createTracedMap,
-  type TracedText,
+  type TracedString,
 } from '../traced.ts'
 import { toObjectFields } from '../traced-fields.ts'
 import { findKustomizationFile } from '../kustomize/kustomize.ts'
 import { type ChartSource, mergeHelmValues } from './helm-values.ts'
-import { NotEvaluatedError, OutOfReachError, tryEvaluating } from './not-evaluated.ts'
+import { NotEvaluatedError, EvaluatorLimitationError, tryEvaluating } from './not-evaluated.ts'
 import { installRepositoryChart } from './install-chart.ts'
 import { compilePathPattern } from './path-pattern.ts'
 import { isChartFolder } from './repository-chart.ts'
@@ -54,14 +54,14 @@ const noLocalFolder = null
  */
 export function installApplication(
   application: TracedMap,
-  site: InstallSite,
+  site: EvaluationContext,
   report: (problem: NotEvaluatedError) => void,
 ): InstalledContent {
   const sources = listApplicationSources(application)
-  site.repository.spend(workPerSource * sources.length)
+  site.repository.chargeWorkBudget(workPerSource * sources.length)
   const references = new Map(
     sources.flatMap((source) => {
-      const name = getTracedText(source, ['ref'])?.value
+      const name = getTracedString(source, ['ref'])?.value
       return name === undefined ? [] : [[name, source] as const]
     }),
   )
@@ -84,7 +84,7 @@ export function listApplicationSources(application: TracedMap): readonly TracedM
   return singleSource ? [singleSource] : []
 }
 
-interface SourceContext extends InstallSite {
+interface SourceContext extends EvaluationContext {
   readonly application: TracedMap
   readonly source: TracedMap
   /** The sources of the Application that have a `ref`, by that name. */
@@ -92,47 +92,47 @@ interface SourceContext extends InstallSite {
 }
 
 function installSource(context: SourceContext): InstalledContent {
-  const { source, repository, paths } = context
-  const repoUrl = getTracedText(source, ['repoURL'])
-  const chart = getTracedText(source, ['chart']) ?? (repoUrl?.value.startsWith('oci://') ? repoUrl : null)
+  const { source, repository, installedPaths } = context
+  const repoUrl = getTracedString(source, ['repoURL'])
+  const chart = getTracedString(source, ['chart']) ?? (repoUrl?.value.startsWith('oci://') ? repoUrl : null)
   if (chart && isVclusterChart(chart.value.replace(/\/$/, '')))
     return {
-      clusters: [createCluster(context, noLocalFolder, getTracedText(source, ['targetRevision']))],
+      clusters: [createCluster(context, noLocalFolder, getTracedString(source, ['targetRevision']))],
       objects: [],
     }
   if (chart) {
     // Problems with the values of another chart are collected and dropped.
-    const [{ values }] = repository.collect(() =>
+    const [{ values }] = repository.captureGaps(() =>
       mergeHelmValues(toChartSource(context, noLocalFolder), repository),
     )
     reportOtherChart(repository, chart, values)
   }
-  const path = getTracedText(source, ['path'])
+  const path = getTracedString(source, ['path'])
   if (chart || !path) return nothingInstalled
   // idpBuilder serves a folder next to the file as a repository.
   const folder = repoUrl?.value.startsWith('cnoe://')
-    ? joinPath(repoUrl.at.file, '..', repoUrl.value.slice('cnoe://'.length), path.value)
-    : joinPath(path.value)
-  if (repository.entries(folder).length === 0)
-    throw new OutOfReachError(
+    ? toNormalizedPath(repoUrl.location.file, '..', repoUrl.value.slice('cnoe://'.length), path.value)
+    : toNormalizedPath(path.value)
+  if (repository.listFolder(folder).length === 0)
+    throw new EvaluatorLimitationError(
       t`It installs ${path.value} of ${repoUrl?.value ?? '?'}, which is not in this folder.`,
-      path.at,
+      path.location,
       repoUrl?.value,
     )
   const overrides = listSourceOverrideFiles(context.application, folder, repository)
-  for (const file of overrides) paths.add(file)
+  for (const file of overrides) installedPaths.add(file)
   return installFolder({ ...context, source: applySourceOverrides(source, overrides, repository) }, folder)
 }
 
 function installFolder(context: SourceContext, folder: string): InstalledContent {
-  const { source, repository, paths } = context
+  const { source, repository, installedPaths } = context
   const type = detectSourceType(source, folder, repository)
   if (type === 'plugin') {
-    for (const path of [folder, ...repository.entries(folder)]) paths.add(path)
-    throw new OutOfReachError(t`A plugin renders its files.`, source.at)
+    for (const path of [folder, ...repository.listFolder(folder)]) installedPaths.add(path)
+    throw new EvaluatorLimitationError(t`A plugin renders its files.`, source.location)
   }
   if (type === 'helm') {
-    paths.add(folder)
+    installedPaths.add(folder)
     // The version is null here, because it comes from the chart in the folder.
     return installRepositoryChart(repository, folder, createCluster(context, folder, null))
   }
@@ -154,7 +154,7 @@ function detectSourceType(
 ): 'helm' | 'kustomize' | 'directory' | 'plugin' {
   if (getTracedMap(source, ['plugin'])) return 'plugin'
   for (const type of ['helm', 'kustomize', 'directory'] as const)
-    for (const [, leaf] of walkTracedLeaves(getTracedMap(source, [type]) ?? createTracedMap(source.at)))
+    for (const [, leaf] of walkTracedLeaves(getTracedMap(source, [type]) ?? createTracedMap(source.location)))
       if (leaf.kind === 'scalar' && leaf.value) return type
   if (isChartFolder(repository, folder)) return 'helm'
   return findKustomizationFile(repository, folder) === null ? 'directory' : 'kustomize'
@@ -171,24 +171,24 @@ function toChartSource(
 function createCluster(
   context: SourceContext,
   folder: string | null,
-  version: TracedText | null,
+  version: TracedString | null,
 ): TracedCluster {
   const chart = toChartSource(context, folder)
   const merged = mergeHelmValues(chart, context.repository)
   const { name, namespace } = readArgoReleaseName(chart.fields)
   return {
     tool: 'argo-cd',
-    name: name ?? { kind: 'scalar', value: '', at: context.application.at },
+    name: name ?? { kind: 'scalar', value: '', location: context.application.location },
     namespace,
-    ...classifyVersion(version),
+    ...toVersionOrRangeFields(version),
     ...merged,
-    file: context.application.at.file,
-    installer: {
-      name: getPlainString(context.application, namePath),
-      namespace: getTracedText(context.application, namespacePath)?.value ?? 'argocd',
+    file: context.application.location.file,
+    installerObject: {
+      name: getStringOrEmpty(context.application, metadataNamePath),
+      namespace: getTracedString(context.application, metadataNamespacePath)?.value ?? 'argocd',
     },
-    destination: ['server', 'name']
-      .map((key) => getTracedText(context.application, ['spec', 'destination', key])?.value)
+    hostCluster: ['server', 'name']
+      .map((key) => getTracedString(context.application, ['spec', 'destination', key])?.value)
       .find(Boolean),
   }
 }
@@ -197,44 +197,46 @@ function createCluster(
 const kustomizeOverrideFields = ['components', 'namePrefix', 'nameSuffix', 'namespace', 'patches'] as const
 
 function buildKustomizeSource(
-  { source, repository, paths }: SourceContext,
+  { source, repository, installedPaths }: SourceContext,
   folder: string,
 ): readonly TracedMap[] {
   const file = findKustomizationFile(repository, folder)
   if (file === null)
-    throw new NotEvaluatedError(t`${joinPath(folder, 'kustomization.yaml')} is not in this repository.`)
-  paths.add(file)
+    throw new NotEvaluatedError(
+      t`${toNormalizedPath(folder, 'kustomization.yaml')} is not in this repository.`,
+    )
+  installedPaths.add(file)
   const addedFields = pickTracedEntries(getTracedMap(source, ['kustomize']), kustomizeOverrideFields)
-  return buildFolder(repository, folder, createTracedMap(source.at, addedFields))
+  return buildFolder(repository, folder, createTracedMap(source.location, addedFields))
 }
 
 function readDirectorySource(
-  { application, source, repository, paths }: SourceContext,
+  { application, source, repository, installedPaths }: SourceContext,
   folder: string,
 ): readonly TracedMap[] {
   const settings = getTracedMap(source, ['directory']) ?? undefined
   const allFiles = isTracedTrue(settings, ['recurse'])
     ? listFilesRecursively(repository, folder)
-    : repository.entries(folder).filter((entry) => !entry.endsWith('/'))
+    : repository.listFolder(folder).filter((entry) => !entry.endsWith('/'))
   const prefixLength = folder === '' ? 0 : folder.length + 1
   const [include, exclude] = ['include', 'exclude'].map((field) => {
-    const pattern = getTracedText(settings, [field])
+    const pattern = getTracedString(settings, [field])
     return pattern && compilePathPattern(pattern.value, 'manifests')
   })
-  repository.spend(allFiles.length)
+  repository.chargeWorkBudget(allFiles.length)
   const files = allFiles.filter((path) => {
     const relativePath = path.slice(prefixLength)
     return (!include || include(relativePath)) && !exclude?.(relativePath)
   })
   const jsonnetFile = files.find((path) => path.endsWith('.jsonnet'))
   const reason = t`Jsonnet is not evaluated.`
-  if (jsonnetFile) repository.report({ file: jsonnetFile, reason, mayBeCorrect: true })
+  if (jsonnetFile) repository.reportGap({ file: jsonnetFile, reason, isOurLimitation: true })
   if (jsonnetFile || getTracedMap(settings, ['jsonnet'])?.entries.size)
-    repository.report({ ...application.at, reason, mayBeCorrect: true })
+    repository.reportGap({ ...application.location, reason, isOurLimitation: true })
   const manifests = files.filter(
     (path) =>
       /\.(?:ya?ml|json)$/.test(path) && !repository.files.get(path)?.includes('+argocd:skip-file-rendering'),
   )
-  for (const path of manifests) paths.add(path)
+  for (const path of manifests) installedPaths.add(path)
   return manifests.flatMap((path) => readFileObjects(repository, path))
 }

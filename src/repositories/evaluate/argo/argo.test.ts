@@ -317,7 +317,7 @@ test.each([
 ])('reports %s', (_, text, reason) => {
   const repository = repositoryOf(text)
   expect(findRepositoryClusters(repository).clusters).toEqual([])
-  expect(repository.unevaluated.map((problem) => problem.reason).join('\n')).toContain(reason)
+  expect(repository.gaps.map((problem) => problem.reason).join('\n')).toContain(reason)
 })
 
 test('tells values on one line apart', () => {
@@ -365,13 +365,13 @@ test('merges the override files of a folder into the source', () => {
 test('reports an override file that Argo CD rejects', () => {
   const repository = repositoryOf(`${overridden}[a]`)
   findRepositoryClusters(repository)
-  expect(repository.unevaluated.map(({ file }) => file)).toContain('charts/team/.argocd-source-one.yaml')
+  expect(repository.gaps.map(({ file }) => file)).toContain('charts/team/.argocd-source-one.yaml')
 })
 
 test('reports a lock file that the chart does not allow, and takes the version of the chart', () => {
   const repository = repositoryOf(wrapper.replace('~0.34.0', '0.35.1'))
   expect(findWrapperCharts(repository).map(({ version }) => version?.value)).toEqual(['0.35.1'])
-  expect(repository.unevaluated).toMatchObject([
+  expect(repository.gaps).toMatchObject([
     { file: 'charts/base/Chart.yaml', line: 4, reason: expect.stringContaining('Chart.lock has 0.34.2') },
   ])
 })
@@ -381,7 +381,7 @@ const rootChart = chartOfApps.slice(chartOfApps.indexOf('=== apps/Chart.yaml'))
 test('renders a chart that nothing installs with its own values', () => {
   const repository = repositoryOf(rootChart.replace('clusters: {}', 'clusters: { green: {} }'))
   expect(findRepositoryClusters(repository).clusters.map(({ name }) => name.value)).toEqual(['vc-green'])
-  expect(repository.unevaluated).toEqual([])
+  expect(repository.gaps).toEqual([])
 })
 
 test('does not use the own values of a chart that is installed with others', () => {
@@ -399,8 +399,8 @@ test.each([
 ])('reports a chart that nothing installs and that %s', (_, text) => {
   const repository = repositoryOf(text)
   findRepositoryClusters(repository)
-  expect(repository.unevaluated).toMatchObject([
-    { file: 'apps/Chart.yaml', files: expect.arrayContaining(['apps/values.yaml']) },
+  expect(repository.gaps).toMatchObject([
+    { file: 'apps/Chart.yaml', usedFiles: expect.arrayContaining(['apps/values.yaml']) },
   ])
 })
 
@@ -431,8 +431,8 @@ test('evaluates a release that is the same for all results of an unknown generat
   expect(findRepositoryClusters(repository).clusters.map(clusterSummary)).toContainEqual(
     expect.objectContaining({ title: 'edge/edge 0.34.2', values: { a: 1 } }),
   )
-  expect(repository.unevaluated).toContainEqual(
-    expect.objectContaining({ file: 'set.yaml', files: ['set.yaml', 'hosts/eu/values.yaml'] }),
+  expect(repository.gaps).toContainEqual(
+    expect.objectContaining({ file: 'set.yaml', usedFiles: ['set.yaml', 'hosts/eu/values.yaml'] }),
   )
 })
 
@@ -451,6 +451,6 @@ test.each([
 ])('names %s for an unknown generator', (_, text, folders) => {
   const repository = repositoryOf(text)
   expect(findRepositoryClusters(repository).clusters.filter(({ tool }) => tool === 'argo-cd')).toEqual([])
-  const files = repository.unevaluated.find(({ file }) => file === 'set.yaml')?.files ?? []
+  const files = repository.gaps.find(({ file }) => file === 'set.yaml')?.usedFiles ?? []
   expect([...new Set(files.map(getFolderPath))]).toEqual(['', ...folders])
 })

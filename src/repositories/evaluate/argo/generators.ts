@@ -1,21 +1,21 @@
 import { t } from '../../../i18n/index.ts'
 import { formatGoValue } from '../../../core/text/go/template/value.ts'
 import type { Repository } from '../repository.ts'
-import { readTracedText } from '../read-traced.ts'
+import { parseTracedYaml } from '../read-traced.ts'
 import {
   type FileLine,
   isTracedTrue,
-  getTraced,
+  getTracedValue,
   isTracedMap,
   getTracedItems,
   getTracedMap,
   getTracedMaps,
   mergeTraced,
   toPlainJson,
-  setInMap,
-  getPlainString,
-  getPlainStrings,
-  type Traced,
+  setInTracedMap,
+  getStringOrEmpty,
+  getStringList,
+  type TracedValue,
   listTracedChildren,
   createTracedMap,
   type TracedMap,
@@ -59,7 +59,7 @@ const externalGeneratorReasons: Readonly<Record<string, () => string>> = {
  */
 export function generateParameters(generator: TracedMap, context: GeneratorContext): readonly TracedMap[] {
   const parameterSets = runGenerator(generator, context)
-  context.repository.spend(1 + workPerParameterSet * parameterSets.length)
+  context.repository.chargeWorkBudget(1 + workPerParameterSet * parameterSets.length)
   const selector = getTracedMap(generator, ['selector'])
   if (!selector) return parameterSets
   const isSelected = compileLabelSelector(selector)
@@ -69,23 +69,25 @@ export function generateParameters(generator: TracedMap, context: GeneratorConte
 function runGenerator(generator: TracedMap, context: GeneratorContext): readonly TracedMap[] {
   for (const [kind, settings] of generator.entries) {
     const reason = Object.hasOwn(externalGeneratorReasons, kind) ? externalGeneratorReasons[kind] : undefined
-    if (reason) throw new ExternalGeneratorError(reason(), settings.at)
+    if (reason) throw new ExternalGeneratorError(reason(), settings.location)
     if (settings.kind !== 'map') continue
     if (kind === 'list') return runListGenerator(settings, context)
     if (kind === 'git') return runGitGenerator(settings, context)
     if (kind === 'matrix') return runMatrixGenerator(settings, context)
     if (kind === 'merge') return runMergeGenerator(settings, context)
   }
-  throw new NotEvaluatedError(t`The generator is empty or unknown.`, generator.at)
+  throw new NotEvaluatedError(t`The generator is empty or unknown.`, generator.location)
 }
 
 function runListGenerator(settings: TracedMap, { templates }: GeneratorContext): readonly TracedMap[] {
   const elements = getTracedMaps(settings, ['elements'])
-  const text = getTraced(settings, ['elementsYaml'])
+  const text = getTracedValue(settings, ['elementsYaml'])
   const parsedYaml =
-    text?.kind === 'scalar' ? readTracedText(String(text.value), text.lines ?? (() => text.at)) : null
+    text?.kind === 'scalar'
+      ? parseTracedYaml(String(text.value), text.locateLine ?? (() => text.location))
+      : null
   if (parsedYaml && !parsedYaml.ok)
-    throw new NotEvaluatedError(t`elementsYaml is not valid YAML: ${parsedYaml.message}`, parsedYaml.at)
+    throw new NotEvaluatedError(t`elementsYaml is not valid YAML: ${parsedYaml.message}`, parsedYaml.location)
   const elementsFromYaml = getTracedMaps(parsedYaml?.documents[0], [])
   if (templates.isGo) return [...elements, ...elementsFromYaml]
   return [...elements.map(toStringParameters), ...elementsFromYaml.map(flatten)]
@@ -99,15 +101,16 @@ function toStringParameters(element: TracedMap): TracedMap {
   for (const [key, value] of element.entries) {
     const texts = key === 'values' && value.kind === 'map' ? [...value.entries.values()] : [value]
     const nonString = texts.find((text) => text.kind !== 'scalar' || typeof text.value !== 'string')
-    if (nonString) throw new NotEvaluatedError(t`Without goTemplate, ${key} must be a string.`, nonString.at)
+    if (nonString)
+      throw new NotEvaluatedError(t`Without goTemplate, ${key} must be a string.`, nonString.location)
   }
   return flatten(element)
 }
 
 /** Converts a tree to a flat map from dotted paths to strings. */
 function flatten(parameters: TracedMap): TracedMap {
-  const flatEntries = new Map<string, Traced>()
-  const add = (node: Traced, path: string): void => {
+  const flatEntries = new Map<string, TracedValue>()
+  const add = (node: TracedValue, path: string): void => {
     for (const [key, value] of listTracedChildren(node)) add(value, path ? `${path}.${key}` : key)
     if (node.kind === 'scalar') flatEntries.set(path, { ...node, value: formatGoValue(node.value) })
   }
@@ -120,10 +123,10 @@ function runGitGenerator(settings: TracedMap, context: GeneratorContext): readon
   const folders = getTracedItems(settings, ['directories'])
   const patterns = folders.length > 0 ? folders : getTracedItems(settings, ['files'])
   if (patterns.length === 0)
-    throw new NotEvaluatedError(t`The generator has no directories and no files.`, settings.at)
+    throw new NotEvaluatedError(t`The generator has no directories and no files.`, settings.location)
   const isFolder = folders.length > 0
   const paths = selectPaths(repository, patterns, isFolder ? 'folders' : 'files')
-  const prefix = getPlainString(settings, ['pathParamPrefix'])
+  const prefix = getStringOrEmpty(settings, ['pathParamPrefix'])
   const results = paths.flatMap((path) =>
     (isFolder ? [createTracedMap(noFileLine)] : readParameterFile(path, context)).map((content) =>
       mergeTraced(content, createPathParameters(path, isFolder, prefix, templates.isGo)),
@@ -136,14 +139,14 @@ function runGitGenerator(settings: TracedMap, context: GeneratorContext): readon
 /** Lists the paths that match the patterns. An exclusion always wins, wherever it is in the list. */
 function selectPaths(
   repository: Repository,
-  patterns: readonly Traced[],
+  patterns: readonly TracedValue[],
   style: 'folders' | 'files',
 ): readonly string[] {
   const matchPatterns = (isExcluded: boolean): readonly string[] =>
     patterns
       .filter((pattern) => isTracedTrue(pattern, ['exclude']) === isExcluded)
       .flatMap((pattern) =>
-        listMatchingPaths(repository, getPlainString(pattern, ['path']).replace(/^\.?\//, ''), style),
+        listMatchingPaths(repository, getStringOrEmpty(pattern, ['path']).replace(/^\.?\//, ''), style),
       )
   const excluded = new Set(matchPatterns(true))
   return [...new Set(matchPatterns(false))].filter((path) => !excluded.has(path)).toSorted()
@@ -151,16 +154,16 @@ function selectPaths(
 
 /** Reads a file that contains one map of parameters, or a list of them. */
 function readParameterFile(path: string, { repository, templates }: GeneratorContext): readonly TracedMap[] {
-  const [document = createTracedMap({ file: path, line: 1 })] = repository.documents(path)
+  const [document = createTracedMap({ file: path, line: 1 })] = repository.readDocuments(path)
   const items = document.kind === 'list' ? document.items : [document]
   const maps = items.filter(isTracedMap)
-  if (!repository.isReadable(path) || maps.length < items.length)
-    throw new NotEvaluatedError(t`${path} is not a map of parameters.`, document.at)
+  if (!repository.isValidYaml(path) || maps.length < items.length)
+    throw new NotEvaluatedError(t`${path} is not a map of parameters.`, document.location)
   return templates.isGo ? maps : maps.map(flatten)
 }
 
 /** Creates a parameter that is not written in any file. */
-const createScalar = (value: string): TracedScalar => ({ kind: 'scalar', value, at: noFileLine })
+const createScalar = (value: string): TracedScalar => ({ kind: 'scalar', value, location: noFileLine })
 
 /** Creates the parameters that describe a matched path, such as `path.basename`. */
 function createPathParameters(path: string, isFolder: boolean, prefix: string, isGo: boolean): TracedMap {
@@ -176,7 +179,7 @@ function createPathParameters(path: string, isFolder: boolean, prefix: string, i
     const parameters = createTracedMap(noFileLine, [
       ['path', createScalar(folder)],
       ...nameEntries,
-      ['segments', { kind: 'list', items: segments, at: noFileLine }],
+      ['segments', { kind: 'list', items: segments, location: noFileLine }],
     ])
     const pathMap = createTracedMap(noFileLine, [['path', parameters]])
     return prefix ? createTracedMap(noFileLine, [[prefix, pathMap]]) : pathMap
@@ -196,7 +199,9 @@ function addGeneratorValues(
   { templates, outer }: GeneratorContext,
 ): TracedMap {
   const availableParameters = outer ? mergeTraced(parameters, outer) : parameters
-  const filledValues = createTracedMap(values.at, [['values', templates.fill(values, availableParameters)]])
+  const filledValues = createTracedMap(values.location, [
+    ['values', templates.fill(values, availableParameters)],
+  ])
   return mergeTraced(parameters, templates.isGo ? filledValues : flatten(filledValues))
 }
 
@@ -204,13 +209,13 @@ function addGeneratorValues(
 function runMatrixGenerator(settings: TracedMap, context: GeneratorContext): readonly TracedMap[] {
   const [first, second, ...extraGenerators] = getTracedMaps(settings, ['generators'])
   if (!first || !second || extraGenerators.length > 0)
-    throw new NotEvaluatedError(t`A matrix must have 2 generators.`, settings.at)
+    throw new NotEvaluatedError(t`A matrix must have 2 generators.`, settings.location)
   return generateParameters(first, context).flatMap((firstParameters) =>
     generateParameters(fillOuterParameters(second, firstParameters, context.templates), {
       ...context,
       outer: firstParameters,
     }).map((secondParameters) => {
-      if (!context.templates.isGo) requireNoConflict(firstParameters, secondParameters, settings.at)
+      if (!context.templates.isGo) requireNoConflict(firstParameters, secondParameters, settings.location)
       return mergeTraced(secondParameters, firstParameters)
     }),
   )
@@ -227,8 +232,8 @@ function fillOuterParameters(
 ): TracedMap {
   const values = getTracedMap(generator, ['git', 'values'])
   if (!values) return templates.fill(generator, outer)
-  const withoutValues = setInMap(generator, ['git', 'values'], undefined)
-  return setInMap(templates.fill(withoutValues, outer), ['git', 'values'], values)
+  const withoutValues = setInTracedMap(generator, ['git', 'values'], undefined)
+  return setInTracedMap(templates.fill(withoutValues, outer), ['git', 'values'], values)
 }
 
 /** Without Go templates, both generators of a matrix may only repeat a parameter with the same value. */
@@ -245,18 +250,18 @@ function requireNoConflict(firstParameters: TracedMap, secondParameters: TracedM
  * `mergeKeys`.
  */
 function runMergeGenerator(settings: TracedMap, context: GeneratorContext): readonly TracedMap[] {
-  const keys = getPlainStrings(settings, ['mergeKeys'])
+  const keys = getStringList(settings, ['mergeKeys'])
   const formatMergeKey = (parameters: TracedMap): string =>
     JSON.stringify(keys.map((key) => toPlainJson(parameters.entries.get(key) ?? createTracedMap(noFileLine))))
   const [base, ...overridingResults] = getTracedMaps(settings, ['generators']).map((generator) => {
     const results = generateParameters(generator, context)
     const byKey = new Map(results.map((parameters) => [formatMergeKey(parameters), parameters]))
     if (byKey.size < results.length)
-      throw new NotEvaluatedError(t`Several results have the same ${keys.join(', ')}.`, generator.at)
+      throw new NotEvaluatedError(t`Several results have the same ${keys.join(', ')}.`, generator.location)
     return byKey
   })
   if (!base || overridingResults.length === 0 || keys.length === 0)
-    throw new NotEvaluatedError(t`A merge must have mergeKeys and several generators.`, settings.at)
+    throw new NotEvaluatedError(t`A merge must have mergeKeys and several generators.`, settings.location)
   return [...base].map(([key, parameters]) =>
     overridingResults.reduce(
       (merged, overrides) => mergeTraced(merged, overrides.get(key) ?? createTracedMap(noFileLine)),

@@ -3,11 +3,11 @@ import type { MissingKey } from '../../../core/text/go/template/evaluate.ts'
 import {
   defineGoFunction,
   type GoFunctionTable,
-  defineVariadicGoFunction,
+  defineGoFunctionWithRestArgs,
 } from '../../../core/text/go/template/function.ts'
 import { TemplateRun, type RunContext } from '../../../core/text/go/template/template-set.ts'
 import { deepCopyGoValue, GoInt, type GoValue, createGoError } from '../../../core/text/go/template/value.ts'
-import { TemplateError } from '../../../core/text/go/template-error.ts'
+import { HelmError } from '../../../core/text/go/template-error.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import { findLineIndex, indexTextPositions } from '../../../core/text/values/positions.ts'
 import { toPlainJson, type TracedMap, type TracedScalar } from '../traced.ts'
@@ -53,14 +53,14 @@ function slugify(args: readonly GoValue[]): string {
 /** Functions that ApplicationSets have besides those of Sprig. */
 const applicationSetFunctions: GoFunctionTable = {
   normalize: defineGoFunction(['string'], ([name]) => normalizeArgoName(name)),
-  slugify: defineVariadicGoFunction([], 'any', (_, args) => slugify(args)),
+  slugify: defineGoFunctionWithRestArgs([], 'any', (_, args) => slugify(args)),
 }
 
 /** Fills parameters into a string. */
 export type FillText = (scalar: TracedScalar, parameters: TracedMap) => TracedScalar
 
 /** These limits are enough for thousands of Applications. */
-const limits = { steps: 20_000_000, written: 64 * 1024 ** 2, text: 1024 ** 2 }
+const limits = { steps: 20_000_000, outputCharacters: 64 * 1024 ** 2, stringCharacters: 1024 ** 2 }
 
 /**
  * Returns a function that renders a string as a Go template. If the output contains several values, each is
@@ -79,17 +79,17 @@ export function createGoTemplateFiller(missingKey: MissingKey): FillText {
     return {
       ...scalar,
       value,
-      lines: hasValues ? traceOutputLines(scalar, parameters, value, context) : undefined,
+      locateLine: hasValues ? traceOutputLines(scalar, parameters, value, context) : undefined,
     }
   }
 }
 
-function fillText(run: TemplateRun, text: string, data: GoValue, { at }: TracedScalar): string {
+function fillText(run: TemplateRun, text: string, data: GoValue, { location }: TracedScalar): string {
   try {
     return run.renderPlain(text, data)
   } catch (error) {
-    if (error instanceof TemplateError)
-      throw new NotEvaluatedError(t`The template fails: ${error.message}`, at)
+    if (error instanceof HelmError)
+      throw new NotEvaluatedError(t`The template fails: ${error.message}`, location)
     throw error
   }
 }
@@ -99,26 +99,26 @@ function fillText(run: TemplateRun, text: string, data: GoValue, { at }: TracedS
  * marker on each value. Returns undefined if that run gives another output.
  */
 function traceOutputLines(
-  { value: template, at, lines }: TracedScalar,
+  { value: template, location, locateLine }: TracedScalar,
   parameters: TracedMap,
   expectedOutput: string,
   context: RunContext,
-): TracedScalar['lines'] {
+): TracedScalar['locateLine'] {
   const text = String(template)
   const { lineStarts } = indexTextPositions(text)
   const markers = new Markers()
   const values = new MarkedValues(markers)
   const getMarker = (offset: number): string =>
-    markers.getMarker(lines?.(findLineIndex(lineStarts, offset) + 1) ?? at, 'template')
+    markers.getMarker(locateLine?.(findLineIndex(lineStarts, offset) + 1) ?? location, 'template')
   const tracedRun = TemplateRun.start(new Map(), new WorkBudget(limits), {
     ...context,
     evaluator: (environment, data) => new TracingEvaluator(environment, data, values, getMarker),
   })
   try {
     const output = tracedRun.renderPlain(text, values.mark(parameters))
-    return stripMarkers(output) === expectedOutput ? markers.createLocator(output, at) : undefined
+    return stripMarkers(output) === expectedOutput ? markers.createLocator(output, location) : undefined
   } catch (error) {
-    if (error instanceof TemplateError) return undefined
+    if (error instanceof HelmError) return undefined
     throw error
   }
 }

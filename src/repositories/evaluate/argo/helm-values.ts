@@ -6,22 +6,22 @@ import {
 } from '../../../core/exchange/import/argo-rules.ts'
 import { parseSetOption } from '../../../core/exchange/import/helm-set.ts'
 import { isEncryptedText } from '../encrypted.ts'
-import type { TracedCluster, MissingValues } from '../traced-cluster.ts'
-import { joinPath, type Repository } from '../repository.ts'
-import { readTracedValues } from '../read-traced.ts'
+import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'
+import { toNormalizedPath, type Repository } from '../repository.ts'
+import { parseEmbeddedValues } from '../read-traced.ts'
 import {
   isTracedTrue,
   isTracedMap,
   getTracedItems,
   getTracedMap,
   mergeTraced,
-  setInMap,
-  getPlainString,
-  getTracedText,
+  setInTracedMap,
+  getStringOrEmpty,
+  getTracedString,
   createTracedMap,
   type TracedMap,
-  type TracedText,
-  getTracedTexts,
+  type TracedString,
+  getTracedStringList,
   traceJson,
 } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
@@ -40,7 +40,7 @@ export interface ChartSource {
   /** The other sources, by their `ref`. */
   readonly references: ReadonlyMap<string, TracedMap>
   /** The Application and this source, for the readers that also import single files. */
-  readonly fields: ArgoSource<TracedText>
+  readonly fields: ArgoSource<TracedString>
 }
 
 /**
@@ -51,36 +51,46 @@ export interface ChartSource {
 export function mergeHelmValues(
   chart: ChartSource,
   repository: Repository,
-): Pick<TracedCluster, 'values' | 'missing' | 'gitOpsValuesFiles'> {
-  const settings = getTracedMap(chart.source, ['helm']) ?? createTracedMap(chart.source.at)
-  const missing: MissingValues[] = []
+): Pick<TracedCluster, 'values' | 'unreadableValues' | 'gitOpsValuesFiles'> {
+  const settings = getTracedMap(chart.source, ['helm']) ?? createTracedMap(chart.source.location)
+  const missing: UnreadableValuesSource[] = []
   const gitOpsValuesFiles: string[] = []
-  let values = createTracedMap(settings.at)
+  let values = createTracedMap(settings.location)
   for (const { path, written } of listValueFiles(settings, chart, repository)) {
     const text = repository.files.get(path)
     const name = `File ${path}`
     // `sealed` is the encrypted text of a missing file, or null if we do not have the file.
     if (text === undefined) {
-      missing.push({ name, sealed: null })
-      repository.report({
-        ...written.at,
+      missing.push({ name, encryptedText: null })
+      repository.reportGap({
+        ...written.location,
         reason:
-          repository.whyUnread(path) ?? t`${path} is not in this repository, so its settings are unknown.`,
+          repository.explainSkippedFile(path) ??
+          t`${path} is not in this repository, so its settings are unknown.`,
       })
-    } else if (isEncryptedText(text)) missing.push({ name, sealed: text })
+    } else if (isEncryptedText(text)) missing.push({ name, encryptedText: text })
     else {
       gitOpsValuesFiles.push(path)
       values = readValuesDocuments(repository, path, written).reduce(mergeTraced, values)
     }
   }
   values = mergeTraced(values, readInlineValues(settings))
-  return { values: setParameters(values, settings, chart, repository), missing, gitOpsValuesFiles }
+  return {
+    values: setParameters(values, settings, chart, repository),
+    unreadableValues: missing,
+    gitOpsValuesFiles,
+  }
 }
 
-function readValuesDocuments(repository: Repository, path: string, { at }: TracedText): readonly TracedMap[] {
-  const documents = repository.documents(path)
+function readValuesDocuments(
+  repository: Repository,
+  path: string,
+  { location }: TracedString,
+): readonly TracedMap[] {
+  const documents = repository.readDocuments(path)
   const maps = documents.filter(isTracedMap)
-  if (maps.length < documents.length) throw new NotEvaluatedError(t`${path} is not a map of settings.`, at)
+  if (maps.length < documents.length)
+    throw new NotEvaluatedError(t`${path} is not a map of settings.`, location)
   return maps
 }
 
@@ -88,17 +98,17 @@ function readValuesDocuments(repository: Repository, path: string, { at }: Trace
 function readInlineValues(settings: TracedMap): TracedMap {
   const object = getTracedMap(settings, ['valuesObject'])
   if (object) return object
-  const text = getTracedText(settings, ['values'])
-  const result = text && readTracedValues(text)
+  const text = getTracedString(settings, ['values'])
+  const result = text && parseEmbeddedValues(text)
   if (result && !result.ok)
-    throw new NotEvaluatedError(t`The values are not valid: ${result.message}`, result.at)
-  return result?.values ?? createTracedMap(settings.at)
+    throw new NotEvaluatedError(t`The values are not valid: ${result.message}`, result.location)
+  return result?.values ?? createTracedMap(settings.location)
 }
 
 interface ValueFile {
   readonly path: string
   /** The entry of `valueFiles` that names the file. */
-  readonly written: TracedText
+  readonly written: TracedString
 }
 
 /**
@@ -111,7 +121,7 @@ function listValueFiles(
   repository: Repository,
 ): readonly ValueFile[] {
   const isOptional = isTracedTrue(settings, ['ignoreMissingValueFiles'])
-  const entries = getTracedTexts(settings, ['valueFiles']).map((written) => ({
+  const entries = getTracedStringList(settings, ['valueFiles']).map((written) => ({
     written,
     ...locateValueFile(written, chart, repository),
   }))
@@ -133,7 +143,7 @@ function listValueFiles(
   }
   for (const { path, written, source } of entries) {
     const existingFiles = findFiles(path)
-    repository.spend(existingFiles.length)
+    repository.chargeWorkBudget(existingFiles.length)
     for (const file of existingFiles) {
       matchedFiles.add(file)
       files.push({ path: file, written })
@@ -146,8 +156,8 @@ function listValueFiles(
       continue
     if (source === 'here' || localSources.has(source))
       throw new NotEvaluatedError(
-        repository.whyUnread(path) ?? t`The values file ${path} does not exist.`,
-        written.at,
+        repository.explainSkippedFile(path) ?? t`The values file ${path} does not exist.`,
+        written.location,
       )
     // The file may be in another repository. The caller reports it as missing.
     files.push({ path, written })
@@ -160,7 +170,7 @@ function listValueFiles(
  * for a `ref`, and null for any other.
  */
 function locateValueFile(
-  { value, at }: TracedText,
+  { value, location }: TracedString,
   { folder, references, fields }: ChartSource,
   repository: Repository,
 ): { readonly path: string; readonly source: string | null } {
@@ -170,25 +180,25 @@ function locateValueFile(
   const referencedSource = references.get(reference)
   if (referencedSource) {
     const source = isInRepository(referencedSource, repository) ? 'here' : `$${reference}`
-    return { path: joinPath(fillArgoVariables(relativePath, fields)), source }
+    return { path: toNormalizedPath(fillArgoVariables(relativePath, fields)), source }
   }
   if (reference !== '' && !reference.startsWith('ARGOCD_'))
-    throw new NotEvaluatedError(t`No source has the ref ${reference}.`, at)
+    throw new NotEvaluatedError(t`No source has the ref ${reference}.`, location)
   // The plugin helm-secrets puts `secrets://` or `secrets+age-import://KEY?` before a path.
   const path = fillArgoVariables(value.replace(/^secrets(?:\+[\w-]+)?:\/\/(?:[^?]*\?)?/, ''), fields)
   const isUrl = /^[\w+-]+:\/\//.test(path)
   if (isUrl) return { path, source: null }
-  if (path.startsWith('/')) return { path: joinPath(path), source: 'here' }
+  if (path.startsWith('/')) return { path: toNormalizedPath(path), source: 'here' }
   // A chart from a registry has no folder here, so its files get a description instead of a path.
   return folder === null
     ? { path: `${path} of the chart`, source: null }
-    : { path: joinPath(folder, path), source: 'here' }
+    : { path: toNormalizedPath(folder, path), source: 'here' }
 }
 
 /** Checks whether a source is this repository, as far as its path shows. */
 function isInRepository(source: TracedMap, repository: Repository): boolean {
-  const path = getTracedText(source, ['path'])?.value
-  return path !== undefined && repository.entries(joinPath(path)).length > 0
+  const path = getTracedString(source, ['path'])?.value
+  return path !== undefined && repository.listFolder(toNormalizedPath(path)).length > 0
 }
 
 /** The null character sorts before any name, which puts the files of a folder before its subfolders. */
@@ -209,25 +219,28 @@ function setParameters(
 ): TracedMap {
   let result = values
   for (const { text, kind, name, written } of readArgoParameters(fields)) {
-    const { at } = written ?? name ?? settings
-    const { assignments, problem } = parseSetOption(text, kind)
-    if (problem)
-      throw new NotEvaluatedError(t`Helm rejects the parameter ${name?.value ?? ''}: ${problem}.`, at)
-    for (const { steps, value: parameterValue } of assignments)
-      result = setInMap(result, steps, traceJson(parameterValue, at))
+    const { location } = written ?? name ?? settings
+    const { assignments, syntaxError } = parseSetOption(text, kind)
+    if (syntaxError)
+      throw new NotEvaluatedError(
+        t`Helm rejects the parameter ${name?.value ?? ''}: ${syntaxError}.`,
+        location,
+      )
+    for (const { pathSegments, value: parameterValue } of assignments)
+      result = setInTracedMap(result, pathSegments, traceJson(parameterValue, location))
   }
   for (const parameter of getTracedItems(settings, ['fileParameters'])) {
-    const path = joinPath(folder ?? '', getPlainString(parameter, ['path']))
+    const path = toNormalizedPath(folder ?? '', getStringOrEmpty(parameter, ['path']))
     const content = repository.files.get(path)
     if (content === undefined)
       throw new NotEvaluatedError(
-        repository.whyUnread(path) ?? t`The file ${path} of a parameter does not exist.`,
-        parameter.at,
+        repository.explainSkippedFile(path) ?? t`The file ${path} of a parameter does not exist.`,
+        parameter.location,
       )
     // Only the path of the setting (`steps`) is needed, so the option is parsed without a value.
-    const { assignments } = parseSetOption(`${getPlainString(parameter, ['name'])}=`, 'string')
+    const { assignments } = parseSetOption(`${getStringOrEmpty(parameter, ['name'])}=`, 'string')
     const text = traceJson(content, { file: path, line: 1 })
-    for (const { steps } of assignments) result = setInMap(result, steps, text)
+    for (const { pathSegments: steps } of assignments) result = setInTracedMap(result, steps, text)
   }
   return result
 }

@@ -1,17 +1,24 @@
 import { t } from '../../../i18n/index.ts'
 import type { InstalledContent } from '../traced-cluster.ts'
 import { isKind, type Repository, formatObjectTitle } from '../repository.ts'
-import { type FileLine, getTracedText, type Traced, type TracedMap, type TracedText } from '../traced.ts'
+import {
+  type FileLine,
+  getTracedString,
+  type TracedValue,
+  type TracedMap,
+  type TracedString,
+} from '../traced.ts'
 import { installApplication } from './application.ts'
 import { generateApplications } from './application-set.ts'
-import { type NotEvaluatedError, OutOfReachError } from './not-evaluated.ts'
+import { type NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import { guessApplicationFiles, guessInstalledPaths } from './possible-files.ts'
 
 // The entry point for evaluating Argo CD's Applications and ApplicationSets.
 
-export const isApplicationSet = (object: Traced): boolean => isKind(object, 'argoproj.io', 'ApplicationSet')
+export const isApplicationSet = (object: TracedValue): boolean =>
+  isKind(object, 'argoproj.io', 'ApplicationSet')
 
-export const isArgoObject = (object: Traced): boolean =>
+export const isArgoObject = (object: TracedValue): boolean =>
   isKind(object, 'argoproj.io', 'Application') || isApplicationSet(object)
 
 /** The content that one Application installs, and its destination. */
@@ -19,7 +26,7 @@ export interface SyncedApplication extends InstalledContent {
   readonly application: TracedMap
   /** The host cluster, or null for the one in which Argo CD runs. */
   readonly server: string | null
-  readonly namespace: TracedText | null
+  readonly namespace: TracedString | null
 }
 
 /**
@@ -35,20 +42,20 @@ export function syncApplications(
   let affectedFiles: readonly string[] | null = null
   // A problem is reported in the file that causes it, and in the file of the Application.
   const report = (problem: NotEvaluatedError): void => {
-    const { message, place } = problem
+    const { message, location } = problem
     // An object that only needs something outside of the folder may still be correct.
-    const outOfReachDetails = problem instanceof OutOfReachError && {
-      mayBeCorrect: true,
-      expectedIn: problem.expectedIn,
+    const outOfReachDetails = problem instanceof EvaluatorLimitationError && {
+      isOurLimitation: true,
+      expectedRepositoryUrl: problem.expectedRepositoryUrl,
     }
     const title = formatObjectTitle(object)
     affectedFiles ??= guessApplicationFiles(object, repository)
     const files = affectedFiles
     const reportAt = (at: FileLine, reason: string): void =>
-      repository.report({ ...at, ...outOfReachDetails, files, reason })
-    reportAt(place ?? object.at, t`${title} is not fully evaluated. ${message}`)
-    if (place && place.file !== object.at.file)
-      reportAt(object.at, t`${title} is not fully evaluated because of ${place.file}.`)
+      repository.reportGap({ ...at, ...outOfReachDetails, usedFiles: files, reason })
+    reportAt(location ?? object.location, t`${title} is not fully evaluated. ${message}`)
+    if (location && location.file !== object.location.file)
+      reportAt(object.location, t`${title} is not fully evaluated because of ${location.file}.`)
   }
   const { applications, problems } = isApplicationSet(object)
     ? generateApplications(object, repository)
@@ -59,12 +66,12 @@ export function syncApplications(
   if (problems.length > 0) for (const path of guessInstalledPaths(object, repository)) paths.add(path)
   return applications.map((application) => {
     const [server, name, namespace = null] = ['server', 'name', 'namespace'].map((field) =>
-      getTracedText(application, ['spec', 'destination', field]),
+      getTracedString(application, ['spec', 'destination', field]),
     )
     const target = (server ?? name)?.value ?? 'in-cluster'
     const isArgoCdCluster = /^in-cluster$|\/\/kubernetes\.default\.svc\b/.test(target)
     return {
-      ...installApplication(application, { repository, paths }, report),
+      ...installApplication(application, { repository, installedPaths: paths }, report),
       application,
       server: isArgoCdCluster ? null : target,
       namespace,

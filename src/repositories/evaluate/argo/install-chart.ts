@@ -1,4 +1,4 @@
-import { type TracedCluster, type InstalledContent, classifyVersion } from '../traced-cluster.ts'
+import { type TracedCluster, type InstalledContent, toVersionOrRangeFields } from '../traced-cluster.ts'
 import type { Repository } from '../repository.ts'
 import { isTracedMap } from '../traced.ts'
 import { renderRepositoryChart } from './render-chart.ts'
@@ -23,12 +23,13 @@ export function installRepositoryChart(
   chart?: RepositoryChart,
 ): InstalledContent {
   const versionOfCopy = findChartCopyVersion(repository, folder)
-  if (versionOfCopy) return { clusters: [{ ...release, ...classifyVersion(versionOfCopy) }], objects: [] }
+  if (versionOfCopy)
+    return { clusters: [{ ...release, ...toVersionOrRangeFields(versionOfCopy) }], objects: [] }
   const openedChart = chart ?? openRepositoryChart(repository, folder, release.values)
   return {
     clusters: findVclusterDependencies(openedChart, repository).map(({ version, values, wrapperChart }) => ({
       ...release,
-      ...classifyVersion(version),
+      ...toVersionOrRangeFields(version),
       values,
       wrapperChart,
     })),

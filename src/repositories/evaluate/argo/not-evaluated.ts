@@ -1,4 +1,4 @@
-import { TemplateError } from '../../../core/text/go/template-error.ts'
+import { HelmError } from '../../../core/text/go/template-error.ts'
 import type { FileLine } from '../traced.ts'
 
 /**
@@ -6,29 +6,29 @@ import type { FileLine } from '../traced.ts'
  * reason.
  */
 export class NotEvaluatedError extends Error {
-  readonly place: FileLine | null
+  readonly location: FileLine | null
 
   constructor(reason: string, place: FileLine | null = null) {
     super(reason)
-    this.place = place
+    this.location = place
   }
 }
 
 /**
  * Thrown when an object may be correct, but needs something that is not in the folder, or that we do not run.
  */
-export class OutOfReachError extends NotEvaluatedError {
+export class EvaluatorLimitationError extends NotEvaluatedError {
   /** The address of the Git repository in which a missing folder was expected. */
-  readonly expectedIn: string | undefined
+  readonly expectedRepositoryUrl: string | undefined
 
   constructor(reason: string, place: FileLine | null = null, expectedIn?: string) {
     super(reason, place)
-    this.expectedIn = expectedIn
+    this.expectedRepositoryUrl = expectedIn
   }
 }
 
 /** Thrown when the results of an ApplicationSet's generator are not in the repository. */
-export class ExternalGeneratorError extends OutOfReachError {}
+export class ExternalGeneratorError extends EvaluatorLimitationError {}
 
 /**
  * Runs a function and returns its result. If it throws a `NotEvaluatedError` or the error of a Go template,
@@ -38,7 +38,7 @@ export function tryEvaluating<T>(report: (problem: NotEvaluatedError) => void, r
   try {
     return run()
   } catch (error) {
-    if (!(error instanceof NotEvaluatedError || error instanceof TemplateError)) throw error
+    if (!(error instanceof NotEvaluatedError || error instanceof HelmError)) throw error
     report(error instanceof NotEvaluatedError ? error : new NotEvaluatedError(`${error.message}.`))
     return null
   }

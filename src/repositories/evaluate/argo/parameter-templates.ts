@@ -2,12 +2,12 @@ import type { MissingKey } from '../../../core/text/go/template/evaluate.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import {
   isTracedTrue,
-  getTraced,
+  getTracedValue,
   walkTracedLeaves,
-  mapScalars,
-  getPlainString,
-  getPlainStrings,
-  type Traced,
+  mapScalarsAndKeys,
+  getStringOrEmpty,
+  getStringList,
+  type TracedValue,
   type TracedMap,
   type TracedScalar,
 } from '../traced.ts'
@@ -22,7 +22,7 @@ export interface ParameterTemplates {
   /** Whether the ApplicationSet uses Go templates, as opposed to plain `{{name}}` replacements. */
   readonly isGo: boolean
   /** @throws NotEvaluatedError if a template fails */
-  fill<T extends Traced>(node: T, parameters: TracedMap): T
+  fill<T extends TracedValue>(node: T, parameters: TracedMap): T
 }
 
 export function openTemplates(applicationSet: TracedMap): ParameterTemplates {
@@ -36,12 +36,14 @@ export function openTemplates(applicationSet: TracedMap): ParameterTemplates {
     const tracedParameters = untraceSharedParameters(parameters)
     // A string that consists of one parameter, such as `{{ .name }}`, gets the line of that parameter.
     const [, name = ''] = /^\{\{-?\s*\.?([^\s{}|()"]+)\s*-?\}\}$/.exec(scalar.value) ?? []
-    const parameter = isGo ? getTraced(tracedParameters, name.split('.')) : tracedParameters.entries.get(name)
-    const at = name && parameter && parameter.at !== noFileLine ? parameter.at : scalar.at
-    return { ...fillText(scalar, tracedParameters), at }
+    const parameter = isGo
+      ? getTracedValue(tracedParameters, name.split('.'))
+      : tracedParameters.entries.get(name)
+    const at = name && parameter && parameter.location !== noFileLine ? parameter.location : scalar.location
+    return { ...fillText(scalar, tracedParameters), location: at }
   }
-  const fill = (node: Traced, parameters: TracedMap): Traced =>
-    mapScalars(
+  const fill = (node: TracedValue, parameters: TracedMap): TracedValue =>
+    mapScalarsAndKeys(
       node,
       (scalar) => fillScalar(scalar, parameters),
       (key) => String(fillScalar(key, parameters).value),
@@ -54,7 +56,7 @@ export function openTemplates(applicationSet: TracedMap): ParameterTemplates {
  * default.
  */
 function readMissingKeyOption(applicationSet: TracedMap): MissingKey {
-  const option = getPlainStrings(applicationSet, ['spec', 'goTemplateOptions']).at(-1)
+  const option = getStringList(applicationSet, ['spec', 'goTemplateOptions']).at(-1)
   if (option === 'missingkey=error') return 'error'
   return option === 'missingkey=zero' ? 'zero' : 'default'
 }
@@ -63,7 +65,7 @@ function readMissingKeyOption(applicationSet: TracedMap): MissingKey {
 function countReferences(applicationSet: TracedMap): ReadonlyMap<string, number> {
   const useCounts = new Map<string, number>()
   for (const [, leaf] of walkTracedLeaves(applicationSet)) {
-    for (const textAfterBraces of getPlainString(leaf, []).split('{{').slice(1)) {
+    for (const textAfterBraces of getStringOrEmpty(leaf, []).split('{{').slice(1)) {
       const [action = ''] = textAfterBraces.split('}}')
       // Matches a name such as `.path.basename` or `path[0]`, without its leading dot.
       for (const [, name = ''] of action.matchAll(/\.?([A-Za-z_][\w.[\]-]*)/g))
@@ -81,16 +83,16 @@ function countReferences(applicationSet: TracedMap): ReadonlyMap<string, number>
 function createParameterUntracer(
   useCounts: ReadonlyMap<string, number>,
 ): (parameters: TracedMap) => TracedMap {
-  const visit = (node: Traced, path: string, isShared: boolean): Traced => {
+  const visit = (node: TracedValue, path: string, isShared: boolean): TracedValue => {
     const losesLine = isShared || (useCounts.get(path) ?? 0) > 1
-    const at = losesLine ? noFileLine : node.at
-    if (node.kind === 'scalar') return { ...node, at }
+    const at = losesLine ? noFileLine : node.location
+    if (node.kind === 'scalar') return { ...node, location: at }
     if (node.kind === 'list')
-      return { ...node, at, items: node.items.map((item) => visit(item, path, losesLine)) }
+      return { ...node, location: at, items: node.items.map((item) => visit(item, path, losesLine)) }
     const entries = [...node.entries].map(
       ([key, item]) => [key, visit(item, path ? `${path}.${key}` : key, losesLine)] as const,
     )
-    return { ...node, at, entries: new Map(entries) }
+    return { ...node, location: at, entries: new Map(entries) }
   }
   return memoizePerObject((parameters: TracedMap) => visit(parameters, '', false) as TracedMap)
 }

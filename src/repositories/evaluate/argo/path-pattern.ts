@@ -1,6 +1,6 @@
 import { quoteMeta, Regex } from '../../../core/text/go/regex/regex.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
-import { listFilesRecursively, joinPath, type Repository } from '../repository.ts'
+import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 
 // Matches paths against glob patterns as Argo CD does.
@@ -82,11 +82,11 @@ export function listMatchingPaths(
 function findPaths(repository: Repository, pattern: string, style: PatternStyle): readonly string[] {
   const isFolder = style === 'folders'
   if (!isPattern(pattern)) {
-    const path = joinPath(pattern)
-    return (isFolder ? repository.entries(path).length > 0 : repository.files.has(path)) ? [path] : []
+    const path = toNormalizedPath(pattern)
+    return (isFolder ? repository.listFolder(path).length > 0 : repository.files.has(path)) ? [path] : []
   }
   // Only paths below the part of the pattern before its first wildcard can match.
-  const baseFolder = joinPath(getFolderPath(pattern.replace(/[*?[{\\][^]*/, '')))
+  const baseFolder = toNormalizedPath(getFolderPath(pattern.replace(/[*?[{\\][^]*/, '')))
   const paths = isFolder
     ? listVisibleFolders(repository, baseFolder)
     : listFilesRecursively(repository, baseFolder)
@@ -95,6 +95,6 @@ function findPaths(repository: Repository, pattern: string, style: PatternStyle)
 
 const listVisibleFolders = (repository: Repository, folder: string): readonly string[] =>
   repository
-    .entries(folder)
+    .listFolder(folder)
     .filter((entry) => entry.endsWith('/') && !/(?:^|\/)\.[^/]*\/$/.test(entry))
     .flatMap((entry) => [entry.slice(0, -1), ...listVisibleFolders(repository, entry.slice(0, -1))])

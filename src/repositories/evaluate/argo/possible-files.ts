@@ -1,12 +1,12 @@
 import { tryMatchPaths } from '../named-paths.ts'
-import { listFilesRecursively, joinPath, type Repository } from '../repository.ts'
+import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import {
   getTracedItems,
   walkTracedLeaves,
   getTracedMap,
-  getPlainString,
-  getTracedText,
-  getPlainStrings,
+  getStringOrEmpty,
+  getTracedString,
+  getStringList,
   type TracedMap,
 } from '../traced.ts'
 import { listApplicationSources } from './application.ts'
@@ -33,12 +33,13 @@ const matchSpecificPattern = (
   repository: Repository,
   pattern: string,
   style: 'files' | 'folders',
-): readonly string[] => (/[^*./]/.test(pattern) ? tryMatchPaths(repository, joinPath(pattern), style) : [])
+): readonly string[] =>
+  /[^*./]/.test(pattern) ? tryMatchPaths(repository, toNormalizedPath(pattern), style) : []
 
 const listSourceFolders = (source: TracedMap, repository: Repository): readonly string[] =>
   matchSpecificPattern(
     repository,
-    replaceParametersWithWildcards(getPlainString(source, ['path'])),
+    replaceParametersWithWildcards(getStringOrEmpty(source, ['path'])),
     'folders',
   )
 
@@ -49,7 +50,7 @@ const listSourceFolders = (source: TracedMap, repository: Repository): readonly 
 export const guessInstalledPaths = (applicationSet: TracedMap, repository: Repository): readonly string[] =>
   listSources(applicationSet)
     .flatMap((source) => listSourceFolders(source, repository))
-    .flatMap((folder) => [folder, ...repository.entries(folder)])
+    .flatMap((folder) => [folder, ...repository.listFolder(folder)])
 
 /**
  * Lists the files that an Application or ApplicationSet might read: its own, those of its generators, its
@@ -61,7 +62,7 @@ export function guessApplicationFiles(object: TracedMap, repository: Repository)
       .flatMap((generator) => [...walkTracedLeaves(generator)])
       // Keep leaves such as `git.files[0].path`, also inside a matrix or merge.
       .filter(([path]) => path.replace(/\[\d+\]\.path$/, '').endsWith(`git.${field}`))
-      .map(([, leaf]) => joinPath(replaceParametersWithWildcards(getPlainString(leaf, []))))
+      .map(([, leaf]) => toNormalizedPath(replaceParametersWithWildcards(getStringOrEmpty(leaf, []))))
       .flatMap((pattern) => tryMatchPaths(repository, pattern, field === 'files' ? 'files' : 'folders'))
   const sources = listSources(object)
   const folders = new Set([
@@ -70,19 +71,19 @@ export function guessApplicationFiles(object: TracedMap, repository: Repository)
   ])
   for (const folder of folders) for (const chart of listLocalSubcharts(repository, folder)) folders.add(chart)
   const files = [
-    object.at.file,
+    object.location.file,
     ...listGeneratorPaths('files'),
     ...sources.flatMap((source) => guessValueFiles(source, repository)),
     ...[...folders].flatMap((folder) => listFilesRecursively(repository, folder)),
   ]
   // This counts towards the limit on the work for a repository: ten files as much as one object.
-  repository.spend(Math.ceil(files.length / 10))
+  repository.chargeWorkBudget(Math.ceil(files.length / 10))
   return [...new Set(files)]
 }
 
 function guessValueFiles(source: TracedMap, repository: Repository): readonly string[] {
-  const folder = getTracedText(source, ['path'])?.value
-  return getPlainStrings(source, ['helm', 'valueFiles']).flatMap((entry) => {
+  const folder = getTracedString(source, ['path'])?.value
+  return getStringList(source, ['helm', 'valueFiles']).flatMap((entry) => {
     // `$values/team.yaml` starts at the root of another source, so it becomes `/team.yaml`.
     const path = entry.replace(/^(?:[\w+-]+:\/\/)?\$(?!ARGOCD_)[\w-]+\//, '/')
     if (!path.startsWith('/') && folder === undefined) return []

@@ -15,11 +15,18 @@ import { resolveChartValues } from '../../../core/chart/package/values.ts'
 import type { Json } from '../../../core/text/json.ts'
 import { findLineIndex, indexTextPositions } from '../../../core/text/values/positions.ts'
 import type { TracedCluster } from '../traced-cluster.ts'
-import { joinPath, type Repository, TooMuchWorkError } from '../repository.ts'
-import { readTracedText } from '../read-traced.ts'
-import { getTraced, type FileLine, type LineLocator, toPlainJson, type Traced, traceJson } from '../traced.ts'
+import { toNormalizedPath, type Repository, TooMuchWorkError } from '../repository.ts'
+import { parseTracedYaml } from '../read-traced.ts'
+import {
+  getTracedValue,
+  type FileLine,
+  type LineLocator,
+  toPlainJson,
+  type TracedValue,
+  traceJson,
+} from '../traced.ts'
 import { Markers, stripMarkers } from './markers.ts'
-import { NotEvaluatedError, OutOfReachError } from './not-evaluated.ts'
+import { NotEvaluatedError, EvaluatorLimitationError } from './not-evaluated.ts'
 import {
   canInstallClusters,
   isChartFolder,
@@ -47,28 +54,29 @@ export function renderRepositoryChart(
   repository: Repository,
   { folder, values }: RepositoryChart,
   release: Release,
-): readonly Traced[] {
+): readonly TracedValue[] {
   if (!isChartFolder(repository, folder))
-    throw new NotEvaluatedError(t`${joinPath(folder, 'Chart.yaml')} is not in this repository.`)
+    throw new NotEvaluatedError(t`${toNormalizedPath(folder, 'Chart.yaml')} is not in this repository.`)
   if (!canInstallClusters(repository, folder)) return []
-  repository.spend(workPerChart)
+  repository.chargeWorkBudget(workPerChart)
   try {
     const chart = packRepositoryChart(repository, folder)
     const resolved = resolveChartValues(chart, toPlainJson(values))
     const outputs = runPlain(resolved.chart, resolved.values, release)
     const locatorFactories = runTraced(
       resolved.chart,
-      copyLines(resolved.values, values, release.name.at),
+      copyLines(resolved.values, values, release.name.location),
       release,
       folder,
     )
     return outputs.flatMap(({ source, text }) => {
       const start = { file: toRepositoryPath(source, chart, folder), line: 1 }
-      const result = readTracedText(text, locatorFactories.get(source)?.(text) ?? (() => start))
+      const result = parseTracedYaml(text, locatorFactories.get(source)?.(text) ?? (() => start))
       // An output that is only too long for us may be valid.
-      const ErrorClass = text.length > inputLimits.textCharacters ? OutOfReachError : NotEvaluatedError
+      const ErrorClass =
+        text.length > inputLimits.textCharacters ? EvaluatorLimitationError : NotEvaluatedError
       if (!result.ok)
-        throw new ErrorClass(t`${start.file} renders invalid YAML: ${result.message}`, result.at)
+        throw new ErrorClass(t`${start.file} renders invalid YAML: ${result.message}`, result.location)
       return result.documents
     })
   } catch (error) {
@@ -76,7 +84,7 @@ export function renderRepositoryChart(
     throw new NotEvaluatedError(
       t`Helm rejects the chart in ${folder || '.'}: ${convertToRenderFailure(error).message}`,
       {
-        file: joinPath(folder, 'Chart.yaml'),
+        file: toNormalizedPath(folder, 'Chart.yaml'),
         line: 1,
       },
     )
@@ -98,7 +106,7 @@ function tryRendering(run: () => readonly TemplateOutput[]): readonly TemplateOu
 
 /** Returns the path of a template in the repository. `source` starts with the name of the chart. */
 const toRepositoryPath = (source: string, { name }: PackedChart, folder: string): string =>
-  joinPath(folder, source.slice(name.length + 1))
+  toNormalizedPath(folder, source.slice(name.length + 1))
 
 const getLineStarts = memoizePerObject(({ text }: SourceFile) => indexTextPositions(text).lineStarts)
 
@@ -122,7 +130,7 @@ function runPlain(chart: PackedChart, values: Json, release: Release): readonly 
  */
 function runTraced(
   chart: PackedChart,
-  values: Traced,
+  values: TracedValue,
   { name, namespace }: Release,
   folder: string,
 ): ReadonlyMap<string, (expectedOutput: string) => LineLocator | undefined> {
@@ -158,17 +166,17 @@ function runTraced(
  * Gives each part of a value the line that the same path has in `tracedValue`. A part that it lacks, such as
  * a default of a subchart, gets the line of its parent.
  */
-function copyLines(value: Json, tracedValue: Traced | undefined, defaultLine: FileLine): Traced {
-  const at = tracedValue?.at ?? defaultLine
+function copyLines(value: Json, tracedValue: TracedValue | undefined, defaultLine: FileLine): TracedValue {
+  const at = tracedValue?.location ?? defaultLine
   if (value === null || typeof value !== 'object') return traceJson(value, at)
   if (Array.isArray(value)) {
     const items = value.map((item: Json, index) =>
-      copyLines(item, getTraced(tracedValue, [String(index)]), at),
+      copyLines(item, getTracedValue(tracedValue, [String(index)]), at),
     )
-    return { kind: 'list', items, at }
+    return { kind: 'list', items, location: at }
   }
   const entries = Object.entries(value as Readonly<Record<string, Json>>).map(
-    ([key, item]) => [key, copyLines(item, getTraced(tracedValue, [key]), at)] as const,
+    ([key, item]) => [key, copyLines(item, getTracedValue(tracedValue, [key]), at)] as const,
   )
-  return { kind: 'map', entries: new Map(entries), at }
+  return { kind: 'map', entries: new Map(entries), location: at }
 }

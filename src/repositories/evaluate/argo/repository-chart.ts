@@ -5,23 +5,23 @@ import { type Dependency, type PackedChart, readChart } from '../../../core/char
 import { isSubchartEnabled, satisfiesVersionConstraint } from '../../../core/chart/package/values.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import { reportOtherChart } from '../other-charts.ts'
-import { listFilesRecursively, joinPath, type Repository } from '../repository.ts'
+import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
 import {
   pickTracedEntries,
-  getTraced,
+  getTracedValue,
   isTracedMap,
   getTracedItems,
   getTracedMap,
   mergeTraced,
   toPlainJson,
-  setInMap,
-  getPlainString,
-  getTracedText,
-  getPlainStrings,
+  setInTracedMap,
+  getStringOrEmpty,
+  getTracedString,
+  getStringList,
   createTracedMap,
   type TracedMap,
-  createTracedObject,
-  type TracedText,
+  createTracedMapFromFields,
+  type TracedString,
   traceJson,
 } from '../traced.ts'
 import type { TracedCluster } from '../traced-cluster.ts'
@@ -40,7 +40,7 @@ export interface RepositoryChart {
 
 /** A vCluster chart that is a dependency of another chart. */
 export interface VclusterDependency {
-  readonly version: TracedText | null
+  readonly version: TracedString | null
   readonly values: TracedMap
   readonly wrapperChart: NonNullable<TracedCluster['wrapperChart']>
 }
@@ -54,7 +54,7 @@ const maxChartDepth = 10
 const workPerChart = 10
 
 export const isChartFolder = ({ files }: Repository, folder: string): boolean =>
-  files.has(joinPath(folder, 'Chart.yaml'))
+  files.has(toNormalizedPath(folder, 'Chart.yaml'))
 
 /** Opens the chart in `folder`. The given `values` override its values.yaml. */
 export function openRepositoryChart(
@@ -62,7 +62,10 @@ export function openRepositoryChart(
   folder: string,
   values: TracedMap,
 ): RepositoryChart {
-  return { folder, values: mergeOverValuesFiles(values, [joinPath(folder, 'values.yaml')], repository) }
+  return {
+    folder,
+    values: mergeOverValuesFiles(values, [toNormalizedPath(folder, 'values.yaml')], repository),
+  }
 }
 
 /** Merges `values` over the values in `files`. Later files override earlier ones. */
@@ -71,8 +74,8 @@ export function mergeOverValuesFiles(
   files: readonly string[],
   repository: Repository,
 ): TracedMap {
-  const fileValues = files.flatMap((file) => repository.documents(file)).filter(isTracedMap)
-  return [...fileValues, values].reduce(mergeTraced, createTracedMap(values.at))
+  const fileValues = files.flatMap((file) => repository.readDocuments(file)).filter(isTracedMap)
+  return [...fileValues, values].reduce(mergeTraced, createTracedMap(values.location))
 }
 
 /**
@@ -85,16 +88,16 @@ export function findVclusterDependencies(
   depth = 0,
 ): readonly VclusterDependency[] {
   if (depth > maxChartDepth) throw new NotEvaluatedError(t`The chart ${folder} contains itself.`)
-  repository.spend(workPerChart)
-  const valuesFile = joinPath(folder, 'values.yaml')
+  repository.chargeWorkBudget(workPerChart)
+  const valuesFile = toNormalizedPath(folder, 'values.yaml')
   const countByName = new Map<string, number>()
   return listDependencies(repository, folder).flatMap((dependency) => {
-    const name = getPlainString(dependency, ['name'])
+    const name = getStringOrEmpty(dependency, ['name'])
     const occurrenceIndex = countByName.get(name) ?? 0
     countByName.set(name, occurrenceIndex + 1)
-    const key = getTracedText(dependency, ['alias'])?.value ?? name
+    const key = getTracedString(dependency, ['alias'])?.value ?? name
     const dependencyValues = mergeGlobals(
-      getTracedMap(values, [key]) ?? createTracedMap(dependency.at),
+      getTracedMap(values, [key]) ?? createTracedMap(dependency.location),
       getTracedMap(values, ['global']),
     )
     // A dependency in this repository is either a copy of vCluster's chart, or a subchart of the user's own.
@@ -105,7 +108,7 @@ export function findVclusterDependencies(
       dependencyFolder === null || versionOfCopy
         ? null
         : openRepositoryChart(repository, dependencyFolder, dependencyValues)
-    if (!isDependencyEnabled(dependency, subchart ? setInMap(values, [key], subchart.values) : values))
+    if (!isDependencyEnabled(dependency, subchart ? setInTracedMap(values, [key], subchart.values) : values))
       return []
     // A subchart may be named `vcluster` and still only wrap the real chart.
     if (subchart && (!isVclusterChart(name) || listDependencies(repository, subchart.folder).length > 0))
@@ -117,13 +120,17 @@ export function findVclusterDependencies(
       const lockVersion = findLockedVersion(repository, folder, dependency, occurrenceIndex)
       return [
         {
-          version: lockVersion ?? versionOfCopy ?? getTracedText(dependency, ['version']),
+          version: lockVersion ?? versionOfCopy ?? getTracedString(dependency, ['version']),
           values: dependencyValues,
           wrapperChart: { key: [key], valuesFile },
         },
       ]
     }
-    reportOtherChart(repository, { kind: 'scalar', value: name, at: dependency.at }, dependencyValues)
+    reportOtherChart(
+      repository,
+      { kind: 'scalar', value: name, location: dependency.location },
+      dependencyValues,
+    )
     return []
   })
 }
@@ -137,7 +144,7 @@ function isDependencyEnabled(dependency: TracedMap, values: TracedMap): boolean 
   const keys = ['tags', ...conditions.condition.split(',').map((path) => path.trim().split('.')[0] ?? '')]
   return isSubchartEnabled(
     conditions,
-    toPlainJson(createTracedMap(values.at, pickTracedEntries(values, keys))),
+    toPlainJson(createTracedMap(values.location, pickTracedEntries(values, keys))),
     '',
   )
 }
@@ -148,45 +155,49 @@ function isDependencyEnabled(dependency: TracedMap, values: TracedMap): boolean 
  */
 function listDependencies(repository: Repository, folder: string): readonly TracedMap[] {
   const declaredDependencies = listDeclaredDependencies(repository, folder)
-  const names = new Set(declaredDependencies.map((entry) => getTracedText(entry, ['name'])?.value))
-  const undeclaredDependencies = repository.entries(joinPath(folder, 'charts')).flatMap((entry) => {
-    const name = entry.endsWith('/')
-      ? getTracedText(repository.documents(`${entry}Chart.yaml`)[0], ['name'])
-      : null
-    if (!name || names.has(name.value)) return []
-    const address = traceJson(`file://charts/${entry.split('/').at(-2)}`, name.at)
-    return [createTracedObject(name.at, { name, repository: address })]
-  })
+  const names = new Set(declaredDependencies.map((entry) => getTracedString(entry, ['name'])?.value))
+  const undeclaredDependencies = repository
+    .listFolder(toNormalizedPath(folder, 'charts'))
+    .flatMap((entry) => {
+      const name = entry.endsWith('/')
+        ? getTracedString(repository.readDocuments(`${entry}Chart.yaml`)[0], ['name'])
+        : null
+      if (!name || names.has(name.value)) return []
+      const address = traceJson(`file://charts/${entry.split('/').at(-2)}`, name.location)
+      return [createTracedMapFromFields(name.location, { name, repository: address })]
+    })
   return [...declaredDependencies, ...undeclaredDependencies]
 }
 
 /** Also reads requirements.yaml, where charts for Helm 2 have their dependencies. */
 const listDeclaredDependencies = (repository: Repository, folder: string): readonly TracedMap[] =>
   ['Chart.yaml', 'requirements.yaml']
-    .flatMap((file) => getTracedItems(repository.documents(joinPath(folder, file))[0], ['dependencies']))
+    .flatMap((file) =>
+      getTracedItems(repository.readDocuments(toNormalizedPath(folder, file))[0], ['dependencies']),
+    )
     .filter(isTracedMap)
 
 const readConditions = (dependency: TracedMap): Pick<Dependency, 'condition' | 'tags'> => ({
-  condition: getPlainString(dependency, ['condition']),
-  tags: getPlainStrings(dependency, ['tags']),
+  condition: getStringOrEmpty(dependency, ['condition']),
+  tags: getStringList(dependency, ['tags']),
 })
 
 const mergeGlobals = (values: TracedMap, globals: TracedMap | null): TracedMap =>
   globals && globals.entries.size > 0
-    ? setInMap(
+    ? setInTracedMap(
         values,
         ['global'],
-        mergeTraced(getTracedMap(values, ['global']) ?? createTracedMap(globals.at), globals),
+        mergeTraced(getTracedMap(values, ['global']) ?? createTracedMap(globals.location), globals),
       )
     : values
 
 /** Returns the folder of a dependency, or null if it is not in this repository. */
 function findDependencyFolder(repository: Repository, folder: string, dependency: TracedMap): string | null {
-  const name = getPlainString(dependency, ['name'])
-  const address = getPlainString(dependency, ['repository'])
+  const name = getStringOrEmpty(dependency, ['name'])
+  const address = getStringOrEmpty(dependency, ['repository'])
   const path = address.startsWith('file://')
-    ? joinPath(folder, address.slice('file://'.length))
-    : joinPath(folder, 'charts', name)
+    ? toNormalizedPath(folder, address.slice('file://'.length))
+    : toNormalizedPath(folder, 'charts', name)
   return isChartFolder(repository, path) ? path : null
 }
 
@@ -200,17 +211,17 @@ export const listLocalSubcharts = (repository: Repository, folder: string): read
  * Returns the version of the chart in `folder` if it is a copy of the published vCluster chart, and otherwise
  * null.
  */
-export function findChartCopyVersion(repository: Repository, folder: string): TracedText | null {
-  const [metadata] = repository.documents(joinPath(folder, 'Chart.yaml'))
-  if (!isVclusterChart(getPlainString(metadata, ['name']))) return null
-  const [values] = repository.documents(joinPath(folder, 'values.yaml'))
-  const hasValue = (key: string): boolean => getTraced(values, [key]) !== undefined
+export function findChartCopyVersion(repository: Repository, folder: string): TracedString | null {
+  const [metadata] = repository.readDocuments(toNormalizedPath(folder, 'Chart.yaml'))
+  if (!isVclusterChart(getStringOrEmpty(metadata, ['name']))) return null
+  const [values] = repository.readDocuments(toNormalizedPath(folder, 'values.yaml'))
+  const hasValue = (key: string): boolean => getTracedValue(values, [key]) !== undefined
   // The chart has `controlPlane` since 0.20, and had `syncer` and `rbac` before. A wrapper would have
   // dependencies.
   const isCopy =
     (hasValue('controlPlane') || (hasValue('syncer') && hasValue('rbac'))) &&
     listDeclaredDependencies(repository, folder).length === 0
-  return isCopy ? getTracedText(metadata, ['version']) : null
+  return isCopy ? getTracedString(metadata, ['version']) : null
 }
 
 /** Returns the chart as Helm reads it, with the subcharts that are in the repository. */
@@ -235,9 +246,9 @@ function collectChartFiles(
     name: path.slice(prefixLength),
     data: encodeUtf8(repository.files.get(path) ?? ''),
   }))
-  repository.spend(ownFiles.length)
+  repository.chargeWorkBudget(ownFiles.length)
   const subchartFiles = [...new Set(listLocalSubcharts(repository, folder))]
-    .filter((subfolder) => !subfolder.startsWith(`${joinPath(folder, 'charts')}/`))
+    .filter((subfolder) => !subfolder.startsWith(`${toNormalizedPath(folder, 'charts')}/`))
     .flatMap((subfolder, index) =>
       collectChartFiles(repository, subfolder, depth + 1).map(({ name, data }) => ({
         name: `charts/${index}/${name}`,
@@ -261,7 +272,7 @@ export function canInstallClusters(repository: Repository, folder: string): bool
   if (!cache.has(folder)) {
     // A provisional answer, which stops the recursion if charts contain each other.
     cache.set(folder, false)
-    const templates = listFilesRecursively(repository, joinPath(folder, 'templates'))
+    const templates = listFilesRecursively(repository, toNormalizedPath(folder, 'templates'))
     cache.set(
       folder,
       findChartCopyVersion(repository, folder) === null &&
@@ -284,21 +295,23 @@ function findLockedVersion(
   folder: string,
   dependency: TracedMap,
   index: number,
-): TracedText | null {
-  const name = getTracedText(dependency, ['name'])?.value
+): TracedString | null {
+  const name = getTracedString(dependency, ['name'])?.value
   const entries = ['Chart.lock', 'requirements.lock']
-    .flatMap((file) => getTracedItems(repository.documents(joinPath(folder, file))[0], ['dependencies']))
-    .filter((entry) => getTracedText(entry, ['name'])?.value === name)
-  const lockVersion = getTracedText(entries[index], ['version'])
-  const requiredVersion = getTracedText(dependency, ['version'])
+    .flatMap((file) =>
+      getTracedItems(repository.readDocuments(toNormalizedPath(folder, file))[0], ['dependencies']),
+    )
+    .filter((entry) => getTracedString(entry, ['name'])?.value === name)
+  const lockVersion = getTracedString(entries[index], ['version'])
+  const requiredVersion = getTracedString(dependency, ['version'])
   // An exact version is decided in Chart.yaml. The lock file only repeats it.
   if (lockVersion?.value === requiredVersion?.value) return requiredVersion
   if (!lockVersion || !requiredVersion || isAllowed(lockVersion.value, requiredVersion.value))
     return lockVersion
-  repository.report({
-    ...requiredVersion.at,
+  repository.reportGap({
+    ...requiredVersion.location,
     isAboutVcluster: true,
-    reason: t`This chart needs vCluster ${requiredVersion.value}, but ${lockVersion.at.file} has ${lockVersion.value}. Helm cannot build it until you run "helm dependency update".`,
+    reason: t`This chart needs vCluster ${requiredVersion.value}, but ${lockVersion.location.file} has ${lockVersion.value}. Helm cannot build it until you run "helm dependency update".`,
   })
   return null
 }

@@ -1,6 +1,6 @@
 import type { TracedCluster } from '../traced-cluster.ts'
 import { openRepository, type Repository } from '../repository.ts'
-import { walkTracedLeaves, formatFileLine, toPlainJson, type Traced } from '../traced.ts'
+import { walkTracedLeaves, formatFileLine, toPlainJson, type TracedValue } from '../traced.ts'
 
 /** A repository from one text, in which `=== PATH` starts each file. */
 export const repositoryOf = (text: string): Repository =>
@@ -33,12 +33,14 @@ export const clusterSummary = ({ name, namespace, version, versionRange, values 
   title: `${namespace?.value ?? '-'}/${name.value} ${version?.value ?? versionRange?.value ?? '-'}`,
   values: toPlainJson(values),
   lines: {
-    name: formatFileLine(name.at),
-    ...(version && { version: formatFileLine(version.at) }),
+    name: formatFileLine(name.location),
+    ...(version && { version: formatFileLine(version.location) }),
     ...linesByPath(values),
   },
 })
 
 /** The line that determines each value, by its path. */
-export const linesByPath = (root: Traced, path = ''): Record<string, string> =>
-  Object.fromEntries([...walkTracedLeaves(root, path)].map(([name, { at }]) => [name, formatFileLine(at)]))
+export const linesByPath = (root: TracedValue, path = ''): Record<string, string> =>
+  Object.fromEntries(
+    [...walkTracedLeaves(root, path)].map(([name, { location }]) => [name, formatFileLine(location)]),
+  )

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
-import { listFilesRecursively, joinPath, type Repository } from '../repository.ts'
-import { isTracedMap, walkTracedLeaves, getTracedText, createTracedMap, type TracedMap } from '../traced.ts'
+import { listFilesRecursively, toNormalizedPath, type Repository } from '../repository.ts'
+import { isTracedMap, walkTracedLeaves, getTracedString, createTracedMap, type TracedMap } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { renderRepositoryChart } from './render-chart.ts'
 import { canInstallClusters, openRepositoryChart } from './repository-chart.ts'
@@ -20,8 +20,8 @@ const mentionsVcluster = (text: string): boolean => /\bvcluster\b/.test(text)
  * virtual clusters.
  */
 export function renderRootChart(repository: Repository, folder: string): readonly TracedMap[] {
-  const location = { file: joinPath(folder, 'Chart.yaml'), line: 1 }
-  const name = getTracedText(repository.documents(location.file)[0], ['name'])
+  const location = { file: toNormalizedPath(folder, 'Chart.yaml'), line: 1 }
+  const name = getTracedString(repository.readDocuments(location.file)[0], ['name'])
   if (!name) return []
   const files = listFilesRecursively(repository, folder)
   try {
@@ -37,18 +37,18 @@ export function renderRootChart(repository: Repository, folder: string): readonl
     // If the files mention vCluster but the output does not, other values may turn it on.
     const mayDependOnValues = hasOtherValues || !rendersVcluster
     if (mayDependOnValues && files.some((path) => mentionsVcluster(repository.files.get(path) ?? '')))
-      repository.report({
+      repository.reportGap({
         ...location,
-        files,
+        usedFiles: files,
         isAboutVcluster: true,
-        mayBeCorrect: true,
+        isOurLimitation: true,
         reason: t`We did not find what installs this chart, so only its values.yaml is used. Other values may install other virtual clusters.`,
       })
     return documents.filter(isTracedMap)
   } catch (error) {
     if (!(error instanceof NotEvaluatedError)) throw error
     // Whoever installs the chart may give it the values that it lacks.
-    repository.report({ ...location, files, reason: error.message, mayBeCorrect: true })
+    repository.reportGap({ ...location, usedFiles: files, reason: error.message, isOurLimitation: true })
     return []
   }
 }

@@ -2,9 +2,9 @@ import { t } from '../../../i18n/index.ts'
 import {
   getTracedItems,
   getTracedMap,
-  getPlainString,
-  getTracedText,
-  getPlainStrings,
+  getStringOrEmpty,
+  getTracedString,
+  getStringList,
   type TracedMap,
 } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
@@ -15,13 +15,13 @@ import { NotEvaluatedError } from './not-evaluated.ts'
  */
 export function compileLabelSelector(selector: TracedMap): (labels: TracedMap) => boolean {
   const requiredLabels = [...(getTracedMap(selector, ['matchLabels'])?.entries ?? [])].map(
-    ([key, value]) => [key, getTracedText(value, [])?.value] as const,
+    ([key, value]) => [key, getTracedString(value, [])?.value] as const,
   )
   const expressions = getTracedItems(selector, ['matchExpressions']).map((expression) => ({
-    key: getPlainString(expression, ['key']),
-    operator: getPlainString(expression, ['operator']),
-    values: getPlainStrings(expression, ['values']),
-    at: expression.at,
+    key: getStringOrEmpty(expression, ['key']),
+    operator: getStringOrEmpty(expression, ['operator']),
+    values: getStringList(expression, ['values']),
+    at: expression.location,
   }))
   const invalidExpression = expressions.find(({ operator }) => !Object.hasOwn(operators, operator))
   if (invalidExpression)
@@ -30,10 +30,10 @@ export function compileLabelSelector(selector: TracedMap): (labels: TracedMap) =
       invalidExpression.at,
     )
   return (labels) =>
-    requiredLabels.every(([key, value]) => getTracedText(labels, [key])?.value === value) &&
+    requiredLabels.every(([key, value]) => getTracedString(labels, [key])?.value === value) &&
     expressions.every(({ key, operator, values }) => {
       const label = labels.entries.get(key)
-      return operators[operator]?.(label && getPlainString(label, []), values)
+      return operators[operator]?.(label && getStringOrEmpty(label, []), values)
     })
 }
 

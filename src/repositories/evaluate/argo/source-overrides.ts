@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { mergePatch } from '../merge-patch.ts'
-import { joinPath, namePath, namespacePath, type Repository } from '../repository.ts'
-import { setInMap, getPlainString, type TracedMap } from '../traced.ts'
+import { toNormalizedPath, metadataNamePath, metadataNamespacePath, type Repository } from '../repository.ts'
+import { setInTracedMap, getStringOrEmpty, type TracedMap } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 
 /**
@@ -13,10 +13,12 @@ export function listSourceOverrideFiles(
   folder: string,
   { files }: Repository,
 ): readonly string[] {
-  const [name, namespace] = [namePath, namespacePath].map((path) => getPlainString(application, path))
+  const [name, namespace] = [metadataNamePath, metadataNamespacePath].map((path) =>
+    getStringOrEmpty(application, path),
+  )
   const listExistingFiles = (suffixes: readonly string[]): readonly string[] =>
     suffixes
-      .map((suffix) => joinPath(folder, `.argocd-source${suffix}.yaml`))
+      .map((suffix) => toNormalizedPath(folder, `.argocd-source${suffix}.yaml`))
       .filter((path) => files.has(path))
   const commonFiles = listExistingFiles([''])
   // Outside the namespace of Argo CD, the name of an Application starts with its own namespace. Only one of
@@ -39,12 +41,15 @@ export function applySourceOverrides(
 ): TracedMap {
   let mergedSource = source
   for (const file of files) {
-    const [patch] = repository.documents(file)
-    if (!repository.isReadable(file) || (patch && patch.kind !== 'map'))
+    const [patch] = repository.readDocuments(file)
+    if (!repository.isValidYaml(file) || (patch && patch.kind !== 'map'))
       throw new NotEvaluatedError(t`${file} is not a map of settings.`, { file, line: 1 })
     if (!patch) continue
     // Setting a field to undefined removes it.
-    const allowedPatch = locationFields.reduce((rest, field) => setInMap(rest, [field], undefined), patch)
+    const allowedPatch = locationFields.reduce(
+      (rest, field) => setInTracedMap(rest, [field], undefined),
+      patch,
+    )
     mergedSource = mergePatch(mergedSource, allowedPatch)
   }
   return mergedSource

@@ -1,4 +1,4 @@
-import { compareText } from '../../../core/text/go/print.ts'
+import { compareUtf8Bytes } from '../../../core/text/go/print.ts'
 import { Evaluator, type Environment } from '../../../core/text/go/template/evaluate.ts'
 import {
   formatGoValue,
@@ -11,8 +11,8 @@ import {
   createGoMap,
   type ParameterType,
 } from '../../../core/text/go/template/value.ts'
-import { readTracedText } from '../read-traced.ts'
-import type { FileLine, Traced, TracedMap } from '../traced.ts'
+import { parseTracedYaml } from '../read-traced.ts'
+import type { FileLine, TracedValue, TracedMap } from '../traced.ts'
 import {
   findFirstMarker,
   hasMarker,
@@ -22,7 +22,7 @@ import {
   markTemplateText,
   stripMarkers,
 } from './markers.ts'
-import type { WrittenText } from '../../../core/text/go/template/syntax-tree.ts'
+import type { TextStatement } from '../../../core/text/go/template/syntax-tree.ts'
 
 // Runs a Go template so that its output can be traced back to the user's files. Each value, and each line of
 // the template, gets a "marker": an invisible character that stands for a file and line. The work here is to
@@ -66,7 +66,7 @@ export class TracingEvaluator extends Evaluator {
     this.markerAt = markerAt
   }
 
-  protected override writtenText({ text, at }: WrittenText): string {
+  protected override writtenText({ text, offset: at }: TextStatement): string {
     const { markerAt } = this
     return markerAt ? markTemplateText(text, (offset) => markerAt(at + offset)) : text
   }
@@ -95,13 +95,13 @@ export class TracingEvaluator extends Evaluator {
     const call = (values: readonly unknown[]): GoValue => goFunction.call(values, this.environment)
     const [firstArgument] = args as readonly GoValue[]
     const getParameterType = (index: number): ParameterType =>
-      goFunction.parameters[index] ?? goFunction.rest ?? 'any'
+      goFunction.parameters[index] ?? goFunction.restParameterType ?? 'any'
     if (passThroughFunctions.has(name))
       return call(args.map((arg, index) => (getParameterType(index) === 'any' ? arg : unwrap(arg))))
     if (lookupFunctions.has(name)) return call(args.map(unwrap))
     if (name === 'keys') return (args as GoMap[]).flatMap((map) => listMarkedKeys(map, this.values))
     if (name === 'sortAlpha' && isGoList(firstArgument))
-      return firstArgument.toSorted((a, b) => compareText(formatGoValue(a), formatGoValue(b)))
+      return firstArgument.toSorted((a, b) => compareUtf8Bytes(formatGoValue(a), formatGoValue(b)))
     if (/^to(?:Yaml|\w*Json)$/.test(name) && (isGoList(firstArgument) || isGoMap(firstArgument)))
       return markSerializedValue(
         formatGoValue(call([stripAllMarkers(firstArgument)])),
@@ -148,9 +148,9 @@ export class MarkedValues {
     this.markers = markers
   }
 
-  mark(node: Traced): GoValue {
+  mark(node: TracedValue): GoValue {
     if (node.kind === 'scalar') {
-      const marker = node.value === null ? '' : this.markers.getMarker(node.at, 'value')
+      const marker = node.value === null ? '' : this.markers.getMarker(node.location, 'value')
       return marker ? new MarkedValue(node.value, marker) : node.value
     }
     if (node.kind === 'list') return node.items.map((item) => this.mark(item))
@@ -163,13 +163,18 @@ export class MarkedValues {
   markKey(map: GoMap, key: GoValue): GoValue {
     if (typeof key !== 'string') return key
     const entry = this.tracedMaps.get(map)?.entries.get(key)
-    const marker = entry ? this.markers.getMarker(entry.at, 'value') : findFirstMarker(map[key], this.markers)
+    const marker = entry
+      ? this.markers.getMarker(entry.location, 'value')
+      : findFirstMarker(map[key], this.markers)
     return marker ? new MarkedValue(key, marker) : key
   }
 
   /** Parses a YAML text that has markers. Returns null if it is not a map. */
   parse(text: string): GoValue {
-    const result = readTracedText(stripMarkers(text), this.markers.createLocator(text, { file: '', line: 1 }))
+    const result = parseTracedYaml(
+      stripMarkers(text),
+      this.markers.createLocator(text, { file: '', line: 1 }),
+    )
     const [document] = result.ok ? result.documents : []
     return document?.kind === 'map' ? this.mark(document) : null
   }
@@ -177,7 +182,7 @@ export class MarkedValues {
 
 const listMarkedKeys = (map: GoMap, values: MarkedValues): readonly GoValue[] =>
   Object.keys(map)
-    .toSorted(compareText)
+    .toSorted(compareUtf8Bytes)
     .map((key) => values.markKey(map, key))
 
 const unwrap = (value: unknown): unknown => (value instanceof MarkedValue ? value.data : value)
@@ -207,22 +212,22 @@ function markSerializedValue(text: string, value: GoValue, findMarker: (scalar: 
   // The text is parsed to find where each scalar ends. Each gets its own `place` object, which serves as its
   // key.
   const endColumns = new Map<FileLine, number>()
-  const result = readTracedText(text, (line, _, end = Infinity) => {
+  const result = parseTracedYaml(text, (line, _, end = Infinity) => {
     const place = { file: '', line }
     endColumns.set(place, end)
     return place
   })
   const lines = text.split('\n')
-  const markNode = (node: Traced, item: GoValue): void => {
+  const markNode = (node: TracedValue, item: GoValue): void => {
     // Children are marked from the end, so that the columns of the earlier ones stay valid.
     if (node.kind === 'list' && isGoList(item))
       for (const [index, child] of [...node.items.entries()].toReversed()) markNode(child, item[index])
     else if (node.kind === 'map' && isGoMap(item))
       for (const [key, child] of [...node.entries].toReversed()) markNode(child, item[key])
     else {
-      const line = lines[node.at.line - 1] ?? ''
-      const end = Math.min(endColumns.get(node.at) ?? Infinity, line.length)
-      lines[node.at.line - 1] = line.slice(0, end) + findMarker(item) + line.slice(end)
+      const line = lines[node.location.line - 1] ?? ''
+      const end = Math.min(endColumns.get(node.location) ?? Infinity, line.length)
+      lines[node.location.line - 1] = line.slice(0, end) + findMarker(item) + line.slice(end)
     }
   }
   const [document] = result.ok ? result.documents : []

@@ -1,6 +1,6 @@
-import { type TracedCluster, classifyVersion } from '../traced-cluster.ts'
-import { joinPath, type Repository, TooMuchWorkError } from '../repository.ts'
-import { getTracedText, type TracedMap, createTracedMap } from '../traced.ts'
+import { type TracedCluster, toVersionOrRangeFields } from '../traced-cluster.ts'
+import { toNormalizedPath, type Repository, TooMuchWorkError } from '../repository.ts'
+import { getTracedString, type TracedMap, createTracedMap } from '../traced.ts'
 import { NotEvaluatedError } from './not-evaluated.ts'
 import { findVclusterDependencies, listLocalSubcharts, openRepositoryChart } from './repository-chart.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
@@ -34,8 +34,8 @@ export function listWrapperChartClusters(
   folder: string,
   overrides?: TracedMap,
 ): readonly TracedCluster[] {
-  const file = joinPath(folder, 'Chart.yaml')
-  const name = getTracedText(repository.documents(file)[0], ['name'])
+  const file = toNormalizedPath(folder, 'Chart.yaml')
+  const name = getTracedString(repository.readDocuments(file)[0], ['name'])
   if (!name) return []
   try {
     const chart = openRepositoryChart(repository, folder, overrides ?? createTracedMap({ file, line: 1 }))
@@ -43,15 +43,15 @@ export function listWrapperChartClusters(
       tool: 'helm',
       name,
       namespace: null,
-      ...classifyVersion(version),
+      ...toVersionOrRangeFields(version),
       values,
       wrapperChart,
-      missing: [],
+      unreadableValues: [],
       file,
     }))
   } catch (error) {
     if (!(error instanceof NotEvaluatedError || error instanceof TooMuchWorkError)) throw error
-    repository.report({ file, reason: error.message })
+    repository.reportGap({ file, reason: error.message })
     return []
   }
 }

@@ -1,11 +1,11 @@
-import { isKind, joinPath } from '../repository.ts'
+import { isKind, toNormalizedPath } from '../repository.ts'
 import {
-  getTraced,
+  getTracedValue,
   getTracedItems,
-  getPlainString,
-  getTracedText,
+  getStringOrEmpty,
+  getTracedString,
   type TracedMap,
-  createTracedObject,
+  createTracedMapFromFields,
   traceJson,
 } from '../traced.ts'
 
@@ -18,13 +18,13 @@ import {
  */
 export function listGeneratedArtifacts(generator: TracedMap): readonly TracedMap[] {
   if (!isKind(generator, 'source.extensions.fluxcd.io', 'ArtifactGenerator')) return []
-  const { at } = generator
+  const { location } = generator
   return getTracedItems(generator, ['spec', 'artifacts']).map((artifact) =>
-    createTracedObject(at, {
-      kind: traceJson('ExternalArtifact', at),
-      metadata: traceJson({ name: getPlainString(artifact, ['name']) }, at),
-      copy: getTraced(artifact, ['copy']),
-      sources: getTraced(generator, ['spec', 'sources']),
+    createTracedMapFromFields(location, {
+      kind: traceJson('ExternalArtifact', location),
+      metadata: traceJson({ name: getStringOrEmpty(artifact, ['name']) }, location),
+      copy: getTracedValue(artifact, ['copy']),
+      sources: getTracedValue(generator, ['spec', 'sources']),
     }),
   )
 }
@@ -40,7 +40,7 @@ export function findOriginalFolder(
   const copies = getTracedItems(artifact, ['copy'])
     .map((copy) => ({
       copy,
-      to: joinPath(getTracedText(copy, ['to'])?.value.replace(/^@artifact/, '') ?? ''),
+      to: toNormalizedPath(getTracedString(copy, ['to'])?.value.replace(/^@artifact/, '') ?? ''),
     }))
     .filter(({ to }) => containsFolder(to, folder) || containsFolder(folder, to))
   const [onlyCopy] = copies
@@ -48,15 +48,15 @@ export function findOriginalFolder(
   // A complete copy has a `from` such as `@repo/apps/**`: the alias of a source, an optional folder, and
   // `**`.
   const [, alias, from = ''] =
-    /^@([^/]+)\/((?:[^*]*\/)?)\*\*$/.exec(getPlainString(onlyCopy.copy, ['from'])) ?? []
+    /^@([^/]+)\/((?:[^*]*\/)?)\*\*$/.exec(getStringOrEmpty(onlyCopy.copy, ['from'])) ?? []
   if (alias === undefined || getTracedItems(onlyCopy.copy, ['exclude']).length > 0) return null
-  const source = getTracedText(
+  const source = getTracedString(
     getTracedItems(artifact, ['sources']).find(
-      (candidate) => getTracedText(candidate, ['alias'])?.value === alias,
+      (candidate) => getTracedString(candidate, ['alias'])?.value === alias,
     ),
     ['name'],
   )
-  return source && { source: source.value, path: joinPath(from, folder.slice(onlyCopy.to.length)) }
+  return source && { source: source.value, path: toNormalizedPath(from, folder.slice(onlyCopy.to.length)) }
 }
 
 const containsFolder = (outer: string, inner: string): boolean =>

@@ -1,6 +1,6 @@
 import { inputLimits } from '../../../core/text/values/limits.ts'
 import { compilePathPattern } from '../argo/path-pattern.ts'
-import type { TracedText } from '../traced.ts'
+import type { TracedString } from '../traced.ts'
 
 // Substitutes `${name}` variables in a text, as a Flux Kustomization does with `postBuild`.
 
@@ -8,7 +8,7 @@ import type { TracedText } from '../traced.ts'
  * The value of a variable, and the line that sets it (`at`). If the value is only a placeholder, `sealed` has
  * its encrypted text.
  */
-export type FluxVariable = Pick<TracedText, 'value' | 'at' | 'sealed'>
+export type FluxVariable = Pick<TracedString, 'value' | 'location' | 'encryptedText'>
 
 export interface FluxVariables {
   readonly get: (name: string) => FluxVariable | undefined
@@ -88,7 +88,7 @@ function evaluateExpression(expression: string, variables: FluxVariables, depth:
   // An operator is not applied to the placeholder for an encrypted value.
   if (fallback === undefined)
     return {
-      text: variable?.sealed === undefined ? applyOperator(value, operator) : value,
+      text: variable?.encryptedText === undefined ? applyOperator(value, operator) : value,
       usedVariables,
     }
   if (value !== '' || depth > maxNestingDepth) return { text: value, usedVariables }

@@ -8,7 +8,7 @@ import {
   release,
   wrapper,
 } from '../find-clusters.fixture.ts'
-import { getTraced } from '../traced.ts'
+import { getTracedValue } from '../traced.ts'
 
 const from = (kind: string, name: string, more = ''): string => `{kind: ${kind}, name: ${name}, ${more}}`
 const variables = (...sources: readonly string[]): string =>
@@ -70,7 +70,7 @@ test('an encrypted variable hides only its own value in a ConfigMap', () => {
     holder('ConfigMap', 'v', '{values.yaml: "a: ${x}\\nb: 1"}'),
   )
   expect({ values, missing }).toEqual({ values: [{ a: '${Secret s, key x}', b: 1 }], missing: [] })
-  expect(getTraced(clusters[0]?.values, ['a'])).toMatchObject({ sealed: 'ENC[a]' })
+  expect(getTracedValue(clusters[0]?.values, ['a'])).toMatchObject({ encryptedText: 'ENC[a]' })
 })
 
 test('does not replace variables in a generated Secret', () => {
@@ -96,8 +96,8 @@ test('Secrets that a controller creates are missing, even if they are optional',
     object('external-secrets.io/v1', 'ExternalSecret', 'other', 'spec: {target: {name: e}}'),
   )
   expect(found.missing).toEqual([
-    { name: 'Secret s, key values.yaml', sealed: 'AgB' },
-    { name: 'Secret e, key values.yaml', sealed: null },
+    { name: 'Secret s, key values.yaml', encryptedText: 'AgB' },
+    { name: 'Secret e, key values.yaml', encryptedText: null },
   ])
   expect(found.values).toEqual([{ a: '${Secret in eu/sync.yaml}' }])
 })

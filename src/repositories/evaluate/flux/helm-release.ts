@@ -6,25 +6,25 @@ import {
 } from '../../../core/exchange/import/flux-rules.ts'
 import { isVclusterChart } from '../../../core/exchange/import/releases.ts'
 import { installRepositoryChart } from '../argo/install-chart.ts'
-import { NotEvaluatedError, OutOfReachError } from '../argo/not-evaluated.ts'
+import { NotEvaluatedError, EvaluatorLimitationError } from '../argo/not-evaluated.ts'
 import { isChartFolder, mergeOverValuesFiles } from '../argo/repository-chart.ts'
 import {
   type TracedCluster,
   type InstalledContent,
   nothingInstalled,
-  classifyVersion,
+  toVersionOrRangeFields,
 } from '../traced-cluster.ts'
 import { reportOtherChart } from '../other-charts.ts'
-import { isKind, joinPath } from '../repository.ts'
+import { isKind, toNormalizedPath } from '../repository.ts'
 import {
   isTracedTrue,
-  getTraced,
+  getTracedValue,
   getTracedItems,
   getTracedMap,
-  getTracedText,
+  getTracedString,
   type TracedMap,
-  type TracedText,
-  getTracedTexts,
+  type TracedString,
+  getTracedStringList,
 } from '../traced.ts'
 import { toObjectFields } from '../traced-fields.ts'
 import type { FluxSite } from './kustomization.ts'
@@ -47,64 +47,64 @@ const postRenderersPath = ['spec', 'postRenderers']
  */
 export function installHelmRelease(
   release: TracedMap,
-  { store, repository, paths }: FluxSite,
+  { store, repository, installedPaths }: FluxSite,
 ): InstalledContent {
   const chart = findChart(release, store)
   if (!chart) return nothingInstalled
   const { name, spec } = chart
-  const folder = joinPath(name.value)
-  const sourceKind = getTracedText(spec, ['sourceRef', 'kind'])?.value
+  const folder = toNormalizedPath(name.value)
+  const sourceKind = getTracedString(spec, ['sourceRef', 'kind'])?.value
   const isLocal = sourceKind !== 'HelmRepository' && isChartFolder(repository, folder)
   // Problems with the values are held back, because they do not matter for a chart of other software.
-  const [merged, problems] = repository.collect(() => mergeHelmReleaseValues(release, store, repository))
+  const [merged, problems] = repository.captureGaps(() => mergeHelmReleaseValues(release, store, repository))
   if (!isLocal && !isVclusterChart(name.value)) {
     if (sourceKind === 'GitRepository' || sourceKind === 'Bucket')
-      throw new OutOfReachError(t`${name.value} is not in this repository.`)
+      throw new EvaluatorLimitationError(t`${name.value} is not in this repository.`)
     reportOtherChart(repository, name, merged.values)
     return nothingInstalled
   }
-  for (const problem of problems) repository.report(problem)
+  for (const problem of problems) repository.reportGap(problem)
   const releaseFields = readFluxRelease(toObjectFields(release))
   const cluster: TracedCluster = {
     tool: 'flux',
     ...releaseFields,
-    name: releaseFields.name ?? { kind: 'scalar', value: '', at: release.at },
-    ...classifyVersion(chart.version),
+    name: releaseFields.name ?? { kind: 'scalar', value: '', location: release.location },
+    ...toVersionOrRangeFields(chart.version),
     ...merged,
-    file: release.at.file,
+    file: release.location.file,
     ...(getTracedItems(release, postRenderersPath).length > 0 && {
-      postRenderers: getTraced(release, postRenderersPath),
+      postRenderers: getTracedValue(release, postRenderersPath),
     }),
   }
-  const files = getTracedTexts(spec, ['valuesFiles'])
+  const files = getTracedStringList(spec, ['valuesFiles'])
   if (!isLocal) {
     // The chart is vCluster's published one. Of the files in it, we only know values.yaml.
-    for (const { value, at } of files.filter((file) => !/(?:^|\/)values\.yaml$/.test(file.value)))
-      repository.report({
-        ...at,
+    for (const { value, location } of files.filter((file) => !/(?:^|\/)values\.yaml$/.test(file.value)))
+      repository.reportGap({
+        ...location,
         reason: t`${value} is not in this repository, so its settings are unknown.`,
-        mayBeCorrect: true,
+        isOurLimitation: true,
       })
-    const isOci = getTracedText(release, ['spec', 'chartRef', 'kind'])?.value === 'OCIRepository'
+    const isOci = getTracedString(release, ['spec', 'chartRef', 'kind'])?.value === 'OCIRepository'
     const installer = {
-      ...cluster.installer,
+      ...cluster.installerObject,
       ...(isOci && tracksDigests(repository) && { tracksDigest: true }),
     }
-    return { clusters: [{ ...cluster, installer }], objects: [] }
+    return { clusters: [{ ...cluster, installerObject: installer }], objects: [] }
   }
 
   // The chart is a folder of this repository.
-  paths.add(folder)
+  installedPaths.add(folder)
   if (files.length === 0) return installRepositoryChart(repository, folder, cluster)
   // These files replace the values.yaml of the chart, which contains only defaults if the chart is a copy of
   // vCluster's.
-  const valuesPaths = files.map(({ value }) => joinPath(value))
+  const valuesPaths = files.map(({ value }) => toNormalizedPath(value))
   const missingPath = valuesPaths.find((path) => !repository.files.has(path))
   if (missingPath !== undefined && !isTracedTrue(spec, ['ignoreMissingValuesFiles']))
     throw new NotEvaluatedError(
-      repository.whyUnread(missingPath) ?? t`The values file ${missingPath} does not exist.`,
+      repository.explainSkippedFile(missingPath) ?? t`The values file ${missingPath} does not exist.`,
     )
-  const overridePaths = valuesPaths.filter((path) => path !== joinPath(folder, 'values.yaml'))
+  const overridePaths = valuesPaths.filter((path) => path !== toNormalizedPath(folder, 'values.yaml'))
   return installRepositoryChart(
     repository,
     folder,
@@ -118,8 +118,8 @@ export function installHelmRelease(
 }
 
 interface Chart {
-  readonly name: TracedText
-  readonly version: TracedText | null
+  readonly name: TracedString
+  readonly version: TracedString | null
   /** The settings of a HelmChart or OCIRepository. */
   readonly spec: TracedMap
 }
@@ -130,7 +130,7 @@ function findChart(release: TracedMap, store: ObjectStore): Chart | null {
   const reference = readFluxObjectReference(toObjectFields(release), 'spec', 'chartRef')
   const source = store.find({ ...reference, namespace: reference.namespace ?? '' }, release)
   if (!source)
-    throw new OutOfReachError(t`${`${reference.kind} ${reference.name}`} is not in this repository.`)
+    throw new EvaluatorLimitationError(t`${`${reference.kind} ${reference.name}`} is not in this repository.`)
   return readChartSpec(getTracedMap(source, ['spec']))
 }
 
@@ -140,6 +140,6 @@ function readChartSpec(spec: TracedMap | null): Chart | null {
   if (!name) return null
   // Without a version, Flux installs the newest one of a Helm repository.
   const anyVersion =
-    getTracedText(spec, ['sourceRef', 'kind'])?.value === 'HelmRepository' ? { ...name, value: '*' } : null
+    getTracedString(spec, ['sourceRef', 'kind'])?.value === 'HelmRepository' ? { ...name, value: '*' } : null
   return { name, version: version ?? anyVersion, spec }
 }

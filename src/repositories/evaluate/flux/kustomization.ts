@@ -1,22 +1,22 @@
 import { t } from '../../../i18n/index.ts'
-import { TemplateError } from '../../../core/text/go/template-error.ts'
+import { HelmError } from '../../../core/text/go/template-error.ts'
 import { buildFolder, listFilesToBuild } from '../build-folder.ts'
 import { BuildError } from '../kustomize/resource.ts'
 import {
-  type InstallSite,
-  joinPath,
-  namespacePath,
+  type EvaluationContext,
+  toNormalizedPath,
+  metadataNamespacePath,
   formatObjectTitle,
   type Repository,
 } from '../repository.ts'
 import {
   isTracedTrue,
-  getTraced,
+  getTracedValue,
   getTracedItems,
   formatFileLine,
-  getPlainString,
-  getTracedText,
-  type Traced,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedValue,
   type TracedMap,
   createTracedMap,
 } from '../traced.ts'
@@ -35,7 +35,7 @@ import { listVariableSources, collectFluxVariables } from './variables.ts'
 // Objects are "traced": the `at` of each is its file and line.
 
 /** The context in which Flux evaluates an object. */
-export interface FluxSite extends InstallSite {
+export interface FluxSite extends EvaluationContext {
   /** The objects of its host cluster. */
   readonly store: ObjectStore
 }
@@ -57,9 +57,10 @@ export function scoreUnmetNeeds(kustomization: TracedMap, store: ObjectStore): n
     (item) =>
       !store.find({
         kind: 'Kustomization',
-        name: getPlainString(item, ['name']),
+        name: getStringOrEmpty(item, ['name']),
         namespace:
-          (getTracedText(item, ['namespace']) ?? getTracedText(kustomization, namespacePath))?.value ?? '',
+          (getTracedString(item, ['namespace']) ?? getTracedString(kustomization, metadataNamespacePath))
+            ?.value ?? '',
       }),
   )
   return missingSourceCount + (isBlocked ? unmetDependencyScore : 0)
@@ -68,13 +69,13 @@ export function scoreUnmetNeeds(kustomization: TracedMap, store: ObjectStore): n
 /** Returns the objects that a Flux Kustomization applies, except itself. */
 export function applyKustomization(kustomization: TracedMap, site: FluxSite): readonly TracedMap[] {
   const { repository, store } = site
-  const place = formatFileLine(kustomization.at)
-  const isSelf = ({ at }: TracedMap): boolean => formatFileLine(at) === place
+  const place = formatFileLine(kustomization.location)
+  const isSelf = ({ location }: TracedMap): boolean => formatFileLine(location) === place
   // Problems are held back, because they are obsolete if the folder is built a second time.
-  const [objects, problems] = repository.collect(() => buildObjects(kustomization, site))
+  const [objects, problems] = repository.captureGaps(() => buildObjects(kustomization, site))
   const patchedSelf = objects.find(isSelf)
   if (!patchedSelf) {
-    for (const problem of problems) repository.report(problem)
+    for (const problem of problems) repository.reportGap(problem)
     return objects
   }
   // An entry point may patch itself, and take variables from its own folder. Both count from its second run.
@@ -84,7 +85,7 @@ export function applyKustomization(kustomization: TracedMap, site: FluxSite): re
 
 function buildObjects(
   kustomization: TracedMap,
-  { repository, store, paths }: FluxSite,
+  { repository, store, installedPaths }: FluxSite,
 ): readonly TracedMap[] {
   const path = findAppliedFolder(kustomization, repository)
   const name = formatObjectTitle(kustomization)
@@ -93,15 +94,15 @@ function buildObjects(
     // The source `flux-system` is this repository, so its folder should exist. But if even the top folder is
     // absent, the user may have opened only a part of the repository.
     const [topFolder = ''] = getKustomizationPath(kustomization).split('/')
-    const isMissing = source === 'flux-system' && repository.entries(topFolder).length > 0
-    repository.report({
-      ...kustomization.at,
+    const isMissing = source === 'flux-system' && repository.listFolder(topFolder).length > 0
+    repository.reportGap({
+      ...kustomization.location,
       reason: t`${name} applies ${getKustomizationPath(kustomization) || '.'} of ${source}, which is not in this folder.`,
-      mayBeCorrect: !isMissing,
+      isOurLimitation: !isMissing,
     })
     return []
   }
-  for (const file of listFilesToBuild(repository, path)) paths.add(file)
+  for (const file of listFilesToBuild(repository, path)) installedPaths.add(file)
   const objects = buildFolder(
     repository,
     path,
@@ -113,8 +114,8 @@ function buildObjects(
   try {
     return objects.map((object) => substituteObject(object, variables))
   } catch (error) {
-    if (!(error instanceof BuildError || error instanceof TemplateError)) throw error
-    repository.report({ ...kustomization.at, reason: t`Flux rejects ${name}: ${error.message}.` })
+    if (!(error instanceof BuildError || error instanceof HelmError)) throw error
+    repository.reportGap({ ...kustomization.location, reason: t`Flux rejects ${name}: ${error.message}.` })
     return []
   }
 }
@@ -134,16 +135,16 @@ function listKustomizeAdditions(
     patches: 'patches',
     components: 'components',
   }
-  const componentExists = (item: Traced): boolean =>
-    repository.entries(joinPath(folder, getPlainString(item, []))).length > 0
+  const componentExists = (item: TracedValue): boolean =>
+    repository.listFolder(toNormalizedPath(folder, getStringOrEmpty(item, []))).length > 0
   const ignoresMissingComponents = isTracedTrue(kustomization, ['spec', 'ignoreMissingComponents'])
-  const additions: [string, Traced][] = []
+  const additions: [string, TracedValue][] = []
   for (const [fluxField, kustomizeField] of Object.entries(kustomizeFieldByFluxField)) {
-    const value = getTraced(kustomization, ['spec', fluxField])
+    const value = getTracedValue(kustomization, ['spec', fluxField])
     if (!value) continue
     if (fluxField === 'components' && value.kind === 'list' && ignoresMissingComponents)
       additions.push([kustomizeField, { ...value, items: value.items.filter(componentExists) }])
     else additions.push([kustomizeField, value])
   }
-  return additions.length > 0 ? createTracedMap(kustomization.at, additions) : undefined
+  return additions.length > 0 ? createTracedMap(kustomization.location, additions) : undefined
 }

@@ -80,7 +80,7 @@ test('an OCIRepository adds its digest, unless a feature gate is enabled', async
     source('OCIRepository', 'c, namespace: charts', 'url: oci://example.org/vcluster, ref: {tag: 0.34.2}')
   const tracks = (other: string) =>
     evaluate('=== r.yaml', text, '=== patch.yaml', other).clusters.map(
-      (cluster) => cluster.installer?.tracksDigest,
+      (cluster) => cluster.installerObject?.tracksDigest,
     )
   const gate = '- --feature-gates=DisableChartDigestTracking=true'
   expect([tracks(`# ${gate}`), tracks(gate)]).toEqual([[true], [undefined]])

@@ -1,14 +1,14 @@
 import { decodeBase64 } from '../../../core/text/go/encodings.ts'
 import { isEncryptedText, createEncryptedPlaceholder } from '../encrypted.ts'
 import { stripHashSuffix } from '../kustomize/references.ts'
-import { isKind, namePath, namespacePath } from '../repository.ts'
+import { isKind, metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
-  getTraced,
+  getTracedValue,
   getTracedMap,
-  getPlainString,
-  getTracedText,
+  getStringOrEmpty,
+  getTracedString,
   type TracedMap,
-  type TracedText,
+  type TracedString,
 } from '../traced.ts'
 import { getFolderPath } from '../../../core/text/basics.ts'
 
@@ -39,7 +39,7 @@ export class ObjectStore {
     const storedObject = listLookupKeys(name)
       .map((key) => this.objects.get(key))
       .find(Boolean)
-    return storedObject ?? (from && this.fallback?.(name, from.at.file))
+    return storedObject ?? (from && this.fallback?.(name, from.location.file))
   }
 }
 
@@ -52,7 +52,7 @@ export function createNearestObjectFinder(objects: readonly TracedMap[]): Fallba
   // Each object is registered for its file and all folders above it. The least deeply nested one comes last,
   // and wins.
   for (const object of objects.toSorted((a, b) => countPathSegments(b) - countPathSegments(a)))
-    for (const path of listPathAndParents(object.at.file))
+    for (const path of listPathAndParents(object.location.file))
       for (const key of listStorageKeys(object)) objectByFolderAndKey.set(`${path}\n${key}`, object)
   return (name, file) =>
     listPathAndParents(file)
@@ -60,7 +60,7 @@ export function createNearestObjectFinder(objects: readonly TracedMap[]): Fallba
       .find(Boolean)
 }
 
-const countPathSegments = ({ at }: TracedMap): number => at.file.split('/').length
+const countPathSegments = ({ location }: TracedMap): number => location.file.split('/').length
 
 const listPathAndParents = (path: string): readonly string[] =>
   path === '' ? [''] : [path, ...listPathAndParents(getFolderPath(path))]
@@ -70,7 +70,9 @@ const listPathAndParents = (path: string): readonly string[] =>
  */
 function listStorageKeys(object: TracedMap): readonly string[] {
   const { kind, name } = resolveKindAndName(object)
-  return [getPlainString(object, namespacePath), '*'].map((namespace) => `${kind} ${namespace}/${name}`)
+  return [getStringOrEmpty(object, metadataNamespacePath), '*'].map(
+    (namespace) => `${kind} ${namespace}/${name}`,
+  )
 }
 
 /** Lists the keys to try. An object also matches if it, or the reference to it, has no namespace. */
@@ -85,10 +87,10 @@ export const isExternalSecret = (object: TracedMap): boolean =>
 
 /** Returns the kind and name of an object, or of the Secret that a controller creates from it. */
 function resolveKindAndName(object: TracedMap): Omit<ObjectName, 'namespace'> {
-  const targetName = isExternalSecret(object) ? getTracedText(object, ['spec', 'target', 'name']) : null
-  const name = (targetName ?? getTracedText(object, namePath))?.value ?? ''
+  const targetName = isExternalSecret(object) ? getTracedString(object, ['spec', 'target', 'name']) : null
+  const name = (targetName ?? getTracedString(object, metadataNamePath))?.value ?? ''
   return {
-    kind: isExternalSecret(object) || isSealedSecret(object) ? 'Secret' : getPlainString(object, ['kind']),
+    kind: isExternalSecret(object) || isSealedSecret(object) ? 'Secret' : getStringOrEmpty(object, ['kind']),
     name,
   }
 }
@@ -112,19 +114,19 @@ export const hasDataKeys = (object: TracedMap): boolean =>
  * Returns the text under a key of a ConfigMap or Secret, or null if there is none. An encrypted text becomes
  * a placeholder.
  */
-export function readTracedDataKey(object: TracedMap, key: string): TracedText | null {
+export function readTracedDataKey(object: TracedMap, key: string): TracedString | null {
   const name = formatKeyReference(resolveKindAndName(object), key)
-  const encrypted = isSealedSecret(object) ? getTracedText(object, ['spec', 'encryptedData', key]) : null
-  if (encrypted) return createEncryptedPlaceholder(name, encrypted.value, encrypted.at)
-  const stringData = getTraced(object, ['stringData', key])
-  const data = stringData ?? getTraced(object, ['data', key])
+  const encrypted = isSealedSecret(object) ? getTracedString(object, ['spec', 'encryptedData', key]) : null
+  if (encrypted) return createEncryptedPlaceholder(name, encrypted.value, encrypted.location)
+  const stringData = getTracedValue(object, ['stringData', key])
+  const data = stringData ?? getTracedValue(object, ['data', key])
   if (data?.kind !== 'scalar') return null
   const text = String(data.value ?? '')
   const isEncoded = resolveKindAndName(object).kind === 'Secret' && !stringData && !isEncryptedText(text)
   const value = isEncoded ? decodeBase64(text.replaceAll(/\s/g, '')) : text
   if (value === null) return null
-  if (isEncryptedText(value)) return createEncryptedPlaceholder(name, value, data.at)
+  if (isEncryptedText(value)) return createEncryptedPlaceholder(name, value, data.location)
   // `lines` locates each line of the text in a file. That fails for Base64 that spans several lines, but a
   // Secret that Kustomize generates keeps the lines of its source.
-  return { ...data, value, lines: isEncoded && text.includes('\n') ? undefined : data.lines }
+  return { ...data, value, locateLine: isEncoded && text.includes('\n') ? undefined : data.locateLine }
 }

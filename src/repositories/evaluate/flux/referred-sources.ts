@@ -1,7 +1,7 @@
 import { readFluxObjectReference } from '../../../core/exchange/import/flux-rules.ts'
 import type { Path } from '../../../core/text/json.ts'
 import { toObjectFields } from '../traced-fields.ts'
-import { getTracedMap, getPlainString, type TracedMap } from '../traced.ts'
+import { getTracedMap, getStringOrEmpty, type TracedMap } from '../traced.ts'
 import type { ObjectStore } from './object-store.ts'
 
 // Finds the Flux source, such as a GitRepository or HelmRepository, that a HelmRelease or Kustomization
@@ -21,7 +21,8 @@ export const findReferencePath = (object: TracedMap): Path | undefined =>
 export function findFluxSources(object: TracedMap, store: ObjectStore): readonly TracedMap[] {
   const source = findSource(object, store)
   if (!source) return []
-  const chartSource = getPlainString(source, ['kind']) === 'HelmChart' ? findSource(source, store) : undefined
+  const chartSource =
+    getStringOrEmpty(source, ['kind']) === 'HelmChart' ? findSource(source, store) : undefined
   return chartSource ? [source, chartSource] : [source]
 }
 

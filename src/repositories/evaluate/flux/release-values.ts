@@ -6,19 +6,19 @@ import {
   type ValuesReference,
 } from '../../../core/exchange/import/flux-rules.ts'
 import { hasEncryptedPlaceholder, createEncryptedPlaceholder, replaceEncryptedValues } from '../encrypted.ts'
-import type { TracedCluster, MissingValues } from '../traced-cluster.ts'
-import { namespacePath, type Repository } from '../repository.ts'
-import { readTracedValues } from '../read-traced.ts'
+import type { TracedCluster, UnreadableValuesSource } from '../traced-cluster.ts'
+import { metadataNamespacePath, type Repository } from '../repository.ts'
+import { parseEmbeddedValues } from '../read-traced.ts'
 import {
-  getTraced,
+  getTracedValue,
   getTracedMap,
   mergeTraced,
   toPlainJson,
-  setInMap,
-  getPlainString,
+  setInTracedMap,
+  getStringOrEmpty,
   createTracedMap,
   type TracedMap,
-  type TracedText,
+  type TracedString,
   traceJson,
 } from '../traced.ts'
 import { toObjectFields } from '../traced-fields.ts'
@@ -35,33 +35,33 @@ import { readTracedDataKey, isExternalSecret, formatKeyReference, type ObjectSto
 export function mergeHelmReleaseValues(
   release: TracedMap,
   store: ObjectStore,
-  { report, files }: Repository,
-): Pick<TracedCluster, 'values' | 'missing' | 'hasValuesFromSecret' | 'gitOpsValuesFiles'> {
-  const missing: MissingValues[] = []
+  { reportGap, files }: Repository,
+): Pick<TracedCluster, 'values' | 'unreadableValues' | 'hasValuesFromSecret' | 'gitOpsValuesFiles'> {
+  const missing: UnreadableValuesSource[] = []
   const gitOpsValuesFiles: string[] = []
   let hasValuesFromSecret = false
   const mergeReference = (values: TracedMap, reference: ValuesReference): TracedMap => {
     const { kind, key, target, isLiteral } = reference
     const content = readReferencedText(reference, release, store)
-    if (kind === 'Secret' && content?.sealed === undefined) hasValuesFromSecret = true
+    if (kind === 'Secret' && content?.encryptedText === undefined) hasValuesFromSecret = true
     if (!content) return values
     if (target !== null) return setTargetPath(values, target, content, isLiteral)
     // A ConfigMap that Kustomize generates has a whole file as its text.
-    if (kind === 'ConfigMap' && files.get(content.at.file) === content.value)
-      gitOpsValuesFiles.push(content.at.file)
-    const result = isEntirelyUnknown(content) ? null : readTracedValues(content)
-    if (result?.ok) return mergeTraced(values, replaceEncryptedValues(result.values, content.sealed))
-    missing.push({ name: formatKeyReference(reference, key), sealed: content.sealed || null })
-    if (result) report({ ...result.at, reason: t`The values are not valid: ${result.message}` })
+    if (kind === 'ConfigMap' && files.get(content.location.file) === content.value)
+      gitOpsValuesFiles.push(content.location.file)
+    const result = isEntirelyUnknown(content) ? null : parseEmbeddedValues(content)
+    if (result?.ok) return mergeTraced(values, replaceEncryptedValues(result.values, content.encryptedText))
+    missing.push({ name: formatKeyReference(reference, key), encryptedText: content.encryptedText || null })
+    if (result) reportGap({ ...result.location, reason: t`The values are not valid: ${result.message}` })
     return values
   }
-  const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.at)
+  const inlineValues = getTracedMap(release, ['spec', 'values']) ?? createTracedMap(release.location)
   // Some references are merged `before` the inline values, and others `after` them.
   const { before, after } = orderFluxValuesReferences(toObjectFields(release), toPlainJson(inlineValues))
-  const baseValues = before.reduce(mergeReference, createTracedMap(release.at))
+  const baseValues = before.reduce(mergeReference, createTracedMap(release.location))
   return {
     values: after.reduce(mergeReference, mergeTraced(baseValues, replaceEncryptedValues(inlineValues))),
-    missing,
+    unreadableValues: missing,
     hasValuesFromSecret,
     gitOpsValuesFiles,
   }
@@ -70,8 +70,8 @@ export function mergeHelmReleaseValues(
 /**
  * Checks whether a text is only a placeholder for encrypted or absent content, as opposed to containing some.
  */
-const isEntirelyUnknown = ({ sealed, value }: TracedText): boolean =>
-  sealed !== undefined && /^\$\{[^}]*\}$/.test(value)
+const isEntirelyUnknown = ({ encryptedText, value }: TracedString): boolean =>
+  encryptedText !== undefined && /^\$\{[^}]*\}$/.test(value)
 
 /**
  * Returns the text that an entry of `valuesFrom` refers to. If we do not have it, returns a placeholder, or
@@ -81,33 +81,37 @@ function readReferencedText(
   reference: ValuesReference,
   release: TracedMap,
   store: ObjectStore,
-): TracedText | null {
+): TracedString | null {
   const { index, key, isOptional } = reference
-  const { at } = getTraced(release, ['spec', 'valuesFrom', String(index)]) ?? release
-  const object = store.find({ ...reference, namespace: getPlainString(release, namespacePath) }, release)
+  const { location } = getTracedValue(release, ['spec', 'valuesFrom', String(index)]) ?? release
+  const object = store.find(
+    { ...reference, namespace: getStringOrEmpty(release, metadataNamespacePath) },
+    release,
+  )
   const content = object && readTracedDataKey(object, key)
   // An encrypted value can only be changed where it is used.
-  if (content) return isEntirelyUnknown(content) ? { ...content, at } : content
+  if (content) return isEntirelyUnknown(content) ? { ...content, location } : content
   return isOptional && !(object && isExternalSecret(object))
     ? null
-    : createEncryptedPlaceholder(formatKeyReference(reference, key), '', at)
+    : createEncryptedPlaceholder(formatKeyReference(reference, key), '', location)
 }
 
 /** Sets the value at a `targetPath`, which Flux reads like Helm's `--set`. */
 function setTargetPath(
   values: TracedMap,
   target: string,
-  content: TracedText,
+  content: TracedString,
   isLiteral: boolean,
 ): TracedMap {
-  const isSingleValue = isLiteral || content.sealed !== undefined || hasEncryptedPlaceholder(content.value)
+  const isSingleValue =
+    isLiteral || content.encryptedText !== undefined || hasEncryptedPlaceholder(content.value)
   const { text, kind } = buildTargetPathOption(target, content.value, isSingleValue)
   return parseSetOption(text, kind).assignments.reduce(
-    (result, { steps, value }) =>
-      setInMap(
+    (result, { pathSegments, value }) =>
+      setInTracedMap(
         result,
-        steps,
-        isSingleValue ? { ...content, lines: undefined } : traceJson(value, content.at),
+        pathSegments,
+        isSingleValue ? { ...content, locateLine: undefined } : traceJson(value, content.location),
       ),
     values,
   )

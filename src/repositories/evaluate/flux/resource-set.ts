@@ -3,17 +3,17 @@ import { writeScalar } from '../../../core/text/go/write-scalar.ts'
 import { parseYaml } from '../../../core/text/values/yaml.ts'
 import { NotEvaluatedError } from '../argo/not-evaluated.ts'
 import { openTemplates, type ParameterTemplates } from '../argo/parameter-templates.ts'
-import { isKind, namespacePath, formatObjectTitle, type Repository } from '../repository.ts'
-import { readTracedScalar } from '../read-traced.ts'
+import { isKind, metadataNamespacePath, formatObjectTitle, type Repository } from '../repository.ts'
+import { parseEmbeddedYaml } from '../read-traced.ts'
 import {
-  getTraced,
+  getTracedValue,
   isTracedMap,
   getTracedItems,
-  mapScalars,
+  mapScalarsAndKeys,
   getTracedMaps,
   measureTracedSize,
-  getTracedText,
-  type Traced,
+  getTracedString,
+  type TracedValue,
   type TracedMap,
   createTracedMap,
   type TracedScalar,
@@ -32,13 +32,13 @@ export const isResourceSet = (object: TracedMap): boolean =>
 /** Returns the objects that a ResourceSet creates. Source: fluxoperator.dev/docs/crd. */
 export function expandResourceSet(resourceSet: TracedMap, repository: Repository): readonly TracedMap[] {
   const report = (message: string, { mayBeCorrect = false } = {}): void =>
-    repository.report({
-      ...resourceSet.at,
+    repository.reportGap({
+      ...resourceSet.location,
       reason: t`${formatObjectTitle(resourceSet)} is not fully evaluated. ${message}`,
-      mayBeCorrect,
+      isOurLimitation: mayBeCorrect,
     })
   const inputs = getTracedMaps(resourceSet, ['spec', 'inputs'])
-  const isPermuted = getTracedText(resourceSet, ['spec', 'inputStrategy', 'name'])?.value === 'Permute'
+  const isPermuted = getTracedString(resourceSet, ['spec', 'inputStrategy', 'name'])?.value === 'Permute'
   if (isPermuted || getTracedItems(resourceSet, ['spec', 'inputsFrom']).length > 0) {
     report(t`Inputs from providers, and combinations of inputs, are unknown.`, { mayBeCorrect: true })
     if (isPermuted || inputs.length === 0) return []
@@ -46,15 +46,15 @@ export function expandResourceSet(resourceSet: TracedMap, repository: Repository
   // The templates are converted to Go templates, so that the code for Argo CD's ApplicationSets can render
   // them.
   const spec = { goTemplate: true, goTemplateOptions: ['missingkey=error'] }
-  const templates = openTemplates(traceJson({ spec }, resourceSet.at))
+  const templates = openTemplates(traceJson({ spec }, resourceSet.location))
   // Resources can be in `spec` itself, and in each of its `steps`. Without inputs, they are rendered once.
-  const steps = [getTraced(resourceSet, ['spec']), ...getTracedItems(resourceSet, ['spec', 'steps'])]
+  const steps = [getTracedValue(resourceSet, ['spec']), ...getTracedItems(resourceSet, ['spec', 'steps'])]
   const objects = new Map<string, TracedMap>()
   try {
-    for (const input of inputs.length > 0 ? inputs : [createTracedMap(resourceSet.at)])
+    for (const input of inputs.length > 0 ? inputs : [createTracedMap(resourceSet.location)])
       for (const object of steps.flatMap((step) => renderStep(step, { templates, input }))) {
-        repository.spend(measureTracedSize(object) / charactersPerWorkStep)
-        const key = `${formatObjectTitle(object)} ${getTracedText(object, namespacePath)?.value}`
+        repository.chargeWorkBudget(measureTracedSize(object) / charactersPerWorkStep)
+        const key = `${formatObjectTitle(object)} ${getTracedString(object, metadataNamespacePath)?.value}`
         if (!isDisabled(object) && !objects.has(key)) objects.set(key, object)
       }
   } catch (error) {
@@ -66,16 +66,17 @@ export function expandResourceSet(resourceSet: TracedMap, repository: Repository
 }
 
 const isDisabled = (object: TracedMap): boolean =>
-  getTracedText(object, ['metadata', 'annotations', 'fluxcd.controlplane.io/reconcile'])?.value === 'disabled'
+  getTracedString(object, ['metadata', 'annotations', 'fluxcd.controlplane.io/reconcile'])?.value ===
+  'disabled'
 
 interface RenderContext {
   readonly templates: ParameterTemplates
   readonly input: TracedMap
 }
 
-function renderStep(step: Traced | undefined, context: RenderContext): readonly TracedMap[] {
-  const text = getTracedText(step, ['resourcesTemplate'])
-  const result = text && readTracedScalar(renderText(text, context))
+function renderStep(step: TracedValue | undefined, context: RenderContext): readonly TracedMap[] {
+  const text = getTracedString(step, ['resourcesTemplate'])
+  const result = text && parseEmbeddedYaml(renderText(text, context))
   if (result && !result.ok) throw new NotEvaluatedError(t`The template fails: ${result.message}`)
   return [
     ...getTracedItems(step, ['resources']).map((resource) => renderResource(resource, context)),
@@ -86,8 +87,8 @@ function renderStep(step: Traced | undefined, context: RenderContext): readonly 
 /**
  * Returns a copy even if the resource has no templates, because each rendering creates an object of its own.
  */
-const renderResource = (resource: Traced, context: RenderContext): Traced =>
-  mapScalars(
+const renderResource = (resource: TracedValue, context: RenderContext): TracedValue =>
+  mapScalarsAndKeys(
     { ...resource },
     (scalar) => renderScalar(scalar, context),
     (key) => String(renderText(key, context).value),
@@ -97,7 +98,7 @@ const renderResource = (resource: Traced, context: RenderContext): Traced =>
  * The operator renders the YAML text of a resource, so a string such as `<< inputs.count >>` can become a
  * number.
  */
-function renderScalar(node: TracedScalar, context: RenderContext): Traced {
+function renderScalar(node: TracedScalar, context: RenderContext): TracedValue {
   const { value } = node
   if (typeof value !== 'string' || !value.includes('<<')) return node
   if (value.includes('\n')) return renderText(node, context)
@@ -106,8 +107,8 @@ function renderScalar(node: TracedScalar, context: RenderContext): Traced {
   if (!parsed.ok) throw new NotEvaluatedError(t`The template fails: ${parsed.message}`)
   // A string that consists of one input, such as `<< inputs.name | quote >>`, gets the line of that input.
   const name = /^<< *inputs\.([\w.]+) *(?:\| *\w+ *)?>>$/.exec(value)?.[1]
-  const at = name === undefined ? undefined : getTraced(context.input, name.split('.'))?.at
-  return traceJson((parsed.value as { readonly value: string }).value, at ?? node.at)
+  const at = name === undefined ? undefined : getTracedValue(context.input, name.split('.'))?.location
+  return traceJson((parsed.value as { readonly value: string }).value, at ?? node.location)
 }
 
 function renderText(scalar: TracedScalar, { templates, input }: RenderContext): TracedScalar {

@@ -1,6 +1,12 @@
 import { memoizePerObject } from '../../../core/text/once-for.ts'
-import { isKind, joinPath, namePath, readFileObjects, type Repository } from '../repository.ts'
-import { getPlainString, getTracedText, type TracedMap } from '../traced.ts'
+import {
+  isKind,
+  toNormalizedPath,
+  metadataNamePath,
+  readFileObjects,
+  type Repository,
+} from '../repository.ts'
+import { getStringOrEmpty, getTracedString, type TracedMap } from '../traced.ts'
 import { listGeneratedArtifacts, findOriginalFolder } from './artifacts.ts'
 import { type FallbackObjectFinder, createNearestObjectFinder } from './object-store.ts'
 
@@ -16,17 +22,20 @@ export const isFluxInstance = (object: TracedMap): boolean =>
  */
 export const isFluxKustomization = (object: TracedMap): boolean =>
   isKind(object, 'kustomize.toolkit.fluxcd.io', 'Kustomization') ||
-  (isFluxInstance(object) && getTracedText(object, ['spec', 'sync', 'path']) !== null)
+  (isFluxInstance(object) && getTracedString(object, ['spec', 'sync', 'path']) !== null)
 
 /** Returns the folder that a Flux Kustomization names in its source. */
 export const getKustomizationPath = (object: TracedMap): string =>
-  joinPath(
-    (getTracedText(object, ['spec', 'path']) ?? getTracedText(object, ['spec', 'sync', 'path']))?.value ?? '',
+  toNormalizedPath(
+    (getTracedString(object, ['spec', 'path']) ?? getTracedString(object, ['spec', 'sync', 'path']))?.value ??
+      '',
   )
 
 export const getKustomizationSource = (object: TracedMap): string =>
-  (getTracedText(object, ['spec', 'sourceRef', 'name']) ?? getTracedText(object, ['spec', 'sync', 'name']))
-    ?.value ?? 'flux-system'
+  (
+    getTracedString(object, ['spec', 'sourceRef', 'name']) ??
+    getTracedString(object, ['spec', 'sync', 'name'])
+  )?.value ?? 'flux-system'
 
 /** The facts that the Flux objects of a repository reveal about their sources. */
 interface SourceIndex {
@@ -50,8 +59,8 @@ interface SourceIndex {
  */
 function readRepositoryName(object: TracedMap): string | null {
   const specPath = isFluxInstance(object) ? ['spec', 'sync'] : ['spec']
-  const kind = getTracedText(object, isFluxInstance(object) ? [...specPath, 'kind'] : ['kind'])?.value
-  const url = getTracedText(object, [...specPath, 'url'])?.value
+  const kind = getTracedString(object, isFluxInstance(object) ? [...specPath, 'kind'] : ['kind'])?.value
+  const url = getTracedString(object, [...specPath, 'url'])?.value
   if (kind !== 'GitRepository' || url === undefined) return null
   const hasPlaceholder = /\$\{|\{\{|<</.test(url)
   if (hasPlaceholder) return null
@@ -62,7 +71,7 @@ function readRepositoryName(object: TracedMap): string | null {
 const indexSources = memoizePerObject((repository: Repository): SourceIndex => {
   const objects = [...repository.files]
     .filter(
-      ([path, text]) => /\.ya?ml$/.test(path) && text.includes('fluxcd.') && repository.isReadable(path),
+      ([path, text]) => /\.ya?ml$/.test(path) && text.includes('fluxcd.') && repository.isValidYaml(path),
     )
     .flatMap(([path]) => readFileObjects(repository, path, 'kustomize'))
   const repositories = new Map<string, Set<string>>()
@@ -70,13 +79,13 @@ const indexSources = memoizePerObject((repository: Repository): SourceIndex => {
   const sourcesWithLocalFolders = new Set<string>()
   for (const object of objects) {
     const isApplier = isFluxKustomization(object)
-    const source = isApplier ? getKustomizationSource(object) : getPlainString(object, namePath)
+    const source = isApplier ? getKustomizationSource(object) : getStringOrEmpty(object, metadataNamePath)
     const name = readRepositoryName(object)
     if (name !== null) repositories.set(source, (repositories.get(source) ?? new Set<string>()).add(name))
     if (!isApplier) continue
     const path = getKustomizationPath(object)
-    if (path !== '' && repository.entries(path).length > 0) sourcesWithLocalFolders.add(source)
-    if (isFluxInstance(object) || /^flux(?:-system)?$/.test(getPlainString(object, namePath)))
+    if (path !== '' && repository.listFolder(path).length > 0) sourcesWithLocalFolders.add(source)
+    if (isFluxInstance(object) || /^flux(?:-system)?$/.test(getStringOrEmpty(object, metadataNamePath)))
       bootstrapSources.add(source)
   }
   const ownRepositories = new Set(
@@ -95,10 +104,10 @@ export function findAppliedFolder(kustomization: TracedMap, repository: Reposito
     source: getKustomizationSource(kustomization),
     path: getKustomizationPath(kustomization),
   }
-  const kind = getPlainString(kustomization, ['spec', 'sourceRef', 'kind'])
+  const kind = getStringOrEmpty(kustomization, ['spec', 'sourceRef', 'kind'])
   const artifact = indexSources(repository).findArtifact(
     { kind, name: reference.source, namespace: '' },
-    kustomization.at.file,
+    kustomization.location.file,
   )
   const folder = artifact ? findOriginalFolder(artifact, reference.path) : reference
   return folder && isOwnFolder(folder, kustomization, repository) ? folder.path : null
@@ -109,7 +118,7 @@ function isOwnFolder(
   kustomization: TracedMap,
   repository: Repository,
 ): boolean {
-  if (repository.entries(path).length === 0) return false
+  if (repository.listFolder(path).length === 0) return false
   const { repositories, bootstrapSources, ownRepositories, sourcesWithLocalFolders } =
     indexSources(repository)
   if (bootstrapSources.has(source)) return true
@@ -119,7 +128,7 @@ function isOwnFolder(
   // The root exists in every repository, so it proves nothing. But a Kustomization that applies its own
   // repository would not move itself and everything else into one namespace.
   return (
-    sourcesWithLocalFolders.size === 0 && getTracedText(kustomization, ['spec', 'targetNamespace']) === null
+    sourcesWithLocalFolders.size === 0 && getTracedString(kustomization, ['spec', 'targetNamespace']) === null
   )
 }
 

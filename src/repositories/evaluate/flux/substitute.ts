@@ -3,10 +3,10 @@ import { inputLimits } from '../../../core/text/values/limits.ts'
 import { parseYaml } from '../../../core/text/values/yaml.ts'
 import { BuildError } from '../kustomize/resource.ts'
 import {
-  mapScalars,
+  mapScalarsAndKeys,
   formatFileLine,
-  getTracedText,
-  type Traced,
+  getTracedString,
+  type TracedValue,
   type TracedMap,
   type TracedScalar,
   traceJson,
@@ -21,10 +21,10 @@ const optOutKey = 'kustomize.toolkit.fluxcd.io/substitute'
  */
 export function substituteObject(object: TracedMap, variables: FluxVariables): TracedMap {
   const isOptedOut = ['labels', 'annotations'].some(
-    (field) => getTracedText(object, ['metadata', field, optOutKey])?.value === 'disabled',
+    (field) => getTracedString(object, ['metadata', field, optOutKey])?.value === 'disabled',
   )
   if (isOptedOut) return object
-  return mapScalars(
+  return mapScalarsAndKeys(
     object,
     (scalar) => substituteText(scalar, variables),
     ({ value: key }) => (key.includes('${') ? expandVariables(key, variables).text : key),
@@ -35,7 +35,7 @@ export function substituteObject(object: TracedMap, variables: FluxVariables): T
  * Flux replaces variables in the YAML text of an object, so the result can have another type, as in
  * `replicas: ${count}`.
  */
-function substituteText(scalar: TracedScalar, variables: FluxVariables): Traced {
+function substituteText(scalar: TracedScalar, variables: FluxVariables): TracedValue {
   const source = scalar.value
   if (typeof source !== 'string' || !/\$[${]/.test(source)) return scalar
   const isMultiline = source.includes('\n')
@@ -44,17 +44,21 @@ function substituteText(scalar: TracedScalar, variables: FluxVariables): Traced 
   const [firstVariable] = usedVariables
   // A variable that is only a placeholder has its encrypted text in `sealed`. The result keeps those texts,
   // so that a change of them is noticed.
-  const sealed = usedVariables.flatMap((variable) => variable.sealed ?? []).join('\n')
+  const sealed = usedVariables.flatMap((variable) => variable.encryptedText ?? []).join('\n')
   // A value that consists of one readable variable gets the line of that variable.
   const at =
-    isOneVariable && firstVariable?.sealed === undefined ? (firstVariable?.at ?? scalar.at) : scalar.at
+    isOneVariable && firstVariable?.encryptedText === undefined
+      ? (firstVariable?.location ?? scalar.location)
+      : scalar.location
   if (text.length > inputLimits.textCharacters)
-    throw new BuildError(`${formatFileLine(scalar.at)} is longer than 1 MiB with its variables`)
-  if (isMultiline) return { ...scalar, value: text, ...(sealed !== '' && { sealed }) }
+    throw new BuildError(`${formatFileLine(scalar.location)} is longer than 1 MiB with its variables`)
+  if (isMultiline) return { ...scalar, value: text, ...(sealed !== '' && { encryptedText: sealed }) }
   const parsed = parseYaml(`value: ${text}`)
   if (!parsed.ok)
-    throw new BuildError(`${formatFileLine(scalar.at)} is not valid YAML after the substitution of variables`)
+    throw new BuildError(
+      `${formatFileLine(scalar.location)} is not valid YAML after the substitution of variables`,
+    )
   const value = (parsed.value as { readonly value: string }).value
   const traced = traceJson(value, at)
-  return traced.kind === 'scalar' && sealed !== '' ? { ...traced, sealed } : traced
+  return traced.kind === 'scalar' && sealed !== '' ? { ...traced, encryptedText: sealed } : traced
 }

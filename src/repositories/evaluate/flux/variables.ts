@@ -1,12 +1,12 @@
 import { t } from '../../../i18n/index.ts'
 import { createEncryptedPlaceholder } from '../encrypted.ts'
-import { namespacePath, type Repository, formatObjectTitle } from '../repository.ts'
+import { metadataNamespacePath, type Repository, formatObjectTitle } from '../repository.ts'
 import {
   isTracedTrue,
   getTracedItems,
   getTracedMap,
-  getPlainString,
-  getTracedText,
+  getStringOrEmpty,
+  getTracedString,
   type TracedMap,
 } from '../traced.ts'
 import type { FluxVariable, FluxVariables } from './expand-variables.ts'
@@ -35,9 +35,9 @@ export const listVariableSources = (
 ): readonly VariableSource[] =>
   getTracedItems(kustomization, ['spec', 'postBuild', 'substituteFrom']).map((item) => {
     const name = {
-      kind: getPlainString(item, ['kind']),
-      name: getPlainString(item, ['name']),
-      namespace: getPlainString(kustomization, namespacePath),
+      kind: getStringOrEmpty(item, ['kind']),
+      name: getStringOrEmpty(item, ['name']),
+      namespace: getStringOrEmpty(kustomization, metadataNamespacePath),
     }
     return { ...name, isOptional: isTracedTrue(item, ['optional']), holder: store.find(name, kustomization) }
   })
@@ -49,7 +49,7 @@ export const listVariableSources = (
 export function collectFluxVariables(
   kustomization: TracedMap,
   store: ObjectStore,
-  { report }: Repository,
+  { reportGap }: Repository,
 ): FluxVariables | null {
   const postBuild = getTracedMap(kustomization, ['spec', 'postBuild']) ?? undefined
   const sources = listVariableSources(kustomization, store)
@@ -58,14 +58,14 @@ export function collectFluxVariables(
     holder ? isExternalSecret(holder) : !isOptional,
   )
   for (const { kind, name } of missingSources)
-    report({
-      ...kustomization.at,
+    reportGap({
+      ...kustomization.location,
       reason: t`${formatObjectTitle(kustomization)} takes variables from ${kind} ${name}, which is not in this folder.`,
-      mayBeCorrect: true,
+      isOurLimitation: true,
     })
   const sourceObjects = sources.flatMap(({ holder }) => holder ?? []).toReversed()
   const inlineVariables = getTracedMap(postBuild, ['substitute'])?.entries
-  const alwaysSubstitutes = getTracedText(postBuild, ['substituteStrategy'])?.value === 'Always'
+  const alwaysSubstitutes = getTracedString(postBuild, ['substituteStrategy'])?.value === 'Always'
   const [firstMissingSource] = missingSources
   const mayHaveVariables =
     Boolean(inlineVariables?.size) || sourceObjects.some(hasDataKeys) || firstMissingSource !== undefined
@@ -86,6 +86,6 @@ export function collectFluxVariables(
     unknown:
       firstMissingSource &&
       ((name) =>
-        createEncryptedPlaceholder(formatKeyReference(firstMissingSource, name), '', kustomization.at)),
+        createEncryptedPlaceholder(formatKeyReference(firstMissingSource, name), '', kustomization.location)),
   }
 }

@@ -5,25 +5,25 @@ import {
   type TracedCluster,
   type InstalledContent,
   nothingInstalled,
-  classifyVersion,
+  toVersionOrRangeFields,
 } from '../traced-cluster.ts'
 import { reportOtherChart } from '../other-charts.ts'
-import { type InstallSite, namePath, namespacePath } from '../repository.ts'
+import { type EvaluationContext, metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
-  getPlainStrings,
+  getStringList,
   getTracedItems,
   getTracedMap,
-  getTracedText,
+  getTracedString,
   type TracedMap,
   createTracedMap,
 } from '../traced.ts'
-import { chartKind } from './resource.ts'
+import { helmChartPlaceholderKind } from './resource.ts'
 
 // Evaluates an entry of `helmCharts` in a kustomization.yaml. `helm-charts.ts` represents each entry as an
 // object of the made-up kind `RenderedHelmChart`.
 
 export const isRenderedChart = (object: TracedMap): boolean =>
-  getTracedText(object, ['kind'])?.value === chartKind
+  getTracedString(object, ['kind'])?.value === helmChartPlaceholderKind
 
 /**
  * Returns what such a chart installs: a virtual cluster, or the content of a chart that is stored in the
@@ -32,28 +32,28 @@ export const isRenderedChart = (object: TracedMap): boolean =>
  */
 export function installRenderedChart(
   object: TracedMap,
-  { repository, paths }: InstallSite,
+  { repository, installedPaths }: EvaluationContext,
 ): InstalledContent {
-  const [chart, name] = [getTracedText(object, ['spec', 'name']), getTracedText(object, namePath)]
+  const [chart, name] = [getTracedString(object, ['spec', 'name']), getTracedString(object, metadataNamePath)]
   if (!chart || !name) return nothingInstalled
   const release: TracedCluster = {
     tool: 'helm',
-    installer: { isRendered: true },
+    installerObject: { isRendered: true },
     name,
-    namespace: getTracedText(object, namespacePath),
-    ...classifyVersion(getTracedText(object, ['spec', 'version'])),
-    values: getTracedMap(object, ['values']) ?? createTracedMap(object.at),
+    namespace: getTracedString(object, metadataNamespacePath),
+    ...toVersionOrRangeFields(getTracedString(object, ['spec', 'version'])),
+    values: getTracedMap(object, ['values']) ?? createTracedMap(object.location),
     // `missing` has a placeholder for each unreadable values file. Its `sealed` is the encrypted text, or
     // empty if the file is absent.
-    missing: getTracedItems(object, ['missing']).flatMap((item) =>
-      item.kind === 'scalar' ? [{ name: String(item.value), sealed: item.sealed || null }] : [],
+    unreadableValues: getTracedItems(object, ['missing']).flatMap((item) =>
+      item.kind === 'scalar' ? [{ name: String(item.value), encryptedText: item.encryptedText || null }] : [],
     ),
-    gitOpsValuesFiles: getPlainStrings(object, ['files']),
-    file: object.at.file,
+    gitOpsValuesFiles: getStringList(object, ['files']),
+    file: object.location.file,
   }
-  const folder = getTracedText(object, ['folder'])?.value
+  const folder = getTracedString(object, ['folder'])?.value
   if (folder !== undefined && isChartFolder(repository, folder)) {
-    paths.add(folder)
+    installedPaths.add(folder)
     return installRepositoryChart(repository, folder, release)
   }
   if (isVclusterChart(chart.value)) return { clusters: [release], objects: [] }

@@ -3,9 +3,9 @@ import { memoizePerObject } from '../../../core/text/once-for.ts'
 import {
   isTracedTrue,
   getTracedItems,
-  getPlainString,
-  getTracedText,
-  type Traced,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedValue,
   type TracedScalar,
 } from '../traced.ts'
 
@@ -59,7 +59,7 @@ const concatUnique = <T extends object>(firstList: readonly T[], secondList: rea
 ]
 
 /** Reads a file of `configurations`. */
-export const readConfiguration = (file: Traced): Configuration => ({
+export const readConfiguration = (file: TracedValue): Configuration => ({
   references: getTracedItems(file, ['nameReference']).map((item) => ({
     ...readTypePattern(item),
     fields: getTracedItems(item, ['fieldSpecs']).map(readFieldSpec),
@@ -69,15 +69,15 @@ export const readConfiguration = (file: Traced): Configuration => ({
   namespaces: getTracedItems(file, ['namespace']).map(readFieldSpec),
 })
 
-const readTypePattern = (item: Traced): TypePattern => ({
-  group: getTracedText(item, ['group'])?.value ?? null,
-  version: getTracedText(item, ['version'])?.value ?? null,
-  kind: getTracedText(item, ['kind'])?.value ?? null,
+const readTypePattern = (item: TracedValue): TypePattern => ({
+  group: getTracedString(item, ['group'])?.value ?? null,
+  version: getTracedString(item, ['version'])?.value ?? null,
+  kind: getTracedString(item, ['kind'])?.value ?? null,
 })
 
-const readFieldSpec = (item: Traced): FieldSpec => ({
+const readFieldSpec = (item: TracedValue): FieldSpec => ({
   ...readTypePattern(item),
-  path: getPlainString(item, ['path'])
+  path: getStringOrEmpty(item, ['path'])
     .split('/')
     .filter((key) => key !== ''),
   createsIfMissing: isTracedTrue(item, ['create']),
@@ -94,10 +94,10 @@ export const fitsType = ({ group, version, kind }: TypePattern, type: GroupVersi
  * end of a key marks a list.
  */
 export function mapField(
-  node: Traced,
+  node: TracedValue,
   [key, ...rest]: Path,
   change: (scalar: TracedScalar) => TracedScalar,
-): Traced {
+): TracedValue {
   if (node.kind === 'list') {
     const items = node.items.map((item) => {
       if (key !== undefined) return mapField(item, [key, ...rest], change)

@@ -1,15 +1,15 @@
 import { Regex } from '../../../core/text/go/regex/regex.ts'
 import { toYaml } from '../../../core/text/go/to-yaml.ts'
-import { readTracedScalar, readTracedText } from '../read-traced.ts'
+import { parseEmbeddedYaml, parseTracedYaml } from '../read-traced.ts'
 import {
   type FileLine,
-  getTraced,
+  getTracedValue,
   getTracedItems,
-  type KeyPath,
+  type PathWithIndexes,
   toPlainJson,
   setTraced,
-  getTracedText,
-  type Traced,
+  getTracedString,
+  type TracedValue,
   listTracedChildren,
   type TracedScalar,
   traceJson,
@@ -39,23 +39,27 @@ function parseFilter(key: string): { readonly field: readonly string[]; readonly
   return { field: field === '' ? [] : [field], value }
 }
 
-export const getField = (root: Traced, path: readonly string[]): Traced | undefined =>
-  path.reduce<Traced | undefined>((node, key) => {
+export const getField = (root: TracedValue, path: readonly string[]): TracedValue | undefined =>
+  path.reduce<TracedValue | undefined>((node, key) => {
     const filter = parseFilter(key)
     return filter
-      ? getTracedItems(node, []).find((item) => getTracedText(item, filter.field)?.value === filter.value)
-      : getTraced(node, [key])
+      ? getTracedItems(node, []).find((item) => getTracedString(item, filter.field)?.value === filter.value)
+      : getTracedValue(node, [key])
   }, root)
 
 interface FieldChange {
-  readonly change: (current: Traced | undefined) => Traced
+  readonly change: (current: TracedValue | undefined) => TracedValue
   /** The line to give to missing fields that are created on the way. Null if all fields must exist. */
   readonly created: FileLine | null
 }
 
 /** Returns the tree with a change applied to every field that a path leads to. */
-export function changeField(root: Traced, path: readonly string[], { change, created }: FieldChange): Traced {
-  const write = (node: Traced | undefined, keys: readonly string[]): Traced => {
+export function changeField(
+  root: TracedValue,
+  path: readonly string[],
+  { change, created }: FieldChange,
+): TracedValue {
+  const write = (node: TracedValue | undefined, keys: readonly string[]): TracedValue => {
     const [key, ...rest] = keys
     if (key === undefined) return change(node)
     const embeddedDocument = node?.kind === 'scalar' ? parseEmbeddedDocument(node) : null
@@ -71,12 +75,12 @@ export function changeField(root: Traced, path: readonly string[], { change, cre
     const isOutOfRange = steps.some(
       (step) => typeof step === 'number' && step > getTracedItems(node, []).length,
     )
-    const isAbsent = steps.some((step) => !getTraced(node, [String(step)]))
+    const isAbsent = steps.some((step) => !getTracedValue(node, [String(step)]))
     if (steps.length === 0 || isOutOfRange || (isAbsent && !created))
       throw new BuildError(`a replacement finds no field ${path.join('.')}`)
-    return steps.reduce<Traced>(
-      (result, step) => setTraced(result, [step], write(getTraced(node, [String(step)]), rest)),
-      node ?? traceJson(null, created ?? root.at),
+    return steps.reduce<TracedValue>(
+      (result, step) => setTraced(result, [step], write(getTracedValue(node, [String(step)]), rest)),
+      node ?? traceJson(null, created ?? root.location),
     )
   }
   return write(root, path)
@@ -86,7 +90,7 @@ export function changeField(root: Traced, path: readonly string[], { change, cre
  * Lists the children that one key of a path selects. It can be a map key, an index, `*`, or a filter whose
  * value is a regular expression.
  */
-function listMatchingSteps(node: Traced | undefined, key: string): KeyPath {
+function listMatchingSteps(node: TracedValue | undefined, key: string): PathWithIndexes {
   if (node?.kind === 'map') return key === '*' ? [...node.entries.keys()] : [key]
   const items = getTracedItems(node, [])
   if (key === '*') return [...items.keys()]
@@ -97,27 +101,33 @@ function listMatchingSteps(node: Traced | undefined, key: string): KeyPath {
   }
   const pattern = new Regex(filter.value, () => undefined)
   return items.flatMap((item, index) => {
-    const text = getTracedText(item, filter.field)
+    const text = getTracedString(item, filter.field)
     return text && pattern.matches(text.value) ? [index] : []
   })
 }
 
 /** Since Kustomize 5.8, a path continues in a string with YAML, such as the values in a ConfigMap. */
-function parseEmbeddedDocument(scalar: TracedScalar): Traced | null {
-  const result = readTracedScalar(scalar)
+function parseEmbeddedDocument(scalar: TracedScalar): TracedValue | null {
+  const result = parseEmbeddedYaml(scalar)
   const [document] = result.ok ? result.documents : []
   return document && document.kind !== 'scalar' ? document : null
 }
 
 /** Converts a document back to a YAML string whose lines still point to the user's files. */
-function serializeDocument(document: Traced): TracedScalar {
+function serializeDocument(document: TracedValue): TracedScalar {
   const value = toYaml(toPlainJson(document))
   const sourceByLine = new Map<number, FileLine>()
-  const visit = (printedNode: Traced, originalNode: Traced | undefined): void => {
-    if (originalNode) sourceByLine.set(printedNode.at.line, originalNode.at)
-    for (const [key, child] of listTracedChildren(printedNode)) visit(child, getTraced(originalNode, [key]))
+  const visit = (printedNode: TracedValue, originalNode: TracedValue | undefined): void => {
+    if (originalNode) sourceByLine.set(printedNode.location.line, originalNode.location)
+    for (const [key, child] of listTracedChildren(printedNode))
+      visit(child, getTracedValue(originalNode, [key]))
   }
-  const result = readTracedText(value, (line) => ({ file: '', line }))
+  const result = parseTracedYaml(value, (line) => ({ file: '', line }))
   for (const printedNode of result.ok ? result.documents : []) visit(printedNode, document)
-  return { kind: 'scalar', value, at: document.at, lines: (line) => sourceByLine.get(line) ?? document.at }
+  return {
+    kind: 'scalar',
+    value,
+    location: document.location,
+    locateLine: (line) => sourceByLine.get(line) ?? document.location,
+  }
 }

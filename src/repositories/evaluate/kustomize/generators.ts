@@ -1,25 +1,25 @@
 import { t } from '../../../i18n/index.ts'
 import { encodeBase64 } from '../../../core/text/go/encodings.ts'
-import { joinPath, type Repository } from '../repository.ts'
+import { toNormalizedPath, type Repository } from '../repository.ts'
 import {
   isTracedTrue,
   getTracedItems,
   getTracedMap,
-  mapScalars,
+  mapScalarsAndKeys,
   mergeTraced,
-  setInMap,
-  getPlainString,
-  getTracedText,
-  type Traced,
+  setInTracedMap,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedValue,
   createTracedMap,
   type TracedMap,
-  createTracedObject,
-  type TracedText,
-  getTracedTexts,
+  createTracedMapFromFields,
+  type TracedString,
+  getTracedStringList,
   traceJson,
 } from '../traced.ts'
 import {
-  addToMetadata,
+  addLabelsAndAnnotations,
   type Build,
   BuildError,
   type Resource,
@@ -43,18 +43,18 @@ export interface KustomizationPlace {
  */
 export function readKustomizationFile(
   site: KustomizationPlace,
-  { value: name, at }: TracedText,
-): TracedText | null {
-  const path = joinPath(site.folder, name)
+  { value: name, location }: TracedString,
+): TracedString | null {
+  const path = toNormalizedPath(site.folder, name)
   const text = site.repository.files.get(path)
   const place = { file: path, line: 1 }
   if (text !== undefined)
-    return { kind: 'scalar', value: text, at: place, lines: (line) => ({ file: path, line }) }
-  site.repository.report({
-    file: at.file,
-    reason: site.repository.whyUnread(path) ?? t`${name} is not in this repository.`,
-    line: at.line,
-    mayBeCorrect: site.repository.isOutOfReach(path),
+    return { kind: 'scalar', value: text, location: place, locateLine: (line) => ({ file: path, line }) }
+  site.repository.reportGap({
+    file: location.file,
+    reason: site.repository.explainSkippedFile(path) ?? t`${name} is not in this repository.`,
+    line: location.line,
+    isOurLimitation: site.repository.isOutsideOrTooLarge(path),
   })
   return null
 }
@@ -72,7 +72,7 @@ export function generateObjects(site: KustomizationPlace, kustomization: TracedM
     const options =
       commonOptions && generatorOptions
         ? mergeTraced(commonOptions, generatorOptions)
-        : (generatorOptions ?? commonOptions ?? createTracedMap(generator.at))
+        : (generatorOptions ?? commonOptions ?? createTracedMap(generator.location))
     // Once the hash suffix is disabled for all, a generator cannot turn it on again.
     const isHashed = ![commonOptions, generatorOptions].some(
       (optionMap) => optionMap && isTracedTrue(optionMap, ['disableNameSuffixHash']),
@@ -91,42 +91,47 @@ export function generateObjects(site: KustomizationPlace, kustomization: TracedM
 
 function generateObject(
   site: KustomizationPlace,
-  generator: Traced,
+  generator: TracedValue,
   { kind, options }: { readonly kind: string; readonly options: TracedMap },
 ): TracedMap {
-  const { at } = generator
-  const name = getTracedText(generator, ['name'])
-  const namespace = getTracedText(generator, ['namespace'])
-  const data = createTracedMap(at, collectData(site, generator))
-  const object = createTracedObject(at, {
-    apiVersion: traceJson('v1', at),
-    kind: traceJson(kind, at),
-    metadata: createTracedObject(at, { name, namespace }),
+  const { location } = generator
+  const name = getTracedString(generator, ['name'])
+  const namespace = getTracedString(generator, ['namespace'])
+  const data = createTracedMap(location, collectData(site, generator))
+  const object = createTracedMapFromFields(location, {
+    apiVersion: traceJson('v1', location),
+    kind: traceJson(kind, location),
+    metadata: createTracedMapFromFields(location, { name, namespace }),
     data: kind === 'Secret' ? encodeValues(data) : data,
   })
-  return addToMetadata(object, options)
+  return addLabelsAndAnnotations(object, options)
 }
 
 /**
  * Encodes the data of a Secret, in which Flux then does not replace variables. The values keep their lines.
  */
 const encodeValues = (data: TracedMap): TracedMap =>
-  mapScalars(data, (scalar) => ({ ...scalar, value: encodeBase64(String(scalar.value)) }))
+  mapScalarsAndKeys(data, (scalar) => ({ ...scalar, value: encodeBase64(String(scalar.value)) }))
 
-function collectData(site: KustomizationPlace, generator: Traced): readonly (readonly [string, Traced])[] {
-  const singleEnvFile = getTracedText(generator, ['env'])
+function collectData(
+  site: KustomizationPlace,
+  generator: TracedValue,
+): readonly (readonly [string, TracedValue])[] {
+  const singleEnvFile = getTracedString(generator, ['env'])
   return [
-    ...[...getTracedTexts(generator, ['envs']), ...(singleEnvFile ? [singleEnvFile] : [])].flatMap((name) => {
-      const file = readKustomizationFile(site, name)
-      return file ? parseEnvFile(file) : []
-    }),
-    ...getTracedTexts(generator, ['files']).flatMap((entry) => {
+    ...[...getTracedStringList(generator, ['envs']), ...(singleEnvFile ? [singleEnvFile] : [])].flatMap(
+      (name) => {
+        const file = readKustomizationFile(site, name)
+        return file ? parseEnvFile(file) : []
+      },
+    ),
+    ...getTracedStringList(generator, ['files']).flatMap((entry) => {
       // An entry is `KEY=PATH`, or only a path, whose file name is then the key.
       const [, key, path = ''] = /^(?:([^=]*)=)?(.*)$/s.exec(entry.value) ?? []
       const file = readKustomizationFile(site, { ...entry, value: path })
       return file ? [[key ?? path.replace(/^.*\//, ''), file] as const] : []
     }),
-    ...getTracedTexts(generator, ['literals']).map((literal) => {
+    ...getTracedStringList(generator, ['literals']).map((literal) => {
       // A literal is `KEY=VALUE`, and the value may be in quotes.
       const [, key = '', value = ''] = /^([^=]*)=(.*)$/s.exec(literal.value) ?? []
       const unquoted = /^(["'])(.*)\1$/s.exec(value)?.[2] ?? value
@@ -136,10 +141,10 @@ function collectData(site: KustomizationPlace, generator: Traced): readonly (rea
 }
 
 /** Parses the `KEY=value` lines of an env file. */
-const parseEnvFile = ({ value, at }: TracedText): readonly (readonly [string, Traced])[] =>
+const parseEnvFile = ({ value, location }: TracedString): readonly (readonly [string, TracedValue])[] =>
   value.split(/\r?\n/).flatMap((line, index) => {
     const [, key, text = ''] = /^\s*([^=#\s][^=]*)(?:=(.*))?$/.exec(line) ?? []
-    return key === undefined ? [] : [[key, traceJson(text, { ...at, line: index + 1 })] as const]
+    return key === undefined ? [] : [[key, traceJson(text, { ...location, line: index + 1 })] as const]
   })
 
 /**
@@ -149,24 +154,28 @@ const parseEnvFile = ({ value, at }: TracedText): readonly (readonly [string, Tr
 function applyBehavior(
   existingResource: Resource | undefined,
   newResource: Resource,
-  generator: Traced,
-  { isPartial }: Build,
+  generator: TracedValue,
+  { hasUnknownObjects }: Build,
 ): Resource {
-  const behavior = getTracedText(generator, ['behavior'])?.value ?? 'create'
-  const name = getPlainString(generator, ['name'])
+  const behavior = getTracedString(generator, ['behavior'])?.value ?? 'create'
+  const name = getStringOrEmpty(generator, ['name'])
   if (!existingResource) {
-    if (behavior === 'create' || isPartial) return newResource
+    if (behavior === 'create' || hasUnknownObjects) return newResource
     throw new BuildError(`there is no ${name} to ${behavior}`)
   }
   if (behavior === 'create') throw new BuildError(`${name} already exists; its generator needs a behavior`)
-  const newMetadata = getTracedMap(newResource.object, ['metadata']) ?? createTracedMap(generator.at)
-  let object = addToMetadata(existingResource.object, newMetadata)
+  const newMetadata = getTracedMap(newResource.object, ['metadata']) ?? createTracedMap(generator.location)
+  let object = addLabelsAndAnnotations(existingResource.object, newMetadata)
   for (const field of ['data', 'stringData', 'binaryData']) {
     const oldData = getTracedMap(existingResource.object, [field])
     const newData = getTracedMap(newResource.object, [field])
     const mergedData = oldData && newData ? mergeTraced(oldData, newData) : (newData ?? oldData)
     const data = behavior === 'merge' ? mergedData : newData
-    object = setInMap(object, [field], data ?? undefined)
+    object = setInTracedMap(object, [field], data ?? undefined)
   }
-  return { ...existingResource, object, isHashed: existingResource.isHashed && newResource.isHashed }
+  return {
+    ...existingResource,
+    object,
+    needsHashSuffix: existingResource.needsHashSuffix && newResource.needsHashSuffix,
+  }
 }

@@ -1,23 +1,23 @@
 import { isEncryptedText, createEncryptedPlaceholder } from '../encrypted.ts'
 import { mergePatch } from '../merge-patch.ts'
-import { joinPath } from '../repository.ts'
-import { readTracedValues } from '../read-traced.ts'
+import { toNormalizedPath } from '../repository.ts'
+import { parseEmbeddedValues } from '../read-traced.ts'
 import {
   getTracedItems,
   getTracedMap,
   getTracedMaps,
   mergeTraced,
-  getPlainString,
-  getTracedText,
+  getStringOrEmpty,
+  getTracedString,
   createTracedMap,
   type TracedMap,
-  createTracedObject,
+  createTracedMapFromFields,
   type TracedScalar,
-  type TracedText,
+  type TracedString,
   traceJson,
 } from '../traced.ts'
 import { type KustomizationPlace, readKustomizationFile } from './generators.ts'
-import { type Build, BuildError, chartKind, createResource } from './resource.ts'
+import { type Build, BuildError, helmChartPlaceholderKind, createResource } from './resource.ts'
 
 // Values here are "traced": the `at` of each is the file and line where it is written.
 
@@ -26,9 +26,9 @@ import { type Build, BuildError, chartKind, createResource } from './resource.ts
  * applies to the charts as well. The charts are rendered later.
  */
 export function generateCharts(site: KustomizationPlace, kustomization: TracedMap, build: Build): Build {
-  const chartHome = joinPath(
+  const chartHome = toNormalizedPath(
     site.folder,
-    getTracedText(kustomization, ['helmGlobals', 'chartHome'])?.value ?? 'charts',
+    getTracedString(kustomization, ['helmGlobals', 'chartHome'])?.value ?? 'charts',
   )
   const charts = getTracedMaps(kustomization, ['helmCharts']).map((chart) =>
     createResource(createChartObject(site, chart, chartHome)),
@@ -36,27 +36,31 @@ export function generateCharts(site: KustomizationPlace, kustomization: TracedMa
   // The objects that the charts render are unknown so far (`isPartial`), and patches may be meant for them.
   return charts.length === 0
     ? build
-    : { ...build, resources: [...build.resources, ...charts], isPartial: true }
+    : { ...build, resources: [...build.resources, ...charts], hasUnknownObjects: true }
 }
 
 function createChartObject(site: KustomizationPlace, chart: TracedMap, chartHome: string): TracedMap {
-  const { at } = chart
+  const { location } = chart
   const name =
-    getTracedText(chart, ['releaseName']) ??
-    getTracedText(chart, ['nameTemplate']) ??
-    traceJson('release-name', at)
+    getTracedString(chart, ['releaseName']) ??
+    getTracedString(chart, ['nameTemplate']) ??
+    traceJson('release-name', location)
   const { values, missing, files } = mergeChartValues(site, chart)
   // Kustomize downloads a chart with a repository and a version into a folder of its own.
-  const isDownloaded = getTracedText(chart, ['repo']) !== null && getTracedText(chart, ['version']) !== null
-  const folder = isDownloaded ? null : joinPath(chartHome, getPlainString(chart, ['name']))
-  return createTracedObject(at, {
-    kind: traceJson(chartKind, at),
+  const isDownloaded =
+    getTracedString(chart, ['repo']) !== null && getTracedString(chart, ['version']) !== null
+  const folder = isDownloaded ? null : toNormalizedPath(chartHome, getStringOrEmpty(chart, ['name']))
+  return createTracedMapFromFields(location, {
+    kind: traceJson(helmChartPlaceholderKind, location),
     spec: chart,
-    folder: traceJson(folder, at),
+    folder: traceJson(folder, location),
     values,
-    missing: { kind: 'list', items: missing, at },
-    files: traceJson(files, at),
-    metadata: createTracedObject(name.at, { name, namespace: getTracedText(chart, ['namespace']) }),
+    missing: { kind: 'list', items: missing, location },
+    files: traceJson(files, location),
+    metadata: createTracedMapFromFields(name.location, {
+      name,
+      namespace: getTracedString(chart, ['namespace']),
+    }),
   })
 }
 
@@ -74,32 +78,32 @@ function mergeChartValues(
 } {
   const files: string[] = []
   const missing: TracedScalar[] = []
-  const empty = createTracedMap(chart.at)
-  const readValuesFile = (name: TracedText | null): TracedMap => {
+  const empty = createTracedMap(chart.location)
+  const readValuesFile = (name: TracedString | null): TracedMap => {
     if (!name) return empty
     const file = readKustomizationFile(site, name)
     if (!file || isEncryptedText(file.value)) {
-      missing.push(createEncryptedPlaceholder(name.value, file?.value ?? '', name.at))
+      missing.push(createEncryptedPlaceholder(name.value, file?.value ?? '', name.location))
       return empty
     }
-    const result = readTracedValues(file)
+    const result = parseEmbeddedValues(file)
     if (!result.ok) throw new BuildError(`${name.value}: ${result.message}`)
-    files.push(file.at.file)
+    files.push(file.location.file)
     return result.values
   }
   const inlineValues = getTracedMap(chart, ['valuesInline']) ?? empty
   // With `override`, the inline values win. With `merge`, the file wins. With `replace`, they replace the
   // file.
-  const mergeMode = getTracedText(chart, ['valuesMerge'])?.value ?? 'override'
+  const mergeMode = getTracedString(chart, ['valuesMerge'])?.value ?? 'override'
   const inlineReplacesFile = mergeMode === 'replace' && inlineValues.entries.size > 0
   let values = inlineValues
   if (!inlineReplacesFile) {
-    const fileValues = readValuesFile(getTracedText(chart, ['valuesFile']))
+    const fileValues = readValuesFile(getTracedString(chart, ['valuesFile']))
     values =
       mergeMode === 'merge' ? mergeInline(inlineValues, fileValues) : mergeInline(fileValues, inlineValues)
   }
   for (const item of getTracedItems(chart, ['additionalValuesFiles']))
-    values = mergeTraced(values, readValuesFile(getTracedText(item, [])))
+    values = mergeTraced(values, readValuesFile(getTracedString(item, [])))
   return { values, missing, files }
 }
 

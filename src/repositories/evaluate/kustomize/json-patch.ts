@@ -1,11 +1,11 @@
 import { inputLimits } from '../../../core/text/values/limits.ts'
-import { equals } from '../../../core/text/values/tree.ts'
+import { isSameJson } from '../../../core/text/values/tree.ts'
 import {
-  getTraced,
+  getTracedValue,
   toPlainJson,
   measureTracedSize,
-  getPlainString,
-  type Traced,
+  getStringOrEmpty,
+  type TracedValue,
   type TracedMap,
 } from '../traced.ts'
 import { BuildError } from './resource.ts'
@@ -14,7 +14,7 @@ import { BuildError } from './resource.ts'
 // each map or list once, and then edits the copy in place.
 
 /** The copied maps and lists that may be edited in place, each with its children. */
-export type PatchedCopies = Map<Traced, Children>
+export type PatchedCopies = Map<TracedValue, Children>
 
 /**
  * Applies a JSON patch (RFC 6902). As in Kustomize, `replace` also adds a key.
@@ -23,7 +23,7 @@ export type PatchedCopies = Map<Traced, Children>
  */
 export function applyJsonPatch(
   target: TracedMap,
-  operations: readonly Traced[],
+  operations: readonly TracedValue[],
   copies: PatchedCopies,
 ): TracedMap {
   copies.delete(target)
@@ -42,48 +42,52 @@ const parsePointer = (text: string): Pointer =>
     .slice(1)
     .map((key) => key.replaceAll('~1', '/').replaceAll('~0', '~'))
 
-type Children = Map<string, Traced> | Traced[]
+type Children = Map<string, TracedValue> | TracedValue[]
 
 /**
  * Copies each map and list when it is first changed, and then edits the copy. A patch may have thousands of
  * operations.
  */
 class PatchedDocument {
-  root: Traced
+  root: TracedValue
   private readonly copies: PatchedCopies
   /** Limits `copy` operations, because each copy of a field into itself can double the size. */
   private copiedSize = 0
 
-  constructor(root: Traced, copies: PatchedCopies) {
+  constructor(root: TracedValue, copies: PatchedCopies) {
     this.root = root
     this.copies = copies
   }
 
-  apply(operation: Traced): void {
-    const readField = (field: string): string => getPlainString(operation, [field])
+  apply(operation: TracedValue): void {
+    const readField = (field: string): string => getStringOrEmpty(operation, [field])
     const [op, path, from] = [
       readField('op'),
       parsePointer(readField('path')),
       parsePointer(readField('from')),
     ]
-    const value = getTraced(operation, ['value']) ?? { kind: 'scalar', value: null, at: operation.at }
+    const value = getTracedValue(operation, ['value']) ?? {
+      kind: 'scalar',
+      value: null,
+      location: operation.location,
+    }
     if (op === 'add') this.insert(path, value)
     else if (op === 'replace') this.replace(path, value)
     else if (op === 'remove') this.remove(path)
     else if (op === 'copy' || op === 'move') {
-      const source = getTraced(this.root, from)
+      const source = getTracedValue(this.root, from)
       if (!source) throw new BuildError(`${op} ${readField('from')}: there is nothing at this path`)
       if (op === 'move') this.remove(from)
       else this.markAsShared(source)
       this.insert(path, source)
     } else if (op === 'test') {
-      const actualValue = getTraced(this.root, path)
-      if (!equals(actualValue ? toPlainJson(actualValue) : null, toPlainJson(value)))
+      const actualValue = getTracedValue(this.root, path)
+      if (!isSameJson(actualValue ? toPlainJson(actualValue) : null, toPlainJson(value)))
         throw new BuildError(`test ${readField('path')}: the value is another one`)
     } else throw new BuildError(`"${op}" is not an operation of a JSON patch`)
   }
 
-  private insert(path: Pointer, value: Traced): void {
+  private insert(path: Pointer, value: TracedValue): void {
     const key = path.at(-1)
     const siblings = key === undefined ? null : this.getEditableSiblings(path)
     if (!Array.isArray(siblings)) {
@@ -97,7 +101,7 @@ class PatchedDocument {
     siblings.splice(index, 0, value)
   }
 
-  private replace(path: Pointer, value: Traced): void {
+  private replace(path: Pointer, value: TracedValue): void {
     const key = path.at(-1)
     if (key === undefined) {
       this.root = value
@@ -117,7 +121,8 @@ class PatchedDocument {
   }
 
   private requireValue(path: Pointer): void {
-    if (!getTraced(this.root, path)) throw new BuildError(`/${path.join('/')}: there is nothing at this path`)
+    if (!getTracedValue(this.root, path))
+      throw new BuildError(`/${path.join('/')}: there is nothing at this path`)
   }
 
   /** Returns the children of the parent of a path, ready to be edited. */
@@ -125,7 +130,7 @@ class PatchedDocument {
     let [parent, children] = this.makeEditable(this.root, path)
     this.root = parent
     for (const key of path.slice(0, -1)) {
-      const [child, grandchildren] = this.makeEditable(getTraced(parent, [key]), path)
+      const [child, grandchildren] = this.makeEditable(getTracedValue(parent, [key]), path)
       setChild(children, key, child)
       parent = child
       children = grandchildren
@@ -137,20 +142,20 @@ class PatchedDocument {
    * Returns a copy of a map or list that may be edited in place, with its children. `path` is only for the
    * message.
    */
-  private makeEditable(node: Traced | undefined, path: Pointer): readonly [Traced, Children] {
+  private makeEditable(node: TracedValue | undefined, path: Pointer): readonly [TracedValue, Children] {
     if (!node || node.kind === 'scalar') throw new BuildError(`/${path.join('/')}: its parent does not exist`)
     const copiedChildren = this.copies.get(node)
     if (copiedChildren) return [node, copiedChildren]
     const children = node.kind === 'map' ? new Map(node.entries) : [...node.items]
-    const copy: Traced = Array.isArray(children)
-      ? { kind: 'list', items: children, at: node.at }
-      : { kind: 'map', entries: children, at: node.at }
+    const copy: TracedValue = Array.isArray(children)
+      ? { kind: 'list', items: children, location: node.location }
+      : { kind: 'map', entries: children, location: node.location }
     this.copies.set(copy, children)
     return [copy, children]
   }
 
   /** A value that is in two places must no longer be edited in place. */
-  private markAsShared(value: Traced): void {
+  private markAsShared(value: TracedValue): void {
     const nodes = [value]
     for (const node of nodes) {
       for (const child of this.copies.get(node)?.values() ?? []) nodes.push(child)
@@ -161,7 +166,7 @@ class PatchedDocument {
   }
 }
 
-function setChild(children: Children, key: string, value: Traced): void {
+function setChild(children: Children, key: string, value: TracedValue): void {
   if (Array.isArray(children)) children[Number(key)] = value
   else children.set(key, value)
 }

@@ -1,4 +1,4 @@
-import { getTraced, getTracedItems, type Traced, type TracedMap } from '../traced.ts'
+import { getTracedValue, getTracedItems, type TracedValue, type TracedMap } from '../traced.ts'
 import { BuildError } from './resource.ts'
 
 // Kustomize rejects a kustomization.yaml with an unknown field. This module does the same check.
@@ -29,12 +29,12 @@ export function requireKnownFields(kustomization: TracedMap): void {
   for (const [listField, fields] of Object.entries(itemFields))
     for (const item of getTracedItems(kustomization, [listField])) {
       requireFields(item, fields)
-      requireFields(getTraced(item, ['target']), targetFields)
+      requireFields(getTracedValue(item, ['target']), targetFields)
     }
 }
 
-function requireFields(node: Traced | undefined, knownFields: ReadonlySet<string>): void {
-  for (const [key, { at }] of node?.kind === 'map' ? node.entries : [])
+function requireFields(node: TracedValue | undefined, knownFields: ReadonlySet<string>): void {
+  for (const [key, { location }] of node?.kind === 'map' ? node.entries : [])
     if (!knownFields.has(key.toLowerCase()))
-      throw new BuildError(`${at.file}:${at.line}: unknown field "${key}"`)
+      throw new BuildError(`${location.file}:${location.line}: unknown field "${key}"`)
 }

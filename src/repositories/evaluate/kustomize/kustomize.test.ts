@@ -47,14 +47,14 @@ test.each(recorded)('$name', ({ files, folder, objects }) => {
   const repository = openRepository(new Map(Object.entries(files)))
   const built = buildFolder(repository, folder === '.' ? '' : folder)
   expect(asTexts(built.map((resource) => toPlainJson(resource)))).toEqual(asTexts(objects ?? []))
-  expect(repository.unevaluated.length > 0).toBe(objects === null)
+  expect(repository.gaps.length > 0).toBe(objects === null)
 })
 
 function build(files: Readonly<Record<string, string>>) {
   const object = '{apiVersion: v1, kind: ConfigMap, metadata: {name: a}, data: {}}'
   const repository = openRepository(new Map(Object.entries({ 'a.yaml': object, ...files })))
   const objects = buildFolder(repository, '').map((resource) => toPlainJson(resource))
-  return { objects, reasons: repository.unevaluated.map(({ reason }) => reason).join() }
+  return { objects, reasons: repository.gaps.map(({ reason }) => reason).join() }
 }
 
 test.each([

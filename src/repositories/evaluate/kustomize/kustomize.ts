@@ -1,15 +1,15 @@
 import { t } from '../../../i18n/index.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
-import type { UnevaluatedPart } from '../traced-cluster.ts'
-import { joinPath, readFileObjects, type Repository } from '../repository.ts'
+import type { RepositoryGap } from '../traced-cluster.ts'
+import { toNormalizedPath, readFileObjects, type Repository } from '../repository.ts'
 import {
   getTracedItems,
-  setInMap,
-  getTracedText,
-  type Traced,
+  setInTracedMap,
+  getTracedString,
+  type TracedValue,
   type TracedMap,
-  type TracedText,
-  getTracedTexts,
+  type TracedString,
+  getTracedStringList,
 } from '../traced.ts'
 import { mergeConfigurations, noConfiguration, readConfiguration } from './configuration.ts'
 import { generateObjects, type KustomizationPlace } from './generators.ts'
@@ -21,7 +21,7 @@ import { replaceFields } from './replacements.ts'
 import {
   type Build,
   BuildError,
-  chartKind,
+  helmChartPlaceholderKind,
   parseGroupVersionKind,
   getResourceIdentity,
   createResource,
@@ -36,7 +36,7 @@ const fileNames = ['kustomization.yaml', 'kustomization.yml', 'Kustomization']
 
 /** Returns the kustomization file of a folder, or null if it has none. */
 export const findKustomizationFile = ({ files }: Repository, folder: string): string | null =>
-  fileNames.map((name) => joinPath(folder, name)).find((path) => files.has(path)) ?? null
+  fileNames.map((name) => toNormalizedPath(folder, name)).find((path) => files.has(path)) ?? null
 
 /** A kustomization, and the folders that lead to it, to find cycles. */
 interface BuildContext extends KustomizationPlace {
@@ -54,7 +54,7 @@ export const buildKustomization = (
 ): readonly TracedMap[] =>
   finishObjects(applyKustomizationFields({ ...site, folderStack: [site.folder] }, kustomization, emptyBuild))
 
-const emptyBuild: Build = { resources: [], configuration: noConfiguration, isPartial: false }
+const emptyBuild: Build = { resources: [], configuration: noConfiguration, hasUnknownObjects: false }
 
 /**
  * A build with more objects is not evaluated. Folders that include each other several times could multiply
@@ -73,23 +73,23 @@ function applyKustomizationFields(
   initialBuild: Build,
 ): Build {
   reportUnsupportedFields(context, kustomization)
-  const readTexts = (field: string): readonly TracedText[] => getTracedTexts(kustomization, [field])
+  const readTexts = (field: string): readonly TracedString[] => getTracedStringList(kustomization, [field])
 
   // Collect the objects of the listed files and folders.
   const parts = [...readTexts('resources'), ...readTexts('bases')].map((entry) => buildEntry(context, entry))
   const configuration = readTexts('configurations')
-    .flatMap((name) => context.repository.documents(joinPath(context.folder, name.value)))
+    .flatMap((name) => context.repository.readDocuments(toNormalizedPath(context.folder, name.value)))
     .map(readConfiguration)
     .concat(parts.map((part) => part.configuration))
     .reduce(mergeConfigurations, initialBuild.configuration)
   const withResources: Build = {
     resources: [initialBuild, ...parts].flatMap(({ resources }) => resources),
     configuration,
-    isPartial:
-      [initialBuild, ...parts].some(({ isPartial }) => isPartial) ||
+    hasUnknownObjects:
+      [initialBuild, ...parts].some(({ hasUnknownObjects }) => hasUnknownObjects) ||
       getTracedItems(kustomization, ['generators']).length > 0,
   }
-  context.repository.spend(workPerFolder + withResources.resources.length)
+  context.repository.chargeWorkBudget(workPerFolder + withResources.resources.length)
   requireUnique(withResources)
 
   // Add generated objects and components.
@@ -104,7 +104,7 @@ function applyKustomizationFields(
   )
 
   // Change the objects: patches, then names and labels, then JSON patches and replacements.
-  const readPatches = (field: string): readonly Traced[] => getTracedItems(kustomization, [field])
+  const readPatches = (field: string): readonly TracedValue[] => getTracedItems(kustomization, [field])
   const withPatches = applyPatches(
     context,
     [...readPatches('patchesStrategicMerge'), ...readPatches('patches')],
@@ -128,7 +128,7 @@ function requireUnique({ resources }: Build): void {
   const seenKeys = new Set<string>()
   for (const resource of resources) {
     const { group, kind } = parseGroupVersionKind(resource.object)
-    if (kind === chartKind) continue
+    if (kind === helmChartPlaceholderKind) continue
     const { name, namespace } = getResourceIdentity(resource.object)
     const key = `${group}/${kind} ${namespace}/${name}`
     if (seenKeys.has(key)) throw new BuildError(`${kind} ${name} is there twice`)
@@ -137,24 +137,24 @@ function requireUnique({ resources }: Build): void {
 }
 
 /** Caches the result and the problems of each folder, because many overlays share a base. */
-const getBuildCache = memoizePerObject(() => new Map<string, readonly [Build, readonly UnevaluatedPart[]]>())
+const getBuildCache = memoizePerObject(() => new Map<string, readonly [Build, readonly RepositoryGap[]]>())
 
 /** Builds a file or folder that is listed in `resources`. */
-function buildEntry(context: BuildContext, entry: TracedText): Build {
+function buildEntry(context: BuildContext, entry: TracedString): Build {
   const { repository } = context
-  const path = joinPath(context.folder, entry.value)
+  const path = toNormalizedPath(context.folder, entry.value)
   if (repository.files.has(path))
     return {
       ...emptyBuild,
       resources: readFileObjects(repository, path, 'kustomize').map((object) => createResource(object)),
-      isPartial: !repository.isReadable(path),
+      hasUnknownObjects: !repository.isValidYaml(path),
     }
-  if (repository.entries(path).length === 0) return reportExternalEntry(context, entry, path)
+  if (repository.listFolder(path).length === 0) return reportExternalEntry(context, entry, path)
   const cache = getBuildCache(repository)
-  const result = cache.get(path) ?? repository.collect(() => buildIncludedFolder(context, path, null))
+  const result = cache.get(path) ?? repository.captureGaps(() => buildIncludedFolder(context, path, null))
   cache.set(path, result)
   const [build, problems] = result
-  for (const problem of problems) repository.report(problem)
+  for (const problem of problems) repository.reportGap(problem)
   return build
 }
 
@@ -166,10 +166,10 @@ function buildIncludedFolder(context: BuildContext, folder: string, parentBuild:
   if (context.folderStack.includes(folder)) throw new BuildError(`${folder} includes itself`)
   if (context.folderStack.length > maxFolderDepth)
     throw new BuildError(`its folders are more than ${maxFolderDepth} levels deep`)
-  const [kustomization] = context.repository.documents(file)
-  if (kustomization?.kind !== 'map') return { ...initialBuild, isPartial: true }
+  const [kustomization] = context.repository.readDocuments(file)
+  if (kustomization?.kind !== 'map') return { ...initialBuild, hasUnknownObjects: true }
   requireKnownFields(kustomization)
-  const isComponent = getTracedText(kustomization, ['kind'])?.value === 'Component'
+  const isComponent = getTracedString(kustomization, ['kind'])?.value === 'Component'
   if (isComponent && !parentBuild)
     throw new BuildError(`${folder} is a Component, but is listed as a resource`)
   if (!isComponent && parentBuild)
@@ -181,10 +181,10 @@ function buildIncludedFolder(context: BuildContext, folder: string, parentBuild:
   )
 }
 
-function addComponent(context: BuildContext, entry: TracedText, build: Build): Build {
-  const path = joinPath(context.folder, entry.value)
-  if (context.repository.entries(path).length > 0) return buildIncludedFolder(context, path, build)
-  return { ...build, isPartial: reportExternalEntry(context, entry, path).isPartial }
+function addComponent(context: BuildContext, entry: TracedString, build: Build): Build {
+  const path = toNormalizedPath(context.folder, entry.value)
+  if (context.repository.listFolder(path).length > 0) return buildIncludedFolder(context, path, build)
+  return { ...build, hasUnknownObjects: reportExternalEntry(context, entry, path).hasUnknownObjects }
 }
 
 /**
@@ -193,22 +193,22 @@ function addComponent(context: BuildContext, entry: TracedText, build: Build): B
  */
 function reportExternalEntry(
   { repository, file }: BuildContext,
-  { value, at }: TracedText,
+  { value, location }: TracedString,
   path: string,
 ): Build {
-  const unreadReason = repository.whyUnread(path)
+  const unreadReason = repository.explainSkippedFile(path)
   // Matches `https://…`, `git@…`, `github.com/…` and `…?ref=v1`.
   const isRemote = /^[\w+-]+:\/\/|^[\w.-]+@|^[\w-]+\.[\w.-]+[/:]|\?ref=/.test(value)
   if (unreadReason === null && !path.startsWith('..') && !isRemote)
     throw new BuildError(`${value} does not exist`)
   const reason = unreadReason ?? t`${value} is not in this repository.`
-  repository.report({
+  repository.reportGap({
     file,
-    line: at.line,
+    line: location.line,
     reason,
-    mayBeCorrect: !unreadReason || repository.isOutOfReach(path),
+    isOurLimitation: !unreadReason || repository.isOutsideOrTooLarge(path),
   })
-  return { ...emptyBuild, isPartial: true }
+  return { ...emptyBuild, hasUnknownObjects: true }
 }
 
 /** The fields of a kustomization that we do not evaluate, each with the explanation for the user. */
@@ -223,7 +223,8 @@ const unsupportedFields: Readonly<Record<string, () => string>> = {
 function reportUnsupportedFields({ repository, file }: BuildContext, kustomization: TracedMap): void {
   for (const [field, reason] of Object.entries(unsupportedFields)) {
     const [firstItem] = getTracedItems(kustomization, [field])
-    if (firstItem) repository.report({ file, line: firstItem.at.line, reason: reason(), mayBeCorrect: true })
+    if (firstItem)
+      repository.reportGap({ file, line: firstItem.location.line, reason: reason(), isOurLimitation: true })
   }
 }
 
@@ -234,6 +235,7 @@ function reportUnsupportedFields({ repository, file }: BuildContext, kustomizati
 export const extendKustomization = (kustomization: TracedMap, additions: TracedMap): TracedMap =>
   [...additions.entries].reduce<TracedMap>((result, [field, value]) => {
     const items = getTracedItems(result, [field])
-    const newValue: Traced = value.kind === 'list' ? { ...value, items: [...items, ...value.items] } : value
-    return setInMap(result, [field], newValue)
+    const newValue: TracedValue =
+      value.kind === 'list' ? { ...value, items: [...items, ...value.items] } : value
+    return setInTracedMap(result, [field], newValue)
   }, kustomization)

@@ -1,6 +1,13 @@
-import { namePath, namespacePath } from '../repository.ts'
-import { readTracedScalar } from '../read-traced.ts'
-import { isTracedTrue, getTraced, setInMap, getTracedText, type Traced, type TracedText } from '../traced.ts'
+import { metadataNamePath, metadataNamespacePath } from '../repository.ts'
+import { parseEmbeddedYaml } from '../read-traced.ts'
+import {
+  isTracedTrue,
+  getTracedValue,
+  setInTracedMap,
+  getTracedString,
+  type TracedValue,
+  type TracedString,
+} from '../traced.ts'
 import { type KustomizationPlace, readKustomizationFile } from './generators.ts'
 import { applyJsonPatch, type PatchedCopies } from './json-patch.ts'
 import {
@@ -9,7 +16,7 @@ import {
   updateResource,
   type Resource,
   createIdentitySelector,
-  createTargetSelector,
+  parseKustomizeSelector,
   type Selector,
 } from './resource.ts'
 import { ResourceList } from './resource-list.ts'
@@ -19,22 +26,22 @@ import { applyStrategicMerge } from './strategic-merge.ts'
  * Applies the entries of a kustomization's `patches`, `patchesStrategicMerge` or `patchesJson6902` to its
  * objects.
  */
-export function applyPatches(site: KustomizationPlace, patches: readonly Traced[], build: Build): Build {
+export function applyPatches(site: KustomizationPlace, patches: readonly TracedValue[], build: Build): Build {
   if (patches.length === 0) return build
   const list = new ResourceList(site.repository, build.resources)
   const copies: PatchedCopies = new Map()
   for (const patch of patches)
     for (const document of readPatchDocuments(site, patch)) {
-      const { file, line } = document.at
-      const target = getTraced(patch, ['target'])
+      const { file, line } = document.location
+      const target = getTracedValue(patch, ['target'])
       const patchSelector = createPatchSelector(target, document)
       if (!patchSelector || document.kind === 'scalar')
         throw new BuildError(`${file}:${line}: a JSON patch needs a target`)
       const matches = list.select(patchSelector)
       // A `target` may match nothing. So may any patch if some objects are unknown (`isPartial`).
-      if (matches.length === 0 && !target && !build.isPartial)
+      if (matches.length === 0 && !target && !build.hasUnknownObjects)
         throw new BuildError(
-          `${file}:${line}: there is no ${getTracedText(document, ['kind'])?.value} ${patchSelector.name} to patch`,
+          `${file}:${line}: there is no ${getTracedString(document, ['kind'])?.value} ${patchSelector.name} to patch`,
         )
       for (const [slot, resource] of matches) list.set(slot, patchResource(resource, document, patch, copies))
     }
@@ -42,36 +49,37 @@ export function applyPatches(site: KustomizationPlace, patches: readonly Traced[
 }
 
 /** Without a `target`, a merge patch applies to the object that has its kind and name. */
-function createPatchSelector(target: Traced | undefined, document: Traced): Selector | null {
-  if (target) return createTargetSelector(target, 'patch')
+function createPatchSelector(target: TracedValue | undefined, document: TracedValue): Selector | null {
+  if (target) return parseKustomizeSelector(target, 'patch')
   return document.kind === 'map' ? createIdentitySelector(document) : null
 }
 
 /** An entry of `patchesStrategicMerge` is a path, or the patch itself. */
-function readPatchDocuments(site: KustomizationPlace, patch: Traced): readonly Traced[] {
-  const plainEntry = getTracedText(patch, [])
+function readPatchDocuments(site: KustomizationPlace, patch: TracedValue): readonly TracedValue[] {
+  const plainEntry = getTracedString(patch, [])
   if (plainEntry) {
     // Unlike a path, YAML has a line break, a `key: value` or an opening brace.
     const isInlinePatch = /\n|: |^\{/.test(plainEntry.value)
     return isInlinePatch ? parsePatchText(plainEntry) : readPatchFile(site, plainEntry)
   }
-  const path = getTracedText(patch, ['path'])
+  const path = getTracedString(patch, ['path'])
   if (path) return readPatchFile(site, path)
-  const text = getTracedText(patch, ['patch'])
+  const text = getTracedString(patch, ['patch'])
   return text ? parsePatchText(text) : []
 }
 
-function readPatchFile(site: KustomizationPlace, name: TracedText): readonly Traced[] {
+function readPatchFile(site: KustomizationPlace, name: TracedString): readonly TracedValue[] {
   const file = readKustomizationFile(site, name)
   if (!file) return []
-  const documents = site.repository.documents(file.at.file, 'kustomize')
-  if (!site.repository.isReadable(file.at.file)) throw new BuildError(`${file.at.file} is not valid YAML`)
+  const documents = site.repository.readDocuments(file.location.file, 'kustomize')
+  if (!site.repository.isValidYaml(file.location.file))
+    throw new BuildError(`${file.location.file} is not valid YAML`)
   return documents
 }
 
-function parsePatchText(text: TracedText): readonly Traced[] {
-  const result = readTracedScalar(text, 'kustomize')
-  if (!result.ok) throw new BuildError(`line ${result.at.line}: ${result.message}`)
+function parsePatchText(text: TracedString): readonly TracedValue[] {
+  const result = parseEmbeddedYaml(text, 'kustomize')
+  if (!result.ok) throw new BuildError(`line ${result.location.line}: ${result.message}`)
   return result.documents
 }
 
@@ -81,8 +89,8 @@ function parsePatchText(text: TracedText): readonly Traced[] {
  */
 function patchResource(
   resource: Resource,
-  patch: Exclude<Traced, { kind: 'scalar' }>,
-  entry: Traced,
+  patch: Exclude<TracedValue, { kind: 'scalar' }>,
+  entry: TracedValue,
   copies: PatchedCopies,
 ): Resource | null {
   const { object } = resource
@@ -94,12 +102,12 @@ function patchResource(
   // A merge patch cannot change the identity of an object, unless its options allow that.
   const protectedPaths = [
     ['apiVersion'],
-    namespacePath,
+    metadataNamespacePath,
     ...(isTracedTrue(entry, ['options', 'allowKindChange']) ? [] : [['kind']]),
-    ...(isTracedTrue(entry, ['options', 'allowNameChange']) ? [] : [namePath]),
+    ...(isTracedTrue(entry, ['options', 'allowNameChange']) ? [] : [metadataNamePath]),
   ]
   const restored = protectedPaths.reduce(
-    (result, path) => setInMap(result, path, getTraced(object, path)),
+    (result, path) => setInTracedMap(result, path, getTracedValue(object, path)),
     merged,
   )
   return updateResource(resource, restored)

@@ -1,10 +1,10 @@
 import { sha256 } from '../../../core/text/go/encodings.ts'
-import { namePath } from '../repository.ts'
+import { metadataNamePath } from '../repository.ts'
 import {
   getTracedMap,
   toPlainJson,
-  setInMap,
-  getTracedText,
+  setInTracedMap,
+  getTracedString,
   type TracedMap,
   type TracedScalar,
 } from '../traced.ts'
@@ -13,7 +13,7 @@ import {
   type Build,
   updateResource,
   parseGroupVersionKind,
-  listIdentities,
+  listCurrentAndFormerIdentities,
   getResourceIdentity,
   type Resource,
 } from './resource.ts'
@@ -28,7 +28,7 @@ export function finishObjects({ resources, configuration: { references } }: Buil
   // Index the objects under each name that they have or had, because a reference may use any of them.
   const resourcesByKey = new Map<string, Resource[]>()
   for (const resource of hashedResources)
-    for (const name of new Set(listIdentities(resource).map((identity) => identity.name)))
+    for (const name of new Set(listCurrentAndFormerIdentities(resource).map((identity) => identity.name)))
       for (const key of [formatNameKey(resource, name), formatSiblingKey(resource, name)]) {
         const namesakes = resourcesByKey.get(key) ?? []
         namesakes.push(resource)
@@ -50,7 +50,7 @@ const formatSiblingKey = (resource: Resource, name: string): string =>
 
 /** Checks whether an object only provides values for replacements, and is left out of the result. */
 function isLocalConfig({ object }: Resource): boolean {
-  const annotation = getTracedText(object, ['metadata', 'annotations', 'config.kubernetes.io/local-config'])
+  const annotation = getTracedString(object, ['metadata', 'annotations', 'config.kubernetes.io/local-config'])
   return annotation !== null && annotation.value !== 'false'
 }
 
@@ -59,13 +59,13 @@ const hashLength = 10
 
 /** Our hash differs from that of Kustomize. That is harmless, because nobody refers to it by hand. */
 function appendHash(resource: Resource): Resource {
-  const name = getTracedText(resource.object, namePath)
-  if (!resource.isHashed || !name) return resource
+  const name = getTracedString(resource.object, metadataNamePath)
+  if (!resource.needsHashSuffix || !name) return resource
   const data = ['data', 'stringData'].map((field) => getTracedMap(resource.object, [field]))
   const hash = sha256(JSON.stringify(data.map((map) => map && toPlainJson(map)))).slice(0, hashLength)
   return updateResource(
     resource,
-    setInMap(resource.object, namePath, { ...name, value: `${name.value}-${hash}` }),
+    setInTracedMap(resource.object, metadataNamePath, { ...name, value: `${name.value}-${hash}` }),
   )
 }
 
@@ -106,7 +106,7 @@ function resolveReference(
     candidates.length > 1
       ? candidates.filter((candidate) => isFromSameFolders(candidate, referrer))
       : candidates
-  const name = target && getTracedText(target.object, namePath)
+  const name = target && getTracedString(target.object, metadataNamePath)
   return name && name.value !== scalar.value ? { ...scalar, value: name.value } : scalar
 }
 

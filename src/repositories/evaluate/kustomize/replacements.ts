@@ -1,26 +1,32 @@
 import { resolveScalar } from '../../../core/text/go/read-yaml.ts'
-import { readTracedFile } from '../read-traced.ts'
+import { parseTracedFile } from '../read-traced.ts'
 import {
   isTracedTrue,
-  getTraced,
+  getTracedValue,
   getTracedItems,
   getTracedMap,
-  getTracedText,
-  type Traced,
+  getTracedString,
+  type TracedValue,
   createTracedMap,
-  getPlainStrings,
+  getStringList,
   type TracedScalar,
 } from '../traced.ts'
 import { changeField, getField, splitFieldPath } from './field-path.ts'
 import { type KustomizationPlace, readKustomizationFile } from './generators.ts'
-import { type Build, BuildError, updateResource, requireSizeLimit, createTargetSelector } from './resource.ts'
+import {
+  type Build,
+  BuildError,
+  updateResource,
+  returnIfWithinSizeLimit,
+  parseKustomizeSelector,
+} from './resource.ts'
 import { ResourceList } from './resource-list.ts'
 
 /**
  * Applies the `replacements` of a kustomization in order. Each copies a field of one object to fields of
  * others.
  */
-export function replaceFields(site: KustomizationPlace, kustomization: Traced, build: Build): Build {
+export function replaceFields(site: KustomizationPlace, kustomization: TracedValue, build: Build): Build {
   const replacements = getTracedItems(kustomization, ['replacements']).flatMap((item) =>
     readReplacements(site, item),
   )
@@ -35,33 +41,36 @@ export function replaceFields(site: KustomizationPlace, kustomization: Traced, b
 }
 
 /** Returns an inline replacement, or those in the file that it names. */
-function readReplacements(site: KustomizationPlace, item: Traced): readonly Traced[] {
-  const path = getTracedText(item, ['path'])
+function readReplacements(site: KustomizationPlace, item: TracedValue): readonly TracedValue[] {
+  const path = getTracedString(item, ['path'])
   const file = path && readKustomizationFile(site, path)
   if (!file) return path ? [] : [item]
-  const result = readTracedFile(file.value, file.at.file)
+  const result = parseTracedFile(file.value, file.location.file)
   if (!result.ok) throw new BuildError(`${path.value}: ${result.message}`)
   return result.documents.flatMap((document) => (document.kind === 'list' ? document.items : [document]))
 }
 
-function replaceInTarget(list: ResourceList, target: Traced, value: Traced): void {
+function replaceInTarget(list: ResourceList, target: TracedValue, value: TracedValue): void {
   const selectedResources = list.select(
-    createTargetSelector(getTraced(target, ['select']) ?? createTracedMap(target.at), 'replacement'),
+    parseKustomizeSelector(
+      getTracedValue(target, ['select']) ?? createTracedMap(target.location),
+      'replacement',
+    ),
   )
   const rejectSelectors = getTracedItems(target, ['reject']).map((rejection) =>
-    createTargetSelector(rejection, 'replacement'),
+    parseKustomizeSelector(rejection, 'replacement'),
   )
-  const fields = getPlainStrings(target, ['fieldPaths'])
+  const fields = getStringList(target, ['fieldPaths'])
   const paths = (fields.length > 0 ? fields : ['metadata.name']).map(splitFieldPath)
   const change = {
-    change: (oldValue: Traced | undefined) => computeNewValue(oldValue, value, target),
+    change: (oldValue: TracedValue | undefined) => computeNewValue(oldValue, value, target),
     // With `create`, missing fields are added, and count as written on the target's line (`at`).
-    created: isTracedTrue(target, ['options', 'create']) ? target.at : null,
+    created: isTracedTrue(target, ['options', 'create']) ? target.location : null,
   }
   for (const [slot, resource] of selectedResources) {
-    if (rejectSelectors.some(({ fits }) => fits(resource))) continue
-    const object = paths.reduce<Traced>(
-      (result, path) => requireSizeLimit(changeField(result, path, change)),
+    if (rejectSelectors.some(({ matches }) => matches(resource))) continue
+    const object = paths.reduce<TracedValue>(
+      (result, path) => returnIfWithinSizeLimit(changeField(result, path, change)),
       resource.object,
     )
     if (object.kind === 'map') list.set(slot, updateResource(resource, object))
@@ -69,33 +78,41 @@ function replaceInTarget(list: ResourceList, target: Traced, value: Traced): voi
 }
 
 /** Returns the value to copy, or null if it may be in an object that we could not evaluate. */
-function findSourceValue(list: ResourceList, replacement: Traced, { isPartial }: Build): Traced | null {
-  const literalValue = getTraced(replacement, ['sourceValue'])
+function findSourceValue(
+  list: ResourceList,
+  replacement: TracedValue,
+  { hasUnknownObjects }: Build,
+): TracedValue | null {
+  const literalValue = getTracedValue(replacement, ['sourceValue'])
   if (literalValue) return literalValue
   const source = getTracedMap(replacement, ['source'])
   if (!source) throw new BuildError('a replacement has no source')
-  const matches = list.select(createTargetSelector(source, 'source')).map(([, resource]) => resource)
+  const matches = list.select(parseKustomizeSelector(source, 'source')).map(([, resource]) => resource)
   const [onlyMatch] = matches
   if (!onlyMatch || matches.length > 1) {
-    if (isPartial) return null
+    if (hasUnknownObjects) return null
     throw new BuildError(`the source of a replacement fits ${matches.length} objects instead of one`)
   }
-  const path = splitFieldPath(getTracedText(source, ['fieldPath'])?.value ?? 'metadata.name')
+  const path = splitFieldPath(getTracedString(source, ['fieldPath'])?.value ?? 'metadata.name')
   const value = getField(onlyMatch.object, path)
   if (!value) throw new BuildError(`the source of a replacement has no ${path.join('.')}`)
-  const delimiter = getTracedText(source, ['options', 'delimiter'])?.value
+  const delimiter = getTracedString(source, ['options', 'delimiter'])?.value
   if (delimiter === undefined || value.kind !== 'scalar') return value
-  const partIndex = Number(getTracedText(source, ['options', 'index'])?.value ?? 0)
+  const partIndex = Number(getTracedString(source, ['options', 'index'])?.value ?? 0)
   const part = String(value.value).split(delimiter)[partIndex]
   if (part === undefined) throw new BuildError(`the source of a replacement has fewer parts`)
   return { ...value, value: part }
 }
 
 /** An existing scalar keeps its type. A new one gets the type that YAML gives to its text. */
-function computeNewValue(oldValue: Traced | undefined, value: Traced, target: Traced): Traced {
+function computeNewValue(
+  oldValue: TracedValue | undefined,
+  value: TracedValue,
+  target: TracedValue,
+): TracedValue {
   if (value.kind !== 'scalar' || (oldValue && oldValue.kind !== 'scalar')) return value
   const text = String(value.value ?? '')
-  const delimiter = getTracedText(target, ['options', 'delimiter'])?.value
+  const delimiter = getTracedString(target, ['options', 'delimiter'])?.value
   const newText =
     delimiter === undefined ? text : replacePart(String(oldValue?.value ?? ''), text, delimiter, target)
   if (!oldValue || oldValue.value === null) return { ...value, value: parseScalarText(newText) }
@@ -108,9 +125,9 @@ function computeNewValue(oldValue: Traced | undefined, value: Traced, target: Tr
 /**
  * Replaces one of the parts between delimiters. A negative index prepends, and one beyond the end appends.
  */
-function replacePart(oldValue: string, part: string, delimiter: string, target: Traced): string {
+function replacePart(oldValue: string, part: string, delimiter: string, target: TracedValue): string {
   const parts = oldValue.split(delimiter)
-  const index = Number(getTracedText(target, ['options', 'index'])?.value ?? 0)
+  const index = Number(getTracedString(target, ['options', 'index'])?.value ?? 0)
   if (index < 0) return [part, ...parts].join(delimiter)
   return (index < parts.length ? parts.with(index, part) : [...parts, part]).join(delimiter)
 }

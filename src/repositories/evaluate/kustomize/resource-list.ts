@@ -1,5 +1,5 @@
 import type { Repository } from '../repository.ts'
-import { listIdentities, type Resource, type Selector } from './resource.ts'
+import { listCurrentAndFormerIdentities, type Resource, type Selector } from './resource.ts'
 
 /**
  * The resources of a Kustomize folder while they are edited. They are indexed by name and namespace, because
@@ -27,22 +27,22 @@ export class ResourceList {
 
   set(slot: number, resource: Resource | null): void {
     this.slots[slot] = resource
-    for (const { name, namespace } of resource ? listIdentities(resource) : [])
+    for (const { name, namespace } of resource ? listCurrentAndFormerIdentities(resource) : [])
       for (const key of [`name ${name}`, `namespace ${namespace}`])
         this.index.set(key, (this.index.get(key) ?? new Set<number>()).add(slot))
   }
 
   /** Lists the resources that match a selector, each with its position for `set`. */
-  select({ name, namespace, fits }: Selector): readonly (readonly [slot: number, resource: Resource])[] {
+  select({ name, namespace, matches }: Selector): readonly (readonly [slot: number, resource: Resource])[] {
     const [smallestCandidateSet] = Object.entries({ name, namespace })
       .filter(([, text]) => text !== null)
       .map(([field, text]) => this.index.get(`${field} ${text}`) ?? new Set<number>())
       .toSorted((a, b) => a.size - b.size)
     const slots = [...(smallestCandidateSet ?? this.slots.keys())]
-    this.repository.spend(slots.length)
+    this.repository.chargeWorkBudget(slots.length)
     return slots.flatMap((slot) => {
       const resource = this.slots[slot]
-      return resource && fits(resource) ? [[slot, resource] as const] : []
+      return resource && matches(resource) ? [[slot, resource] as const] : []
     })
   }
 }

@@ -1,15 +1,15 @@
 import { Regex } from '../../../core/text/go/regex/regex.ts'
 import { inputLimits } from '../../../core/text/values/limits.ts'
-import { namePath, namespacePath } from '../repository.ts'
+import { metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
-  getTraced,
+  getTracedValue,
   getTracedMap,
   mergeTraced,
-  setInMap,
+  setInTracedMap,
   measureTracedSize,
-  getPlainString,
-  getTracedText,
-  type Traced,
+  getStringOrEmpty,
+  getTracedString,
+  type TracedValue,
   type TracedMap,
 } from '../traced.ts'
 import type { Configuration, GroupVersionKind } from './configuration.ts'
@@ -34,7 +34,7 @@ export interface Resource {
   readonly prefixes: readonly string[]
   readonly suffixes: readonly string[]
   /** Whether its name will end with a hash of its content. */
-  readonly isHashed: boolean
+  readonly needsHashSuffix: boolean
 }
 
 /** The objects that a folder has produced so far. */
@@ -42,7 +42,7 @@ export interface Build {
   readonly resources: readonly Resource[]
   readonly configuration: Configuration
   /** Whether some objects are unknown, so that a patch may be meant for one of them. */
-  readonly isPartial: boolean
+  readonly hasUnknownObjects: boolean
 }
 
 export const createResource = (object: TracedMap, isHashed = false): Resource => ({
@@ -50,42 +50,44 @@ export const createResource = (object: TracedMap, isHashed = false): Resource =>
   formerIdentities: [],
   prefixes: [],
   suffixes: [],
-  isHashed,
+  needsHashSuffix: isHashed,
 })
 
 /**
  * Kustomize renders each entry of `helmCharts`. We do not, and put one object of this made-up kind in its
  * place.
  */
-export const chartKind = 'RenderedHelmChart'
+export const helmChartPlaceholderKind = 'RenderedHelmChart'
 
 /** Matches the common kinds without a namespace. Kustomize treats all custom resources as namespaced. */
 const clusterWideKindPattern =
   /^(?:Namespace|ClusterRole(?:Binding)?|CustomResourceDefinition|APIService|PersistentVolume|(?:Storage|Priority|Ingress|Runtime)Class|\w+WebhookConfiguration)$/
 
 export const isClusterWide = (object: TracedMap): boolean =>
-  clusterWideKindPattern.test(getPlainString(object, ['kind']))
+  clusterWideKindPattern.test(getStringOrEmpty(object, ['kind']))
 
 export const getResourceIdentity = (object: TracedMap): Identity => ({
-  name: getPlainString(object, namePath),
-  namespace: isClusterWide(object) ? '' : (getTracedText(object, namespacePath)?.value ?? 'default'),
+  name: getStringOrEmpty(object, metadataNamePath),
+  namespace: isClusterWide(object)
+    ? ''
+    : (getTracedString(object, metadataNamespacePath)?.value ?? 'default'),
 })
 
 /**
  * Throws if an object is larger than a file may be. A replacement that copies a field into itself can double
  * it.
  */
-export function requireSizeLimit<T extends Traced>(object: T): T {
+export function returnIfWithinSizeLimit<T extends TracedValue>(object: T): T {
   if (measureTracedSize(object) > inputLimits.textCharacters)
     throw new BuildError('an object is larger than 1 MiB')
   return object
 }
 
 /** Lists the current name and namespace, followed by all former ones. */
-export const listIdentities = ({ object, formerIdentities }: Resource): readonly Identity[] => [
-  getResourceIdentity(object),
-  ...formerIdentities,
-]
+export const listCurrentAndFormerIdentities = ({
+  object,
+  formerIdentities,
+}: Resource): readonly Identity[] => [getResourceIdentity(object), ...formerIdentities]
 
 /** Replaces the object of a resource. The resource can still be found under its former name. */
 export function updateResource(resource: Resource, object: TracedMap): Resource {
@@ -100,14 +102,14 @@ export function updateResource(resource: Resource, object: TracedMap): Resource 
 }
 
 /** Returns the group, version and kind, such as `helm.toolkit.fluxcd.io/v2 HelmRelease`. */
-const formatType = (object: Traced): string =>
-  `${getPlainString(object, ['apiVersion'])} ${getPlainString(object, ['kind'])}`
+const formatType = (object: TracedValue): string =>
+  `${getStringOrEmpty(object, ['apiVersion'])} ${getStringOrEmpty(object, ['kind'])}`
 
 export interface Selector {
   /** The exact name and namespace that a matching resource must have. Null if there is none, or a pattern. */
   readonly name: string | null
   readonly namespace: string | null
-  readonly fits: (resource: Resource) => boolean
+  readonly matches: (resource: Resource) => boolean
 }
 
 /**
@@ -117,33 +119,35 @@ export function createIdentitySelector(object: TracedMap): Selector {
   const { name, namespace } = getResourceIdentity(object)
   const fits = (resource: Resource): boolean =>
     formatType(resource.object) === formatType(object) &&
-    listIdentities(resource).some((identity) => identity.name === name && identity.namespace === namespace)
-  return { name, namespace, fits }
+    listCurrentAndFormerIdentities(resource).some(
+      (identity) => identity.name === name && identity.namespace === namespace,
+    )
+  return { name, namespace, matches: fits }
 }
 
 /**
  * Creates a selector from the `target` of a patch, or the `select`, `reject` or `source` of a replacement. A
  * patch only matches the original and the current name. A `source` has no regular expressions.
  */
-export function createTargetSelector(selector: Traced, purpose: SelectorPurpose): Selector {
+export function parseKustomizeSelector(selector: TracedValue, purpose: SelectorPurpose): Selector {
   const hasGroup = createFieldTest(selector, 'group', purpose)
   const hasVersion = createFieldTest(selector, 'version', purpose)
   const hasKind = createFieldTest(selector, 'kind', purpose)
   const hasName = createFieldTest(selector, 'name', purpose)
   const hasNamespace = createFieldTest(selector, 'namespace', purpose)
-  const hasLabels = createMetadataTest(getTracedText(selector, ['labelSelector'])?.value, 'labels')
+  const hasLabels = createMetadataTest(getTracedString(selector, ['labelSelector'])?.value, 'labels')
   const hasAnnotations = createMetadataTest(
-    getTracedText(selector, ['annotationSelector'])?.value,
+    getTracedString(selector, ['annotationSelector'])?.value,
     'annotations',
   )
   const matchesResource = (resource: Resource): boolean => {
     const { object } = resource
     const { group, version, kind } = parseGroupVersionKind(object)
-    const identities = listIdentities(resource)
+    const identities = listCurrentAndFormerIdentities(resource)
     // The first two are the current and the original identity.
     const visibleIdentities = purpose === 'patch' ? identities.slice(0, 2) : identities
     return (
-      kind !== chartKind &&
+      kind !== helmChartPlaceholderKind &&
       hasGroup(group) &&
       hasVersion(version) &&
       hasKind(kind) &&
@@ -156,26 +160,26 @@ export function createTargetSelector(selector: Traced, purpose: SelectorPurpose)
   return {
     name: readLiteralField(selector, 'name', purpose),
     namespace: readLiteralField(selector, 'namespace', purpose),
-    fits: matchesResource,
+    matches: matchesResource,
   }
 }
 
 type SelectorPurpose = 'patch' | 'replacement' | 'source'
 
 /** Returns a field of a selector if it is plain text, and null if it is missing or a regular expression. */
-function readLiteralField(selector: Traced, field: string, purpose: SelectorPurpose): string | null {
-  const text = getTracedText(selector, [field])?.value
+function readLiteralField(selector: TracedValue, field: string, purpose: SelectorPurpose): string | null {
+  const text = getTracedString(selector, [field])?.value
   if (text === undefined) return null
   const isRegularExpression = purpose !== 'source' && !/^[\w-]*$/.test(text)
   return isRegularExpression ? null : text
 }
 
 function createFieldTest(
-  selector: Traced,
+  selector: TracedValue,
   field: string,
   purpose: SelectorPurpose,
 ): (text: string) => boolean {
-  const pattern = getTracedText(selector, [field])?.value
+  const pattern = getTracedString(selector, [field])?.value
   if (pattern === undefined) return () => true
   if (readLiteralField(selector, field, purpose) !== null) return (text) => text === pattern
   const regex = new Regex(`^(?:${pattern})$`, ignoreWorkSteps)
@@ -184,13 +188,13 @@ function createFieldTest(
 
 const ignoreWorkSteps = (): void => undefined
 
-export function parseGroupVersionKind(object: Traced): GroupVersionKind {
-  const apiVersion = getPlainString(object, ['apiVersion'])
+export function parseGroupVersionKind(object: TracedValue): GroupVersionKind {
+  const apiVersion = getStringOrEmpty(object, ['apiVersion'])
   const slash = apiVersion.lastIndexOf('/')
   return {
     group: apiVersion.slice(0, Math.max(0, slash)),
     version: apiVersion.slice(slash + 1),
-    kind: getPlainString(object, ['kind']),
+    kind: getStringOrEmpty(object, ['kind']),
   }
 }
 
@@ -216,8 +220,8 @@ function createMetadataTest(
   return (object) =>
     terms.every(({ key, values, isNegated }) => {
       const path = ['metadata', metadataField, key]
-      const hasKey = getTraced(object, path) !== undefined
-      const isMatch = hasKey && (values === null || values.includes(getPlainString(object, path)))
+      const hasKey = getTracedValue(object, path) !== undefined
+      const isMatch = hasKey && (values === null || values.includes(getStringOrEmpty(object, path)))
       return isNegated ? !isMatch : isMatch
     })
 }
@@ -233,13 +237,13 @@ function parseSelectorTerm(text: string): SelectorTerm {
 }
 
 /** Adds the `labels` and `annotations` of `additions` to the metadata of an object. */
-export function addToMetadata(object: TracedMap, additions: TracedMap): TracedMap {
+export function addLabelsAndAnnotations(object: TracedMap, additions: TracedMap): TracedMap {
   let result = object
   for (const field of ['labels', 'annotations']) {
     const newEntries = getTracedMap(additions, [field])
     if (!newEntries) continue
     const oldEntries = getTracedMap(result, ['metadata', field])
-    result = setInMap(
+    result = setInTracedMap(
       result,
       ['metadata', field],
       oldEntries ? mergeTraced(oldEntries, newEntries) : newEntries,

@@ -1,4 +1,4 @@
-import { getTracedText, type Traced, type TracedMap, createTracedMap } from '../traced.ts'
+import { getTracedString, type TracedValue, type TracedMap, createTracedMap } from '../traced.ts'
 
 /**
  * Applies a strategic merge patch to a custom resource, such as a HelmRelease: maps are merged, lists are
@@ -6,9 +6,9 @@ import { getTracedText, type Traced, type TracedMap, createTracedMap } from '../
  * kubernetes-sigs/kustomize, kyaml/yaml/merge2.
  */
 export function applyStrategicMerge(target: TracedMap, patch: TracedMap): TracedMap | null {
-  const directive = getTracedText(patch, ['$patch'])?.value
+  const directive = getTracedString(patch, ['$patch'])?.value
   if (directive === 'delete') return null
-  const base = directive === 'replace' ? createTracedMap(patch.at) : target
+  const base = directive === 'replace' ? createTracedMap(patch.location) : target
   const entries = new Map(base.entries)
   for (const [key, value] of patch.entries) {
     if (key === '$patch') continue
@@ -19,7 +19,7 @@ export function applyStrategicMerge(target: TracedMap, patch: TracedMap): Traced
   return { ...base, entries }
 }
 
-function mergeValue(oldValue: Traced | undefined, value: Traced): Traced | null {
+function mergeValue(oldValue: TracedValue | undefined, value: TracedValue): TracedValue | null {
   if (value.kind === 'scalar' && value.value === null) return null
   // Kustomize keeps the quotes of the old value, which make the new one a string.
   if (value.kind === 'scalar')
@@ -27,5 +27,5 @@ function mergeValue(oldValue: Traced | undefined, value: Traced): Traced | null 
       ? { ...value, value: String(value.value), isQuoted: true }
       : value
   if (value.kind === 'list') return value
-  return applyStrategicMerge(oldValue?.kind === 'map' ? oldValue : createTracedMap(value.at), value)
+  return applyStrategicMerge(oldValue?.kind === 'map' ? oldValue : createTracedMap(value.location), value)
 }

@@ -1,20 +1,20 @@
-import { namePath, namespacePath } from '../repository.ts'
+import { metadataNamePath, metadataNamespacePath } from '../repository.ts'
 import {
-  getTraced,
+  getTracedValue,
   getTracedItems,
   getTracedMap,
-  setInMap,
-  getTracedText,
+  setInTracedMap,
+  getTracedString,
   type TracedMap,
   createTracedMap,
   type TracedScalar,
-  type TracedText,
+  type TracedString,
 } from '../traced.ts'
 import { type Configuration, type FieldSpec, fitsType, mapField } from './configuration.ts'
 import {
-  addToMetadata,
+  addLabelsAndAnnotations,
   updateResource,
-  chartKind,
+  helmChartPlaceholderKind,
   parseGroupVersionKind,
   isClusterWide,
   type Resource,
@@ -29,9 +29,9 @@ export function transformObjects(
   kustomization: TracedMap,
   configuration: Configuration,
 ): readonly Resource[] {
-  const namespace = getTracedText(kustomization, ['namespace'])
-  const prefix = getTracedText(kustomization, ['namePrefix'])
-  const suffix = getTracedText(kustomization, ['nameSuffix'])
+  const namespace = getTracedString(kustomization, ['namespace'])
+  const prefix = getTracedString(kustomization, ['namePrefix'])
+  const suffix = getTracedString(kustomization, ['nameSuffix'])
   const additions = listMetadataAdditions(kustomization)
   if (!namespace && !prefix && !suffix && additions.length === 0) return resources
   return resources.map((resource) => {
@@ -40,30 +40,37 @@ export function transformObjects(
       : resource
     const withPrefix = addAffix(withNewNamespace, 'prefixes', prefix, configuration.prefixes)
     const result = addAffix(withPrefix, 'suffixes', suffix, configuration.suffixes)
-    const object = additions.reduce(addToMetadata, result.object)
+    const object = additions.reduce(addLabelsAndAnnotations, result.object)
     return object === result.object ? result : { ...result, object }
   })
 }
 
-function setNamespace(object: TracedMap, namespace: TracedText, { namespaces }: Configuration): TracedMap {
+function setNamespace(object: TracedMap, namespace: TracedString, { namespaces }: Configuration): TracedMap {
   const { kind } = parseGroupVersionKind(object)
-  const path = kind === 'Namespace' ? namePath : namespacePath
-  const currentNamespace = getTracedText(object, path)
+  const path = kind === 'Namespace' ? metadataNamePath : metadataNamespacePath
+  const currentNamespace = getTracedString(object, path)
   // A chart is rendered in the namespace that is nearest to it, and its objects stay there.
   const keepsNamespace =
-    kind === chartKind ? currentNamespace !== null : kind !== 'Namespace' && isClusterWide(object)
+    kind === helmChartPlaceholderKind
+      ? currentNamespace !== null
+      : kind !== 'Namespace' && isClusterWide(object)
   // The namespace is set even if its text is the same, because this line now determines it.
-  const withNewNamespace = keepsNamespace ? object : setInMap(object, path, namespace)
+  const withNewNamespace = keepsNamespace ? object : setInTracedMap(object, path, namespace)
   return changeConfiguredFields(withNewNamespace, namespaces, () => namespace)
 }
 
 /** Kinds whose names Kustomize keeps. */
-const kindsWithFixedNames = new Set(['Namespace', 'CustomResourceDefinition', 'APIService', chartKind])
+const kindsWithFixedNames = new Set([
+  'Namespace',
+  'CustomResourceDefinition',
+  'APIService',
+  helmChartPlaceholderKind,
+])
 
 function addAffix(
   resource: Resource,
   field: 'prefixes' | 'suffixes',
-  text: TracedText | null,
+  text: TracedString | null,
   specs: readonly FieldSpec[],
 ): Resource {
   if (!text || kindsWithFixedNames.has(parseGroupVersionKind(resource.object).kind)) return resource
@@ -71,8 +78,8 @@ function addAffix(
     ...text,
     value: field === 'prefixes' ? `${text.value}${scalar.value}` : `${scalar.value}${text.value}`,
   })
-  const name = getTracedText(resource.object, namePath)
-  const object = name ? setInMap(resource.object, namePath, extendName(name)) : resource.object
+  const name = getTracedString(resource.object, metadataNamePath)
+  const object = name ? setInTracedMap(resource.object, metadataNamePath, extendName(name)) : resource.object
   return {
     ...updateResource(resource, changeConfiguredFields(object, specs, extendName)),
     [field]: [...resource[field], text.value],
@@ -89,8 +96,8 @@ function changeConfiguredFields(
   return specs
     .filter((spec) => fitsType(spec, type))
     .reduce((result, { path, createsIfMissing }) => {
-      if (createsIfMissing && !getTraced(result, path))
-        return setInMap(result, path, change({ kind: 'scalar', value: '', at: object.at }))
+      if (createsIfMissing && !getTracedValue(result, path))
+        return setInTracedMap(result, path, change({ kind: 'scalar', value: '', location: object.location }))
       const updatedObject = mapField(result, path, change)
       return updatedObject.kind === 'map' ? updatedObject : result
     }, object)
@@ -98,13 +105,15 @@ function changeConfiguredFields(
 
 /** Lists the labels and annotations for all objects, each as a map with the key `labels` or `annotations`. */
 function listMetadataAdditions(kustomization: TracedMap): readonly TracedMap[] {
-  const { at } = kustomization
+  const { location } = kustomization
   const pairs = [
     ['labels', getTracedMap(kustomization, ['commonLabels'])] as const,
     ...getTracedItems(kustomization, ['labels']).map(
-      (item) => ['labels', getTraced(item, ['pairs'])] as const,
+      (item) => ['labels', getTracedValue(item, ['pairs'])] as const,
     ),
     ['annotations', getTracedMap(kustomization, ['commonAnnotations'])] as const,
   ]
-  return pairs.flatMap(([field, map]) => (map?.kind === 'map' ? [createTracedMap(at, [[field, map]])] : []))
+  return pairs.flatMap(([field, map]) =>
+    map?.kind === 'map' ? [createTracedMap(location, [[field, map]])] : [],
+  )
 }

@@ -2,25 +2,25 @@ import { buildIgnoreDifferences } from '../../../core/exchange/installers/argo-c
 import { read } from '../../../core/text/values/tree.ts'
 import {
   getTracedItems,
-  getPlainString,
-  getPlainStrings,
-  type Traced,
+  getStringOrEmpty,
+  getStringList,
+  type TracedValue,
   listTracedChildren,
 } from '../../evaluate/traced.ts'
 import {
-  allowValues,
-  assignRule,
+  harmlessIfOneOfElse,
+  assignRoleToFields,
   type FieldRole,
   type FieldTable,
-  offByDefault,
-  requireLiteral,
+  uncheckedUnlessFalse,
+  roleUnlessPlaceholder,
 } from './field-table.ts'
 import { createObjectTable, syncOptions } from './metadata.ts'
 
 // Gives each field of Argo CD's objects a role, which says what a change of it means for a release. `input`:
 // we compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it leads to
 // the files or the chart. `policy`: it decides removals or syncs. `unchecked`: its effect is unknown.
-// `allowValues` makes a field harmless while it has one of the listed values.
+// `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values.
 
 /**
  * Lists the expressions with which our downloads ignore fields that Kubernetes fills in. The sample values
@@ -28,7 +28,7 @@ import { createObjectTable, syncOptions } from './metadata.ts'
  */
 const listDefaultedFields = (): readonly unknown[] =>
   read
-    .maps(
+    .objectList(
       buildIgnoreDifferences('', {
         controlPlane: { service: { spec: { type: 'NodePort' } }, tlsRoute: { enabled: true } },
       }),
@@ -36,16 +36,14 @@ const listDefaultedFields = (): readonly unknown[] =>
     )
     .flatMap((item) => read.list(item, ['jqPathExpressions']))
 
-const hasOnlyKeys = (value: Traced, keys: readonly string[]): boolean =>
+const hasOnlyKeys = (value: TracedValue, keys: readonly string[]): boolean =>
   value.kind === 'map' && listTracedChildren(value).every(([key]) => keys.includes(key))
 
-function classifyIgnoredDifferences(list: Traced): FieldRole {
+function classifyIgnoredDifferences(list: TracedValue): FieldRole {
   const harmlessExpressions = listDefaultedFields()
-  const isHarmless = (item: Traced): boolean =>
+  const isHarmless = (item: TracedValue): boolean =>
     hasOnlyKeys(item, ['group', 'kind', 'name', 'jqPathExpressions']) &&
-    getPlainStrings(item, ['jqPathExpressions']).every((expression) =>
-      harmlessExpressions.includes(expression),
-    )
+    getStringList(item, ['jqPathExpressions']).every((expression) => harmlessExpressions.includes(expression))
   return list.kind === 'list' && getTracedItems(list, []).every(isHarmless) ? 'harmless' : 'unchecked'
 }
 
@@ -55,9 +53,9 @@ const application: FieldTable = {
   sources: 'input',
   project: 'origin',
   destination: {
-    namespace: requireLiteral('input'),
-    server: allowValues(['https://kubernetes.default.svc'], 'origin'),
-    name: allowValues(['in-cluster'], 'origin'),
+    namespace: roleUnlessPlaceholder('input'),
+    server: harmlessIfOneOfElse(['https://kubernetes.default.svc'], 'origin'),
+    name: harmlessIfOneOfElse(['in-cluster'], 'origin'),
   },
   syncPolicy: {
     // An empty map already turns automatic syncs on, so this counts as one field.
@@ -74,34 +72,40 @@ const application: FieldTable = {
 const applicationSet: FieldTable = {
   // The Applications that it generates are compared.
   template: 'input',
-  ...assignRule('folder-input', ['generators', 'goTemplate', 'goTemplateOptions', 'templatePatch']),
-  syncPolicy: assignRule('policy', ['applicationsSync', 'preserveResourcesOnDeletion']),
-  strategy: { type: allowValues(['AllAtOnce']) },
+  ...assignRoleToFields('folder-input', ['generators', 'goTemplate', 'goTemplateOptions', 'templatePatch']),
+  syncPolicy: assignRoleToFields('policy', ['applicationsSync', 'preserveResourcesOnDeletion']),
+  strategy: { type: harmlessIfOneOfElse(['AllAtOnce']) },
 }
 
 const finalizers: FieldTable = {
   '*': (value) =>
-    getPlainString(value, []).startsWith('resources-finalizer.argocd.argoproj.io') ? 'policy' : 'unchecked',
+    getStringOrEmpty(value, []).startsWith('resources-finalizer.argocd.argoproj.io') ? 'policy' : 'unchecked',
 }
 
 const source: FieldTable = {
   repoURL: 'origin',
   name: 'harmless',
-  ...assignRule('folder-input', ['path', 'ref']),
+  ...assignRoleToFields('folder-input', ['path', 'ref']),
   helm: {
-    ...assignRule(requireLiteral('input'), ['namespace', 'releaseName']),
-    ...assignRule('input', ['valueFiles', 'values', 'valuesObject']),
-    parameters: assignRule('input', ['forceString', 'name', 'value']),
-    ...assignRule('folder-input', ['fileParameters', 'ignoreMissingValueFiles']),
-    passCredentials: allowValues(['false'], 'origin'),
-    skipSchemaValidation: offByDefault,
-    version: allowValues(['v3']),
+    ...assignRoleToFields(roleUnlessPlaceholder('input'), ['namespace', 'releaseName']),
+    ...assignRoleToFields('input', ['valueFiles', 'values', 'valuesObject']),
+    parameters: assignRoleToFields('input', ['forceString', 'name', 'value']),
+    ...assignRoleToFields('folder-input', ['fileParameters', 'ignoreMissingValueFiles']),
+    passCredentials: harmlessIfOneOfElse(['false'], 'origin'),
+    skipSchemaValidation: uncheckedUnlessFalse,
+    version: harmlessIfOneOfElse(['v3']),
     // The chart has no CRDs, and Argo CD does not run tests.
     skipCrds: 'harmless',
     skipTests: 'harmless',
   },
-  directory: assignRule('folder-input', ['exclude', 'include', 'recurse']),
-  kustomize: assignRule('folder-input', ['components', 'namePrefix', 'nameSuffix', 'namespace', 'patches']),
+  directory: assignRoleToFields('folder-input', ['exclude', 'include', 'recurse']),
+  kustomize: assignRoleToFields('folder-input', [
+    'components',
+    'namePrefix',
+    'nameSuffix',
+    'namespace',
+    'patches',
+  ]),
 }
 
 /**
@@ -112,6 +116,6 @@ const source: FieldTable = {
 export const argoTables = {
   Application: createObjectTable(application, { finalizers }),
   ApplicationSet: createObjectTable(applicationSet, { finalizers }),
-  chartSource: { ...source, chart: 'origin', targetRevision: requireLiteral('version') },
-  gitSource: { ...source, targetRevision: allowValues(['HEAD'], 'origin') },
+  chartSource: { ...source, chart: 'origin', targetRevision: roleUnlessPlaceholder('version') },
+  gitSource: { ...source, targetRevision: harmlessIfOneOfElse(['HEAD'], 'origin') },
 } as const satisfies Record<string, FieldTable>

@@ -1,5 +1,5 @@
 import { isPlaceholder } from '../../../core/text/values/placeholders.ts'
-import { getPlainString, type Traced } from '../../evaluate/traced.ts'
+import { getStringOrEmpty, type TracedValue } from '../../evaluate/traced.ts'
 
 // Types and helpers for the tables that classify the fields of an installer's object, such as a Flux
 // HelmRelease. When such an object changes, the role of each changed field decides what the upgrade plan
@@ -29,43 +29,43 @@ export type FieldRole =
  * A role for the field and everything below it, a function that chooses the role, or a table of its own
  * fields.
  */
-export type FieldRule = FieldRole | ((value: Traced, key: string) => FieldRole) | FieldTable
+export type FieldRoleSpec = FieldRole | ((value: TracedValue, key: string) => FieldRole) | FieldTable
 
 /**
  * The fields of a map, or of each item of a list. `*` stands for all other keys. A list item such as
  * `Replace=true` counts as a field with a value.
  */
 export interface FieldTable {
-  readonly [key: string]: FieldRule
+  readonly [key: string]: FieldRoleSpec
 }
 
 /** Builds a table in which all of the given fields have the same role. */
-export const assignRule = (roleSpec: FieldRule, fieldNames: readonly string[]): FieldTable =>
+export const assignRoleToFields = (roleSpec: FieldRoleSpec, fieldNames: readonly string[]): FieldTable =>
   Object.fromEntries(fieldNames.map((fieldName) => [fieldName, roleSpec]))
 
 /**
  * Makes a field `harmless` while it has one of `harmlessValues`, usually its default. With any other value,
  * it has `roleOtherwise`. Values are compared as text, so the boolean false is `'false'`.
  */
-export const allowValues =
-  (harmlessValues: readonly string[], roleOtherwise: FieldRole = 'unchecked'): FieldRule =>
+export const harmlessIfOneOfElse =
+  (harmlessValues: readonly string[], roleOtherwise: FieldRole = 'unchecked'): FieldRoleSpec =>
   (value) =>
     harmlessValues.includes(readFieldText(value)) ? 'harmless' : roleOtherwise
 
 /** Makes a boolean field `harmless` while it is false, and `unchecked` otherwise. */
-export const offByDefault = allowValues(['false'])
+export const uncheckedUnlessFalse = harmlessIfOneOfElse(['false'])
 
 /**
  * Gives `role` to a field with a name or version, unless its value is a placeholder that another tool fills
  * in. We cannot compute anything from a placeholder, so the field is then `origin`: a change has an unknown
  * effect.
  */
-export const requireLiteral =
-  (role: 'input' | 'version'): FieldRule =>
+export const roleUnlessPlaceholder =
+  (role: 'input' | 'version'): FieldRoleSpec =>
   (value) =>
     isPlaceholder(readFieldText(value)) ? 'origin' : role
 
-function readFieldText(value: Traced): string {
+function readFieldText(value: TracedValue): string {
   const rootPath = [] as const
-  return getPlainString(value, rootPath)
+  return getStringOrEmpty(value, rootPath)
 }

@@ -1,15 +1,21 @@
-import { allowValues, assignRule, type FieldTable, offByDefault, requireLiteral } from './field-table.ts'
+import {
+  harmlessIfOneOfElse,
+  assignRoleToFields,
+  type FieldTable,
+  uncheckedUnlessFalse,
+  roleUnlessPlaceholder,
+} from './field-table.ts'
 import { createObjectTable, labelAndAnnotationTable } from './metadata.ts'
 
 // Gives each field of Flux's objects a role, which says what a change of it means for a release. `input`: we
 // compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it leads to the
 // files or the chart. `policy`: it decides removals or rollbacks. `host`: it selects the host cluster.
-// `allowValues` makes a field harmless while it has one of the listed values.
+// `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values.
 
 const commonMetadata: FieldTable = { annotations: labelAndAnnotationTable, labels: labelAndAnnotationTable }
 
 /** The fields that say how a source is reached and verified. */
-const access = assignRule('origin', [
+const access = assignRoleToFields('origin', [
   'accessFrom',
   'certSecretRef',
   'insecure',
@@ -23,8 +29,8 @@ const access = assignRule('origin', [
 
 const source: FieldTable = {
   ...access,
-  provider: allowValues(['generic'], 'origin'),
-  suspend: offByDefault,
+  provider: harmlessIfOneOfElse(['generic'], 'origin'),
+  suspend: uncheckedUnlessFalse,
   interval: 'harmless',
   timeout: 'harmless',
 }
@@ -33,56 +39,69 @@ const chart: FieldTable = {
   chart: 'origin',
   sourceRef: 'origin',
   verify: 'origin',
-  version: requireLiteral('version'),
-  ...assignRule('folder-input', ['ignoreMissingValuesFiles', 'valuesFiles']),
+  version: roleUnlessPlaceholder('version'),
+  ...assignRoleToFields('folder-input', ['ignoreMissingValuesFiles', 'valuesFiles']),
   // With `Revision`, Flux adds the commit to the chart's version, which the chart uses as its image tag.
-  reconcileStrategy: allowValues(['ChartVersion']),
+  reconcileStrategy: harmlessIfOneOfElse(['ChartVersion']),
   interval: 'harmless',
 }
 
 /** Fields that all Helm actions have. The chart has no CRDs. */
 const action: FieldTable = {
-  ...assignRule('harmless', ['cleanupOnFail', 'crds', 'disableWait', 'disableWaitForJobs', 'timeout']),
-  ...assignRule(offByDefault, [
+  ...assignRoleToFields('harmless', [
+    'cleanupOnFail',
+    'crds',
+    'disableWait',
+    'disableWaitForJobs',
+    'timeout',
+  ]),
+  ...assignRoleToFields(uncheckedUnlessFalse, [
     'disableHooks',
     'disableOpenAPIValidation',
     'disableSchemaValidation',
     'disableTakeOwnership',
     'force',
   ]),
-  serverSideApply: allowValues(['auto']),
+  serverSideApply: harmlessIfOneOfElse(['auto']),
 }
 
 const helmRelease: FieldTable = {
-  ...assignRule(requireLiteral('input'), ['releaseName', 'storageNamespace', 'targetNamespace']),
+  ...assignRoleToFields(roleUnlessPlaceholder('input'), [
+    'releaseName',
+    'storageNamespace',
+    'targetNamespace',
+  ]),
   values: 'input',
-  valuesFrom: assignRule('input', ['kind', 'literal', 'name', 'optional', 'targetPath', 'valuesKey']),
+  valuesFrom: assignRoleToFields('input', ['kind', 'literal', 'name', 'optional', 'targetPath', 'valuesKey']),
   chart: { metadata: commonMetadata, spec: chart },
   chartRef: 'origin',
   kubeConfig: 'host',
-  suspend: offByDefault,
-  driftDetection: { mode: allowValues(['disabled', 'warn']) },
-  test: { enable: offByDefault, ...assignRule('harmless', ['filters', 'ignoreFailures', 'timeout']) },
+  suspend: uncheckedUnlessFalse,
+  driftDetection: { mode: harmlessIfOneOfElse(['disabled', 'warn']) },
+  test: {
+    enable: uncheckedUnlessFalse,
+    ...assignRoleToFields('harmless', ['filters', 'ignoreFailures', 'timeout']),
+  },
   // These have no effect once the release is installed.
   install: {
     ...action,
-    ...assignRule('harmless', ['createNamespace', 'remediation', 'skipCRDs', 'strategy']),
-    replace: offByDefault,
+    ...assignRoleToFields('harmless', ['createNamespace', 'remediation', 'skipCRDs', 'strategy']),
+    replace: uncheckedUnlessFalse,
   },
   upgrade: {
     ...action,
     chartNameChangeStrategy: 'policy',
-    preserveValues: allowValues(['false'], 'policy'),
+    preserveValues: harmlessIfOneOfElse(['false'], 'policy'),
     remediation: {
-      ...assignRule('policy', ['remediateLastFailure', 'retries']),
-      strategy: allowValues(['rollback'], 'policy'),
+      ...assignRoleToFields('policy', ['remediateLastFailure', 'retries']),
+      strategy: harmlessIfOneOfElse(['rollback'], 'policy'),
       ignoreTestFailures: 'harmless',
     },
     strategy: { name: 'policy', retryInterval: 'harmless' },
   },
-  rollback: { ...action, recreate: offByDefault },
-  uninstall: { ...action, deletionPropagation: allowValues(['background']), keepHistory: 'harmless' },
-  ...assignRule('harmless', [
+  rollback: { ...action, recreate: uncheckedUnlessFalse },
+  uninstall: { ...action, deletionPropagation: harmlessIfOneOfElse(['background']), keepHistory: 'harmless' },
+  ...assignRoleToFields('harmless', [
     'dependsOn',
     'healthCheckExprs',
     'interval',
@@ -94,7 +113,7 @@ const helmRelease: FieldTable = {
 }
 
 const kustomization: FieldTable = {
-  ...assignRule('input', [
+  ...assignRoleToFields('input', [
     'components',
     'ignoreMissingComponents',
     'namePrefix',
@@ -104,8 +123,8 @@ const kustomization: FieldTable = {
     'targetNamespace',
   ]),
   postBuild: {
-    ...assignRule('input', ['substitute', 'substituteStrategy']),
-    substituteFrom: assignRule('input', ['kind', 'name', 'optional']),
+    ...assignRoleToFields('input', ['substitute', 'substituteStrategy']),
+    substituteFrom: assignRoleToFields('input', ['kind', 'name', 'optional']),
   },
   prune: 'policy',
   deletionPolicy: 'policy',
@@ -114,9 +133,9 @@ const kustomization: FieldTable = {
   // We assume that Flux can decrypt what is encrypted. `encrypted.ts` finds the values that depend on it.
   decryption: 'origin',
   commonMetadata,
-  force: offByDefault,
-  suspend: offByDefault,
-  ...assignRule('harmless', [
+  force: uncheckedUnlessFalse,
+  suspend: uncheckedUnlessFalse,
+  ...assignRoleToFields('harmless', [
     'buildMetadata',
     'dependsOn',
     'healthCheckExprs',
@@ -133,9 +152,9 @@ const kustomization: FieldTable = {
 
 const resourceSet: FieldTable = {
   resources: 'input',
-  ...assignRule('folder-input', ['inputs', 'resourcesTemplate']),
+  ...assignRoleToFields('folder-input', ['inputs', 'resourcesTemplate']),
   steps: { resources: 'input', resourcesTemplate: 'folder-input', name: 'harmless', timeout: 'harmless' },
-  inputStrategy: { name: allowValues(['Flatten']) },
+  inputStrategy: { name: harmlessIfOneOfElse(['Flatten']) },
   commonMetadata,
   dependsOn: 'harmless',
   wait: 'harmless',
@@ -144,11 +163,11 @@ const resourceSet: FieldTable = {
 const fluxInstance: FieldTable = {
   sync: {
     path: 'input',
-    ...assignRule('origin', ['kind', 'name', 'provider', 'pullSecret', 'ref', 'url']),
+    ...assignRoleToFields('origin', ['kind', 'name', 'provider', 'pullSecret', 'ref', 'url']),
     interval: 'harmless',
   },
   // These set up Flux itself, like the files of `flux bootstrap`. They are not about a release.
-  ...assignRule('harmless', [
+  ...assignRoleToFields('harmless', [
     'cluster',
     'commonMetadata',
     'components',
@@ -171,19 +190,19 @@ export const fluxTables: Readonly<Record<string, FieldTable>> = {
   Kustomization: createObjectTable(kustomization),
   ResourceSet: createObjectTable(resourceSet),
   FluxInstance: createObjectTable(fluxInstance),
-  HelmChart: createObjectTable({ ...chart, suspend: offByDefault }),
-  HelmRepository: createObjectTable({ ...source, type: allowValues(['default'], 'origin') }),
+  HelmChart: createObjectTable({ ...chart, suspend: uncheckedUnlessFalse }),
+  HelmRepository: createObjectTable({ ...source, type: harmlessIfOneOfElse(['default'], 'origin') }),
   OCIRepository: createObjectTable({
     ...source,
-    ...assignRule('origin', ['ignore', 'layerSelector', 'ref']),
+    ...assignRoleToFields('origin', ['ignore', 'layerSelector', 'ref']),
   }),
   GitRepository: createObjectTable({
     ...source,
-    ...assignRule('origin', ['ignore', 'include', 'recurseSubmodules', 'ref', 'sparseCheckout']),
+    ...assignRoleToFields('origin', ['ignore', 'include', 'recurseSubmodules', 'ref', 'sparseCheckout']),
   }),
   Bucket: createObjectTable({
     ...source,
-    ...assignRule('origin', ['bucketName', 'endpoint', 'ignore', 'prefix', 'region', 'sts']),
+    ...assignRoleToFields('origin', ['bucketName', 'endpoint', 'ignore', 'prefix', 'region', 'sts']),
   }),
 }
 
@@ -192,6 +211,6 @@ export const fluxTables: Readonly<Record<string, FieldTable>> = {
  */
 export const ociChartTable: FieldTable = createObjectTable({
   ...source,
-  ...assignRule('origin', ['ignore', 'layerSelector']),
-  ref: { ...assignRule(requireLiteral('version'), ['semver', 'tag']), digest: 'origin' },
+  ...assignRoleToFields('origin', ['ignore', 'layerSelector']),
+  ref: { ...assignRoleToFields(roleUnlessPlaceholder('version'), ['semver', 'tag']), digest: 'origin' },
 })

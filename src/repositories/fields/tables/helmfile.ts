@@ -1,17 +1,28 @@
-import { allowValues, assignRule, type FieldTable, offByDefault, requireLiteral } from './field-table.ts'
+import {
+  harmlessIfOneOfElse,
+  assignRoleToFields,
+  type FieldTable,
+  uncheckedUnlessFalse,
+  roleUnlessPlaceholder,
+} from './field-table.ts'
 
 // Gives each field of a Helmfile a role, which says what a change of it means for a release. `input`: we
 // compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it leads to the
-// files or the chart. `policy`: it decides removals. `host`: it selects the host cluster. `allowValues` makes
-// a field harmless while it has one of the listed values.
+// files or the chart. `policy`: it decides removals. `host`: it selects the host cluster.
+// `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values.
 
 /** The fields that a release can also get from `helmDefaults`. */
 const defaults: FieldTable = {
   kubeContext: 'host',
   keyring: 'origin',
-  ...assignRule(allowValues(['false'], 'origin'), ['devel', 'insecureSkipTLSVerify', 'plainHttp', 'verify']),
-  cascade: allowValues(['background']),
-  ...assignRule(offByDefault, [
+  ...assignRoleToFields(harmlessIfOneOfElse(['false'], 'origin'), [
+    'devel',
+    'insecureSkipTLSVerify',
+    'plainHttp',
+    'verify',
+  ]),
+  cascade: harmlessIfOneOfElse(['background']),
+  ...assignRoleToFields(uncheckedUnlessFalse, [
     'atomic',
     'disableOpenAPIValidation',
     'enableDNS',
@@ -24,7 +35,7 @@ const defaults: FieldTable = {
     'syncReleaseLabels',
     'takeOwnership',
   ]),
-  ...assignRule('harmless', [
+  ...assignRoleToFields('harmless', [
     'cleanupOnFail',
     'createNamespace',
     'historyMax',
@@ -50,15 +61,15 @@ const defaults: FieldTable = {
 
 const release: FieldTable = {
   ...defaults,
-  ...assignRule('input', ['set', 'setString', 'setTemplate', 'values']),
-  version: requireLiteral('version'),
+  ...assignRoleToFields('input', ['set', 'setString', 'setTemplate', 'values']),
+  version: roleUnlessPlaceholder('version'),
   // If both versions have a name and a namespace, a change is a replacement and never gets this far.
-  ...assignRule('origin', ['chart', 'name', 'namespace']),
+  ...assignRoleToFields('origin', ['chart', 'name', 'namespace']),
   installed: (value) => {
     if (value.kind !== 'scalar' || typeof value.value !== 'boolean') return 'unchecked'
     return value.value ? 'harmless' : 'policy'
   },
-  ...assignRule('harmless', [
+  ...assignRoleToFields('harmless', [
     'description',
     'disableValidationOnInstall',
     'labels',
@@ -70,12 +81,12 @@ const release: FieldTable = {
     'unitTests',
     'waitTemplate',
   ]),
-  missingFileHandler: allowValues(['Error']),
+  missingFileHandler: harmlessIfOneOfElse(['Error']),
 }
 
 const file: FieldTable = {
   // These have tables of their own, or are merged into the release.
-  ...assignRule('input', [
+  ...assignRoleToFields('input', [
     'defaultInherit',
     'environments',
     'helmDefaults',
@@ -88,8 +99,8 @@ const file: FieldTable = {
   bases: 'folder-input',
   kubeContext: 'host',
   namespace: 'origin',
-  missingFileHandler: allowValues(['Error']),
-  ...assignRule('harmless', ['commonLabels', 'helmfiles', 'llm']),
+  missingFileHandler: harmlessIfOneOfElse(['Error']),
+  ...assignRoleToFields('harmless', ['commonLabels', 'helmfiles', 'llm']),
 }
 
 /**
@@ -102,7 +113,7 @@ export const helmfileTables = {
   file,
   repository: {
     name: 'input',
-    ...assignRule('origin', [
+    ...assignRoleToFields('origin', [
       'caFile',
       'certFile',
       'keyFile',
@@ -122,7 +133,7 @@ export const helmfileTables = {
   // The files do not show which environment is used, so another context may or may not concern this release.
   environment: {
     kubeContext: 'origin',
-    ...assignRule('input', ['mergeStrategy', 'secrets', 'values']),
-    ...assignRule('harmless', ['missingFileHandler', 'missingFileHandlerConfig']),
+    ...assignRoleToFields('input', ['mergeStrategy', 'secrets', 'values']),
+    ...assignRoleToFields('harmless', ['missingFileHandler', 'missingFileHandlerConfig']),
   },
 } as const satisfies Record<string, FieldTable>

@@ -1,9 +1,14 @@
-import { allowValues, assignRule, type FieldTable, requireLiteral } from './field-table.ts'
+import {
+  harmlessIfOneOfElse,
+  assignRoleToFields,
+  type FieldTable,
+  roleUnlessPlaceholder,
+} from './field-table.ts'
 
 // Gives the metadata of Flux and Argo CD objects a role, which says what a change of it means for a release.
 // `input`: we compute the release from it. `policy`: it decides removals or syncs. `unchecked`: its effect is
-// unknown. `allowValues` makes a field harmless while it has one of the listed values, and `*` stands for all
-// other keys.
+// unknown. `harmlessIfOneOfElse` makes a field harmless while it has one of the listed values, and `*` stands
+// for all other keys.
 
 /** Matches the keys that belong to Flux, Argo CD or Helm, such as `kustomize.toolkit.fluxcd.io/force`. */
 const toolKey = /^(?:[\w-]+\.)*(?:fluxcd\.io|fluxcd\.controlplane\.io|argoproj\.io|helm\.sh)\//
@@ -18,7 +23,7 @@ const displayKey =
  * @checked 2026-12-29
  */
 export const syncOptions: FieldTable = {
-  ...assignRule('harmless', [
+  ...assignRoleToFields('harmless', [
     'ApplyOutOfSyncOnly',
     'CreateNamespace',
     'FailOnSharedResource',
@@ -26,8 +31,13 @@ export const syncOptions: FieldTable = {
     'SkipDryRunOnMissingResource',
     'Validate',
   ]),
-  PrunePropagationPolicy: allowValues(['foreground', 'background']),
-  ...assignRule(allowValues(['false']), ['Force', 'Replace', 'RespectIgnoreDifferences', 'ServerSideApply']),
+  PrunePropagationPolicy: harmlessIfOneOfElse(['foreground', 'background']),
+  ...assignRoleToFields(harmlessIfOneOfElse(['false']), [
+    'Force',
+    'Replace',
+    'RespectIgnoreDifferences',
+    'ServerSideApply',
+  ]),
 }
 
 /**
@@ -38,18 +48,18 @@ export const syncOptions: FieldTable = {
  */
 export const labelAndAnnotationTable: FieldTable = {
   'argocd.argoproj.io/sync-options': { ...syncOptions, Prune: 'policy', Delete: 'policy' },
-  ...assignRule('policy', [
+  ...assignRoleToFields('policy', [
     'fluxcd.controlplane.io/prune',
     'helm.sh/resource-policy',
     'kustomize.toolkit.fluxcd.io/prune',
     'kustomize.toolkit.fluxcd.io/substitute',
   ]),
-  'fluxcd.controlplane.io/reconcile': allowValues(['enabled']),
-  'kustomize.toolkit.fluxcd.io/reconcile': allowValues(['enabled']),
-  'kustomize.toolkit.fluxcd.io/force': allowValues(['disabled', 'Disabled']),
-  'kustomize.toolkit.fluxcd.io/ssa': allowValues(['override', 'Override']),
-  'argocd.argoproj.io/skip-reconcile': allowValues(['false']),
-  ...assignRule('harmless', [
+  'fluxcd.controlplane.io/reconcile': harmlessIfOneOfElse(['enabled']),
+  'kustomize.toolkit.fluxcd.io/reconcile': harmlessIfOneOfElse(['enabled']),
+  'kustomize.toolkit.fluxcd.io/force': harmlessIfOneOfElse(['disabled', 'Disabled']),
+  'kustomize.toolkit.fluxcd.io/ssa': harmlessIfOneOfElse(['override', 'Override']),
+  'argocd.argoproj.io/skip-reconcile': harmlessIfOneOfElse(['false']),
+  ...assignRoleToFields('harmless', [
     // These decide when the tool looks at the object.
     'argocd.argoproj.io/application-set-refresh',
     'argocd.argoproj.io/manifest-generate-paths',
@@ -76,13 +86,13 @@ export const labelAndAnnotationTable: FieldTable = {
 }
 
 const metadata: FieldTable = {
-  name: requireLiteral('input'),
-  namespace: requireLiteral('input'),
+  name: roleUnlessPlaceholder('input'),
+  namespace: roleUnlessPlaceholder('input'),
   annotations: labelAndAnnotationTable,
   labels: labelAndAnnotationTable,
   finalizers: { 'finalizers.fluxcd.io': 'harmless', '*': 'unchecked' },
   // The API server writes these, so they are in the output of `kubectl get`.
-  ...assignRule('harmless', [
+  ...assignRoleToFields('harmless', [
     'creationTimestamp',
     'generation',
     'managedFields',

@@ -1,18 +1,24 @@
-import { allowValues, assignRule, type FieldTable, offByDefault, requireLiteral } from './field-table.ts'
+import {
+  harmlessIfOneOfElse,
+  assignRoleToFields,
+  type FieldTable,
+  uncheckedUnlessFalse,
+  roleUnlessPlaceholder,
+} from './field-table.ts'
 
 // Gives each argument of Terraform's blocks a role, which says what a change of it means for a release.
 // `input`: we compute the release from it (`folder-input`: only if we have the whole folder). `origin`: it
 // leads to the files or the chart. `policy`: it decides removals or rollbacks. `host`: it selects the host
-// cluster. `allowValues` makes an argument harmless while it has one of the listed values.
+// cluster. `harmlessIfOneOfElse` makes an argument harmless while it has one of the listed values.
 
-const loopArguments = assignRule('folder-input', ['count', 'for_each'])
+const loopArguments = assignRoleToFields('folder-input', ['count', 'for_each'])
 
 const release: FieldTable = {
   ...loopArguments,
-  ...assignRule('input', ['set', 'set_list', 'set_sensitive', 'set_wo', 'values']),
-  version: requireLiteral('version'),
+  ...assignRoleToFields('input', ['set', 'set_list', 'set_sensitive', 'set_wo', 'values']),
+  version: roleUnlessPlaceholder('version'),
   provider: 'host',
-  ...assignRule('origin', [
+  ...assignRoleToFields('origin', [
     // If both versions have a name and a namespace, a change is a replacement and never gets this far.
     'name',
     'namespace',
@@ -25,15 +31,15 @@ const release: FieldTable = {
     'repository_password',
     'repository_username',
   ]),
-  ...assignRule(allowValues(['false'], 'origin'), ['devel', 'pass_credentials', 'verify']),
-  atomic: allowValues(['false'], 'policy'),
+  ...assignRoleToFields(harmlessIfOneOfElse(['false'], 'origin'), ['devel', 'pass_credentials', 'verify']),
+  atomic: harmlessIfOneOfElse(['false'], 'policy'),
   lifecycle: {
-    prevent_destroy: allowValues(['false'], 'policy'),
-    create_before_destroy: offByDefault,
+    prevent_destroy: harmlessIfOneOfElse(['false'], 'policy'),
+    create_before_destroy: uncheckedUnlessFalse,
     precondition: 'harmless',
     postcondition: 'harmless',
   },
-  ...assignRule(offByDefault, [
+  ...assignRoleToFields(uncheckedUnlessFalse, [
     'disable_openapi_validation',
     'disable_webhooks',
     'force_update',
@@ -43,7 +49,7 @@ const release: FieldTable = {
     'take_ownership',
     'upgrade_install',
   ]),
-  ...assignRule('harmless', [
+  ...assignRoleToFields('harmless', [
     'cleanup_on_fail',
     'create_namespace',
     'dependency_update',
@@ -66,14 +72,14 @@ const release: FieldTable = {
 const provider: FieldTable = {
   alias: 'input',
   kubernetes: {
-    ...assignRule('host', [
+    ...assignRoleToFields('host', [
       'config_context',
       'config_context_cluster',
       'config_path',
       'config_paths',
       'host',
     ]),
-    ...assignRule('origin', [
+    ...assignRoleToFields('origin', [
       'client_certificate',
       'client_key',
       'cluster_ca_certificate',
@@ -87,10 +93,15 @@ const provider: FieldTable = {
       'username',
     ]),
   },
-  helm_driver: allowValues(['secret']),
-  ...assignRule('origin', ['registries', 'registry', 'registry_config_path', 'repository_config_path']),
+  helm_driver: harmlessIfOneOfElse(['secret']),
+  ...assignRoleToFields('origin', [
+    'registries',
+    'registry',
+    'registry_config_path',
+    'repository_config_path',
+  ]),
   experiments: { manifest: 'harmless' },
-  ...assignRule('harmless', ['burst_limit', 'debug', 'plugins_path', 'qps', 'repository_cache']),
+  ...assignRoleToFields('harmless', ['burst_limit', 'debug', 'plugins_path', 'qps', 'repository_cache']),
 }
 
 /**
@@ -112,7 +123,7 @@ export const terraformTables = {
   otherModule: {
     ...release,
     chart_name: 'origin',
-    chart_version: requireLiteral('version'),
+    chart_version: roleUnlessPlaceholder('version'),
     module_version: 'origin',
     source: 'origin',
     providers: { helm: 'host', '*': 'harmless' },

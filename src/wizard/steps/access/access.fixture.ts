@@ -1,4 +1,4 @@
-import { describeField } from '../../../core/index.ts'
+import { findChartSetting } from '../../../core/index.ts'
 import { acted, inputOf } from '../../actions/wander.fixture.ts'
 import { writeField } from '../../form/field-value.ts'
 import { listStepFields } from '../pages.ts'
@@ -15,6 +15,6 @@ export const filledIn = (config: Config, texts: Readonly<Record<string, string |
       (entry) => entry.title === title && entry.when?.(at, view) !== false,
     )
     if (!field?.lens) throw new Error(`Not shown: ${title}`)
-    const facts = describeField(catalog, field.path.split('.'))
+    const facts = findChartSetting(catalog, field.path.split('.'))
     return facts ? acted(at, { type: 'field', edits: (input) => writeField(field, facts, input, text) }) : at
   }, config)

@@ -1,14 +1,14 @@
 import {
   dumpYamlFragment,
-  get,
+  getAtPath,
   isObject,
   type Json,
   type JsonObject,
   parseYaml,
 } from '../../../core/index.ts'
 import type { Lens } from '../../form/step.ts'
-import { splitIntoItems, joinItems } from '../../set-ups/items.ts'
-import type { Item } from '../../set-ups/set-up.ts'
+import { splitSettingIntoItems, joinItems } from '../../set-ups/items.ts'
+import type { KeyedItem } from '../../set-ups/set-up.ts'
 
 // Lets one text field name the OIDC group that administers the virtual cluster. The name is stored in a
 // ClusterRoleBinding, among the manifests that vCluster applies inside the virtual cluster.
@@ -30,16 +30,16 @@ export const initManifestsPath = 'experimental.deploy.vcluster.manifests'
 export const administratorBindingKey = `ClusterRoleBinding/${bindingName}`
 
 /** Checks whether a manifest is the binding that this field adds. */
-export const isAdministratorBinding = ({ key }: Item): boolean => key === administratorBindingKey
+export const isAdministratorBinding = ({ key }: KeyedItem): boolean => key === administratorBindingKey
 
 /**
  * Parses a manifest, and returns it if it is a ClusterRoleBinding to cluster-admin. Otherwise, returns null.
  */
-function parseAdminBinding({ entries: [document] }: Item): JsonObject | null {
+function parseAdminBinding({ elements: [document] }: KeyedItem): JsonObject | null {
   const parsedYaml =
     typeof document === 'string' && document.includes('cluster-admin') ? parseYaml(document) : null
   const object = parsedYaml?.ok && isObject(parsedYaml.value) ? parsedYaml.value : {}
-  return object['kind'] === 'ClusterRoleBinding' && get(object, ['roleRef', 'name']) === 'cluster-admin'
+  return object['kind'] === 'ClusterRoleBinding' && getAtPath(object, ['roleRef', 'name']) === 'cluster-admin'
     ? object
     : null
 }
@@ -48,7 +48,7 @@ function parseAdminBinding({ entries: [document] }: Item): JsonObject | null {
  * Finds the first group that has `prefix` and is bound to cluster-admin, other than the groups of Kubernetes
  * itself.
  */
-function findAdminGroup(documents: readonly Item[], prefix: string) {
+function findAdminGroup(documents: readonly KeyedItem[], prefix: string) {
   return documents
     .flatMap((document, documentIndex) => {
       const binding = parseAdminBinding(document)
@@ -67,12 +67,13 @@ function findAdminGroup(documents: readonly Item[], prefix: string) {
  * adds. Other manifests stay as they are.
  */
 export const buildAdministratorsLens = (prefix: string): Lens => ({
-  name: `${prefix}administrators`,
+  partName: `${prefix}administrators`,
   type: 'string',
-  read: (text) => findAdminGroup(splitIntoItems(initManifestsPath, text), prefix)?.name.slice(prefix.length),
+  read: (text) =>
+    findAdminGroup(splitSettingIntoItems(initManifestsPath, text), prefix)?.name.slice(prefix.length),
   write: (text, group) => {
     const groupSubjects = typeof group === 'string' ? [{ apiGroup, kind: 'Group', name: prefix + group }] : []
-    const allDocuments = splitIntoItems(initManifestsPath, text)
+    const allDocuments = splitSettingIntoItems(initManifestsPath, text)
     const currentGroup = findAdminGroup(allDocuments, prefix)
     // A binding that has our name but a group with another prefix is replaced.
     const documents = currentGroup
@@ -90,6 +91,6 @@ export const buildAdministratorsLens = (prefix: string): Lens => ({
     const entries =
       newSubjects.length > 0 ? [`${dumpYamlFragment({ ...binding, subjects: newSubjects })}\n`] : []
     // Only `entries` is joined, so the key does not matter.
-    return joinItems(initManifestsPath, documents.toSpliced(documentIndex, 1, { key: '', entries }))
+    return joinItems(initManifestsPath, documents.toSpliced(documentIndex, 1, { key: '', elements: entries }))
   },
 })

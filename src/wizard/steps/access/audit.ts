@@ -6,10 +6,15 @@ import {
   type JsonObject,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { isSettingTrue, usesK8s, getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import type { QuestionEntry, QuestionInput, FieldGroup } from '../../form/step.ts'
-import { buildEditsToReach } from '../../form/switch.ts'
-import { withoutSetUp } from '../../set-ups/items.ts'
+import {
+  whenSettingIsTrue,
+  isK8sDistroSelected,
+  getDottedValue,
+  withDottedValue,
+} from '../../form/conditions.ts'
+import type { QuestionEntry, FormState, FieldGroup } from '../../form/step.ts'
+import { diffOverridesToEdits } from '../../form/switch.ts'
+import { withoutOwnedValues } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import {
   buildApiFileOwnership,
@@ -64,7 +69,7 @@ const unreachableSizeMegabytes = '1000000000'
  * Returns `containerOutput` only if the container runs as root. Whether other users may open it depends on
  * the container runtime, and the API server does not start if it cannot.
  */
-function chooseLogPath({ config, view }: QuestionInput): string {
+function chooseLogPath({ config, view }: FormState): string {
   const userId = getDottedValue(
     view.effective,
     'controlPlane.statefulSet.security.containerSecurityContext.runAsUser',
@@ -84,12 +89,12 @@ const withLogPath = (values: JsonObject, path: string): JsonObject =>
     path === containerOutput ? unreachableSizeMegabytes : '',
   )
 
-function withAnswer(input: QuestionInput, answer: string): JsonObject {
+function withAnswer(input: FormState, answer: string): JsonObject {
   const values = input.config.overrides
-  if (answer === 'off') return withoutSetUp(values, auditLogSetUp)
-  const valuesWithoutPolicy = withoutSetUp(values, {
-    settings: [policyAnnotationPath],
-    items: buildApiFileOwnership(policyFile),
+  if (answer === 'off') return withoutOwnedValues(values, auditLogSetUp)
+  const valuesWithoutPolicy = withoutOwnedValues(values, {
+    ownedPaths: [policyAnnotationPath],
+    ownsItemByListPath: buildApiFileOwnership(policyFile),
   })
   const hasBackend = ['--audit-log-path', '--audit-webhook-config-file'].some((name) =>
     hasFlagWithPrefix(valuesWithoutPolicy, name),
@@ -107,7 +112,7 @@ function withAnswer(input: QuestionInput, answer: string): JsonObject {
 }
 
 const question: QuestionEntry = {
-  choice: 'audit-log',
+  questionId: 'audit-log',
   paths: [`${apiServerArgsPath}.${policyFile.flag}`, policyAnnotationPath],
   title: 'Audit log',
   help: 'Records who did what through the API.',
@@ -117,16 +122,16 @@ const question: QuestionEntry = {
     { value: 'own', title: t`Custom policy` },
   ],
   read: ({ view }) => readAuditAnswer(view.effective),
-  write: (input, answer) => buildEditsToReach(input, withAnswer(input, answer)),
+  applyAnswer: (input, answer) => diffOverridesToEdits(input, withAnswer(input, answer)),
 }
 
 export const auditLogSetUp: SetUp = {
   question,
-  settings: [policyAnnotationPath],
-  items: buildApiFileOwnership(policyFile, '--audit-'),
+  ownedPaths: [policyAnnotationPath],
+  ownsItemByListPath: buildApiFileOwnership(policyFile, '--audit-'),
   // When the control plane starts or stops running as root, update the log path, unless the user has set
   // their own.
-  needs: (before, after) => {
+  updateAfterChange: (before, after) => {
     const { overrides } = after.config
     if (!readApiServerFlag(overrides, policyFile.flag).includes(policyFile.name)) return overrides
     const [oldLogPath, newLogPath] = [chooseLogPath(before), chooseLogPath(after)]
@@ -134,7 +139,7 @@ export const auditLogSetUp: SetUp = {
       ? withLogPath(overrides, newLogPath)
       : overrides
   },
-  host: createApiFileCheck(policyFile),
+  listHostChecks: createApiFileCheck(policyFile),
 }
 
 /**
@@ -144,8 +149,8 @@ export const auditLogSetUp: SetUp = {
  */
 export const auditGroup: FieldGroup = {
   title: 'Audit log',
-  isPlain: true,
-  when: usesK8s,
+  isTitleHidden: true,
+  when: isK8sDistroSelected,
   rows: [
     {
       title: 'Audit log',
@@ -165,7 +170,7 @@ export const auditGroup: FieldGroup = {
             : t`Events name the user as impersonatedUser.`,
           ...(isRewritten ? [t`vCluster rewrites them, so many are not valid JSON.`] : []),
           t`Rejected tokens and the real user behind --as are missing.`,
-          ...(isSettingTrue('privateNodes.enabled')(config, view)
+          ...(whenSettingIsTrue('privateNodes.enabled')(config, view)
             ? []
             : [t`kubectl exec, logs and port-forward bypass it.`]),
         ].join(' ')

@@ -2,15 +2,15 @@ import {
   type ApiFile,
   apiFiles,
   readApiServerFlag,
-  get,
+  getAtPath,
   type JsonObject,
   asList,
   parseNamedArgs,
 } from '../../../core/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { Lens } from '../../form/step.ts'
-import { splitIntoItems, withItem, withoutSetUp } from '../../set-ups/items.ts'
-import type { Item, Ownership } from '../../set-ups/set-up.ts'
+import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
+import type { KeyedItem, OwnedValues } from '../../set-ups/set-up.ts'
 
 // Helpers for the features that configure the API server, such as OIDC and the audit log. They set its flags,
 // and mount the files that it reads (an `ApiFile`, such as a CA certificate).
@@ -37,11 +37,16 @@ const itemOrder = [
 
 /** Sets a flag of the API server. An empty value removes it. */
 export const withApiServerFlag = (values: JsonObject, key: string, value: string): JsonObject =>
-  withItem(values, apiServerArgsPath, { key, entries: value === '' ? [] : [`${key}=${value}`] }, itemOrder)
+  withKeyedItem(
+    values,
+    apiServerArgsPath,
+    { key, elements: value === '' ? [] : [`${key}=${value}`] },
+    itemOrder,
+  )
 
 /** Lets a text field read and write one flag of the API server. */
 export const buildTextFlagLens = (name: string): Lens => ({
-  name,
+  partName: name,
   type: 'string',
   read: (args) => parseNamedArgs(asList(args)).findLast((arg) => arg.name === name)?.value,
   // The helper works on whole values, so the list is wrapped, changed and taken out again.
@@ -56,7 +61,7 @@ export const buildTextFlagLens = (name: string): Lens => ({
 
 /** Checks whether the API server has a flag that begins with `prefix`. */
 export const hasFlagWithPrefix = (values: JsonObject, prefix: string): boolean =>
-  splitIntoItems(apiServerArgsPath, getDottedValue(values, apiServerArgsPath)).some(({ key }) =>
+  splitSettingIntoItems(apiServerArgsPath, getDottedValue(values, apiServerArgsPath)).some(({ key }) =>
     key.startsWith(prefix),
   )
 
@@ -70,14 +75,17 @@ export function withApiFile(
   source: JsonObject = { configMap: { name, items: [{ key, path: key }] } },
 ): JsonObject {
   const mountPath = `/etc/${name}`
-  const buildNamedItem = (properties: JsonObject): Item => ({ key: name, entries: [{ name, ...properties }] })
-  const withVolume = withItem(
+  const buildNamedItem = (properties: JsonObject): KeyedItem => ({
+    key: name,
+    elements: [{ name, ...properties }],
+  })
+  const withVolume = withKeyedItem(
     withApiServerFlag(values, flag, `${mountPath}/${key}`),
     volumesPath,
     buildNamedItem(source),
     itemOrder,
   )
-  return withItem(withVolume, mountsPath, buildNamedItem({ mountPath, readOnly: true }), itemOrder)
+  return withKeyedItem(withVolume, mountsPath, buildNamedItem({ mountPath, readOnly: true }), itemOrder)
 }
 
 /**
@@ -85,26 +93,31 @@ export function withApiFile(
  * `prefix`, and the mount and volume that provide the file, whatever their names. A mount or volume that
  * other settings use too does not count.
  */
-export function buildApiFileOwnership({ flag }: ApiFile, prefix = flag): NonNullable<Ownership['items']> {
-  const isFlag = ({ key }: Item): boolean => key.startsWith(prefix)
-  const isMount = ({ entries: [mount = null] }: Item, values: JsonObject): boolean => {
-    const path = get(mount, ['mountPath'])
+export function buildApiFileOwnership(
+  { flag }: ApiFile,
+  prefix = flag,
+): NonNullable<OwnedValues['ownsItemByListPath']> {
+  const isFlag = ({ key }: KeyedItem): boolean => key.startsWith(prefix)
+  const isMount = ({ elements: [mount = null] }: KeyedItem, values: JsonObject): boolean => {
+    const path = getAtPath(mount, ['mountPath'])
     const folder = typeof path === 'string' ? path.replace(/\/$/, '') : ''
     const containsFile = folder !== '' && `${readApiServerFlag(values, flag)}/`.startsWith(`${folder}/`)
     if (!containsFile) return false
     // No other setting of the control plane may mention the folder.
-    const otherValues = withoutSetUp(values, {
-      settings: [mountsPath, volumesPath],
-      items: { [apiServerArgsPath]: isFlag },
+    const otherValues = withoutOwnedValues(values, {
+      ownedPaths: [mountsPath, volumesPath],
+      ownsItemByListPath: { [apiServerArgsPath]: isFlag },
     })
     return !JSON.stringify(otherValues['controlPlane'] ?? {}).includes(folder)
   }
-  const isVolume = ({ key }: Item, values: JsonObject): boolean => {
-    const mountsOfVolume = splitIntoItems(mountsPath, getDottedValue(values, mountsPath)).filter(
+  const isVolume = ({ key }: KeyedItem, values: JsonObject): boolean => {
+    const mountsOfVolume = splitSettingIntoItems(mountsPath, getDottedValue(values, mountsPath)).filter(
       (mount) => mount.key === key,
     )
     // No other setting may refer to the volume by name.
-    const otherValuesJson = JSON.stringify(withoutSetUp(values, { settings: [mountsPath, volumesPath] }))
+    const otherValuesJson = JSON.stringify(
+      withoutOwnedValues(values, { ownedPaths: [mountsPath, volumesPath] }),
+    )
     return (
       mountsOfVolume.length > 0 &&
       mountsOfVolume.every((mount) => isMount(mount, values)) &&

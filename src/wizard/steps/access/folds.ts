@@ -2,9 +2,9 @@ import { isObject, type Json, type JsonObject, asList } from '../../../core/inde
 import { t } from '../../../i18n/index.ts'
 import { findAccessMethod, readAddressText, listExtraSans } from './methods.ts'
 import { extractAddress } from './address.ts'
-import { beforeVersion, isSettingTrue, getDottedValue } from '../../form/conditions.ts'
+import { beforeVersion, whenSettingIsTrue, getDottedValue } from '../../form/conditions.ts'
 import { defineField } from '../../form/field.ts'
-import type { ConfigCondition, FieldSet, Lens } from '../../form/step.ts'
+import type { ConfigCondition, FormRow, Lens } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 
@@ -37,7 +37,7 @@ const asksNodePort: ConfigCondition = (config, view) =>
     ? extractAddress(readAddressText(view.effective))?.port == null
     : hasServiceType('LoadBalancer')(config, view)
 
-const serviceFold: FieldSet = {
+const serviceFold: FormRow = {
   title: 'Service annotations and ports',
   entries: [
     defineField(
@@ -75,7 +75,7 @@ const serviceFold: FieldSet = {
  * removed.
  */
 const buildFirstTlsLens = (name: 'secretName' | 'hosts'): Lens => ({
-  name,
+  partName: name,
   type: 'string',
   read: (entries) => {
     const [first] = asList(entries)
@@ -100,9 +100,9 @@ const hasMoreTls: ConfigCondition = (_, { effective }) => {
   return second !== undefined || (isObject(first) && asList(first['hosts']).length > 1)
 }
 
-const ingressFold: FieldSet = {
+const ingressFold: FormRow = {
   title: 'Ingress annotations and TLS',
-  when: isSettingTrue(`${ingressPath}.enabled`),
+  when: whenSettingIsTrue(`${ingressPath}.enabled`),
   entries: [
     defineField(
       `${ingressPath}.annotations`,
@@ -140,7 +140,7 @@ function listOtherCertificateNames(effective: JsonObject): readonly Json[] {
   return listExtraSans(effective).filter((name) => name !== apiHost)
 }
 
-const namesFold: FieldSet = {
+const namesFold: FormRow = {
   title: 'Other names in the certificate (SANs)',
   summarise: (_, { effective }) =>
     listOtherCertificateNames(effective)
@@ -158,12 +158,13 @@ const namesFold: FieldSet = {
 
 /** Since 0.24, `additionalSecrets` replaces `secret`, which still works. */
 const usesOneSecret: ConfigCondition = (config, view) =>
-  beforeVersion('0.24')(config, view) || getDottedValue(view.minimal, 'exportKubeConfig.secret') !== undefined
+  beforeVersion('0.24')(config, view) ||
+  getDottedValue(view.minimalOverrides, 'exportKubeConfig.secret') !== undefined
 
-const hasAccount: ConfigCondition = (_, { minimal }) =>
-  getDottedValue(minimal, tokenAccountPath) !== undefined
+const hasAccount: ConfigCondition = (_, { minimalOverrides }) =>
+  getDottedValue(minimalOverrides, tokenAccountPath) !== undefined
 
-const kubeconfigFold: FieldSet = {
+const kubeconfigFold: FormRow = {
   title: 'Kubeconfig as a Secret',
   entries: [
     defineField(
@@ -221,7 +222,7 @@ const kubeconfigFold: FieldSet = {
 const exampleRbacRules = "- apiGroups: ['']\n  resources: [endpoints]\n  verbs: [get, list]"
 const autoOrBooleanOptions = ['auto', 'true', 'false']
 
-const permissionsFold: FieldSet = {
+const permissionsFold: FormRow = {
   title: 'Permissions on the host cluster (RBAC)',
   entries: [
     defineField('rbac.role.enabled', 'Create the Role', 'If off, you must grant its permissions yourself.'),
@@ -265,7 +266,7 @@ const permissionsFold: FieldSet = {
   ],
 }
 
-export const accessFolds: readonly FieldSet[] = [
+export const accessFolds: readonly FormRow[] = [
   ingressFold,
   serviceFold,
   namesFold,

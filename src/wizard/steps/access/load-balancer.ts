@@ -1,5 +1,5 @@
 import {
-  applyEdit,
+  applyEditToValues,
   type CloudBalancer,
   cloudBalancers,
   isObject,
@@ -100,7 +100,7 @@ const buildSchemeEdits = (values: JsonObject, platform: Platform | null, scheme:
 
 /** Asks whether the load balancer is public or internal. */
 export const schemeQuestionEntry: QuestionEntry = {
-  choice: 'scheme',
+  questionId: 'scheme',
   paths: [annotationsPath],
   title: '',
   help: '',
@@ -109,7 +109,7 @@ export const schemeQuestionEntry: QuestionEntry = {
     { value: 'internal', title: t`Internal` },
   ],
   read: ({ config, view }) => readEffectiveScheme(view.effective, config.cluster.platform),
-  write: ({ config, view }, scheme) =>
+  applyAnswer: ({ config, view }, scheme) =>
     buildSchemeEdits(view.effective, config.cluster.platform, scheme === 'internal' ? scheme : 'public'),
 }
 
@@ -126,7 +126,7 @@ export function moveLoadBalancerToPlatform(
 ): JsonObject {
   const scheme = findOtherInternalPlatform(values, to) ? 'internal' : readAnnotatedScheme(values, from)
   if (scheme === null || to === null) return values
-  const movedValues = buildSchemeEdits(values, to, scheme).reduce(applyEdit, values)
+  const movedValues = buildSchemeEdits(values, to, scheme).reduce(applyEditToValues, values)
   const wouldBecomePublic =
     scheme === 'internal' &&
     !hasSchemeAnnotations(to) &&

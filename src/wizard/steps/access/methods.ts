@@ -1,15 +1,15 @@
 import {
-  describeField,
-  equals,
+  findChartSetting,
+  isSameJson,
   type Json,
   type JsonObject,
-  lacksHost,
+  isEnabledWithExampleHostname,
   asList,
-  type View,
+  type DerivedView,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { type Address, extractAddress, isIp, formatAddress, formatServerUrl } from './address.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import { buildClearSchemeEdits } from './load-balancer.ts'
 import type { QuestionEntry } from '../../form/step.ts'
 import type { Edit } from '../../../core/config.ts'
@@ -97,9 +97,9 @@ export const listExtraSans = (values: JsonObject): readonly Json[] =>
 /** Reads the address of the API from the effective values. Returns null if it is missing. */
 function readAddress(values: JsonObject, method = findAccessMethod(values)): Address | null {
   const serverAddress = extractAddress(readDottedString(values, serverPath))
-  // `lacksHost` checks whether the section, such as the Ingress, still has no real host.
+  // `isEnabledWithExampleHostname` checks whether the section, such as the Ingress, still has no real host.
   const methodHost =
-    method?.hostPath && !lacksHost(values, method.hostPath.split('.').slice(0, -1))
+    method?.hostPath && !isEnabledWithExampleHostname(values, method.hostPath.split('.').slice(0, -1))
       ? readDottedString(values, method.hostPath)
       : ''
   // A method without its own setting for the address falls back to the first name in `extraSANs`.
@@ -124,7 +124,7 @@ function writeAddress(
 ) {
   const edits: Edit[] = []
   const setIfChanged = (path: string, value: Json | undefined): void => {
-    if (!equals(getDottedValue(values, path), value)) edits.push(buildDottedEdit(path, value))
+    if (!isSameJson(getDottedValue(values, path), value)) edits.push(buildSetOrUnsetEdit(path, value))
   }
   if (method?.hostPath) setIfChanged(method.hostPath, newAddress?.host)
 
@@ -133,7 +133,7 @@ function writeAddress(
   const needsExtraSan =
     method && !method.isHostInCertificate && newAddress && !otherNames.includes(newAddress.host)
   const newNames = needsExtraSan ? [newAddress.host, ...otherNames] : otherNames
-  if (!equals(newNames, listExtraSans(values)))
+  if (!isSameJson(newNames, listExtraSans(values)))
     setIfChanged(certificateNamesPath, newNames.length > 0 ? newNames : undefined)
 
   // The kubeconfig. A node port gives a URL only if its number is known.
@@ -151,7 +151,10 @@ function writeAddress(
 }
 
 /** Returns the edits for a new address, which has the form that `parseAddress` returns. */
-export function buildAddressEdits({ effective }: Pick<View, 'effective'>, address: string): readonly Edit[] {
+export function buildAddressEdits(
+  { effective }: Pick<DerivedView, 'effective'>,
+  address: string,
+): readonly Edit[] {
   return writeAddress(effective, findAccessMethod(effective), readAddress(effective), extractAddress(address))
 }
 
@@ -159,7 +162,10 @@ export function buildAddressEdits({ effective }: Pick<View, 'effective'>, addres
  * Returns the edits that switch to the access method `id` and keep the address. An unknown ID, such as
  * `host`, means no external access.
  */
-export function buildAccessMethodEdits({ effective }: Pick<View, 'effective'>, id: string): readonly Edit[] {
+export function buildAccessMethodEdits(
+  { effective }: Pick<DerivedView, 'effective'>,
+  id: string,
+): readonly Edit[] {
   const isEnabled = ({ enabledBy: [path, value] }: AccessMethod): boolean =>
     getDottedValue(effective, path) === value
   const oldMethod = findAccessMethod(effective)
@@ -179,11 +185,11 @@ export function buildAccessMethodEdits({ effective }: Pick<View, 'effective'>, i
     ...otherPaths,
   ])
   return [
-    ...pathsToRemove.map((path) => buildDottedEdit(path, undefined)),
+    ...pathsToRemove.map((path) => buildSetOrUnsetEdit(path, undefined)),
     ...(methodsToDisable.some((method) => method.id === 'load-balancer')
       ? buildClearSchemeEdits(effective)
       : []),
-    ...(newMethod ? [buildDottedEdit(...newMethod.enabledBy)] : []),
+    ...(newMethod ? [buildSetOrUnsetEdit(...newMethod.enabledBy)] : []),
     ...writeAddress(effective, newMethod, oldAddress, canKeepHost ? { host, port: null } : null),
   ]
 }
@@ -192,26 +198,26 @@ export function buildAccessMethodEdits({ effective }: Pick<View, 'effective'>, i
  * Describes the current access method and address for the list of steps. `openValues` are those that the user
  * still has to fill in.
  */
-export function describeAccess({ effective, openValues }: View): string {
+export function describeAccess({ effective, valuesToFill }: DerivedView): string {
   const method = findAccessMethod(effective)
   if (!method) return t`Internal only`
   const paths = [method.hostPath, ...(method.otherPaths ?? [])]
-  const count = openValues.filter(({ path }) => paths.includes(path.join('.'))).length
+  const count = valuesToFill.filter(({ path }) => paths.includes(path.join('.'))).length
   return count > 0 ? t`${method.title()}, ${count} to fill in` : readAddressText(effective) || method.title()
 }
 
 /** Asks how clients outside the host cluster reach the API. */
 export const accessQuestion: QuestionEntry = {
-  choice: 'api-access',
+  questionId: 'api-access',
   paths: [serviceTypePath, 'controlPlane.tlsRoute.enabled', 'controlPlane.ingress.enabled'],
   title: 'API access',
   help: 'How clients reach the API server.',
   answers: ({ catalog }) => [
     { value: 'host', title: t`Internal only` },
     ...accessMethods
-      .filter(({ enabledBy: [path] }) => describeField(catalog, path.split('.')) !== null)
+      .filter(({ enabledBy: [path] }) => findChartSetting(catalog, path.split('.')) !== null)
       .map(({ id, title }) => ({ value: id, title: title() })),
   ],
   read: ({ view }) => findAccessMethod(view.effective)?.id ?? 'host',
-  write: ({ view }, value) => buildAccessMethodEdits(view, value),
+  applyAnswer: ({ view }, value) => buildAccessMethodEdits(view, value),
 }

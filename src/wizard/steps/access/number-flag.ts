@@ -51,7 +51,7 @@ function writeFlag(args: JsonArray, flagName: string, value: string | undefined)
 
 /** Reads and writes a numeric flag in a list of arguments. */
 export const buildNumberFlagLens = (name: string, defaultValue: number): Lens => ({
-  name,
+  partName: name,
   defaultValue,
   type: 'integer',
   read: (args) => {

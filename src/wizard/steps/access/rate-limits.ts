@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
-import { usesK8s, getDottedValue } from '../../form/conditions.ts'
+import { isK8sDistroSelected, getDottedValue } from '../../form/conditions.ts'
 import { buildNumberFlagLens } from './number-flag.ts'
-import type { FieldEntry, FieldSet } from '../../form/step.ts'
+import type { FieldEntry, FormRow } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 
 // The section "API server rate limits" of the Access step. Each field edits one flag in the API server's
@@ -30,9 +30,9 @@ const limitFields: readonly FieldEntry[] = [
   ),
 ]
 
-export const rateLimitsFold: FieldSet = {
+export const rateLimitsFold: FormRow = {
   title: 'API server rate limits',
-  when: usesK8s,
+  when: isK8sDistroSelected,
   summarise: (_, { effective }) => {
     const [reads = '', writes = ''] = limitFields.map(({ path, lens }) =>
       toTextOrFallback(lens?.read(getDottedValue(effective, path)) ?? lens?.defaultValue, ''),

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { getHostlessInstall, type TargetId, getTarget } from '../../../core/exchange/installers/index.ts'
+import { findHostlessInstaller, type TargetId, getTarget } from '../../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../../core/exchange/installers/shared/install.ts'
 import { targets } from '../../../core/exchange/installers/shared/target-input.fixture.ts'
 import { defaultConfig, type JsonObject } from '../../../core/index.ts'
@@ -34,7 +34,7 @@ test.each<[JsonObject, string]>([
     'gateways.gateway.networking.k8s.io/public --namespace=infra',
   ],
 ])('every tool has a step for the DNS record before Connect: %j', (controlPlane, object) => {
-  for (const { id } of targets.filter((target) => !getHostlessInstall(getTarget(target.id)))) {
+  for (const { id } of targets.filter((target) => !findHostlessInstaller(getTarget(target.id)))) {
     const [dns, connect] = stepsOf(id, controlPlane)
       .filter((step) => step.id !== 'deploy')
       .slice(-2)

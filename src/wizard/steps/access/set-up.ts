@@ -8,8 +8,8 @@ import {
   type Parsed,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
-import type { ConfigCondition, TextEntry } from '../../form/step.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
+import type { ConfigCondition, MultiSettingTextInput } from '../../form/step.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { isIp, parseAddress } from './address.ts'
 import { moveLoadBalancerToPlatform } from './load-balancer.ts'
@@ -33,7 +33,7 @@ const usesAccessMethod =
     findAccessMethod(effective)?.id === id
 
 /** The address of the API. It is written to the certificate, the kubeconfig and the route. */
-export const addressInput: TextEntry = {
+export const addressInput: MultiSettingTextInput = {
   path: ({ view }) => findAccessMethod(view.effective)?.hostPath ?? 'exportKubeConfig.server',
   example: 'api.example.com',
   when: (_, { effective }) => findAccessMethod(effective) !== undefined,
@@ -67,7 +67,7 @@ export function parseNetworks(text: string): Parsed<string> {
 }
 
 /** The networks that may use the load balancer, separated by commas. An empty text allows everyone. */
-export const sourceRangesInput: TextEntry = {
+export const sourceRangesInput: MultiSettingTextInput = {
   path: () => sourceRangesPath,
   example: '10.0.0.0/8',
   when: usesAccessMethod('load-balancer'),
@@ -77,7 +77,7 @@ export const sourceRangesInput: TextEntry = {
       .join(', '),
   parse: parseNetworks,
   write: (_, networks) => [
-    buildDottedEdit(sourceRangesPath, networks === '' ? undefined : networks.split(', ')),
+    buildSetOrUnsetEdit(sourceRangesPath, networks === '' ? undefined : networks.split(', ')),
   ],
 }
 
@@ -86,7 +86,7 @@ export const offersFixedIp: ConfigCondition = (config, view) =>
   usesAccessMethod('load-balancer')(config, view) &&
   (config.cluster.platform !== 'eks' || readDottedString(view.effective, fixedIpPath) !== '')
 
-export const fixedIpInput: TextEntry = {
+export const fixedIpInput: MultiSettingTextInput = {
   path: () => fixedIpPath,
   example: '192.0.2.10',
   when: offersFixedIp,
@@ -95,7 +95,7 @@ export const fixedIpInput: TextEntry = {
     text.trim() === '' || isIp(text.trim())
       ? { ok: true, value: text.trim() }
       : { ok: false, reason: t`This must be an IP address, such as 192.0.2.10.` },
-  write: (_, ip) => [buildDottedEdit(fixedIpPath, ip || undefined)],
+  write: (_, ip) => [buildSetOrUnsetEdit(fixedIpPath, ip || undefined)],
 }
 
 const parentRefsPath = 'controlPlane.tlsRoute.parentRefs'
@@ -126,7 +126,7 @@ export function parseGateway(text: string): Parsed<string> {
 /**
  * The first Gateway of the TLSRoute as `namespace/name`. Its other settings and further Gateways are kept.
  */
-export const gatewayInput: TextEntry = {
+export const gatewayInput: MultiSettingTextInput = {
   path: () => parentRefsPath,
   example: 'infra/public',
   when: usesAccessMethod('gateway'),
@@ -145,18 +145,18 @@ export const gatewayInput: TextEntry = {
       ...(name ? [{ name, ...(namespace && { namespace }), ...otherProperties }] : []),
       ...otherRefs,
     ]
-    return [buildDottedEdit(parentRefsPath, newRefs.length > 0 ? newRefs : undefined)]
+    return [buildSetOrUnsetEdit(parentRefsPath, newRefs.length > 0 ? newRefs : undefined)]
   },
 }
 
 export const apiAccessSetUp: SetUp = {
   question: accessQuestion,
-  texts: [addressInput, sourceRangesInput, fixedIpInput, gatewayInput],
-  settings: accessMethods.flatMap(({ enabledBy: [switchPath], otherPaths = [] }) => [
+  textInputs: [addressInput, sourceRangesInput, fixedIpInput, gatewayInput],
+  ownedPaths: accessMethods.flatMap(({ enabledBy: [switchPath], otherPaths = [] }) => [
     switchPath,
     ...otherPaths,
   ]),
-  move: moveLoadBalancerToPlatform,
-  host: listLoadBalancerChecks,
-  install: buildDnsRecordSteps,
+  adaptToPlatform: moveLoadBalancerToPlatform,
+  listHostChecks: listLoadBalancerChecks,
+  listPostInstallSteps: buildDnsRecordSteps,
 }

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { getTarget } from '../../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../../core/exchange/installers/shared/install.ts'
-import { defaultConfig, type JsonObject, minors } from '../../../core/index.ts'
+import { defaultConfig, type JsonObject, chartMinorsNewestFirst } from '../../../core/index.ts'
 import { joinScriptParts } from '../../../core/text/shell/script.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { clicked, controlsOf, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
@@ -20,7 +20,7 @@ const provider = {
 
 const signedIn = (config: Config): Config => filledIn(clicked(config, 'oidc: on', 'oidc-ca: on'), provider)
 
-test.each(endsOf(minors))('sign-in and audit log add no fault in %s', (chart) => {
+test.each(endsOf(chartMinorsNewestFirst))('sign-in and audit log add no fault in %s', (chart) => {
   const plain = { ...defaultConfig, chart }
   for (const answer of ['metadata', 'own'])
     expect(faultsOf(clicked(signedIn(plain), `audit-log: ${answer}`))).toEqual(faultsOf(plain))
@@ -28,8 +28,10 @@ test.each(endsOf(minors))('sign-in and audit log add no fault in %s', (chart) =>
 
 test('issuer and client are values to fill in', () => {
   const on = clicked(firstVisit(), 'oidc: on')
-  expect(viewOf(on).openValues.map(({ title }) => title)).toEqual(['Issuer URL', 'Client ID'])
-  expect(viewOf(on).findings.filter(({ severity, isOpen }) => severity !== 'info' && !isOpen)).toEqual([])
+  expect(viewOf(on).valuesToFill.map(({ title }) => title)).toEqual(['Issuer URL', 'Client ID'])
+  expect(
+    viewOf(on).findings.filter(({ severity, isValueToFill }) => severity !== 'info' && !isValueToFill),
+  ).toEqual([])
   expect(viewOf(filledIn(on, provider)).valuesYaml).not.toContain('TO FILL IN')
 })
 

@@ -5,10 +5,10 @@ import {
   type JsonObject,
   buildOidcKubeconfigSteps,
 } from '../../../core/index.ts'
-import { allHold, usesK8s } from '../../form/conditions.ts'
+import { allOf, isK8sDistroSelected } from '../../form/conditions.ts'
 import type { QuestionEntry, ConfigCondition, FieldEntry, FieldGroup, Lens } from '../../form/step.ts'
-import { buildEditsToReach, defineSwitch } from '../../form/switch.ts'
-import { withoutSetUp } from '../../set-ups/items.ts'
+import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
+import { withoutOwnedValues } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { buildAdministratorsLens, initManifestsPath, isAdministratorBinding } from './administrators.ts'
 import {
@@ -45,7 +45,7 @@ const withDefaultFlags = (values: JsonObject): JsonObject =>
 
 const oidcSwitch: QuestionEntry = defineSwitch(
   {
-    choice: 'oidc',
+    questionId: 'oidc',
     paths: [`${apiServerArgsPath}.--oidc-groups-prefix`],
     title: 'Sign-in with OIDC',
     help: 'Users sign in at your identity provider.',
@@ -53,7 +53,10 @@ const oidcSwitch: QuestionEntry = defineSwitch(
   isOidcOn,
   (input, isOn) => {
     const { overrides } = input.config
-    return buildEditsToReach(input, isOn ? withDefaultFlags(overrides) : withoutSetUp(overrides, oidcSetUp))
+    return diffOverridesToEdits(
+      input,
+      isOn ? withDefaultFlags(overrides) : withoutOwnedValues(overrides, oidcSetUp),
+    )
   },
 )
 
@@ -63,14 +66,17 @@ const oidcSwitch: QuestionEntry = defineSwitch(
  */
 export const oidcSetUp: SetUp = {
   question: oidcSwitch,
-  items: { ...buildApiFileOwnership(issuerCaFile, '--oidc-'), [initManifestsPath]: isAdministratorBinding },
-  host: createApiFileCheck(issuerCaFile),
-  install: buildOidcKubeconfigSteps,
+  ownsItemByListPath: {
+    ...buildApiFileOwnership(issuerCaFile, '--oidc-'),
+    [initManifestsPath]: isAdministratorBinding,
+  },
+  listHostChecks: createApiFileCheck(issuerCaFile),
+  listPostInstallSteps: buildOidcKubeconfigSteps,
 }
 
 const privateCaSwitch = defineSwitch(
   {
-    choice: 'oidc-ca',
+    questionId: 'oidc-ca',
     paths: [`${apiServerArgsPath}.${issuerCaFile.flag}`],
     title: 'Issuer uses a private CA',
     help: 'Save its certificate as oidc-ca.crt for Install.',
@@ -79,11 +85,11 @@ const privateCaSwitch = defineSwitch(
   (_, { effective }) => readApiServerFlag(effective, issuerCaFile.flag) !== '',
   (input, isOn) => {
     const { overrides } = input.config
-    return buildEditsToReach(
+    return diffOverridesToEdits(
       input,
       isOn
         ? withApiFile(overrides, issuerCaFile)
-        : withoutSetUp(overrides, { items: buildApiFileOwnership(issuerCaFile) }),
+        : withoutOwnedValues(overrides, { ownsItemByListPath: buildApiFileOwnership(issuerCaFile) }),
     )
   },
 )
@@ -120,13 +126,13 @@ const hasNoConfigFile: ConfigCondition = (_, { effective }) =>
  */
 export const signInGroup: FieldGroup = {
   title: 'Sign-in with OIDC',
-  isPlain: true,
-  when: allHold(usesK8s, hasNoConfigFile),
+  isTitleHidden: true,
+  when: allOf(isK8sDistroSelected, hasNoConfigFile),
   rows: [
     {
       title: 'Sign-in with OIDC',
       entries: [oidcSwitch],
-      more: [
+      followUpEntries: [
         defineFlagField(
           buildTextFlagLens('--oidc-issuer-url'),
           'Issuer URL',

@@ -1,6 +1,6 @@
 import { suggestHostClasses } from '../../form/host-classes.ts'
 import { accessQuestion, findAccessMethod } from './methods.ts'
-import { isSettingTrue } from '../../form/conditions.ts'
+import { whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigCondition, StepEntry, FieldEntry, Step } from '../../form/step.ts'
 import { auditGroup } from './audit.ts'
 import { accessFolds, hasServiceType } from './folds.ts'
@@ -32,7 +32,7 @@ const ingressClassField: FieldEntry = {
   help: 'Empty: the default class of the host cluster.',
   format: 'dns-subdomain',
   suggestions: suggestHostClasses('ingressClasses'),
-  when: isSettingTrue('controlPlane.ingress.enabled'),
+  when: whenSettingIsTrue('controlPlane.ingress.enabled'),
 }
 
 /**
@@ -43,12 +43,12 @@ const accessFields: readonly StepEntry[] = [
   defineAddressField(
     'controlPlane.ingress.host',
     'Also used in the certificate and the kubeconfig.',
-    isSettingTrue('controlPlane.ingress.enabled'),
+    whenSettingIsTrue('controlPlane.ingress.enabled'),
   ),
   defineAddressField(
     'controlPlane.tlsRoute.host',
     'Also used in the certificate and the kubeconfig.',
-    isSettingTrue('controlPlane.tlsRoute.enabled'),
+    whenSettingIsTrue('controlPlane.tlsRoute.enabled'),
   ),
   defineAddressField('exportKubeConfig.server', 'The server in the exported kubeconfig.', hasNoHostSetting),
   ingressClassField,
@@ -57,7 +57,7 @@ const accessFields: readonly StepEntry[] = [
     title: 'Gateway',
     help: 'Namespace and name of the Gateway to attach to.',
     example: '- name: public\n  namespace: infra',
-    when: isSettingTrue('controlPlane.tlsRoute.enabled'),
+    when: whenSettingIsTrue('controlPlane.tlsRoute.enabled'),
   },
   {
     path: 'controlPlane.service.spec.loadBalancerSourceRanges',
@@ -79,12 +79,12 @@ export const accessStep: Step = {
   groups: [
     {
       title: 'Access from outside',
-      isPlain: true,
-      block: 'access',
-      rows: [{ title: 'API access', entries: [accessQuestion], more: accessFields }],
+      isTitleHidden: true,
+      customComponent: 'access',
+      rows: [{ title: 'API access', entries: [accessQuestion], followUpEntries: accessFields }],
     },
     signInGroup,
     auditGroup,
-    { title: 'Rarely needed', isPlain: true, folds: [...accessFolds, rateLimitsFold] },
+    { title: 'Rarely needed', isTitleHidden: true, collapsibleSections: [...accessFolds, rateLimitsFold] },
   ],
 }

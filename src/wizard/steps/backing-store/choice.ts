@@ -1,4 +1,4 @@
-import { apply, get, isObject, type Store, deriveTopology } from '../../../core/index.ts'
+import { apply, getAtPath, isObject, type Store, deriveTopology } from '../../../core/index.ts'
 import { translate } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import type { Question } from '../../actions/question-input.ts'
@@ -24,8 +24,8 @@ function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
   // `cluster.previous` is the installed release, if the user has provided it.
   const values = cluster.previous?.values ?? (release.isUpgrade ? overrides : {})
   return (
-    get(values, [...deployedEtcdPath, 'enabled']) === true &&
-    get(values, [...embeddedEtcdPath, 'enabled']) !== true
+    getAtPath(values, [...deployedEtcdPath, 'enabled']) === true &&
+    getAtPath(values, [...embeddedEtcdPath, 'enabled']) !== true
   )
 }
 
@@ -36,13 +36,13 @@ function runsDeployedEtcd({ cluster, release, overrides }: Config): boolean {
  */
 function buildMigrationEdits({ cluster, overrides }: Config): readonly Edit[] {
   const etcdSettings =
-    get(overrides, deployedEtcdPath) ?? get(cluster.previous?.values ?? {}, deployedEtcdPath)
+    getAtPath(overrides, deployedEtcdPath) ?? getAtPath(cluster.previous?.values ?? {}, deployedEtcdPath)
   // Embedded etcd gets the volume size and storage class of the old etcd, unless the user has set others.
   const claimEdits = ['size', 'storageClass'].flatMap((key): readonly Edit[] => {
     const claimPath = ['statefulSet', 'persistence', 'volumeClaim', key]
     const path = ['controlPlane', ...claimPath]
-    const value = get(etcdSettings ?? {}, claimPath)
-    return value === undefined || get(overrides, path) !== undefined ? [] : [{ op: 'set', path, value }]
+    const value = getAtPath(etcdSettings ?? {}, claimPath)
+    return value === undefined || getAtPath(overrides, path) !== undefined ? [] : [{ op: 'set', path, value }]
   })
   return [
     { op: 'unset', path: ['controlPlane', 'backingStore', 'database'] },
@@ -58,7 +58,7 @@ function buildMigrationEdits({ cluster, overrides }: Config): readonly Edit[] {
 export const backingStoreQuestion: Question = {
   id: 'store',
   read: ({ view }) => readStoreId(view.effective),
-  write: (input, store, charts) => {
+  applyAnswer: (input, store, charts) => {
     const { config } = input
     let newConfig: Config
     if (store === 'embedded-etcd' && runsDeployedEtcd(config)) {

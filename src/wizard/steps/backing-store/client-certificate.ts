@@ -1,6 +1,6 @@
 import {
   etcdClientFilePaths,
-  get,
+  getAtPath,
   type JsonObject,
   asList,
   findMountFolder,
@@ -17,7 +17,7 @@ const mountsPath = 'controlPlane.statefulSet.persistence.addVolumeMounts'
 /** Returns the folder that has all three files, or null while they are in different folders. */
 function findCommonFolder(values: JsonObject): string | null {
   const [firstFolder = null, ...otherFolders] = etcdClientFilePaths
-    .map((path) => get(values, path))
+    .map((path) => getAtPath(values, path))
     .map((file) => (typeof file === 'string' ? findMountFolder(file) : null))
   return otherFolders.every((folder) => folder === firstFolder) ? firstFolder : null
 }
@@ -26,7 +26,7 @@ function findCommonFolder(values: JsonObject): string | null {
  * Moves the existing mount to the folder of the files. It never adds a missing mount; only a fix does that.
  */
 export const etcdClientMount: SetUp = {
-  needs: (before, { config: { overrides } }) => {
+  updateAfterChange: (before, { config: { overrides } }) => {
     const folder = findCommonFolder(overrides)
     if (folder === null || folder === findCommonFolder(before.config.overrides)) return overrides
     const newMounts = setEtcdClientMount(overrides, folder)

@@ -1,11 +1,11 @@
 import { apply, resolveDeploymentMode, deriveTopology } from '../../../core/index.ts'
-import { type LoadedCharts, buildQuestionInput, withEdits } from '../../actions/question-input.ts'
+import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import { getReplicasPath } from '../../form/components.ts'
-import { buildDottedEdit } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { nodeFailuresQuestion } from '../high-availability/choice.ts'
 import { backingStoreQuestion } from './choice.ts'
-import type { Patch, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Config } from '../../../core/config.ts'
 
 /**
  * If a fix changes the backing store of a new virtual cluster, answers the store question first, so that
@@ -15,38 +15,42 @@ import type { Patch, Config } from '../../../core/config.ts'
  */
 export function chooseStoreForFix(
   config: Config,
-  patch: Patch,
+  patch: ConfigPatch,
   charts: LoadedCharts,
-): readonly [Config, Patch] {
+): readonly [Config, ConfigPatch] {
   const readTopology = (state: Config) =>
-    deriveTopology(buildQuestionInput(state, charts).view.effective, state.chart)
+    deriveTopology(buildFormState(state, charts).view.effective, state.chart)
   // In a topology, `stores` lists all stores that are turned on, and `declared` is the one that the values
   // ask for.
   const before = readTopology(config)
   const after = readTopology(apply(config, { ...patch, chart: config.chart }))
   const isNewCluster = config.cluster.previous === null && !config.release.isUpgrade
-  if (!isNewCluster || before.stores.length > 1 || after.stores.length > 1) return [config, patch]
+  if (!isNewCluster || before.enabledStores.length > 1 || after.enabledStores.length > 1)
+    return [config, patch]
 
   const replacesSqliteForReplicas =
-    before.declared === 'sqlite' && after.declared !== 'sqlite' && after.replicas > 1
+    before.declaredStore === 'sqlite' && after.declaredStore !== 'sqlite' && after.controlPlaneReplicas > 1
   const runsOnHostCluster = resolveDeploymentMode(config) === null
   if (replacesSqliteForReplicas && runsOnHostCluster) {
-    const singleReplicaConfig = withEdits(buildQuestionInput(config, charts), [
-      buildDottedEdit(getReplicasPath('controlPlane'), undefined),
+    const singleReplicaConfig = applyEditsToConfig(buildFormState(config, charts), [
+      buildSetOrUnsetEdit(getReplicasPath('controlPlane'), undefined),
     ])
     // "One node may fail" selects deployed etcd itself, and remembers SQLite for switching back.
     const baseConfig =
-      after.declared === 'deployed-etcd'
+      after.declaredStore === 'deployed-etcd'
         ? singleReplicaConfig
-        : changeAnswer(singleReplicaConfig, backingStoreQuestion, after.declared, charts)
+        : changeAnswer(singleReplicaConfig, backingStoreQuestion, after.declaredStore, charts)
     return [changeAnswer(baseConfig, nodeFailuresQuestion, 'one', charts), patch]
   }
 
   const scalesUpBoth =
-    before.replicas === 1 && after.replicas > 1 && before.etcdReplicas === 1 && after.etcdReplicas > 1
+    before.controlPlaneReplicas === 1 &&
+    after.controlPlaneReplicas > 1 &&
+    before.etcdReplicas === 1 &&
+    after.etcdReplicas > 1
   if (scalesUpBoth) return [changeAnswer(config, nodeFailuresQuestion, 'one', charts), patch]
 
-  const configWithStore = changeAnswer(config, backingStoreQuestion, after.declared, charts)
+  const configWithStore = changeAnswer(config, backingStoreQuestion, after.declaredStore, charts)
   // A fix sizes etcd for one node failure. If the chosen store already has more members, do not scale it
   // down.
   const hasMoreMembers =

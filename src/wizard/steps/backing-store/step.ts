@@ -1,6 +1,6 @@
-import { hasEtcdPods, isSettingTrue } from '../../form/conditions.ts'
-import { buildSingleEntryRow, defineField } from '../../form/field.ts'
-import type { FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import { hasEtcdPods, whenSettingIsTrue } from '../../form/conditions.ts'
+import { toRow, defineField } from '../../form/field.ts'
+import type { FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { readStoreId } from './stores.ts'
 
@@ -19,7 +19,7 @@ const etcdQuotaHelp = 'The volume needs 2.5 times the size of etcd’s quota.'
 const defineFlagsField = (path: string, help: string, example: string): FieldEntry =>
   defineField(`${path}.extraArgs`, 'Extra flags', help, example)
 
-const etcdServicesFold: FieldSet = {
+const etcdServicesFold: FormRow = {
   title: 'Services',
   entries: [
     defineField(
@@ -43,7 +43,7 @@ const etcdServicesFold: FieldSet = {
 }
 
 /** These fields are shown only if they have a value, because they are rarely useful. */
-const unusualSettingsFold: FieldSet = {
+const unusualSettingsFold: FormRow = {
   title: 'Unusual settings',
   entries: [
     defineField(`${deploy}.statefulSet.enabled`, 'etcd StatefulSet', 'The chart creates the etcd pods.'),
@@ -66,17 +66,17 @@ const unusualSettingsFold: FieldSet = {
       '/etc/db-tls/tls.crt',
     ),
     defineField(`${sqlite}.keyFile`, 'Client key file', 'A SQLite file needs no key.', '/etc/db-tls/tls.key'),
-  ].map((entry) => ({ ...entry, rare: true })),
+  ].map((entry) => ({ ...entry, isHiddenUnlessSet: true })),
 }
 
 export const backingStoreStep: Step = {
   id: 'backing-store',
   groups: [
-    { title: 'Where state is stored', isPlain: true, block: 'stores' },
+    { title: 'Where state is stored', isTitleHidden: true, customComponent: 'stores' },
     {
       title: 'SQLite',
       when: (_, { effective }) => readStoreId(effective) === 'sqlite',
-      folds: [
+      collapsibleSections: [
         {
           title: 'Data source and flags',
           entries: [
@@ -97,8 +97,8 @@ export const backingStoreStep: Step = {
     },
     {
       title: 'Embedded etcd',
-      when: isSettingTrue(`${embedded}.enabled`),
-      folds: [
+      when: whenSettingIsTrue(`${embedded}.enabled`),
+      collapsibleSections: [
         {
           title: 'Flags, snapshots and defragmentation',
           entries: [
@@ -125,7 +125,7 @@ export const backingStoreStep: Step = {
     {
       title: 'Deployed etcd',
       when: hasEtcdPods,
-      folds: [
+      collapsibleSections: [
         {
           title: 'Extra flags',
           entries: [defineFlagsField(`${deploy}.statefulSet`, etcdQuotaHelp, yamlExamples.etcdArgs)],
@@ -135,7 +135,7 @@ export const backingStoreStep: Step = {
     },
     {
       title: 'External etcd',
-      when: isSettingTrue(`${externalEtcd}.enabled`),
+      when: whenSettingIsTrue(`${externalEtcd}.enabled`),
       rows: [
         defineField(
           `${externalEtcd}.endpoint`,
@@ -161,11 +161,11 @@ export const backingStoreStep: Step = {
           'The private key of the client certificate.',
           '/etc/etcd-client/tls.key',
         ),
-      ].map(buildSingleEntryRow),
+      ].map(toRow),
     },
     {
       title: 'External database',
-      when: isSettingTrue(`${database}.enabled`),
+      when: whenSettingIsTrue(`${database}.enabled`),
       rows: [
         defineField(
           `${database}.dataSource`,
@@ -184,10 +184,10 @@ export const backingStoreStep: Step = {
           title: 'Identity provider',
           help: 'An IAM role needs no password.',
           options: ['', 'aws'],
-          names: { '': 'password', aws: 'AWS IAM role' },
+          optionLabels: { '': 'password', aws: 'AWS IAM role' },
         },
-      ].map(buildSingleEntryRow),
-      folds: [
+      ].map(toRow),
+      collapsibleSections: [
         {
           title: 'TLS',
           entries: [
@@ -223,6 +223,6 @@ export const backingStoreStep: Step = {
         },
       ],
     },
-    { title: 'Other settings in your file', folds: [unusualSettingsFold] },
+    { title: 'Other settings in your file', collapsibleSections: [unusualSettingsFold] },
   ],
 }

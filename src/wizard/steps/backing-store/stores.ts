@@ -19,7 +19,7 @@ export interface StoreInfo {
   /** Licence that the store needs (August 2026). */
   readonly licence: 'none' | 'free' | 'paid'
   /** First minor version of the chart that has it; unset if all do. */
-  readonly from?: string
+  readonly minChartMinor?: string
 }
 
 /** The backing stores in display order. */
@@ -66,7 +66,7 @@ export const backingStores: readonly StoreInfo[] = [
     enabled: 'controlPlane.backingStore.etcd.external.enabled',
     path: 'controlPlane.backingStore.etcd.external',
     licence: 'none',
-    from: '0.25',
+    minChartMinor: '0.25',
   },
   {
     id: 'external-database',

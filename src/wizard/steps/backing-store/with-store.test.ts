@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
-import { apply, defaultConfig, type JsonObject, noPresetStart, type Store } from '../../../core/index.ts'
+import { apply, defaultConfig, type JsonObject, emptyStartingPoint, type Store } from '../../../core/index.ts'
 import { acted, clicked, inputOf } from '../../actions/wander.fixture.ts'
 import { workloadPaths } from '../../form/components.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { PresetInput } from '../start/parts.ts'
 import { buildPresetInput } from '../start/write.ts'
 import { describeBackingStore } from './choice.ts'
 import { isClaimSetting, withBackingStore } from './with-store.ts'
-import type { Patch } from '../../../core/config.ts'
+import type { ConfigPatch } from '../../../core/config.ts'
 
 const [own, etcd] = [workloadPaths.controlPlane, workloadPaths.etcd]
 const [ownClaim, etcdClaim] = [`${own}.persistence.volumeClaim`, `${etcd}.persistence.volumeClaim`]
@@ -18,7 +18,7 @@ const [deployed, embedded, database] = [on('etcd.deploy'), on('etcd.embedded'), 
 const ground: PresetInput = {
   ...buildPresetInput(defaultConfig),
   storageClass: 'ssd',
-  hasUsableDefault: false,
+  hasUsableDefaultStorageClass: false,
 }
 const [volumes, mounts] = [`${own}.persistence.addVolumes`, `${own}.persistence.addVolumeMounts`]
 const existing = { [`${own}.persistence.dataVolume`]: [{ name: 'data' }] }
@@ -83,8 +83,9 @@ test.each<[string, JsonObject, Store, JsonObject]>([
   expect(withBackingStore(nestedValues(before), store, ground)).toEqual(nestedValues(after)),
 )
 
-test.each([{ hasUsableDefault: true }, { storageClass: null }])('with %j, SQLite gets no class', (facts) =>
-  expect(withBackingStore(nestedValues(database), 'sqlite', { ...ground, ...facts })).toEqual({}),
+test.each([{ hasUsableDefaultStorageClass: true }, { storageClass: null }])(
+  'with %j, SQLite gets no class',
+  (facts) => expect(withBackingStore(nestedValues(database), 'sqlite', { ...ground, ...facts })).toEqual({}),
 )
 
 test('etcd runs on the nodes of the control plane, with its tolerations and priority', () => {
@@ -115,8 +116,8 @@ test('only size, class and retention of a claim follow the data', () =>
     ),
   ).toEqual([true, false, false]))
 
-const file = (settings: JsonObject, patch: Patch = {}) =>
-  apply(defaultConfig, { start: noPresetStart, overrides: nestedValues(settings), ...patch })
+const file = (settings: JsonObject, patch: ConfigPatch = {}) =>
+  apply(defaultConfig, { start: emptyStartingPoint, overrides: nestedValues(settings), ...patch })
 const upgrade = { release: { isUpgrade: true } }
 
 test('a migration copies the volume of etcd unless the user has chosen one, and drops other stores', () => {
@@ -146,7 +147,7 @@ test('a migration copies the volume of etcd unless the user has chosen one, and 
 const sized = { [ownClaim]: { size: '9Gi' } }
 const running = { cluster: { previous: { chart: defaultConfig.chart, values: {} } } }
 
-test.each<[string, JsonObject, Patch, JsonObject, string | undefined]>([
+test.each<[string, JsonObject, ConfigPatch, JsonObject, string | undefined]>([
   ['a new cluster', sized, {}, deployed, '9Gi'],
   ['an upgrade', sized, upgrade, deployed, undefined],
   ['a running cluster', sized, running, deployed, undefined],
@@ -159,7 +160,7 @@ test.each<[string, JsonObject, Patch, JsonObject, string | undefined]>([
     undefined,
   ],
 ])('a fix takes the volume along only for a new cluster: %s', (_, settings, patch, fix, size) => {
-  const edits = Object.entries(fix).map(([path, value]) => buildDottedEdit(path, value))
+  const edits = Object.entries(fix).map(([path, value]) => buildSetOrUnsetEdit(path, value))
   const fixed = acted(file(settings, patch), { type: 'fix', patch: { edits } })
   expect(getDottedValue(fixed.overrides, `${etcdClaim}.size`)).toBe(size)
 })
@@ -169,14 +170,14 @@ test.each([
   [3, 'deployed-etcd', deployed],
   [1, 'embedded-etcd', embedded],
 ])('a fix for SQLite with %i replicas gives what the clicks for %s give', (count, store, fix) => {
-  const edits = Object.keys(fix).map((path) => buildDottedEdit(path, true))
+  const edits = Object.keys(fix).map((path) => buildSetOrUnsetEdit(path, true))
   const fixed = acted(file(count > 1 ? { [replicas]: count } : {}), { type: 'fix', patch: { edits } })
   const clicks = [`store: ${store}`, ...(count > 1 ? ['failures: one'] : [])]
   expect(fixed.overrides).toEqual(clicked(file({}), ...clicks).overrides)
 })
 
 test('a fix that keeps SQLite leaves its replicas alone', () => {
-  const edits = [buildDottedEdit('logging.encoding', 'json')]
+  const edits = [buildSetOrUnsetEdit('logging.encoding', 'json')]
   const fixed = acted(file({ [replicas]: 3 }), { type: 'fix', patch: { edits } })
   expect(fixed.overrides).toEqual(nestedValues({ [replicas]: 3, 'logging.encoding': 'json' }))
 })

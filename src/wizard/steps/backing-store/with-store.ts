@@ -1,5 +1,5 @@
 import {
-  get,
+  getAtPath,
   isObject,
   type Json,
   type JsonObject,
@@ -11,7 +11,7 @@ import {
 import { hasBudgets, withBudget, withoutBudgets } from '../high-availability/budgets.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { readStoreId, backingStores } from './stores.ts'
-import { buildDeployedEtcd, buildFastClaim, type PresetInput } from '../start/parts.ts'
+import { buildDeployedEtcd, buildSsdPersistence, type PresetInput } from '../start/parts.ts'
 import { buildExternalEtcdParts } from '../start/with-your-own.ts'
 
 // Rewrites the values when the user chooses another backing store. `withBackingStore` is the entry point. A
@@ -43,7 +43,8 @@ const withClaimSettings = (
   claimPath === undefined
     ? values
     : claimKeys.reduce(
-        (result, key) => withDottedValue(result, `${claimPath}.${key}`, get(sourceClaim ?? null, [key])),
+        (result, key) =>
+          withDottedValue(result, `${claimPath}.${key}`, getAtPath(sourceClaim ?? null, [key])),
         values,
       )
 
@@ -65,8 +66,8 @@ function withoutClaim(
 
 /** Returns the claim settings that a starting point would write. */
 function buildDefaultClaim(hasSeveralReplicas: boolean, presetInput: PresetInput): Json | undefined {
-  if (hasSeveralReplicas) return buildFastClaim('10Gi', presetInput)['volumeClaim']
-  return presetInput.storageClass === null || presetInput.hasUsableDefault
+  if (hasSeveralReplicas) return buildSsdPersistence('10Gi', presetInput)['volumeClaim']
+  return presetInput.storageClass === null || presetInput.hasUsableDefaultStorageClass
     ? {}
     : { storageClass: presetInput.storageClass }
 }
@@ -82,7 +83,7 @@ const withoutCertificates = (values: JsonObject, store: Store): JsonObject =>
     const path = `${controlPlanePath}.persistence.${key}`
     const list = getDottedValue(result, path)
     if (!Array.isArray(list) || !certificateVolumes[store]) return result
-    const otherItems = list.filter((item: Json) => get(item, ['name']) !== certificateVolumes[store])
+    const otherItems = list.filter((item: Json) => getAtPath(item, ['name']) !== certificateVolumes[store])
     return withDottedValue(result, path, otherItems.length > 0 ? otherItems : undefined)
   }, values)
 

@@ -1,5 +1,5 @@
 import { isAtLeast, resolveDeploymentMode } from '../../../core/index.ts'
-import { readDistroId, distros, buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
+import { readDistroId, distros, buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry, ConfigWithView } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import type { Config } from '../../../core/config.ts'
@@ -9,15 +9,15 @@ import type { Config } from '../../../core/config.ts'
  * that the selected chart lacks.
  */
 export const distributionQuestion: QuestionEntry = {
-  choice: 'distribution',
-  paths: distros.map(({ enabled }) => enabled),
+  questionId: 'distribution',
+  paths: distros.map(({ enabledPath }) => enabledPath),
   title: 'Distribution',
   help: 'Cannot be changed later, except from k3s to Kubernetes.',
   answers: () => distros.map(({ id }) => ({ value: id, title: id })),
   read: ({ view }) => readDistroId(view.effective),
-  write: (_, value) =>
-    distros.map(({ id, path, enabled }) =>
-      id === value ? buildDottedEdit(enabled, true) : buildDottedEdit(path, undefined),
+  applyAnswer: (_, value) =>
+    distros.map(({ id, settingsPath, enabledPath }) =>
+      id === value ? buildSetOrUnsetEdit(enabledPath, true) : buildSetOrUnsetEdit(settingsPath, undefined),
     ),
 }
 

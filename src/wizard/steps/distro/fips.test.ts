@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
-import { getHostlessInstall } from '../../../core/exchange/installers/index.ts'
+import { findHostlessInstaller } from '../../../core/exchange/installers/index.ts'
 import { standaloneTool } from '../../../core/exchange/installers/standalone/index.ts'
 import { buildHostlessInstallSteps } from '../../../core/exchange/installers/shared/hostless-install.ts'
-import type { HostlessInstall } from '../../../core/exchange/installers/shared/hostless-step.ts'
+import type { HostlessInstaller } from '../../../core/exchange/installers/shared/hostless-step.ts'
 import { defaultConfig } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
@@ -21,7 +21,7 @@ const imagesOf = (config: Config): string[] =>
   viewOf(config).manifests.flatMap(({ object }) =>
     ['initContainers', 'containers']
       .flatMap((key) => read.list(object, ['spec', 'template', 'spec', key]))
-      .map((container) => read.text(container, ['image'])),
+      .map((container) => read.string(container, ['image'])),
   )
 const notFips = (config: Config): string[] => imagesOf(config).filter((image) => !image.includes('fips'))
 const start = (): Config => clicked(firstVisit(), 'store: embedded-etcd')
@@ -49,14 +49,14 @@ test.each([
   ['platform: kind', 'platform: eks'],
 ])('after "%s" and FIPS, "%s" writes nothing for CoreDNS pods until FIPS is off', (first, later) => {
   const config = clicked(firstVisit(), first, 'fips: on', later)
-  expect(read.map(config.overrides, ['controlPlane', 'coredns'])).toEqual({ embedded: true })
+  expect(read.object(config.overrides, ['controlPlane', 'coredns'])).toEqual({ embedded: true })
   expect(clicked(config, 'fips: off').overrides).toEqual(clicked(firstVisit(), first, later).overrides)
 })
 
 test('a typed setting for CoreDNS pods stays, also with a new name', () => {
   const config = typed(clicked(start(), 'fips: on'), 'controlPlane.coredns.deployment.replicas', 3)
   const { overrides } = acted(config, { type: 'name', name: 'shop' })
-  expect(read.map(overrides, ['controlPlane', 'coredns', 'deployment'])).toEqual({ replicas: 3 })
+  expect(read.object(overrides, ['controlPlane', 'coredns', 'deployment'])).toEqual({ replicas: 3 })
 })
 
 test('takes the images from a private registry', () => {
@@ -97,12 +97,17 @@ test('Standalone is installed and upgraded with --fips', () => {
     : plain
   const scripts = ({ overrides, release }: Config) => [
     buildHostlessInstallSteps(
-      standaloneTool.install as HostlessInstall,
+      standaloneTool.install as HostlessInstaller,
       { ...plain, overrides },
       'VERSION',
       null,
     ).find(({ id }) => id === 'install')?.commands.text,
-    getHostlessInstall(standaloneTool)?.upgrade(release.name, 'VERSION', 'values.yaml', overrides)?.text,
+    findHostlessInstaller(standaloneTool)?.buildUpgradeCommand(
+      release.name,
+      'VERSION',
+      'values.yaml',
+      overrides,
+    )?.text,
   ]
   expect(scripts(config)).toEqual([
     expect.stringMatching(/--fips.*--platform-host/s),

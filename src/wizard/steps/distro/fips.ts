@@ -1,5 +1,5 @@
 import {
-  applyEdit,
+  applyEditToValues,
   resolveDeploymentMode,
   fipsRepository,
   fipsImagePath,
@@ -7,14 +7,14 @@ import {
   type JsonObject,
   parseMinorNumber,
   listMissingFipsSettings,
-  toEdit,
+  toSetOrUnsetEdit,
   usesFips,
   listNonFipsSettings,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { readDistroId, getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import type { QuestionInput, ConfigCondition, FieldSet } from '../../form/step.ts'
-import { buildEditsToReach, defineSwitch } from '../../form/switch.ts'
+import type { FormState, ConfigCondition, FormRow } from '../../form/step.ts'
+import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import type { Config } from '../../../core/config.ts'
 
@@ -55,9 +55,9 @@ const shouldEmbedDns = (config: Config): boolean =>
 
 /** Writes settings, each a pair of a path and its new value. */
 const withSettings = (values: JsonObject, settings: ReturnType<typeof listNonFipsSettings>): JsonObject =>
-  settings.map(([path, after]) => toEdit({ path, after })).reduce(applyEdit, values)
+  settings.map(([path, after]) => toSetOrUnsetEdit({ path, after })).reduce(applyEditToValues, values)
 
-const withFipsImages = (values: JsonObject, { config, catalog }: QuestionInput): JsonObject =>
+const withFipsImages = (values: JsonObject, { config, catalog }: FormState): JsonObject =>
   choosesImages(config)
     ? withSettings(
         values,
@@ -65,7 +65,7 @@ const withFipsImages = (values: JsonObject, { config, catalog }: QuestionInput):
       )
     : values
 
-const withUsualImages = (values: JsonObject, { catalog }: QuestionInput): JsonObject =>
+const withUsualImages = (values: JsonObject, { catalog }: FormState): JsonObject =>
   withSettings(values, listNonFipsSettings(values, catalog.defaults))
 
 function withEmbeddedDns(values: JsonObject, isEmbedded: boolean): JsonObject {
@@ -89,7 +89,7 @@ const isActive: ConfigCondition = ({ overrides }) => usesFips(overrides)
 
 const fipsQuestion = defineSwitch(
   {
-    choice: 'fips',
+    questionId: 'fips',
     paths: [repositoryPath],
     title: 'FIPS images',
     help: 'Needs a paid licence: vCluster Platform, Scale tier.',
@@ -99,7 +99,7 @@ const fipsQuestion = defineSwitch(
     const { config } = input
     const values = withDottedValue(config.overrides, repositoryPath, isOn ? fipsRepository : undefined)
     const valuesWithImages = isOn ? withFipsImages(values, input) : withUsualImages(values, input)
-    return buildEditsToReach(
+    return diffOverridesToEdits(
       input,
       shouldEmbedDns(config) ? withEmbeddedDns(valuesWithImages, isOn) : valuesWithImages,
     )
@@ -108,9 +108,9 @@ const fipsQuestion = defineSwitch(
 
 export const fipsSetUp: SetUp = {
   question: fipsQuestion,
-  settings: [repositoryPath],
+  ownedPaths: [repositoryPath],
   // Each chart has its own version of Kubernetes, and older ones name its FIPS image differently.
-  needs: (before, after) => {
+  updateAfterChange: (before, after) => {
     const [oldConfig, newConfig] = [before.config, after.config]
     if (!usesFips(oldConfig.overrides) || !usesFips(newConfig.overrides)) return newConfig.overrides
     const keepsImages =
@@ -129,7 +129,7 @@ const hasFipsBuild: ConfigCondition = (config, { effective }) =>
   resolveDeploymentMode(config) !== 'docker' &&
   (!hasOwnNodes(config) || hasFipsTags(config))
 
-export const fipsFold: FieldSet = {
+export const fipsFold: FormRow = {
   title: 'FIPS images',
   when: (config, view) => isActive(config, view) || hasFipsBuild(config, view),
   summarise: (config, view) => (isActive(config, view) ? t`on` : t`off`),

@@ -1,7 +1,7 @@
-import { allHold, beforeVersion, sinceVersion, usesK8s } from '../../form/conditions.ts'
+import { allOf, beforeVersion, sinceVersion, isK8sDistroSelected } from '../../form/conditions.ts'
 import { defineField } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
-import type { FieldEntry, FieldSet } from '../../form/step.ts'
+import type { FieldEntry, FormRow } from '../../form/step.ts'
 import { suggestKubernetesTags } from '../../form/suggest.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 
@@ -20,7 +20,7 @@ const virtualSchedulerHelp = 'Replaces the host scheduler. Needs synced host nod
 export const kubernetesComponentFields: readonly FieldEntry[] = [
   {
     ...defineField(`${api}.enabled`, 'API server', 'Serves the API. The control plane exits without it.'),
-    rare: true,
+    isHiddenUnlessSet: true,
   },
   defineField(
     `${api}.extraArgs`,
@@ -60,7 +60,7 @@ export const kubernetesComponentFields: readonly FieldEntry[] = [
       'Enables the virtual scheduler, like the switch above.',
     ),
     when: sinceVersion('0.26'),
-    rare: true,
+    isHiddenUnlessSet: true,
   },
   defineField(
     `${scheduler}.extraArgs`,
@@ -80,7 +80,7 @@ export const kubernetesComponentFields: readonly FieldEntry[] = [
  * Up to chart 0.24, each component has an image of its own. Each line below has the path, the title, the name
  * of the program, and its key in the chart's image table.
  */
-export const kubernetesComponentImageRows: readonly FieldSet[] = (
+export const kubernetesComponentImageRows: readonly FormRow[] = (
   [
     [api, 'API server image', 'kube-apiserver', 'k8sApiServer'],
     [manager, 'Controller manager image', 'kube-controller-manager', 'k8sControllerManager'],
@@ -88,7 +88,7 @@ export const kubernetesComponentImageRows: readonly FieldSet[] = (
   ] as const
 ).map(([path, title, name, imageTableKey]) => ({
   title,
-  when: allHold(usesK8s, beforeVersion('0.25')),
+  when: allOf(isK8sDistroSelected, beforeVersion('0.25')),
   entries: buildImageFields(path, name, {
     tag: {
       help: `Keep ${name} on the version of the others.`,

@@ -1,20 +1,20 @@
 import { resolveDeploymentMode, toFipsTag, usesFips } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
-  allHold,
+  allOf,
   beforeVersion,
-  buildDottedEdit,
-  isSettingTrue,
+  buildSetOrUnsetEdit,
+  whenSettingIsTrue,
   sinceVersion,
-  usesK8s,
+  isK8sDistroSelected,
   getDottedValue,
 } from '../../form/conditions.ts'
 import { distributionQuestion } from './distribution.ts'
 import { fipsFold, needsFipsTag } from './fips.ts'
-import { buildSingleEntryRow, defineField } from '../../form/field.ts'
+import { toRow, defineField } from '../../form/field.ts'
 import { buildImageFields } from '../../form/images.ts'
 import { kubernetesComponentFields } from './processes.ts'
-import type { QuestionEntry, FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import type { QuestionEntry, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { suggestKubernetesTags } from '../../form/suggest.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
@@ -32,13 +32,13 @@ const suggestShippedTags = suggestKubernetesTags('k8s')
 
 /** Offers the Kubernetes minor versions that the chart lists. Any other tag is shown as "Other". */
 const kubernetesMinorQuestion: QuestionEntry = {
-  choice: 'kubernetes-minor',
+  questionId: 'kubernetes-minor',
   paths: [tagPath],
   title: 'Kubernetes version',
   help: 'Independent of the host cluster.',
   answers: ({ config, catalog }) => [
     ...suggestShippedTags(config, catalog).map(({ value }) => ({ value, title: extractMinorVersion(value) })),
-    { value: 'own', title: t`Other`, isOwn: true },
+    { value: 'own', title: t`Other`, isUserDefined: true },
   ],
   read: ({ config, view, catalog }) => {
     const currentTag = toTextOrFallback(getDottedValue(view.effective, tagPath), '')
@@ -47,13 +47,13 @@ const kubernetesMinorQuestion: QuestionEntry = {
       ? value
       : 'own'
   },
-  write: ({ config }, value) =>
-    value === 'own' ? [] : [buildDottedEdit(tagPath, needsFipsTag(config) ? toFipsTag(value) : value)],
+  applyAnswer: ({ config }, value) =>
+    value === 'own' ? [] : [buildSetOrUnsetEdit(tagPath, needsFipsTag(config) ? toFipsTag(value) : value)],
 }
 
-const exactVersionFold: FieldSet = {
+const exactVersionFold: FormRow = {
   title: 'Exact Kubernetes version',
-  when: allHold(usesK8s, sinceVersion('0.25')),
+  when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
   summarise: (_, { effective }) =>
     toTextOrFallback(getDottedValue(effective, `${k8s}.version`), '') ||
     toTextOrFallback(getDottedValue(effective, tagPath), ''),
@@ -69,12 +69,12 @@ const exactVersionFold: FieldSet = {
   ],
 }
 
-const versionRows: readonly FieldSet[] = [
+const versionRows: readonly FormRow[] = [
   {
     title: 'Kubernetes version',
     entries: [kubernetesMinorQuestion],
-    when: allHold(usesK8s, sinceVersion('0.25')),
-    more: [
+    when: allOf(isK8sDistroSelected, sinceVersion('0.25')),
+    followUpEntries: [
       {
         path: `${k8s}.version`,
         title: 'Kubernetes version (older key)',
@@ -83,13 +83,13 @@ const versionRows: readonly FieldSet[] = [
         format: 'image-tag',
         suggestions: suggestShippedTags,
         when: sinceVersion('0.25'),
-        rare: true,
+        isHiddenUnlessSet: true,
       },
     ],
   },
   {
     title: 'Kubernetes version',
-    when: allHold(usesK8s, beforeVersion('0.25')),
+    when: allOf(isK8sDistroSelected, beforeVersion('0.25')),
     entries: [
       {
         path: `${k8s}.version`,
@@ -101,9 +101,9 @@ const versionRows: readonly FieldSet[] = [
       },
     ],
   },
-  ...['k3s', 'k0s'].map((distro): FieldSet => ({
+  ...['k3s', 'k0s'].map((distro): FormRow => ({
     title: 'Kubernetes version',
-    when: isSettingTrue(`controlPlane.distro.${distro}.enabled`),
+    when: whenSettingIsTrue(`controlPlane.distro.${distro}.enabled`),
     entries: [
       {
         path: `controlPlane.distro.${distro}.image.tag`,
@@ -139,11 +139,11 @@ const buildEnvironmentFields = (path: string): readonly FieldEntry[] => [
 ]
 
 /** Builds the section with the settings of k3s or k0s, which is shown while that distribution is in use. */
-function buildDistroFold(distro: 'k3s' | 'k0s', extraField: FieldEntry): FieldSet {
+function buildDistroFold(distro: 'k3s' | 'k0s', extraField: FieldEntry): FormRow {
   const path = `controlPlane.distro.${distro}`
   return {
     title: `${distro} settings`,
-    when: isSettingTrue(`${path}.enabled`),
+    when: whenSettingIsTrue(`${path}.enabled`),
     entries: [
       ...buildImageFields(path, distro, { registry: { help: 'Empty: Docker Hub.', example: 'docker.io' } }),
       defineField(
@@ -175,17 +175,17 @@ export const distroStep: Step = {
   groups: [
     {
       title: 'Distribution',
-      block: 'distro',
+      customComponent: 'distro',
       rows: [{ title: 'Distribution', entries: [distributionQuestion] }],
     },
-    { title: 'Versions', block: 'chart-version', rows: versionRows },
+    { title: 'Versions', customComponent: 'chart-version', rows: versionRows },
     {
       title: 'Access',
       when: (config, view) =>
         resolveDeploymentMode(config) === 'standalone' ||
-        getDottedValue(view.minimal, endpointPath) !== undefined,
+        getDottedValue(view.minimalOverrides, endpointPath) !== undefined,
       rows: [
-        buildSingleEntryRow(
+        toRow(
           defineField(
             endpointPath,
             'Address of the API',
@@ -197,14 +197,14 @@ export const distroStep: Step = {
     },
     {
       title: 'Rarely needed',
-      isPlain: true,
-      block: 'own-chart',
-      folds: [
+      isTitleHidden: true,
+      customComponent: 'own-chart',
+      collapsibleSections: [
         exactVersionFold,
         fipsFold,
         {
           title: 'Kubernetes components',
-          when: usesK8s,
+          when: isK8sDistroSelected,
           entries: [...kubernetesComponentFields, ...buildEnvironmentFields(k8s)],
         },
         buildDistroFold(

@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
-import { apply, defaultConfig, type JsonObject, noPresetStart } from '../../../core/index.ts'
+import { apply, defaultConfig, type JsonObject, emptyStartingPoint } from '../../../core/index.ts'
 import { listRequiredCharts } from '../../actions/perform.ts'
 import { charts, clicked, firstVisit, inputOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { hasBudgets } from '../high-availability/budgets.ts'
 import { distributionQuestion, describeDistro, findOlderChartObstacle } from './distribution.ts'
 import { versionQuestion } from './version.ts'
-import type { Patch, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Config } from '../../../core/config.ts'
 
-const file = (settings: JsonObject, patch: Patch = {}): Config =>
-  apply(defaultConfig, { start: noPresetStart, overrides: nestedValues(settings), ...patch })
-const running = (chart: string, values: JsonObject = {}): Patch => ({
+const file = (settings: JsonObject, patch: ConfigPatch = {}): Config =>
+  apply(defaultConfig, { start: emptyStartingPoint, overrides: nestedValues(settings), ...patch })
+const running = (chart: string, values: JsonObject = {}): ConfigPatch => ({
   chart,
   cluster: { previous: { chart, values } },
 })
@@ -54,7 +54,7 @@ test.each([
   ['controlPlane.standalone.enabled', true, true],
   ['controlPlane.backingStore.etcd.external.enabled', true, true],
 ])('on an older chart, %s stays only if its error must be seen', (path, value, stays) => {
-  const write = (config: Config) => versionQuestion.write(inputOf(config), 'k8s@0.24', charts)
+  const write = (config: Config) => versionQuestion.applyAnswer(inputOf(config), 'k8s@0.24', charts)
   expect(getDottedValue(write(file({ [path]: value })).overrides, path) !== undefined).toBe(stays)
 })
 

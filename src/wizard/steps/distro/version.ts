@@ -1,13 +1,13 @@
 import { convertOverrides } from '../../../core/cluster/changes/index.ts'
 import {
   apply,
-  applyEdit,
+  applyEditToValues,
   type Catalog,
-  describeField,
+  findChartSetting,
   diffValues,
   isAtLeast,
   type JsonObject,
-  toEdit,
+  toSetOrUnsetEdit,
 } from '../../../core/index.ts'
 import { findAccessMethod, buildAccessMethodEdits } from '../access/methods.ts'
 import { readDistroId, distros } from '../../form/conditions.ts'
@@ -47,33 +47,34 @@ const withoutNewerSettings = (values: JsonObject, oldCatalog: Catalog, newCatalo
   diffValues(values, {})
     .filter(
       ({ path }) =>
-        describeField(oldCatalog, path) !== null &&
-        describeField(newCatalog, path) === null &&
+        findChartSetting(oldCatalog, path) !== null &&
+        findChartSetting(newCatalog, path) === null &&
         !clusterKindSettings.test(path.join('.')),
     )
-    .map(toEdit)
-    .reduce(applyEdit, values)
+    .map(toSetOrUnsetEdit)
+    .reduce(applyEditToValues, values)
 
 export const versionQuestion: Question = {
   id: 'version',
   read: ({ config }) => formatAnswer(readDistroId(config.overrides), config.chart),
-  chartsFor: (config, answer) => [
+  listRequiredCharts: (config, answer) => [
     ...new Set([
       config.chart,
       ...[parseAnswer(answer), ...listEarlierVersions(config)].map(({ chart }) => chart),
     ]),
   ],
-  write: (input, answer, { catalogOf }) => {
+  applyAnswer: (input, answer, { getCatalog }) => {
     const { config, catalog, view } = input
     const { distro, chart } = parseAnswer(answer)
-    const edits = distro === readDistroId(config.overrides) ? [] : distributionQuestion.write(input, distro)
+    const edits =
+      distro === readDistroId(config.overrides) ? [] : distributionQuestion.applyAnswer(input, distro)
     const method = findAccessMethod(view.effective)
     // If the new chart lacks the access method, remove it with its address. Otherwise, the kubeconfig would
     // point to nothing.
     const losesAccessMethod =
       config.cluster.previous === null &&
       method &&
-      describeField(catalogOf(chart), method.enabledBy[0].split('.')) === null
+      findChartSetting(getCatalog(chart), method.enabledBy[0].split('.')) === null
     const configWithDistro = apply(config, {
       edits: [...edits, ...(losesAccessMethod ? buildAccessMethodEdits(view, 'host') : [])],
     })
@@ -81,7 +82,7 @@ export const versionQuestion: Question = {
     if (chart === config.chart) return newConfig
 
     // Migrate the values, and those saved for other answers, to the new chart.
-    const targetCatalog = catalogOf(chart)
+    const targetCatalog = getCatalog(chart)
     // Adapting the starting point to the new chart rewrites the disruption budgets. That must not restore
     // budgets that the user has removed.
     const hasRestoredBudgets = hasBudgets(newConfig.overrides) && !hasBudgets(config.overrides)
@@ -112,7 +113,7 @@ export const toChartVersionAnswer = ({ overrides }: Config, chart: string): stri
   formatAnswer(readDistroId(overrides), chart)
 
 const findLastSupportingChart = (distro: string): string | undefined =>
-  distros.find(({ id }) => id === distro)?.to
+  distros.find(({ id }) => id === distro)?.lastChartMinor
 
 /**
  * Returns the answer for another distribution. If the current distribution has forced an older chart, the

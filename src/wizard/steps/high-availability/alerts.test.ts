@@ -5,8 +5,8 @@ import { redact } from '../../../core/cluster/secrets/redact.ts'
 import {
   findAlertSettings,
   areValidAlertLabels,
-  get,
-  minors,
+  getAtPath,
+  chartMinorsNewestFirst,
   deriveTopology,
   splitManifestTexts,
   isUneditedManifest,
@@ -51,20 +51,23 @@ const labels = 'prometheus=k8s,corp.example/rules=true'
 const full = fill(clicked(on, 'etcd-backups: volume'), 'Rule labels', labels)
 
 describe('alerts', () => {
-  test.each(endsOf(minors))('add no finding in %s, and each has a section in the runbook', (chart) => {
-    for (const store of ['deployed-etcd', 'sqlite']) {
-      const config = clicked(full, `chart: ${chart}`, `store: ${store}`)
-      expect(findingsOf(config)).toEqual(findingsOf(clicked(config, 'alerts: off')))
-      const named = JSON.stringify(objectOf(config, 'PrometheusRule')).match(/(?<=Section )\w+/g)
-      expect(named).toHaveLength(store === 'sqlite' ? 5 : 10)
-      expect(get(objectOf(config, 'ServiceMonitor'), ['metadata', 'labels', 'prometheus'])).toBe(
-        store === 'sqlite' ? undefined : 'k8s',
-      )
-      expect(sectionsOf(config).flatMap(({ title }) => (title.startsWith('VCluster') ? title : []))).toEqual(
-        named,
-      )
-    }
-  })
+  test.each(endsOf(chartMinorsNewestFirst))(
+    'add no finding in %s, and each has a section in the runbook',
+    (chart) => {
+      for (const store of ['deployed-etcd', 'sqlite']) {
+        const config = clicked(full, `chart: ${chart}`, `store: ${store}`)
+        expect(findingsOf(config)).toEqual(findingsOf(clicked(config, 'alerts: off')))
+        const named = JSON.stringify(objectOf(config, 'PrometheusRule')).match(/(?<=Section )\w+/g)
+        expect(named).toHaveLength(store === 'sqlite' ? 5 : 10)
+        expect(getAtPath(objectOf(config, 'ServiceMonitor'), ['metadata', 'labels', 'prometheus'])).toBe(
+          store === 'sqlite' ? undefined : 'k8s',
+        )
+        expect(
+          sectionsOf(config).flatMap(({ title }) => (title.startsWith('VCluster') ? title : [])),
+        ).toEqual(named)
+      }
+    },
+  )
 
   test('follow the backups, also while they are switched off', () => {
     const hourly = fill(clicked(full, 'alerts: off'), 'Backup schedule', '@hourly')
@@ -79,7 +82,7 @@ describe('alerts', () => {
 
   test('watch the backup job of a long release name', () => {
     const config = acted(full, { type: 'name', name: 'a'.repeat(50) })
-    const name = get(objectOf(config, 'CronJob'), ['metadata', 'name']) as string
+    const name = getAtPath(objectOf(config, 'CronJob'), ['metadata', 'name']) as string
     expect(JSON.stringify(objectOf(config, 'PrometheusRule'))).toContain(`"${name}`)
   })
 
@@ -90,12 +93,12 @@ describe('alerts', () => {
   })
 
   test('ask the host cluster for the CRD and the labels', () => {
-    expect(get(objectOf(full, 'PrometheusRule'), ['metadata', 'labels'])).toEqual({
+    expect(getAtPath(objectOf(full, 'PrometheusRule'), ['metadata', 'labels'])).toEqual({
       prometheus: 'k8s',
       'corp.example/rules': 'true',
     })
     const titles = viewOf(full)
-      .checks.map(({ title }) => title)
+      .manualHostChecks.map(({ title }) => title)
       .join('\n')
     expect(titles).toContain('prometheusrules.monitoring.coreos.com')
     expect(titles).toContain(labels)
@@ -118,7 +121,7 @@ describe('alerts', () => {
     expect(
       splitManifestTexts(getDottedValue(fixed.overrides, manifests) as string).map(isUneditedManifest),
     ).toEqual([true, true])
-    expect(get(objectOf(fixed, 'ServiceMonitor'), ['metadata', 'labels'])).toEqual({ team: 'a' })
+    expect(getAtPath(objectOf(fixed, 'ServiceMonitor'), ['metadata', 'labels'])).toEqual({ team: 'a' })
   })
 
   test('and budgets are edited and switched off in any format', () => {
@@ -129,8 +132,10 @@ describe('alerts', () => {
     const config = fill(typed(on, manifests, text), 'Rule labels', 'release=new')
     expect(getDottedValue(config.overrides, manifests)).toBe(text.replaceAll('release: old', 'release: new'))
     expect(findingsOf(config)).toEqual(findingsOf(on))
-    const budgeted = modelInstallation(config, viewOf(config))?.workloads.filter(({ budget }) => budget)
-    expect(budgeted?.map(({ budget }) => budget?.name)).toEqual([
+    const budgeted = modelInstallation(config, viewOf(config))?.workloads.filter(
+      ({ disruptionBudget }) => disruptionBudget,
+    )
+    expect(budgeted?.map(({ disruptionBudget }) => disruptionBudget?.name)).toEqual([
       'my-vcluster-etcd',
       expect.stringContaining('my-vcluster'),
       'my-vcluster-coredns',
@@ -141,11 +146,11 @@ describe('alerts', () => {
 
   test('survive in links and in the address bar', () => {
     for (const config of [on, full]) {
-      expect(redact(config.overrides).omitted).toEqual([])
+      expect(redact(config.overrides).redactedSecrets).toEqual([])
       expect(splitOffFreeText(config).missing).toEqual([])
     }
     const edited = typed(on, manifests, `${getDottedValue(on.overrides, manifests) as string}# hunter2\n`)
-    expect(redact(edited.overrides).omitted).toEqual([])
+    expect(redact(edited.overrides).redactedSecrets).toEqual([])
     for (const config of [edited, fill(on, 'Rule labels', 'password=hunter2')])
       expect(splitOffFreeText(config).missing).toEqual([manifests])
   })

@@ -17,10 +17,10 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import type { FieldEntry, FoldSet } from '../../form/step.ts'
-import { buildEditsToReach, defineSwitch } from '../../form/switch.ts'
-import { withManifests, withoutSetUp } from '../../set-ups/items.ts'
-import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
+import type { FieldEntry, CollapsibleSection } from '../../form/step.ts'
+import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
+import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
+import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 
 // The switch "Prometheus alerts". It adds alert rules and a ServiceMonitor to the manifests that the chart
 // deploys on the host cluster, and keeps the rules in step with the backup schedule.
@@ -31,22 +31,23 @@ import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
 const isAlertManifest = (text: string): boolean => isAlertRules(text) || isSizeMonitor(text)
-const isOwned = ({ entries: [text] }: Item): boolean => typeof text === 'string' && isAlertManifest(text)
-const ownership: Ownership = { items: { [manifestsPath]: isOwned } }
+const isOwned = ({ elements: [text] }: KeyedItem): boolean =>
+  typeof text === 'string' && isAlertManifest(text)
+const ownership: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isOwned } }
 
 const alertSwitch = defineSwitch(
   {
-    choice: 'alerts',
-    summary: { isAlwaysStated: true },
+    questionId: 'alerts',
+    summary: { isAlwaysListed: true },
     paths: [manifestsPath],
     title: 'Prometheus alerts',
     help: 'For the control plane, DNS, etcd, volumes and backups.',
-    needs:
+    hostRequirementText:
       'The host cluster needs the Prometheus Operator. The quorum alerts count ready pods, so they miss an etcd member that runs but is cut off.',
   },
   (_, { effective }) => findAlertSettings(effective) !== null,
   (input, isOn) => {
-    const valuesWithoutAlerts = withoutSetUp(input.config.overrides, ownership)
+    const valuesWithoutAlerts = withoutOwnedValues(input.config.overrides, ownership)
     const backupPeriod = getBackupPeriodSeconds(valuesWithoutAlerts)
     const newManifests = [
       buildAlertRulesManifest({ labels: defaultAlertLabels, backupPeriod }),
@@ -56,7 +57,7 @@ const alertSwitch = defineSwitch(
       (values, text) => withManifests(values, manifestsPath, text),
       valuesWithoutAlerts,
     )
-    return buildEditsToReach(input, isOn ? valuesWithAlerts : valuesWithoutAlerts)
+    return diffOverridesToEdits(input, isOn ? valuesWithAlerts : valuesWithoutAlerts)
   },
 )
 
@@ -67,7 +68,7 @@ const labelsField: FieldEntry = {
   example: 'release=monitoring',
   when: alertSwitch.isActive,
   lens: {
-    name: 'ruleSelector',
+    partName: 'ruleSelector',
     type: 'string',
     defaultValue: defaultAlertLabels,
     read: (manifestsText) => {
@@ -84,12 +85,12 @@ const labelsField: FieldEntry = {
     isLocked: (manifestsText) =>
       typeof manifestsText !== 'string' ||
       splitManifestTexts(manifestsText).filter(isAlertManifest).some(areAlertLabelsLocked),
-    rejection: (text) =>
+    findValidationError: (text) =>
       areValidAlertLabels(text) ? null : t`Enter labels such as release=monitoring, separated by commas.`,
   },
 }
 
-export const alertsFold: FoldSet = {
+export const alertsFold: CollapsibleSection = {
   title: 'Alerts',
   when: (config) => resolveDeploymentMode(config) === null, // Only on a host cluster.
   summarise: (config, view) => (alertSwitch.isActive(config, view) ? 'Prometheus' : t`none`),
@@ -100,7 +101,7 @@ export const prometheusAlertsSetUp: SetUp = {
   question: alertSwitch,
   ...ownership,
   // Runs after each change of the config, and returns the updated values.
-  needs: (before, { config: { overrides } }) => {
+  updateAfterChange: (before, { config: { overrides } }) => {
     const manifestsText = getDottedValue(overrides, manifestsPath)
     const oldSettings = findAlertSettings(before.config.overrides)
     const labels = findAlertSettings(overrides)?.labels ?? ''
@@ -118,9 +119,9 @@ export const prometheusAlertsSetUp: SetUp = {
     return newText === manifestsText ? overrides : withDottedValue(overrides, manifestsPath, newText)
   },
   // When saved alert rules are restored, they get the current backup period.
-  carryOver: (manifest, _, currentManifest) => {
+  mergeManifestChange: (manifest, _, currentManifest) => {
     const settings = findAlertSettings(withDottedValue({}, manifestsPath, currentManifest))
     return settings ? setBackupPeriod(manifest, settings.backupPeriod) : manifest
   },
-  host: listAlertChecks,
+  listHostChecks: listAlertChecks,
 }

@@ -6,7 +6,7 @@ import {
   buildDisruptionBudgetManifest,
   defaultConfig,
   type JsonObject,
-  noPresetStart,
+  emptyStartingPoint,
 } from '../../../core/index.ts'
 import { clicked, inputOf, typed } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
@@ -20,7 +20,7 @@ const usual = { enabled: true, maxUnavailable: 1 }
 const mine = 'kind: ConfigMap\nmetadata: {name: mine}\n'
 
 const file = (chart: string, settings: JsonObject) =>
-  apply(defaultConfig, { chart, start: noPresetStart, overrides: nestedValues(settings) })
+  apply(defaultConfig, { chart, start: emptyStartingPoint, overrides: nestedValues(settings) })
 
 test.each<[string, JsonObject, JsonObject | undefined, string[]]>([
   ['0.31', dns(1), usual, []],

@@ -8,9 +8,9 @@ import {
   isBudgetManifest,
 } from '../../../core/index.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
-import { buildEditsToReach, defineSwitch } from '../../form/switch.ts'
-import { splitIntoItems, withItem, withoutSetUp } from '../../set-ups/items.ts'
-import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
+import { diffOverridesToEdits, defineSwitch } from '../../form/switch.ts'
+import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
+import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 
 // The switch "Pod disruption budgets". Newer charts have a setting for the control plane's budget. All other
 // budgets are written as extra manifests that the chart deploys on the host cluster.
@@ -18,14 +18,14 @@ import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
 const hostManifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-const buildBudgetItems = (app: BudgetedApp): readonly Item[] =>
-  splitIntoItems(hostManifestsPath, buildDisruptionBudgetManifest(app))
+const buildBudgetItems = (app: BudgetedApp): readonly KeyedItem[] =>
+  splitSettingIntoItems(hostManifestsPath, buildDisruptionBudgetManifest(app))
 
-const isBudget = ({ entries: [text] }: Item, app: BudgetedApp): boolean =>
+const isBudget = ({ elements: [text] }: KeyedItem, app: BudgetedApp): boolean =>
   typeof text === 'string' && isBudgetManifest(text, app)
 
-const ownership: Ownership = {
-  items: { [hostManifestsPath]: (item) => budgetedApps.some((app) => isBudget(item, app)) },
+const ownership: OwnedValues = {
+  ownsItemByListPath: { [hostManifestsPath]: (item) => budgetedApps.some((app) => isBudget(item, app)) },
 }
 
 /** Since 0.31, the chart has a setting for the control plane's disruption budget. There is none for etcd. */
@@ -39,7 +39,7 @@ export const buildControlPlaneBudget = (chart: string): JsonObject =>
   hasBudgetSetting(chart) ? { advanced: { podDisruptionBudget: { enabled: true, maxUnavailable: 1 } } } : {}
 
 const hasManifest = (values: JsonObject, app: BudgetedApp): boolean =>
-  splitIntoItems(hostManifestsPath, getDottedValue(values, hostManifestsPath)).some((item) =>
+  splitSettingIntoItems(hostManifestsPath, getDottedValue(values, hostManifestsPath)).some((item) =>
     isBudget(item, app),
   )
 
@@ -57,7 +57,7 @@ export function withBudget(values: JsonObject, app: BudgetedApp, isEnabled: bool
   if (!item || hasManifest(values, app) === isEnabled) return values
   const order = budgetedApps.flatMap(buildBudgetItems).map(({ key }) => key)
   // An item without entries is removed from the list.
-  return withItem(values, hostManifestsPath, isEnabled ? item : { ...item, entries: [] }, order)
+  return withKeyedItem(values, hostManifestsPath, isEnabled ? item : { ...item, elements: [] }, order)
 }
 
 /** Adds the budget of CoreDNS if it has several pods on the host. Before 0.22, they have other labels. */
@@ -68,7 +68,7 @@ export function withDnsBudget(values: JsonObject, chart: string): JsonObject {
 }
 
 export const withoutBudgets = (values: JsonObject): JsonObject =>
-  withoutSetUp(values, { ...ownership, settings: [budgetPath] })
+  withoutOwnedValues(values, { ...ownership, ownedPaths: [budgetPath] })
 
 /**
  * Uses the chart's setting if the user has set a limit there or the chart has it, and otherwise a manifest.
@@ -89,7 +89,7 @@ const withBudgets = (values: JsonObject, chart: string, hasEtcd: boolean): JsonO
 /** One switch for the budgets of the control plane, etcd and CoreDNS. */
 export const budgetSwitch = defineSwitch(
   {
-    choice: 'disruption-budgets',
+    questionId: 'disruption-budgets',
     paths: [`${budgetPath}.enabled`],
     title: 'Pod disruption budgets',
     help: 'A node drain evicts one replica at a time. The budgets of workloads apply only if they are synced.',
@@ -98,7 +98,10 @@ export const budgetSwitch = defineSwitch(
   (input, isOn) => {
     const { overrides, chart } = input.config
     const hasEtcd = hasEtcdPods(input.config, input.view)
-    return buildEditsToReach(input, isOn ? withBudgets(overrides, chart, hasEtcd) : withoutBudgets(overrides))
+    return diffOverridesToEdits(
+      input,
+      isOn ? withBudgets(overrides, chart, hasEtcd) : withoutBudgets(overrides),
+    )
   },
 )
 
@@ -120,5 +123,5 @@ function withOneLimit(before: JsonObject, after: JsonObject): JsonObject {
 export const disruptionBudgetsSetUp: SetUp = {
   question: budgetSwitch,
   ...ownership,
-  needs: (before, after) => withOneLimit(before.config.overrides, after.config.overrides),
+  updateAfterChange: (before, after) => withOneLimit(before.config.overrides, after.config.overrides),
 }

@@ -4,7 +4,7 @@ import {
   apply,
   buildDisruptionBudgetManifest,
   defaultConfig,
-  noPresetStart,
+  emptyStartingPoint,
   deriveTopology,
 } from '../../../core/index.ts'
 import {
@@ -29,8 +29,10 @@ const replicas = 'controlPlane.statefulSet.highAvailability.replicas'
 
 function shapeOf(config: Config) {
   const { effective } = viewOf(config)
-  const { store, etcd } = deriveTopology(effective, config.chart)
-  const parts = etcd ? (['controlPlane', 'etcd', 'coredns'] as const) : (['controlPlane', 'coredns'] as const)
+  const { store, hasEtcdStatefulSet } = deriveTopology(effective, config.chart)
+  const parts = hasEtcdStatefulSet
+    ? (['controlPlane', 'etcd', 'coredns'] as const)
+    : (['controlPlane', 'coredns'] as const)
   return [store, ...parts.map((part) => countComponentReplicas(effective, part))].join(' ')
 }
 
@@ -130,7 +132,7 @@ test('another chart keeps a budget that was typed without a last line break', ()
   expect(faultsOf(clicked(old, 'chart: 0.38'))).toEqual([])
 })
 
-const plain = apply(defaultConfig, { start: noPresetStart })
+const plain = apply(defaultConfig, { start: emptyStartingPoint })
 const members = `${workloadPaths.etcd}.highAvailability.replicas`
 
 test.each([

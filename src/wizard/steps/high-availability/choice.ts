@@ -1,9 +1,9 @@
-import { apply, type JsonObject, deriveTopology, type View } from '../../../core/index.ts'
-import { modelInstallation, judgeWorstPlacement } from '../../../core/cluster/failures/index.ts'
+import { apply, type JsonObject, deriveTopology, type DerivedView } from '../../../core/index.ts'
+import { modelInstallation, judgeWorstCaseSurvival } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import { listEarlierAnswers } from '../../actions/aside.ts'
-import { type Question, buildQuestionInput, withEdits } from '../../actions/question-input.ts'
+import { type Question, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import { workloadPaths, countComponentReplicas } from '../../form/components.ts'
 import { withDottedValue } from '../../form/conditions.ts'
@@ -55,24 +55,24 @@ export const nodeFailuresQuestion: Question = {
     const answer = readFailuresAnswer(input)
     return answer === 'none' && readStoreId(input.view.effective) === 'sqlite' ? sqliteAnswer : answer
   },
-  isBroken: isAnswerUnmet,
-  write: ({ config, view }, answer, charts) => {
+  isAnswerOutdated: isAnswerUnmet,
+  applyAnswer: ({ config, view }, answer, charts) => {
     // The index of an answer is the number of nodes that may fail. `sqlite` is not in the list, and counts as
     // 0.
     const answerIndex = failureAnswers.findIndex((candidate) => candidate === answer)
     const failures = Math.max(0, answerIndex)
-    const store = chooseStore(deriveTopology(view.effective, config.chart).declared, answer, failures)
+    const store = chooseStore(deriveTopology(view.effective, config.chart).declaredStore, answer, failures)
     const scaledConfig = scaleToSurviveFailures(
       changeAnswer(config, backingStoreQuestion, store, charts),
       failures,
       charts,
     )
     if (failures === 0) return apply(scaledConfig, { overrides: withoutBudgets(scaledConfig.overrides) })
-    const input = buildQuestionInput(
+    const input = buildFormState(
       apply(scaledConfig, { overrides: withClaimPerPod(scaledConfig.overrides) }),
       charts,
     )
-    return withEdits(input, budgetSwitch.write(input, 'on'))
+    return applyEditsToConfig(input, budgetSwitch.applyAnswer(input, 'on'))
   },
 }
 
@@ -92,10 +92,10 @@ export function toFailuresAnswer(config: Config, card: string): string {
 }
 
 /** Returns a text such as `3 replicas, etcd × 3`. */
-export function describeReplicas({ effective }: View, { chart }: Config): string {
+export function describeReplicas({ effective }: DerivedView, { chart }: Config): string {
   const count = countComponentReplicas(effective, 'controlPlane')
   const replicas = count === 1 ? t`One replica` : t`${count} replicas`
-  return deriveTopology(effective, chart).etcd
+  return deriveTopology(effective, chart).hasEtcdStatefulSet
     ? `${replicas}, etcd × ${countComponentReplicas(effective, 'etcd')}`
     : replicas
 }
@@ -106,20 +106,20 @@ export function describeReplicas({ effective }: View, { chart }: Config): string
  */
 export function describeAvailability({ config, view }: ConfigWithView): string {
   // `shortage` is set if the host cluster has too few nodes.
-  const { shortage } = view
-  if (shortage?.needed) return t`${shortage.nodes} of ${shortage.needed} nodes`
+  const { nodeShortage } = view
+  if (nodeShortage?.needed) return t`${nodeShortage.nodes} of ${nodeShortage.needed} nodes`
   const installation = modelInstallation(config, view)
   if (!installation) return describeReplicas(view, config)
-  const { tone, failures } = judgeWorstPlacement(installation)
+  const { tone, toleratedNodeFailures } = judgeWorstCaseSurvival(installation)
   if (tone === 'error') {
     // If it works without CoreDNS, only DNS is affected.
-    const workloads = installation.workloads.filter(({ part }) => part !== 'coredns')
-    return judgeWorstPlacement({ ...installation, workloads }).tone === 'error'
+    const workloads = installation.workloads.filter(({ component }) => component !== 'coredns')
+    return judgeWorstCaseSurvival({ ...installation, workloads }).tone === 'error'
       ? t`The API is down`
       : t`DNS is down`
   }
   const unmetFailures = findUnmetFailures(installation)
   if (unmetFailures !== null) return describeUnmetFailures(unmetFailures)
   const titlesByFailures = [t`Stops if a node fails`, t`One node may fail`, t`Two nodes may fail`]
-  return titlesByFailures[failures] ?? t`${failures} nodes may fail`
+  return titlesByFailures[toleratedNodeFailures] ?? t`${toleratedNodeFailures} nodes may fail`
 }

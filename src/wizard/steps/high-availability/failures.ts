@@ -3,7 +3,7 @@ import {
   type PlannedInstallation,
   countPodsNeededForApi,
   listVitalWorkloads,
-  judgeWorstPlacement,
+  judgeWorstCaseSurvival,
 } from '../../../core/cluster/failures/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { ConfigWithView } from '../../form/step.ts'
@@ -22,7 +22,7 @@ function planWithEnoughNodes({ config, view }: ConfigWithView): PlannedInstallat
 /** Returns how many failed nodes the API and DNS survive, if there are enough nodes. */
 export function countToleratedFailures(state: ConfigWithView): number | null {
   const installation = planWithEnoughNodes(state)
-  return installation && judgeWorstPlacement(installation).failures
+  return installation && judgeWorstCaseSurvival(installation).toleratedNodeFailures
 }
 
 /** The answers to "How many nodes may fail?". The index is the number of nodes. */
@@ -35,10 +35,10 @@ export const failureAnswers = ['none', 'one', 'two'] as const
  */
 function countIntendedFailures(installation: PlannedInstallation): number | null {
   const workloads = listVitalWorkloads(installation)
-  const replicas = workloads.find(({ part }) => part === 'controlPlane')?.count ?? 0
+  const replicas = workloads.find(({ component }) => component === 'controlPlane')?.replicaCount ?? 0
   if (replicas === 0) return null
   if (replicas === 1) return 0
-  const sparePods = workloads.map((workload) => workload.count - countPodsNeededForApi(workload))
+  const sparePods = workloads.map((workload) => workload.replicaCount - countPodsNeededForApi(workload))
   return Math.max(1, Math.min(...sparePods))
 }
 
@@ -58,7 +58,8 @@ export function readFailuresAnswer(state: ConfigWithView): string | null {
  */
 export function findUnmetFailures(installation: PlannedInstallation): number | null {
   const intendedFailures = countIntendedFailures(installation)
-  return intendedFailures !== null && judgeWorstPlacement(installation).failures < intendedFailures
+  return intendedFailures !== null &&
+    judgeWorstCaseSurvival(installation).toleratedNodeFailures < intendedFailures
     ? intendedFailures
     : null
 }

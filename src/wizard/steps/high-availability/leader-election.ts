@@ -1,8 +1,14 @@
 import { estimateLeaderFailoverSeconds } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/components.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
-import type { AnswerOption, QuestionEntry, QuestionInput, FieldEntry, FoldSet } from '../../form/step.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
+import type {
+  AnswerOption,
+  QuestionEntry,
+  FormState,
+  FieldEntry,
+  CollapsibleSection,
+} from '../../form/step.ts'
 import { formatRoundedDuration } from '../../form/words.ts'
 
 // The section "Leader election" of the High availability step. It sets how fast another control-plane replica
@@ -16,7 +22,7 @@ const timingKeys = ['leaseDuration', 'renewDeadline', 'retryPeriod'] as const
 type LeaseTimes = Readonly<Record<(typeof timingKeys)[number], number>>
 
 /** Reads the timing from the values. Missing or invalid numbers count as 0, as in the control plane. */
-function readLeaseTimes(values: QuestionInput['view']['effective']): LeaseTimes {
+function readLeaseTimes(values: FormState['view']['effective']): LeaseTimes {
   const readSeconds = (key: string): number => {
     const value = getDottedValue(values, `${settingsPath}.${key}`)
     return typeof value === 'number' ? value : 0
@@ -48,7 +54,7 @@ const buildAnswer = (value: string, times: LeaseTimes): AnswerOption => ({
 
 /** Offers the chart's default timing and the short one. */
 const failoverQuestion: QuestionEntry = {
-  choice: 'take-over',
+  questionId: 'take-over',
   paths: timingKeys.map((key) => `${settingsPath}.${key}`),
   title: 'Failover time',
   help: 'No new pods are created until there is a new leader.',
@@ -61,9 +67,9 @@ const failoverQuestion: QuestionEntry = {
     if (areTimesEqual(times, readLeaseTimes(catalog.defaults))) return 'usual'
     return areTimesEqual(times, fastTimes) ? 'fast' : null
   },
-  write: (_, value) =>
+  applyAnswer: (_, value) =>
     timingKeys.map((key) =>
-      buildDottedEdit(`${settingsPath}.${key}`, value === 'fast' ? fastTimes[key] : undefined),
+      buildSetOrUnsetEdit(`${settingsPath}.${key}`, value === 'fast' ? fastTimes[key] : undefined),
     ),
 }
 
@@ -75,7 +81,7 @@ const defineSecondsField = (key: string, title: string, help: string): FieldEntr
   format: 'positive',
 })
 
-export const leaderElectionFold: FoldSet = {
+export const leaderElectionFold: CollapsibleSection = {
   title: 'Leader election',
   summarise: (_, { effective }) =>
     countComponentReplicas(effective, 'controlPlane') > 1

@@ -1,15 +1,15 @@
 import {
   apply,
-  equals,
+  isSameJson,
   isObject,
   type Json,
   type JsonObject,
   mergeValuesFiles,
-  applyEdit,
+  applyEditToValues,
   diffValues,
-  toEdit,
+  toSetOrUnsetEdit,
 } from '../../../core/index.ts'
-import { type LoadedCharts, buildQuestionInput, withEdits } from '../../actions/question-input.ts'
+import { type LoadedCharts, buildFormState, applyEditsToConfig } from '../../actions/question-input.ts'
 import {
   workloadPaths,
   nodeSpreadQuestions,
@@ -18,18 +18,18 @@ import {
   getReplicasPath,
 } from '../../form/components.ts'
 import {
-  buildDottedEdit,
+  buildSetOrUnsetEdit,
   hasEtcdPods,
-  isSettingTrue,
+  whenSettingIsTrue,
   getDottedValue,
   withDottedValue,
 } from '../../form/conditions.ts'
-import type { QuestionEntry, QuestionInput } from '../../form/step.ts'
+import type { QuestionEntry, FormState } from '../../form/step.ts'
 import { readStoreId } from '../backing-store/stores.ts'
 import {
   buildDeployedEtcd,
   buildDnsReplicas,
-  buildFastClaim,
+  buildSsdPersistence,
   buildProductionResources,
   buildSpreadScheduling,
 } from '../start/parts.ts'
@@ -46,7 +46,7 @@ import type { Config } from '../../../core/config.ts'
  * without pods are left out.
  */
 function listReplicaCounts(
-  { config, view }: QuestionInput,
+  { config, view }: FormState,
   failures: number,
 ): readonly (readonly [PodComponentId, number])[] {
   const [hasEtcd, hasDns] = [hasEtcdPods(config, view), runsDnsPods(config, view)]
@@ -54,7 +54,7 @@ function listReplicaCounts(
   const etcdMembers = 2 * failures + 1
   // The control plane gets the usual 3 replicas if etcd or CoreDNS already limits the tolerated failures to
   // the chosen number.
-  const isLimited = hasEtcd || (hasDns && !isSettingTrue('privateNodes.enabled')(config, view))
+  const isLimited = hasEtcd || (hasDns && !whenSettingIsTrue('privateNodes.enabled')(config, view))
   const controlPlaneReplicas = failures > 0 && isLimited ? 3 : failures + 1
   return [
     ['controlPlane', readStoreId(view.effective) === 'embedded-etcd' ? etcdMembers : controlPlaneReplicas],
@@ -75,7 +75,7 @@ function buildPresetValues(component: PodComponentId, config: Config): JsonObjec
     resources: buildProductionResources(config.chart),
     scheduling: buildSpreadScheduling('vcluster', presetInput),
     ...(readStoreId(config.overrides) === 'embedded-etcd' && {
-      persistence: buildFastClaim('10Gi', presetInput),
+      persistence: buildSsdPersistence('10Gi', presetInput),
     }),
   }
   return { controlPlane: { statefulSet } }
@@ -108,7 +108,7 @@ const withoutSpreadRules = (
 ): JsonObject =>
   listSpreadPaths(component)
     .filter((path) =>
-      equals(
+      isSameJson(
         withoutStrictness(getDottedValue(values, path)),
         withoutStrictness(getDottedValue(presetValues, path)),
       ),
@@ -116,8 +116,8 @@ const withoutSpreadRules = (
     .reduce((result, path) => withDottedValue(result, path, undefined), values)
 
 function withAnswer(config: Config, entry: QuestionEntry, answer: string, charts: LoadedCharts): Config {
-  const input = buildQuestionInput(config, charts)
-  return entry.read(input) === answer ? config : withEdits(input, entry.write(input, answer))
+  const input = buildFormState(config, charts)
+  return entry.read(input) === answer ? config : applyEditsToConfig(input, entry.applyAnswer(input, answer))
 }
 
 /**
@@ -130,7 +130,7 @@ function withReplicas(
   charts: LoadedCharts,
 ): Config {
   const presetValues = buildPresetValues(component, config)
-  const input = buildQuestionInput(config, charts)
+  const input = buildFormState(config, charts)
   const antiAffinity =
     countComponentReplicas(input.view.effective, component) > 1
       ? nodeSpreadQuestions[component].read(input)
@@ -142,14 +142,16 @@ function withReplicas(
       ? withAnswer(config, nodeSpreadQuestions[component], 'always', charts)
       : config
   // Container limits that the wizard has added do not count as the user's values, so they are removed.
-  const userValues = diffValues(computeAddedLimits(input), {}).map(toEdit).reduce(applyEdit, overrides)
+  const userValues = diffValues(computeAddedLimits(input), {})
+    .map(toSetOrUnsetEdit)
+    .reduce(applyEditToValues, overrides)
   // The user's values win, and their keys keep their order.
   const mergedValues = isAlreadySpread ? overrides : mergeValuesFiles([overrides, presetValues, userValues])
   const preparedConfig = apply(config, {
     overrides: count > 1 ? mergedValues : withoutSpreadRules(overrides, component, presetValues),
   })
-  const configWithCount = withEdits(buildQuestionInput(preparedConfig, charts), [
-    buildDottedEdit(getReplicasPath(component), count),
+  const configWithCount = applyEditsToConfig(buildFormState(preparedConfig, charts), [
+    buildSetOrUnsetEdit(getReplicasPath(component), count),
   ])
   return count > 1
     ? withAnswer(configWithCount, nodeSpreadQuestions[component], 'always', charts)
@@ -161,7 +163,7 @@ function withReplicas(
  * different nodes.
  */
 export const scaleToSurviveFailures = (config: Config, failures: number, charts: LoadedCharts): Config =>
-  listReplicaCounts(buildQuestionInput(config, charts), failures).reduce(
+  listReplicaCounts(buildFormState(config, charts), failures).reduce(
     (scaledConfig, replicaCount) => withReplicas(scaledConfig, replicaCount, charts),
     config,
   )

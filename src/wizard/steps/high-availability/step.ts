@@ -1,8 +1,15 @@
 import { computeFootprint, computeQuorum, deriveTopology } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { countComponentReplicas } from '../../form/components.ts'
-import { allHold, always, hasEtcdPods, isSettingTrue, not, getDottedValue } from '../../form/conditions.ts'
-import type { ComponentRow, ConfigCondition, FieldEntry, FieldSet, FoldSet, Step } from '../../form/step.ts'
+import { allOf, always, hasEtcdPods, whenSettingIsTrue, not, getDottedValue } from '../../form/conditions.ts'
+import type {
+  FormTableRow,
+  ConfigCondition,
+  FieldEntry,
+  FormRow,
+  CollapsibleSection,
+  Step,
+} from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { alertsFold } from './alerts.ts'
@@ -19,12 +26,12 @@ const coredns = 'controlPlane.coredns'
 const budgetPath = 'controlPlane.advanced.podDisruptionBudget'
 
 /** Holds if CoreDNS runs in its own pods. */
-export const runsDnsPods: ConfigCondition = allHold(
-  isSettingTrue(`${coredns}.enabled`),
-  not(isSettingTrue(`${coredns}.embedded`)),
+export const runsDnsPods: ConfigCondition = allOf(
+  whenSettingIsTrue(`${coredns}.enabled`),
+  not(whenSettingIsTrue(`${coredns}.embedded`)),
 )
 
-const buildCounterRow = (field: FieldEntry, note?: FieldSet['note']): FieldSet => ({
+const buildCounterRow = (field: FieldEntry, note?: FormRow['note']): FormRow => ({
   title: field.title,
   entries: [{ format: 'natural', hasStepper: true, ...field }],
   ...(note && { note }),
@@ -33,7 +40,7 @@ const buildCounterRow = (field: FieldEntry, note?: FieldSet['note']): FieldSet =
 const describeQuorum = (members: number): string | null =>
   members > 1 ? t`${computeQuorum(members)} of ${members} members must run.` : null
 
-const replicaRows: readonly FieldSet[] = [
+const replicaRows: readonly FormRow[] = [
   buildCounterRow(
     {
       path: `${statefulSet}.highAvailability.replicas`,
@@ -41,7 +48,7 @@ const replicaRows: readonly FieldSet[] = [
       help: 'All replicas serve the API.',
     },
     ({ chart, cluster }, { effective }) => {
-      const { store, replicas: count } = deriveTopology(effective, chart)
+      const { store, controlPlaneReplicas: count } = deriveTopology(effective, chart)
       // EKS Auto Mode and AKS Automatic run Karpenter. Source: karpenter.sh/docs/concepts/disruption.
       if (count === 1 && (cluster.platform === 'eks' || cluster.platform === 'aks'))
         return t`Karpenter may evict a single pod to consolidate nodes, which interrupts the API.`
@@ -74,7 +81,7 @@ const defineQuantityField = (path: string, title: string, help: string): FieldEn
   format: 'quantity',
 })
 
-const buildResourceRow = (id: string, title: string, path: string, when: ConfigCondition): ComponentRow => ({
+const buildResourceRow = (id: string, title: string, path: string, when: ConfigCondition): FormTableRow => ({
   id,
   title,
   when,
@@ -106,7 +113,7 @@ const roundToHundredths = (amount: number): number => Math.round(amount * 100) /
 
 const bytesPerGi = 2 ** 30
 
-const resourcesFold: FoldSet = {
+const resourcesFold: CollapsibleSection = {
   title: 'CPU and memory',
   summarise: (_, { manifests, effective }) => {
     const { cpu, memory } = computeFootprint(manifests, effective)
@@ -140,9 +147,9 @@ const resourcesFold: FoldSet = {
   ],
 }
 
-const usesChartBudget = isSettingTrue(`${budgetPath}.enabled`)
+const usesChartBudget = whenSettingIsTrue(`${budgetPath}.enabled`)
 
-const budgetsFold: FoldSet = {
+const budgetsFold: CollapsibleSection = {
   title: 'Pod disruption budgets',
   summarise: (config, view) => {
     if (!hasBudgets(view.effective)) return t`none`
@@ -177,13 +184,13 @@ const budgetsFold: FoldSet = {
       title: 'Evict unhealthy pods',
       help: 'Always: a crashing pod does not block a drain.',
       options: ['', 'IfHealthyBudget', 'AlwaysAllow'],
-      names: { '': 'within budget', IfHealthyBudget: 'within budget', AlwaysAllow: 'always' },
+      optionLabels: { '': 'within budget', IfHealthyBudget: 'within budget', AlwaysAllow: 'always' },
       when: usesChartBudget,
     },
   ],
 }
 
-const hostManifestsFold: FoldSet = {
+const hostManifestsFold: CollapsibleSection = {
   title: 'Host manifests as YAML',
   summarise: (_, { manifests }) => {
     const count = manifests.filter(
@@ -198,16 +205,16 @@ const hostManifestsFold: FoldSet = {
       title: 'Extra host manifests',
       help: 'Has the disruption budgets that the chart cannot create.',
       example: yamlExamples.etcdBudget,
-      templated: always,
+      isTemplateWhen: always,
     },
   ],
 }
 
-const dnsFold: FoldSet = {
+const dnsFold: CollapsibleSection = {
   title: 'Where CoreDNS runs',
   summarise: (config, view) => {
     if (runsDnsPods(config, view)) return t`in its own pods`
-    return isSettingTrue(`${coredns}.enabled`)(config, view) ? t`in the control plane` : t`not deployed`
+    return whenSettingIsTrue(`${coredns}.enabled`)(config, view) ? t`in the control plane` : t`not deployed`
   },
   entries: [
     { path: `${coredns}.enabled`, title: 'CoreDNS', help: 'Resolves names inside the virtual cluster.' },
@@ -215,13 +222,13 @@ const dnsFold: FoldSet = {
       path: `${coredns}.embedded`,
       title: 'CoreDNS inside the control plane',
       help: 'No separate pods. Needs vCluster Platform.',
-      when: isSettingTrue(`${coredns}.enabled`),
+      when: whenSettingIsTrue(`${coredns}.enabled`),
     },
     {
       path: `${coredns}.overwriteConfig`,
       title: 'Custom Corefile',
       help: 'Replaces the generated Corefile. Keep port 1053.',
-      when: isSettingTrue(`${coredns}.enabled`),
+      when: whenSettingIsTrue(`${coredns}.enabled`),
     },
   ],
 }
@@ -229,14 +236,21 @@ const dnsFold: FoldSet = {
 export const highAvailabilityStep: Step = {
   id: 'high-availability',
   groups: [
-    { title: 'Failed nodes', block: 'failures' },
-    { title: 'Zones', isPlain: true, rows: [{ title: zoneSwitch.title, entries: [zoneSwitch] }] },
+    { title: 'Failed nodes', customComponent: 'failures' },
+    { title: 'Zones', isTitleHidden: true, rows: [{ title: zoneSwitch.title, entries: [zoneSwitch] }] },
     { title: 'Replicas', rows: replicaRows },
-    { title: 'Available nodes', block: 'nodes' },
+    { title: 'Available nodes', customComponent: 'nodes' },
     {
       title: 'Details',
-      isPlain: true,
-      folds: [resourcesFold, leaderElectionFold, budgetsFold, dnsFold, alertsFold, hostManifestsFold],
+      isTitleHidden: true,
+      collapsibleSections: [
+        resourcesFold,
+        leaderElectionFold,
+        budgetsFold,
+        dnsFold,
+        alertsFold,
+        hostManifestsFold,
+      ],
     },
   ],
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { modelInstallation, judgeWorstPlacement } from '../../../core/cluster/failures/index.ts'
+import { modelInstallation, judgeWorstCaseSurvival } from '../../../core/cluster/failures/index.ts'
 import { apply, type JsonObject } from '../../../core/index.ts'
 import { clicked, firstVisit, inputOf, resultOf, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { workloadPaths, type PodComponentId, getReplicasPath } from '../../form/components.ts'
@@ -21,7 +21,7 @@ test.each([
   const installation = modelInstallation(after, viewOf(after))
   expect([before, after].map(answerOf)).toEqual(['off', 'on'])
   expect(installation?.zones).toHaveLength(3)
-  expect(installation && judgeWorstPlacement(installation).title).toMatch(/or a zone$/)
+  expect(installation && judgeWorstCaseSurvival(installation).title).toMatch(/or a zone$/)
 })
 
 test.each<JsonObject>([
@@ -58,7 +58,7 @@ test('Small leaves no required spread behind', () => {
 test('Install then asks for three zones', () => {
   const titles = [firstVisit(), on].map((config) =>
     viewOf(config)
-      .checks.map(({ title }) => title)
+      .manualHostChecks.map(({ title }) => title)
       .filter((title) => title.includes('zones')),
   )
   expect(titles).toEqual([[], ['The nodes are in 3 zones']])
@@ -77,8 +77,10 @@ test.each<[Config, string | null]>([
   [pods('controlPlane', 1), 'Needs at least 2 control-plane replicas.'],
 ])('the switch says why it cannot be on (%#)', (config, obstacle) => {
   const input = inputOf(config)
-  expect(zoneSwitch.obstacle?.(config, input.view)).toBe(obstacle)
-  expect([answerOf(config), zoneSwitch.brief?.(input)]).toEqual(obstacle ? ['off', ''] : ['on', 'or a zone'])
+  expect(zoneSwitch.explainUnavailable?.(config, input.view)).toBe(obstacle)
+  expect([answerOf(config), zoneSwitch.describeForStepList?.(input)]).toEqual(
+    obstacle ? ['off', ''] : ['on', 'or a zone'],
+  )
 })
 
 test('turned off in a file, the spread is preferred again', () =>

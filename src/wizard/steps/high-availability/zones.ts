@@ -4,7 +4,7 @@ import {
   survivesZone,
   listVitalWorkloads,
 } from '../../../core/cluster/failures/index.ts'
-import { requiredZoneCount, type View } from '../../../core/index.ts'
+import { requiredZoneCount, type DerivedView } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { workloadPaths, type PodComponentId } from '../../form/components.ts'
 import type { QuestionEntry, ConfigCondition } from '../../form/step.ts'
@@ -43,19 +43,20 @@ const zoneSpreadQuestions: Readonly<Record<PodComponentId, QuestionEntry>> = {
  * Explains why an even spread over 3 zones cannot survive a zone failure, for example with one replica or 4
  * etcd members. Returns null if it can.
  */
-function findObstacle(config: Config, view: View): string | null {
+function findObstacle(config: Config, view: DerivedView): string | null {
   const installation = modelInstallation(config, view)
   if (!installation) return t`Needs values that Helm accepts.`
   if (installation.store === 'sqlite') return t`Needs several replicas, which SQLite cannot have.`
   if ((config.cluster.zones ?? requiredZoneCount) < requiredZoneCount)
     return t`Needs a host cluster with 3 zones.`
   const vulnerableWorkload = listVitalWorkloads(installation).find((workload) => {
-    const podsInFullestZone = Math.ceil(workload.count / requiredZoneCount)
-    return workload.count - podsInFullestZone < countPodsNeededForApi(workload)
+    const podsInFullestZone = Math.ceil(workload.replicaCount / requiredZoneCount)
+    return workload.replicaCount - podsInFullestZone < countPodsNeededForApi(workload)
   })
   if (!vulnerableWorkload) return null
-  if (vulnerableWorkload.holdsData) return t`Needs 3 or 5 etcd members, so that two zones have a majority.`
-  return vulnerableWorkload.part === 'coredns'
+  if (vulnerableWorkload.storesClusterData)
+    return t`Needs 3 or 5 etcd members, so that two zones have a majority.`
+  return vulnerableWorkload.component === 'coredns'
     ? t`Needs at least 2 CoreDNS replicas.`
     : t`Needs at least 2 control-plane replicas.`
 }
@@ -67,20 +68,20 @@ const survivesZoneFailure: ConfigCondition = (config, view) => {
 
 export const zoneSwitch = defineSwitch(
   {
-    choice: 'zone-failure',
+    questionId: 'zone-failure',
     paths: [],
-    dependsOn: ['controlPlane.backingStore'],
+    dependsOnPaths: ['controlPlane.backingStore'],
     title: 'Also survive the failure of a zone',
     help: 'Needs nodes in 3 zones. Existing volumes do not move.',
-    obstacle: findObstacle,
-    brief: ({ config, view }) => (survivesZoneFailure(config, view) ? t`or a zone` : ''),
+    explainUnavailable: findObstacle,
+    describeForStepList: ({ config, view }) => (survivesZoneFailure(config, view) ? t`or a zone` : ''),
   },
   survivesZoneFailure,
   (input, isOn) => {
     const installation = modelInstallation(input.config, input.view)
     const workloads = installation ? listVitalWorkloads(installation) : []
-    return workloads.flatMap(({ part }) =>
-      zoneSpreadQuestions[part].write(input, isOn ? 'always' : 'if-possible'),
+    return workloads.flatMap(({ component }) =>
+      zoneSpreadQuestions[component].applyAnswer(input, isOn ? 'always' : 'if-possible'),
     )
   },
 )

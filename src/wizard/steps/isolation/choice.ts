@@ -1,4 +1,9 @@
-import { toQuestion, type Question, buildQuestionInput, withEdits } from '../../actions/question-input.ts'
+import {
+  buildQuestionFromEntry,
+  type Question,
+  buildFormState,
+  applyEditsToConfig,
+} from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import type { QuestionEntry } from '../../form/step.ts'
 import { defineFeatureSwitch } from '../../form/switch.ts'
@@ -42,11 +47,11 @@ function findSectionSwitch(section: string): QuestionEntry {
   return (
     [volumeSwitch, kubeVirtSwitch].find(({ paths }) => paths.includes(path)) ??
     defineFeatureSwitch({
-      choice: `synced/${path}`,
+      questionId: `synced/${path}`,
       title: '',
       help: '',
-      on: { [path]: true },
-      options: [section],
+      valuesWhenOn: { [path]: true },
+      pathsRemovedWhenOff: [section],
     })
   )
 }
@@ -54,9 +59,9 @@ function findSectionSwitch(section: string): QuestionEntry {
 export const hardeningQuestion: Question = {
   id: 'hardening',
   read: ({ config, view }) => (isHardened(config, view) ? 'on' : 'off'),
-  write: ({ config, view }, answer, charts) => {
+  applyAnswer: ({ config, view }, answer, charts) => {
     const giveAnswer = (baseConfig: Config, entry: QuestionEntry, value: string) =>
-      changeAnswer(baseConfig, toQuestion(entry), value, charts)
+      changeAnswer(baseConfig, buildQuestionFromEntry(entry), value, charts)
 
     let newConfig = config
     if (answer === 'off') {
@@ -69,7 +74,7 @@ export const hardeningQuestion: Question = {
       newConfig = giveAnswer(newConfig, findSectionSwitch(section), 'off')
     for (const { entry, hardenedAnswer } of isolationQuestions)
       newConfig = giveAnswer(newConfig, entry, hardenedAnswer)
-    const hardenedInput = buildQuestionInput(newConfig, charts)
-    return withEdits(hardenedInput, buildHideNodeImagesEdits(hardenedInput.view))
+    const hardenedInput = buildFormState(newConfig, charts)
+    return applyEditsToConfig(hardenedInput, buildHideNodeImagesEdits(hardenedInput.view))
   },
 }

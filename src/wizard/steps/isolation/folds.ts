@@ -3,7 +3,7 @@ import { defineField } from '../../form/field.ts'
 import { networkPolicyPath } from './network.ts'
 import { quotaAmountsPath } from './quota.ts'
 import { hasLimits, hasNetworkIsolation, hasQuota, limitRangePath } from './policies.ts'
-import type { FieldEntry, FieldSet } from '../../form/step.ts'
+import type { FieldEntry, FormRow } from '../../form/step.ts'
 
 // The collapsible sections ("folds") of the Isolation step, which show the quota, the LimitRange and the
 // network rules in full.
@@ -33,7 +33,7 @@ const defineBlockedRangesField = (key: string, title: string): FieldEntry =>
 const ingressHelp = 'Includes the namespaces of "Allow from".'
 const egressHelp = 'Includes the namespaces of "Allow to".'
 
-export const isolationFolds: readonly FieldSet[] = [
+export const isolationFolds: readonly FormRow[] = [
   {
     title: 'All quotas and limits',
     when: (config, view) => hasQuota(config, view) || hasLimits(config, view),

@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import {
   apply,
   defaultConfig,
-  get,
+  getAtPath,
   isAtLeast,
   type Json,
   type JsonObject,
   asList,
-  minors,
+  chartMinorsNewestFirst,
 } from '../../../core/index.ts'
 import { acted, clicked, viewOf, typed, firstVisit } from '../../actions/wander.fixture.ts'
 import { isHardened } from './hardening.ts'
@@ -16,7 +16,7 @@ import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const at = (value: Json | undefined, path: string) =>
-  get({ value: value ?? null }, ['value', ...path.split('.')])
+  getAtPath({ value: value ?? null }, ['value', ...path.split('.')])
 
 const objects = (config: Config, kind: string): readonly JsonObject[] =>
   viewOf(config).manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [object] : []))
@@ -85,7 +85,7 @@ const ticked = (config: Config): Config =>
 const latest = defaultConfig.chart
 const on = { enabled: true }
 
-describe.each(endsOf(minors))('with %s', (chart) => {
+describe.each(endsOf(chartMinorsNewestFirst))('with %s', (chart) => {
   test.each([
     ['"Turn on all"', allOn],
     ['the option of a starting point', ticked],

@@ -1,7 +1,7 @@
-import { isAtLeast, type JsonObject, unreachableCidr, type View } from '../../../core/index.ts'
-import { allHold, buildDottedEdit, getDottedValue, withDottedValue } from '../../form/conditions.ts'
+import { isAtLeast, type JsonObject, unreachableCidr, type DerivedView } from '../../../core/index.ts'
+import { allOf, buildSetOrUnsetEdit, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
-import type { QuestionInput, ConfigCondition } from '../../form/step.ts'
+import type { FormState, ConfigCondition } from '../../form/step.ts'
 import { defineFeatureSwitch, defineSwitch } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { networkPolicyPath } from './network.ts'
@@ -31,22 +31,22 @@ const hasInternet: ConfigCondition = ({ chart }, { effective }) =>
 
 export const internetSwitch = defineSwitch(
   {
-    choice: 'internet-access',
+    questionId: 'internet-access',
     paths: [`${publicEgressPath}.enabled`, `${legacyEgressPath}.cidr`],
     title: 'Internet access',
     help: 'Lets workloads reach public addresses.',
-    when: allHold(syncsWorkloadsToHost, hasNetworkIsolation),
+    when: allOf(syncsWorkloadsToHost, hasNetworkIsolation),
   },
   hasInternet,
   ({ config: { chart } }, isOn) => [
-    buildDottedEdit(getEgressPath(chart), isOn ? undefined : buildClosedEgress(chart)),
+    buildSetOrUnsetEdit(getEgressPath(chart), isOn ? undefined : buildClosedEgress(chart)),
   ],
 )
 
 export const internetAccessSetUp: SetUp = {
   question: internetSwitch,
   // If internet access is off, keep it off when the user switches to a chart that has another setting for it.
-  needs: (before, { config: { chart, overrides } }) =>
+  updateAfterChange: (before, { config: { chart, overrides } }) =>
     getEgressPath(before.config.chart) === getEgressPath(chart) || hasInternet(before.config, before.view)
       ? overrides
       : withDottedValue(overrides, getEgressPath(chart), buildClosedEgress(chart)),
@@ -58,28 +58,28 @@ const clearImageStatusPath = `${syncedNodesPath}.clearImageStatus`
 
 export const kubeletSwitch = defineSwitch(
   {
-    choice: 'kubelet-metrics',
+    questionId: 'kubelet-metrics',
     paths: kubeletProxyPaths,
     title: 'Kubelet metrics',
     help: 'Lets tenants scrape the kubelets of shared nodes.',
   },
   (_, { effective }) => kubeletProxyPaths.some((path) => getDottedValue(effective, path) !== false),
-  (_, isOn) => kubeletProxyPaths.map((path) => buildDottedEdit(path, isOn ? undefined : false)),
+  (_, isOn) => kubeletProxyPaths.map((path) => buildSetOrUnsetEdit(path, isOn ? undefined : false)),
 )
 
 /**
  * Checks whether real nodes are synced while kubelet metrics are off. The status of a real node lists the
  * images of all tenants.
  */
-const shouldHideNodeImages = ({ config, view }: QuestionInput): boolean =>
+const shouldHideNodeImages = ({ config, view }: FormState): boolean =>
   !kubeletSwitch.isActive(config, view) &&
   getDottedValue(view.effective, `${syncedNodesPath}.enabled`) === true
 
 /** When it becomes necessary, hides the images in the status of nodes, unless the user has set that. */
 export const kubeletMetricsSetUp: SetUp = {
   question: kubeletSwitch,
-  settings: kubeletProxyPaths,
-  needs: (before, after) => {
+  ownedPaths: kubeletProxyPaths,
+  updateAfterChange: (before, after) => {
     const { overrides } = after.config
     const becomesNecessary = shouldHideNodeImages(after) && !shouldHideNodeImages(before)
     return becomesNecessary
@@ -95,13 +95,13 @@ export const kubeletMetricsSetUp: SetUp = {
 const tokenSecretsPath = 'sync.toHost.pods.useSecretsForSATokens'
 
 export const tokenSwitch = defineFeatureSwitch({
-  choice: 'token-secrets',
+  questionId: 'token-secrets',
   title: 'Tokens in Secrets',
   help: 'Otherwise, anyone who can read host pods sees them.',
-  on: { [tokenSecretsPath]: true },
+  valuesWhenOn: { [tokenSecretsPath]: true },
 })
 
-export const tokenSecretsSetUp: SetUp = { question: tokenSwitch, settings: [tokenSecretsPath] }
+export const tokenSecretsSetUp: SetUp = { question: tokenSwitch, ownedPaths: [tokenSecretsPath] }
 
 /** Returns the strict values of the three switches above. */
 export function buildHardenedValues(chart: string): JsonObject {
@@ -122,14 +122,14 @@ const bypassSections = [
 ]
 
 /** Lists the sections of those features that are on. */
-export const listEnabledBypasses = ({ effective }: View): readonly string[] =>
+export const listEnabledBypasses = ({ effective }: DerivedView): readonly string[] =>
   bypassSections.filter((path) => getDottedValue(effective, `${path}.enabled`) === true)
 
 /** Returns the edits that hide the images in the status of real nodes, if they are still visible. */
-export const buildHideNodeImagesEdits = ({ effective }: View): readonly Edit[] =>
+export const buildHideNodeImagesEdits = ({ effective }: DerivedView): readonly Edit[] =>
   getDottedValue(effective, `${syncedNodesPath}.enabled`) === true &&
   getDottedValue(effective, clearImageStatusPath) !== true
-    ? [buildDottedEdit(clearImageStatusPath, true)]
+    ? [buildSetOrUnsetEdit(clearImageStatusPath, true)]
     : []
 
 /** Holds if every isolation setting has its strict value. */

@@ -1,16 +1,16 @@
 import {
   listEgressDestinations,
   dnsEgress,
-  equals,
+  isSameJson,
   formatValidators,
-  get,
+  getAtPath,
   isAtLeast,
   type Json,
   type JsonObject,
   asList,
   mayUseCloudIdentity,
-  set,
-  unset,
+  setAtPath,
+  unsetAtPath,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
@@ -53,10 +53,10 @@ type Side = 'from' | 'to'
 
 /** Lists the namespaces of a rule that only admits whole namespaces. Returns none for any other rule. */
 function listRuleNamespaces(rule: Json, side: Side): readonly string[] {
-  const names = asList(get(rule, [side]))
-    .map((peer) => get(peer, ['namespaceSelector', 'matchLabels', nameLabel]))
+  const names = asList(getAtPath(rule, [side]))
+    .map((peer) => getAtPath(peer, ['namespaceSelector', 'matchLabels', nameLabel]))
     .filter((name) => typeof name === 'string')
-  return equals(rule, { [side]: names.map(buildNamespacePeer) }) ? names : []
+  return isSameJson(rule, { [side]: names.map(buildNamespacePeer) }) ? names : []
 }
 
 export const listAdmittedNamespaces = (rules: readonly Json[], side: Side): readonly string[] => [
@@ -86,14 +86,14 @@ export const namespacesLensName = 'namespaces'
 
 /** Lets a text field edit the namespaces that a list of rules admits, separated by commas. */
 export const buildNamespacesLens = (side: Side): Lens => ({
-  name: namespacesLensName,
+  partName: namespacesLensName,
   type: 'string',
   read: (rules) => listAdmittedNamespaces(asList(rules), side).join(', ') || undefined,
   write: (rules, text) => {
     const list = withNamespaces(asList(rules), side, splitNames(text))
     return list.length > 0 ? list : undefined
   },
-  rejection: (text) => {
+  findValidationError: (text) => {
     const invalidName = splitNames(text).find((name) => !formatValidators['dns-label'](name).ok)
     return invalidName === undefined ? null : t`"${invalidName}" is not the name of a namespace.`
   },
@@ -105,7 +105,7 @@ export const buildNamespacesLens = (side: Side): Lens => ({
  */
 const listServiceNamespaces = (values: JsonObject, releaseNamespace: string): readonly string[] =>
   readDottedList(values, 'networking.replicateServices.fromHost')
-    .map((service) => get(service, ['from']))
+    .map((service) => getAtPath(service, ['from']))
     // `from` is `NAMESPACE/NAME`, or only a name in the namespace of the release.
     .map((from) => (typeof from === 'string' ? /^(.*)\//.exec(from)?.[1] : undefined) ?? releaseNamespace)
     .filter((name) => name !== releaseNamespace && formatValidators['dns-label'](name).ok)
@@ -129,8 +129,8 @@ const apiContainerPort = 8443
  * service of a cloud. EKS Pod Identity needs another address of the link-local range, and Workload Identity
  * on GKE needs that of the service itself.
  */
-function listMetadataRanges({ chart, platform }: NetworkContext, values: JsonObject): readonly string[] {
-  const publicEgressPath = getNetworkRulePaths(chart).except.replace(/\.except$/, '')
+function listMetadataRanges({ chartMinor, platform }: NetworkContext, values: JsonObject): readonly string[] {
+  const publicEgressPath = getNetworkRulePaths(chartMinor).except.replace(/\.except$/, '')
   const isOpen =
     getDottedValue(values, `${publicEgressPath}.enabled`) !== false &&
     (getDottedValue(values, `${publicEgressPath}.cidr`) ?? '0.0.0.0/0') === '0.0.0.0/0'
@@ -148,7 +148,7 @@ const buildTcpPort = (port: number) => ({ port, protocol: 'TCP' })
 const blocksApi = (chart: string): boolean => isAtLeast(chart, '0.31') && !isAtLeast(chart, '0.34')
 
 export interface NetworkContext {
-  readonly chart: string
+  readonly chartMinor: string
   readonly platform: Platform | null
   /** The namespace of the release. */
   readonly namespace: string
@@ -168,19 +168,19 @@ export function listRequiredNetworkItems(
   context: NetworkContext,
   values: JsonObject,
 ): readonly RequiredItems[] {
-  const { chart, platform, namespace } = context
-  const rulePaths = getNetworkRulePaths(chart)
+  const { chartMinor, platform, namespace } = context
+  const rulePaths = getNetworkRulePaths(chartMinor)
   const rule = dnsEgress[platform ?? 'other']
   const dnsRules = rule ? [rule] : []
   // Before 0.31, the chart itself opens port 53 for workloads.
-  const workloadDns = platform === 'openshift' || isAtLeast(chart, '0.31') ? dnsRules : []
+  const workloadDns = platform === 'openshift' || isAtLeast(chartMinor, '0.31') ? dnsRules : []
   // The destinations outside the virtual cluster, without duplicates. The release name can be empty, because
   // only names in NO_PROXY depend on it.
   const externalRules = listEgressDestinations(values, { platform, release: { name: '', namespace } })
     .flatMap(({ egress }) => egress ?? [])
-    .filter((egress, index, allRules) => allRules.findIndex((other) => equals(egress, other)) === index)
+    .filter((egress, index, allRules) => allRules.findIndex((other) => isSameJson(egress, other)) === index)
   return withZoneServers(rulePaths, values, [
-    [rulePaths.controlPlaneFrom, blocksApi(chart) ? [{ ports: [buildTcpPort(apiContainerPort)] }] : []],
+    [rulePaths.controlPlaneFrom, blocksApi(chartMinor) ? [{ ports: [buildTcpPort(apiContainerPort)] }] : []],
     [
       rulePaths.controlPlaneTo,
       withNamespaces([...dnsRules, ...externalRules], 'to', listMetricsNamespaces(values)),
@@ -203,14 +203,16 @@ export function withRequiredNetworkItems(
   const defaultItems = path.endsWith('.except') ? privateRanges : []
   // Required items always have the same order, whichever answer added each of them.
   const userItems = asList(getDottedValue(values, path) ?? defaultItems).filter(
-    (existingItem) => ![...previousItems, ...items].some((item) => equals(existingItem, item)),
+    (existingItem) => ![...previousItems, ...items].some((item) => isSameJson(existingItem, item)),
   )
   const admittedNamespaces = listAdmittedNamespaces(userItems, 'to')
   const missingItems = items.filter(
     (item) => !listRuleNamespaces(item, 'to').some((name) => admittedNamespaces.includes(name)),
   )
   const list = [...userItems, ...missingItems]
-  return equals(list, defaultItems) ? unset(values, path.split('.')) : set(values, path.split('.'), list)
+  return isSameJson(list, defaultItems)
+    ? unsetAtPath(values, path.split('.'))
+    : setAtPath(values, path.split('.'), list)
 }
 
 /** Returns the values that turn on network isolation, with the rules that `values` require. */

@@ -1,12 +1,12 @@
-import { asMap, equals, type JsonObject, type View } from '../../../core/index.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
+import { asMap, isSameJson, type JsonObject, type DerivedView } from '../../../core/index.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import {
   getNetworkRulePaths,
   listRequiredNetworkItems,
   networkPolicyPath,
   withRequiredNetworkItems,
 } from './network.ts'
-import type { QuestionInput, ConfigCondition } from '../../form/step.ts'
+import type { FormState, ConfigCondition } from '../../form/step.ts'
 import { defineSwitch } from '../../form/switch.ts'
 import { keepValuesUpdated } from '../../set-ups/keep-updated.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
@@ -44,7 +44,7 @@ export const hasNetworkIsolation: ConfigCondition = (_, { effective }) =>
   getDottedValue(effective, `${networkPolicyPath}.enabled`) === true
 
 /** Returns the Pod Security level if it restricts anything. */
-export function readPodSecurityLevel({ effective }: View): 'baseline' | 'restricted' | null {
+export function readPodSecurityLevel({ effective }: DerivedView): 'baseline' | 'restricted' | null {
   const level = getDottedValue(effective, podSecurityPath)
   return level === 'baseline' || level === 'restricted' ? level : null
 }
@@ -57,7 +57,7 @@ const hasOptions = (overrides: JsonObject, policy: string): boolean =>
  * the chart would create it too.
  */
 const buildSwitchOffEdit = (policy: string, isOtherPolicyOn: boolean): Edit =>
-  buildDottedEdit(policy, isOtherPolicyOn ? { enabled: false } : undefined)
+  buildSetOrUnsetEdit(policy, isOtherPolicyOn ? { enabled: false } : undefined)
 
 /**
  * Turning the quota on also turns on the default limits. Turning it off removes them, unless the user has
@@ -65,7 +65,7 @@ const buildSwitchOffEdit = (policy: string, isOtherPolicyOn: boolean): Edit =>
  */
 export const quotaSwitch = defineSwitch(
   {
-    choice: 'quota',
+    questionId: 'quota',
     paths: [`${quotaPath}.enabled`],
     title: 'Quota',
     help: 'Caps the total requests of all pods.',
@@ -74,15 +74,15 @@ export const quotaSwitch = defineSwitch(
   ({ config, view }, isOn) => {
     if (isOn)
       return [
-        buildDottedEdit(`${quotaPath}.enabled`, true),
-        buildDottedEdit(`${limitRangePath}.enabled`, true),
+        buildSetOrUnsetEdit(`${quotaPath}.enabled`, true),
+        buildSetOrUnsetEdit(`${limitRangePath}.enabled`, true),
       ]
     const keepsLimits = hasLimits(config, view) && hasOptions(config.overrides, limitRangePath)
     return [
       buildSwitchOffEdit(quotaPath, keepsLimits),
       keepsLimits
-        ? buildDottedEdit(`${limitRangePath}.enabled`, true)
-        : buildDottedEdit(limitRangePath, undefined),
+        ? buildSetOrUnsetEdit(`${limitRangePath}.enabled`, true)
+        : buildSetOrUnsetEdit(limitRangePath, undefined),
     ]
   },
 )
@@ -103,8 +103,8 @@ const updateQuotaForServices = keepValuesUpdated(({ config, view }) => {
 
 export const quotaSetUp: SetUp = {
   question: quotaSwitch,
-  settings: [quotaPath],
-  needs: (before, after) => {
+  ownedPaths: [quotaPath],
+  updateAfterChange: (before, after) => {
     const overrides = updateQuotaForPods(before, after)
     return updateQuotaForServices(before, { ...after, config: { ...after.config, overrides } })
   },
@@ -113,7 +113,7 @@ export const quotaSetUp: SetUp = {
 /** This switch leaves the quota as it is, although the chart would turn it on together with the limits. */
 export const limitsSwitch = defineSwitch(
   {
-    choice: 'default-limits',
+    questionId: 'default-limits',
     paths: [`${limitRangePath}.enabled`],
     title: 'Default requests and limits',
     help: 'For containers that set none. A quota needs them.',
@@ -123,9 +123,9 @@ export const limitsSwitch = defineSwitch(
     const isQuotaOn = hasQuota(config, view)
     const writesQuotaFlag = isOn || isQuotaOn || hasOptions(config.overrides, quotaPath)
     return [
-      buildDottedEdit(`${quotaPath}.enabled`, writesQuotaFlag ? isQuotaOn : undefined),
+      buildSetOrUnsetEdit(`${quotaPath}.enabled`, writesQuotaFlag ? isQuotaOn : undefined),
       isOn
-        ? buildDottedEdit(`${limitRangePath}.enabled`, true)
+        ? buildSetOrUnsetEdit(`${limitRangePath}.enabled`, true)
         : buildSwitchOffEdit(limitRangePath, isQuotaOn),
     ]
   },
@@ -135,7 +135,7 @@ export const limitsSwitch = defineSwitch(
  * Returns the limits that the wizard adds to the control plane and etcd, so that they do not get the default
  * limits. In an opened file, every limit counts as the user's own.
  */
-export const computeAddedLimits = ({ config, view }: QuestionInput): JsonObject =>
+export const computeAddedLimits = ({ config, view }: FormState): JsonObject =>
   hasLimits(config, view)
     ? buildControlPlaneLimits(
         view.effective,
@@ -145,13 +145,13 @@ export const computeAddedLimits = ({ config, view }: QuestionInput): JsonObject 
 
 export const containerLimitsSetUp: SetUp = {
   question: limitsSwitch,
-  settings: [limitRangePath],
-  needs: keepValuesUpdated(computeAddedLimits),
+  ownedPaths: [limitRangePath],
+  updateAfterChange: keepValuesUpdated(computeAddedLimits),
 }
 
 export const networkSwitch = defineSwitch(
   {
-    choice: 'network-isolation',
+    questionId: 'network-isolation',
     paths: [`${networkPolicyPath}.enabled`],
     title: 'Network isolation',
     help: 'Blocks other namespaces and private networks.',
@@ -159,14 +159,14 @@ export const networkSwitch = defineSwitch(
   hasNetworkIsolation,
   (_, isOn) => [
     isOn
-      ? buildDottedEdit(`${networkPolicyPath}.enabled`, true)
-      : buildDottedEdit(networkPolicyPath, undefined),
+      ? buildSetOrUnsetEdit(`${networkPolicyPath}.enabled`, true)
+      : buildSetOrUnsetEdit(networkPolicyPath, undefined),
   ],
 )
 
-function listRequiredItems({ config, view }: QuestionInput): ReturnType<typeof listRequiredNetworkItems> {
+function listRequiredItems({ config, view }: FormState): ReturnType<typeof listRequiredNetworkItems> {
   const context = {
-    chart: config.chart,
+    chartMinor: config.chart,
     platform: config.cluster.platform,
     namespace: config.release.namespace,
   }
@@ -181,10 +181,10 @@ const ruleListPaths = ['0.25', '0.31'].flatMap((chart) => {
 
 export const networkIsolationSetUp: SetUp = {
   question: networkSwitch,
-  settings: [networkPolicyPath],
+  ownedPaths: [networkPolicyPath],
   // Every item of these lists belongs to this set-up.
-  items: Object.fromEntries(ruleListPaths.map((path) => [path, () => true])),
-  needs: (before, after) => {
+  ownsItemByListPath: Object.fromEntries(ruleListPaths.map((path) => [path, () => true])),
+  updateAfterChange: (before, after) => {
     // Each list is a pair of its path and its required items. The lists have the same order in every chart.
     const oldLists = listRequiredItems(before)
     const newLists = hasNetworkIsolation(after.config, after.view)
@@ -194,7 +194,7 @@ export const networkIsolationSetUp: SetUp = {
       const [newPath, newItems] = newList
       const [oldPath = null, oldItems = []] = oldLists[index] ?? []
       if (oldPath === newPath)
-        return equals(oldItems, newItems) ? values : withRequiredNetworkItems(values, newList, oldItems)
+        return isSameJson(oldItems, newItems) ? values : withRequiredNetworkItems(values, newList, oldItems)
       // The new chart has this list at another path, so remove our items from the old one.
       const cleanedValues = withRequiredNetworkItems(values, [oldPath, []], oldItems)
       return withRequiredNetworkItems(cleanedValues, newList, oldItems)

@@ -1,5 +1,5 @@
 import {
-  equals,
+  isSameJson,
   computeQuotaUsage,
   type Json,
   type JsonObject,
@@ -7,7 +7,7 @@ import {
   countNeededNodePorts,
   type Path,
   quantityToNumber,
-  set,
+  setAtPath,
 } from '../../../core/index.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import type { Lens, ConfigWithView } from '../../form/step.ts'
@@ -94,7 +94,7 @@ function withAmount(quota: JsonObject, key: QuotaKey, value: Json | undefined): 
       currentAmount !== null &&
       toNumber(currentAmount) < toNumber(value)
     const isCalculatedByWizard =
-      currentAmount === undefined || equals(currentAmount, oldDependentAmounts.get(name))
+      currentAmount === undefined || isSameJson(currentAmount, oldDependentAmounts.get(name))
     if (isCalculatedByWizard || isLimitBelowRequest) setAmount(name, newAmount)
   }
   return newQuota
@@ -105,7 +105,7 @@ function withAmount(quota: JsonObject, key: QuotaKey, value: Json | undefined): 
  * dotted path.
  */
 export const buildQuotaAmountLens = (key: QuotaKey): Lens => ({
-  name: key,
+  partName: key,
   defaultValue: defaultQuota[key],
   type: 'string',
   read: (quota) => asMap(quota)[key] ?? undefined,
@@ -179,7 +179,7 @@ export function buildRaisedQuota(share: ReadonlyMap<string, number>): JsonObject
   }
   let values: JsonObject = {}
   for (const [key, amount] of raisedAmounts)
-    values = set(values, [...quotaAmountsPath.split('.'), key], formatAmount(key, amount))
+    values = setAtPath(values, [...quotaAmountsPath.split('.'), key], formatAmount(key, amount))
   return values
 }
 
@@ -208,7 +208,7 @@ export function buildControlPlaneLimits(
     const limit = toNumber(request) > toNumber(minimum) ? request : minimum
     const currentLimit = getDottedValue(values, path)
     return currentLimit === undefined || (currentLimit === limit && isSetByWizard(path.split('.')))
-      ? set(limits, path.split('.'), limit)
+      ? setAtPath(limits, path.split('.'), limit)
       : limits
   }, {})
 }

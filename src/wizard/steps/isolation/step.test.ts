@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest'
 import {
   apply,
   defaultConfig,
-  get,
+  getAtPath,
   isAtLeast,
   type Json,
   type JsonObject,
   mergeValuesFiles,
-  minors,
+  chartMinorsNewestFirst,
 } from '../../../core/index.ts'
 import { enforcementCheckId } from '../../../core/cluster/needs/enforcement.ts'
 import { getDottedValue } from '../../form/conditions.ts'
@@ -49,9 +49,9 @@ const isolated = (platform: Platform): Config => distrusting(start('ha', default
 const identity = (isOn: boolean): Edit => put('sync.toHost.serviceAccounts.enabled', isOn)
 
 const faults = (config: Config): readonly string[] => {
-  const { findings, rejections } = viewOf(config)
+  const { findings, helmRejections } = viewOf(config)
   return [
-    ...rejections.map(({ message }) => message),
+    ...helmRejections.map(({ message }) => message),
     ...findings.filter(({ severity }) => severity !== 'info').map(({ rule }) => rule),
   ]
 }
@@ -82,7 +82,7 @@ describe('hardened shared nodes', () => {
     ({ deploymentMode, id }) => deploymentMode === undefined && id !== 'own-nodes',
   )
   const cases = pairwise(points, platforms, ['0.25', '0.30', '0.31', defaultConfig.chart])
-    .filter(([{ from = '0.20' }, , chart]) => isAtLeast(chart, from))
+    .filter(([{ minChartMinor = '0.20' }, , chart]) => isAtLeast(chart, minChartMinor))
     .map(([{ id }, platform, chart]) => ({ id, platform, chart }))
 
   test.each(sampleOf(cases, 11))(
@@ -126,7 +126,7 @@ describe('hardened shared nodes', () => {
   })
 })
 
-test.each(endsOf(minors))('knows the defaults of %s', (chart) => {
+test.each(endsOf(chartMinorsNewestFirst))('knows the defaults of %s', (chart) => {
   const { effective } = viewOf(apply(defaultConfig, { chart }))
   expect(getDottedValue(effective, quotaAmountsPath)).toMatchObject(defaultQuota)
   expect(getDottedValue(effective, getNetworkRulePaths(chart).except)).toEqual(privateRanges)
@@ -197,7 +197,7 @@ test('the list of namespaces keeps rules that say more, and leaves no rule that 
   expect(lens.read(rules)).toBe('b, c')
   expect(lens.write(rules, undefined)).toEqual(own)
   expect(lens.write([{ from: [peer] }], '')).toBeUndefined()
-  expect([lens.rejection?.('a, b'), lens.rejection?.('a, B_')]).toEqual([
+  expect([lens.findValidationError?.('a, b'), lens.findValidationError?.('a, B_')]).toEqual([
     null,
     '"B_" is not the name of a namespace.',
   ])
@@ -240,7 +240,7 @@ describe('a number of the quota', () => {
       withBalancers(three, '0'),
     ]
     const ports = configs.map((config) =>
-      get(viewOf(config).effective, [...quotaAmountsPath.split('.'), 'services.nodeports']),
+      getAtPath(viewOf(config).effective, [...quotaAmountsPath.split('.'), 'services.nodeports']),
     )
     expect(ports).toEqual([2, 6, 5, 0])
   })

@@ -1,10 +1,10 @@
-import { asMap, resolveDeploymentMode, type View } from '../../../core/index.ts'
+import { asMap, resolveDeploymentMode, type DerivedView } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import {
-  allHold,
+  allOf,
   always,
   beforeVersion,
-  buildDottedEdit,
+  buildSetOrUnsetEdit,
   sinceVersion,
   getDottedValue,
 } from '../../form/conditions.ts'
@@ -22,8 +22,8 @@ import {
   quotaSwitch,
   readPodSecurityLevel,
 } from './policies.ts'
-import type { ConfigCondition, FieldEntry, FieldSet, QuestionEntry, Step } from '../../form/step.ts'
-import { isInValuesFile, type SwitchEntry } from '../../form/switch.ts'
+import type { ConfigCondition, FieldEntry, FormRow, QuestionEntry, Step } from '../../form/step.ts'
+import { whenInValuesFile, type SwitchEntry } from '../../form/switch.ts'
 import { internetSwitch, kubeletSwitch, tokenSwitch } from './hardening.ts'
 import { isolationFolds } from './folds.ts'
 import { nodeSwitch } from '../workloads/features.ts'
@@ -42,15 +42,15 @@ const showPolicyIfRelevant =
     syncsWorkloadsToHost(config, view) || (resolveDeploymentMode(config) === null && isPolicyOn(config, view))
 
 /** Builds a row with a switch, and the fields that are shown side by side while it is on. */
-const buildPolicyRow = (entry: SwitchEntry, more: readonly FieldEntry[]): FieldSet => ({
+const buildPolicyRow = (entry: SwitchEntry, more: readonly FieldEntry[]): FormRow => ({
   title: entry.title,
   when: showPolicyIfRelevant(entry.isActive),
   entries: [entry],
-  more: more.map((extraField) => ({
+  followUpEntries: more.map((extraField) => ({
     ...extraField,
-    when: allHold(entry.isActive, extraField.when ?? always),
+    when: allOf(entry.isActive, extraField.when ?? always),
   })),
-  isInline: true,
+  hasInlineFollowUps: true,
 })
 
 const defineQuotaField = (key: QuotaKey, title: string, format: 'quantity' | 'natural'): FieldEntry => ({
@@ -66,7 +66,7 @@ const defineQuotaField = (key: QuotaKey, title: string, format: 'quantity' | 'na
 const bytesPerGi = 2 ** 30
 const roundToTenths = (value: number): number => Math.round(value * 10) / 10
 
-const quotaRow: FieldSet = {
+const quotaRow: FormRow = {
   ...buildPolicyRow(quotaSwitch, [
     defineQuotaField('requests.cpu', 'CPU', 'quantity'),
     defineQuotaField('requests.memory', 'Memory', 'quantity'),
@@ -97,7 +97,7 @@ const limitsRow = buildPolicyRow(limitsSwitch, [
   defineDefaultLimitField('default.memory', 'Default memory limit'),
 ])
 
-const getLimitsNote = (config: Config, view: View): string | null =>
+const getLimitsNote = (config: Config, view: DerivedView): string | null =>
   hasLimits(config, view)
     ? t`A container that requests more than a default limit must set its own limit.`
     : null
@@ -110,13 +110,13 @@ const levelNotes = {
 }
 
 export const securityQuestion: QuestionEntry = {
-  choice: 'pod-security',
+  questionId: 'pod-security',
   paths: [podSecurityPath],
   title: 'Pod Security level',
   help: '',
   answers: () => [
     { value: '', title: t`None` },
-    { value: 'privileged', title: 'Privileged', isOwn: true },
+    { value: 'privileged', title: 'Privileged', isUserDefined: true },
     { value: 'baseline', title: 'Baseline' },
     { value: 'restricted', title: 'Restricted' },
   ],
@@ -124,10 +124,10 @@ export const securityQuestion: QuestionEntry = {
     const level = getDottedValue(view.effective, podSecurityPath) ?? ''
     return level === '' || level === 'privileged' ? level : readPodSecurityLevel(view)
   },
-  write: (_, level) => [buildDottedEdit(podSecurityPath, level || undefined)],
+  applyAnswer: (_, level) => [buildSetOrUnsetEdit(podSecurityPath, level || undefined)],
 }
 
-const podSecurityRow: FieldSet = {
+const podSecurityRow: FormRow = {
   title: 'Pod Security level',
   note: (_, view) => levelNotes[readPodSecurityLevel(view) ?? 'none'](),
   entries: [securityQuestion],
@@ -153,17 +153,17 @@ const networkRow = buildPolicyRow(networkSwitch, [
     lens: buildNamespacesLens('from'),
     when: syncsWorkloadsToHost,
   },
-  defineAllowToField('workload.egress', allHold(syncsWorkloadsToHost, sinceVersion('0.31'))),
-  defineAllowToField('extraWorkloadRules', allHold(syncsWorkloadsToHost, beforeVersion('0.31'))),
+  defineAllowToField('workload.egress', allOf(syncsWorkloadsToHost, sinceVersion('0.31'))),
+  defineAllowToField('extraWorkloadRules', allOf(syncsWorkloadsToHost, beforeVersion('0.31'))),
 ])
 
-const getNetworkNote = (config: Config, view: View): string =>
+const getNetworkNote = (config: Config, view: DerivedView): string =>
   sinceVersion('0.31')(config, view)
     ? t`The host’s CNI must enforce it.`
     : t`Before vCluster 0.31, only for outgoing traffic.`
 
 /** Explains what fails and what stays reachable while internet access is off. */
-function getInternetNote(config: Config, view: View): string | null {
+function getInternetNote(config: Config, view: DerivedView): string | null {
   if (internetSwitch.isActive(config, view)) return null
   if (beforeVersion('0.31')(config, view))
     return t`Without it, downloads and cloud APIs fail. Before vCluster 0.31, port 53 stays open to every address.`
@@ -175,14 +175,14 @@ function getInternetNote(config: Config, view: View): string | null {
     : t`Without it, downloads and cloud APIs fail. Nodes still pull images, and public names still resolve.`
 }
 
-const buildSwitchRow = (entry: SwitchEntry, note: NonNullable<FieldSet['note']>): FieldSet => ({
+const buildSwitchRow = (entry: SwitchEntry, note: NonNullable<FormRow['note']>): FormRow => ({
   title: entry.title,
   when: entry.when ?? syncsWorkloadsToHost,
   entries: [entry],
   note,
 })
 
-const hardeningRows: readonly FieldSet[] = [
+const hardeningRows: readonly FormRow[] = [
   buildSwitchRow(internetSwitch, getInternetNote),
   buildSwitchRow(kubeletSwitch, (config, view) =>
     kubeletSwitch.isActive(config, view)
@@ -199,7 +199,7 @@ const hardeningRows: readonly FieldSet[] = [
 const poolLabelsPath = 'sync.fromHost.nodes.selector.labels'
 const poolTolerationsPath = 'sync.toHost.pods.enforceTolerations'
 
-const nodePoolRow: FieldSet = {
+const nodePoolRow: FormRow = {
   title: 'Node pool',
   when: syncsWorkloadsToHost,
   note: (config, view) =>
@@ -212,7 +212,7 @@ const nodePoolRow: FieldSet = {
       'pool: team-a',
     ),
   ],
-  more: [
+  followUpEntries: [
     defineField(
       poolTolerationsPath,
       'Enforced tolerations',
@@ -225,10 +225,15 @@ const nodePoolRow: FieldSet = {
 export const isolationStep: Step = {
   id: 'isolation',
   groups: [
-    { title: 'Harden shared nodes', isPlain: true, block: 'hardening', when: syncsWorkloadsToHost },
+    {
+      title: 'Harden shared nodes',
+      isTitleHidden: true,
+      customComponent: 'hardening',
+      when: syncsWorkloadsToHost,
+    },
     {
       title: 'Limits',
-      isPlain: true,
+      isTitleHidden: true,
       rows: [
         quotaRow,
         { ...limitsRow, note: getLimitsNote },
@@ -237,13 +242,13 @@ export const isolationStep: Step = {
         ...hardeningRows,
         nodePoolRow,
       ],
-      folds: isolationFolds,
+      collapsibleSections: isolationFolds,
     },
   ],
 }
 
 /** Names the enabled policies for the list of steps: `Quota, baseline, network`. */
-export function summariseIsolation(view: View, config: Config): string {
+export function summariseIsolation(view: DerivedView, config: Config): string {
   const onHost = syncsWorkloadsToHost(config, view)
   const policyNames: string[] = []
   if (onHost && hasQuota(config, view)) policyNames.push(t`quota`)
@@ -254,7 +259,7 @@ export function summariseIsolation(view: View, config: Config): string {
     policyNames.push(t`network`)
     if (!internetSwitch.isActive(config, view)) policyNames.push(t`no internet`)
   }
-  if (onHost && isInValuesFile(poolLabelsPath)(config, view)) policyNames.push(t`node pool`)
+  if (onHost && whenInValuesFile(poolLabelsPath)(config, view)) policyNames.push(t`node pool`)
   const text = policyNames.join(', ')
   return text === '' ? t`None` : text.charAt(0).toUpperCase() + text.slice(1)
 }

@@ -1,6 +1,6 @@
 import { findBackupJob } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import type { QuestionInput } from '../../form/step.ts'
+import type { FormState } from '../../form/step.ts'
 
 // Describes the scheduled etcd backup in a few words for the summary.
 
@@ -15,7 +15,7 @@ function describeSchedule(cron: string): string {
 }
 
 /** Returns a text such as `Daily at 03:00 to s3://acme, 14 kept`, or null if there is no backup job. */
-export function describeBackupJob({ view }: QuestionInput): string | null {
+export function describeBackupJob({ view }: FormState): string | null {
   const job = findBackupJob(view.effective)
   if (!job) return null
   const { schedule, storage, bucket, keep } = job

@@ -2,7 +2,7 @@ import {
   type BackupMethod,
   chooseBackupMethod,
   resolveDeploymentMode,
-  describeField,
+  findChartSetting,
   isObject,
   type Json,
   parseMinorNumber,
@@ -11,14 +11,14 @@ import {
   deriveTopology,
   findBackupJob,
   resolvePurpose,
-  type View,
+  type DerivedView,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { listEarlierAnswers } from '../../actions/aside.ts'
-import { allHold, beforeVersion, sinceVersion, getDottedValue } from '../../form/conditions.ts'
+import { allOf, beforeVersion, sinceVersion, getDottedValue } from '../../form/conditions.ts'
 import { defineField } from '../../form/field.ts'
-import type { ConfigCondition, FieldEntry, FieldGroup, FieldSet, QuestionEntry } from '../../form/step.ts'
-import { buildDottedEdits } from '../../form/switch.ts'
+import type { ConfigCondition, FieldEntry, FieldGroup, FormRow, QuestionEntry } from '../../form/step.ts'
+import { buildSetOrUnsetEdits } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { etcdBackupRows } from './etcd-backups.ts'
 import type { Config } from '../../../core/config.ts'
@@ -43,14 +43,14 @@ const layouts: readonly SnapshotLayout[] = [
  * Returns how the store is backed up: by a `snapshot` of vCluster, by a snapshot of its `volume`, with
  * `etcdctl`, or with an external store's `own` tools.
  */
-const getBackupMethod = ({ chart }: Config, { effective }: View): BackupMethod =>
+const getBackupMethod = ({ chart }: Config, { effective }: DerivedView): BackupMethod =>
   chooseBackupMethod(deriveTopology(effective, chart).store, effective, parseMinorNumber(chart) ?? 0)
 
 /**
  * Explains why snapshots cannot be scheduled, or returns null if they can. The vCluster documentation has
  * these settings from 0.26 on.
  */
-function findObstacle(config: Config, view: View): string | null {
+function findObstacle(config: Config, view: DerivedView): string | null {
   if (getBackupMethod(config, view) === 'etcdctl') return t`Snapshots do not support deployed etcd.`
   if (getBackupMethod(config, view) === 'own') return t`Snapshots are not meant for an external store.`
   if (resolveDeploymentMode(config)) return t`Scheduled snapshots need a host cluster.`
@@ -72,7 +72,7 @@ const adviceByMethod: Readonly<Record<BackupMethod, () => string>> = {
  * Says how to take a manual backup, preceded by the reason why snapshots cannot be scheduled, if there is
  * one.
  */
-export function getManualBackupAdvice(config: Config, view: View): string {
+export function getManualBackupAdvice(config: Config, view: DerivedView): string {
   const method = getBackupMethod(config, view)
   if (method === 'etcdctl' && !resolveDeploymentMode(config))
     return t`Take one with etcdctl, for example before an upgrade.`
@@ -107,7 +107,7 @@ function buildSnapshotQuestion(layout: SnapshotLayout): QuestionEntry {
   const choice = `backups-in-${root}`
   const typePath = `${root}.storage.type`
   return {
-    choice,
+    questionId: choice,
     paths: [...(isOlder ? [`${root}.enabled`] : []), typePath, root],
     title: 'Scheduled snapshots',
     help: 'Does not include the volumes of workloads.',
@@ -121,7 +121,7 @@ function buildSnapshotQuestion(layout: SnapshotLayout): QuestionEntry {
       { value: 'off', title: t`Off` },
       { value: 's3', title: 'S3' },
       { value: 'oci', title: 'OCI' },
-      ...(describeField(catalog, ['snapshots', 'auto', 'storage', 'azure'])
+      ...(findChartSetting(catalog, ['snapshots', 'auto', 'storage', 'azure'])
         ? [{ value: 'azure', title: 'Azure' }]
         : []),
       { value: 'container', title: t`Volume` },
@@ -130,8 +130,8 @@ function buildSnapshotQuestion(layout: SnapshotLayout): QuestionEntry {
       isScheduled(layout)(config, view)
         ? (storageTypes.find((type) => type === getDottedValue(view.effective, typePath)) ?? null)
         : 'off',
-    write: ({ view }, answer) => {
-      if (answer === 'off') return buildDottedEdits({ [root]: undefined })
+    applyAnswer: ({ view }, answer) => {
+      if (answer === 'off') return buildSetOrUnsetEdits({ [root]: undefined })
       const requiredSettings: Record<string, Json> = {
         ...initialSettings,
         ...(answer === 'container' && initialContainerSettings),
@@ -144,7 +144,7 @@ function buildSnapshotQuestion(layout: SnapshotLayout): QuestionEntry {
       newValues[typePath] = answer
       // Remove the settings of all other storage types.
       for (const type of storageTypes) if (type !== answer) newValues[`${root}.storage.${type}`] = undefined
-      return buildDottedEdits(newValues)
+      return buildSetOrUnsetEdits(newValues)
     },
   }
 }
@@ -213,13 +213,13 @@ function buildStorageFields({ root, isOlder }: SnapshotLayout): readonly FieldEn
   ]
 }
 
-function buildSettingsRow(layout: SnapshotLayout): FieldSet {
+function buildSettingsRow(layout: SnapshotLayout): FormRow {
   const { root, isOlder } = layout
   // Without a schema, a format would turn the number into text.
   const countFormat = isOlder ? {} : ({ format: 'positive' } as const)
   return {
     title: 'Snapshot settings',
-    when: allHold(layout.when, isScheduled(layout)),
+    when: allOf(layout.when, isScheduled(layout)),
     entries: [
       ...buildStorageFields(layout),
       defineField(
@@ -237,13 +237,13 @@ function buildSettingsRow(layout: SnapshotLayout): FieldSet {
 
 export const scheduledSnapshotSetUps: readonly SetUp[] = layouts.map((layout) => ({
   question: buildSnapshotQuestion(layout),
-  settings: [layout.root],
-  host: listSnapshotChecks,
+  ownedPaths: [layout.root],
+  listHostChecks: listSnapshotChecks,
 }))
 
 export const backupsGroup: FieldGroup = {
   title: 'Backups',
-  block: 'backups',
+  customComponent: 'backups',
   rows: [
     ...etcdBackupRows,
     ...layouts.flatMap((layout) => [
@@ -260,8 +260,8 @@ export const backupsGroup: FieldGroup = {
 }
 
 /** Finds the question that schedules backups of the current store, if there is one. */
-export const findBackupQuestion = (config: Config, view: View): QuestionEntry | undefined =>
+export const findBackupQuestion = (config: Config, view: DerivedView): QuestionEntry | undefined =>
   backupsGroup.rows
     ?.flatMap(({ when, entries }) => (when?.(config, view) === false ? [] : entries))
-    .filter((entry) => 'choice' in entry)
+    .filter((entry) => 'questionId' in entry)
     .find(({ when }) => when?.(config, view))

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import oldJobs from '../../../core/chart/generators/backup-job-1.1.0.fixture.json' with { type: 'json' }
 import { splitOffFreeText } from '../../../core/cluster/secrets/by-place.ts'
 import { redact } from '../../../core/cluster/secrets/redact.ts'
-import { findBackupJob, get, type Json, asList, minors } from '../../../core/index.ts'
+import { findBackupJob, getAtPath, type Json, asList, chartMinorsNewestFirst } from '../../../core/index.ts'
 import {
   acted,
   clicked,
@@ -14,7 +14,7 @@ import {
   typed,
   viewOf,
 } from '../../actions/wander.fixture.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 import type { Config } from '../../../core/config.ts'
 
@@ -24,17 +24,17 @@ function fill(config: Config, texts: Record<string, string>): Config {
   return Object.entries(texts).reduce((at, [title, text]) => {
     const entry = shownEntries(inputOf(at)).find((stepEntry) => stepEntry.title === title)
     if (!entry || !('lens' in entry)) throw new Error(`No field ${title}`)
-    expect(entry.lens.rejection?.(text)).toBeNull()
+    expect(entry.lens.findValidationError?.(text)).toBeNull()
     const whole = entry.lens.write(getDottedValue(at.overrides, manifests), text)
-    return acted(at, { type: 'field', edits: () => [buildDottedEdit(manifests, whole)] })
+    return acted(at, { type: 'field', edits: () => [buildSetOrUnsetEdit(manifests, whole)] })
   }, config)
 }
 
 const objectOf = (config: Config, kind: string, name: string): Json =>
   viewOf(config).manifests.find(
-    ({ object }) => object?.['kind'] === kind && get(object, ['metadata', 'name']) === name,
+    ({ object }) => object?.['kind'] === kind && getAtPath(object, ['metadata', 'name']) === name,
   )?.object ?? null
-const at = (value: Json, path: string) => get(value, path.split('.'))
+const at = (value: Json, path: string) => getAtPath(value, path.split('.'))
 const jobOf = (config: Config) => objectOf(config, 'CronJob', `${config.release.name}-backup`)
 const podOf = (config: Config) => at(jobOf(config), 'spec.jobTemplate.spec.template.spec') ?? null
 const etcdOf = (config: Config) =>
@@ -49,7 +49,7 @@ const toS3 = fill(clicked(firstVisit(), 'etcd-backups: s3'), {
 })
 
 describe('scheduled backups of deployed etcd', () => {
-  test.each(endsOf(minors))(
+  test.each(endsOf(chartMinorsNewestFirst))(
     'use the image and the account of etcd in %s, also from a private registry',
     (chart) => {
       const config = clicked(toS3, `chart: ${chart}`)
@@ -61,7 +61,7 @@ describe('scheduled backups of deployed etcd', () => {
         expect(at(podOf(candidate), 'serviceAccountName')).toBe(at(etcdOf(candidate), 'serviceAccountName'))
       }
       const copying = viewOf(mirrored)
-        .checks.map(({ help }) => help?.text)
+        .manualHostChecks.map(({ help }) => help?.text)
         .join('\n')
       for (const name of ['rclone/rclone', 'library/busybox'])
         expect(copying).toContain(`registry.corp.example/${name}`)
@@ -75,7 +75,8 @@ describe('scheduled backups of deployed etcd', () => {
       [0, 1, 2, 3, 4].map((count) => `shop-etcd-${count}.shop-etcd-headless.vcluster-shop`).join(' '),
     )
     expect(
-      viewOf(config).checks.find(({ id }) => id === 'persistentvolumeclaim/shop-backups')?.help?.kind,
+      viewOf(config).manualHostChecks.find(({ id }) => id === 'persistentvolumeclaim/shop-backups')?.help
+        ?.kind,
     ).toBe('preparation')
   })
 
@@ -96,10 +97,10 @@ describe('scheduled backups of deployed etcd', () => {
   })
 
   test('ask for the bucket, and invent none', () => {
-    expect(viewOf(clicked(toVolume, 'etcd-backups: s3')).openValues.map(({ title }) => title)).toEqual([
+    expect(viewOf(clicked(toVolume, 'etcd-backups: s3')).valuesToFill.map(({ title }) => title)).toEqual([
       'Bucket URL',
     ])
-    expect(viewOf(toS3).openValues).toEqual([])
+    expect(viewOf(toS3).valuesToFill).toEqual([])
   })
 
   test('go with deployed etcd, and return with it', () => {
@@ -119,7 +120,7 @@ describe('scheduled backups of deployed etcd', () => {
   test('have a volume for all backups of a full store, or of the size that the user enters', () => {
     const sizeOf = (config: Config) =>
       /"storage":"(\w+)"/.exec(
-        viewOf(config).checks.find(({ id }) => id.endsWith('-backups'))?.help?.text ?? '',
+        viewOf(config).manualHostChecks.find(({ id }) => id.endsWith('-backups'))?.help?.text ?? '',
       )?.[1]
     const larger = typed(toVolume, 'controlPlane.backingStore.etcd.deploy.statefulSet.extraArgs', [
       '--quota-backend-bytes=4294967296',
@@ -184,7 +185,7 @@ describe('scheduled backups of deployed etcd', () => {
 
   test('survive in links and in the address bar', () => {
     for (const config of [toVolume, toS3]) {
-      expect(redact(config.overrides).omitted).toEqual([])
+      expect(redact(config.overrides).redactedSecrets).toEqual([])
       expect(splitOffFreeText(config).missing).toEqual([])
     }
     const edited = typed(toS3, manifests, `${getDottedValue(toS3.overrides, manifests) as string}# hunter2\n`)

@@ -21,10 +21,10 @@ import {
 import { t } from '../../../i18n/index.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { defineField } from '../../form/field.ts'
-import type { ConfigCondition, FieldEntry, FieldSet, QuestionEntry } from '../../form/step.ts'
-import { buildEditsToReach } from '../../form/switch.ts'
-import { withManifests, withoutSetUp } from '../../set-ups/items.ts'
-import type { Item, Ownership, SetUp } from '../../set-ups/set-up.ts'
+import type { ConfigCondition, FieldEntry, FormRow, QuestionEntry } from '../../form/step.ts'
+import { diffOverridesToEdits } from '../../form/switch.ts'
+import { withManifests, withoutOwnedValues } from '../../set-ups/items.ts'
+import type { KeyedItem, OwnedValues, SetUp } from '../../set-ups/set-up.ts'
 import { describeBackupJob } from './backup-words.ts'
 
 // Scheduled backups of deployed etcd. The chart has no setting for them, so the wizard writes a backup job
@@ -33,15 +33,19 @@ import { describeBackupJob } from './backup-words.ts'
 
 const manifestsPath = 'experimental.deploy.host.manifestsTemplate'
 
-const isJob = ({ entries: [text] }: Item): boolean => typeof text === 'string' && isBackupJob(text)
-const ownership: Ownership = { items: { [manifestsPath]: isJob } }
+const isJob = ({ elements: [text] }: KeyedItem): boolean => typeof text === 'string' && isBackupJob(text)
+const ownership: OwnedValues = { ownsItemByListPath: { [manifestsPath]: isJob } }
 
 const readBackupJob = (manifestsText: Json | undefined): BackupJob | null =>
   findBackupJob(withDottedValue({}, manifestsPath, manifestsText))
 
 const storageQuestion: QuestionEntry = {
-  choice: 'etcd-backups',
-  summary: { isAlwaysStated: true, words: describeBackupJob, covers: ['SCHEDULE', 'BUCKET', 'KEEP'] },
+  questionId: 'etcd-backups',
+  summary: {
+    isAlwaysListed: true,
+    formatAnswer: describeBackupJob,
+    hiddenLensNames: ['SCHEDULE', 'BUCKET', 'KEEP'],
+  },
   paths: [manifestsPath],
   title: 'Scheduled backups',
   help: 'Saves etcd, but not the volumes of workloads.',
@@ -52,15 +56,15 @@ const storageQuestion: QuestionEntry = {
     { value: 's3', title: 'S3' },
   ],
   read: ({ view }) => findBackupJob(view.effective)?.storage ?? 'off',
-  write: (input, answer) => {
+  applyAnswer: (input, answer) => {
     const { overrides, cluster } = input.config
-    const valuesWithoutJob = withoutSetUp(overrides, ownership)
-    if (answer !== 'volume' && answer !== 's3') return buildEditsToReach(input, valuesWithoutJob)
+    const valuesWithoutJob = withoutOwnedValues(overrides, ownership)
+    if (answer !== 'volume' && answer !== 's3') return diffOverridesToEdits(input, valuesWithoutJob)
     const schedule = readKnownBackupSetting(overrides, 'schedule') || defaultBackupJob.schedule
     const keep = readKnownBackupSetting(overrides, 'keep') || defaultBackupJob.keep
     const isOpenShift = cluster.platform === 'openshift'
     const text = buildBackupJobManifest({ ...defaultBackupJob, storage: answer, schedule, keep, isOpenShift })
-    return buildEditsToReach(
+    return diffOverridesToEdits(
       input,
       withManifests(valuesWithoutJob, manifestsPath, setBackupScratchSpace(text, cluster.platform)),
     )
@@ -78,7 +82,7 @@ function defineJobField(
   return {
     ...entry,
     lens: {
-      name: name.toUpperCase(),
+      partName: name.toUpperCase(),
       type: isNumber ? 'integer' : 'string',
       ...(defaultText !== '' && { defaultValue: isNumber ? Number(defaultText) : defaultText }),
       read: (manifestsText) => {
@@ -97,7 +101,7 @@ function defineJobField(
         readKnownBackupSetting(withDottedValue({}, manifestsPath, manifestsText), name) === null,
       // A schedule is always checked further, because its pattern alone does not prove a valid cron
       // expression.
-      rejection: (text) =>
+      findValidationError: (text) =>
         backupSettingPatterns[name].test(text) && name !== 'schedule' ? null : explainInvalidText(text),
     },
   }
@@ -141,7 +145,7 @@ const s3Fields = [
   ),
 ]
 
-export const etcdBackupRows: readonly FieldSet[] = [
+export const etcdBackupRows: readonly FormRow[] = [
   {
     title: 'Scheduled backups',
     entries: [storageQuestion],
@@ -194,9 +198,9 @@ export const etcdBackupRows: readonly FieldSet[] = [
 export const etcdBackupsSetUp: SetUp = {
   question: storageQuestion,
   ...ownership,
-  requires: hasEtcdPods,
+  precondition: hasEtcdPods,
   // Adapts the job when the host platform changes.
-  move: (values, _, newPlatform) => {
+  adaptToPlatform: (values, _, newPlatform) => {
     const manifestsText = getDottedValue(values, manifestsPath)
     const newText = updateManifests(manifestsText, isBackupJob, (manifest) =>
       setBackupScratchSpace(setBackupUser(manifest, newPlatform === 'openshift'), newPlatform),
@@ -205,7 +209,7 @@ export const etcdBackupsSetUp: SetUp = {
   },
   // When a saved job is restored, it gets the schedule and retention that have changed since (from `base` to
   // `current`).
-  carryOver: (manifest, base, current) => {
+  mergeManifestChange: (manifest, base, current) => {
     const [oldJob, newJob] = [readBackupJob(base), readBackupJob(current)]
     return (['schedule', 'keep'] as const).reduce(
       (text, name) =>
@@ -213,6 +217,6 @@ export const etcdBackupsSetUp: SetUp = {
       manifest,
     )
   },
-  host: listBackupJobChecks,
-  install: listBackupJobSteps,
+  listHostChecks: listBackupJobChecks,
+  listPostInstallSteps: listBackupJobSteps,
 }

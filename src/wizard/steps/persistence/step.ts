@@ -1,13 +1,13 @@
 import { isObject, type JsonObject, asList } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { buildDottedEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit, hasEtcdPods, sinceVersion, getDottedValue } from '../../form/conditions.ts'
 import { countComponentReplicas, claimsDataVolumes, existingClaimLens } from '../../form/components.ts'
-import { buildSingleEntryRow } from '../../form/field.ts'
+import { toRow } from '../../form/field.ts'
 import type {
   ConfigCondition,
   FieldEntry,
   FieldGroup,
-  FieldSet,
+  FormRow,
   QuestionEntry,
   Step,
 } from '../../form/step.ts'
@@ -24,7 +24,7 @@ const claimEnabledPath = `${controlPlane}.volumeClaim.enabled`
 const dataVolumePath = `${controlPlane}.dataVolume`
 
 /** Builds the row with size, storage class and retention of the volumes that a component claims. */
-const buildClaimRow = (persistence: string, when: ConfigCondition): FieldSet => ({
+const buildClaimRow = (persistence: string, when: ConfigCondition): FormRow => ({
   title: 'Volume claim',
   when,
   entries: [
@@ -78,7 +78,7 @@ function readVolumeAnswer(effective: JsonObject): string | null {
 }
 
 const volumeQuestion: QuestionEntry = {
-  choice: 'volume',
+  questionId: 'volume',
   paths: [claimEnabledPath, dataVolumePath],
   title: 'Persistent volume',
   help: '',
@@ -89,25 +89,28 @@ const volumeQuestion: QuestionEntry = {
     { value: 'none', title: t`None` },
   ],
   read: ({ view }) => readVolumeAnswer(view.effective),
-  write: ({ view: { effective } }, answer) => {
+  applyAnswer: ({ view: { effective } }, answer) => {
     const volumes = getDottedValue(effective, dataVolumePath)
     // The chart ignores an existing claim if it also claims a new volume.
-    const enabledEdit = buildDottedEdit(claimEnabledPath, answer === 'auto' ? undefined : answer === 'new')
+    const enabledEdit = buildSetOrUnsetEdit(
+      claimEnabledPath,
+      answer === 'auto' ? undefined : answer === 'new',
+    )
     if (answer !== 'existing')
       return hasExistingClaim(effective)
-        ? [enabledEdit, buildDottedEdit(dataVolumePath, undefined)]
+        ? [enabledEdit, buildSetOrUnsetEdit(dataVolumePath, undefined)]
         : [enabledEdit]
     // Writing the current name back adds the volume if it is missing, and keeps the name if it has one.
     return [
       enabledEdit,
-      buildDottedEdit(dataVolumePath, existingClaimLens.write(volumes, existingClaimLens.read(volumes))),
+      buildSetOrUnsetEdit(dataVolumePath, existingClaimLens.write(volumes, existingClaimLens.read(volumes))),
     ]
   },
 }
 
 const usesExistingClaim: ConfigCondition = (_, { effective }) => hasExistingClaim(effective)
 
-const volumeRow: FieldSet = {
+const volumeRow: FormRow = {
   title: 'Persistent volume',
   entries: [volumeQuestion],
   note: (config, view) => {
@@ -117,7 +120,7 @@ const volumeRow: FieldSet = {
       ? t`This backing store does not need one.`
       : t`Files in the pod are lost when it is deleted.`
   },
-  more: [
+  followUpEntries: [
     {
       path: claimEnabledPath,
       title: 'Persistent volume',
@@ -169,7 +172,7 @@ const extraVolumeFields: readonly FieldEntry[] = [
     title: 'Control-plane volumes',
     help: 'For example, Secrets with certificates.',
     example: yamlExamples.volumes,
-    templated: sinceVersion('0.22'),
+    isTemplateWhen: sinceVersion('0.22'),
   },
   {
     path: `${controlPlane}.addVolumeMounts`,
@@ -201,7 +204,7 @@ export const persistenceStep: Step = {
       when: hasEtcdPods,
       note: describeVolumeCount('etcd', hasEtcdDisks),
       rows: [
-        buildSingleEntryRow({
+        toRow({
           path: `${etcd}.volumeClaim.enabled`,
           title: 'Persistent volume',
           help: 'Keeps the data, so that a recreated member can rejoin.',
@@ -217,8 +220,8 @@ export const persistenceStep: Step = {
     backupsGroup,
     {
       title: 'Rarely needed',
-      isPlain: true,
-      folds: [
+      isTitleHidden: true,
+      collapsibleSections: [
         {
           title: 'Access modes and claim templates',
           entries: [

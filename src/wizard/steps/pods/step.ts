@@ -1,8 +1,8 @@
-import { hasEtcdPods, isSettingTrue, usesK8s } from '../../form/conditions.ts'
+import { hasEtcdPods, whenSettingIsTrue, isK8sDistroSelected } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
 import { vclusterImageFields, defaultImageRegistryPath, componentImageRows } from '../../form/images.ts'
 import { defineField } from '../../form/field.ts'
-import type { ComponentRow, ComponentTable, FieldEntry, FieldSet, Step } from '../../form/step.ts'
+import type { FormTableRow, FormTable, FieldEntry, FormRow, Step } from '../../form/step.ts'
 import { yamlExamples } from '../../form/yaml-examples.ts'
 import { kubernetesComponentImageRows } from '../distro/processes.ts'
 import { runsDnsPods } from '../high-availability/step.ts'
@@ -15,7 +15,7 @@ const statefulSet = 'controlPlane.statefulSet'
 const etcd = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const k8s = 'controlPlane.distro.k8s'
 
-const securityFold: FieldSet = {
+const securityFold: FormRow = {
   title: 'Security context',
   entries: [
     defineField(
@@ -49,12 +49,12 @@ const securityFold: FieldSet = {
       'Init container security context',
       'Needed if pods must not run as root.',
       yamlExamples.containerSecurityContext,
-      usesK8s,
+      isK8sDistroSelected,
     ),
   ],
 }
 
-const commandFold: FieldSet = {
+const commandFold: FormRow = {
   title: 'Environment and command',
   entries: [
     defineField(
@@ -91,7 +91,7 @@ const commandFold: FieldSet = {
   ],
 }
 
-const metadataFold: FieldSet = {
+const metadataFold: FormRow = {
   title: 'Labels and annotations',
   entries: [
     defineField(
@@ -155,7 +155,7 @@ const metadataFold: FieldSet = {
   ],
 }
 
-const dnsFold: FieldSet = {
+const dnsFold: FormRow = {
   title: 'DNS and service links',
   entries: [
     {
@@ -203,7 +203,7 @@ const dnsFold: FieldSet = {
   ],
 }
 
-const containersFold: FieldSet = {
+const containersFold: FormRow = {
   title: 'Init and sidecar containers',
   entries: [
     defineField(
@@ -223,7 +223,7 @@ const containersFold: FieldSet = {
 
 const monitorPath = 'controlPlane.serviceMonitor'
 
-const serviceMonitorFold: FieldSet = {
+const serviceMonitorFold: FormRow = {
   title: 'ServiceMonitor for Prometheus',
   entries: [
     defineField(
@@ -236,12 +236,12 @@ const serviceMonitorFold: FieldSet = {
       'ServiceMonitor labels',
       'Must match the selector of your Prometheus.',
       'release: prometheus',
-      isSettingTrue(`${monitorPath}.enabled`),
+      whenSettingIsTrue(`${monitorPath}.enabled`),
     ),
   ],
 }
 
-const telemetryFold: FieldSet = {
+const telemetryFold: FormRow = {
   title: 'Telemetry and log format',
   entries: [
     defineField('telemetry.enabled', 'Send usage data', 'Sent to vCluster Labs.'),
@@ -273,9 +273,9 @@ const probeTimings = [
  * Builds the table row with the switch and timing of a probe. The timing is shown only while the probe is on,
  * and exists since chart 0.26.
  */
-function buildProbeRow(id: string, title: string, help: string): ComponentRow {
+function buildProbeRow(id: string, title: string, help: string): FormTableRow {
   const path = `${statefulSet}.probes.${id}`
-  const when = isSettingTrue(`${path}.enabled`)
+  const when = whenSettingIsTrue(`${path}.enabled`)
   const cells = probeTimings.map(([key, name, effect]) => {
     const entry: FieldEntry = { path: `${path}.${key}`, title: name, help: effect, format: 'positive', when }
     return [key, { entries: [entry] }] as const
@@ -292,7 +292,7 @@ function buildProbeRow(id: string, title: string, help: string): ComponentRow {
 
 const livenessPath = `${statefulSet}.probes.livenessProbe`
 
-const probesTable: ComponentTable = {
+const probesTable: FormTable = {
   rowTitle: 'Probe',
   columns: [{ id: 'enabled', title: 'Enabled' }, ...probeTimings.map(([id, title]) => ({ id, title }))],
   rows: [
@@ -308,7 +308,7 @@ const initialDelayField: FieldEntry = {
   help: 'Time before the first liveness check.',
   unit: 'seconds',
   format: 'natural',
-  when: isSettingTrue(`${livenessPath}.enabled`),
+  when: whenSettingIsTrue(`${livenessPath}.enabled`),
 }
 
 export const podsAndImageStep: Step = {
@@ -320,8 +320,8 @@ export const podsAndImageStep: Step = {
     },
     {
       title: 'Other images and registries',
-      isPlain: true,
-      folds: [
+      isTitleHidden: true,
+      collapsibleSections: [
         ...componentImageRows,
         ...kubernetesComponentImageRows,
         {
@@ -359,7 +359,7 @@ export const podsAndImageStep: Step = {
     },
     {
       title: 'Pods',
-      folds: [
+      collapsibleSections: [
         securityFold,
         commandFold,
         metadataFold,
@@ -373,7 +373,7 @@ export const podsAndImageStep: Step = {
     { title: 'Probes', table: probesTable },
     {
       title: 'Liveness probe',
-      isPlain: true,
+      isTitleHidden: true,
       rows: [{ title: 'Initial delay', entries: [initialDelayField] }],
     },
   ],

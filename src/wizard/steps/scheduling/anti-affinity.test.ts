@@ -2,21 +2,21 @@ import { describe, expect, test } from 'vitest'
 import { apply, defaultConfig, type Json } from '../../../core/index.ts'
 import { inputOf } from '../../actions/wander.fixture.ts'
 import { nodeSpreadQuestions } from '../../form/components.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { QuestionEntry } from '../../form/step.ts'
 import { withEtcdAntiAffinity, defineSpreadQuestion } from './anti-affinity.ts'
-import type { Patch } from '../../../core/config.ts'
+import type { ConfigPatch } from '../../../core/config.ts'
 
 const [host, zone] = ['kubernetes.io/hostname', 'topology.kubernetes.io/zone']
 const release = 'my-vcluster'
 
-const inputWith = ({ paths: [path = ''] }: QuestionEntry, value: Json | undefined, patch: Patch = {}) =>
-  inputOf(apply(defaultConfig, { ...patch, edits: [buildDottedEdit(path, value)] }))
+const inputWith = ({ paths: [path = ''] }: QuestionEntry, value: Json | undefined, patch: ConfigPatch = {}) =>
+  inputOf(apply(defaultConfig, { ...patch, edits: [buildSetOrUnsetEdit(path, value)] }))
 
 /** The setting of a question after an answer, which must then be the one that is shown. */
-function answered(entry: QuestionEntry, value: Json | undefined, answer: string, patch?: Patch) {
+function answered(entry: QuestionEntry, value: Json | undefined, answer: string, patch?: ConfigPatch) {
   const input = inputWith(entry, value, patch)
-  const next = apply(input.config, { edits: entry.write(input, answer) })
+  const next = apply(input.config, { edits: entry.applyAnswer(input, answer) })
   expect(entry.read(inputOf(next))).toBe(answer)
   return getDottedValue(next.overrides, entry.paths[0] ?? '')
 }

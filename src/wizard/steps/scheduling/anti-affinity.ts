@@ -1,20 +1,20 @@
 import {
-  affinityLists,
+  affinityListKeys,
   asMap,
   getCorednsLabels,
-  equals,
-  get,
+  isSameJson,
+  getAtPath,
   isObject,
   type Json,
   type JsonObject,
   asList,
   parseMinorNumber,
-  buildNodeAntiAffinityTerm,
+  buildOnePodPerNodeTerm,
   requiredZoneCount,
-  unset,
+  unsetAtPath,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { buildDottedEdit, getDottedValue } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit, getDottedValue } from '../../form/conditions.ts'
 import type { AnswerOption, QuestionEntry } from '../../form/step.ts'
 import type { Config } from '../../../core/config.ts'
 
@@ -29,8 +29,8 @@ const hostnameKey = 'kubernetes.io/hostname'
 const zoneKey = 'topology.kubernetes.io/zone'
 
 const listKeyByStrength = {
-  always: affinityLists.required,
-  'if-possible': affinityLists.preferred,
+  always: affinityListKeys.required,
+  'if-possible': affinityListKeys.preferred,
 } as const
 const strengths = ['always', 'if-possible'] as const
 const maxWeight = 100
@@ -74,15 +74,15 @@ interface PodLabels {
 }
 
 function buildTerm(strength: Strength, { app, release }: PodLabels, oldTerm: Json | undefined): Json {
-  if (strength === 'always') return buildNodeAntiAffinityTerm({ app, release })
+  if (strength === 'always') return buildOnePodPerNodeTerm({ app, release })
   const { weight } = asMap(oldTerm)
-  return buildNodeAntiAffinityTerm({ app, release }, typeof weight === 'number' ? weight : maxWeight)
+  return buildOnePodPerNodeTerm({ app, release }, typeof weight === 'number' ? weight : maxWeight)
 }
 
 function withoutTerm(rules: JsonObject, { strength, index }: TermPosition): JsonObject {
   const key = listKeyByStrength[strength]
   const otherTerms = asList(rules[key]).toSpliced(index, 1)
-  return otherTerms.length > 0 ? { ...rules, [key]: otherTerms } : unset(rules, [key])
+  return otherTerms.length > 0 ? { ...rules, [key]: otherTerms } : unsetAtPath(rules, [key])
 }
 
 /** Adds or replaces the wizard's term, which keeps its position if it stays in the same list. */
@@ -133,7 +133,7 @@ interface AntiAffinityOptions {
  * The summary lists the anti-affinity of all components together, because a single row would seem to apply to
  * all of them.
  */
-const sharedSummaryRules = { statedWith: 'anti-affinity' }
+const sharedSummaryRules = { listedWithGroup: 'anti-affinity' }
 
 /** Returns the answer that an affinity stands for, or null if it has custom rules. */
 export function readAntiAffinityAnswer(affinity: Json | undefined, app: string): string | null {
@@ -158,7 +158,7 @@ export function defineAntiAffinityQuestion({
   const path = `${scheduling}.affinity`
   const isPreferredByChart = app === etcdApp
   return {
-    choice,
+    questionId: choice,
     paths: [path],
     title: 'Anti-affinity',
     summary: sharedSummaryRules,
@@ -169,13 +169,13 @@ export function defineAntiAffinityQuestion({
       ...(isPreferredByChart ? [] : [answerOptions.none()]),
     ],
     read: ({ view }) => readAntiAffinityAnswer(getDottedValue(view.effective, path), app),
-    write: ({ config, view }, value) => {
+    applyAnswer: ({ config, view }, value) => {
       const affinity = getDottedValue(view.effective, path)
       // The chart already prefers different nodes.
       const isDefault = isPreferredByChart && value === 'if-possible' && hasOnlyWizardTerm(affinity, app)
       const strength = value === 'none' || isDefault ? null : (value as Strength)
       const newAffinity = writeTerm(affinity, { app, release: config.release.name }, strength)
-      return [buildDottedEdit(path, Object.keys(newAffinity).length > 0 ? newAffinity : undefined)]
+      return [buildSetOrUnsetEdit(path, Object.keys(newAffinity).length > 0 ? newAffinity : undefined)]
     },
   }
 }
@@ -193,12 +193,12 @@ function hasOnlyWizardTerm(affinity: Json | undefined, app: string): boolean {
  */
 export function withEtcdAntiAffinity(affinity: Json | undefined, release: string): Json | undefined {
   const defaultAffinity = writeTerm(undefined, { app: etcdApp, release }, 'if-possible')
-  if (!isObject(affinity) || equals(affinity, defaultAffinity)) return undefined
+  if (!isObject(affinity) || isSameJson(affinity, defaultAffinity)) return undefined
   const path = ['podAntiAffinity', listKeyByStrength['if-possible']]
   const isRedundant =
     findTerm(affinity, etcdApp)?.strength === 'always' &&
-    equals(get(affinity, path), get(defaultAffinity, path))
-  return isRedundant ? unset(affinity, path) : { ...defaultAffinity, ...affinity }
+    isSameJson(getAtPath(affinity, path), getAtPath(defaultAffinity, path))
+  return isRedundant ? unsetAtPath(affinity, path) : { ...defaultAffinity, ...affinity }
 }
 
 const whenUnsatisfiableByStrength = { always: 'DoNotSchedule', 'if-possible': 'ScheduleAnyway' } as const
@@ -243,7 +243,7 @@ export function defineSpreadQuestion({
 }: SpreadOptions): QuestionEntry {
   const topologyKey = over === 'nodes' ? hostnameKey : zoneKey
   return {
-    choice,
+    questionId: choice,
     paths: [path],
     title: over === 'nodes' ? 'Anti-affinity' : 'Topology spread',
     ...(over === 'nodes' && { summary: sharedSummaryRules }),
@@ -256,7 +256,7 @@ export function defineSpreadQuestion({
       if (!isObject(constraint)) return 'none'
       return constraint['whenUnsatisfiable'] === 'ScheduleAnyway' ? 'if-possible' : 'always'
     },
-    write: ({ config, view }, value) => {
+    applyAnswer: ({ config, view }, value) => {
       const constraints = asList(getDottedValue(view.effective, path))
       const labels = getPodLabels(app, config)
       const oldIndex = constraints.findIndex((item) => isSpreadConstraint(item, topologyKey, labels))

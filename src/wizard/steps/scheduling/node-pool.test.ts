@@ -20,7 +20,7 @@ test.each([
   },
   { lens: customSpotLabelLens, valid: ['a.io/b=c'], invalid: ['a./b=c', 'a', 'a=b:NoSchedule'] },
 ])('$lens.name takes only labels that Kubernetes accepts', ({ lens, valid, invalid }) => {
-  expect([...valid, ...invalid].filter((text) => lens.rejection?.(text) === null)).toEqual(valid)
+  expect([...valid, ...invalid].filter((text) => lens.findValidationError?.(text) === null)).toEqual(valid)
   expect(lens.type).toBe('string')
 })
 

@@ -51,7 +51,7 @@ export function parseLabelOrTaint(text: string): readonly (string | undefined)[]
 }
 
 export const poolNameLens: Lens = {
-  name: 'POOL',
+  partName: 'POOL',
   type: 'string',
   read: (selector) => {
     const [, name] = findNodePool(selector) ?? []
@@ -61,14 +61,14 @@ export const poolNameLens: Lens = {
     const [label = defaultPoolLabel] = findNodePool(selector) ?? []
     return withNodePool(selector, [label, name])
   },
-  rejection: (text) =>
+  findValidationError: (text) =>
     text !== '' && formatValidators['label-value'](text).ok
       ? null
       : t`Enter only the name of the pool, such as vclusters.`,
 }
 
 export const poolLabelLens: Lens = {
-  name: 'LABEL',
+  partName: 'LABEL',
   type: 'string',
   defaultValue: defaultPoolLabel,
   read: (selector) => {
@@ -79,7 +79,7 @@ export const poolLabelLens: Lens = {
     const [, name] = findNodePool(selector) ?? []
     return withNodePool(selector, [toTextOrFallback(label, defaultPoolLabel), name ?? ''])
   },
-  rejection: (text) =>
+  findValidationError: (text) =>
     formatValidators['label-key'](text).ok ? null : t`Enter the key of a label, such as example.com/pool.`,
 }
 
@@ -97,7 +97,7 @@ function isPoolToleration(toleration: Json): boolean {
  * `dedicated=system:NoSchedule`.
  */
 export const poolTaintLens: Lens = {
-  name: 'TAINT',
+  partName: 'TAINT',
   type: 'string',
   read: (tolerations) => {
     const poolToleration = asList(tolerations).find(isPoolToleration)
@@ -121,6 +121,6 @@ export const poolTaintLens: Lens = {
         : asList(tolerations).toSpliced(index, 1, ...newTolerations)
     return result.length > 0 ? result : undefined
   },
-  rejection: (text) =>
+  findValidationError: (text) =>
     parseLabelOrTaint(text).length > 0 ? null : t`Enter a taint such as dedicated=system:NoSchedule.`,
 }

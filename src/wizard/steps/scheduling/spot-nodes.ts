@@ -1,15 +1,15 @@
 import {
-  affinityLists,
-  get,
+  affinityListKeys,
+  getAtPath,
   isObject,
   type Json,
   type JsonArray,
   type JsonObject,
   asList,
   listNodeManagers,
-  set,
+  setAtPath,
   spotLabels,
-  unset,
+  unsetAtPath,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import type { Lens } from '../../form/step.ts'
@@ -20,10 +20,10 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
 // Keeps pods off spot nodes. Regular nodes often have no label for their capacity type, so a node selector
 // cannot exclude spot nodes. That needs a node affinity with NotIn.
 
-const termsPath = ['nodeAffinity', affinityLists.required, 'nodeSelectorTerms']
+const termsPath = ['nodeAffinity', affinityListKeys.required, 'nodeSelectorTerms']
 
 const listObjects = (value: Json | undefined, path: readonly string[]): readonly JsonObject[] =>
-  asList(get(value ?? {}, path)).filter(isObject)
+  asList(getAtPath(value ?? {}, path)).filter(isObject)
 
 const listExpressions = (term: Json | undefined) => listObjects(term, ['matchExpressions'])
 const buildNotInExpression = (key: string, value: string): JsonObject => ({
@@ -54,11 +54,14 @@ function withExpressions(
   const terms = [firstTerm, ...otherTerms]
     .map((term) => {
       const matchExpressions = change(listExpressions(term))
-      return matchExpressions.length > 0 ? { ...term, matchExpressions } : unset(term, ['matchExpressions'])
+      return matchExpressions.length > 0
+        ? { ...term, matchExpressions }
+        : unsetAtPath(term, ['matchExpressions'])
     })
     .filter((term) => Object.keys(term).length > 0)
   const oldAffinity = isObject(affinity) ? affinity : {}
-  const newAffinity = terms.length > 0 ? set(oldAffinity, termsPath, terms) : unset(oldAffinity, termsPath)
+  const newAffinity =
+    terms.length > 0 ? setAtPath(oldAffinity, termsPath, terms) : unsetAtPath(oldAffinity, termsPath)
   return Object.keys(newAffinity).length > 0 ? newAffinity : undefined
 }
 
@@ -104,7 +107,7 @@ function buildExclusion(label: string): JsonArray {
  * labels we do not know.
  */
 export const customSpotLabelLens: Lens = {
-  name: 'SPOT',
+  partName: 'SPOT',
   type: 'string',
   read: (affinity) => {
     const [firstTerm] = listObjects(affinity, termsPath)
@@ -116,5 +119,6 @@ export const customSpotLabelLens: Lens = {
       ...expressions.filter((expression) => expression !== findCustomExclusion(expressions)),
       ...buildExclusion(toTextOrFallback(text, '')),
     ]),
-  rejection: (text) => (buildExclusion(text).length > 0 ? null : t`Enter a label such as lifecycle=spot.`),
+  findValidationError: (text) =>
+    buildExclusion(text).length > 0 ? null : t`Enter a label such as lifecycle=spot.`,
 }

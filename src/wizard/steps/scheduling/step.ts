@@ -6,7 +6,7 @@ import { always, hasEtcdPods, getDottedValue } from '../../form/conditions.ts'
 import { suggestHostClasses } from '../../form/host-classes.ts'
 import { nodeSpreadQuestions, type PodComponentId } from '../../form/components.ts'
 import type {
-  ComponentRow,
+  FormTableRow,
   ComponentTab,
   ConfigCondition,
   FieldEntry,
@@ -71,7 +71,7 @@ const components: readonly ScheduledComponent[] = [
   },
 ]
 
-const buildSpreadRow = ({ id, title, when, app, scheduling }: ScheduledComponent): ComponentRow => ({
+const buildSpreadRow = ({ id, title, when, app, scheduling }: ScheduledComponent): FormTableRow => ({
   id,
   title,
   when,
@@ -153,7 +153,7 @@ const summariseRules: Summariser = (config, view) => {
 export const schedulingStep: Step = {
   id: 'scheduling',
   groups: [
-    { title: 'Nodes', isPlain: true, rows: [nodesRow] },
+    { title: 'Nodes', isTitleHidden: true, rows: [nodesRow] },
     {
       title: 'Keep replicas apart',
       table: {
@@ -167,9 +167,11 @@ export const schedulingStep: Step = {
     },
     {
       title: 'Rarely needed',
-      isPlain: true,
+      isTitleHidden: true,
       tabs: components.map(buildPlacementTab),
-      folds: [{ title: 'Affinity and spread as YAML', summarise: summariseRules, entries: yamlRuleFields }],
+      collapsibleSections: [
+        { title: 'Affinity and spread as YAML', summarise: summariseRules, entries: yamlRuleFields },
+      ],
     },
   ],
 }

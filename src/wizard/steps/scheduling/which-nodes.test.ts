@@ -1,6 +1,6 @@
 import { assert, expect, test } from 'vitest'
 import type { HostFacts } from '../../../core/cluster/host/index.ts'
-import { apply, get } from '../../../core/index.ts'
+import { apply, getAtPath } from '../../../core/index.ts'
 import {
   acted,
   charts,
@@ -20,7 +20,7 @@ import { nodesRow } from './which-nodes.ts'
 import type { Config } from '../../../core/config.ts'
 
 function enter(config: Config, title: string, text: string): Config {
-  const entry = nodesRow.more?.find((field) => field.title === title) as FieldEntry
+  const entry = nodesRow.followUpEntries?.find((field) => field.title === title) as FieldEntry
   return acted(config, { type: 'field', edits: (input) => writeLensValue(entry, input, text) })
 }
 
@@ -28,10 +28,11 @@ function enter(config: Config, title: string, text: string): Config {
 function ofPods(config: Config, ...path: readonly string[]) {
   const { manifests, effective } = viewOf(config)
   const specs = manifests.flatMap(
-    ({ object }) => get(get(object, ['spec', 'jobTemplate']) ?? object, ['spec', 'template', 'spec']) ?? [],
+    ({ object }) =>
+      getAtPath(getAtPath(object, ['spec', 'jobTemplate']) ?? object, ['spec', 'template', 'spec']) ?? [],
   )
-  return [...specs, get(effective, ['controlPlane', 'coredns', 'deployment'])].map((spec) =>
-    get(spec ?? {}, path),
+  return [...specs, getAtPath(effective, ['controlPlane', 'coredns', 'deployment'])].map((spec) =>
+    getAtPath(spec ?? {}, path),
   )
 }
 
@@ -43,7 +44,7 @@ const grown = (config: Config) =>
 
 test('a pool needs its name, covers components that come later, and follows the platform', () => {
   const unnamed = clicked(small, 'which-nodes: pool')
-  expect(viewOf(unnamed).openValues).toMatchObject([{ title: 'Node pool' }])
+  expect(viewOf(unnamed).valuesToFill).toMatchObject([{ title: 'Node pool' }])
   const named = enter(
     enter(unnamed, 'Node pool', 'system'),
     'Taint of the pool',
@@ -57,7 +58,7 @@ test('a pool needs its name, covers components that come later, and follows the 
   expect(ofPods(config, 'tolerations')).toEqual(
     inAllFour([{ key: 'dedicated', value: 'system', effect: 'NoSchedule' }]),
   )
-  expect([faultsOf(config), viewOf(config).openValues, summariseConfig(config, charts).alsoSet]).toEqual([
+  expect([faultsOf(config), viewOf(config).valuesToFill, summariseConfig(config, charts).alsoSet]).toEqual([
     [],
     [],
     [],
@@ -77,7 +78,7 @@ test('no spot nodes: the same, with the labels of the present platform', () => {
 
 test('without a known platform, the label is a value to fill in, and then stays', () => {
   const named = enter(clicked(firstVisit(), 'which-nodes: pool'), 'Node pool', 'system')
-  expect(viewOf(named).openValues).toMatchObject([{ title: 'Label of the pool' }])
+  expect(viewOf(named).valuesToFill).toMatchObject([{ title: 'Label of the pool' }])
   const config = clicked(
     enter(named, 'Label of the pool', 'node-pool'),
     'platform: eks',
@@ -129,13 +130,18 @@ const noSpot = clicked(onEks, 'which-nodes: no-spot')
 /** The answer, the line in the step list, the rows below the question, and the note. */
 function rowsOf(config: Config) {
   const [input, question] = [inputOf(config), nodesRow.entries[0] as QuestionEntry]
-  const rows = nodesRow.more?.filter(({ when }) => when?.(config, input.view))
+  const rows = nodesRow.followUpEntries?.filter(({ when }) => when?.(config, input.view))
   const parts = rows?.map((row) =>
-    'choice' in row
+    'questionId' in row
       ? row.answers(input).map(({ value, title }) => (value === row.read(input) ? `[${title}]` : title))
       : row.title,
   )
-  return [question.read(input), question.brief?.(input), parts, nodesRow.note?.(config, input.view)]
+  return [
+    question.read(input),
+    question.describeForStepList?.(input),
+    parts,
+    nodesRow.note?.(config, input.view),
+  ]
     .flat(2)
     .filter(Boolean)
     .join(', ')
@@ -201,9 +207,9 @@ test('CoreDNS of 0.20 gets no rules, because it has no such settings', () => {
 })
 
 test('each example is valid for its field, and each answer has a title', () => {
-  for (const row of nodesRow.more ?? [])
+  for (const row of nodesRow.followUpEntries ?? [])
     if ('lens' in row && row.example !== undefined)
-      assert.isNull(row.lens?.rejection?.(row.example), row.title)
+      assert.isNull(row.lens?.findValidationError?.(row.example), row.title)
   expect((nodesRow.entries[0] as QuestionEntry).answers(inputOf(onEks))).toEqual([
     { value: 'any', title: 'Any node' },
     { value: 'no-spot', title: 'No spot nodes' },

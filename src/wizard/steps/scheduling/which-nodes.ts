@@ -1,5 +1,5 @@
 import {
-  equals,
+  isSameJson,
   hasKnownNodeLabels,
   hasNodesOnDemand,
   isAtLeast,
@@ -16,14 +16,14 @@ import { t } from '../../../i18n/index.ts'
 import { workloadPaths } from '../../form/components.ts'
 import { hasEtcdPods, getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type {
-  QuestionInput,
+  FormState,
   ConfigCondition,
   FieldEntry,
-  FieldSet,
+  FormRow,
   ConfigWithView,
   QuestionEntry,
 } from '../../form/step.ts'
-import { buildEditsToReach } from '../../form/switch.ts'
+import { diffOverridesToEdits } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { runsDnsPods } from '../high-availability/step.ts'
 import { withEtcdAntiAffinity } from './anti-affinity.ts'
@@ -83,7 +83,7 @@ function updateValue(
   change: (value: Json | undefined) => Json | undefined,
 ): JsonObject {
   const newValue = change(getDottedValue(values, path))
-  return equals(newValue, getDottedValue(values, path)) ? values : withDottedValue(values, path, newValue)
+  return isSameJson(newValue, getDottedValue(values, path)) ? values : withDottedValue(values, path, newValue)
 }
 
 /** Returns the answer for one component, or null if it has a node affinity of the user's own. */
@@ -120,7 +120,7 @@ function isAutomatic({ overrides, host, cluster: { platform } }: Config): boolea
   if (label !== undefined) return label === getPoolLabel(platform, automaticMode)
   const affinity = getDottedValue(overrides, `${controlPlaneSection}.affinity`)
   return avoidsSpot(affinity)
-    ? equals(affinity, withSpotNodesExcluded(affinity, platform, automaticMode))
+    ? isSameJson(affinity, withSpotNodesExcluded(affinity, platform, automaticMode))
     : hasNodesOnDemand(host)
 }
 
@@ -169,7 +169,7 @@ function writeSectionAnswer(
         customSpotLabelLens.read(getControlPlaneValue('affinity')),
       )
     }
-    return section === etcdSection && !equals(oldAffinity, affinity)
+    return section === etcdSection && !isSameJson(oldAffinity, affinity)
       ? withEtcdAntiAffinity(affinity, release.name)
       : affinity
   })
@@ -188,9 +188,9 @@ function writeAnswer(state: ConfigWithView, answer: string): JsonObject {
 }
 
 const nodesQuestion: QuestionEntry = {
-  choice: 'which-nodes',
+  questionId: 'which-nodes',
   paths: [],
-  summary: { isInStepLine: true, covers: [poolNameLens.name] },
+  summary: { isShownInStepRow: true, hiddenLensNames: [poolNameLens.partName] },
   title: 'Nodes',
   help: 'For the control plane, etcd, CoreDNS and backups.',
   answers: () => [
@@ -199,8 +199,8 @@ const nodesQuestion: QuestionEntry = {
     { value: 'pool', title: t`A node pool` },
   ],
   read: readAnswer,
-  write: (input, answer) => buildEditsToReach(input, writeAnswer(input, answer)),
-  brief: (state) => (readAnswer(state) === 'no-spot' ? t`no spot nodes` : ''),
+  applyAnswer: (input, answer) => diffOverridesToEdits(input, writeAnswer(input, answer)),
+  describeForStepList: (state) => (readAnswer(state) === 'no-spot' ? t`no spot nodes` : ''),
 }
 
 /**
@@ -208,9 +208,9 @@ const nodesQuestion: QuestionEntry = {
  * nodes.
  */
 const managerQuestion: QuestionEntry = {
-  choice: 'node-manager',
+  questionId: 'node-manager',
   paths: [],
-  dependsOn: ['controlPlane.backingStore'],
+  dependsOnPaths: ['controlPlane.backingStore'],
   title: 'Nodes are managed by',
   help: 'Each accepts other labels.',
   when: (config, view) =>
@@ -221,7 +221,7 @@ const managerQuestion: QuestionEntry = {
     { value: 'automatic', title: automaticModeNames[cluster.platform ?? 'other'] ?? '' },
   ],
   read: ({ config }) => (isAutomatic(config) ? 'automatic' : 'usual'),
-  write(input, answer) {
+  applyAnswer(input, answer) {
     const { platform } = input.config.cluster
     const usesAutomaticMode = answer === 'automatic'
     const relabel = (values: JsonObject, section: string): JsonObject =>
@@ -232,7 +232,7 @@ const managerQuestion: QuestionEntry = {
         : updateValue(values, `${section}.affinity`, (rules) =>
             withSpotNodesExcluded(rules, platform, usesAutomaticMode),
           )
-    return buildEditsToReach(input, listSchedulingSections(input).reduce(relabel, input.config.overrides))
+    return diffOverridesToEdits(input, listSchedulingSections(input).reduce(relabel, input.config.overrides))
   },
 }
 
@@ -243,7 +243,7 @@ const hasPoolName = ({ config }: ConfigWithView): boolean =>
  * Applies the current answer to etcd or CoreDNS when the component is turned on, and removes it when the
  * component is turned off.
  */
-function updateToggledComponents(before: QuestionInput, after: QuestionInput): JsonObject {
+function updateToggledComponents(before: FormState, after: FormState): JsonObject {
   const answer = readAnswer(before)
   const { overrides } = after.config
   if (answer === null || answer === 'any' || answer !== readSectionAnswer(overrides, controlPlaneSection))
@@ -263,13 +263,13 @@ function updateToggledComponents(before: QuestionInput, after: QuestionInput): J
 }
 
 /** Updates the components after any change. The backup job avoids spot nodes whenever etcd does. */
-function updateAfterChange(before: QuestionInput, after: QuestionInput): JsonObject {
+function updateAfterChange(before: FormState, after: FormState): JsonObject {
   const oldValues = before.config.overrides
   const values = updateToggledComponents(before, after)
   const affinityPath = `${etcdSection}.affinity`
   const avoidsSpotNodes = avoidsSpot(getDottedValue(values, affinityPath))
   const isUnchanged = [affinityPath, manifestsPath].every((path) =>
-    equals(getDottedValue(oldValues, path), getDottedValue(values, path)),
+    isSameJson(getDottedValue(oldValues, path), getDottedValue(values, path)),
   )
   if (isUnchanged) return values
   const valuesWithAffinity = updateValue(values, affinityPath, (rules) =>
@@ -301,15 +301,15 @@ function moveSpotLabels(
 ): Json | undefined {
   if (!avoidsSpot(affinity)) return affinity
   const isUnedited = [false, true].some((usesAutomaticMode) =>
-    equals(affinity, withSpotNodesExcluded(affinity, from, usesAutomaticMode)),
+    isSameJson(affinity, withSpotNodesExcluded(affinity, from, usesAutomaticMode)),
   )
   return isUnedited ? withSpotNodesExcluded(affinity, to) : affinity
 }
 
 export const nodeSelectionSetUp: SetUp = {
   question: nodesQuestion,
-  needs: updateAfterChange,
-  move: (oldValues, from, to) =>
+  updateAfterChange,
+  adaptToPlatform: (oldValues, from, to) =>
     [controlPlaneSection, etcdSection, workloadPaths.coredns].reduce((values, section) => {
       const valuesWithPool = updateValue(values, `${section}.nodeSelector`, (selector) =>
         movePool(selector, from, to),
@@ -323,15 +323,15 @@ export const nodeSelectionSetUp: SetUp = {
 const isPool: ConfigCondition = (config, view) => readAnswer({ config, view }) === 'pool'
 
 /** Makes a field edit a setting of the control plane, and write the same value to the other components. */
-const bindToAllComponents = (key: string): Pick<FieldEntry, 'path' | 'mirrors'> => ({
+const bindToAllComponents = (key: string): Pick<FieldEntry, 'path' | 'listMirroredPaths'> => ({
   path: `${controlPlaneSection}.${key}`,
-  mirrors: (config, view) =>
+  listMirroredPaths: (config, view) =>
     listSchedulingSections({ config, view })
       .filter((section) => section !== controlPlaneSection)
       .map((section) => `${section}.${key}`),
 })
 
-export const nodesRow: FieldSet = {
+export const nodesRow: FormRow = {
   title: 'Nodes',
   entries: [nodesQuestion],
   note: (config) => {
@@ -339,7 +339,7 @@ export const nodesRow: FieldSet = {
     if (hasComputeClass(config)) return t`CoreDNS stays outside: GKE may reject a compute class for it.`
     return isAtLeast(config.chart, '0.21') ? null : t`CoreDNS follows only from vCluster 0.21.`
   },
-  more: [
+  followUpEntries: [
     managerQuestion,
     {
       ...bindToAllComponents('nodeSelector'),

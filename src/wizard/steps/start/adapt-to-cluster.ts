@@ -1,7 +1,7 @@
 import {
   apply,
   confirmFacts,
-  equals,
+  isSameJson,
   isObject,
   type Json,
   type JsonObject,
@@ -12,7 +12,7 @@ import { rewriteSavedValues } from '../../actions/aside.ts'
 import { setUps } from '../../set-ups/index.ts'
 import { regenerateStartingPoint } from './follow.ts'
 import { buildPresetInput } from './write.ts'
-import type { Patch, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Config } from '../../../core/config.ts'
 
 // Adapts the values when the user renames the virtual cluster or changes a fact about the host cluster, such
 // as its platform. `cluster.previous` is set if the virtual cluster is already installed.
@@ -40,7 +40,7 @@ function renameInSelectors(value: Json, oldName: string, newName: string): Json 
  */
 export function applyPatchAndAdapt(
   config: Config,
-  { release, cluster, host, ...otherChanges }: Patch,
+  { release, cluster, host, ...otherChanges }: ConfigPatch,
 ): Config {
   const before = apply(config, otherChanges)
   const patch = {
@@ -50,7 +50,7 @@ export function applyPatchAndAdapt(
   }
   const after = apply(before, patch)
   // Nothing needs adapting if the facts from which values are generated are the same.
-  if (equals({ ...buildPresetInput(before) }, { ...buildPresetInput(after) })) return after
+  if (isSameJson({ ...buildPresetInput(before) }, { ...buildPresetInput(after) })) return after
   const oldPlatform = before.cluster.platform
   const newPlatform = after.cluster.platform
   const selectorName = before.cluster.previous ? before.release.name : after.release.name
@@ -58,7 +58,8 @@ export function applyPatchAndAdapt(
     let adaptedValues = renameInSelectors(values, before.release.name, selectorName) as JsonObject
     if (oldPlatform === newPlatform) return adaptedValues
     // `move` adapts a set-up to another platform.
-    for (const { move } of setUps) if (move) adaptedValues = move(adaptedValues, oldPlatform, newPlatform)
+    for (const { adaptToPlatform } of setUps)
+      if (adaptToPlatform) adaptedValues = adaptToPlatform(adaptedValues, oldPlatform, newPlatform)
     return adaptedValues
   }
   const newConfig = selectorName === after.release.name ? regenerateStartingPoint(before, patch) : after
@@ -69,7 +70,7 @@ export function applyPatchAndAdapt(
  * Builds the patch for a new name. The namespace changes with it, unless the user has chosen one. For an
  * installed release, the name is not marked as confirmed, because the namespace may still be a guess.
  */
-export function buildRenamePatch(config: Config, name: string): Patch {
+export function buildRenamePatch(config: Config, name: string): ConfigPatch {
   const release = { ...config.release, ...renameRelease(config.release, name) }
   const { previous } = config.cluster
   if (!previous) return confirmFacts(config, ['name'], { release })

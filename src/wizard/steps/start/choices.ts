@@ -3,16 +3,16 @@ import {
   type DeploymentMode,
   resolveDeploymentMode,
   type JsonObject,
-  noPresetStart,
+  emptyStartingPoint,
   platformIds,
   deriveTopology,
 } from '../../../core/index.ts'
 import { listEarlierAnswers } from '../../actions/aside.ts'
 import {
   type LoadedCharts,
-  buildQuestionInput,
+  buildFormState,
   type Question,
-  withEdits,
+  applyEditsToConfig,
 } from '../../actions/question-input.ts'
 import { changeAnswer } from '../../actions/choose.ts'
 import { backingStoreQuestion } from '../backing-store/choice.ts'
@@ -20,7 +20,7 @@ import { readStoreId } from '../backing-store/stores.ts'
 import { zoneSwitch } from '../high-availability/zones.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { withDefaultPreset, withPreset, withPresetOption, withTeamValues } from './follow.ts'
-import { allPresets, platformOfMode } from './presets.ts'
+import { allPresets, platformByDeploymentMode } from './presets.ts'
 import { getPresetIdOfAnswer, readStartAnswer } from './promises.ts'
 import { buildStartingValues } from './write.ts'
 import type { Config } from '../../../core/config.ts'
@@ -41,7 +41,7 @@ const getPresetMode = (answer: string): DeploymentMode | null =>
 export const platformQuestion: Question = {
   id: 'platform',
   read: ({ config }) => config.cluster.platform ?? '',
-  write: ({ config }, answer) => {
+  applyAnswer: ({ config }, answer) => {
     const platform = platformIds.find((id) => id === answer) ?? null
     const configWithPlatform = applyPatchAndAdapt(config, { cluster: { platform } })
     return resolveDeploymentMode(configWithPlatform)
@@ -53,10 +53,10 @@ export const platformQuestion: Question = {
 export const presetQuestion: Question = {
   id: 'preset',
   read: readStartAnswer,
-  write: ({ config }, answer, charts) => {
+  applyAnswer: ({ config }, answer, charts) => {
     const presetId = getPresetIdOfAnswer(answer)
     // Null stands for the user's own values that came from a file.
-    if (presetId === null) return apply(config, { start: noPresetStart })
+    if (presetId === null) return apply(config, { start: emptyStartingPoint })
     // Node count, zones and tool do not carry over between a host cluster, Standalone and Docker.
     const clusterReset =
       getPresetMode(answer) === resolveDeploymentMode(config)
@@ -72,12 +72,13 @@ export const presetQuestion: Question = {
       )
     // With one replica, the zone switch is disabled. Turn it off first, or the user could not remove the
     // required zone spread.
-    const input = buildQuestionInput(config, charts)
-    const newInput = buildQuestionInput(applyPreset(config), charts)
+    const input = buildFormState(config, charts)
+    const newInput = buildFormState(applyPreset(config), charts)
     const disablesZoneSwitch =
-      zoneSwitch.read(input) === 'on' && deriveTopology(newInput.view.effective, config.chart).replicas <= 1
+      zoneSwitch.read(input) === 'on' &&
+      deriveTopology(newInput.view.effective, config.chart).controlPlaneReplicas <= 1
     return disablesZoneSwitch
-      ? applyPreset(withEdits(input, zoneSwitch.write(input, 'off')))
+      ? applyPreset(applyEditsToConfig(input, zoneSwitch.applyAnswer(input, 'off')))
       : newInput.config
   },
 }
@@ -91,8 +92,10 @@ export const buildTeamQuestion = (teamStart: {
   readonly values: JsonObject
 }): Question => ({
   ...presetQuestion,
-  write: (input, answer, charts) =>
-    answer === 'team' ? withTeamValues(input.config, teamStart) : presetQuestion.write(input, answer, charts),
+  applyAnswer: (input, answer, charts) =>
+    answer === 'team'
+      ? withTeamValues(input.config, teamStart)
+      : presetQuestion.applyAnswer(input, answer, charts),
 })
 
 /** Builds the question for an option, such as `option.offline`, with the answers `on` and `off`. */
@@ -101,7 +104,7 @@ export function buildOptionQuestion(id: string): Question {
   return {
     id,
     read: ({ config }) => (config.start.presetOptions.includes(option) ? 'on' : 'off'),
-    write: ({ config }, answer) => withPresetOption(config, option, answer === 'on'),
+    applyAnswer: ({ config }, answer) => withPresetOption(config, option, answer === 'on'),
   }
 }
 
@@ -112,7 +115,7 @@ export function buildOptionQuestion(id: string): Question {
 export function switchDeploymentMode(config: Config, answer: string, charts: LoadedCharts): Config {
   const mode = answer === 'docker' || answer === 'standalone' ? answer : null
   if (mode === resolveDeploymentMode(config)) return config
-  const platform = mode ? platformOfMode[mode] : config.cluster.platform
+  const platform = mode ? platformByDeploymentMode[mode] : config.cluster.platform
   const lastAnswerInMode = listEarlierAnswers(config, presetQuestion.id).find(
     (saved) => getPresetMode(saved.answer) === mode,
   )

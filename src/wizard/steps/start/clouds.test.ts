@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { modelInstallation } from '../../../core/cluster/failures/index.ts'
 import { predictFailureOutcome } from '../../../core/cluster/failures/failure.ts'
-import { isUneditedManifest, splitManifestTexts, noPresetStart } from '../../../core/index.ts'
+import { isUneditedManifest, splitManifestTexts, emptyStartingPoint } from '../../../core/index.ts'
 import { charts, clicked, faultsOf, firstVisit, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { buildRenamePatch, applyPatchAndAdapt } from './adapt-to-cluster.ts'
@@ -49,7 +49,7 @@ test('etcd and the backup job request what GKE Autopilot needs, and only on GKE'
 
 test('Install asks for dynamic-rwo while the version of GKE is unknown', () => {
   const isAsked = [null, '1.36'].map((kubeVersion) =>
-    viewOf(applyPatchAndAdapt(onGke, { cluster: { kubeVersion } })).checks.some(
+    viewOf(applyPatchAndAdapt(onGke, { cluster: { kubeVersion } })).manualHostChecks.some(
       ({ id }) => id === 'storageclass/dynamic-rwo',
     ),
   )
@@ -58,10 +58,10 @@ test('Install asks for dynamic-rwo while the version of GKE is unknown', () => {
 
 test.each([
   ['draft', oldDraft],
-  ['file', recogniseStart({ ...oldDraft, start: noPresetStart })],
-  ['link', recogniseStart({ ...oldDraft, start: noPresetStart, text: '' })],
+  ['file', recogniseStart({ ...oldDraft, start: emptyStartingPoint })],
+  ['link', recogniseStart({ ...oldDraft, start: emptyStartingPoint, text: '' })],
 ])('a %s of 1.2.0 stays "Highly available", and keeps its values with another name', (_, config) => {
-  const isChanged = isStartingPointEdited(config, charts.catalogOf(config.chart))
+  const isChanged = isStartingPointEdited(config, charts.getCatalog(config.chart))
   expect([config.start.presetId, isChanged, faultsOf(config)]).toEqual(['ha', false, faultsOf(onGke)])
   const renamed = applyPatchAndAdapt(config, buildRenamePatch(config, 'larch'))
   expect(JSON.stringify(renamed.overrides).replaceAll('larch', config.release.name)).toBe(

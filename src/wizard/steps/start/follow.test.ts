@@ -1,14 +1,21 @@
 import { expect, test } from 'vitest'
-import { apply, defaultConfig, get, type Json, noPresetStart, readValues } from '../../../core/index.ts'
+import {
+  apply,
+  defaultConfig,
+  getAtPath,
+  type Json,
+  emptyStartingPoint,
+  readValues,
+} from '../../../core/index.ts'
 import { acted } from '../../actions/wander.fixture.ts'
 import { applyPatchAndAdapt } from './adapt-to-cluster.ts'
 import { withPresetOption, withPreset, regenerateStartingPoint } from './follow.ts'
-import { allPresets, presetOptions } from './presets.ts'
+import { allPresets, availablePresetOptions } from './presets.ts'
 import { recogniseStart } from './recognise.ts'
 import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
-const at = (config: Config, path: string): Json | undefined => get(config.overrides, path.split('.'))
+const at = (config: Config, path: string): Json | undefined => getAtPath(config.overrides, path.split('.'))
 const edited = (config: Config, path: string, value: Json): Config =>
   apply(config, { edits: [{ op: 'set', path: path.split('.'), value }] })
 const onPreset = (config: Config, presetId: string): Config => withPreset(config, presetId)
@@ -18,7 +25,7 @@ const withOption = (config: Config, option: string, isTicked = true): Config =>
   withPresetOption(config, option, isTicked)
 const opened = (text: string): Config => {
   const read = readValues(text)
-  return { ...defaultConfig, text, overrides: read.ok ? read.values : {}, start: noPresetStart }
+  return { ...defaultConfig, text, overrides: read.ok ? read.values : {}, start: emptyStartingPoint }
 }
 
 const ha = onPreset(defaultConfig, 'ha')
@@ -69,7 +76,7 @@ test('drafts and links with the comments of an earlier version follow a platform
     .replace('HA with fewer pods', 'Highly available with embedded etcd')
   const draft = { ...now, text, start: { ...now.start, text } }
   expect(onPlatform(draft, 'gke')).toEqual(onPlatform(now, 'gke'))
-  const link = onPlatform(recogniseStart({ ...now, text, start: noPresetStart }), 'gke')
+  const link = onPlatform(recogniseStart({ ...now, text, start: emptyStartingPoint }), 'gke')
   expect(link.overrides).toEqual(onPlatform(now, 'gke').overrides)
   expect(link.text).toMatch(/^# HA with fewer pods on Google GKE, /)
 })
@@ -148,15 +155,17 @@ test('another release name changes all selectors, including those of the user', 
 
 test('the starting point of a link is recognised', () => {
   for (const { id, deploymentMode } of allPresets)
-    for (const some of deploymentMode ? [[]] : [[], ['offline'], presetOptions.map((option) => option.id)]) {
+    for (const some of deploymentMode
+      ? [[]]
+      : [[], ['offline'], availablePresetOptions.map((option) => option.id)]) {
       const sent = some.reduce(
         (config, option) => withOption(config, option),
         onPlatform(onPreset(defaultConfig, id), 'aks'),
       )
-      expect(recogniseStart({ ...sent, text: '', start: noPresetStart })).toEqual(sent)
+      expect(recogniseStart({ ...sent, text: '', start: emptyStartingPoint })).toEqual(sent)
     }
   const changed = edited(ha, memory, '3Gi')
-  expect(recogniseStart({ ...changed, text: '', start: noPresetStart })).toEqual(changed)
+  expect(recogniseStart({ ...changed, text: '', start: emptyStartingPoint })).toEqual(changed)
   const file = { ...opened('a: 1\n'), text: '' }
   expect(recogniseStart(file)).toBe(file)
 })

@@ -1,22 +1,22 @@
 import {
   apply,
-  applyEdit,
+  applyEditToValues,
   type Catalog,
   diffValues,
-  equals,
+  isSameJson,
   dumpYamlFragment,
-  get,
+  getAtPath,
   isHeading,
   isPathPrefix,
   type JsonObject,
   minimiseOverrides,
   moveTodoComments,
-  noPresetStart,
+  emptyStartingPoint,
   quantityToNumber,
   type Path,
   type PathChange,
   readFileHeader,
-  toEdit,
+  toSetOrUnsetEdit,
   setFileHeader,
   removeFileHeader,
 } from '../../../core/index.ts'
@@ -24,12 +24,12 @@ import { getDottedValue } from '../../form/conditions.ts'
 import { isSharedList, mergeChanges } from '../../set-ups/merge.ts'
 import { findAccessMethod, buildAccessMethodEdits } from '../access/methods.ts'
 import { readStoreId } from '../backing-store/stores.ts'
-import { presetOptions } from './presets.ts'
+import { availablePresetOptions } from './presets.ts'
 import { dataClaimPaths, isClaimSetting, withBackingStore } from '../backing-store/with-store.ts'
 import { parseStartValues } from './origin.ts'
 import { normaliseOldPresetValues } from './parts.ts'
 import { buildPresetInput, type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
-import type { Patch, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Config } from '../../../core/config.ts'
 
 // Keeps the values in step with their starting point. A starting point, or preset, is a ready-made
 // configuration such as "Highly available". Its generated file is stored in `config.start.text`, so the
@@ -48,14 +48,14 @@ function getBaseValues(config: Config): JsonObject {
 const extractUserValues = (config: Config, baseValues = getBaseValues(config)): JsonObject =>
   diffValues(baseValues, config.overrides)
     .filter(({ after }) => after !== undefined)
-    .map(toEdit)
-    .reduce(applyEdit, {})
+    .map(toSetOrUnsetEdit)
+    .reduce(applyEditToValues, {})
 
 /** Checks whether the values differ from those that the starting point writes. */
 export function isStartingPointEdited(config: Config, { defaults }: Catalog): boolean {
   const values = buildStartingValues(config.start, config)
   const currentValues = normaliseOldPresetValues(config.overrides, buildPresetInput(config))
-  return !equals(minimiseOverrides(defaults, values), minimiseOverrides(defaults, currentValues))
+  return !isSameJson(minimiseOverrides(defaults, values), minimiseOverrides(defaults, currentValues))
 }
 
 /**
@@ -113,7 +113,7 @@ function withNewStart(text: string, start: Config['start'], newStartText: string
  */
 export function regenerateStartingPoint(
   config: Config,
-  patch: Patch = {},
+  patch: ConfigPatch = {},
   choice: StartChoice = config.start,
 ): Config {
   const baseValues = getBaseValues(config)
@@ -132,9 +132,12 @@ export function regenerateStartingPoint(
     ? buildStartingValues(config.start, config, userChoices)
     : baseValues
   const generatedValues = diffValues(baseValues, currentPresetValues)
-    .filter(({ path, before, after }) => before === undefined && equals(get(config.overrides, path), after))
-    .map(toEdit)
-    .reduce(applyEdit, baseValues)
+    .filter(
+      ({ path, before, after }) =>
+        before === undefined && isSameJson(getAtPath(config.overrides, path), after),
+    )
+    .map(toSetOrUnsetEdit)
+    .reduce(applyEditToValues, baseValues)
   const mergeBase = store ? normaliseOldPresetValues(generatedValues, buildPresetInput(config)) : baseValues
 
   // Apply the difference between the old and the new generated values to the user's values.
@@ -165,12 +168,12 @@ const definingSections = [
  * nodes that it uses are left to the user.
  */
 function isDecidedByPreset(values: JsonObject, path: Path): boolean {
-  if (get(values, path) !== undefined) return true
+  if (getAtPath(values, path) !== undefined) return true
   const section = definingSections.find((sectionPath) => isPathPrefix(sectionPath, path))
   if (!section) return false
   // A store is two levels down: `etcd.deploy`.
   const depth = section.length + (section.at(-1) === 'backingStore' ? 2 : 0)
-  return get(values, path.slice(0, depth)) === undefined
+  return getAtPath(values, path.slice(0, depth)) === undefined
 }
 
 /**
@@ -195,7 +198,7 @@ function withoutConflictingEdits(config: Config, values: JsonObject): Config {
   const preparedConfig = withPresetStoreAndAccess(config, values)
   const edits = diffValues(preparedConfig.overrides, getBaseValues(preparedConfig))
     .filter(({ path }) => !isClaimSetting(path) && !isSharedList(path) && isDecidedByPreset(values, path))
-    .map(toEdit)
+    .map(toSetOrUnsetEdit)
   return apply(preparedConfig, { edits })
 }
 
@@ -247,18 +250,18 @@ export function withTeamValues(
   const preparedConfig = withoutConflictingEdits(config, values)
   const remainingUserValues = diffValues({}, extractUserValues(preparedConfig))
     .filter(({ path }) => isSharedList(path) || !isDecidedByPreset(values, path))
-    .map(toEdit)
-    .reduce(applyEdit, {})
+    .map(toSetOrUnsetEdit)
+    .reduce(applyEditToValues, {})
   return apply(preparedConfig, {
     overrides: mergeChanges(remainingUserValues, {}, values, () => true),
     text,
-    start: noPresetStart,
+    start: emptyStartingPoint,
   })
 }
 
 /** Selects or clears an option, which wins over the user's settings. */
 export function withPresetOption(config: Config, option: string, isTicked: boolean): Config {
-  const optionIds = presetOptions
+  const optionIds = availablePresetOptions
     .map(({ id }) => id)
     .filter((id) => (id === option ? isTicked : config.start.presetOptions.includes(id)))
   const newConfig = regenerateStartingPoint(

@@ -3,9 +3,9 @@ import {
   defaultConfig,
   type FileHeader,
   isHeading,
-  minors,
+  chartMinorsNewestFirst,
   renameToMatchSelectors,
-  noPresetStart,
+  emptyStartingPoint,
   buildTypedTextPatch,
   platformIds,
   readFileHeader,
@@ -13,7 +13,7 @@ import {
 import { parseStartValues } from './origin.ts'
 import { recogniseStart } from './recognise.ts'
 import { platformHeadingSuffixes } from './write.ts'
-import type { Patch, Config } from '../../../core/config.ts'
+import type { ConfigPatch, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Opens another values file, or takes one that is pasted into the editor. If the file was downloaded from the
@@ -57,10 +57,10 @@ const fileStateReset = { aside: [], notSecret: [] } as const
  * Completes a patch that opens another file. A running cluster gets no starting point, because that would
  * change its values unasked.
  */
-export function openFile(config: Config, file: Patch): Patch {
+export function openFile(config: Config, file: ConfigPatch): ConfigPatch {
   const facts = readDownloadFacts(file.text ?? '')
   const cluster = { ...file.cluster, ...(facts && { platform: facts.platform, zones: facts.zones }) }
-  const patch = { ...file, ...fileStateReset, cluster, start: noPresetStart }
+  const patch = { ...file, ...fileStateReset, cluster, start: emptyStartingPoint }
   const openedConfig = apply(config, patch)
   if (openedConfig.cluster.previous || openedConfig.invalidText !== null) return patch
   const { start, text } = recogniseStart(openedConfig)
@@ -71,12 +71,12 @@ export function openFile(config: Config, file: Patch): Patch {
  * Returns the patch that takes the chart version and the names from a download that is pasted into the
  * editor.
  */
-function buildVersionAndNamePatch(text: string): Patch {
+function buildVersionAndNamePatch(text: string): ConfigPatch {
   const facts = readDownloadFacts(text)
   if (!facts) return {}
   const { version, name, namespace } = facts
-  const chart = minors.find((minor) => `${version}.`.startsWith(`${minor}.`))
-  let release: Patch['release']
+  const chart = chartMinorsNewestFirst.find((minor) => `${version}.`.startsWith(`${minor}.`))
+  let release: ConfigPatch['release']
   if (namespace) release = { name, namespace }
   // An old download has no namespace, and its name only in the selectors.
   else if (name) release = renameToMatchSelectors(parseStartValues(text), defaultConfig.release)
@@ -90,7 +90,7 @@ const collectLines = (text: string): ReadonlySet<string> =>
  * Returns the patch for a change of the editor's text. Typing changes one line at a time, so a larger change
  * was pasted, and may be another file.
  */
-export function editFile(config: Config, newText: string, shownText: string): Patch {
+export function editFile(config: Config, newText: string, shownText: string): ConfigPatch {
   const oldLines = collectLines(config.invalidText ?? shownText)
   const newLines = collectLines(newText)
   const keptLineCount = [...oldLines].filter((line) => newLines.has(line)).length

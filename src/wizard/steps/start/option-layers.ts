@@ -11,19 +11,19 @@ import { buildHardenedValues } from '../isolation/hardening.ts'
 import { buildNetworkIsolationValues } from '../isolation/network.ts'
 import { buildControlPlaneLimits, computeNodePortShare, buildRaisedQuota } from '../isolation/quota.ts'
 import type { PresetOptionId } from './presets.ts'
-import type { PresetLayer } from './parts.ts'
+import type { PresetValuesLayer } from './parts.ts'
 
 // The values that the options on the Start step ("No internet access", "Non-root pods only") and OpenShift
-// add to a starting point, which is a ready-made configuration. Each is a `PresetLayer`: values and comments
-// that are merged over those of the layers before it.
+// add to a starting point, which is a ready-made configuration. Each is a `PresetValuesLayer`: values and
+// comments that are merged over those of the layers before it.
 
 const etcdPath = 'controlPlane.backingStore.etcd.deploy'
 const hasEtcd = (values: JsonObject): boolean => getDottedValue(values, `${etcdPath}.enabled`) === true
 
 const imagePullSecrets = [{ name: 'regcred' }]
 
-const offline: PresetLayer = {
-  values: () => ({
+const offline: PresetValuesLayer = {
+  buildValues: () => ({
     controlPlane: {
       advanced: {
         serviceAccount: { imagePullSecrets },
@@ -34,11 +34,11 @@ const offline: PresetLayer = {
   }),
   // The settings that the user must fill in.
   comments: [fileComments.pullSecret],
-  asks: [defaultImageRegistryPath.split('.')],
+  pathsToFillIn: [defaultImageRegistryPath.split('.')],
 }
 
-const rootless: PresetLayer = {
-  values: (presetInput, baseValues) => {
+const rootless: PresetValuesLayer = {
+  buildValues: (presetInput, baseValues) => {
     // OpenShift assigns each pod a user ID from the range of its namespace and rejects others.
     const security = buildRestrictedSecurityContexts(
       presetInput.platform === 'openshift' ? null : nonRootUserId,
@@ -93,8 +93,8 @@ function buildTenfoldQuota(baseValues: JsonObject): JsonObject {
  * Earlier releases of the wizard offered this option on Start, so their links and drafts may still contain
  * it.
  */
-const untrusted: PresetLayer = {
-  values: (presetInput, baseValues) =>
+const untrusted: PresetValuesLayer = {
+  buildValues: (presetInput, baseValues) =>
     mergeValuesFiles([
       buildControlPlaneLimits(baseValues),
       { policies: { resourceQuota: { enabled: true }, limitRange: { enabled: true } } },
@@ -102,16 +102,16 @@ const untrusted: PresetLayer = {
       buildRaisedQuota(computeNodePortShare(baseValues)),
       buildNetworkIsolationValues(
         presetInput,
-        mergeValuesFiles([buildHardenedValues(presetInput.chart), baseValues]),
+        mergeValuesFiles([buildHardenedValues(presetInput.chartMinor), baseValues]),
       ),
-      buildHardenedValues(presetInput.chart),
+      buildHardenedValues(presetInput.chartMinor),
       { policies: { podSecurityStandard: 'restricted' } },
     ]),
   comments: [fileComments.quota, fileComments.network],
 }
 
 /** The layer of each option. */
-export const presetOptionLayers: Readonly<Record<PresetOptionId, PresetLayer>> = {
+export const presetOptionLayers: Readonly<Record<PresetOptionId, PresetValuesLayer>> = {
   offline,
   rootless,
   untrusted,
@@ -121,8 +121,8 @@ export const presetOptionLayers: Readonly<Record<PresetOptionId, PresetLayer>> =
  * What every virtual cluster on OpenShift needs. Source: vcluster-docs 0.36, environment/openshift.mdx.
  * @checked 2026-08-21
  */
-export const openshiftLayer: PresetLayer = {
-  values: () => ({
+export const openshiftLayer: PresetValuesLayer = {
+  buildValues: () => ({
     controlPlane: { statefulSet: { security: { containerSecurityContext: { runAsUser: null } } } },
     rbac: {
       role: {

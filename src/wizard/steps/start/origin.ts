@@ -1,4 +1,11 @@
-import { equals, get, type JsonObject, memoizeRecent, type Path, readValues } from '../../../core/index.ts'
+import {
+  isSameJson,
+  getAtPath,
+  type JsonObject,
+  memoizeRecent,
+  type Path,
+  readValues,
+} from '../../../core/index.ts'
 import type { Config } from '../../../core/config.ts'
 
 // Compares the user's values with their starting point: the ready-made configuration whose file is stored in
@@ -17,4 +24,4 @@ export const parseStartValues = memoizeRecent((text: string): JsonObject => {
 
 /** Checks whether the value at `path` differs from that of the starting point. */
 export const differsFromStart = ({ start, overrides }: Config, path: Path): boolean =>
-  !equals(get(parseStartValues(start.text), path), get(overrides, path))
+  !isSameJson(getAtPath(parseStartValues(start.text), path), getAtPath(overrides, path))

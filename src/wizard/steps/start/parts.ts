@@ -1,5 +1,5 @@
 import {
-  affinityLists,
+  affinityListKeys,
   buildDisruptionBudgetManifest,
   controlPlaneMemory,
   getCorednsLabels,
@@ -7,7 +7,7 @@ import {
   fileComments,
   isAtLeast,
   parseMinorNumber,
-  buildNodeAntiAffinityTerm,
+  buildOnePodPerNodeTerm,
   requiredZoneCount,
   type JsonObject,
   type Path,
@@ -22,46 +22,49 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
 /** The inputs from which a preset generates its values. */
 export interface PresetInput {
   /** The release name, for label selectors. */
-  readonly name: string
+  readonly releaseName: string
   /** The namespace of the release. */
   readonly namespace: string
   /** The minor version of the chart. */
-  readonly chart: string
+  readonly chartMinor: string
   /** Null if unknown. */
   readonly platform: Platform | null
   /** A class with fast disks that fit the host cluster. Null where the default class is used. */
   readonly storageClass: string | null
   /** Whether the default storage class can be used for volumes that need not be fast. */
-  readonly hasUsableDefault: boolean
+  readonly hasUsableDefaultStorageClass: boolean
   /** The number of zones with labelled nodes. Null if unknown. */
-  readonly zones: number | null
+  readonly zoneCount: number | null
 }
 
 /**
  * Values that belong together, and their comments. The values file of a preset is merged from several layers.
  */
-export interface PresetLayer {
+export interface PresetValuesLayer {
   /**
    * Returns the layer's values. The file keeps their key order, so put the main settings first. `baseValues`
    * are those of earlier layers.
    */
-  readonly values: (presetInput: PresetInput, baseValues: JsonObject) => JsonObject
+  readonly buildValues: (presetInput: PresetInput, baseValues: JsonObject) => JsonObject
   /** Of several comments above the same key, the last one is written. */
   readonly comments: readonly FileComment[]
   /** Comments that are true on one platform only. */
-  readonly commentsOn?: Readonly<Partial<Record<Platform, readonly FileComment[]>>>
+  readonly commentsByPlatform?: Readonly<Partial<Record<Platform, readonly FileComment[]>>>
   /**
    * Paths of optional settings that the user must fill in for this layer, such as the registry. The file has
    * a comment in their place.
    */
-  readonly asks?: readonly Path[]
+  readonly pathsToFillIn?: readonly Path[]
 }
 
 /**
  * Builds the disruption budgets that the chart has no setting for, as host manifests. Spread the result into
  * the root of the values. Helm fills in the release name.
  */
-export function buildBudgetManifests(chart: string, workloads: { readonly etcd: boolean }): JsonObject {
+export function buildExtraDisruptionBudgets(
+  chart: string,
+  workloads: { readonly etcd: boolean },
+): JsonObject {
   const manifests: string[] = []
   if (!hasBudgetSetting(chart)) manifests.push(buildDisruptionBudgetManifest('vcluster'))
   if (workloads.etcd) manifests.push(buildDisruptionBudgetManifest('vcluster-etcd'))
@@ -70,7 +73,7 @@ export function buildBudgetManifests(chart: string, workloads: { readonly etcd: 
 }
 
 /** Builds a `persistence` section with a volume claim for SSD block storage. */
-export const buildFastClaim = (size: string, { storageClass }: PresetInput): JsonObject => ({
+export const buildSsdPersistence = (size: string, { storageClass }: PresetInput): JsonObject => ({
   volumeClaim: { size, ...(storageClass === null ? {} : { storageClass }) },
 })
 
@@ -89,7 +92,7 @@ export function buildProductionResources(chart: string): JsonObject {
 function buildOnePerNodeAffinity(appLabel: string, release: string): JsonObject {
   return {
     podAntiAffinity: {
-      [affinityLists.required]: [buildNodeAntiAffinityTerm({ app: appLabel, release })],
+      [affinityListKeys.required]: [buildOnePodPerNodeTerm({ app: appLabel, release })],
     },
   }
 }
@@ -112,12 +115,12 @@ const buildSpreadConstraint = (
 const zoneLabel = 'topology.kubernetes.io/zone'
 
 /** Builds the scheduling for three replicas: one pod per node, and one per zone if there are enough zones. */
-export function buildSpreadScheduling(appLabel: string, { name, zones }: PresetInput): JsonObject {
-  const strictness = (zones ?? 0) >= requiredZoneCount ? requiredZoneSpread : preferredSpread
+export function buildSpreadScheduling(appLabel: string, { releaseName, zoneCount }: PresetInput): JsonObject {
+  const strictness = (zoneCount ?? 0) >= requiredZoneCount ? requiredZoneSpread : preferredSpread
   return {
-    affinity: buildOnePerNodeAffinity(appLabel, name),
+    affinity: buildOnePerNodeAffinity(appLabel, releaseName),
     topologySpreadConstraints: [
-      buildSpreadConstraint(zoneLabel, strictness, { app: appLabel, release: name }),
+      buildSpreadConstraint(zoneLabel, strictness, { app: appLabel, release: releaseName }),
     ],
   }
 }
@@ -126,9 +129,9 @@ export function buildSpreadScheduling(appLabel: string, { name, zones }: PresetI
  * Builds the settings for several CoreDNS pods: on different nodes, which is the default of the chart, and in
  * different zones if possible.
  */
-export function buildDnsReplicas(replicas: number, { chart }: PresetInput): JsonObject {
+export function buildDnsReplicas(replicas: number, { chartMinor }: PresetInput): JsonObject {
   // A version that cannot be parsed gets the labels of the newest chart.
-  const labels = getCorednsLabels(parseMinorNumber(chart) ?? Infinity)
+  const labels = getCorednsLabels(parseMinorNumber(chartMinor) ?? Infinity)
   return {
     deployment: {
       replicas,
@@ -157,7 +160,7 @@ export function normaliseOldPresetValues(values: JsonObject, presetInput: Preset
     getDottedValue(values, cpuPath) === '200m'
       ? withDottedValue(values, cpuPath, getEtcdCpuRequest(presetInput))
       : values
-  return hasBudgets(valuesWithCpu) ? withDnsBudget(valuesWithCpu, presetInput.chart) : valuesWithCpu
+  return hasBudgets(valuesWithCpu) ? withDnsBudget(valuesWithCpu, presetInput.chartMinor) : valuesWithCpu
 }
 
 /** Builds the value of `controlPlane.backingStore` for three etcd members with volumes. */
@@ -167,7 +170,7 @@ export const buildDeployedEtcd = (presetInput: PresetInput): JsonObject => ({
       enabled: true,
       statefulSet: {
         highAvailability: { replicas: 3 },
-        persistence: buildFastClaim('10Gi', presetInput),
+        persistence: buildSsdPersistence('10Gi', presetInput),
         resources: {
           requests: { cpu: getEtcdCpuRequest(presetInput), memory: '512Mi' },
           limits: { cpu: '1000m', memory: '2Gi' },
@@ -187,4 +190,4 @@ export const replicaComments: readonly FileComment[] = [
 ]
 
 /** Comments for the settings of embedded etcd. */
-export const memberComments: readonly FileComment[] = [fileComments.embeddedEtcd, fileComments.members]
+export const embeddedEtcdComments: readonly FileComment[] = [fileComments.embeddedEtcd, fileComments.members]

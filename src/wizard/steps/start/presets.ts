@@ -38,12 +38,12 @@ export interface Preset extends Named<PresetId> {
   /** One sentence about its effect for the user. */
   readonly summary: string
   /** The first minor version of the chart that has all of its settings. */
-  readonly from?: string
+  readonly minChartMinor?: string
   /**
    * The disk space in Gi and the number of nodes that it needs. They are shown before the chart is rendered.
    */
-  readonly needs: { readonly disk: number; readonly nodes: number }
-  readonly blank?: ValueToFillIn
+  readonly requiredResources: { readonly diskGi: number; readonly nodeCount: number }
+  readonly valueToFillIn?: ValueToFillIn
   /** Missing if the control plane runs as pods. */
   readonly deploymentMode?: DeploymentMode
 }
@@ -54,19 +54,19 @@ export const mainPresets: readonly Preset[] = [
     id: 'ha',
     title: 'Highly available',
     summary: 'Keeps running when a node fails.',
-    needs: { disk: 30, nodes: 3 },
+    requiredResources: { diskGi: 30, nodeCount: 3 },
   },
   {
     id: 'try-out',
     title: 'Small',
     summary: 'Keeps its data. Pauses while its pod restarts.',
-    needs: { disk: 5, nodes: 1 },
+    requiredResources: { diskGi: 5, nodeCount: 1 },
   },
   {
     id: 'throw-away',
     title: 'Throw-away',
     summary: 'For a quick test. Its data is lost with the pod.',
-    needs: { disk: 0, nodes: 1 },
+    requiredResources: { diskGi: 0, nodeCount: 1 },
   },
 ]
 
@@ -76,27 +76,27 @@ export const specialPresets: readonly Preset[] = [
     id: 'ha-embedded',
     title: 'HA with fewer pods',
     summary: 'Runs etcd in the control plane. Needs vCluster Platform.',
-    needs: { disk: 30, nodes: 3 },
+    requiredResources: { diskGi: 30, nodeCount: 3 },
   },
   {
     id: 'large',
     title: 'Large',
     summary: 'For thousands of pods. Needs vCluster Platform and fast disks.',
-    needs: { disk: 300, nodes: 3 },
+    requiredResources: { diskGi: 300, nodeCount: 3 },
   },
   {
     id: 'own-nodes',
     title: 'Private nodes',
     summary: 'Workloads run on nodes in your private network. Needs vCluster Platform.',
-    from: '0.26',
-    needs: { disk: 60, nodes: 3 },
+    minChartMinor: '0.26',
+    requiredResources: { diskGi: 60, nodeCount: 3 },
   },
   {
     id: 'own-database',
     title: 'External database',
     summary: 'PostgreSQL or MySQL stores the state. Needs vCluster Platform, paid.',
-    needs: { disk: 0, nodes: 3 },
-    blank: {
+    requiredResources: { diskGi: 0, nodeCount: 3 },
+    valueToFillIn: {
       path: 'controlPlane.backingStore.database.external.dataSource',
       title: 'Enter the database’s address and password',
     },
@@ -105,16 +105,19 @@ export const specialPresets: readonly Preset[] = [
     id: 'own-etcd',
     title: 'External etcd',
     summary: 'An etcd cluster that you run stores the state.',
-    from: '0.25',
-    needs: { disk: 0, nodes: 3 },
-    blank: { path: 'controlPlane.backingStore.etcd.external.endpoint', title: 'Enter the address of etcd' },
+    minChartMinor: '0.25',
+    requiredResources: { diskGi: 0, nodeCount: 3 },
+    valueToFillIn: {
+      path: 'controlPlane.backingStore.etcd.external.endpoint',
+      title: 'Enter the address of etcd',
+    },
   },
   {
     id: 'own-volume',
     title: 'Existing volume',
     summary: 'Mounts an existing volume claim. Limited to one pod.',
-    needs: { disk: 0, nodes: 1 },
-    blank: { path: 'controlPlane.statefulSet.persistence.dataVolume', title: 'Enter the claim name' },
+    requiredResources: { diskGi: 0, nodeCount: 1 },
+    valueToFillIn: { path: 'controlPlane.statefulSet.persistence.dataVolume', title: 'Enter the claim name' },
   },
 ]
 
@@ -128,32 +131,32 @@ export const hostlessPresets: readonly Preset[] = [
     deploymentMode: 'standalone',
     title: 'One control plane',
     summary: 'Other machines join as workers. The API stops while the first one is off.',
-    from: '0.29',
-    needs: { disk: 0, nodes: 1 },
+    minChartMinor: '0.29',
+    requiredResources: { diskGi: 0, nodeCount: 1 },
   },
   {
     id: 'standalone-ha',
     deploymentMode: 'standalone',
     title: 'Three control planes',
     summary: 'Keeps running when a machine fails. Needs vCluster Platform and a load balancer.',
-    from: '0.29',
-    needs: { disk: 0, nodes: 3 },
+    minChartMinor: '0.29',
+    requiredResources: { diskGi: 0, nodeCount: 3 },
   },
   {
     id: 'docker',
     deploymentMode: 'docker',
     title: 'One node',
     summary: 'The whole cluster in one container.',
-    from: '0.31',
-    needs: { disk: 0, nodes: 1 },
+    minChartMinor: '0.31',
+    requiredResources: { diskGi: 0, nodeCount: 1 },
   },
   {
     id: 'docker-workers',
     deploymentMode: 'docker',
     title: 'Three nodes',
     summary: 'Two more containers join as workers.',
-    from: '0.31',
-    needs: { disk: 0, nodes: 3 },
+    minChartMinor: '0.31',
+    requiredResources: { diskGi: 0, nodeCount: 3 },
   },
 ]
 
@@ -162,7 +165,7 @@ export const allPresets: readonly Preset[] = [...mainPresets, ...specialPresets,
 export type PresetOptionId = 'offline' | 'rootless' | 'untrusted'
 
 /** Additional requirements that the user can choose for any preset. */
-export const presetOptions: readonly Named<PresetOptionId>[] = [
+export const availablePresetOptions: readonly Named<PresetOptionId>[] = [
   { id: 'offline', title: 'No internet access' },
   { id: 'rootless', title: 'Non-root pods only' },
   { id: 'untrusted', title: 'Harden shared nodes' },
@@ -172,4 +175,4 @@ export const presetOptions: readonly Named<PresetOptionId>[] = [
  * The platform that is assumed for each deployment mode without a host cluster. Docker is treated like kind,
  * whose nodes are containers too.
  */
-export const platformOfMode = { docker: 'kind', standalone: 'bare-metal' } as const
+export const platformByDeploymentMode = { docker: 'kind', standalone: 'bare-metal' } as const

@@ -1,6 +1,6 @@
 import { type Store, type Topology, deriveTopology } from '../../../core/index.ts'
 import { listEarlierAnswers, hasSavedValues } from '../../actions/aside.ts'
-import { isSettingTrue } from '../../form/conditions.ts'
+import { whenSettingIsTrue } from '../../form/conditions.ts'
 import type { ConfigWithView } from '../../form/step.ts'
 import { countToleratedFailures } from '../high-availability/failures.ts'
 import { allPresets, type PresetId } from './presets.ts'
@@ -13,8 +13,8 @@ import type { Config } from '../../../core/config.ts'
 type PromiseCheck = (topology: Topology, input: ConfigWithView) => boolean
 
 /** Values that cannot be rendered have errors of their own, so only their replicas and store count. */
-const survivesNodeFailure: PromiseCheck = ({ replicas, store }, input) => {
-  if (store === 'sqlite' || replicas <= 1) return false
+const survivesNodeFailure: PromiseCheck = ({ controlPlaneReplicas, store }, input) => {
+  if (store === 'sqlite' || controlPlaneReplicas <= 1) return false
   const toleratedFailures = countToleratedFailures(input)
   return toleratedFailures === null || toleratedFailures > 0
 }
@@ -24,15 +24,15 @@ const survivesWithStore =
   (topology, input) =>
     topology.store === requiredStore && survivesNodeFailure(topology, input)
 
-const hasEtcdVolumes = isSettingTrue(
+const hasEtcdVolumes = whenSettingIsTrue(
   'controlPlane.backingStore.etcd.deploy.statefulSet.persistence.volumeClaim.enabled',
 )
 
 /** Checks whether the data is lost with a pod. `data` is the kind of the control plane's data volume. */
-const losesData: PromiseCheck = ({ store, data }, { config, view }) =>
+const losesData: PromiseCheck = ({ store, dataVolumeKind }, { config, view }) =>
   store === 'deployed-etcd'
     ? !hasEtcdVolumes(config, view)
-    : !store.startsWith('external') && data === 'emptyDir'
+    : !store.startsWith('external') && dataVolumeKind === 'emptyDir'
 
 /**
  * Checks for the promise on each card. Starting points without a host cluster differ only in their machines,
@@ -40,14 +40,15 @@ const losesData: PromiseCheck = ({ store, data }, { config, view }) =>
  */
 const promiseChecks: Readonly<Partial<Record<PresetId, PromiseCheck>>> = {
   ha: (topology, input) => survivesNodeFailure(topology, input) && !losesData(topology, input),
-  'try-out': (topology, input) => topology.replicas === 1 && !losesData(topology, input),
-  'throw-away': (topology, input) => topology.replicas === 1 && losesData(topology, input),
+  'try-out': (topology, input) => topology.controlPlaneReplicas === 1 && !losesData(topology, input),
+  'throw-away': (topology, input) => topology.controlPlaneReplicas === 1 && losesData(topology, input),
   'ha-embedded': survivesWithStore('embedded-etcd'),
   large: survivesWithStore('embedded-etcd'),
-  'own-nodes': (_, { config, view }) => isSettingTrue('privateNodes.enabled')(config, view),
+  'own-nodes': (_, { config, view }) => whenSettingIsTrue('privateNodes.enabled')(config, view),
   'own-database': survivesWithStore('external-database'),
   'own-etcd': survivesWithStore('external-etcd'),
-  'own-volume': ({ data, replicas }) => data === 'volume' && replicas === 1,
+  'own-volume': ({ dataVolumeKind, controlPlaneReplicas }) =>
+    dataVolumeKind === 'volume' && controlPlaneReplicas === 1,
   'standalone-ha': ({ store }) => store !== 'sqlite',
 }
 

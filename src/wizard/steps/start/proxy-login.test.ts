@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { splitVariableReferences } from '../../../core/checks/rules/persistence/expansion.ts'
-import { decodeLink, defaultConfig, encodeLink, get, asList } from '../../../core/index.ts'
+import { decodeLink, defaultConfig, encodeLink, getAtPath, asList } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import {
   clicked,
@@ -27,13 +27,13 @@ const secrets: Record<string, string> = {
 /** The environment of the control plane's container, as the kubelet expands it. */
 function environmentOf(config: Config): Record<string, string> {
   const container = viewOf(config)
-    .manifests.flatMap(({ object }) => asList(get(object, ['spec', 'template', 'spec', 'containers'])))
-    .find((item) => get(item, ['name']) === 'syncer')
+    .manifests.flatMap(({ object }) => asList(getAtPath(object, ['spec', 'template', 'spec', 'containers'])))
+    .find((item) => getAtPath(item, ['name']) === 'syncer')
   return read.list(container ?? null, ['env']).reduce<Record<string, string>>((known, variable) => {
-    const from = ['name', 'key'].map((part) => read.text(variable, ['valueFrom', 'secretKeyRef', part]))
-    const pieces = splitVariableReferences(read.text(variable, ['value']))
+    const from = ['name', 'key'].map((part) => read.string(variable, ['valueFrom', 'secretKeyRef', part]))
+    const pieces = splitVariableReferences(read.string(variable, ['value']))
     const value = secrets[from.join('/')] ?? pieces.map(({ name = '', text }) => known[name] ?? text).join('')
-    return { ...known, [read.text(variable, ['name'])]: value }
+    return { ...known, [read.string(variable, ['name'])]: value }
   }, {})
 }
 
@@ -51,7 +51,7 @@ test.each(['store: sqlite', 'preset: large', 'chart: 0.20', 'network-isolation: 
 )
 
 test('Install asks for the Secret and its keys', () => {
-  expect(JSON.stringify(viewOf(signedIn(behind(firstVisit()))).checks)).toMatch(
+  expect(JSON.stringify(viewOf(signedIn(behind(firstVisit()))).manualHostChecks)).toMatch(
     /corp[^{}]*password[^{}]*username/,
   )
 })

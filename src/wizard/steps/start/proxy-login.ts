@@ -1,4 +1,4 @@
-import { get, sortByVariableReferences, type Json, type JsonArray } from '../../../core/index.ts'
+import { getAtPath, sortByVariableReferences, type Json, type JsonArray } from '../../../core/index.ts'
 import { readSecretKeyRef, buildSecretVariable } from '../../form/variable-rows.ts'
 
 // Keeps the user name and password of an HTTP proxy out of the values. They come from a Secret into two
@@ -26,7 +26,7 @@ export const withLogin = (url: string): string =>
 export const withoutLogin = (url: string): string => url.replace(loginReference, '')
 
 const findVariable = (variables: JsonArray, name: string): Json =>
-  variables.findLast((variable) => get(variable, ['name']) === name) ?? null
+  variables.findLast((variable) => getAtPath(variable, ['name']) === name) ?? null
 
 /** Returns the name of the Secret with the password, or an empty text if there is none. */
 export const readLoginSecretName = (variables: JsonArray): string =>
@@ -37,7 +37,7 @@ export const readLoginSecretName = (variables: JsonArray): string =>
  * user has chosen stay.
  */
 export function withLoginVariables(variables: JsonArray, secretName: string): JsonArray {
-  const otherVariables = variables.filter((variable) => !isLoginVariable(get(variable, ['name'])))
+  const otherVariables = variables.filter((variable) => !isLoginVariable(getAtPath(variable, ['name'])))
   if (secretName === '') return otherVariables
   const loginVariables = Object.entries(defaultSecretKeys).map(([name, key]) =>
     buildSecretVariable(name, secretName, readSecretKeyRef(findVariable(variables, name))?.key ?? key),

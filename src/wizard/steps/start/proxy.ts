@@ -4,9 +4,9 @@ import {
   listNoProxyEntries,
   type EnvVariable,
   listControlPlaneVariables,
-  equals,
+  isSameJson,
   formatValidators,
-  get,
+  getAtPath,
   type Json,
   type JsonArray,
   asList,
@@ -14,11 +14,11 @@ import {
   type Parsed,
   type Path,
   findProxyVariable,
-  toEdit,
+  toSetOrUnsetEdit,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import type { TextEntry } from '../../form/step.ts'
-import { buildEditsToReach } from '../../form/switch.ts'
+import type { MultiSettingTextInput } from '../../form/step.ts'
+import { diffOverridesToEdits } from '../../form/switch.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import {
   hasLogin,
@@ -74,10 +74,10 @@ function readProxySettings(config: Config): ProxySettings {
   }
 }
 
-const readList = ({ overrides }: Config, path: Path): JsonArray => asList(get(overrides, path))
+const readList = ({ overrides }: Config, path: Path): JsonArray => asList(getAtPath(overrides, path))
 
 const withList = (config: Config, path: Path, list: JsonArray): Config =>
-  apply(config, { edits: [toEdit({ path, after: list.length > 0 ? list : undefined })] })
+  apply(config, { edits: [toSetOrUnsetEdit({ path, after: list.length > 0 ? list : undefined })] })
 
 const appendVariables = (config: Config, items: JsonArray): Config =>
   withList(config, controlPlaneEnvPath, [...readList(config, controlPlaneEnvPath), ...items])
@@ -114,7 +114,7 @@ function withExemptions(config: Config, change: (entries: readonly string[]) => 
   const computeValue = (oldValue: string): string => {
     const entries = splitNoProxyEntries(oldValue)
     const newEntries = [...new Set(change(entries))]
-    return equals(newEntries, [...entries]) ? oldValue : newEntries.join(',')
+    return isSameJson(newEntries, [...entries]) ? oldValue : newEntries.join(',')
   }
   if (variables.length > 0)
     return rewriteVariables(
@@ -190,7 +190,7 @@ function updateExemptions(before: Config, after: Config): Config {
   if (readProxySettings(before).url === '' || readProxySettings(after).url === '') return after
   const oldRequired = listRequiredExemptions(before)
   const newRequired = listRequiredExemptions(after)
-  if (equals([...oldRequired], [...newRequired])) return after
+  if (isSameJson([...oldRequired], [...newRequired])) return after
   return withExemptions(after, (entries) => {
     const startsWithOldEntries = oldRequired.every((entry, index) => entries[index] === entry)
     if (startsWithOldEntries) return [...newRequired, ...entries.slice(oldRequired.length)]
@@ -230,7 +230,7 @@ function parseExemptions(text: string): Parsed<string> {
 
 const envPath = controlPlaneEnvPath.join('.')
 
-export const proxyUrlInput: TextEntry = {
+export const proxyUrlInput: MultiSettingTextInput = {
   path: () => envPath,
   example: 'http://proxy.example:3128',
   read: ({ config }) => {
@@ -243,7 +243,7 @@ export const proxyUrlInput: TextEntry = {
       : parseProxyUrl(text),
   write: (input, url) => {
     const fullUrl = url !== '' && readSecretName(input.config) !== '' ? withLogin(url) : url
-    return buildEditsToReach(input, withProxyUrl(input.config, fullUrl).overrides)
+    return diffOverridesToEdits(input, withProxyUrl(input.config, fullUrl).overrides)
   },
 }
 
@@ -251,17 +251,17 @@ export const proxyUrlInput: TextEntry = {
  * The name of the Secret with the proxy credentials. The field stays visible while the URL is emptied and
  * retyped.
  */
-export const proxyLoginInput: TextEntry = {
+export const proxyLoginInput: MultiSettingTextInput = {
   path: () => envPath,
   example: 'proxy-login',
   when: (config) => readProxySettings(config).url !== '' || readSecretName(config) !== '',
   read: ({ config }) => (readProxySettings(config).url === null ? null : readSecretName(config)),
   parse: (text) =>
     text.trim() === '' ? { ok: true, value: '' } : formatValidators['dns-subdomain'](text.trim()),
-  write: (input, secret) => buildEditsToReach(input, withLoginSecret(input.config, secret).overrides),
+  write: (input, secret) => diffOverridesToEdits(input, withLoginSecret(input.config, secret).overrides),
 }
 
-export const proxyExemptionsInput: TextEntry = {
+export const proxyExemptionsInput: MultiSettingTextInput = {
   path: () => envPath,
   example: '.corp.example',
   when: (config) => readProxySettings(config).url !== '',
@@ -275,14 +275,14 @@ export const proxyExemptionsInput: TextEntry = {
       : parsed
   },
   write: (input, userEntries) =>
-    buildEditsToReach(input, withOwnExemptions(input.config, userEntries).overrides),
+    diffOverridesToEdits(input, withOwnExemptions(input.config, userEntries).overrides),
 }
 
 export const httpProxySetUp: SetUp = {
-  texts: [proxyUrlInput, proxyLoginInput, proxyExemptionsInput],
-  items: {
+  textInputs: [proxyUrlInput, proxyLoginInput, proxyExemptionsInput],
+  ownsItemByListPath: {
     [envPath]: ({ key: name }) =>
       isProxyUrlVariable({ name }) || isNoProxyVariable({ name }) || isLoginVariable(name),
   },
-  needs: (before, after) => updateExemptions(before.config, after.config).overrides,
+  updateAfterChange: (before, after) => updateExemptions(before.config, after.config).overrides,
 }

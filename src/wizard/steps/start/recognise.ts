@@ -1,6 +1,6 @@
 import { diffValues, isHeading, readFileHeader, unwrapComments } from '../../../core/index.ts'
 import { readStoreId } from '../backing-store/stores.ts'
-import { allPresets, presetOptions } from './presets.ts'
+import { allPresets, availablePresetOptions } from './presets.ts'
 import { type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
 import type { Config } from '../../../core/config.ts'
 
@@ -37,7 +37,7 @@ export function findNearestStart(config: Config, presets = allPresets): StartCho
   }
   let bestChoice = pickNearest(presets.map(({ id }) => ({ presetId: id, presetOptions: [] })))
   // Add each option that brings the starting point closer.
-  for (const { id } of presetOptions)
+  for (const { id } of availablePresetOptions)
     bestChoice = pickNearest([
       bestChoice,
       { ...bestChoice, presetOptions: [...bestChoice.presetOptions, id] },
@@ -62,7 +62,7 @@ function guessStart(config: Config): StartChoice | null {
 /** Reads the IDs in the header of a file: first that of the starting point, then those of its options. */
 const toStartChoice = (ids: readonly string[]): StartChoice => ({
   presetId: allPresets.find(({ id }) => id === ids[0])?.id ?? null,
-  presetOptions: presetOptions.map(({ id }) => id).filter((id) => ids.includes(id)),
+  presetOptions: availablePresetOptions.map(({ id }) => id).filter((id) => ids.includes(id)),
 })
 
 /**

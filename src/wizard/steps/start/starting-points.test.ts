@@ -4,20 +4,20 @@ import {
   apply,
   defaultConfig,
   computeFootprint,
-  get,
+  getAtPath,
   isAtLeast,
   isHeading,
   type JsonObject,
-  minors,
+  chartMinorsNewestFirst,
   readValues,
-  type View,
+  type DerivedView,
   resolveDeploymentMode,
 } from '../../../core/index.ts'
 import { loadVersion } from '../../../core/chart/load-version.ts'
 import { reviseHeading } from '../../../core/exchange/values-file/file-heading.ts'
 import { unwrapComments } from '../../../core/text/values/wrap-comment.ts'
 import { redactText } from '../../../core/cluster/secrets/redact.ts'
-import { allPresets, presetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
+import { allPresets, availablePresetOptions, type Preset, mainPresets, hostlessPresets } from './presets.ts'
 import { writeStartingPoint } from './write.ts'
 import { presetLayers } from './starting-points.ts'
 import { endsOf, sampleOf } from '../../../testing/test-depth.setup.ts'
@@ -25,7 +25,7 @@ import type { Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 const versions = new Map<string, LoadedChart | null>()
-for (const minor of minors) versions.set(minor, await loadVersion(minor))
+for (const minor of chartMinorsNewestFirst) versions.set(minor, await loadVersion(minor))
 
 const everyPlatform: readonly (Platform | null)[] = [
   null,
@@ -41,8 +41,8 @@ const everyPlatform: readonly (Platform | null)[] = [
   'other',
 ]
 /** Every combination of preset options. */
-const optionCombinations = Array.from({ length: 2 ** presetOptions.length }, (_, bits) =>
-  presetOptions.filter((_box, index) => (bits >> index) & 1).map(({ id }) => id),
+const optionCombinations = Array.from({ length: 2 ** availablePresetOptions.length }, (_, bits) =>
+  availablePresetOptions.filter((_box, index) => (bits >> index) & 1).map(({ id }) => id),
 )
 
 /** A host cluster with all facts that rules need. */
@@ -51,7 +51,7 @@ const known = { nodes: 3, zones: 3, licence: 'paid', kubeVersion: '1.35' } as co
 interface Written {
   readonly text: string
   readonly values: JsonObject
-  readonly view: View
+  readonly view: DerivedView
 }
 
 function start(point: Preset, chart: string, ids: readonly string[], platform: Platform | null): Written {
@@ -62,8 +62,8 @@ function start(point: Preset, chart: string, ids: readonly string[], platform: P
   return { text, values, view: derive(apply(config, { text, overrides: values }), version) }
 }
 
-const chartsOf = ({ from = '0.20' }: Preset): readonly string[] =>
-  endsOf(minors.filter((minor) => isAtLeast(minor, from)))
+const chartsOf = ({ minChartMinor = '0.20' }: Preset): readonly string[] =>
+  endsOf(chartMinorsNewestFirst.filter((minor) => isAtLeast(minor, minChartMinor)))
 const asPods = allPresets.filter(({ deploymentMode }) => deploymentMode === undefined)
 const cases = asPods.flatMap((point) => chartsOf(point).map((chart) => ({ id: point.id, chart, point })))
 
@@ -74,20 +74,22 @@ function misread({ text, values }: Written): boolean {
 }
 
 test.each(cases)('$id needs the resources on its card with $chart', ({ point, chart }) => {
-  const all = presetOptions.map(({ id }) => id)
+  const all = availablePresetOptions.map(({ id }) => id)
   const written = start(point, chart, all, 'eks')
-  const { manifests, effective, rejections } = written.view
+  const { manifests, effective, helmRejections } = written.view
   const { storage, nodes } = computeFootprint(manifests, effective)
-  expect([rejections, misread(written)]).toEqual([[], false])
-  expect({ disk: storage / 2 ** 30, nodes }).toEqual(point.needs)
+  expect([helmRejections, misread(written)]).toEqual([[], false])
+  expect({ diskGi: storage / 2 ** 30, nodeCount: nodes }).toEqual(point.requiredResources)
 })
 
 function problems({ view }: Written): readonly string[] {
   return [
-    ...view.rejections.map(({ message }) => message),
+    ...view.helmRejections.map(({ message }) => message),
     ...view.findings
       // No value can make the host cluster enforce network policies.
-      .filter(({ severity, isOpen, rule }) => severity !== 'info' && !isOpen && rule !== 'netpol-cni')
+      .filter(
+        ({ severity, isValueToFill, rule }) => severity !== 'info' && !isValueToFill && rule !== 'netpol-cni',
+      )
       .map(({ message }) => message),
   ]
 }
@@ -96,11 +98,11 @@ function problems({ view }: Written): readonly string[] {
  * All platforms in the latest chart, all options for its presets on EKS, and a selection for everything else.
  */
 const combinations = allPresets.flatMap((point) =>
-  minors.slice(0, 2).flatMap((chart, age) => {
+  chartMinorsNewestFirst.slice(0, 2).flatMap((chart, age) => {
     const isCommon = mainPresets.includes(point) && age === 0
     return (age === 0 ? everyPlatform : [null, 'openshift' as const]).map((platform) => {
       const sets =
-        isCommon && platform === 'eks' ? optionCombinations : [[], presetOptions.map(({ id }) => id)]
+        isCommon && platform === 'eks' ? optionCombinations : [[], availablePresetOptions.map(({ id }) => id)]
       return { id: point.id, point, chart, platform, sets }
     })
   }),
@@ -123,7 +125,7 @@ test.each(allPresets)('$id has only comments that are true for some version', (p
       const comment = getText(values)
       return (
         comment === null ||
-        get(values, above) === undefined ||
+        getAtPath(values, above) === undefined ||
         !unwrapComments(text).includes(` ${comment}\n`)
       )
     }),
@@ -163,8 +165,8 @@ test.each(allPresets)('$id has its name at the top, and each comment directly ab
   for (const platform of ['eks', 'openshift'] as const) {
     const { text, view } = start(
       point,
-      minors[0] ?? '',
-      presetOptions.map(({ id }) => id),
+      chartMinorsNewestFirst[0] ?? '',
+      availablePresetOptions.map(({ id }) => id),
       platform,
     )
     const [first = '', ...lines] = text.split('\n')
@@ -202,8 +204,8 @@ const open: Readonly<Record<string, string>> = {
 }
 
 test.each(asPods)('$id contains nothing that only the user knows', (point) => {
-  const { text, view } = start(point, minors[0] ?? '', ['offline'], 'eks')
-  const missing = view.openValues.map(({ path }) => path.at(-1))
+  const { text, view } = start(point, chartMinorsNewestFirst[0] ?? '', ['offline'], 'eks')
+  const missing = view.valuesToFill.map(({ path }) => path.at(-1))
   expect(missing).toEqual([...(open[point.id] ? [open[point.id]] : []), 'defaultImageRegistry'])
   expect(text.match(/TO FILL IN/g)).toHaveLength(missing.length)
   expect(text).not.toMatch(/example|CHANGE_ME|my-existing/)

@@ -1,12 +1,12 @@
 import { fileComments, isAtLeast, type JsonObject } from '../../../core/index.ts'
 import { buildControlPlaneBudget } from '../high-availability/budgets.ts'
 import {
-  type PresetLayer,
-  buildBudgetManifests,
+  type PresetValuesLayer,
+  buildExtraDisruptionBudgets,
   buildDeployedEtcd,
   buildDnsReplicas,
-  buildFastClaim,
-  memberComments,
+  buildSsdPersistence,
+  embeddedEtcdComments,
   buildProductionResources,
   replicaComments,
   buildSpreadScheduling,
@@ -25,44 +25,46 @@ import { dockerLayer, standaloneLayer, dockerWorkersLayer, standaloneHaLayer } f
 // a function that returns the values for the user's platform and chart version, and the comments for the
 // generated file.
 
-const tryOut: PresetLayer = {
-  values: ({ storageClass, hasUsableDefault }) =>
-    storageClass === null || hasUsableDefault
+const tryOut: PresetValuesLayer = {
+  buildValues: ({ storageClass, hasUsableDefaultStorageClass }) =>
+    storageClass === null || hasUsableDefaultStorageClass
       ? {}
       : { controlPlane: { statefulSet: { persistence: { volumeClaim: { storageClass } } } } },
   comments: [],
-  commentsOn: { eks: [fileComments.eksClass] },
+  commentsByPlatform: { eks: [fileComments.eksClass] },
 }
 
-const highlyAvailable: PresetLayer = {
-  values: (presetInput) => ({
+const highlyAvailable: PresetValuesLayer = {
+  buildValues: (presetInput) => ({
     controlPlane: {
       statefulSet: {
         highAvailability: { replicas: 3 },
-        resources: buildProductionResources(presetInput.chart),
+        resources: buildProductionResources(presetInput.chartMinor),
         scheduling: buildSpreadScheduling('vcluster', presetInput),
       },
       backingStore: buildDeployedEtcd(presetInput),
       coredns: buildDnsReplicas(2, presetInput),
-      ...buildControlPlaneBudget(presetInput.chart),
+      ...buildControlPlaneBudget(presetInput.chartMinor),
     },
-    ...buildBudgetManifests(presetInput.chart, { etcd: true }),
+    ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: true }),
   }),
   comments: [...replicaComments, fileComments.etcd, fileComments.oneMemberPerNode],
 }
 
-const embeddedComments = [...replicaComments, ...memberComments]
+const embeddedComments = [...replicaComments, ...embeddedEtcdComments]
 
-const embeddedEtcd: PresetLayer = {
-  values: (presetInput) =>
-    buildThreeReplicaValues(presetInput, buildFastClaim('10Gi', presetInput), {
+const embeddedEtcd: PresetValuesLayer = {
+  buildValues: (presetInput) =>
+    buildThreeReplicaValues(presetInput, buildSsdPersistence('10Gi', presetInput), {
       etcd: { embedded: { enabled: true } },
     }),
   comments: embeddedComments,
 }
 
-const throwAway: PresetLayer = {
-  values: () => ({ controlPlane: { statefulSet: { persistence: { volumeClaim: { enabled: false } } } } }),
+const throwAway: PresetValuesLayer = {
+  buildValues: () => ({
+    controlPlane: { statefulSet: { persistence: { volumeClaim: { enabled: false } } } },
+  }),
   comments: [fileComments.noVolume],
 }
 
@@ -72,13 +74,13 @@ const largeResources = { cpu: '4', memory: '8Gi' }
 const buildEtcdQuotaArgs = (chart: string): JsonObject =>
   isAtLeast(chart, '0.26') ? { extraArgs: ['--quota-backend-bytes=8589934592'] } : {}
 
-const large: PresetLayer = {
-  values: (presetInput) => ({
+const large: PresetValuesLayer = {
+  buildValues: (presetInput) => ({
     controlPlane: {
-      backingStore: { etcd: { embedded: { enabled: true, ...buildEtcdQuotaArgs(presetInput.chart) } } },
+      backingStore: { etcd: { embedded: { enabled: true, ...buildEtcdQuotaArgs(presetInput.chartMinor) } } },
       statefulSet: {
         highAvailability: { replicas: 3 },
-        persistence: buildFastClaim('100Gi', presetInput),
+        persistence: buildSsdPersistence('100Gi', presetInput),
         resources: { requests: largeResources, limits: largeResources },
         env: [
           { name: 'GOGC', value: '200' },
@@ -92,15 +94,15 @@ const large: PresetLayer = {
         },
       },
       coredns: buildDnsReplicas(3, presetInput),
-      ...buildControlPlaneBudget(presetInput.chart),
+      ...buildControlPlaneBudget(presetInput.chartMinor),
     },
-    ...buildBudgetManifests(presetInput.chart, { etcd: false }),
+    ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
   }),
   comments: [...embeddedComments, fileComments.garbage, fileComments.requests],
 }
 
 /** The values of each starting point. */
-export const presetLayers: Readonly<Record<PresetId, PresetLayer>> = {
+export const presetLayers: Readonly<Record<PresetId, PresetValuesLayer>> = {
   'try-out': tryOut,
   ha: highlyAvailable,
   'ha-embedded': embeddedEtcd,

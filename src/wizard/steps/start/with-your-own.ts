@@ -3,11 +3,11 @@ import { buildControlPlaneBudget } from '../high-availability/budgets.ts'
 import { getInternalAnnotations, privateSourceRanges } from '../access/load-balancer.ts'
 import {
   type PresetInput,
-  type PresetLayer,
-  buildBudgetManifests,
+  type PresetValuesLayer,
+  buildExtraDisruptionBudgets,
   buildDnsReplicas,
-  buildFastClaim,
-  memberComments,
+  buildSsdPersistence,
+  embeddedEtcdComments,
   buildProductionResources,
   replicaComments,
   buildSpreadScheduling,
@@ -27,27 +27,27 @@ function buildPrivateService({ platform }: PresetInput): JsonObject {
     : { spec: { type: 'LoadBalancer', loadBalancerSourceRanges: privateSourceRanges } }
 }
 
-export const privateNodesLayer: PresetLayer = {
-  values: (presetInput) => ({
+export const privateNodesLayer: PresetValuesLayer = {
+  buildValues: (presetInput) => ({
     privateNodes: { enabled: true },
     controlPlane: {
       service: buildPrivateService(presetInput),
       backingStore: { etcd: { embedded: { enabled: true } } },
       statefulSet: {
         highAvailability: { replicas: 3 },
-        persistence: buildFastClaim('20Gi', presetInput),
+        persistence: buildSsdPersistence('20Gi', presetInput),
         resources: { requests: { cpu: '1', memory: '2Gi' }, limits: { cpu: '4', memory: '8Gi' } },
         scheduling: buildSpreadScheduling('vcluster', presetInput),
       },
       coredns: buildDnsReplicas(2, presetInput),
-      ...buildControlPlaneBudget(presetInput.chart),
+      ...buildControlPlaneBudget(presetInput.chartMinor),
     },
     networking: { serviceCIDR: '10.96.0.0/12' },
-    ...buildBudgetManifests(presetInput.chart, { etcd: false }),
+    ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
   }),
   comments: [
     ...replicaComments,
-    ...memberComments,
+    ...embeddedEtcdComments,
     fileComments.privateNodes,
     fileComments.nodeAccess,
     fileComments.serviceRange,
@@ -74,20 +74,20 @@ export const buildThreeReplicaValues = (
     statefulSet: {
       highAvailability: { replicas: 3 },
       persistence,
-      resources: buildProductionResources(presetInput.chart),
+      resources: buildProductionResources(presetInput.chartMinor),
       scheduling: buildSpreadScheduling('vcluster', presetInput),
     },
     coredns: buildDnsReplicas(2, presetInput),
-    ...buildControlPlaneBudget(presetInput.chart),
+    ...buildControlPlaneBudget(presetInput.chartMinor),
   },
-  ...buildBudgetManifests(presetInput.chart, { etcd: false }),
+  ...buildExtraDisruptionBudgets(presetInput.chartMinor, { etcd: false }),
 })
 
-export const externalDatabaseLayer: PresetLayer = {
-  values: (presetInput) =>
+export const externalDatabaseLayer: PresetValuesLayer = {
+  buildValues: (presetInput) =>
     buildThreeReplicaValues(
       presetInput,
-      buildSecretMount('db-tls', `${presetInput.name}-db-tls`, certificateFolders.database),
+      buildSecretMount('db-tls', `${presetInput.releaseName}-db-tls`, certificateFolders.database),
       {
         database: {
           external: {
@@ -101,8 +101,8 @@ export const externalDatabaseLayer: PresetLayer = {
 }
 
 /** Builds the settings of an external etcd, and the mount of its client certificate. */
-export const buildExternalEtcdParts = ({ name }: PresetInput) => ({
-  persistence: buildSecretMount('etcd-client', `${name}-etcd-client`, certificateFolders.etcd),
+export const buildExternalEtcdParts = ({ releaseName }: PresetInput) => ({
+  persistence: buildSecretMount('etcd-client', `${releaseName}-etcd-client`, certificateFolders.etcd),
   backingStore: {
     etcd: {
       external: {
@@ -117,16 +117,16 @@ export const buildExternalEtcdParts = ({ name }: PresetInput) => ({
   },
 })
 
-export const externalEtcdLayer: PresetLayer = {
-  values: (presetInput) => {
+export const externalEtcdLayer: PresetValuesLayer = {
+  buildValues: (presetInput) => {
     const { persistence, backingStore } = buildExternalEtcdParts(presetInput)
     return buildThreeReplicaValues(presetInput, persistence, backingStore)
   },
   comments: [...replicaComments, fileComments.ownEtcd, fileComments.etcdSecret],
 }
 
-export const existingVolumeLayer: PresetLayer = {
-  values: () => ({
+export const existingVolumeLayer: PresetValuesLayer = {
+  buildValues: () => ({
     controlPlane: {
       statefulSet: {
         resources: { requests: { memory: controlPlaneMemory } },

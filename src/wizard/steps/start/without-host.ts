@@ -1,5 +1,5 @@
 import { fileComments, type JsonObject } from '../../../core/index.ts'
-import type { PresetLayer } from './parts.ts'
+import type { PresetValuesLayer } from './parts.ts'
 
 // The Helm values of the starting points (ready-made configurations) that need no host cluster: Standalone
 // and Docker. A layer has the values, the comments for the generated file, and in `asks` the settings that
@@ -7,17 +7,17 @@ import type { PresetLayer } from './parts.ts'
 
 const standalone = { standalone: { enabled: true } }
 
-export const standaloneLayer: PresetLayer = {
-  values: () => ({ controlPlane: standalone }),
+export const standaloneLayer: PresetValuesLayer = {
+  buildValues: () => ({ controlPlane: standalone }),
   comments: [],
 }
 
-export const standaloneHaLayer: PresetLayer = {
-  values: () => ({
+export const standaloneHaLayer: PresetValuesLayer = {
+  buildValues: () => ({
     controlPlane: { ...standalone, backingStore: { etcd: { embedded: { enabled: true } } } },
   }),
   comments: [],
-  asks: [['controlPlane', 'endpoint']],
+  pathsToFillIn: [['controlPlane', 'endpoint']],
 }
 
 /**
@@ -27,13 +27,13 @@ const buildDataVolume = (name: string): JsonObject => ({
   volumes: [`${name}-data:/opt/local-path-provisioner`],
 })
 
-const buildDockerLayer = (workers: readonly string[]): PresetLayer => ({
-  values: ({ name }) => ({
+const buildDockerLayer = (workers: readonly string[]): PresetValuesLayer => ({
+  buildValues: ({ releaseName }) => ({
     experimental: {
       docker: {
-        ...buildDataVolume(name),
+        ...buildDataVolume(releaseName),
         ...(workers.length > 0 && {
-          nodes: workers.map((worker) => ({ name: worker, ...buildDataVolume(`${name}-${worker}`) })),
+          nodes: workers.map((worker) => ({ name: worker, ...buildDataVolume(`${releaseName}-${worker}`) })),
         }),
       },
     },

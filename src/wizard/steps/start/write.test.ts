@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
 import { findSettingComments, defaultConfig } from '../../../core/index.ts'
-import { allPresets, presetOptions } from './presets.ts'
+import { allPresets, availablePresetOptions } from './presets.ts'
 import { recogniseStart } from './recognise.ts'
 import { writeStartingPoint } from './write.ts'
 
 test.each(allPresets)('the comments of $id fit the editor', ({ id: presetId }) => {
   const { text } = writeStartingPoint(
-    { presetId, presetOptions: presetOptions.map(({ id }) => id) },
+    { presetId, presetOptions: availablePresetOptions.map(({ id }) => id) },
     defaultConfig,
   )
   // A key cannot be wrapped.

@@ -13,17 +13,17 @@ import {
   reviseHeading,
   choosePresetStorageClass,
   type Store,
-  unset,
+  unsetAtPath,
   wrapComment,
 } from '../../../core/index.ts'
 import { readDistroId } from '../../form/conditions.ts'
 import { withDnsBudget } from '../high-availability/budgets.ts'
 import { openshiftLayer, presetOptionLayers } from './option-layers.ts'
-import { type PresetLayer, memberComments, type PresetInput } from './parts.ts'
-import { allPresets, hostlessPresets, type PresetId, presetOptions } from './presets.ts'
+import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from './parts.ts'
+import { allPresets, hostlessPresets, type PresetId, availablePresetOptions } from './presets.ts'
 import { presetLayers } from './starting-points.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'
-import type { ValuesStart, Config } from '../../../core/config.ts'
+import type { AppliedStartingPoint, Config } from '../../../core/config.ts'
 import type { Platform } from '../../../core/chart/facts/platform.ts'
 
 // Generates the values and the commented values file of a starting point: a ready-made configuration, or
@@ -34,7 +34,7 @@ import type { Platform } from '../../../core/chart/facts/platform.ts'
  * The IDs of the preset and options that are selected on the Start step. There is no preset if the values
  * came from a file.
  */
-export type StartChoice = Pick<ValuesStart, 'presetId' | 'presetOptions'>
+export type StartChoice = Pick<AppliedStartingPoint, 'presetId' | 'presetOptions'>
 
 /** The merged values of several layers, with their comments and the values to ask for. */
 interface MergedLayers {
@@ -47,24 +47,24 @@ interface MergedLayers {
 export function buildPresetInput({ release, chart, cluster, host }: Config): PresetInput {
   const clusterFacts = { cluster, host: host?.isVirtual ? null : host }
   return {
-    name: release.name,
+    releaseName: release.name,
     namespace: release.namespace,
-    chart,
+    chartMinor: chart,
     platform: cluster.platform,
-    zones: cluster.zones,
+    zoneCount: cluster.zones,
     storageClass: choosePresetStorageClass(clusterFacts),
-    hasUsableDefault: hasUsableDefaultClass(clusterFacts),
+    hasUsableDefaultStorageClass: hasUsableDefaultClass(clusterFacts),
   }
 }
 
 const hasHost = ({ presetId }: StartChoice): boolean => !hostlessPresets.some(({ id }) => id === presetId)
 
 /** Lists the selected options. They all concern a host cluster, so Standalone and Docker have none. */
-const listChosenOptions = (choice: StartChoice): typeof presetOptions =>
-  hasHost(choice) ? presetOptions.filter(({ id }) => choice.presetOptions.includes(id)) : []
+const listChosenOptions = (choice: StartChoice): typeof availablePresetOptions =>
+  hasHost(choice) ? availablePresetOptions.filter(({ id }) => choice.presetOptions.includes(id)) : []
 
 /** Returns null for unknown presets, and for values from a file. */
-const findPresetLayer = ({ presetId }: StartChoice): PresetLayer | null =>
+const findPresetLayer = ({ presetId }: StartChoice): PresetValuesLayer | null =>
   presetId !== null && Object.hasOwn(presetLayers, presetId) ? presetLayers[presetId as PresetId] : null
 
 /** What the user has chosen in later steps. */
@@ -76,7 +76,7 @@ interface UserChoices {
 }
 
 const storeComments = [
-  ...memberComments,
+  ...embeddedEtcdComments,
   fileComments.etcd,
   fileComments.oneMemberPerNode,
   fileComments.ownDatabase,
@@ -86,21 +86,26 @@ const storeComments = [
 
 /** Adapts a preset to the user's store and distribution. */
 const adaptPresetLayer = (
-  presetLayer: PresetLayer,
+  presetLayer: PresetValuesLayer,
   { own: userValues = {}, store }: UserChoices,
-): PresetLayer => ({
+): PresetValuesLayer => ({
   ...presetLayer,
-  values: (presetInput, baseValues) => {
-    const presetValues = withDnsBudget(presetLayer.values(presetInput, baseValues), presetInput.chart)
+  buildValues: (presetInput, baseValues) => {
+    const presetValues = withDnsBudget(
+      presetLayer.buildValues(presetInput, baseValues),
+      presetInput.chartMinor,
+    )
     const values = store ? withBackingStore(presetValues, store, presetInput) : presetValues
-    return readDistroId(userValues) === 'k8s' ? values : unset(values, ['controlPlane', 'distro', 'k8s'])
+    return readDistroId(userValues) === 'k8s'
+      ? values
+      : unsetAtPath(values, ['controlPlane', 'distro', 'k8s'])
   },
   comments: [...storeComments, ...presetLayer.comments],
 })
 
 function mergeLayers(choice: StartChoice, presetInput: PresetInput, userChoices: UserChoices): MergedLayers {
   const presetLayer = findPresetLayer(choice)
-  const layers: PresetLayer[] = []
+  const layers: PresetValuesLayer[] = []
   if (presetLayer) layers.push(adaptPresetLayer(presetLayer, userChoices))
   if (presetLayer && presetInput.platform === 'openshift') layers.push(openshiftLayer)
   for (const { id } of listChosenOptions(choice)) layers.push(presetOptionLayers[id])
@@ -111,10 +116,10 @@ function mergeLayers(choice: StartChoice, presetInput: PresetInput, userChoices:
   for (const layer of layers) {
     // Each layer sees the values of the earlier layers, and those of the user.
     const baseValues = mergeValuesFiles([values, userChoices.own ?? {}])
-    values = mergeValuesFiles([values, layer.values(presetInput, baseValues)])
-    const platformComments = layer.commentsOn?.[presetInput.platform ?? 'other'] ?? []
+    values = mergeValuesFiles([values, layer.buildValues(presetInput, baseValues)])
+    const platformComments = layer.commentsByPlatform?.[presetInput.platform ?? 'other'] ?? []
     comments.push(...layer.comments, ...platformComments)
-    asks.push(...(layer.asks ?? []))
+    asks.push(...(layer.pathsToFillIn ?? []))
   }
   return { values, comments, asks }
 }
@@ -138,13 +143,13 @@ const deploymentModeNames: Readonly<Record<DeploymentMode, string>> = {
 }
 
 /** Builds the comment lines at the top of the file. */
-function buildHeading(choice: StartChoice, { chart, platform }: PresetInput): string {
+function buildHeading(choice: StartChoice, { chartMinor, platform }: PresetInput): string {
   const preset = allPresets.find(({ id }) => id === choice.presetId)
   const platformSuffix = preset?.deploymentMode
     ? deploymentModeNames[preset.deploymentMode]
     : platformHeadingSuffixes[platform ?? 'other']
   const lines = [
-    preset ? `${preset.title}${platformSuffix}, vCluster ${chart}` : '',
+    preset ? `${preset.title}${platformSuffix}, vCluster ${chartMinor}` : '',
     listChosenOptions(choice)
       .map(({ title }) => title)
       .join('. '),

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { parseAllDocuments } from 'yaml'
-import { describeField, get, type Json, type JsonObject, asList } from '../../../core/index.ts'
+import { findChartSetting, getAtPath, type Json, type JsonObject, asList } from '../../../core/index.ts'
 import { read } from '../../../core/text/values/tree.ts'
 import { acted, clicked, faultsOf, firstVisit, inputOf, typed, viewOf } from '../../actions/wander.fixture.ts'
 import { readField, writeField } from '../../form/field-value.ts'
@@ -16,7 +16,7 @@ const embedded = (config: Config, isOn = true): Config =>
 function fieldOf(config: Config) {
   const input = inputOf(config)
   const entry = dnsZoneFields.find(({ when }) => when?.(config, input.view))
-  const facts = entry && describeField(input.catalog, entry.path.split('.'))
+  const facts = entry && findChartSetting(input.catalog, entry.path.split('.'))
   if (!entry || !facts) throw new Error('No field for zones')
   return [entry, facts, input] as const
 }
@@ -27,17 +27,19 @@ const objectsOf = (config: Config, kind: string) =>
   viewOf(config).manifests.flatMap(({ object }) => (object?.['kind'] === kind ? [object] : []))
 
 const documentsOf = (config: Config): JsonObject[] =>
-  parseAllDocuments(read.text(viewOf(config).effective, initManifestsPath.split('.'))).map(
+  parseAllDocuments(read.string(viewOf(config).effective, initManifestsPath.split('.'))).map(
     (item) => item.toJS() as JsonObject,
   )
 
 /** The addresses that a network policy opens for DNS. */
 const openServers = (config: Config, policy: 'vc-work' | 'vc-cp') =>
   objectsOf(config, 'NetworkPolicy')
-    .filter((object) => read.text(object, ['metadata', 'name']).startsWith(policy))
+    .filter((object) => read.string(object, ['metadata', 'name']).startsWith(policy))
     .flatMap((object) => read.list(object, ['spec', 'egress']))
-    .filter((rule) => read.list(rule, ['ports']).filter((port) => get(port, ['port']) === 53).length === 2)
-    .flatMap((rule) => read.list(rule, ['to']).map((peer) => read.text(peer, ['ipBlock', 'cidr'])))
+    .filter(
+      (rule) => read.list(rule, ['ports']).filter((port) => getAtPath(port, ['port']) === 53).length === 2,
+    )
+    .flatMap((rule) => read.list(rule, ['to']).map((peer) => read.string(peer, ['ipBlock', 'cidr'])))
     .filter((cidr) => /^(?:10\.|fd00)/.test(cidr))
 
 test.each(['0.20', '0.25', '0.36'])(
@@ -47,13 +49,13 @@ test.each(['0.20', '0.25', '0.36'])(
     const config = withZones(plain, zones)
     const [configMap = {}] = documentsOf(config)
     expect(configMap['metadata']).toEqual({ name: 'coredns-custom', namespace: 'kube-system' })
-    expect(get(configMap, ['data', 'zones.server'])).toMatch(
+    expect(getAtPath(configMap, ['data', 'zones.server'])).toMatch(
       /^corp\.example:1053 \{[^}]*forward \. 10\.0\.0\.2 10\.0\.0\.3\n\}\nlab\.example:1053 \{[^}]*fd00::53\n\}\n$/,
     )
     expect(objectsOf(config, 'ConfigMap')).toEqual(objectsOf(plain, 'ConfigMap'))
     expect(readField(...fieldOf(config))).toEqual(zones)
     expect(faultsOf(config)).toEqual(faultsOf(plain))
-    expect(dnsZonesSetUp.install?.(viewOf(config).effective, config)).toHaveLength(1)
+    expect(dnsZonesSetUp.listPostInstallSteps?.(viewOf(config).effective, config)).toHaveLength(1)
     expect(withZones(config, undefined).overrides).toEqual(plain.overrides)
   },
 )
@@ -62,19 +64,21 @@ test('embedded CoreDNS finds the zones in the folder that its Corefile imports',
   const plain = embedded(firstVisit())
   const config = withZones(plain, zones)
   const pod = [...objectsOf(config, 'Deployment'), ...objectsOf(config, 'StatefulSet')]
-    .map((object) => read.map(object, ['spec', 'template']))
-    .find((object) => get(object, ['metadata', 'labels', 'app']) === 'vcluster')
+    .map((object) => read.object(object, ['spec', 'template']))
+    .find((object) => getAtPath(object, ['metadata', 'labels', 'app']) === 'vcluster')
   const [container = null] = read.list(pod ?? null, ['spec', 'containers'])
   const mount = read
     .list(container, ['volumeMounts'])
-    .find((item) => get(item, ['mountPath']) === '/etc/coredns/custom')
+    .find((item) => getAtPath(item, ['mountPath']) === '/etc/coredns/custom')
   const volume = read
     .list(pod ?? null, ['spec', 'volumes'])
-    .find((item) => get(item, ['name']) === get(mount ?? null, ['name']))
-  const [file = null] = asList(get(volume ?? null, ['downwardAPI', 'items']))
-  const [, annotation = ''] = /'(.*)'/.exec(read.text(file, ['fieldRef', 'fieldPath'])) ?? []
-  expect(get(file, ['path'])).toMatch(/\.server$/)
-  expect(get(pod ?? null, ['metadata', 'annotations', annotation])).toContain('forward . 10.0.0.2 10.0.0.3')
+    .find((item) => getAtPath(item, ['name']) === getAtPath(mount ?? null, ['name']))
+  const [file = null] = asList(getAtPath(volume ?? null, ['downwardAPI', 'items']))
+  const [, annotation = ''] = /'(.*)'/.exec(read.string(file, ['fieldRef', 'fieldPath'])) ?? []
+  expect(getAtPath(file, ['path'])).toMatch(/\.server$/)
+  expect(getAtPath(pod ?? null, ['metadata', 'annotations', annotation])).toContain(
+    'forward . 10.0.0.2 10.0.0.3',
+  )
   expect(faultsOf(config)).toEqual(faultsOf(plain))
   expect(withZones(config, undefined).overrides).toEqual(plain.overrides)
   const inPods = withZones(firstVisit(), zones)

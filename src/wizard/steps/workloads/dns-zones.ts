@@ -1,8 +1,8 @@
 import {
   asMap,
-  formatCommand,
+  formatCommandText,
   dumpYamlFragment,
-  get,
+  getAtPath,
   type Json,
   type JsonObject,
   parseIpAddress,
@@ -11,7 +11,7 @@ import {
 import { t } from '../../../i18n/index.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import type { FieldEntry, Lens } from '../../form/step.ts'
-import { splitIntoItems, withItem, withoutSetUp } from '../../set-ups/items.ts'
+import { splitSettingIntoItems, withKeyedItem, withoutOwnedValues } from '../../set-ups/items.ts'
 import type { SetUp } from '../../set-ups/set-up.ts'
 import { administratorBindingKey, initManifestsPath } from '../access/administrators.ts'
 import { volumeOrder } from '../access/flags.ts'
@@ -47,7 +47,8 @@ function withKey(map: Json | undefined, key: string, text: string | undefined): 
 /** Returns the ConfigMap `coredns-custom` from the manifests, or a new one without data. */
 function readConfigMap(manifests: Json | undefined): JsonObject {
   const [text] =
-    splitIntoItems(initManifestsPath, manifests).findLast(({ key }) => key === configMapKey)?.entries ?? []
+    splitSettingIntoItems(initManifestsPath, manifests).findLast(({ key }) => key === configMapKey)
+      ?.elements ?? []
   const parsedYaml = typeof text === 'string' ? parseYaml(text) : null
   return parsedYaml?.ok
     ? asMap(parsedYaml.value)
@@ -57,14 +58,17 @@ function readConfigMap(manifests: Json | undefined): JsonObject {
 /** The pods of CoreDNS mount this ConfigMap of the virtual cluster, if it exists. */
 const configMapStorage: ZoneFileStorage = {
   path: initManifestsPath,
-  read: (manifests) => get(readConfigMap(manifests), ['data', fileName]),
+  read: (manifests) => getAtPath(readConfigMap(manifests), ['data', fileName]),
   write: (manifests, file) => {
     const configMap = readConfigMap(manifests)
     const data = withKey(configMap['data'], fileName, file)
-    const item = { key: configMapKey, entries: data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : [] }
+    const item = {
+      key: configMapKey,
+      elements: data ? [`${dumpYamlFragment({ ...configMap, data })}\n`] : [],
+    }
     const values = withDottedValue({}, initManifestsPath, manifests)
     return getDottedValue(
-      withItem(values, initManifestsPath, item, [configMapKey, administratorBindingKey]),
+      withKeyedItem(values, initManifestsPath, item, [configMapKey, administratorBindingKey]),
       initManifestsPath,
     )
   },
@@ -99,9 +103,9 @@ const readZones = (values: JsonObject): JsonObject =>
   importsZones(values) ? parseZoneFile(readZoneFile(values, chooseStorage(values))) : {}
 
 const buildZonesLens = (storage: ZoneFileStorage): Lens => ({
-  name: zonesName,
+  partName: zonesName,
   type: 'string',
-  rows: dnsZoneRows,
+  rowShape: dnsZoneRows,
   read: (settingValue) => {
     const zones = parseZoneFile(storage.read(settingValue))
     return Object.keys(zones).length > 0 ? zones : undefined
@@ -151,7 +155,7 @@ const volumeItems = { [volumesPath]: isZonesItem, [mountsPath]: isZonesItem }
 function withVolume(values: JsonObject): JsonObject {
   const file = { path: fileName, fieldRef: { fieldPath: `metadata.annotations['${zonesName}']` } }
   const addItem = (baseValues: JsonObject, path: string, properties: JsonObject): JsonObject =>
-    withItem(baseValues, path, { key: zonesName, entries: [{ name: zonesName, ...properties }] }, [
+    withKeyedItem(baseValues, path, { key: zonesName, elements: [{ name: zonesName, ...properties }] }, [
       zonesName,
       ...volumeOrder,
     ])
@@ -162,9 +166,9 @@ function withVolume(values: JsonObject): JsonObject {
 }
 
 export const dnsZonesSetUp: SetUp = {
-  settings: [`${annotationsPath}.${zonesName}`],
-  items: { ...volumeItems, [initManifestsPath]: ({ key }) => key === configMapKey },
-  needs: ({ config: { overrides: oldValues } }, { config: { overrides: newValues } }) => {
+  ownedPaths: [`${annotationsPath}.${zonesName}`],
+  ownsItemByListPath: { ...volumeItems, [initManifestsPath]: ({ key }) => key === configMapKey },
+  updateAfterChange: ({ config: { overrides: oldValues } }, { config: { overrides: newValues } }) => {
     // When CoreDNS becomes embedded or stops being so, move the zone file.
     const oldStorage = chooseStorage(oldValues)
     const newStorage = chooseStorage(newValues)
@@ -178,9 +182,11 @@ export const dnsZonesSetUp: SetUp = {
     const hadAnnotation = readZoneFile(oldValues, annotationStorage) !== undefined
     const hasAnnotation = readZoneFile(values, annotationStorage) !== undefined
     if (hadAnnotation === hasAnnotation) return values
-    return hasAnnotation ? withVolume(values) : withoutSetUp(values, { items: volumeItems })
+    return hasAnnotation
+      ? withVolume(values)
+      : withoutOwnedValues(values, { ownsItemByListPath: volumeItems })
   },
-  install: (values) =>
+  listPostInstallSteps: (values) =>
     isEmbedded(values) || Object.keys(readZones(values)).length === 0
       ? []
       : [
@@ -189,9 +195,12 @@ export const dnsZonesSetUp: SetUp = {
             title: t`Load the DNS zones`,
             note: t`CoreDNS reads the zones only when it starts, and may have started before they existed. Repeat this after you change them.`,
             commands: [
-              formatCommand('kubectl rollout restart', 'deployment/coredns', ['--namespace', 'kube-system']),
+              formatCommandText('kubectl rollout restart', 'deployment/coredns', [
+                '--namespace',
+                'kube-system',
+              ]),
             ],
-            isInside: true,
+            runsInVirtualCluster: true,
           },
         ],
 }

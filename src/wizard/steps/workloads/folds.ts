@@ -1,15 +1,15 @@
 import { resolveDeploymentMode } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import {
-  allHold,
+  allOf,
   beforeVersion,
-  isSettingTrue,
+  whenSettingIsTrue,
   not,
   sinceVersion,
   getDottedValue,
 } from '../../form/conditions.ts'
 import { defineField, syncsWorkloadsToHost } from '../../form/field.ts'
-import type { ConfigCondition, FieldEntry, FieldSet } from '../../form/step.ts'
+import type { ConfigCondition, FieldEntry, FormRow } from '../../form/step.ts'
 import {
   certManagerSwitch,
   deviceSwitch,
@@ -24,7 +24,7 @@ import {
 } from './features.ts'
 import { dnsZoneFields } from './dns-zones.ts'
 import { sleepFold } from './sleep.ts'
-import { isInValuesFile } from '../../form/switch.ts'
+import { whenInValuesFile } from '../../form/switch.ts'
 
 // The collapsible sections ("folds") of the Workloads step, for settings that few people need. A field is
 // declared as `defineField(path, title, help, example, condition)`.
@@ -50,7 +50,7 @@ const chartExample = `- chart:
     replicaCount: 2`
 const namespaceExample = 'apiVersion: v1\nkind: Namespace\nmetadata:\n  name: shop'
 
-const installFold: FieldSet = {
+const installFold: FormRow = {
   title: 'Charts and manifests to install at startup',
   entries: [
     {
@@ -76,7 +76,7 @@ const installFold: FieldSet = {
     const count = Array.isArray(charts) ? charts.length : 0
     const parts: string[] = []
     if (count > 0) parts.push(count === 1 ? t`1 chart` : t`${count} charts`)
-    if (manifestPaths.some((path) => isInValuesFile(path)(config, view))) parts.push(t`manifests`)
+    if (manifestPaths.some((path) => whenInValuesFile(path)(config, view))) parts.push(t`manifests`)
     return parts.join(', ') || t`none`
   },
 }
@@ -87,7 +87,7 @@ const defineSecretStoreFields = (
   hostStoresKey: string,
 ): readonly FieldEntry[] =>
   showOnlyWhen(
-    allHold(externalSecretsSwitch.isActive, when),
+    allOf(externalSecretsSwitch.isActive, when),
     defineField(
       `integrations.externalSecrets.sync.${tenantStoresKey}.enabled`,
       'Tenant SecretStores',
@@ -100,9 +100,9 @@ const defineSecretStoreFields = (
     ),
   )
 
-const importsGateways = isSettingTrue('sync.fromHost.gateways.enabled')
+const importsGateways = whenSettingIsTrue('sync.fromHost.gateways.enabled')
 
-const gatewaysFold: FieldSet = {
+const gatewaysFold: FormRow = {
   title: 'Gateway API',
   when: syncsWorkloadsToHost,
   entries: [
@@ -118,12 +118,12 @@ const gatewaysFold: FieldSet = {
       'HTTPRoutes',
       'Syncs routes, so that these Gateways serve them.',
       undefined,
-      allHold(importsGateways, not(gatewaySwitch.isActive)),
+      allOf(importsGateways, not(gatewaySwitch.isActive)),
     ),
   ],
 }
 
-const customResourcesFold: FieldSet = {
+const customResourcesFold: FormRow = {
   title: 'Custom resources (CRDs)',
   when: syncsWorkloadsToHost,
   entries: [
@@ -142,7 +142,7 @@ const customResourcesFold: FieldSet = {
   ],
 }
 
-const operatorsFold: FieldSet = {
+const operatorsFold: FormRow = {
   title: 'cert-manager, External Secrets, Istio, KubeVirt',
   when: syncsWorkloadsToHost,
   entries: [
@@ -176,14 +176,14 @@ const defineClassSelectorField = (kind: string, title: string): FieldEntry =>
     'Only those with these labels. Default: all.',
     'tenants: allowed',
     (config, view) =>
-      isSettingTrue(`sync.fromHost.${kind}.enabled`)(config, view) ||
-      isInValuesFile(`sync.fromHost.${kind}.selector`)(config, view),
+      whenSettingIsTrue(`sync.fromHost.${kind}.enabled`)(config, view) ||
+      whenInValuesFile(`sync.fromHost.${kind}.selector`)(config, view),
   )
 
 const syncedPodsPath = 'sync.toHost.pods'
 const metricsServicePath = 'integrations.metricsServer.apiService.service'
 
-const storageFold: FieldSet = {
+const storageFold: FormRow = {
   title: 'Volumes, devices and classes',
   when: syncsWorkloadsToHost,
   entries: [
@@ -199,7 +199,7 @@ const storageFold: FieldSet = {
   ],
 }
 
-const syncOptionsFold: FieldSet = {
+const syncOptionsFold: FormRow = {
   title: 'Sync options',
   when: syncsWorkloadsToHost,
   entries: [
@@ -269,7 +269,7 @@ const syncOptionsFold: FieldSet = {
   ],
 }
 
-const networkFold: FieldSet = {
+const networkFold: FormRow = {
   title: 'DNS and network',
   entries: [
     ...dnsZoneFields,
@@ -309,7 +309,7 @@ const networkFold: FieldSet = {
   ],
 }
 
-export const workloadFolds: readonly FieldSet[] = [
+export const workloadFolds: readonly FormRow[] = [
   installFold,
   gatewaysFold,
   operatorsFold,

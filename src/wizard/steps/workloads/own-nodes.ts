@@ -1,7 +1,7 @@
 import { resolveDeploymentMode } from '../../../core/index.ts'
-import { allHold, isSettingTrue } from '../../form/conditions.ts'
+import { allOf, whenSettingIsTrue } from '../../form/conditions.ts'
 import { defineField } from '../../form/field.ts'
-import type { ConfigCondition, FieldSet } from '../../form/step.ts'
+import type { ConfigCondition, FormRow } from '../../form/step.ts'
 
 // The collapsible sections ("folds") of the Workloads step for nodes that belong to the virtual cluster
 // itself: Docker containers and private nodes.
@@ -11,9 +11,9 @@ import type { ConfigCondition, FieldSet } from '../../form/step.ts'
 
 const dockerPath = 'experimental.docker'
 const hasHost: ConfigCondition = (config) => resolveDeploymentMode(config) === null
-const usesPrivateNodes = isSettingTrue('privateNodes.enabled')
+const usesPrivateNodes = whenSettingIsTrue('privateNodes.enabled')
 
-export const ownNodeFolds: readonly FieldSet[] = [
+export const ownNodeFolds: readonly FormRow[] = [
   {
     title: 'Docker nodes, ports and volumes',
     when: (config) => resolveDeploymentMode(config) === 'docker',
@@ -66,7 +66,7 @@ export const ownNodeFolds: readonly FieldSet[] = [
         'Connect nodes to each other',
         'For nodes in different networks.',
         undefined,
-        allHold(usesPrivateNodes, isSettingTrue('privateNodes.vpn.enabled')),
+        allOf(usesPrivateNodes, whenSettingIsTrue('privateNodes.vpn.enabled')),
       ),
     ],
   },

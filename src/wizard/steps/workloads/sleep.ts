@@ -1,9 +1,15 @@
 import { t } from '../../../i18n/index.ts'
-import { allHold, beforeVersion, isSettingTrue, sinceVersion, getDottedValue } from '../../form/conditions.ts'
+import {
+  allOf,
+  beforeVersion,
+  whenSettingIsTrue,
+  sinceVersion,
+  getDottedValue,
+} from '../../form/conditions.ts'
 import { defineField, syncsWorkloadsToHost } from '../../form/field.ts'
-import type { ConfigCondition, FieldSet, StepEntry } from '../../form/step.ts'
+import type { ConfigCondition, FormRow, StepEntry } from '../../form/step.ts'
 import { toTextOrFallback } from '../../form/words.ts'
-import { defineFeatureSwitch, isInValuesFile } from '../../form/switch.ts'
+import { defineFeatureSwitch, whenInValuesFile } from '../../form/switch.ts'
 
 // The section "Sleep when idle" of the Workloads step. The sleep settings moved in charts 0.24 and 0.32, so
 // the same fields are declared once for each layout.
@@ -37,7 +43,7 @@ const layouts: readonly Layout[] = [
     wakeup: 'sleep.auto.wakeup',
     timeZone: 'sleep.auto.timezone',
   },
-  buildSleepModeLayout(allHold(sinceVersion('0.24'), beforeVersion('0.32')), 'sleepMode', 'autoWakeup'),
+  buildSleepModeLayout(allOf(sinceVersion('0.24'), beforeVersion('0.32')), 'sleepMode', 'autoWakeup'),
   buildSleepModeLayout(beforeVersion('0.24'), 'experimental.sleepMode', 'autoSleep.wakeup'),
 ]
 
@@ -45,21 +51,21 @@ const isSleepConfigured =
   ({ enabled, auto }: Layout): ConfigCondition =>
   (config, view) =>
     enabled
-      ? isSettingTrue(enabled)(config, view)
-      : ['afterInactivity', 'schedule'].some((key) => isInValuesFile(`${auto}.${key}`)(config, view))
+      ? whenSettingIsTrue(enabled)(config, view)
+      : ['afterInactivity', 'schedule'].some((key) => whenInValuesFile(`${auto}.${key}`)(config, view))
 
 function buildSleepEntries(layout: Layout): readonly StepEntry[] {
   const { root, auto, wakeup, timeZone, enabled } = layout
   // Without a switch in the chart, the fields must stay while the idle time is retyped.
-  const when = enabled ? allHold(layout.when, isSettingTrue(enabled)) : layout.when
+  const when = enabled ? allOf(layout.when, whenSettingIsTrue(enabled)) : layout.when
   return [
     defineFeatureSwitch({
-      choice: `sleep-in-${root}`,
+      questionId: `sleep-in-${root}`,
       title: 'Automatic sleep',
       help: 'Scales workloads down. Not meant for production.',
       when: layout.when,
-      on: { ...(enabled && { [enabled]: true }), [`${auto}.afterInactivity`]: '1h' },
-      options: [root],
+      valuesWhenOn: { ...(enabled && { [enabled]: true }), [`${auto}.afterInactivity`]: '1h' },
+      pathsRemovedWhenOff: [root],
       isActive: isSleepConfigured(layout),
     }),
     {
@@ -100,7 +106,7 @@ function buildSleepEntries(layout: Layout): readonly StepEntry[] {
 export const sleepsWhenIdle: ConfigCondition = (config, view) =>
   layouts.some((layout) => layout.when(config, view) && isSleepConfigured(layout)(config, view))
 
-export const sleepFold: FieldSet = {
+export const sleepFold: FormRow = {
   title: 'Sleep when idle',
   when: syncsWorkloadsToHost,
   entries: layouts.flatMap(buildSleepEntries),

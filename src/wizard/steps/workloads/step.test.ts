@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
 import { loadVersion } from '../../../core/chart/load-version.ts'
 import { derive } from '../../../core/derive.ts'
-import { defaultConfig, isAtLeast, type JsonObject, minors } from '../../../core/index.ts'
-import { toQuestion } from '../../actions/question-input.ts'
+import { defaultConfig, isAtLeast, type JsonObject, chartMinorsNewestFirst } from '../../../core/index.ts'
+import { buildQuestionFromEntry } from '../../actions/question-input.ts'
 import { getDottedValue } from '../../form/conditions.ts'
 import { changeAnswer as give } from '../../actions/choose.ts'
 import { charts } from '../../actions/wander.fixture.ts'
-import type { QuestionEntry, QuestionInput } from '../../form/step.ts'
+import type { QuestionEntry, FormState } from '../../form/step.ts'
 import {
   metricsSwitch,
   nodeSwitch,
@@ -18,30 +18,30 @@ import { workloadsStep, summariseWorkloads } from './step.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 
 const switches = workloadsStep.groups
-  .flatMap(({ rows = [], folds = [] }) => [...rows, ...folds])
+  .flatMap(({ rows = [], collapsibleSections = [] }) => [...rows, ...collapsibleSections])
   .flatMap(({ entries }) => entries)
-  .filter((entry): entry is QuestionEntry => 'choice' in entry)
+  .filter((entry): entry is QuestionEntry => 'questionId' in entry)
 
 async function open(chart: string, overrides: JsonObject = {}) {
   const version = await loadVersion(chart)
   if (!version) throw new Error(`No chart ${chart}`)
-  const inputOf = (config: QuestionInput['config']): QuestionInput => ({
+  const inputOf = (config: FormState['config']): FormState => ({
     config,
     view: derive(config, version),
     catalog: version.catalog,
   })
   return {
     start: inputOf({ ...defaultConfig, chart, overrides }),
-    choose: (input: QuestionInput, entry: QuestionEntry, answer: string): QuestionInput =>
-      inputOf({ ...give(input.config, toQuestion(entry), answer, charts), aside: [] }),
+    choose: (input: FormState, entry: QuestionEntry, answer: string): FormState =>
+      inputOf({ ...give(input.config, buildQuestionFromEntry(entry), answer, charts), aside: [] }),
   }
 }
 
-const isOffered = (entry: QuestionEntry, input: QuestionInput): boolean =>
+const isOffered = (entry: QuestionEntry, input: FormState): boolean =>
   entry.when?.(input.config, input.view) !== false && entry.answers(input).length > 0
 
 /** A licence is not something that a switch can write. */
-const faultsOf = ({ view }: QuestionInput): readonly string[] =>
+const faultsOf = ({ view }: FormState): readonly string[] =>
   view.findings
     .filter(({ severity, rule }) => severity !== 'info' && !/^pro-|licen[cs]e/.test(rule))
     .map(({ rule }) => rule)
@@ -63,7 +63,7 @@ const firstCharts = {
   'gateway-api': '0.35',
 }
 
-describe.each(endsOf(minors))('chart %s', (minor) => {
+describe.each(endsOf(chartMinorsNewestFirst))('chart %s', (minor) => {
   test('offers the switches that it has', async () => {
     const { start } = await open(minor)
     const offered = switches.filter((entry) => isOffered(entry, start))
@@ -72,7 +72,9 @@ describe.each(endsOf(minors))('chart %s', (minor) => {
         ([name, first]) => isAtLeast(minor, first) && !(name === 'volume-snapshots' && minor === '0.36'),
       )
       .map(([name]) => name)
-    expect(offered.map(({ choice }) => choice.replace(/-in-.*/, '')).toSorted()).toEqual(expected.toSorted())
+    expect(offered.map(({ questionId }) => questionId.replace(/-in-.*/, '')).toSorted()).toEqual(
+      expected.toSorted(),
+    )
   })
 
   test('accepts each switch without a new warning, and switching off leaves nothing', async () => {
@@ -81,14 +83,14 @@ describe.each(endsOf(minors))('chart %s', (minor) => {
       const on = choose(start, entry, 'on')
       const off = choose(on, entry, 'off')
       expect({
-        choice: entry.choice,
+        choice: entry.questionId,
         answers: [start, on, off].map(entry.read),
-        rejections: on.view.rejections,
+        rejections: on.view.helmRejections,
         isRendered: on.view.manifests.length > 0,
         faults: faultsOf(on).filter((rule) => !faultsOf(start).includes(rule)),
         left: off.config.overrides,
       }).toEqual({
-        choice: entry.choice,
+        choice: entry.questionId,
         answers: ['off', 'on', 'off'],
         rejections: [],
         isRendered: true,
@@ -99,7 +101,7 @@ describe.each(endsOf(minors))('chart %s', (minor) => {
   })
 })
 
-const classesOf = ({ view }: QuestionInput) =>
+const classesOf = ({ view }: FormState) =>
   ['toHost', 'fromHost'].filter(
     (side) => getDottedValue(view.effective, `sync.${side}.storageClasses.enabled`) === true,
   )

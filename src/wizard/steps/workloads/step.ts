@@ -1,7 +1,7 @@
-import { asMap, type View } from '../../../core/index.ts'
+import { asMap, type DerivedView } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { not, getDottedValue } from '../../form/conditions.ts'
-import { buildSingleEntryRow, defineField, syncsWorkloadsToHost } from '../../form/field.ts'
+import { toRow, defineField, syncsWorkloadsToHost } from '../../form/field.ts'
 import type { ConfigCondition, FieldEntry, Step } from '../../form/step.ts'
 import {
   identitySwitch,
@@ -14,7 +14,7 @@ import {
 import { workloadFolds } from './folds.ts'
 import { ownNodeFolds } from './own-nodes.ts'
 import { sleepsWhenIdle } from './sleep.ts'
-import { isInValuesFile } from '../../form/switch.ts'
+import { whenInValuesFile } from '../../form/switch.ts'
 import type { Config } from '../../../core/config.ts'
 
 // The form of the Workloads step: what tenants may use of the host cluster, and what is synced. The file also
@@ -34,20 +34,20 @@ export const workloadsStep: Step = {
     {
       title: 'Use the host cluster for',
       when: syncsWorkloadsToHost,
-      block: 'cloud-identity',
+      customComponent: 'cloud-identity',
       rows: [
-        buildSingleEntryRow(ingressSwitch),
-        buildSingleEntryRow(storageClassSwitch),
-        { ...buildSingleEntryRow(nodeSwitch), more: [visibleNodesQuestion] },
-        buildSingleEntryRow(metricsSwitch),
-        buildSingleEntryRow(identitySwitch),
+        toRow(ingressSwitch),
+        toRow(storageClassSwitch),
+        { ...toRow(nodeSwitch), followUpEntries: [visibleNodesQuestion] },
+        toRow(metricsSwitch),
+        toRow(identitySwitch),
       ],
     },
     {
       title: 'Shared with the host cluster',
       when: syncsWorkloadsToHost,
       rows: [
-        buildSingleEntryRow(
+        toRow(
           defineField(
             'networking.replicateServices',
             'Services',
@@ -55,8 +55,8 @@ export const workloadsStep: Step = {
             'fromHost:\n  - from: shared/postgres\n    to: default/postgres',
           ),
         ),
-        buildSingleEntryRow(defineHostCopiesField('secrets', 'Secrets')),
-        buildSingleEntryRow(defineHostCopiesField('configMaps', 'ConfigMaps')),
+        toRow(defineHostCopiesField('secrets', 'Secrets')),
+        toRow(defineHostCopiesField('configMaps', 'ConfigMaps')),
       ],
     },
     {
@@ -83,9 +83,14 @@ export const workloadsStep: Step = {
           'kube-proxy',
           'Routes Services, unless your network plugin does.',
         ),
-      ].map(buildSingleEntryRow),
+      ].map(toRow),
     },
-    { title: 'Rarely needed', isPlain: true, folds: [...workloadFolds, ...ownNodeFolds], block: 'synced' },
+    {
+      title: 'Rarely needed',
+      isTitleHidden: true,
+      collapsibleSections: [...workloadFolds, ...ownNodeFolds],
+      customComponent: 'synced',
+    },
   ],
 }
 
@@ -102,24 +107,26 @@ const namedFeatures: readonly (readonly [string, ConfigCondition, () => string])
 ]
 
 /** Counts the other kinds, integrations and features that the values switch on. */
-function countOtherFeatures(config: Config, view: View): number {
+function countOtherFeatures(config: Config, view: DerivedView): number {
   // `view.minimal` holds the values that differ from the chart defaults.
   const enabledSections = ['sync.toHost', 'sync.fromHost', 'integrations']
     .flatMap((parent) =>
-      Object.keys(asMap(getDottedValue(view.minimal, parent))).map((key) => `${parent}.${key}`),
+      Object.keys(asMap(getDottedValue(view.minimalOverrides, parent))).map((key) => `${parent}.${key}`),
     )
     .filter((path) => !namedFeatures.some(([featurePath]) => featurePath === path))
     .filter(
-      (path) => getDottedValue(view.minimal, `${path}.enabled`) === true || path.endsWith('.customResources'),
+      (path) =>
+        getDottedValue(view.minimalOverrides, `${path}.enabled`) === true ||
+        path.endsWith('.customResources'),
     )
   const configuredSections = ['networking.replicateServices', 'experimental.deploy.vcluster'].filter((path) =>
-    isInValuesFile(path)(config, view),
+    whenInValuesFile(path)(config, view),
   )
   return enabledSections.length + configuredSections.length + Number(sleepsWhenIdle(config, view))
 }
 
 /** Names two features, and counts the others that are in use: `Ingresses, nodes, 2 more`. */
-export function summariseWorkloads(view: View, config: Config): string {
+export function summariseWorkloads(view: DerivedView, config: Config): string {
   if (!syncsWorkloadsToHost(config, view)) return t`Nothing is synced`
   const names = namedFeatures.flatMap(([, isActive, getName]) => (isActive(config, view) ? [getName()] : []))
   const text = names.slice(0, 2).join(', ') || t`Pods and Services`

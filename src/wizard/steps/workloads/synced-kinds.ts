@@ -1,15 +1,15 @@
 import {
   type Catalog,
-  describeField,
-  get,
+  findChartSetting,
+  getAtPath,
   listSchemaKeys,
   supportsSetting,
   type Path,
 } from '../../../core/index.ts'
-import { buildDottedEdit } from '../../form/conditions.ts'
+import { buildSetOrUnsetEdit } from '../../form/conditions.ts'
 import { syncsWorkloadsToHost } from '../../form/field.ts'
 import { t } from '../../../i18n/index.ts'
-import type { QuestionEntry, ComponentRow, ComponentTable } from '../../form/step.ts'
+import type { QuestionEntry, FormTableRow, FormTable } from '../../form/step.ts'
 
 // The table "All synced resources" of the Workloads step. It has one row for each kind of object that the
 // chart can sync, with a control for each direction. The rows are derived from the chart's schema (its
@@ -78,7 +78,7 @@ const answerOptions = {
 } as const
 
 const acceptsAuto = (catalog: Catalog, { path }: SyncedKind): boolean =>
-  describeField(catalog, path.split('.'))?.type === 'string|boolean'
+  findChartSetting(catalog, path.split('.'))?.type === 'string|boolean'
 
 /**
  * Builds the control for a kind. It is a question with its own anchor, because the step can also have a field
@@ -87,7 +87,7 @@ const acceptsAuto = (catalog: Catalog, { path }: SyncedKind): boolean =>
 export function buildSyncedKindQuestion(kind: SyncedKind): QuestionEntry {
   const path = kind.path.split('.')
   return {
-    choice: `synced/${kind.path}`,
+    questionId: `synced/${kind.path}`,
     paths: [kind.path],
     title: directions[kind.direction],
     help: '',
@@ -98,13 +98,16 @@ export function buildSyncedKindQuestion(kind: SyncedKind): QuestionEntry {
         .map(([value, { title }]) => ({ value, title: title() })),
     read: ({ view }) => {
       // Without the quotes, `true` and `"true"` give the same text.
-      const text = JSON.stringify(get(view.effective, path) ?? false).replaceAll('"', '')
+      const text = JSON.stringify(getAtPath(view.effective, path) ?? false).replaceAll('"', '')
       return Object.entries(answerOptions).find(([, { value }]) => String(value) === text)?.[0] ?? null
     },
-    write: ({ catalog }, answer) => {
+    applyAnswer: ({ catalog }, answer) => {
       const value = answer === 'auto' ? answer : answer === 'on'
       return [
-        buildDottedEdit(kind.path, value === (get(catalog.defaults, path) ?? false) ? undefined : value),
+        buildSetOrUnsetEdit(
+          kind.path,
+          value === (getAtPath(catalog.defaults, path) ?? false) ? undefined : value,
+        ),
       ]
     },
   }
@@ -119,8 +122,8 @@ export const formatKindTitle = (kind: string): string =>
     .replace(/Api$/, ' API')
 
 /** Builds the table for a chart, with the rows in alphabetical order. */
-export function buildSyncedTable(catalog: Catalog): ComponentTable {
-  const rows = new Map<string, ComponentRow>()
+export function buildSyncedTable(catalog: Catalog): FormTable {
+  const rows = new Map<string, FormTableRow>()
   for (const syncedKind of listSyncedKinds(catalog)) {
     const name = formatKindTitle(syncedKind.kind)
     // Two groups can have a kind of the same name.

@@ -1,6 +1,6 @@
 import {
   asMap,
-  get,
+  getAtPath,
   type Json,
   type JsonObject,
   type Parsed,
@@ -36,7 +36,7 @@ export function writeZoneFile(file: Json | undefined, zones: Json | undefined): 
   const blocks = Object.entries(asMap(zones)).map(([zone, servers]) => {
     // Take the zone's block or a new one, and replace the servers in its `forward` line.
     const blockText =
-      asText(get(existingBlocks, [zone])) ||
+      asText(getAtPath(existingBlocks, [zone])) ||
       `${zone}:1053 {\n    errors\n    cache 30\n    forward . SERVERS\n}`
     return blockText.replace(
       /^([ \t]+forward \. )[^\n{]*[^\s{]/m,
@@ -66,12 +66,12 @@ function parseServers(text: string): Parsed<string> {
 
 export const dnsZoneRows: RowShape = {
   type: 'object',
-  item: () => t`DNS zone`,
+  rowNoun: () => t`DNS zone`,
   columns: [
     { title: () => t`domain`, example: 'corp.example', parse: parseZone },
     {
       title: () => t`list of servers`,
-      sign: '=',
+      separator: '=',
       example: '10.0.0.2, 10.0.0.3',
       isRequired: true,
       parse: parseServers,

@@ -1,6 +1,6 @@
-import { toJson, isTruthyInGo } from '../../../text/go/print.ts'
+import { marshalGoJson, isTruthyInGo } from '../../../text/go/print.ts'
 import { isObject, type Json } from '../../../text/json.ts'
-import { type TemplateContext, TemplateError } from '../context.ts'
+import { type TemplateContext, HelmError } from '../context.ts'
 
 // The checks with which the chart's templates reject invalid values, ported to TypeScript. Names in
 // parentheses are the chart's own template helpers.
@@ -10,9 +10,9 @@ import { type TemplateContext, TemplateError } from '../context.ts'
  * @throws TemplateError
  */
 export function validateExportKubeConfig(context: TemplateContext): void {
-  const additionalSecrets = context.value('exportKubeConfig.additionalSecrets')
+  const additionalSecrets = context.getValue('exportKubeConfig.additionalSecrets')
   if (isSecretSet(context) && isTruthyInGo(additionalSecrets))
-    throw new TemplateError(
+    throw new HelmError(
       'fail',
       'exportKubeConfig.secret and exportKubeConfig.additionalSecrets are mutually exclusive',
       ['exportKubeConfig', 'additionalSecrets'],
@@ -20,20 +20,20 @@ export function validateExportKubeConfig(context: TemplateContext): void {
   if (!Array.isArray(additionalSecrets)) return
   for (const [index, secret] of (additionalSecrets as readonly Json[]).entries()) {
     if (isObject(secret) && (hasText(secret['name']) || hasText(secret['namespace']))) continue
-    throw new TemplateError('fail', `an additional secret needs a name or a namespace: ${toJson(secret)}`, [
-      'exportKubeConfig',
-      'additionalSecrets',
-      String(index),
-    ])
+    throw new HelmError(
+      'fail',
+      `an additional secret needs a name or a namespace: ${marshalGoJson(secret)}`,
+      ['exportKubeConfig', 'additionalSecrets', String(index)],
+    )
   }
 }
 
 function isSecretSet(context: TemplateContext): boolean {
-  if (!isTruthyInGo(context.value('exportKubeConfig.secret'))) return false
+  if (!isTruthyInGo(context.getValue('exportKubeConfig.secret'))) return false
   return ['name', 'namespace'].some((key) => {
-    const text = context.value(`exportKubeConfig.secret.${key}`)
+    const text = context.getValue(`exportKubeConfig.secret.${key}`)
     if (text === undefined)
-      throw new TemplateError('render', 'invalid value; expected string', ['exportKubeConfig', 'secret', key])
+      throw new HelmError('render', 'invalid value; expected string', ['exportKubeConfig', 'secret', key])
     return hasText(text)
   })
 }
@@ -49,15 +49,15 @@ const hasText = (value: Json | undefined): boolean => typeof value === 'string' 
  */
 export function validateKubeVirtStorage(context: TemplateContext): void {
   const path = ['deploy', 'csi', 'kubeVirt']
-  const isEnabled = (name: string): boolean => isTruthyInGo(context.value(name))
+  const isEnabled = (name: string): boolean => isTruthyInGo(context.getValue(name))
   if (!isEnabled('deploy.csi.kubeVirt.enabled')) return
   if (!isEnabled('privateNodes.enabled'))
-    throw new TemplateError('fail', 'KubeVirt storage requires private nodes', path)
+    throw new HelmError('fail', 'KubeVirt storage requires private nodes', path)
   const hasClass =
     isEnabled('deploy.csi.kubeVirt.storageClass') && isEnabled('deploy.csi.kubeVirt.storageClass.enabled')
   if (!hasClass || !isEnabled('deploy.csi.kubeVirt.storageClass.default')) return
   if (isEnabled('deploy.localPathProvisioner.enabled'))
-    throw new TemplateError(
+    throw new HelmError(
       'fail',
       'deploy.csi.kubeVirt and deploy.localPathProvisioner both create a default storage class',
       [...path, 'storageClass', 'default'],
@@ -66,7 +66,7 @@ export function validateKubeVirtStorage(context: TemplateContext): void {
 
 /** Checks whether logs are also written to a file (`vcluster.fileLoggingEnabled`). */
 export const logsToFile = (context: TemplateContext): boolean =>
-  ['logging', 'logging.file', 'logging.file.enabled'].every((path) => isTruthyInGo(context.value(path)))
+  ['logging', 'logging.file', 'logging.file.enabled'].every((path) => isTruthyInGo(context.getValue(path)))
 
 /**
  * Checks that the user does not define the chart's own volume for log files
@@ -75,13 +75,13 @@ export const logsToFile = (context: TemplateContext): boolean =>
  */
 export function validateLogVolume(context: TemplateContext): void {
   const path = ['controlPlane', 'statefulSet', 'persistence', 'addVolumes']
-  const list = logsToFile(context) ? context.value(path.join('.')) : null
+  const list = logsToFile(context) ? context.getValue(path.join('.')) : null
   if (!Array.isArray(list)) return
   const index = (list as readonly Json[]).findIndex(
     (volume) => isObject(volume) && volume['name'] === 'vcluster-logs',
   )
   if (index >= 0)
-    throw new TemplateError('fail', 'with logging.file, the chart creates the volume vcluster-logs itself', [
+    throw new HelmError('fail', 'with logging.file, the chart creates the volume vcluster-logs itself', [
       ...path,
       String(index),
     ])
@@ -102,6 +102,6 @@ export const createRemovedSettingsCheck =
         node = isObject(child) ? child : {}
       }
       if (Object.hasOwn(node, path.at(-1) ?? ''))
-        throw new TemplateError('fail', `${path.join('.')} was removed in chart 0.36`, path)
+        throw new HelmError('fail', `${path.join('.')} was removed in chart 0.36`, path)
     }
   }

@@ -1,8 +1,8 @@
 import type { ClusterRole, PolicyRule, ClusterRoleBinding } from 'kubernetes-types/rbac/v1'
-import { compareText, isTruthyInGo } from '../../../text/go/print.ts'
+import { compareUtf8Bytes, isTruthyInGo } from '../../../text/go/print.ts'
 import { isObject } from '../../../text/json.ts'
-import type { Template, RuleSource, TemplateCondition } from '../context.ts'
-import { renderUnquoted } from './raw.ts'
+import type { Template, PolicyRulesBuilder, TemplateCondition } from '../context.ts'
+import { emulateUnquotedValue } from './raw.ts'
 import {
   createsClusterRole,
   buildRbacMetadata,
@@ -25,9 +25,9 @@ import {
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import {
   runsVirtualScheduler,
-  whenKubeOvnEnabled,
+  whenKubeOvnFeatureEnabled,
   whenExactlyTrue,
-  whenEnabled,
+  whenTruthy,
   whenAny,
   whenAll,
 } from './conditions.ts'
@@ -40,7 +40,11 @@ import {
 /** The control plane's cluster-wide permissions on the host. */
 export const clusterRoleTemplate: Template = (context) => {
   if (!createsClusterRole(context)) return []
-  const rules = collectPolicyRules(context, 'rbac.clusterRole.overwriteRules', context.parts.clusterRoleRules)
+  const rules = collectPolicyRules(
+    context,
+    'rbac.clusterRole.overwriteRules',
+    context.versionSpecific.clusterRoleRules,
+  )
   const object = {
     kind: 'ClusterRole',
     apiVersion: 'rbac.authorization.k8s.io/v1',
@@ -62,7 +66,7 @@ export const clusterRoleBindingTemplate: Template = (context) => {
     apiVersion: 'rbac.authorization.k8s.io/v1',
     metadata: buildRbacMetadata(context, name),
     subjects: [buildControlPlaneSubject(context)],
-    roleRef: { kind: 'ClusterRole', name: renderUnquoted(name), apiGroup: 'rbac.authorization.k8s.io' },
+    roleRef: { kind: 'ClusterRole', name: emulateUnquotedValue(name), apiGroup: 'rbac.authorization.k8s.io' },
   } satisfies ClusterRoleBinding
   return [object]
 }
@@ -73,14 +77,14 @@ const apiVersion = 'rbac.authorization.k8s.io/v1'
 
 /** Lets the control plane read the platform key in another namespace. Has no labels and annotations. */
 export const platformRbacTemplate: Template = (context) => {
-  const { createsRbac, namespace, secretName } = context.parts.platformKey(context)
+  const { createsRbac, namespace, secretName } = context.versionSpecific.readPlatformKeyLocation(context)
   if (!createsRbac || namespace === context.release.namespace) return []
   const roleName = rbacNames.platformRole(context)
   return [
     {
       apiVersion,
       kind: 'Role',
-      metadata: { name: renderUnquoted(roleName), namespace: renderUnquoted(namespace) },
+      metadata: { name: emulateUnquotedValue(roleName), namespace: emulateUnquotedValue(namespace) },
       rules: [
         { apiGroups: [coreApiGroup], resources: ['secrets'], verbs: ['get'], resourceNames: [secretName] },
       ],
@@ -89,8 +93,8 @@ export const platformRbacTemplate: Template = (context) => {
       apiVersion,
       kind: 'RoleBinding',
       metadata: {
-        name: renderUnquoted(rbacNames.platformRoleBinding(context)),
-        namespace: renderUnquoted(namespace),
+        name: emulateUnquotedValue(rbacNames.platformRoleBinding(context)),
+        namespace: emulateUnquotedValue(namespace),
       },
       subjects: [
         buildControlPlaneSubject(
@@ -98,35 +102,32 @@ export const platformRbacTemplate: Template = (context) => {
           hasOldBehaviour(context, 'platform-key-binding') ? namespace : context.release.namespace,
         ),
       ],
-      roleRef: { kind: 'Role', name: renderUnquoted(roleName), apiGroup: 'rbac.authorization.k8s.io' },
+      roleRef: { kind: 'Role', name: emulateUnquotedValue(roleName), apiGroup: 'rbac.authorization.k8s.io' },
     },
   ]
 }
 
 // templates/clusterrole.yaml, integrations
 
-const hasExternalSecrets = whenEnabled('integrations.externalSecrets.enabled')
-const hasKubeVirt = whenEnabled('integrations.kubeVirt.enabled')
-const hasCertManager = whenEnabled('integrations.certManager.enabled')
+const hasExternalSecrets = whenTruthy('integrations.externalSecrets.enabled')
+const hasKubeVirt = whenTruthy('integrations.kubeVirt.enabled')
+const hasCertManager = whenTruthy('integrations.certManager.enabled')
 
 /** Cluster-wide read access for integrations. */
 const clusterIntegrationRules = {
   nodeMetrics: grantRulesWhen(
-    whenAll(
-      whenEnabled('integrations.metricsServer.enabled'),
-      whenEnabled('integrations.metricsServer.nodes'),
-    ),
+    whenAll(whenTruthy('integrations.metricsServer.enabled'), whenTruthy('integrations.metricsServer.nodes')),
     buildPolicyRule('metrics.k8s.io', ['nodes'], ['get', 'list']),
   ),
   webhooks: grantRulesWhen(
     whenAny(
-      whenAll(hasKubeVirt, whenEnabled('integrations.kubeVirt.webhook.enabled')),
-      whenAll(hasExternalSecrets, whenEnabled('integrations.externalSecrets.webhook.enabled')),
+      whenAll(hasKubeVirt, whenTruthy('integrations.kubeVirt.webhook.enabled')),
+      whenAll(hasExternalSecrets, whenTruthy('integrations.externalSecrets.webhook.enabled')),
     ),
     buildPolicyRule(
       'admissionregistration.k8s.io',
       ['validatingwebhookconfigurations', 'mutatingwebhookconfigurations'],
-      rbacVerbs.read,
+      rbacVerbs.getListWatch,
     ),
   ),
   customResourceDefinitions: grantRulesWhen(
@@ -134,36 +135,36 @@ const clusterIntegrationRules = {
       hasKubeVirt,
       hasExternalSecrets,
       hasCertManager,
-      whenEnabled('sync.toHost.customResources'),
-      whenEnabled('sync.fromHost.customResources'),
-      whenEnabled('integrations.istio.enabled'),
-      whenEnabled('sync.fromHost.gateways.enabled'),
-      whenEnabled('sync.fromHost.gatewayClasses.enabled'),
-      whenEnabled('sync.toHost.gatewayApi.enabled'),
-      whenEnabled('sync.toHost.gatewayApi.gateways.enabled'),
-      whenEnabled('sync.toHost.gatewayApi.httpRoutes.enabled'),
-      whenEnabled('sync.toHost.gatewayApi.tlsRoutes.enabled'),
-      whenEnabled('sync.toHost.gatewayApi.backendTLSPolicies.enabled'),
+      whenTruthy('sync.toHost.customResources'),
+      whenTruthy('sync.fromHost.customResources'),
+      whenTruthy('integrations.istio.enabled'),
+      whenTruthy('sync.fromHost.gateways.enabled'),
+      whenTruthy('sync.fromHost.gatewayClasses.enabled'),
+      whenTruthy('sync.toHost.gatewayApi.enabled'),
+      whenTruthy('sync.toHost.gatewayApi.gateways.enabled'),
+      whenTruthy('sync.toHost.gatewayApi.httpRoutes.enabled'),
+      whenTruthy('sync.toHost.gatewayApi.tlsRoutes.enabled'),
+      whenTruthy('sync.toHost.gatewayApi.backendTLSPolicies.enabled'),
     ),
-    buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.read),
+    buildPolicyRule('apiextensions.k8s.io', ['customresourcedefinitions'], rbacVerbs.getListWatch),
   ),
   clusterSecretStores: grantRulesWhen(
     whenAll(
       hasExternalSecrets,
-      whenEnabled('integrations.externalSecrets.sync.fromHost.clusterStores.enabled'),
+      whenTruthy('integrations.externalSecrets.sync.fromHost.clusterStores.enabled'),
     ),
-    buildPolicyRule('external-secrets.io', ['clustersecretstores'], rbacVerbs.read),
+    buildPolicyRule('external-secrets.io', ['clustersecretstores'], rbacVerbs.getListWatch),
   ),
   clusterIssuers: grantRulesWhen(
-    whenAll(hasCertManager, whenEnabled('integrations.certManager.sync.fromHost.clusterIssuers.enabled')),
-    buildPolicyRule('cert-manager.io', ['clusterissuers'], rbacVerbs.read),
+    whenAll(hasCertManager, whenTruthy('integrations.certManager.sync.fromHost.clusterIssuers.enabled')),
+    buildPolicyRule('cert-manager.io', ['clusterissuers'], rbacVerbs.getListWatch),
   ),
-} satisfies Readonly<Record<string, RuleSource>>
+} satisfies Readonly<Record<string, PolicyRulesBuilder>>
 
 /** The chart sorts names including their quotes, which affects the order of `a` and `a!`. */
 const addQuotes = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`
 const sortUnique = (texts: readonly string[]): string[] =>
-  [...new Set(texts)].toSorted((a, b) => compareText(addQuotes(a), addQuotes(b)))
+  [...new Set(texts)].toSorted((a, b) => compareUtf8Bytes(addQuotes(a), addQuotes(b)))
 
 /**
  * Grants read access to ConfigMaps or Secrets of the host
@@ -171,10 +172,10 @@ const sortUnique = (texts: readonly string[]): string[] =>
  * slash, it counts as both. A single `namespace/*` removes the restriction to names everywhere.
  */
 const grantHostObjects =
-  (kind: 'configMaps' | 'secrets'): RuleSource =>
+  (kind: 'configMaps' | 'secrets'): PolicyRulesBuilder =>
   (context) => {
-    const mappings = context.value(`sync.fromHost.${kind}.mappings.byName`)
-    if (!isTruthyInGo(context.value(`sync.fromHost.${kind}.enabled`)) || !isObject(mappings)) return []
+    const mappings = context.getValue(`sync.fromHost.${kind}.mappings.byName`)
+    if (!isTruthyInGo(context.getValue(`sync.fromHost.${kind}.enabled`)) || !isObject(mappings)) return []
     const splitKeys = Object.keys(mappings).map((key) => key.split('/'))
     if (splitKeys.length === 0) return []
     const namespaces = splitKeys.map(([namespace]) => namespace || context.release.namespace)
@@ -185,7 +186,7 @@ const grantHostObjects =
         apiGroups: [coreApiGroup],
         resources: ['namespaces'],
         resourceNames: sortUnique(namespaces),
-        verbs: [...rbacVerbs.read],
+        verbs: [...rbacVerbs.getListWatch],
       },
       buildPolicyRule(coreApiGroup, [resource], ['list', 'watch']),
       {
@@ -197,8 +198,8 @@ const grantHostObjects =
 
 // templates/clusterrole.yaml, the platform and nodes
 
-const syncsNodes = whenEnabled('sync.fromHost.nodes.enabled')
-const readsNodes = whenAny(whenEnabled('pro'), syncsNodes)
+const syncsNodes = whenTruthy('sync.fromHost.nodes.enabled')
+const readsNodes = whenAny(whenTruthy('pro'), syncsNodes)
 const kubeletResources = ['nodes/metrics', 'nodes/stats', 'nodes/proxy']
 const hasBroadProxyRights: TemplateCondition = (context) =>
   hasOldBehaviour(context, 'broad-node-proxy-rights')
@@ -206,11 +207,11 @@ const hasBroadProxyRights: TemplateCondition = (context) =>
 /** The syncer's access to host nodes, and the resources of vCluster Platform that vCluster Pro needs. */
 const nodeRules = {
   pro: grantRulesWhen(
-    whenEnabled('pro'),
+    whenTruthy('pro'),
     {
       apiGroups: ['cluster.loft.sh', 'storage.loft.sh'],
       resources: ['features', 'virtualclusters'],
-      verbs: [...rbacVerbs.read],
+      verbs: [...rbacVerbs.getListWatch],
     },
     buildPolicyRule('management.loft.sh', ['virtualclusterinstances'], ['get']),
   ),
@@ -222,45 +223,45 @@ const nodeRules = {
       'nodes/status',
       ...(hasBroadProxyRights(context) ? kubeletResources : []),
     ]
-    return [buildPolicyRule(coreApiGroup, resources, rbacVerbs.readCluster)]
+    return [buildPolicyRule(coreApiGroup, resources, rbacVerbs.getWatchList)]
   },
   nodeProxy: grantRulesWhen(
     whenAll(
       (context) => !hasBroadProxyRights(context),
       syncsNodes,
       whenAny(
-        whenEnabled('networking.advanced.proxyKubelets.byIP'),
-        whenEnabled('networking.advanced.proxyKubelets.byHostname'),
+        whenTruthy('networking.advanced.proxyKubelets.byIP'),
+        whenTruthy('networking.advanced.proxyKubelets.byHostname'),
       ),
     ),
     buildPolicyRule(coreApiGroup, kubeletResources, ['get']),
   ),
   nodeChanges: grantRulesWhen(
-    whenAll(syncsNodes, whenEnabled('sync.fromHost.nodes.syncBackChanges')),
+    whenAll(syncsNodes, whenTruthy('sync.fromHost.nodes.syncBackChanges')),
     buildPolicyRule(coreApiGroup, ['nodes', 'nodes/status'], ['update', 'patch']),
   ),
-} satisfies Readonly<Record<string, RuleSource>>
+} satisfies Readonly<Record<string, PolicyRulesBuilder>>
 
 // templates/clusterrole.yaml, the rules
 
 const storageGroup = 'storage.k8s.io'
 const gatewayGroup = 'gateway.networking.k8s.io'
-const writeVerbs = ['create', 'delete', ...rbacVerbs.change]
-const grantStorageRead = (name: string): RuleSource =>
+const writeVerbs = ['create', 'delete', ...rbacVerbs.patchAndUpdate]
+const grantStorageRead = (name: string): PolicyRulesBuilder =>
   grantRulesWhen(
     whenExactlyTrue(`sync.fromHost.${name}.enabled`),
-    buildPolicyRule(storageGroup, [name.toLowerCase()], rbacVerbs.readCluster),
+    buildPolicyRule(storageGroup, [name.toLowerCase()], rbacVerbs.getWatchList),
   )
 
 /** The control plane's cluster-wide rules, by feature. */
-export const clusterRoleRules: Readonly<Record<string, RuleSource>> = {
+export const clusterRoleRules: Readonly<Record<string, PolicyRulesBuilder>> = {
   ...nodeRules,
   scheduler: grantRulesWhen(
     runsVirtualScheduler,
     buildPolicyRule(
       storageGroup,
       ['storageclasses', 'csinodes', 'csidrivers', 'csistoragecapacities'],
-      rbacVerbs.readCluster,
+      rbacVerbs.getWatchList,
     ),
   ),
   storageClassesFromHost: grantStorageRead('storageClasses'),
@@ -269,77 +270,77 @@ export const clusterRoleRules: Readonly<Record<string, RuleSource>> = {
   csiStorageCapacities: grantStorageRead('csiStorageCapacities'),
   persistentVolumesRead: readPersistentVolumesRules,
   persistentVolumes: grantRulesWhen(
-    whenEnabled('sync.toHost.persistentVolumes.enabled'),
+    whenTruthy('sync.toHost.persistentVolumes.enabled'),
     buildPolicyRule(coreApiGroup, ['persistentvolumes'], [...writeVerbs, 'watch']),
   ),
   ingressClasses: grantRulesWhen(
-    whenEnabled('sync.fromHost.ingressClasses.enabled'),
-    buildPolicyRule('networking.k8s.io', ['ingressclasses'], rbacVerbs.readCluster),
+    whenTruthy('sync.fromHost.ingressClasses.enabled'),
+    buildPolicyRule('networking.k8s.io', ['ingressclasses'], rbacVerbs.getWatchList),
   ),
   gatewayClasses: grantRulesWhen(
     whenAny(
-      whenEnabled('sync.fromHost.gatewayClasses.enabled'),
-      whenEnabled('sync.fromHost.gateways.enabled'),
-      whenEnabled('sync.toHost.gatewayApi.enabled'),
+      whenTruthy('sync.fromHost.gatewayClasses.enabled'),
+      whenTruthy('sync.fromHost.gateways.enabled'),
+      whenTruthy('sync.toHost.gatewayApi.enabled'),
     ),
-    buildPolicyRule(gatewayGroup, ['gatewayclasses'], rbacVerbs.readCluster),
+    buildPolicyRule(gatewayGroup, ['gatewayclasses'], rbacVerbs.getWatchList),
   ),
   gatewaysFromHost: grantRulesWhen(
-    whenEnabled('sync.fromHost.gateways.enabled'),
-    buildPolicyRule(gatewayGroup, ['gateways'], rbacVerbs.readCluster),
+    whenTruthy('sync.fromHost.gateways.enabled'),
+    buildPolicyRule(gatewayGroup, ['gateways'], rbacVerbs.getWatchList),
   ),
   runtimeClasses: grantRulesWhen(
-    whenEnabled('sync.fromHost.runtimeClasses.enabled'),
-    buildPolicyRule('node.k8s.io', ['runtimeclasses'], rbacVerbs.readCluster),
+    whenTruthy('sync.fromHost.runtimeClasses.enabled'),
+    buildPolicyRule('node.k8s.io', ['runtimeclasses'], rbacVerbs.getWatchList),
   ),
   storageClassesToHost: grantRulesWhen(
-    whenEnabled('sync.toHost.storageClasses.enabled'),
-    buildPolicyRule(storageGroup, ['storageclasses'], [...writeVerbs, ...rbacVerbs.readCluster]),
+    whenTruthy('sync.toHost.storageClasses.enabled'),
+    buildPolicyRule(storageGroup, ['storageclasses'], [...writeVerbs, ...rbacVerbs.getWatchList]),
   ),
   priorityClasses: grantRulesWhen(
     whenAny(
-      whenEnabled('sync.toHost.priorityClasses.enabled'),
-      whenEnabled('sync.fromHost.priorityClasses.enabled'),
+      whenTruthy('sync.toHost.priorityClasses.enabled'),
+      whenTruthy('sync.fromHost.priorityClasses.enabled'),
     ),
     buildPolicyRule('scheduling.k8s.io', ['priorityclasses'], rbacVerbs.all),
   ),
   deviceClasses: grantRulesWhen(
     whenAny(
-      whenEnabled('sync.toHost.resourceClaims.enabled'),
-      whenEnabled('sync.toHost.resourceClaimTemplates.enabled'),
-      whenEnabled('sync.fromHost.deviceClasses.enabled'),
+      whenTruthy('sync.toHost.resourceClaims.enabled'),
+      whenTruthy('sync.toHost.resourceClaimTemplates.enabled'),
+      whenTruthy('sync.fromHost.deviceClasses.enabled'),
     ),
-    buildPolicyRule('resource.k8s.io', ['deviceclasses'], rbacVerbs.readCluster),
+    buildPolicyRule('resource.k8s.io', ['deviceclasses'], rbacVerbs.getWatchList),
   ),
   ...snapshotClusterRoleRules,
   replicatedServices: grantRulesWhen(
-    whenEnabled('networking.replicateServices.fromHost'),
-    buildPolicyRule(coreApiGroup, ['services', 'endpoints'], rbacVerbs.readCluster),
+    whenTruthy('networking.replicateServices.fromHost'),
+    buildPolicyRule(coreApiGroup, ['services', 'endpoints'], rbacVerbs.getWatchList),
   ),
   namespaces: grantRulesWhen(
-    whenEnabled('sync.toHost.namespaces.enabled'),
+    whenTruthy('sync.toHost.namespaces.enabled'),
     buildPolicyRule(
       coreApiGroup,
       ['namespaces', 'serviceaccounts'],
-      [...writeVerbs, ...rbacVerbs.readCluster],
+      [...writeVerbs, ...rbacVerbs.getWatchList],
     ),
   ),
   ...clusterIntegrationRules,
   kubeOvn: grantRulesWhen(
-    whenKubeOvnEnabled(),
+    whenKubeOvnFeatureEnabled(),
     buildPolicyRule(
       'kubeovn.io',
       ['ovn-eips', 'router-lb-rules'],
-      [...rbacVerbs.read, 'create', 'update', 'patch', 'delete'],
+      [...rbacVerbs.getListWatch, 'create', 'update', 'patch', 'delete'],
     ),
   ),
   kubeOvnRoutes: grantRulesWhen(
-    whenAll(whenKubeOvnEnabled(), whenKubeOvnEnabled('podRoutes')),
-    buildPolicyRule('kubeovn.io', ['vpcs'], [...rbacVerbs.read, 'update', 'patch']),
+    whenAll(whenKubeOvnFeatureEnabled(), whenKubeOvnFeatureEnabled('podRoutes')),
+    buildPolicyRule('kubeovn.io', ['vpcs'], [...rbacVerbs.getListWatch, 'update', 'patch']),
   ),
   configMapsFromHost: grantHostObjects('configMaps'),
   secretsFromHost: grantHostObjects('secrets'),
-  customResources: createCustomResourceRules('sync.fromHost.customResources', rbacVerbs.read),
+  customResources: createCustomResourceRules('sync.fromHost.customResources', rbacVerbs.getListWatch),
   plugins: createPluginRules('clusterRole'),
   extra: createExtraRuleSource('rbac.clusterRole.extraRules'),
 }
@@ -347,59 +348,59 @@ export const clusterRoleRules: Readonly<Record<string, RuleSource>> = {
 // templates/_rbac.tpl, vcluster.createClusterRole
 
 const hasRules =
-  (source: RuleSource): TemplateCondition =>
+  (source: PolicyRulesBuilder): TemplateCondition =>
   (context) =>
     source(context).length > 0
 
 /** Features that need cluster-wide permissions, in the chart's order of evaluation. */
 export const clusterRoleTriggers: Readonly<Record<string, TemplateCondition>> = {
-  overwriteRules: whenEnabled('rbac.clusterRole.overwriteRules'),
+  overwriteRules: whenTruthy('rbac.clusterRole.overwriteRules'),
   extraRules: hasRules(createExtraRuleSource('rbac.clusterRole.extraRules')),
   plugins: hasRules(createPluginRules('clusterRole')),
-  replicatedServices: whenEnabled('networking.replicateServices.fromHost'),
-  pro: whenEnabled('pro'),
-  storageClassesToHost: whenEnabled('sync.toHost.storageClasses.enabled'),
-  persistentVolumes: whenEnabled('sync.toHost.persistentVolumes.enabled'),
-  priorityClassesToHost: whenEnabled('sync.toHost.priorityClasses.enabled'),
-  resourceClaims: whenEnabled('sync.toHost.resourceClaims.enabled'),
-  resourceClaimTemplates: whenEnabled('sync.toHost.resourceClaimTemplates.enabled'),
-  priorityClassesFromHost: whenEnabled('sync.fromHost.priorityClasses.enabled'),
+  replicatedServices: whenTruthy('networking.replicateServices.fromHost'),
+  pro: whenTruthy('pro'),
+  storageClassesToHost: whenTruthy('sync.toHost.storageClasses.enabled'),
+  persistentVolumes: whenTruthy('sync.toHost.persistentVolumes.enabled'),
+  priorityClassesToHost: whenTruthy('sync.toHost.priorityClasses.enabled'),
+  resourceClaims: whenTruthy('sync.toHost.resourceClaims.enabled'),
+  resourceClaimTemplates: whenTruthy('sync.toHost.resourceClaimTemplates.enabled'),
+  priorityClassesFromHost: whenTruthy('sync.fromHost.priorityClasses.enabled'),
   snapshotContents: syncsSnapshotContents,
   snapshotClasses: syncsSnapshotClasses,
-  deviceClasses: whenEnabled('sync.fromHost.deviceClasses.enabled'),
-  scheduler: whenEnabled('controlPlane.distro.k8s.scheduler.enabled'),
-  virtualScheduler: whenEnabled('controlPlane.advanced.virtualScheduler.enabled'),
-  hybridScheduling: whenEnabled('sync.toHost.pods.hybridScheduling.enabled'),
-  ingressClasses: whenEnabled('sync.fromHost.ingressClasses.enabled'),
-  runtimeClasses: whenEnabled('sync.fromHost.runtimeClasses.enabled'),
+  deviceClasses: whenTruthy('sync.fromHost.deviceClasses.enabled'),
+  scheduler: whenTruthy('controlPlane.distro.k8s.scheduler.enabled'),
+  virtualScheduler: whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
+  hybridScheduling: whenTruthy('sync.toHost.pods.hybridScheduling.enabled'),
+  ingressClasses: whenTruthy('sync.fromHost.ingressClasses.enabled'),
+  runtimeClasses: whenTruthy('sync.fromHost.runtimeClasses.enabled'),
   storageClassesFromHost: whenExactlyTrue('sync.fromHost.storageClasses.enabled'),
   csiNodes: whenExactlyTrue('sync.fromHost.csiNodes.enabled'),
   csiDrivers: whenExactlyTrue('sync.fromHost.csiDrivers.enabled'),
   csiStorageCapacities: whenExactlyTrue('sync.fromHost.csiStorageCapacities.enabled'),
-  nodes: whenEnabled('sync.fromHost.nodes.enabled'),
-  customResourcesToHost: whenEnabled('sync.toHost.customResources'),
-  customResourcesFromHost: whenEnabled('sync.fromHost.customResources'),
-  kubeVirt: whenEnabled('integrations.kubeVirt.enabled'),
-  externalSecrets: whenEnabled('integrations.externalSecrets.enabled'),
+  nodes: whenTruthy('sync.fromHost.nodes.enabled'),
+  customResourcesToHost: whenTruthy('sync.toHost.customResources'),
+  customResourcesFromHost: whenTruthy('sync.fromHost.customResources'),
+  kubeVirt: whenTruthy('integrations.kubeVirt.enabled'),
+  externalSecrets: whenTruthy('integrations.externalSecrets.enabled'),
   clusterIssuers: whenAll(
-    whenEnabled('integrations.certManager.enabled'),
-    whenEnabled('integrations.certManager.sync.fromHost.clusterIssuers.enabled'),
+    whenTruthy('integrations.certManager.enabled'),
+    whenTruthy('integrations.certManager.sync.fromHost.clusterIssuers.enabled'),
   ),
   nodeMetrics: whenAll(
-    whenEnabled('integrations.metricsServer.enabled'),
-    whenEnabled('integrations.metricsServer.nodes'),
+    whenTruthy('integrations.metricsServer.enabled'),
+    whenTruthy('integrations.metricsServer.nodes'),
   ),
-  configMapsFromHost: whenEnabled('sync.fromHost.configMaps.enabled'),
-  secretsFromHost: whenEnabled('sync.fromHost.secrets.enabled'),
-  istio: whenEnabled('integrations.istio.enabled'),
-  namespaces: whenEnabled('sync.toHost.namespaces.enabled'),
+  configMapsFromHost: whenTruthy('sync.fromHost.configMaps.enabled'),
+  secretsFromHost: whenTruthy('sync.fromHost.secrets.enabled'),
+  istio: whenTruthy('integrations.istio.enabled'),
+  namespaces: whenTruthy('sync.toHost.namespaces.enabled'),
   snapshotsVolumes: needsVolumeSnapshotRules,
-  gatewayClasses: whenEnabled('sync.fromHost.gatewayClasses.enabled'),
-  gatewaysFromHost: whenEnabled('sync.fromHost.gateways.enabled'),
-  gatewayApi: whenEnabled('sync.toHost.gatewayApi.enabled'),
-  gateways: whenEnabled('sync.toHost.gatewayApi.gateways.enabled'),
-  httpRoutes: whenEnabled('sync.toHost.gatewayApi.httpRoutes.enabled'),
-  tlsRoutes: whenEnabled('sync.toHost.gatewayApi.tlsRoutes.enabled'),
-  backendTlsPolicies: whenEnabled('sync.toHost.gatewayApi.backendTLSPolicies.enabled'),
-  kubeOvn: whenKubeOvnEnabled(),
+  gatewayClasses: whenTruthy('sync.fromHost.gatewayClasses.enabled'),
+  gatewaysFromHost: whenTruthy('sync.fromHost.gateways.enabled'),
+  gatewayApi: whenTruthy('sync.toHost.gatewayApi.enabled'),
+  gateways: whenTruthy('sync.toHost.gatewayApi.gateways.enabled'),
+  httpRoutes: whenTruthy('sync.toHost.gatewayApi.httpRoutes.enabled'),
+  tlsRoutes: whenTruthy('sync.toHost.gatewayApi.tlsRoutes.enabled'),
+  backendTlsPolicies: whenTruthy('sync.toHost.gatewayApi.backendTLSPolicies.enabled'),
+  kubeOvn: whenKubeOvnFeatureEnabled(),
 }

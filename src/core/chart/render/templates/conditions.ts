@@ -1,5 +1,5 @@
-import { toGoString, isTruthyInGo, toInt } from '../../../text/go/print.ts'
-import { TemplateError } from '../../../text/go/template-error.ts'
+import { toGoString, isTruthyInGo, coerceToInt } from '../../../text/go/print.ts'
+import { HelmError } from '../../../text/go/template-error.ts'
 import { type Json, isObject } from '../../../text/json.ts'
 import type { TemplateCondition } from '../context.ts'
 
@@ -7,16 +7,16 @@ import type { TemplateCondition } from '../context.ts'
 // chart use them to decide what to render. Each `when…` function creates a condition.
 
 /** The condition that always holds. */
-export const unconditional: TemplateCondition = () => true
+export const alwaysTrue: TemplateCondition = () => true
 
 /**
  * Creates a condition that holds if the value at a dotted path is true by Go's rules, which means that it is
  * not empty.
  */
-export const whenEnabled =
+export const whenTruthy =
   (path: string): TemplateCondition =>
   (context) =>
-    isTruthyInGo(context.value(path))
+    isTruthyInGo(context.getValue(path))
 
 /**
  * Creates a condition for a switch that can be `auto`. It holds only for `true`, not for `auto` or `True`.
@@ -24,7 +24,7 @@ export const whenEnabled =
 export const whenExactlyTrue =
   (path: string): TemplateCondition =>
   (context) =>
-    toGoString(context.value(path)) === 'true'
+    toGoString(context.getValue(path)) === 'true'
 
 /** Combines conditions like Go's `or`: stops at the first true condition, so later paths need not exist. */
 export const whenAny =
@@ -42,34 +42,34 @@ export const whenAll =
  * Creates a condition that holds if Kube-OVN, or the feature of it at `keys`, is enabled. The chart has no
  * default for these settings.
  */
-export const whenKubeOvnEnabled =
+export const whenKubeOvnFeatureEnabled =
   (...keys: readonly string[]): TemplateCondition =>
   (context) => {
-    const manager = context.value('controlPlane.advanced.cloudControllerManager')
+    const manager = context.getValue('controlPlane.advanced.cloudControllerManager')
     return isTruthyInGo(
-      digValue(isTruthyInGo(manager) ? manager : {}, ['kubeOvn', ...keys, 'enabled'], false),
+      digWithFallback(isTruthyInGo(manager) ? manager : {}, ['kubeOvn', ...keys, 'enabled'], false),
     )
   }
 
 /** Whether a scheduler runs in the virtual cluster, which then needs to know the host's storage. */
 export const runsVirtualScheduler = whenAny(
-  whenEnabled('controlPlane.distro.k8s.scheduler.enabled'),
-  whenEnabled('controlPlane.advanced.virtualScheduler.enabled'),
-  whenEnabled('sync.toHost.pods.hybridScheduling.enabled'),
+  whenTruthy('controlPlane.distro.k8s.scheduler.enabled'),
+  whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
+  whenTruthy('sync.toHost.pods.hybridScheduling.enabled'),
 )
 
 /** Whether there are several control-plane replicas, which need a Lease for leader election. */
 export const hasSeveralReplicas: TemplateCondition = (context) =>
-  toInt(context.value('controlPlane.statefulSet.highAvailability.replicas')) > 1
+  coerceToInt(context.getValue('controlPlane.statefulSet.highAvailability.replicas')) > 1
 
 /**
  * Ports sprig's `dig`: walks down maps and returns the fallback if a key is missing. An existing null is
  * returned.
  * @throws TemplateError if a parent of the last key is not a map
  */
-export function digValue(node: Json | undefined, keys: readonly string[], fallback: Json): Json {
+export function digWithFallback(node: Json | undefined, keys: readonly string[], fallback: Json): Json {
   for (const key of keys) {
-    if (!isObject(node)) throw new TemplateError('render', `dig: the parent of ${key} is not a map`)
+    if (!isObject(node)) throw new HelmError('render', `dig: the parent of ${key} is not a map`)
     if (!Object.hasOwn(node, key)) return fallback
     node = node[key]
   }

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
 
-const at = (node: Json | undefined, path: string): Json | undefined => get(node ?? null, path.split('.'))
+const at = (node: Json | undefined, path: string): Json | undefined =>
+  getAtPath(node ?? null, path.split('.'))
 
 const workload = async (overrides: JsonObject, options?: ChartOptions): Promise<Json | undefined> =>
   (await openTestChart(overrides, options)).documents('statefulset.yaml')[0]

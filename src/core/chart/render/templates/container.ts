@@ -1,15 +1,15 @@
 import type { Container, EnvVar, Probe } from 'kubernetes-types/core/v1'
-import { printDoubleQuoted, printValue, isTruthyInGo } from '../../../text/go/print.ts'
+import { printAndParseInQuotes, toGoStringOrEmpty, isTruthyInGo } from '../../../text/go/print.ts'
 import type { Json } from '../../../text/json.ts'
 import type { TemplateContext, ChartDistro } from '../context.ts'
 import { logsToFile } from './checks.ts'
 import { securityContextSetting, addKubeVipCapabilities } from './kube-vip.ts'
 import {
-  renderYamlIfSet,
-  renderUnquoted,
-  renderYamlValue,
-  renderUnquotedIfSet,
-  renderYamlItems,
+  emulateToYamlIfSet,
+  emulateUnquotedValue,
+  emulateToYaml,
+  emulateUnquotedIfSet,
+  emulateToYamlItems,
 } from './raw.ts'
 import { buildControlPlaneMounts, buildPluginInitContainers } from './volumes.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
@@ -18,19 +18,19 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 // Names in parentheses are the chart's own template helpers. `context.parts` holds the pieces that differ
 // between chart versions.
 //
-// Helm prints text and parses it as YAML. `renderUnquoted` returns what that gives for `{{ value }}`, and the
-// `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the value is
-// empty.
+// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
+// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
+// value is empty.
 
 /**
  * Builds the security context of the control plane's container. For kube-vip, the chart first adds
  * capabilities to the shared values.
  */
 export function buildContainerSecurityContext(context: TemplateContext): Pick<Container, 'securityContext'> {
-  const hasKubeVip = isTruthyInGo(context.value('controlPlane.advanced.kubeVip.enabled'))
+  const hasKubeVip = isTruthyInGo(context.getValue('controlPlane.advanced.kubeVip.enabled'))
   if (hasKubeVip)
-    context.write(securityContextSetting, addKubeVipCapabilities(context.value(securityContextSetting)))
-  return renderYamlIfSet('securityContext', context.value(securityContextSetting))
+    context.setValue(securityContextSetting, addKubeVipCapabilities(context.getValue(securityContextSetting)))
+  return emulateToYamlIfSet('securityContext', context.getValue(securityContextSetting))
 }
 
 /**
@@ -38,18 +38,18 @@ export function buildContainerSecurityContext(context: TemplateContext): Pick<Co
  * default registry replaces the image's own; duplicate slashes are kept.
  */
 export function formatChartImage(context: TemplateContext, path: string, tag: Json | undefined): string {
-  const defaultRegistry = context.value('controlPlane.advanced.defaultImageRegistry')
-  const imageRegistry = context.value(`${path}.registry`)
+  const defaultRegistry = context.getValue('controlPlane.advanced.defaultImageRegistry')
+  const imageRegistry = context.getValue(`${path}.registry`)
   const registry = isTruthyInGo(defaultRegistry) ? defaultRegistry : imageRegistry
-  const name = `${printValue(context.value(`${path}.repository`))}:${printValue(tag)}`
-  return isTruthyInGo(registry) ? `${printValue(registry)}/${name}` : name
+  const name = `${toGoStringOrEmpty(context.getValue(`${path}.repository`))}:${toGoStringOrEmpty(tag)}`
+  return isTruthyInGo(registry) ? `${toGoStringOrEmpty(registry)}/${name}` : name
 }
 
 /**
  * Returns the control plane's image (`vcluster.controlPlane.image`); its default tag is the chart version.
  */
 export function formatControlPlaneImage(context: TemplateContext): string {
-  const tag = context.value('controlPlane.statefulSet.image.tag')
+  const tag = context.getValue('controlPlane.statefulSet.image.tag')
   return formatChartImage(
     context,
     'controlPlane.statefulSet.image',
@@ -60,18 +60,18 @@ export function formatControlPlaneImage(context: TemplateContext): string {
 const buildEnv = (context: TemplateContext): EnvVar[] => [
   { name: 'VCLUSTER_NAME', value: context.release.name },
   ...buildLoggingEnv(context),
-  ...Object.entries(context.parts.podFields).map(([name, fieldPath]) => ({
+  ...Object.entries(context.versionSpecific.podFieldVariables).map(([name, fieldPath]) => ({
     name,
     valueFrom: { fieldRef: { fieldPath } },
   })),
-  ...context.parts.userEnv(context),
+  ...context.versionSpecific.buildUserEnv(context),
 ]
 
 function buildLoggingEnv(context: TemplateContext): EnvVar[] {
-  if (!isTruthyInGo(context.value('logging'))) return []
-  const encoding = context.value('logging.encoding')
+  if (!isTruthyInGo(context.getValue('logging'))) return []
+  const encoding = context.getValue('logging.encoding')
   return [
-    { name: 'LOFT_LOG_ENCODING', value: renderUnquoted(isTruthyInGo(encoding) ? encoding : 'console') },
+    { name: 'LOFT_LOG_ENCODING', value: emulateUnquotedValue(isTruthyInGo(encoding) ? encoding : 'console') },
     ...(logsToFile(context) ? [{ name: 'LOFT_LOG_FILE', value: '/var/log/vcluster/vcluster.log' }] : []),
   ]
 }
@@ -84,10 +84,10 @@ type Probes = Pick<Container, keyof typeof probePaths>
 function buildProbes(context: TemplateContext): Probes {
   const enabledProbes: Probes = {}
   for (const name of ['livenessProbe', 'readinessProbe', 'startupProbe'] as const) {
-    if (!isTruthyInGo(context.value(`controlPlane.statefulSet.probes.${name}.enabled`))) continue
+    if (!isTruthyInGo(context.getValue(`controlPlane.statefulSet.probes.${name}.enabled`))) continue
     enabledProbes[name] = {
       httpGet: { path: probePaths[name], port: 8443, scheme: 'HTTPS' },
-      ...context.parts.probeNumbers(context, name),
+      ...context.versionSpecific.buildProbeTimings(context, name),
     }
   }
   return enabledProbes
@@ -96,13 +96,13 @@ function buildProbes(context: TemplateContext): Probes {
 export const buildControlPlaneContainer = (context: TemplateContext): Container => ({
   name: 'syncer',
   image: formatControlPlaneImage(context),
-  imagePullPolicy: renderUnquoted(context.value('controlPlane.statefulSet.imagePullPolicy')),
-  ...renderUnquotedIfSet('workingDir', context.value('controlPlane.statefulSet.workingDir')),
-  ...renderYamlIfSet('command', context.value('controlPlane.statefulSet.command')),
-  ...renderYamlIfSet('args', context.value('controlPlane.statefulSet.args')),
+  imagePullPolicy: emulateUnquotedValue(context.getValue('controlPlane.statefulSet.imagePullPolicy')),
+  ...emulateUnquotedIfSet('workingDir', context.getValue('controlPlane.statefulSet.workingDir')),
+  ...emulateToYamlIfSet('command', context.getValue('controlPlane.statefulSet.command')),
+  ...emulateToYamlIfSet('args', context.getValue('controlPlane.statefulSet.args')),
   ...buildProbes(context),
-  ...context.parts.containerSecurityContext(context),
-  resources: renderYamlValue(context.value('controlPlane.statefulSet.resources')),
+  ...context.versionSpecific.buildContainerSecurityContext(context),
+  resources: emulateToYaml(context.getValue('controlPlane.statefulSet.resources')),
   env: buildEnv(context),
   volumeMounts: buildControlPlaneMounts(context),
 })
@@ -129,15 +129,15 @@ export const buildProbeTimings = (
   Object.fromEntries(
     timingKeysByProbe[name].map((key) => [
       key,
-      renderUnquoted<number>(context.value(`controlPlane.statefulSet.probes.${name}.${key}`)),
+      emulateUnquotedValue<number>(context.getValue(`controlPlane.statefulSet.probes.${name}.${key}`)),
     ]),
   )
 
 /** Builds the user's environment variables, then those for the distribution in use. */
 export const buildControlPlaneUserEnv = (context: TemplateContext): EnvVar[] => [
-  ...renderYamlItems<EnvVar>(context.value('controlPlane.statefulSet.env')),
-  ...renderYamlItems<EnvVar>(
-    context.value(`controlPlane.distro.${context.parts.distroInUse(context).name}.env`),
+  ...emulateToYamlItems<EnvVar>(context.getValue('controlPlane.statefulSet.env')),
+  ...emulateToYamlItems<EnvVar>(
+    context.getValue(`controlPlane.distro.${context.versionSpecific.chooseDistro(context).name}.env`),
   ),
 ]
 
@@ -164,25 +164,29 @@ export function buildBinaryCopyContainer(
     volumeMounts: [{ mountPath: '/binaries', name: 'binaries' }],
     command: [...step.command],
     args: [...step.args],
-    ...renderUnquotedIfSet('imagePullPolicy', step.imagePullPolicy),
-    securityContext: renderYamlValue(context.value(`controlPlane.distro.${distro}.securityContext`)),
-    resources: renderYamlValue(context.value(`controlPlane.distro.${distro}.resources`)),
+    ...emulateUnquotedIfSet('imagePullPolicy', step.imagePullPolicy),
+    securityContext: emulateToYaml(context.getValue(`controlPlane.distro.${distro}.securityContext`)),
+    resources: emulateToYaml(context.getValue(`controlPlane.distro.${distro}.resources`)),
   }
 }
 
 /** Plugins first, then the distribution's binaries, then the user's own containers. */
 export const buildInitContainers = (context: TemplateContext): Container[] => [
   ...buildPluginInitContainers(context),
-  ...context.parts.distroInUse(context).containers(context),
-  ...renderYamlItems<Container>(context.value('controlPlane.statefulSet.initContainers')),
+  ...context.versionSpecific.chooseDistro(context).buildInitContainers(context),
+  ...emulateToYamlItems<Container>(context.getValue('controlPlane.statefulSet.initContainers')),
 ]
 
 /** Builds the init container that provides the Kubernetes binaries (`vcluster.k8s.initContainers`). */
 export const buildKubernetesInitContainers = (context: TemplateContext): Container[] => [
   buildBinaryCopyContainer(context, 'k8s', {
     name: 'kubernetes',
-    image: printDoubleQuoted(
-      formatChartImage(context, 'controlPlane.distro.k8s.image', context.parts.kubernetesTag(context)),
+    image: printAndParseInQuotes(
+      formatChartImage(
+        context,
+        'controlPlane.distro.k8s.image',
+        context.versionSpecific.formatKubernetesImageTag(context),
+      ),
     ),
     command: ['cp'],
     args: [
@@ -190,7 +194,7 @@ export const buildKubernetesInitContainers = (context: TemplateContext): Contain
       '/kubernetes/.',
       '/binaries/',
     ],
-    imagePullPolicy: context.value('controlPlane.distro.k8s.imagePullPolicy'),
+    imagePullPolicy: context.getValue('controlPlane.distro.k8s.imagePullPolicy'),
   }),
 ]
 
@@ -199,15 +203,15 @@ export const buildKubernetesInitContainers = (context: TemplateContext): Contain
  * binaries.
  */
 export function formatKubernetesImageTag(context: TemplateContext): string {
-  const version = context.value('controlPlane.distro.k8s.version')
-  const suffix = isTruthyInGo(context.value('privateNodes.enabled')) ? '-full' : ''
-  const tag = isTruthyInGo(version) ? version : context.value('controlPlane.distro.k8s.image.tag')
-  return `${printValue(tag)}${suffix}`
+  const version = context.getValue('controlPlane.distro.k8s.version')
+  const suffix = isTruthyInGo(context.getValue('privateNodes.enabled')) ? '-full' : ''
+  const tag = isTruthyInGo(version) ? version : context.getValue('controlPlane.distro.k8s.image.tag')
+  return `${toGoStringOrEmpty(tag)}${suffix}`
 }
 
 /** Plain Kubernetes, the only distribution of the current chart. */
 export const k8sDistro: ChartDistro = {
   name: 'k8s',
-  containers: (context) => context.parts.kubernetesContainers(context),
-  scratchMounts: [],
+  buildInitContainers: (context) => context.versionSpecific.buildKubernetesInitContainers(context),
+  emptyDirMounts: [],
 }

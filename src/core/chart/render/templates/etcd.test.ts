@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { setting } from '../testing/setting.fixture.ts'
 
-const at = (node: Json | undefined, path: string): Json | undefined => get(node ?? null, path.split('.'))
+const at = (node: Json | undefined, path: string): Json | undefined =>
+  getAtPath(node ?? null, path.split('.'))
 
 const store = (name: 'etcd' | 'database', settings: JsonObject): JsonObject => ({
   controlPlane: { backingStore: { [name]: settings } },

@@ -10,18 +10,18 @@ import type {
 } from 'kubernetes-types/core/v1'
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { mergeLikeSprig } from '../../../text/go/merge.ts'
-import { quote, toInt, isTruthyInGo } from '../../../text/go/print.ts'
+import { toGoStringOrNull, coerceToInt, isTruthyInGo } from '../../../text/go/print.ts'
 import type { Json } from '../../../text/json.ts'
-import { type TemplateContext, TemplateError, type Template } from '../context.ts'
+import { type TemplateContext, HelmError, type Template } from '../context.ts'
 import { formatChartImage } from './container.ts'
 import {
-  renderYamlValue,
-  renderYamlItems,
-  renderYamlIfSet,
-  renderUnquotedIfSet,
-  renderQuotedEntries,
-  renderUnquoted,
-  renderSingleQuoted,
+  emulateToYaml,
+  emulateToYamlItems,
+  emulateToYamlIfSet,
+  emulateUnquotedIfSet,
+  emulateQuotedMapValues,
+  emulateUnquotedValue,
+  emulateSingleQuotedValue,
 } from './raw.ts'
 import { renderReleaseLabel, renderServiceAccountName } from './statefulset.ts'
 import { buildDataClaim } from './volumes.ts'
@@ -29,17 +29,17 @@ import { buildDataClaim } from './volumes.ts'
 // The StatefulSet of "deployed etcd", which runs in its own pods next to the control plane. It is a
 // TypeScript port of the chart's templates/etcd-statefulset.yaml.
 //
-// Helm prints text and parses it as YAML. `renderUnquoted` returns what that gives for `{{ value }}`, and the
-// `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the value is
-// empty.
+// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
+// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
+// value is empty.
 
 /**
  * Checks whether etcd is deployed: because it is enabled, or as the source of a migration to embedded etcd.
  */
 export const deploysEtcd = (context: TemplateContext): boolean =>
-  isTruthyInGo(context.value('controlPlane.backingStore.etcd.deploy.enabled')) ||
-  (isTruthyInGo(context.value('controlPlane.backingStore.etcd.embedded.enabled')) &&
-    isTruthyInGo(context.value('controlPlane.backingStore.etcd.embedded.migrateFromDeployedEtcd')))
+  isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.deploy.enabled')) ||
+  (isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled')) &&
+    isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.migrateFromDeployedEtcd')))
 
 /** The path of the settings for the etcd StatefulSet. */
 const etcdPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
@@ -47,9 +47,9 @@ const etcdPath = 'controlPlane.backingStore.etcd.deploy.statefulSet'
 const persistenceSection = `${etcdPath}.persistence`
 
 function buildClaimTemplates(context: TemplateContext): Pick<StatefulSetSpec, 'volumeClaimTemplates'> {
-  const templates = context.value(`${persistenceSection}.volumeClaimTemplates`)
-  if (isTruthyInGo(templates)) return { volumeClaimTemplates: renderYamlValue(templates) }
-  if (!isTruthyInGo(context.value(`${persistenceSection}.volumeClaim.enabled`))) return {}
+  const templates = context.getValue(`${persistenceSection}.volumeClaimTemplates`)
+  if (isTruthyInGo(templates)) return { volumeClaimTemplates: emulateToYaml(templates) }
+  if (!isTruthyInGo(context.getValue(`${persistenceSection}.volumeClaim.enabled`))) return {}
   return { volumeClaimTemplates: [buildDataClaim(context, `${persistenceSection}.volumeClaim`)] }
 }
 
@@ -67,18 +67,18 @@ export const buildEtcdMetadata = (
   suffix: string,
   { labels, annotations }: ExtraMetadata,
 ): ObjectMeta => ({
-  name: renderUnquoted(`${context.release.name}${suffix}`),
-  namespace: renderUnquoted(context.release.namespace),
+  name: emulateUnquotedValue(`${context.release.name}${suffix}`),
+  namespace: emulateUnquotedValue(context.release.namespace),
   labels: {
     app: 'vcluster-etcd',
-    chart: context.parts.chartLabel(context),
+    chart: context.versionSpecific.formatChartLabel(context),
     release: context.release.name,
     heritage: 'Helm',
     ...labels,
   },
-  ...renderYamlIfSet(
+  ...emulateToYamlIfSet(
     'annotations',
-    mergeLikeSprig({}, context.value('controlPlane.advanced.globalMetadata.annotations'), annotations),
+    mergeLikeSprig({}, context.getValue('controlPlane.advanced.globalMetadata.annotations'), annotations),
   ),
 })
 
@@ -118,9 +118,9 @@ const maxMembers = 10_000
  */
 function formatInitialCluster(context: TemplateContext): string {
   const { name, namespace } = context.release
-  const replicas = toInt(context.value(`${etcdPath}.highAvailability.replicas`))
+  const replicas = coerceToInt(context.getValue(`${etcdPath}.highAvailability.replicas`))
   if (replicas > maxMembers)
-    throw new TemplateError(
+    throw new HelmError(
       'render',
       `etcd with more than ${maxMembers} members is not rendered here`,
       `${etcdPath}.highAvailability.replicas`.split('.'),
@@ -154,33 +154,33 @@ function buildCommand(context: TemplateContext): string[] {
     '--peer-trusted-ca-file=/run/config/pki/etcd-ca.crt',
     '--snapshot-count=10000',
     '--trusted-ca-file=/run/config/pki/etcd-ca.crt',
-    ...renderYamlItems<Json>(context.value(`${etcdPath}.extraArgs`)).map((word) =>
-      renderYamlValue<string>(quote(word)),
+    ...emulateToYamlItems<Json>(context.getValue(`${etcdPath}.extraArgs`)).map((word) =>
+      emulateToYaml<string>(toGoStringOrNull(word)),
     ),
   ]
 }
 
 function buildContainer(context: TemplateContext): Container {
-  const readSetting = (path: string): Json | undefined => context.value(`${etcdPath}.${path}`)
-  const paths = context.parts.etcdProbePaths
+  const readSetting = (path: string): Json | undefined => context.getValue(`${etcdPath}.${path}`)
+  const paths = context.versionSpecific.etcdProbePaths
   return {
     name: 'etcd',
-    image: renderSingleQuoted(formatChartImage(context, `${etcdPath}.image`, readSetting('image.tag'))),
+    image: emulateSingleQuotedValue(formatChartImage(context, `${etcdPath}.image`, readSetting('image.tag'))),
     command: buildCommand(context),
-    ...renderYamlIfSet('securityContext', readSetting('security.containerSecurityContext')),
+    ...emulateToYamlIfSet('securityContext', readSetting('security.containerSecurityContext')),
     env: [
       { name: 'NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
-      ...renderYamlItems<never>(readSetting('env')),
+      ...emulateToYamlItems<never>(readSetting('env')),
     ],
     volumeMounts: [
       { name: 'data', mountPath: '/var/lib/etcd' },
       { mountPath: '/run/config/pki', name: 'certs', readOnly: true },
-      ...renderYamlItems<never>(readSetting('persistence.addVolumeMounts')),
+      ...emulateToYamlItems<never>(readSetting('persistence.addVolumeMounts')),
     ],
-    resources: renderYamlValue(readSetting('resources')),
+    resources: emulateToYaml(readSetting('resources')),
     livenessProbe: buildProbe({ path: paths.liveness, failureThreshold: 8 }),
     startupProbe: buildProbe({ path: paths.startup, failureThreshold: 24 }),
-    ...renderUnquotedIfSet('imagePullPolicy', readSetting('imagePullPolicy')),
+    ...emulateUnquotedIfSet('imagePullPolicy', readSetting('imagePullPolicy')),
   }
 }
 
@@ -199,27 +199,27 @@ const buildProbe = ({ path, failureThreshold }: { path: string; failureThreshold
  */
 const buildVolumes = (context: TemplateContext): Volume[] => [
   { name: 'certs', secret: { secretName: `${context.release.name}-certs` } },
-  ...renderYamlItems<Volume>(context.value(`${etcdPath}.persistence.addVolumes`)),
-  ...(isTruthyInGo(context.value(`${etcdPath}.persistence.volumeClaim.enabled`))
+  ...emulateToYamlItems<Volume>(context.getValue(`${etcdPath}.persistence.addVolumes`)),
+  ...(isTruthyInGo(context.getValue(`${etcdPath}.persistence.volumeClaim.enabled`))
     ? []
     : [{ name: 'data', emptyDir: {} }]),
 ]
 
 function buildPodSpec(context: TemplateContext): PodSpec {
-  const readSetting = (path: string): Json | undefined => context.value(`${etcdPath}.${path}`)
+  const readSetting = (path: string): Json | undefined => context.getValue(`${etcdPath}.${path}`)
   const affinity = readSetting('scheduling.affinity')
   return {
     terminationGracePeriodSeconds: 10,
-    affinity: isTruthyInGo(affinity) ? renderYamlValue(affinity) : buildDefaultAffinity(context),
-    ...renderYamlIfSet('topologySpreadConstraints', readSetting('scheduling.topologySpreadConstraints')),
-    nodeSelector: renderYamlValue(readSetting('scheduling.nodeSelector')),
-    tolerations: renderYamlValue(readSetting('scheduling.tolerations')),
+    affinity: isTruthyInGo(affinity) ? emulateToYaml(affinity) : buildDefaultAffinity(context),
+    ...emulateToYamlIfSet('topologySpreadConstraints', readSetting('scheduling.topologySpreadConstraints')),
+    nodeSelector: emulateToYaml(readSetting('scheduling.nodeSelector')),
+    tolerations: emulateToYaml(readSetting('scheduling.tolerations')),
     automountServiceAccountToken: false,
     serviceAccountName: renderServiceAccountName(context),
     volumes: buildVolumes(context),
-    ...renderUnquotedIfSet('priorityClassName', readSetting('scheduling.priorityClassName')),
-    ...renderYamlIfSet('securityContext', readSetting('security.podSecurityContext')),
-    enableServiceLinks: renderUnquoted(readSetting('enableServiceLinks')),
+    ...emulateUnquotedIfSet('priorityClassName', readSetting('scheduling.priorityClassName')),
+    ...emulateToYamlIfSet('securityContext', readSetting('security.podSecurityContext')),
+    enableServiceLinks: emulateUnquotedValue(readSetting('enableServiceLinks')),
     containers: [buildContainer(context)],
   }
 }
@@ -231,8 +231,8 @@ function buildPodSpec(context: TemplateContext): PodSpec {
 const buildRetentionPolicy = (
   context: TemplateContext,
 ): Pick<StatefulSetSpec, 'persistentVolumeClaimRetentionPolicy'> =>
-  context.value(`${etcdPath}.persistence.volumeClaim.retentionPolicy`) === 'Delete' &&
-  toInt(context.kubeVersion.minor) >= 27
+  context.getValue(`${etcdPath}.persistence.volumeClaim.retentionPolicy`) === 'Delete' &&
+  coerceToInt(context.kubeVersion.minor) >= 27
     ? { persistentVolumeClaimRetentionPolicy: { whenDeleted: 'Delete' } }
     : {}
 
@@ -240,30 +240,30 @@ const buildRetentionPolicy = (
 
 /** The StatefulSet of deployed etcd. */
 export const etcdStatefulSetTemplate: Template = (context) => {
-  if (!deploysEtcd(context) || !isTruthyInGo(context.value(`${etcdPath}.enabled`))) return []
-  const readSetting = (path: string): Json | undefined => context.value(`${etcdPath}.${path}`)
+  if (!deploysEtcd(context) || !isTruthyInGo(context.getValue(`${etcdPath}.enabled`))) return []
+  const readSetting = (path: string): Json | undefined => context.getValue(`${etcdPath}.${path}`)
   const release = renderReleaseLabel(context, 'etcd')
   const object = {
     apiVersion: 'apps/v1',
     kind: 'StatefulSet',
     metadata: buildEtcdMetadata(context, '-etcd', {
-      labels: renderYamlValue(readSetting('labels')),
+      labels: emulateToYaml(readSetting('labels')),
       annotations: readSetting('annotations'),
     }),
     spec: {
-      replicas: renderUnquoted(readSetting('highAvailability.replicas')),
-      podManagementPolicy: renderUnquoted(readSetting('scheduling.podManagementPolicy')),
-      serviceName: renderUnquoted(`${context.release.name}-etcd-headless`),
+      replicas: emulateUnquotedValue(readSetting('highAvailability.replicas')),
+      podManagementPolicy: emulateUnquotedValue(readSetting('scheduling.podManagementPolicy')),
+      serviceName: emulateUnquotedValue(`${context.release.name}-etcd-headless`),
       ...buildRetentionPolicy(context),
       selector: { matchLabels: { app: 'vcluster-etcd', release } },
       ...buildClaimTemplates(context),
       template: {
         metadata: {
-          ...renderYamlIfSet('annotations', readSetting('pods.annotations')),
+          ...emulateToYamlIfSet('annotations', readSetting('pods.annotations')),
           labels: {
             app: 'vcluster-etcd',
             release,
-            ...renderYamlValue<Record<string, string>>(renderQuotedEntries(readSetting('pods.labels'))),
+            ...emulateToYaml<Record<string, string>>(emulateQuotedMapValues(readSetting('pods.labels'))),
           },
         },
         spec: buildPodSpec(context),

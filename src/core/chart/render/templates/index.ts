@@ -1,4 +1,4 @@
-import { trunc } from '../../../text/go/print.ts'
+import { truncateBytes } from '../../../text/go/print.ts'
 import type { TemplateContext, NetworkParts, RbacParts, WorkloadParts, ChartTemplates } from '../context.ts'
 import {
   validateExportKubeConfig,
@@ -32,10 +32,10 @@ import {
   workloadServiceAccountTemplate,
 } from './objects.ts'
 import { networkPoliciesTemplate } from './policies.ts'
-import { renderUnquoted } from './raw.ts'
+import { emulateUnquotedValue } from './raw.ts'
 import { readPlatformKeyLocation } from './rbac.ts'
 import {
-  buildWakePorts,
+  buildSleepModeWakePorts,
   etcdHeadlessServiceTemplate,
   etcdServiceTemplate,
   headlessServiceTemplate,
@@ -55,7 +55,7 @@ import {
   buildBaseVolumes,
   isVolumeClaimEnabled,
 } from './volumes.ts'
-import { whenEnabled } from './conditions.ts'
+import { whenTruthy } from './conditions.ts'
 import { serviceMonitorTemplate, metricsEndpoints } from './monitoring.ts'
 import { namedTemplates } from './named-templates.ts'
 import { tlsRouteTemplate, ingressTemplate, renderTemplatedSpec } from './routes.ts'
@@ -68,19 +68,20 @@ import { tlsRouteTemplate, ingressTemplate, renderTemplatedSpec } from './routes
  * `@` (`vcluster.version.label`).
  */
 const formatChartLabel = ({ chart }: TemplateContext): string =>
-  trunc(63, `${chart.name}-${chart.version}`.replaceAll(/[+@]/g, '_'))
+  truncateBytes(63, `${chart.name}-${chart.version}`.replaceAll(/[+@]/g, '_'))
 
 /** The parts for Services, routes, monitoring and policies. */
 const network: NetworkParts = {
-  releaseSelector: (context) => context.release.name,
-  runsWorkload: () => true,
-  extraServicePorts: buildWakePorts,
+  getSelectorReleaseName: (context) => context.release.name,
+  deploysControlPlanePods: () => true,
+  buildExtraServicePorts: buildSleepModeWakePorts,
   metricsEndpoints,
-  scrapeInterval: (context) => renderUnquoted(context.value('controlPlane.serviceMonitor.interval')),
-  ingressSpec: renderTemplatedSpec,
-  policyNamespace: (context) => renderUnquoted(context.release.namespace),
+  getScrapeInterval: (context) =>
+    emulateUnquotedValue(context.getValue('controlPlane.serviceMonitor.interval')),
+  buildIngressSpec: renderTemplatedSpec,
+  getPolicyNamespace: (context) => emulateUnquotedValue(context.release.namespace),
   limitRangeBounds: ['min', 'max'],
-  named: namedTemplates,
+  namedTemplates,
 }
 
 // templates/_rbac.tpl and the rules of role.yaml and clusterrole.yaml
@@ -89,37 +90,37 @@ const network: NetworkParts = {
 const rbac: RbacParts = {
   roleRules,
   clusterRoleRules,
-  clusterRoleTriggers,
-  spansNamespaces: whenEnabled('sync.toHost.namespaces.enabled'),
-  platformKey: readPlatformKeyLocation,
+  conditionsNeedingClusterRole: clusterRoleTriggers,
+  spansNamespaces: whenTruthy('sync.toHost.namespaces.enabled'),
+  readPlatformKeyLocation,
 }
 
 /** The parts for the pods of the control plane and etcd. */
 const workload: WorkloadParts = {
-  checks: [
+  valueValidators: [
     validateExportKubeConfig,
     createRemovedSettingsCheck('deploy.volumeSnapshotController'),
     validateKubeVirtStorage,
     validateLogVolume,
   ],
-  kind: chooseWorkloadKind,
-  strategy: buildDeploymentStrategy,
-  volumeClaimEnabled: isVolumeClaimEnabled,
+  chooseWorkloadKind,
+  buildDeploymentStrategy,
+  isVolumeClaimEnabled,
   backingStores: ['etcd.embedded', 'etcd.deploy', 'etcd.external', 'database.embedded', 'database.external'],
-  distro: (context) => context.parts.distroInUse(context).name,
-  distroInUse: () => k8sDistro,
-  kubernetesContainers: buildKubernetesInitContainers,
-  kubernetesTag: formatKubernetesImageTag,
-  configHash: computeConfigHash,
-  unquotedReleases: [],
-  probeNumbers: buildProbeTimings,
-  containerSecurityContext: buildContainerSecurityContext,
-  podFields: podFieldVariables,
-  userEnv: buildControlPlaneUserEnv,
-  baseVolumes: buildBaseVolumes,
-  baseMounts: buildBaseVolumeMounts,
+  getDistroName: (context) => context.versionSpecific.chooseDistro(context).name,
+  chooseDistro: () => k8sDistro,
+  buildKubernetesInitContainers,
+  formatKubernetesImageTag,
+  computeConfigHash,
+  placesWithUnquotedReleaseName: [],
+  buildProbeTimings,
+  buildContainerSecurityContext,
+  podFieldVariables,
+  buildUserEnv: buildControlPlaneUserEnv,
+  buildBaseVolumes,
+  buildBaseVolumeMounts,
   configFolder: '/var/lib/vcluster',
-  addedVolumes: renderAddedVolumes,
+  buildAddedVolumes: renderAddedVolumes,
   etcdProbePaths: { liveness: '/livez', startup: '/readyz' },
 }
 
@@ -149,8 +150,8 @@ export const chart: ChartTemplates = {
     'tlsroute.yaml': tlsRouteTemplate,
     'workload-serviceaccount.yaml': workloadServiceAccountTemplate,
   },
-  parts: {
-    chartLabel: formatChartLabel,
+  versionSpecific: {
+    formatChartLabel,
     ...network,
     ...rbac,
     ...workload,

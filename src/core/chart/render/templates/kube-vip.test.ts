@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { TemplateError } from '../context.ts'
+import { HelmError } from '../context.ts'
 import { addKubeVipCapabilities } from './kube-vip.ts'
 
 const both = ['NET_ADMIN', 'NET_RAW']
@@ -22,6 +22,6 @@ describe('withKubeVip', () => {
 
   it.each([[undefined], [{ capabilities: 'all' }], [{ capabilities: { add: 'CHOWN' } }]])(
     'refuses %j',
-    (input) => expect(() => addKubeVipCapabilities(input)).toThrow(TemplateError),
+    (input) => expect(() => addKubeVipCapabilities(input)).toThrow(HelmError),
   )
 })

@@ -1,6 +1,6 @@
-import { toJson, isTruthyInGo } from '../../../text/go/print.ts'
+import { marshalGoJson, isTruthyInGo } from '../../../text/go/print.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../../text/json.ts'
-import { TemplateError } from '../context.ts'
+import { HelmError } from '../context.ts'
 
 // If kube-vip is enabled, the chart adds network capabilities to the control plane's container. This file
 // reproduces that, including the errors that Helm reports for malformed values.
@@ -25,7 +25,7 @@ export function addKubeVipCapabilities(securityContext: Json | undefined): JsonO
 function readAddedCapabilities(add: Json | undefined): JsonArray {
   if (!isTruthyInGo(add)) return []
   if (Array.isArray(add)) return add as JsonArray
-  throw new TemplateError('render', 'cannot concat this type as a list', [
+  throw new HelmError('render', 'cannot concat this type as a list', [
     ...securityContextPath,
     'capabilities',
     'add',
@@ -34,14 +34,14 @@ function readAddedCapabilities(add: Json | undefined): JsonArray {
 
 function requireMap(value: Json | undefined, path: readonly string[]): JsonObject {
   if (isObject(value)) return value
-  throw new TemplateError('render', 'wrong type for value; expected map[string]interface {}', path)
+  throw new HelmError('render', 'wrong type for value; expected map[string]interface {}', path)
 }
 
 /** Keeps the first of equal items, like sprig's `uniq`. */
 function removeDuplicates(items: JsonArray): JsonArray {
   const seen = new Map<string, Json>()
   for (const item of items) {
-    const key = toJson(item)
+    const key = marshalGoJson(item)
     if (!seen.has(key)) seen.set(key, item)
   }
   return [...seen.values()]

@@ -1,9 +1,9 @@
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { mergeLikeSprig } from '../../../text/go/merge.ts'
-import { printDoubleQuoted } from '../../../text/go/print.ts'
+import { printAndParseInQuotes } from '../../../text/go/print.ts'
 import { type JsonObject, type Json } from '../../../text/json.ts'
 import { type TemplateContext } from '../context.ts'
-import { renderYamlValue, renderYamlIfSet, renderUnquoted } from './raw.ts'
+import { emulateToYaml, emulateToYamlIfSet, emulateUnquotedValue } from './raw.ts'
 
 // Builds the metadata that most of the chart's objects share: name, namespace, labels and annotations.
 
@@ -22,24 +22,24 @@ const globalAnnotationsPath = 'controlPlane.advanced.globalMetadata.annotations'
  * win a conflict.
  */
 export const mergeAnnotations = {
-  globalFirst: (context: TemplateContext, path: string): JsonObject =>
-    mergeLikeSprig({}, context.value(globalAnnotationsPath), context.value(path)),
-  ownFirst: (context: TemplateContext, path: string): JsonObject =>
-    mergeLikeSprig({}, context.value(path), context.value(globalAnnotationsPath)),
+  preferGlobal: (context: TemplateContext, path: string): JsonObject =>
+    mergeLikeSprig({}, context.getValue(globalAnnotationsPath), context.getValue(path)),
+  preferOwn: (context: TemplateContext, path: string): JsonObject =>
+    mergeLikeSprig({}, context.getValue(path), context.getValue(globalAnnotationsPath)),
 }
 
 /**
  * Builds the metadata of most of the chart's objects. The user's labels come last and override the chart's.
  */
 export const buildChartMetadata = (context: TemplateContext, details: ObjectDetails): ObjectMeta => ({
-  name: renderUnquoted(details.name),
-  namespace: details.namespace ?? renderUnquoted(context.release.namespace),
+  name: emulateUnquotedValue(details.name),
+  namespace: details.namespace ?? emulateUnquotedValue(context.release.namespace),
   labels: {
     app: 'vcluster',
-    chart: context.parts.chartLabel(context),
-    release: printDoubleQuoted(context.release.name),
+    chart: context.versionSpecific.formatChartLabel(context),
+    release: printAndParseInQuotes(context.release.name),
     heritage: 'Helm',
-    ...renderYamlValue<Record<string, string> | null>(details.labels),
+    ...emulateToYaml<Record<string, string> | null>(details.labels),
   },
-  ...renderYamlIfSet('annotations', details.annotations),
+  ...emulateToYamlIfSet('annotations', details.annotations),
 })

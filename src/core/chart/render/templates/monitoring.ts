@@ -1,7 +1,7 @@
-import { isTruthyInGo, printDoubleQuoted } from '../../../text/go/print.ts'
+import { isTruthyInGo, printAndParseInQuotes } from '../../../text/go/print.ts'
 import { type JsonObject } from '../../../text/json.ts'
 import { type Template, type TemplateContext, type MetricsEndpoint } from '../context.ts'
-import { unconditional, whenAny, whenEnabled } from './conditions.ts'
+import { alwaysTrue, whenAny, whenTruthy } from './conditions.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 
@@ -11,46 +11,46 @@ import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 const serviceMonitorSection = 'controlPlane.serviceMonitor'
 
 const etcdSection = 'controlPlane.backingStore.etcd'
-const hasEmbeddedEtcd = whenEnabled(`${etcdSection}.embedded.enabled`)
+const hasEmbeddedEtcd = whenTruthy(`${etcdSection}.embedded.enabled`)
 const hasEtcd = whenAny(
   hasEmbeddedEtcd,
-  whenEnabled(`${etcdSection}.deploy.enabled`),
-  whenEnabled(`${etcdSection}.external.enabled`),
+  whenTruthy(`${etcdSection}.deploy.enabled`),
+  whenTruthy(`${etcdSection}.external.enabled`),
 )
 const hasScheduler = whenAny(
-  whenEnabled('controlPlane.distro.k8s.scheduler.enabled'),
-  whenEnabled('controlPlane.advanced.virtualScheduler.enabled'),
+  whenTruthy('controlPlane.distro.k8s.scheduler.enabled'),
+  whenTruthy('controlPlane.advanced.virtualScheduler.enabled'),
 )
 
 /** The metrics of the control plane's components. Kine replaces etcd if there is none. */
 export const metricsEndpoints: Readonly<Record<string, MetricsEndpoint>> = {
-  apiserver: { path: '/metrics', when: unconditional },
-  'controller-manager': { path: '/metrics/controller-manager', when: unconditional },
-  syncer: { path: '/metrics/syncer', when: unconditional },
-  scheduler: { path: '/metrics/scheduler', when: hasScheduler },
-  etcd: { path: '/metrics/etcd', when: hasEmbeddedEtcd },
-  kine: { path: '/metrics/kine', when: (context) => !hasEtcd(context) },
+  apiserver: { path: '/metrics', isServed: alwaysTrue },
+  'controller-manager': { path: '/metrics/controller-manager', isServed: alwaysTrue },
+  syncer: { path: '/metrics/syncer', isServed: alwaysTrue },
+  scheduler: { path: '/metrics/scheduler', isServed: hasScheduler },
+  etcd: { path: '/metrics/etcd', isServed: hasEmbeddedEtcd },
+  kine: { path: '/metrics/kine', isServed: (context) => !hasEtcd(context) },
 }
 
 /** The ServiceMonitor for the Prometheus operator. */
 export const serviceMonitorTemplate: Template = (context) => {
-  const { parts, release } = context
-  if (!isTruthyInGo(context.value(`${serviceMonitorSection}.enabled`))) return []
+  const { versionSpecific, release } = context
+  if (!isTruthyInGo(context.getValue(`${serviceMonitorSection}.enabled`))) return []
   return [
     {
       apiVersion: 'monitoring.coreos.com/v1',
       kind: 'ServiceMonitor',
       metadata: buildChartMetadata(context, {
         name: `vc-${release.name}`,
-        labels: context.value(`${serviceMonitorSection}.labels`),
-        annotations: mergeAnnotations.ownFirst(context, `${serviceMonitorSection}.annotations`),
+        labels: context.getValue(`${serviceMonitorSection}.labels`),
+        annotations: mergeAnnotations.preferOwn(context, `${serviceMonitorSection}.annotations`),
       }),
       spec: {
         selector: {
           matchLabels: {
             app: 'vcluster',
-            release: printDoubleQuoted(release.name),
-            chart: parts.chartLabel(context),
+            release: printAndParseInQuotes(release.name),
+            chart: versionSpecific.formatChartLabel(context),
             heritage: 'Helm',
             ...buildMonitorLabel(context),
           },
@@ -66,9 +66,9 @@ export const serviceMonitorTemplate: Template = (context) => {
  * kubeconfig Secret.
  */
 const buildScrapeEndpoints = (context: TemplateContext): JsonObject[] =>
-  Object.entries(context.parts.metricsEndpoints)
+  Object.entries(context.versionSpecific.metricsEndpoints)
     .filter(([component]) => component === 'apiserver' || !hasOldSingleEndpointMonitor(context))
-    .filter(([, endpoint]) => endpoint.when(context))
+    .filter(([, endpoint]) => endpoint.isServed(context))
     .map(([component, { path }]) => buildScrapeEndpoint(context, component, path))
 
 const hasOldSingleEndpointMonitor = (context: TemplateContext): boolean =>
@@ -80,10 +80,10 @@ export const buildMonitorLabel = (context: TemplateContext): Record<string, stri
 
 /** Builds an endpoint of the ServiceMonitor. */
 function buildScrapeEndpoint(context: TemplateContext, component: string, path: string): JsonObject {
-  const { parts, release } = context
+  const { versionSpecific, release } = context
   const secretName = `vc-${release.name}`
   return {
-    interval: parts.scrapeInterval(context),
+    interval: versionSpecific.getScrapeInterval(context),
     port: 'https',
     path,
     scheme: 'https',

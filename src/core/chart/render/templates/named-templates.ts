@@ -19,11 +19,11 @@ const createFlagTemplate =
  * are excluded.
  */
 export const namedTemplates: NamedTemplates = {
-  'vcluster.version.label': (context) => context.parts.chartLabel(context),
-  'vcluster.kind': (context) => context.parts.kind(context),
+  'vcluster.version.label': (context) => context.versionSpecific.formatChartLabel(context),
+  'vcluster.kind': (context) => context.versionSpecific.chooseWorkloadKind(context),
   'vcluster.controlPlane.image': formatControlPlaneImage,
   'vcluster.persistence.volumeClaim.enabled': createFlagTemplate((context) =>
-    context.parts.volumeClaimEnabled(context),
+    context.versionSpecific.isVolumeClaimEnabled(context),
   ),
   'vcluster.database.embedded.enabled': createFlagTemplate(usesEmbeddedDatabase),
   'vcluster.clusterRoleName': rbacNames.clusterRole,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
-import { TemplateError } from '../context.ts'
+import { HelmError } from '../context.ts'
 
 const documents = async (file: string, overrides: JsonObject) =>
   (await openTestChart(overrides)).objects(file)
@@ -70,7 +70,7 @@ describe('service accounts', () => {
     ['serviceaccount.yaml', { serviceAccount: { annotations: null } }],
     ['workload-serviceaccount.yaml', { globalMetadata: { annotations: null } }],
   ])('fail in %s with %j', async (file, advanced) => {
-    await expect(documents(file, { controlPlane: { advanced } })).rejects.toThrow(TemplateError)
+    await expect(documents(file, { controlPlane: { advanced } })).rejects.toThrow(HelmError)
   })
 })
 

@@ -1,19 +1,19 @@
 import type { ResourceQuota } from 'kubernetes-types/core/v1'
 import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1'
-import { isTruthyInGo, printValue } from '../../../text/go/print.ts'
+import { isTruthyInGo, toGoStringOrEmpty } from '../../../text/go/print.ts'
 import { fromYaml } from '../../../text/go/read-yaml.ts'
-import { TemplateError } from '../../../text/go/template-error.ts'
+import { HelmError } from '../../../text/go/template-error.ts'
 import { tpl } from '../../../text/go/tpl.ts'
 import type { JsonArray } from '../../../text/json.ts'
 import type { Template, KubernetesObject, TemplateContext } from '../context.ts'
 import { splitManifests } from '../manifests.ts'
 import { isLimitPolicyEnabled } from './policies.ts'
 import {
-  renderQuotedEntries,
-  renderYamlValue,
-  renderUnquotedIfSet,
-  renderUnquoted,
-  renderYamlIfSet,
+  emulateQuotedMapValues,
+  emulateToYaml,
+  emulateUnquotedIfSet,
+  emulateUnquotedValue,
+  emulateToYamlIfSet,
 } from './raw.ts'
 import { buildChartServiceAccount } from './rbac.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
@@ -21,9 +21,9 @@ import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 // The smaller templates of the vCluster chart, ported to TypeScript. Each section below names the template
 // file that it reproduces, and each function returns the objects that Helm would render from that file.
 //
-// Helm prints text and parses it as YAML. `renderUnquoted` returns what that gives for `{{ value }}`, and the
-// `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the value is
-// empty.
+// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
+// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
+// value is empty.
 
 // templates/limitrange.yaml
 
@@ -32,13 +32,13 @@ const limitRangeSection = 'policies.limitRange'
 /** Default requests and limits of workload containers, and their bounds. */
 export const limitRangeTemplate: Template = (context) => {
   if (!isLimitPolicyEnabled(context, 'limitRange', 'resourceQuota')) return []
-  const bounds = context.parts.limitRangeBounds
-    .map((name) => [name, context.value(`${limitRangeSection}.${name}`)] as const)
+  const bounds = context.versionSpecific.limitRangeBounds
+    .map((name) => [name, context.getValue(`${limitRangeSection}.${name}`)] as const)
     .filter(([, bound]) => isTruthyInGo(bound))
-    .map(([name, bound]) => [name, renderQuotedEntries(bound)] as const)
+    .map(([name, bound]) => [name, emulateQuotedMapValues(bound)] as const)
   const limits = {
-    default: renderQuotedEntries(context.value(`${limitRangeSection}.default`)),
-    defaultRequest: renderQuotedEntries(context.value(`${limitRangeSection}.defaultRequest`)),
+    default: emulateQuotedMapValues(context.getValue(`${limitRangeSection}.default`)),
+    defaultRequest: emulateQuotedMapValues(context.getValue(`${limitRangeSection}.defaultRequest`)),
     ...Object.fromEntries(bounds),
     type: 'Container',
   }
@@ -48,9 +48,9 @@ export const limitRangeTemplate: Template = (context) => {
       kind: 'LimitRange',
       metadata: buildChartMetadata(context, {
         name: `vc-${context.release.name}`,
-        namespace: context.parts.policyNamespace(context),
-        labels: context.value(`${limitRangeSection}.labels`),
-        annotations: mergeAnnotations.globalFirst(context, `${limitRangeSection}.annotations`),
+        namespace: context.versionSpecific.getPolicyNamespace(context),
+        labels: context.getValue(`${limitRangeSection}.labels`),
+        annotations: mergeAnnotations.preferGlobal(context, `${limitRangeSection}.annotations`),
       }),
       spec: { limits: [limits] },
     },
@@ -71,14 +71,16 @@ export const extraManifestsTemplate: Template = (context) =>
   )
 
 function joinHostManifests(context: TemplateContext): string {
-  const literalManifests = context.value(`${hostSection}.manifests`)
-  const template = context.value(`${hostSection}.manifestsTemplate`)
+  const literalManifests = context.getValue(`${hostSection}.manifests`)
+  const template = context.getValue(`${hostSection}.manifestsTemplate`)
   // Helm removes `<no value>`, Go's text for a missing value, from all output, and so from the user's text
   // too.
   const literalText = isTruthyInGo(literalManifests)
-    ? `\n${printValue(literalManifests)}`.replaceAll('<no value>', '')
+    ? `\n${toGoStringOrEmpty(literalManifests)}`.replaceAll('<no value>', '')
     : ''
-  return isTruthyInGo(template) ? `${literalText}\n---\n${tpl(printValue(template), context)}` : literalText
+  return isTruthyInGo(template)
+    ? `${literalText}\n---\n${tpl(toGoStringOrEmpty(template), context)}`
+    : literalText
 }
 
 // templates/pod-disruption-budget.yaml
@@ -87,26 +89,28 @@ const podDisruptionBudgetSection = 'controlPlane.advanced.podDisruptionBudget'
 
 /** The disruption budget. A minimum overrides a maximum, and 0 counts as not set. */
 export const podDisruptionBudgetTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value(`${podDisruptionBudgetSection}.enabled`))) return []
-  const minimum = renderUnquotedIfSet(
+  if (!isTruthyInGo(context.getValue(`${podDisruptionBudgetSection}.enabled`))) return []
+  const minimum = emulateUnquotedIfSet(
     'minAvailable',
-    context.value(`${podDisruptionBudgetSection}.minAvailable`),
+    context.getValue(`${podDisruptionBudgetSection}.minAvailable`),
   )
-  const maximum = renderUnquotedIfSet(
+  const maximum = emulateUnquotedIfSet(
     'maxUnavailable',
-    context.value(`${podDisruptionBudgetSection}.maxUnavailable`),
+    context.getValue(`${podDisruptionBudgetSection}.maxUnavailable`),
   )
   const object = {
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
-    metadata: { name: renderUnquoted<string>(context.release.name) },
+    metadata: { name: emulateUnquotedValue<string>(context.release.name) },
     spec: {
       ...('minAvailable' in minimum ? minimum : maximum),
-      ...renderUnquotedIfSet(
+      ...emulateUnquotedIfSet(
         'unhealthyPodEvictionPolicy',
-        context.value(`${podDisruptionBudgetSection}.unhealthyPodEvictionPolicy`),
+        context.getValue(`${podDisruptionBudgetSection}.unhealthyPodEvictionPolicy`),
       ),
-      selector: { matchLabels: { app: 'vcluster', release: context.parts.releaseSelector(context) } },
+      selector: {
+        matchLabels: { app: 'vcluster', release: context.versionSpecific.getSelectorReleaseName(context) },
+      },
     },
   } satisfies PodDisruptionBudget
   return [object]
@@ -119,23 +123,25 @@ const resourceQuotaSection = 'policies.resourceQuota'
 /** The total resources that workloads may use on the host. */
 export const resourceQuotaTemplate: Template = (context) => {
   if (!isLimitPolicyEnabled(context, 'resourceQuota', 'limitRange')) return []
-  const quota = context.value(`${resourceQuotaSection}.quota`)
-  const expressions = context.value(`${resourceQuotaSection}.scopeSelector.matchExpressions`)
+  const quota = context.getValue(`${resourceQuotaSection}.quota`)
+  const expressions = context.getValue(`${resourceQuotaSection}.scopeSelector.matchExpressions`)
   const spec = {
-    ...(isTruthyInGo(quota) && { hard: renderYamlValue<Record<string, string>>(renderQuotedEntries(quota)) }),
-    ...(isTruthyInGo(expressions) && {
-      scopeSelector: { matchExpressions: renderYamlValue<never[]>(expressions) },
+    ...(isTruthyInGo(quota) && {
+      hard: emulateToYaml<Record<string, string>>(emulateQuotedMapValues(quota)),
     }),
-    ...renderYamlIfSet('scopes', context.value(`${resourceQuotaSection}.scopes`)),
+    ...(isTruthyInGo(expressions) && {
+      scopeSelector: { matchExpressions: emulateToYaml<never[]>(expressions) },
+    }),
+    ...emulateToYamlIfSet('scopes', context.getValue(`${resourceQuotaSection}.scopes`)),
   }
   const object = {
     apiVersion: 'v1',
     kind: 'ResourceQuota',
     metadata: buildChartMetadata(context, {
       name: `vc-${context.release.name}`,
-      namespace: context.parts.policyNamespace(context),
-      labels: context.value(`${resourceQuotaSection}.labels`),
-      annotations: mergeAnnotations.globalFirst(context, `${resourceQuotaSection}.annotations`),
+      namespace: context.versionSpecific.getPolicyNamespace(context),
+      labels: context.getValue(`${resourceQuotaSection}.labels`),
+      annotations: mergeAnnotations.preferGlobal(context, `${resourceQuotaSection}.annotations`),
     }),
   } satisfies ResourceQuota
   return [{ ...object, spec: Object.keys(spec).length > 0 ? spec : null }]
@@ -145,8 +151,8 @@ export const resourceQuotaTemplate: Template = (context) => {
 
 /** The control plane's service account. */
 export const serviceAccountTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value('controlPlane.advanced.serviceAccount.enabled'))) return []
-  const pullSecrets = context.value('controlPlane.advanced.serviceAccount.imagePullSecrets')
+  if (!isTruthyInGo(context.getValue('controlPlane.advanced.serviceAccount.enabled'))) return []
+  const pullSecrets = context.getValue('controlPlane.advanced.serviceAccount.imagePullSecrets')
   return [buildChartServiceAccount(context, 'serviceAccount', `vc-${context.release.name}`, pullSecrets)]
 }
 
@@ -155,9 +161,9 @@ export const serviceAccountTemplate: Template = (context) => {
 /** sprig's `concat` accepts only lists and fails if the user set a list to null. */
 function readPullSecrets(context: TemplateContext, section: string): JsonArray {
   const path = `controlPlane.advanced.${section}.imagePullSecrets`
-  const secrets = context.value(path)
+  const secrets = context.getValue(path)
   if (Array.isArray(secrets)) return secrets
-  throw new TemplateError('render', `${path} is not a list`, path.split('.'))
+  throw new HelmError('render', `${path} is not a list`, path.split('.'))
 }
 
 /**
@@ -165,7 +171,7 @@ function readPullSecrets(context: TemplateContext, section: string): JsonArray {
  * disabled.
  */
 export const workloadServiceAccountTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value('controlPlane.advanced.workloadServiceAccount.enabled'))) return []
+  if (!isTruthyInGo(context.getValue('controlPlane.advanced.workloadServiceAccount.enabled'))) return []
   const secrets = [
     ...readPullSecrets(context, 'serviceAccount'),
     ...readPullSecrets(context, 'workloadServiceAccount'),

@@ -16,7 +16,7 @@ type EntryChange<Entry> = Entry | null | Insertion<Entry>
  * may follow another new one.
  * @throws Error if a change names a missing entry: a mistake in the code, found when the version is loaded
  */
-export function reviseEntries<Entry extends (...args: never[]) => unknown>(
+export function replaceRemoveOrInsertEntries<Entry extends (...args: never[]) => unknown>(
   newerRecord: Readonly<Record<string, Entry>>,
   changes: Readonly<Record<string, EntryChange<Entry>>>,
 ): Readonly<Record<string, Entry>> {

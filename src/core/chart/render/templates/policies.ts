@@ -8,16 +8,16 @@ import type {
 import { mergeLikeSprig } from '../../../text/go/merge.ts'
 import { toGoString, isTruthyInGo } from '../../../text/go/print.ts'
 import type { TemplateContext, KubernetesObject, Template } from '../context.ts'
-import { renderYamlValue, renderUnquoted, renderYamlItems } from './raw.ts'
+import { emulateToYaml, emulateUnquotedValue, emulateToYamlItems } from './raw.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { mergeAnnotations } from './metadata.ts'
 
 // The network policies that isolate a virtual cluster on its host, ported from the chart's
 // templates/networkpolicy.yaml to TypeScript.
 //
-// Helm prints text and parses it as YAML. `renderUnquoted` returns what that gives for `{{ value }}`, and the
-// `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the value is
-// empty.
+// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
+// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
+// value is empty.
 
 const tcp = (port: number): NetworkPolicyPort => ({ port, protocol: 'TCP' })
 const udp = (port: number): NetworkPolicyPort => ({ port, protocol: 'UDP' })
@@ -39,11 +39,11 @@ interface PodPeer {
 export const policyPeers = {
   /** Control plane and deployed etcd. */
   controlPlane: (context: TemplateContext): PodPeer => ({
-    podSelector: { matchLabels: { release: context.parts.releaseSelector(context) } },
+    podSelector: { matchLabels: { release: context.versionSpecific.getSelectorReleaseName(context) } },
   }),
   workloads: (context: TemplateContext): PodPeer => ({
     podSelector: {
-      matchLabels: { 'vcluster.loft.sh/managed-by': context.parts.releaseSelector(context) },
+      matchLabels: { 'vcluster.loft.sh/managed-by': context.versionSpecific.getSelectorReleaseName(context) },
     },
   }),
   snapshots: { podSelector: { matchLabels: { app: 'vcluster-snapshot' } } },
@@ -68,11 +68,11 @@ const buildPolicy = (
   apiVersion: 'networking.k8s.io/v1',
   kind: 'NetworkPolicy',
   metadata: {
-    name: renderUnquoted(`${name}-${context.release.name}`),
-    namespace: renderUnquoted(context.release.namespace),
-    annotations: renderYamlValue(mergeAnnotations.globalFirst(context, `${section}.annotations`)),
-    labels: renderYamlValue(
-      mergeLikeSprig({}, buildChartLabels(context), context.value(`${section}.labels`)),
+    name: emulateUnquotedValue(`${name}-${context.release.name}`),
+    namespace: emulateUnquotedValue(context.release.namespace),
+    annotations: emulateToYaml(mergeAnnotations.preferGlobal(context, `${section}.annotations`)),
+    labels: emulateToYaml(
+      mergeLikeSprig({}, buildChartLabels(context), context.getValue(`${section}.labels`)),
     ),
   },
   spec: { policyTypes: ['Egress', 'Ingress'], ...spec },
@@ -80,7 +80,7 @@ const buildPolicy = (
 
 const buildChartLabels = (context: TemplateContext): Record<string, string> => ({
   app: 'vcluster',
-  chart: context.parts.chartLabel(context),
+  chart: context.versionSpecific.formatChartLabel(context),
   release: context.release.name,
   heritage: 'Helm',
 })
@@ -102,7 +102,7 @@ function buildControlPlanePolicy(context: TemplateContext): KubernetesObject {
       { to: [controlPlane] },
       { to: [workloads] },
       { to: [policyPeers.platform] },
-      ...renderYamlItems<never>(context.value(`${controlPlanePolicySection}.egress`)),
+      ...emulateToYamlItems<never>(context.getValue(`${controlPlanePolicySection}.egress`)),
     ],
     ingress: [
       ...(hasOldBehaviour(context, 'netpol-api-blocked') ? [] : [{ ports: [...policyPorts.api] }]),
@@ -110,7 +110,7 @@ function buildControlPlanePolicy(context: TemplateContext): KubernetesObject {
       { ports: [...policyPorts.dnsAndApi], from: [workloads] },
       { from: [policyPeers.snapshots] },
       { from: [policyPeers.platform] },
-      ...renderYamlItems<never>(context.value(`${controlPlanePolicySection}.ingress`)),
+      ...emulateToYamlItems<never>(context.getValue(`${controlPlanePolicySection}.ingress`)),
     ],
   })
 }
@@ -144,7 +144,7 @@ export function isLimitPolicyEnabled(
   policyName: LimitPolicy,
   otherPolicyName: LimitPolicy,
 ): boolean {
-  const readSwitch = (kind: LimitPolicy): string => toGoString(context.value(`policies.${kind}.enabled`))
+  const readSwitch = (kind: LimitPolicy): string => toGoString(context.getValue(`policies.${kind}.enabled`))
   return (
     (readSwitch(policyName) === 'true' || readSwitch(otherPolicyName) === 'true') &&
     readSwitch(policyName) !== 'false'
@@ -177,20 +177,20 @@ function buildWorkloadPolicy(context: TemplateContext): KubernetesObject {
       { ports: [...policyPorts.dnsAndApi], to: [controlPlane] },
       { to: [workloads] },
       ...buildPublicEgress(context),
-      ...renderYamlItems<NetworkPolicyEgressRule>(context.value(`${workloadPolicySection}.egress`)),
+      ...emulateToYamlItems<NetworkPolicyEgressRule>(context.getValue(`${workloadPolicySection}.egress`)),
     ],
     ingress: [
       { from: [controlPlane] },
       { from: [workloads] },
-      ...renderYamlItems<never>(context.value(`${workloadPolicySection}.ingress`)),
+      ...emulateToYamlItems<never>(context.getValue(`${workloadPolicySection}.ingress`)),
     ],
   })
 }
 
 function buildPublicEgress(context: TemplateContext): NetworkPolicyEgressRule[] {
-  if (!isTruthyInGo(context.value(`${workloadPolicySection}.publicEgress.enabled`))) return []
-  const cidr = renderUnquoted<string>(context.value(`${workloadPolicySection}.publicEgress.cidr`))
-  const except = renderYamlValue<string[]>(context.value(`${workloadPolicySection}.publicEgress.except`))
+  if (!isTruthyInGo(context.getValue(`${workloadPolicySection}.publicEgress.enabled`))) return []
+  const cidr = emulateUnquotedValue<string>(context.getValue(`${workloadPolicySection}.publicEgress.cidr`))
+  const except = emulateToYaml<string[]>(context.getValue(`${workloadPolicySection}.publicEgress.except`))
   return [{ to: [{ ipBlock: { cidr, except } }] }]
 }
 
@@ -201,13 +201,13 @@ function buildPublicEgress(context: TemplateContext): NetworkPolicyEgressRule[] 
  * restrict workloads.
  */
 export const networkPoliciesTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value('policies.networkPolicy.enabled'))) return []
+  if (!isTruthyInGo(context.getValue('policies.networkPolicy.enabled'))) return []
   const hasDns =
-    isTruthyInGo(context.value('controlPlane.coredns.enabled')) &&
-    !isTruthyInGo(context.value('controlPlane.coredns.embedded'))
+    isTruthyInGo(context.getValue('controlPlane.coredns.enabled')) &&
+    !isTruthyInGo(context.getValue('controlPlane.coredns.embedded'))
   const restrictsWorkloads =
     hasOldBehaviour(context, 'workload-policies-with-private-nodes') ||
-    !isTruthyInGo(context.value('privateNodes.enabled'))
+    !isTruthyInGo(context.getValue('privateNodes.enabled'))
   return [
     ...(restrictsWorkloads ? [buildWorkloadPolicy(context)] : []),
     buildControlPlanePolicy(context),

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
-import { TemplateError } from '../context.ts'
-import { renderAccessModes, mergeLegacyPluginContainers, renderSingleQuoted } from './raw.ts'
+import { HelmError } from '../context.ts'
+import { renderAccessModes, emulateLegacyPluginMergeBug, emulateSingleQuotedValue } from './raw.ts'
 
 const mounts = (name: string) => ({ volumeMounts: [{ mountPath: '/plugins', name }] })
 
@@ -24,12 +24,12 @@ it.each([
     [{ name: 'b', ...mounts('y'), resources: { limits: { cpu: '1-' } } }],
   ],
 ] as const)('keeps %s', (_, containers, expected) =>
-  expect(mergeLegacyPluginContainers(containers as never)).toEqual(expected),
+  expect(emulateLegacyPluginMergeBug(containers as never)).toEqual(expected),
 )
 
 it('rejects a hyphen after quotes', () => {
   const quoted = { name: 'a', ...mounts('x'), resources: { limits: { cpu: '1' } } }
-  expect(() => mergeLegacyPluginContainers([quoted, { name: 'b', ...mounts('y') }])).toThrow(TemplateError)
+  expect(() => emulateLegacyPluginMergeBug([quoted, { name: 'b', ...mounts('y') }])).toThrow(HelmError)
 })
 
 describe('singleQuoted', () => {
@@ -39,10 +39,10 @@ describe('singleQuoted', () => {
     ["it''s", "it's"],
     ['a\nb', 'a b'],
     ['ü', 'ü'],
-  ])('%j reads as %j', (text, expected) => expect(renderSingleQuoted(text)).toBe(expected))
+  ])('%j reads as %j', (text, expected) => expect(emulateSingleQuotedValue(text)).toBe(expected))
 
   it('rejects a string that ends the quotes', () =>
-    expect(() => renderSingleQuoted("it's")).toThrow(TemplateError))
+    expect(() => emulateSingleQuotedValue("it's")).toThrow(HelmError))
 })
 
 it.each([

@@ -1,6 +1,12 @@
 import type { Container } from 'kubernetes-types/core/v1'
 import { hasUnicodeBreaks } from '../../../text/go/line-breaks.ts'
-import { printUnquoted, quote, sortGoKeys, toGoString, isTruthyInGo } from '../../../text/go/print.ts'
+import {
+  printAndParseUnquoted,
+  toGoStringOrNull,
+  sortGoKeys,
+  toGoString,
+  isTruthyInGo,
+} from '../../../text/go/print.ts'
 import { fromYaml } from '../../../text/go/read-yaml.ts'
 import { toYaml } from '../../../text/go/to-yaml.ts'
 import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
@@ -24,11 +30,11 @@ const plainKeyPattern = /^[A-Za-z0-9][A-Za-z0-9._/-]*$/
  * printed.
  * @throws TemplateError('manifest') if a key breaks the YAML
  */
-export function renderQuotedEntries(map: Json | undefined): JsonObject | null {
+export function emulateQuotedMapValues(map: Json | undefined): JsonObject | null {
   if (!isObject(map)) return null
   const keys = sortGoKeys(map)
   if (keys.length === 0) return null
-  const entries = keys.map((key) => [key, quote(map[key])] as const)
+  const entries = keys.map((key) => [key, toGoStringOrNull(map[key])] as const)
   if (keys.every(isReadBackUnchanged)) return Object.fromEntries(entries)
   // Some key may change its type or break the YAML, so print the map and parse it.
   const lines = entries.map(([key, value]) => `  ${key}: ${JSON.stringify(value)}\n`)
@@ -37,7 +43,7 @@ export function renderQuotedEntries(map: Json | undefined): JsonObject | null {
 
 /** Checks that YAML reads an unquoted key as the same string. That is not so for `010` or `true`. */
 function isReadBackUnchanged(key: string): boolean {
-  return plainKeyPattern.test(key) && printUnquoted(key) === key
+  return plainKeyPattern.test(key) && printAndParseUnquoted(key) === key
 }
 
 /** Applies sprig's `indent` by two spaces, including blank lines. */
@@ -75,12 +81,12 @@ function containsUnicodeBreak(value: Json): boolean {
 
 /** Reproduces `{{ if list }}{{ toYaml list }}{{ end }}` within another list. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
-export const renderYamlItems = <T>(list: Json | undefined): readonly T[] =>
+export const emulateToYamlItems = <T>(list: Json | undefined): readonly T[] =>
   isTruthyInGo(list) ? (roundTripYaml(list ?? null) as T[]) : []
 
 /** Reproduces `key: {{ toYaml value }}`: the user's value unchanged, and null if there is none. */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
-export const renderYamlValue = <T>(value: Json | undefined): T => roundTripYaml(value ?? null) as T
+export const emulateToYaml = <T>(value: Json | undefined): T => roundTripYaml(value ?? null) as T
 
 /**
  * Reproduces `key: {{ toYaml map }}` at the end of a document, where Helm trims white space, including that
@@ -88,7 +94,7 @@ export const renderYamlValue = <T>(value: Json | undefined): T => roundTripYaml(
  * @throws TemplateError('manifest') if the text breaks the manifest
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
-export function renderYamlAtDocumentEnd<T>(map: JsonObject): T {
+export function emulateToYamlAtDocumentEnd<T>(map: JsonObject): T {
   if (!Object.values(map).some((value) => typeof value === 'string' && /[\n\u0085\u2028\u2029]/.test(value)))
     return map as T
   return parseTwoLevelsDeep(toYaml(map).trimEnd()) as T
@@ -100,7 +106,7 @@ export function renderYamlAtDocumentEnd<T>(map: JsonObject): T {
  * a hyphen, and all keys belong to one container, in which the last ones win.
  * @throws TemplateError('manifest') if that last word cannot be followed by a hyphen (`{}`, quoted strings)
  */
-export function mergeLegacyPluginContainers(containers: readonly Container[]): Container[] {
+export function emulateLegacyPluginMergeBug(containers: readonly Container[]): Container[] {
   const [firstContainer, ...laterContainers] = containers
   if (!firstContainer) return []
   let mergedContainer = firstContainer
@@ -122,25 +128,28 @@ function appendHyphen(container: Container): Partial<Container> {
 }
 
 /** Reproduces `{{ if value }}key: {{ value }}{{ end }}`. */
-export function renderUnquotedIfSet<Key extends string>(
+export function emulateUnquotedIfSet<Key extends string>(
   key: Key,
   value: Json | undefined,
 ): OptionalField<Key> {
-  return isTruthyInGo(value) ? toOptionalField(key, printUnquoted(value)) : {}
+  return isTruthyInGo(value) ? toOptionalField(key, printAndParseUnquoted(value)) : {}
 }
 
 /** Reproduces `{{ if value }}key: {{ toYaml value }}{{ end }}`. */
-export function renderYamlIfSet<Key extends string>(key: Key, value: Json | undefined): OptionalField<Key> {
+export function emulateToYamlIfSet<Key extends string>(
+  key: Key,
+  value: Json | undefined,
+): OptionalField<Key> {
   return isTruthyInGo(value) ? toOptionalField(key, roundTripYaml(value ?? null)) : {}
 }
 
 /** Reproduces `{{ if words }}key:`, followed by a list in which each word is quoted separately. */
-export function renderQuotedWords<Key extends 'command' | 'args'>(
+export function emulateQuotedListIfSet<Key extends 'command' | 'args'>(
   key: Key,
   words: Json | undefined,
 ): OptionalField<Key> {
   if (!Array.isArray(words) || words.length === 0) return {}
-  const quotedWords = words.map((word: Json) => quote(word))
+  const quotedWords = words.map((word: Json) => toGoStringOrNull(word))
   return toOptionalField(key, quotedWords)
 }
 
@@ -153,7 +162,7 @@ function toOptionalField<Key extends string>(key: Key, value: unknown): Optional
  * determines the actual type: the string `"10"` becomes a number.
  */
 // oxlint-disable-next-line typescript/no-unnecessary-type-parameters -- the target field determines the type
-export const renderUnquoted = <T>(value: Json | undefined): T => printUnquoted(value) as T
+export const emulateUnquotedValue = <T>(value: Json | undefined): T => printAndParseUnquoted(value) as T
 
 /** Matches printable ASCII text (from the space to the tilde) without a single quote. */
 const safeInSingleQuotes = /^(?!.*')[ -~]*$/
@@ -162,7 +171,7 @@ const safeInSingleQuotes = /^(?!.*')[ -~]*$/
  * Returns the value of `key: 'text'` if a template inserts the text between the quotes.
  * @throws TemplateError('manifest') where the text breaks the YAML
  */
-export const renderSingleQuoted = (text: string): string =>
+export const emulateSingleQuotedValue = (text: string): string =>
   safeInSingleQuotes.test(text) ? text : toGoString(parseYamlBlock(`'${text}'`))
 
 const lettersOnlyPattern = /^[A-Za-z]+$/
@@ -174,6 +183,7 @@ const lettersOnlyPattern = /^[A-Za-z]+$/
 export function renderAccessModes(modes: Json | undefined): string[] {
   const [onlyMode] = Array.isArray(modes) && modes.length === 1 ? (modes as readonly Json[]) : []
   // In the usual case of one plain mode, the list does not have to be printed and parsed.
-  if (typeof onlyMode === 'string' && lettersOnlyPattern.test(onlyMode)) return [renderUnquoted(onlyMode)]
-  return renderUnquoted(modes)
+  if (typeof onlyMode === 'string' && lettersOnlyPattern.test(onlyMode))
+    return [emulateUnquotedValue(onlyMode)]
+  return emulateUnquotedValue(modes)
 }

@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
 import { coalesceValues } from '../../../text/values/coalesce.ts'
-import { TemplateError } from '../context.ts'
-import { reviseEntries } from './older-entries.ts'
+import { HelmError } from '../context.ts'
+import { replaceRemoveOrInsertEntries } from './older-entries.ts'
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
 
@@ -94,7 +94,7 @@ describe('role', () => {
 
   it('stops at the first enabled switch, so a null section fails only if it is read', async () => {
     await expect(rulesOf('role.yaml', gateways(true))).resolves.toBeDefined()
-    await expect(rulesOf('role.yaml', gateways(false))).rejects.toThrow(TemplateError)
+    await expect(rulesOf('role.yaml', gateways(false))).rejects.toThrow(HelmError)
   })
 
   it("is replaced by the user's rules, extra rules included", async () => {
@@ -234,9 +234,7 @@ describe('platform role', () => {
 
   it('fails if a parent in an older chart is not a map', async () => {
     const external = { platform: { apiKey: 'secret' } }
-    await expect(documents('platform-rbac.yaml', { external }, { minor: '0.20' })).rejects.toThrow(
-      TemplateError,
-    )
+    await expect(documents('platform-rbac.yaml', { external }, { minor: '0.20' })).rejects.toThrow(HelmError)
   })
 })
 
@@ -261,13 +259,15 @@ describe('revise', () => {
       { a, b, c, x, y },
     ],
   ])('%s', (_, changes, expected) => {
-    expect(Object.entries(reviseEntries({ a, b, c }, changes))).toEqual(Object.entries(expected))
+    expect(Object.entries(replaceRemoveOrInsertEntries({ a, b, c }, changes))).toEqual(
+      Object.entries(expected),
+    )
   })
 
   it.each([{ d: null }, { d: x }, { x: { after: 'd', add: x } }])(
     'refuses to change an entry that is not there',
     (changes) => {
-      expect(() => reviseEntries({ a, b, c }, changes)).toThrow('d')
+      expect(() => replaceRemoveOrInsertEntries({ a, b, c }, changes)).toThrow('d')
     },
   )
 })

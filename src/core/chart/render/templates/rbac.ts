@@ -5,22 +5,22 @@ import { mergeLikeSprig } from '../../../text/go/merge.ts'
 import {
   toGoString,
   isTruthyInGo,
-  printValue,
-  quote,
-  printDoubleQuoted,
-  trunc,
+  toGoStringOrEmpty,
+  toGoStringOrNull,
+  printAndParseInQuotes,
+  truncateBytes,
 } from '../../../text/go/print.ts'
 import { type Json } from '../../../text/json.ts'
 import type {
   TemplateCondition,
   TemplateContext,
-  RuleSource,
-  PlatformKey,
+  PolicyRulesBuilder,
+  PlatformKeyLocation,
   KubernetesObject,
 } from '../context.ts'
-import { renderYamlValue, renderYamlAtDocumentEnd, renderUnquoted } from './raw.ts'
+import { emulateToYaml, emulateToYamlAtDocumentEnd, emulateUnquotedValue } from './raw.ts'
 import { renderServiceAccountName } from './statefulset.ts'
-import { digValue } from './conditions.ts'
+import { digWithFallback } from './conditions.ts'
 
 // Building blocks for the chart's roles, bindings and service accounts, ported to TypeScript from
 // `templates/_rbac.tpl` and the templates that use it.
@@ -31,10 +31,10 @@ export const coreApiGroup = ''
 /** Common sets of verbs, in the chart's order. */
 export const rbacVerbs = {
   all: ['create', 'delete', 'patch', 'update', 'get', 'list', 'watch'],
-  read: ['get', 'list', 'watch'],
+  getListWatch: ['get', 'list', 'watch'],
   /** The same permissions, in the order in which the chart's cluster rules list them. */
-  readCluster: ['get', 'watch', 'list'],
-  change: ['patch', 'update'],
+  getWatchList: ['get', 'watch', 'list'],
+  patchAndUpdate: ['patch', 'update'],
 } as const
 
 const maxNameLength = 63
@@ -59,7 +59,7 @@ export const rbacNames = {
  * `team-a`. If the name is cut, sprig's `trimSuffix` removes only one trailing hyphen.
  */
 function buildUniqueName(prefix: string, { release }: TemplateContext, suffix = ''): string {
-  const name = trunc(maxNameLength, `${prefix}-${release.name}-v-${release.namespace}${suffix}`)
+  const name = truncateBytes(maxNameLength, `${prefix}-${release.name}-v-${release.namespace}${suffix}`)
   return name.endsWith('-') ? name.slice(0, -1) : name
 }
 
@@ -72,7 +72,7 @@ export const buildPolicyRule = (
 
 /** Creates a source that returns the rules only if the condition holds. */
 export const grantRulesWhen =
-  (condition: TemplateCondition, ...rules: readonly PolicyRule[]): RuleSource =>
+  (condition: TemplateCondition, ...rules: readonly PolicyRule[]): PolicyRulesBuilder =>
   (context) =>
     condition(context) ? rules : []
 
@@ -80,22 +80,24 @@ export const grantRulesWhen =
  * Returns the user's own rules. The chart prints each as JSON on one line, which YAML reads back unchanged.
  */
 export const renderUserRules = (rules: Json | undefined): readonly PolicyRule[] =>
-  Array.isArray(rules) ? renderYamlValue(rules) : []
+  Array.isArray(rules) ? emulateToYaml(rules) : []
 
 /** Creates a source of the user's own rules at a dotted path. */
 export const createExtraRuleSource =
-  (path: string): RuleSource =>
+  (path: string): PolicyRulesBuilder =>
   (context) =>
-    renderUserRules(context.value(path))
+    renderUserRules(context.getValue(path))
 
 /**
  * Ports `vcluster.createClusterRole`. With `enabled: auto`, the ClusterRole and its binding are created if a
  * feature needs them. With `true`, they are created even without rules.
  */
 export const createsClusterRole: TemplateCondition = (context) => {
-  const enabled = toGoString(context.value('rbac.clusterRole.enabled'))
+  const enabled = toGoString(context.getValue('rbac.clusterRole.enabled'))
   if (enabled !== 'auto') return enabled === 'true'
-  return Object.values(context.parts.clusterRoleTriggers).some((isNeeded) => isNeeded(context))
+  return Object.values(context.versionSpecific.conditionsNeedingClusterRole).some((isNeeded) =>
+    isNeeded(context),
+  )
 }
 
 /**
@@ -103,14 +105,14 @@ export const createsClusterRole: TemplateCondition = (context) => {
  * namespace. Ports `vcluster.rbac.createPlatformSecretRole`, `platformSecretNamespace` and
  * `platformSecretName`.
  */
-export function readPlatformKeyLocation(context: TemplateContext): PlatformKey {
-  const platform = context.value('platform') ?? {}
-  const namespace = digValue(platform, ['apiKey', 'namespace'], null)
-  const name = digValue(platform, ['apiKey', 'secretName'], null)
+export function readPlatformKeyLocation(context: TemplateContext): PlatformKeyLocation {
+  const platform = context.getValue('platform') ?? {}
+  const namespace = digWithFallback(platform, ['apiKey', 'namespace'], null)
+  const name = digWithFallback(platform, ['apiKey', 'secretName'], null)
   return {
-    createsRbac: isTruthyInGo(digValue(platform, ['apiKey', 'createRBAC'], true)),
-    namespace: printValue(isTruthyInGo(namespace) ? namespace : context.release.namespace),
-    secretName: quote(isTruthyInGo(name) ? name : 'vcluster-platform-api-key'),
+    createsRbac: isTruthyInGo(digWithFallback(platform, ['apiKey', 'createRBAC'], true)),
+    namespace: toGoStringOrEmpty(isTruthyInGo(namespace) ? namespace : context.release.namespace),
+    secretName: toGoStringOrNull(isTruthyInGo(name) ? name : 'vcluster-platform-api-key'),
   }
 }
 
@@ -121,14 +123,14 @@ export const buildControlPlaneSubject = (
 ): Subject => ({
   kind: 'ServiceAccount',
   name: renderServiceAccountName(context),
-  namespace: renderUnquoted(namespace),
+  namespace: emulateUnquotedValue(namespace),
 })
 
 /** Builds the labels of every role, binding and service account. */
 const buildRbacLabels = (context: TemplateContext): Record<string, string> => ({
   app: 'vcluster',
-  chart: context.parts.chartLabel(context),
-  release: printDoubleQuoted(context.release.name),
+  chart: context.versionSpecific.formatChartLabel(context),
+  release: printAndParseInQuotes(context.release.name),
   heritage: 'Helm',
 })
 
@@ -137,12 +139,12 @@ const buildRbacLabels = (context: TemplateContext): Record<string, string> => ({
  * namespace.
  */
 export function buildRbacMetadata(context: TemplateContext, name: string, namespace?: string): ObjectMeta {
-  const annotations = context.value('controlPlane.advanced.globalMetadata.annotations')
+  const annotations = context.getValue('controlPlane.advanced.globalMetadata.annotations')
   return {
-    name: renderUnquoted(name),
-    ...(namespace !== undefined && { namespace: renderUnquoted(namespace) }),
+    name: emulateUnquotedValue(name),
+    ...(namespace !== undefined && { namespace: emulateUnquotedValue(namespace) }),
     labels: buildRbacLabels(context),
-    ...(isTruthyInGo(annotations) && { annotations: renderYamlValue(annotations) }),
+    ...(isTruthyInGo(annotations) && { annotations: emulateToYaml(annotations) }),
   }
 }
 
@@ -158,29 +160,29 @@ export function buildChartServiceAccount(
   pullSecrets: Json | undefined,
 ): ServiceAccount & KubernetesObject {
   const path = `controlPlane.advanced.${sectionKey}`
-  const name = context.value(`${path}.name`)
-  const labels = context.value(`${path}.labels`)
+  const name = context.getValue(`${path}.name`)
+  const labels = context.getValue(`${path}.labels`)
   const annotations = mergeLikeSprig(
     {},
-    context.value(`${path}.annotations`),
-    context.value('controlPlane.advanced.globalMetadata.annotations'),
+    context.getValue(`${path}.annotations`),
+    context.getValue('controlPlane.advanced.globalMetadata.annotations'),
   )
   // Without pull secrets, the annotations end the document, where Helm trims white space.
-  const emulateAnnotations = isTruthyInGo(pullSecrets) ? renderYamlValue : renderYamlAtDocumentEnd
+  const emulateAnnotations = isTruthyInGo(pullSecrets) ? emulateToYaml : emulateToYamlAtDocumentEnd
   return {
     apiVersion: 'v1',
     kind: 'ServiceAccount',
     metadata: {
-      name: isTruthyInGo(name) ? (quote(name) ?? '') : renderUnquoted(defaultName),
-      namespace: renderUnquoted(context.release.namespace),
+      name: isTruthyInGo(name) ? (toGoStringOrNull(name) ?? '') : emulateUnquotedValue(defaultName),
+      namespace: emulateUnquotedValue(context.release.namespace),
       labels: {
         ...buildRbacLabels(context),
-        ...(isTruthyInGo(labels) && renderYamlValue<Record<string, string>>(labels)),
+        ...(isTruthyInGo(labels) && emulateToYaml<Record<string, string>>(labels)),
       },
       ...(isTruthyInGo(annotations) && {
         annotations: emulateAnnotations<Record<string, string>>(annotations),
       }),
     },
-    ...(isTruthyInGo(pullSecrets) && { imagePullSecrets: renderYamlValue(pullSecrets) }),
+    ...(isTruthyInGo(pullSecrets) && { imagePullSecrets: emulateToYaml(pullSecrets) }),
   }
 }

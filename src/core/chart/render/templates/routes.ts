@@ -1,10 +1,15 @@
-import { isTruthyInGo, quote, printUnquoted, toJson } from '../../../text/go/print.ts'
+import {
+  isTruthyInGo,
+  toGoStringOrNull,
+  printAndParseUnquoted,
+  marshalGoJson,
+} from '../../../text/go/print.ts'
 import { fromYaml } from '../../../text/go/read-yaml.ts'
 import { toYaml } from '../../../text/go/to-yaml.ts'
 import { tpl } from '../../../text/go/tpl.ts'
 import { type JsonObject, type Json, isObject } from '../../../text/json.ts'
 import { type Template, type TemplateContext } from '../context.ts'
-import { renderYamlIfSet, renderUnquoted, indentTwoSpaces } from './raw.ts'
+import { emulateToYamlIfSet, emulateUnquotedValue, indentTwoSpaces } from './raw.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 
 // The chart's `templates/ingress.yaml` and `templates/tlsroute.yaml`, ported to TypeScript. Both make the
@@ -16,13 +21,13 @@ const tlsRouteSection = 'controlPlane.tlsRoute'
 
 /** The Ingress for the control plane's API. */
 export const ingressTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value(`${ingressSection}.enabled`))) return []
+  if (!isTruthyInGo(context.getValue(`${ingressSection}.enabled`))) return []
   const ingressMetadata = buildChartMetadata(context, {
     name: context.release.name,
-    labels: context.value(`${ingressSection}.labels`),
-    annotations: mergeAnnotations.ownFirst(context, `${ingressSection}.annotations`),
+    labels: context.getValue(`${ingressSection}.labels`),
+    annotations: mergeAnnotations.preferOwn(context, `${ingressSection}.annotations`),
   })
-  const chartFields = isTruthyInGo(context.value(`${ingressSection}.spec.rules`))
+  const chartFields = isTruthyInGo(context.getValue(`${ingressSection}.spec.rules`))
     ? {}
     : { rules: [buildIngressRule(context)] }
   return [
@@ -30,20 +35,24 @@ export const ingressTemplate: Template = (context) => {
       apiVersion: 'networking.k8s.io/v1',
       kind: 'Ingress',
       metadata: ingressMetadata,
-      spec: context.parts.ingressSpec(context, context.value(`${ingressSection}.spec`), chartFields),
+      spec: context.versionSpecific.buildIngressSpec(
+        context,
+        context.getValue(`${ingressSection}.spec`),
+        chartFields,
+      ),
     },
   ]
 }
 
 /** Routes all requests for the host name to the Service. */
 const buildIngressRule = (context: TemplateContext): JsonObject => ({
-  host: quote(context.value(`${ingressSection}.host`)),
+  host: toGoStringOrNull(context.getValue(`${ingressSection}.host`)),
   http: {
     paths: [
       {
-        backend: { service: { name: printUnquoted(context.release.name), port: { name: 'https' } } },
+        backend: { service: { name: printAndParseUnquoted(context.release.name), port: { name: 'https' } } },
         path: '/',
-        pathType: printUnquoted(context.value(`${ingressSection}.pathType`)),
+        pathType: printAndParseUnquoted(context.getValue(`${ingressSection}.pathType`)),
       },
     ],
   },
@@ -51,24 +60,26 @@ const buildIngressRule = (context: TemplateContext): JsonObject => ({
 
 /** The Gateway API route to the control plane's API. */
 export const tlsRouteTemplate: Template = (context) => {
-  const readSetting = (name: string): Json | undefined => context.value(`${tlsRouteSection}.${name}`)
+  const readSetting = (name: string): Json | undefined => context.getValue(`${tlsRouteSection}.${name}`)
   if (!isTruthyInGo(readSetting('enabled'))) return []
   const chartFields = {
     ...(!isTruthyInGo(readSetting('spec.parentRefs')) &&
-      renderYamlIfSet('parentRefs', readSetting('parentRefs'))),
-    ...(!isTruthyInGo(readSetting('spec.hostnames')) && { hostnames: [quote(readSetting('host'))] }),
+      emulateToYamlIfSet('parentRefs', readSetting('parentRefs'))),
+    ...(!isTruthyInGo(readSetting('spec.hostnames')) && {
+      hostnames: [toGoStringOrNull(readSetting('host'))],
+    }),
     ...(!isTruthyInGo(readSetting('spec.rules')) && {
-      rules: [{ backendRefs: [{ name: printUnquoted(context.release.name), port: 443 }] }],
+      rules: [{ backendRefs: [{ name: printAndParseUnquoted(context.release.name), port: 443 }] }],
     }),
   }
   return [
     {
-      apiVersion: renderUnquoted(readSetting('apiVersion')),
+      apiVersion: emulateUnquotedValue(readSetting('apiVersion')),
       kind: 'TLSRoute',
       metadata: buildChartMetadata(context, {
         name: context.release.name,
         labels: readSetting('labels'),
-        annotations: mergeAnnotations.ownFirst(context, `${tlsRouteSection}.annotations`),
+        annotations: mergeAnnotations.preferOwn(context, `${tlsRouteSection}.annotations`),
       }),
       spec: renderTemplatedSpec(context, readSetting('spec'), chartFields),
     },
@@ -86,14 +97,19 @@ export function renderTemplatedSpec(
   chartFields: JsonObject,
 ): Json {
   const containsTemplate = isTruthyInGo(spec) && JSON.stringify(spec).includes('{{')
-  if (!containsTemplate) return mergePlainSpec(context, spec, chartFields)
+  if (!containsTemplate) return mergeSpecWithoutTemplating(context, spec, chartFields)
   const specText = indentTwoSpaces(tpl(toYaml(spec), context))
-  const chartFieldLines = Object.entries(chartFields).map(([key, value]) => `  ${key}: ${toJson(value)}\n`)
+  const chartFieldLines = Object.entries(chartFields).map(
+    ([key, value]) => `  ${key}: ${marshalGoJson(value)}\n`,
+  )
   const document = fromYaml(`spec:\n${specText}\n${chartFieldLines.join('')}`)
   if (!isObject(document)) return null
   return document['spec'] || null
 }
 
 /** Returns the user's spec unchanged, followed by the fields that the chart adds. */
-export const mergePlainSpec = (_: TemplateContext, spec: Json | undefined, chartFields: JsonObject): Json =>
-  isObject(spec) ? { ...spec, ...chartFields } : chartFields
+export const mergeSpecWithoutTemplating = (
+  _: TemplateContext,
+  spec: Json | undefined,
+  chartFields: JsonObject,
+): Json => (isObject(spec) ? { ...spec, ...chartFields } : chartFields)

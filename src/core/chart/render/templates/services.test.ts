@@ -16,7 +16,7 @@ it.each<[string, JsonObject, string]>([
   ['clusterRoleNameMultinamespace', {}, 'vc-mn-my-v-team'],
 ])('a value can include vcluster.%s: with %j it prints %j', async (name, overrides, text) => {
   const { context } = await openTestChart(overrides, { chartVersion: '0.36.1' })
-  expect(context.named(`vcluster.${name}`)).toBe(text)
+  expect(context.includeTemplate(`vcluster.${name}`)).toBe(text)
 })
 
 it.each<[Json, string]>([

@@ -1,8 +1,8 @@
 import type { Service, ServicePort, ServiceSpec } from 'kubernetes-types/core/v1'
-import { isTruthyInGo, printDoubleQuoted } from '../../../text/go/print.ts'
-import { type Template, type TemplateContext, TemplateError } from '../context.ts'
+import { isTruthyInGo, printAndParseInQuotes } from '../../../text/go/print.ts'
+import { type Template, type TemplateContext, HelmError } from '../context.ts'
 import { deploysEtcd, buildEtcdMetadata, buildEtcdPorts } from './etcd.ts'
-import { renderYamlValue, renderUnquoted } from './raw.ts'
+import { emulateToYaml, emulateUnquotedValue } from './raw.ts'
 import { renderReleaseLabel } from './statefulset.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
@@ -20,15 +20,15 @@ const specSection = `${serviceSection}.spec`
  * installed next to it. That is left out, because its lookup finds nothing without a cluster.
  */
 export const controlPlaneServiceTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value(`${serviceSection}.enabled`))) return []
-  const labels = renderYamlValue<Record<string, string> | null>(context.value(`${serviceSection}.labels`))
+  if (!isTruthyInGo(context.getValue(`${serviceSection}.enabled`))) return []
+  const labels = emulateToYaml<Record<string, string> | null>(context.getValue(`${serviceSection}.labels`))
   const object = {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: buildChartMetadata(context, {
       name: context.release.name,
       labels: { ...buildMonitorLabel(context), ...labels },
-      annotations: mergeAnnotations.globalFirst(context, `${serviceSection}.annotations`),
+      annotations: mergeAnnotations.preferGlobal(context, `${serviceSection}.annotations`),
     }),
     spec: buildServiceSpec(context),
   } satisfies Service
@@ -41,23 +41,27 @@ export const controlPlaneServiceTemplate: Template = (context) => {
  *   after that are invalid YAML
  */
 function buildServiceSpec(context: TemplateContext): ServiceSpec {
-  const userSpec = context.value(specSection)
+  const userSpec = context.getValue(specSection)
   const chartFields: ServiceSpec = {}
-  const hasUserPorts = isTruthyInGo(context.value(`${specSection}.ports`))
+  const hasUserPorts = isTruthyInGo(context.getValue(`${specSection}.ports`))
   if (!hasUserPorts) chartFields.ports = buildServicePorts(context)
-  const hasUserSelector = isTruthyInGo(context.value(`${specSection}.selector`))
-  if (!hasUserSelector && context.parts.runsWorkload(context)) {
-    chartFields.selector = { app: 'vcluster', release: context.parts.releaseSelector(context) }
+  const hasUserSelector = isTruthyInGo(context.getValue(`${specSection}.selector`))
+  if (!hasUserSelector && context.versionSpecific.deploysControlPlanePods(context)) {
+    chartFields.selector = {
+      app: 'vcluster',
+      release: context.versionSpecific.getSelectorReleaseName(context),
+    }
   }
   if (!isTruthyInGo(userSpec))
-    throw new TemplateError('manifest', 'the Service needs a spec, at least a type', specSection.split('.'))
-  return { ...renderYamlValue<ServiceSpec>(userSpec), ...chartFields }
+    throw new HelmError('manifest', 'the Service needs a spec, at least a type', specSection.split('.'))
+  return { ...emulateToYaml<ServiceSpec>(userSpec), ...chartFields }
 }
 
 function buildServicePorts(context: TemplateContext): ServicePort[] {
-  const { parts } = context
-  const targetPort = parts.runsWorkload(context) ? { targetPort: 8443 } : {}
-  const readNodePort = (name: string): number => renderUnquoted(context.value(`${serviceSection}.${name}`))
+  const { versionSpecific } = context
+  const targetPort = versionSpecific.deploysControlPlanePods(context) ? { targetPort: 8443 } : {}
+  const readNodePort = (name: string): number =>
+    emulateUnquotedValue(context.getValue(`${serviceSection}.${name}`))
   const https = {
     name: 'https',
     port: 443,
@@ -65,8 +69,8 @@ function buildServicePorts(context: TemplateContext): ServicePort[] {
     nodePort: readNodePort('httpsNodePort'),
     protocol: 'TCP',
   }
-  const ports = [https, ...parts.extraServicePorts(context)]
-  const proxiesKubelets = isTruthyInGo(context.value('networking.advanced.proxyKubelets.byHostname'))
+  const ports = [https, ...versionSpecific.buildExtraServicePorts(context)]
+  const proxiesKubelets = isTruthyInGo(context.getValue('networking.advanced.proxyKubelets.byHostname'))
   if (!proxiesKubelets || isLoadBalancer(context)) return ports
   const kubelet = {
     name: 'kubelet',
@@ -80,9 +84,9 @@ function buildServicePorts(context: TemplateContext): ServicePort[] {
 
 /** Go's `eq` treats a missing value as unequal, and fails for anything but strings. */
 function isLoadBalancer(context: TemplateContext): boolean {
-  const type = context.value(`${serviceSection}.spec.type`)
+  const type = context.getValue(`${serviceSection}.spec.type`)
   if (type === undefined || typeof type === 'string') return type === 'LoadBalancer'
-  throw new TemplateError('render', 'error calling eq: incompatible types for comparison', [
+  throw new HelmError('render', 'error calling eq: incompatible types for comparison', [
     ...serviceSection.split('.'),
     'spec',
     'type',
@@ -93,18 +97,18 @@ function isLoadBalancer(context: TemplateContext): boolean {
  * With Istio, builds the port for requests that wake a sleeping virtual cluster. As in the chart, it has the
  * node port of `https`. The newest chart version uses this function as its `buildExtraServicePorts`.
  */
-export function buildWakePorts(context: TemplateContext): readonly ServicePort[] {
-  if (!isTruthyInGo(context.value('integrations.istio.enabled'))) return []
-  const nodePort: number = renderUnquoted(context.value(`${serviceSection}.httpsNodePort`))
+export function buildSleepModeWakePorts(context: TemplateContext): readonly ServicePort[] {
+  if (!isTruthyInGo(context.getValue('integrations.istio.enabled'))) return []
+  const nodePort: number = emulateUnquotedValue(context.getValue(`${serviceSection}.httpsNodePort`))
   return [{ name: 'wake-http', port: 9090, nodePort, protocol: 'TCP' }]
 }
 
 /** Ports `headless-service.yaml`, the Service that provides the DNS names of a StatefulSet's replicas. */
 export const headlessServiceTemplate: Template = (context) => {
-  const { parts, release } = context
-  if (parts.kind(context) !== 'StatefulSet') return []
+  const { versionSpecific, release } = context
+  if (versionSpecific.chooseWorkloadKind(context) !== 'StatefulSet') return []
   const section = 'controlPlane.advanced.headlessService'
-  const embeddedEtcdPorts = isTruthyInGo(context.value('controlPlane.backingStore.etcd.embedded.enabled'))
+  const embeddedEtcdPorts = isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled'))
     ? buildEtcdPorts()
     : []
   const object = {
@@ -112,14 +116,14 @@ export const headlessServiceTemplate: Template = (context) => {
     kind: 'Service',
     metadata: buildChartMetadata(context, {
       name: `${release.name}-headless`,
-      labels: context.value(`${section}.labels`),
-      annotations: mergeAnnotations.ownFirst(context, `${section}.annotations`),
+      labels: context.getValue(`${section}.labels`),
+      annotations: mergeAnnotations.preferOwn(context, `${section}.annotations`),
     }),
     spec: {
       publishNotReadyAddresses: true,
       ports: [{ name: 'https', port: 443, targetPort: 8443, protocol: 'TCP' }, ...embeddedEtcdPorts],
       clusterIP: 'None',
-      selector: { app: 'vcluster', release: printDoubleQuoted(release.name) },
+      selector: { app: 'vcluster', release: printAndParseInQuotes(release.name) },
     },
   } satisfies Service
   return [object]
@@ -128,11 +132,13 @@ export const headlessServiceTemplate: Template = (context) => {
 /** Ports `etcd-service.yaml`, the Service through which the control plane reaches etcd. */
 export const etcdServiceTemplate: Template = (context) => {
   const section = 'controlPlane.backingStore.etcd.deploy.service'
-  if (!deploysEtcd(context) || !isTruthyInGo(context.value(`${section}.enabled`))) return []
+  if (!deploysEtcd(context) || !isTruthyInGo(context.getValue(`${section}.enabled`))) return []
   const object = {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: buildEtcdMetadata(context, '-etcd', { annotations: context.value(`${section}.annotations`) }),
+    metadata: buildEtcdMetadata(context, '-etcd', {
+      annotations: context.getValue(`${section}.annotations`),
+    }),
     spec: {
       type: 'ClusterIP',
       ports: buildEtcdPorts(),
@@ -147,8 +153,8 @@ export const etcdHeadlessServiceTemplate: Template = (context) => {
   const section = 'controlPlane.backingStore.etcd.deploy.headlessService'
   if (!deploysEtcd(context)) return []
   const isOptional = hasOldBehaviour(context, 'optional-etcd-headless-service')
-  if (isOptional && !isTruthyInGo(context.value(`${section}.enabled`))) return []
-  const annotations = context.value(`${section}.annotations`)
+  if (isOptional && !isTruthyInGo(context.getValue(`${section}.enabled`))) return []
+  const annotations = context.getValue(`${section}.annotations`)
   const object = {
     apiVersion: 'v1',
     kind: 'Service',

@@ -1,8 +1,8 @@
 import type { PolicyRule, ClusterRole, Role, ClusterRoleBinding, RoleBinding } from 'kubernetes-types/rbac/v1'
-import { printDoubleQuoted, sortGoKeys, isTruthyInGo, toInt } from '../../../text/go/print.ts'
+import { printAndParseInQuotes, sortGoKeys, isTruthyInGo, coerceToInt } from '../../../text/go/print.ts'
 import { isObject, type Json } from '../../../text/json.ts'
-import type { RuleSource, TemplateContext, Template } from '../context.ts'
-import { renderUnquoted } from './raw.ts'
+import type { PolicyRulesBuilder, TemplateContext, Template } from '../context.ts'
+import { emulateUnquotedValue } from './raw.ts'
 import {
   buildPolicyRule,
   coreApiGroup,
@@ -17,12 +17,12 @@ import {
 import { snapshotRoleRules } from './volume-snapshots.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import {
-  whenKubeOvnEnabled,
-  unconditional,
+  whenKubeOvnFeatureEnabled,
+  alwaysTrue,
   whenExactlyTrue,
   whenAny,
   whenAll,
-  whenEnabled,
+  whenTruthy,
 } from './conditions.ts'
 
 // The control plane's Role and RoleBinding, ported from the chart's templates to TypeScript. The table
@@ -40,19 +40,20 @@ export const hostNodeRules = [
     ['configmaps', 'secrets', 'services', ...podResources, 'persistentvolumeclaims'],
     rbacVerbs.all,
   ),
-  buildPolicyRule(coreApiGroup, ['pods/status', 'pods/ephemeralcontainers'], rbacVerbs.change),
+  buildPolicyRule(coreApiGroup, ['pods/status', 'pods/ephemeralcontainers'], rbacVerbs.patchAndUpdate),
 ]
 
 // templates/role.yaml, the first rules
 
-const hasPrivateNodes = whenEnabled('privateNodes.enabled')
+const hasPrivateNodes = whenTruthy('privateNodes.enabled')
 const privateNodeRules = [
   buildPolicyRule(coreApiGroup, ['secrets', 'configmaps'], rbacVerbs.all),
-  buildPolicyRule(coreApiGroup, ['services', 'pods', 'persistentvolumeclaims'], rbacVerbs.read),
+  buildPolicyRule(coreApiGroup, ['services', 'pods', 'persistentvolumeclaims'], rbacVerbs.getListWatch),
 ]
 
 /** Core resources: with private nodes, no pods run on the host, so read access is enough for most. */
-const chooseCoreRules: RuleSource = (context) => (hasPrivateNodes(context) ? privateNodeRules : hostNodeRules)
+const chooseCoreRules: PolicyRulesBuilder = (context) =>
+  hasPrivateNodes(context) ? privateNodeRules : hostNodeRules
 
 /**
  * Creates a rule for each synced custom resource. Its key is `<plural>.<group>`, split at the first dot;
@@ -64,9 +65,9 @@ export const createCustomResourceRules =
     path: string,
     ruleVerbs: readonly string[],
     getResourceName: (key: string) => string = (key) => key.split('/', 1)[0] ?? '',
-  ): RuleSource =>
+  ): PolicyRulesBuilder =>
   (context) => {
-    const resources = context.value(path)
+    const resources = context.getValue(path)
     if (!isObject(resources)) return []
     return sortGoKeys(resources)
       .filter((key) => {
@@ -77,8 +78,8 @@ export const createCustomResourceRules =
         const name = getResourceName(key)
         const dot = name.indexOf('.')
         return {
-          resources: [printDoubleQuoted(dot < 0 ? name : name.slice(0, dot))],
-          apiGroups: [printDoubleQuoted(dot < 0 ? '' : name.slice(dot + 1))],
+          resources: [printAndParseInQuotes(dot < 0 ? name : name.slice(0, dot))],
+          apiGroups: [printAndParseInQuotes(dot < 0 ? '' : name.slice(dot + 1))],
           verbs: [...ruleVerbs],
         }
       })
@@ -89,10 +90,10 @@ export const createCustomResourceRules =
 const buildGatewayRule = (resource: string, ruleVerbs: readonly string[] = rbacVerbs.all) =>
   buildPolicyRule('gateway.networking.k8s.io', [resource], ruleVerbs)
 
-const syncsGatewayApi = whenEnabled('sync.toHost.gatewayApi.enabled')
-const syncsHttpRoutes = whenEnabled('sync.toHost.gatewayApi.httpRoutes.enabled')
-const syncsTlsRoutes = whenEnabled('sync.toHost.gatewayApi.tlsRoutes.enabled')
-const syncsBackendTlsPolicies = whenEnabled('sync.toHost.gatewayApi.backendTLSPolicies.enabled')
+const syncsGatewayApi = whenTruthy('sync.toHost.gatewayApi.enabled')
+const syncsHttpRoutes = whenTruthy('sync.toHost.gatewayApi.httpRoutes.enabled')
+const syncsTlsRoutes = whenTruthy('sync.toHost.gatewayApi.tlsRoutes.enabled')
+const syncsBackendTlsPolicies = whenTruthy('sync.toHost.gatewayApi.backendTLSPolicies.enabled')
 
 const needsReferenceGrants = whenAny(
   syncsGatewayApi,
@@ -101,20 +102,20 @@ const needsReferenceGrants = whenAny(
   syncsBackendTlsPolicies,
 )
 const syncsReferenceGrants = whenAny(
-  whenAll(needsReferenceGrants, whenEnabled('sync.toHost.namespaces.enabled')),
-  whenEnabled('integrations.istio.enabled'),
+  whenAll(needsReferenceGrants, whenTruthy('sync.toHost.namespaces.enabled')),
+  whenTruthy('integrations.istio.enabled'),
   whenExactlyTrue('sync.toHost.gatewayApi.referenceGrants.enabled'),
 )
 const syncedGrantRules = [buildGatewayRule('referencegrants')]
 const readOnlyGrantRules = grantRulesWhen(
   needsReferenceGrants,
-  buildGatewayRule('referencegrants', rbacVerbs.read),
+  buildGatewayRule('referencegrants', rbacVerbs.getListWatch),
 )
 
 /** Gateways, routes and policies synced to the host; their status is only read, so no rule includes it. */
 const gatewayApiRules = {
   gateways: grantRulesWhen(
-    whenAny(syncsGatewayApi, whenEnabled('sync.toHost.gatewayApi.gateways.enabled')),
+    whenAny(syncsGatewayApi, whenTruthy('sync.toHost.gatewayApi.gateways.enabled')),
     buildGatewayRule('gateways'),
   ),
   httpRoutes: grantRulesWhen(whenAny(syncsGatewayApi, syncsHttpRoutes), buildGatewayRule('httproutes')),
@@ -123,7 +124,7 @@ const gatewayApiRules = {
   /** In single-namespace mode, grants are only checked, never copied to the host. */
   referenceGrants: (context) =>
     syncsReferenceGrants(context) ? syncedGrantRules : readOnlyGrantRules(context),
-} satisfies Readonly<Record<string, RuleSource>>
+} satisfies Readonly<Record<string, PolicyRulesBuilder>>
 
 // templates/role.yaml, KubeVirt
 
@@ -132,7 +133,7 @@ const addStatusSubresources = (...resources: readonly string[]): string[] =>
 
 /** Virtual machines, their pools, clones and volumes. */
 const kubeVirtRules = grantRulesWhen(
-  whenEnabled('integrations.kubeVirt.enabled'),
+  whenTruthy('integrations.kubeVirt.enabled'),
   buildPolicyRule('subresources.kubevirt.io', ['*'], rbacVerbs.all),
   buildPolicyRule('pool.kubevirt.io', addStatusSubresources('virtualmachinepools'), rbacVerbs.all),
   buildPolicyRule('clone.kubevirt.io', addStatusSubresources('virtualmachineclones'), rbacVerbs.all),
@@ -146,8 +147,8 @@ const kubeVirtRules = grantRulesWhen(
 
 // templates/role.yaml, integrations
 
-const hasExternalSecrets = whenEnabled('integrations.externalSecrets.enabled')
-const hasCertManager = whenEnabled('integrations.certManager.enabled')
+const hasExternalSecrets = whenTruthy('integrations.externalSecrets.enabled')
+const hasCertManager = whenTruthy('integrations.certManager.enabled')
 
 /** Resources of other products on the host that the virtual cluster syncs or creates. */
 const integrationRules = {
@@ -157,36 +158,36 @@ const integrationRules = {
     buildPolicyRule('external-secrets.io', ['externalsecrets'], rbacVerbs.all),
   ),
   secretStores: grantRulesWhen(
-    whenAll(hasExternalSecrets, whenEnabled('integrations.externalSecrets.sync.toHost.stores.enabled')),
+    whenAll(hasExternalSecrets, whenTruthy('integrations.externalSecrets.sync.toHost.stores.enabled')),
     buildPolicyRule('external-secrets.io', ['secretstores'], rbacVerbs.all),
   ),
   certificates: grantRulesWhen(
-    whenAll(hasCertManager, whenEnabled('integrations.certManager.sync.toHost.certificates.enabled')),
+    whenAll(hasCertManager, whenTruthy('integrations.certManager.sync.toHost.certificates.enabled')),
     buildPolicyRule('cert-manager.io', ['certificates'], rbacVerbs.all),
   ),
   issuers: grantRulesWhen(
-    whenAll(hasCertManager, whenEnabled('integrations.certManager.sync.toHost.issuers.enabled')),
+    whenAll(hasCertManager, whenTruthy('integrations.certManager.sync.toHost.issuers.enabled')),
     buildPolicyRule('cert-manager.io', ['issuers'], rbacVerbs.all),
   ),
   istio: grantRulesWhen(
-    whenEnabled('integrations.istio.enabled'),
+    whenTruthy('integrations.istio.enabled'),
     buildPolicyRule(
       'networking.istio.io',
       ['destinationrules', 'gateways', 'serviceentries', 'virtualservices'],
       rbacVerbs.all,
     ),
   ),
-} satisfies Readonly<Record<string, RuleSource>>
+} satisfies Readonly<Record<string, PolicyRulesBuilder>>
 
 const readKey = (node: Json | undefined, key: string): Json | undefined =>
   isObject(node) ? node[key] : undefined
 
 /** Rules for plugins: first those of the legacy `plugin` map, then those of `plugins`, each by key. */
 export const createPluginRules =
-  (kind: 'role' | 'clusterRole'): RuleSource =>
+  (kind: 'role' | 'clusterRole'): PolicyRulesBuilder =>
   (context) =>
     ['plugin', 'plugins'].flatMap((section) => {
-      const plugins = context.value(section)
+      const plugins = context.getValue(section)
       if (!isObject(plugins)) return []
       return sortGoKeys(plugins).flatMap((name) =>
         renderUserRules(readKey(readKey(readKey(plugins[name], 'rbac'), kind), 'extraRules')),
@@ -200,65 +201,65 @@ export const createPluginRules =
 export function collectPolicyRules(
   context: TemplateContext,
   overwritePath: string,
-  sources: Readonly<Record<string, RuleSource>>,
+  sources: Readonly<Record<string, PolicyRulesBuilder>>,
 ): PolicyRule[] {
-  const overwriteRules = context.value(overwritePath)
+  const overwriteRules = context.getValue(overwritePath)
   if (isTruthyInGo(overwriteRules)) return [...renderUserRules(overwriteRules)]
   return Object.values(sources).flatMap((source) => source(context))
 }
 
 // templates/role.yaml, the rules
 
-const manageVerbs = [...rbacVerbs.read, 'create', 'update', 'patch', 'delete']
+const manageVerbs = [...rbacVerbs.getListWatch, 'create', 'update', 'patch', 'delete']
 const eventVerbs = ['create', 'get', 'list', 'watch']
-const grantIfSynced = (name: string, apiGroup: string): RuleSource =>
+const grantIfSynced = (name: string, apiGroup: string): PolicyRulesBuilder =>
   grantRulesWhen(
-    whenEnabled(`sync.toHost.${name}.enabled`),
+    whenTruthy(`sync.toHost.${name}.enabled`),
     buildPolicyRule(apiGroup, [name.toLowerCase()], rbacVerbs.all),
   )
 
 /** The control plane's rules in its own namespace, by feature. */
-export const roleRules: Readonly<Record<string, RuleSource>> = {
+export const roleRules: Readonly<Record<string, PolicyRulesBuilder>> = {
   core: chooseCoreRules,
   // The chart grants this from Kubernetes 1.35 on.
   podsResize: grantRulesWhen(
-    ({ kubeVersion }) => toInt(kubeVersion.minor) >= 35,
-    buildPolicyRule(coreApiGroup, ['pods/resize'], rbacVerbs.change),
+    ({ kubeVersion }) => coerceToInt(kubeVersion.minor) >= 35,
+    buildPolicyRule(coreApiGroup, ['pods/resize'], rbacVerbs.patchAndUpdate),
   ),
   workloads: (context) => [
     buildPolicyRule(
       'apps',
       ['statefulsets', 'replicasets', 'deployments'],
-      [...rbacVerbs.read, ...(hasOldBehaviour(context, 'read-only-workloads') ? [] : rbacVerbs.change)],
+      [
+        ...rbacVerbs.getListWatch,
+        ...(hasOldBehaviour(context, 'read-only-workloads') ? [] : rbacVerbs.patchAndUpdate),
+      ],
     ),
   ],
   endpointsAndLogs: grantRulesWhen(
-    unconditional,
-    buildPolicyRule(coreApiGroup, ['endpoints', 'pods/log'], rbacVerbs.read),
+    alwaysTrue,
+    buildPolicyRule(coreApiGroup, ['endpoints', 'pods/log'], rbacVerbs.getListWatch),
   ),
   events: grantRulesWhen(
-    unconditional,
+    alwaysTrue,
     buildPolicyRule(coreApiGroup, ['events'], eventVerbs),
     buildPolicyRule('events.k8s.io', ['events'], eventVerbs),
   ),
   endpoints: grantRulesWhen(
-    whenEnabled('sync.toHost.endpoints.enabled'),
-    buildPolicyRule(coreApiGroup, ['endpoints'], ['create', 'delete', ...rbacVerbs.change]),
+    whenTruthy('sync.toHost.endpoints.enabled'),
+    buildPolicyRule(coreApiGroup, ['endpoints'], ['create', 'delete', ...rbacVerbs.patchAndUpdate]),
   ),
   endpointSlices: grantRulesWhen(
-    whenEnabled('sync.toHost.endpointSlices.enabled'),
+    whenTruthy('sync.toHost.endpointSlices.enabled'),
     buildPolicyRule(
       'discovery.k8s.io',
       ['endpointslices'],
-      ['create', 'list', 'get', 'delete', ...rbacVerbs.change, 'watch'],
+      ['create', 'list', 'get', 'delete', ...rbacVerbs.patchAndUpdate, 'watch'],
     ),
   ),
-  leases: grantRulesWhen(unconditional, buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all)),
+  leases: grantRulesWhen(alwaysTrue, buildPolicyRule('coordination.k8s.io', ['leases'], rbacVerbs.all)),
   podMetrics: grantRulesWhen(
-    whenAll(
-      whenEnabled('integrations.metricsServer.enabled'),
-      whenEnabled('integrations.metricsServer.pods'),
-    ),
+    whenAll(whenTruthy('integrations.metricsServer.enabled'), whenTruthy('integrations.metricsServer.pods')),
     buildPolicyRule('metrics.k8s.io', ['pods'], ['get', 'list']),
   ),
   ingresses: grantIfSynced('ingresses', 'networking.k8s.io'),
@@ -266,28 +267,32 @@ export const roleRules: Readonly<Record<string, RuleSource>> = {
   networkPolicies: grantIfSynced('networkPolicies', 'networking.k8s.io'),
   ...snapshotRoleRules,
   resourceClaims: grantRulesWhen(
-    whenEnabled('sync.toHost.resourceClaims.enabled'),
+    whenTruthy('sync.toHost.resourceClaims.enabled'),
     buildPolicyRule('resource.k8s.io', ['resourceclaims'], rbacVerbs.all),
-    buildPolicyRule('resource.k8s.io', ['resourceclaims/status'], rbacVerbs.change),
+    buildPolicyRule('resource.k8s.io', ['resourceclaims/status'], rbacVerbs.patchAndUpdate),
   ),
   resourceClaimTemplates: grantIfSynced('resourceClaimTemplates', 'resource.k8s.io'),
   serviceAccounts: grantIfSynced('serviceAccounts', coreApiGroup),
   podDisruptionBudgets: grantIfSynced('podDisruptionBudgets', 'policy'),
   ...integrationRules,
   nodeMonitors: grantRulesWhen(
-    whenEnabled('experimental.nodeMonitors'),
+    whenTruthy('experimental.nodeMonitors'),
     buildPolicyRule('monitoring.coreos.com', ['servicemonitors'], rbacVerbs.all),
   ),
   kubeOvn: grantRulesWhen(
-    whenKubeOvnEnabled(),
+    whenKubeOvnFeatureEnabled(),
     buildPolicyRule(coreApiGroup, ['services'], manageVerbs),
     buildPolicyRule('discovery.k8s.io', ['endpointslices'], [...manageVerbs, 'deletecollection']),
   ),
   // _rbac.tpl, vcluster.rbac.kubeVirtCSIRoleRules
   kubeVirtStorage: grantRulesWhen(
-    whenEnabled('deploy.csi.kubeVirt.enabled'),
-    buildPolicyRule(coreApiGroup, ['persistentvolumeclaims'], ['create', 'delete', ...rbacVerbs.read]),
-    buildPolicyRule('cdi.kubevirt.io', ['datavolumes'], ['create', 'delete', ...rbacVerbs.read]),
+    whenTruthy('deploy.csi.kubeVirt.enabled'),
+    buildPolicyRule(
+      coreApiGroup,
+      ['persistentvolumeclaims'],
+      ['create', 'delete', ...rbacVerbs.getListWatch],
+    ),
+    buildPolicyRule('cdi.kubevirt.io', ['datavolumes'], ['create', 'delete', ...rbacVerbs.getListWatch]),
     buildPolicyRule('kubevirt.io', ['virtualmachines', 'virtualmachineinstances'], ['get', 'list']),
     buildPolicyRule(
       'subresources.kubevirt.io',
@@ -304,15 +309,15 @@ export const roleRules: Readonly<Record<string, RuleSource>> = {
 
 /** The control plane's Role; a ClusterRole if it syncs namespaces to the host. */
 export const roleTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value('rbac.role.enabled'))) return []
-  const isClusterWide = context.parts.spansNamespaces(context)
+  if (!isTruthyInGo(context.getValue('rbac.role.enabled'))) return []
+  const isClusterWide = context.versionSpecific.spansNamespaces(context)
   const object = {
     kind: isClusterWide ? 'ClusterRole' : 'Role',
     apiVersion: 'rbac.authorization.k8s.io/v1',
     metadata: isClusterWide
       ? buildRbacMetadata(context, rbacNames.multiNamespaceRole(context))
       : buildRbacMetadata(context, `vc-${context.release.name}`, context.release.namespace),
-    rules: collectPolicyRules(context, 'rbac.role.overwriteRules', context.parts.roleRules),
+    rules: collectPolicyRules(context, 'rbac.role.overwriteRules', context.versionSpecific.roleRules),
   } satisfies Role | ClusterRole
   return [object]
 }
@@ -321,8 +326,8 @@ export const roleTemplate: Template = (context) => {
 
 /** Binds the Role, or the ClusterRole that replaces it, to the control plane. */
 export const roleBindingTemplate: Template = (context) => {
-  if (!isTruthyInGo(context.value('rbac.role.enabled'))) return []
-  const isClusterWide = context.parts.spansNamespaces(context)
+  if (!isTruthyInGo(context.getValue('rbac.role.enabled'))) return []
+  const isClusterWide = context.versionSpecific.spansNamespaces(context)
   const name = isClusterWide ? rbacNames.multiNamespaceRole(context) : `vc-${context.release.name}`
   const object = {
     kind: isClusterWide ? 'ClusterRoleBinding' : 'RoleBinding',
@@ -331,7 +336,7 @@ export const roleBindingTemplate: Template = (context) => {
     subjects: [buildControlPlaneSubject(context)],
     roleRef: {
       kind: isClusterWide ? 'ClusterRole' : 'Role',
-      name: renderUnquoted(name),
+      name: emulateUnquotedValue(name),
       apiGroup: 'rbac.authorization.k8s.io',
     },
   } satisfies RoleBinding | ClusterRoleBinding

@@ -5,12 +5,13 @@ import { toYaml } from '../../../text/go/to-yaml.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { openTestChart } from '../../open-chart.fixture.ts'
 import { coalesceValues } from '../../../text/values/coalesce.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { renderConfigYaml } from './statefulset.ts'
 
 type ChartOptions = Parameters<typeof openTestChart>[1]
 
-const at = (node: Json | undefined, path: string): Json | undefined => get(node ?? null, path.split('.'))
+const at = (node: Json | undefined, path: string): Json | undefined =>
+  getAtPath(node ?? null, path.split('.'))
 
 const workload = async (overrides: JsonObject, options?: ChartOptions): Promise<Json | undefined> =>
   (await openTestChart(overrides, options)).documents('statefulset.yaml')[0]
@@ -146,7 +147,7 @@ it.each([
   ['0.28', '1.0.0+a@b', 'vcluster-1.0.0+a@b'],
 ])('chart %s of version %s is labelled %s', async (minor, chartVersion, label) => {
   const { context } = await openTestChart({}, { minor, chartVersion })
-  expect(context.parts.chartLabel(context)).toBe(label)
+  expect(context.versionSpecific.formatChartLabel(context)).toBe(label)
 })
 
 const configPath = ['data', 'config.yaml']
@@ -162,7 +163,7 @@ describe('the config Secret', () => {
     expect(at(documents('statefulset.yaml')[0], hashPath)).toBe(
       hash({ ...context.values, privateNodes: rest }),
     )
-    expect(get(documents('config-secret.yaml')[0] ?? null, configPath)).toBe(
+    expect(getAtPath(documents('config-secret.yaml')[0] ?? null, configPath)).toBe(
       encodeBase64(toYaml(context.values)),
     )
   })
@@ -185,7 +186,7 @@ describe('the config Secret', () => {
     expect(at(object, 'spec.template.spec.containers.0.securityContext.capabilities')).toEqual({
       add: ['NET_ADMIN', 'NET_RAW'],
     })
-    const config = get(documents('config-secret.yaml')[0] ?? null, configPath)
+    const config = getAtPath(documents('config-secret.yaml')[0] ?? null, configPath)
     expect(config).toBe(encodeBase64(toYaml(context.values)))
     expect(config).not.toBe(encodeBase64(toYaml(before)))
   })

@@ -2,18 +2,18 @@ import type { DeploymentSpec, DeploymentStrategy, StatefulSetSpec } from 'kubern
 import type { PodSpec, PodTemplateSpec, Secret } from 'kubernetes-types/core/v1'
 import type { ObjectMeta } from 'kubernetes-types/meta/v1'
 import { mergeLikeSprig } from '../../../text/go/merge.ts'
-import { toInt, isTruthyInGo } from '../../../text/go/print.ts'
+import { coerceToInt, isTruthyInGo } from '../../../text/go/print.ts'
 import { toYaml, compareGoYamlKeys } from '../../../text/go/to-yaml.ts'
 import { type Json, type JsonObject, isObject } from '../../../text/json.ts'
-import { type TemplateContext, type ReleasePlace, type Template, TemplateError } from '../context.ts'
+import { type TemplateContext, type ReleaseLabelPlace, type Template, HelmError } from '../context.ts'
 import { configYamlBySecret } from '../manifests.ts'
 import { buildControlPlaneContainer, buildInitContainers } from './container.ts'
 import {
-  renderYamlIfSet,
-  renderUnquotedIfSet,
-  renderUnquoted,
-  renderYamlItems,
-  renderYamlValue,
+  emulateToYamlIfSet,
+  emulateUnquotedIfSet,
+  emulateUnquotedValue,
+  emulateToYamlItems,
+  emulateToYaml,
 } from './raw.ts'
 import {
   usesEmbeddedDatabase,
@@ -26,20 +26,21 @@ import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 // A TypeScript port of the chart's templates/statefulset.yaml and config-secret.yaml: the control plane's
 // workload and its configuration. `context.parts` holds the pieces that differ between chart versions.
 //
-// Helm prints text and parses it as YAML. `renderUnquoted` returns what that gives for `{{ value }}`, and the
-// `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the value is
-// empty.
+// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
+// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
+// value is empty.
 
 /** Fields of the control plane's spec that only a Deployment has. */
 const buildDeploymentFields = (context: TemplateContext): Pick<DeploymentSpec, 'strategy'> => ({
-  strategy: context.parts.strategy(context),
+  strategy: context.versionSpecific.buildDeploymentStrategy(context),
 })
 
 /** Starts new pods before old ones end. */
 export const buildRollingUpdateStrategy = (context: TemplateContext): DeploymentStrategy => ({
   rollingUpdate: {
     maxSurge: 1,
-    maxUnavailable: toInt(context.value('controlPlane.statefulSet.highAvailability.replicas')) === 1 ? 0 : 1,
+    maxUnavailable:
+      coerceToInt(context.getValue('controlPlane.statefulSet.highAvailability.replicas')) === 1 ? 0 : 1,
   },
   type: 'RollingUpdate',
 })
@@ -50,24 +51,24 @@ export const buildDeploymentStrategy = (context: TemplateContext): DeploymentStr
 
 /** Builds the scheduling and security context of the control-plane pods. */
 const buildSchedulingFields = (context: TemplateContext): Partial<PodSpec> => ({
-  ...renderUnquotedIfSet('priorityClassName', readStatefulSetValue(context, 'scheduling.priorityClassName')),
-  ...renderYamlIfSet('securityContext', readStatefulSetValue(context, 'security.podSecurityContext')),
-  ...renderYamlIfSet('nodeSelector', readStatefulSetValue(context, 'scheduling.nodeSelector')),
-  ...renderYamlIfSet('affinity', readStatefulSetValue(context, 'scheduling.affinity')),
-  ...renderYamlIfSet(
+  ...emulateUnquotedIfSet('priorityClassName', readStatefulSetValue(context, 'scheduling.priorityClassName')),
+  ...emulateToYamlIfSet('securityContext', readStatefulSetValue(context, 'security.podSecurityContext')),
+  ...emulateToYamlIfSet('nodeSelector', readStatefulSetValue(context, 'scheduling.nodeSelector')),
+  ...emulateToYamlIfSet('affinity', readStatefulSetValue(context, 'scheduling.affinity')),
+  ...emulateToYamlIfSet(
     'topologySpreadConstraints',
     readStatefulSetValue(context, 'scheduling.topologySpreadConstraints'),
   ),
-  ...renderYamlIfSet('tolerations', readStatefulSetValue(context, 'scheduling.tolerations')),
+  ...emulateToYamlIfSet('tolerations', readStatefulSetValue(context, 'scheduling.tolerations')),
 })
 
 const readStatefulSetValue = (context: TemplateContext, path: string): Json | undefined =>
-  context.value(`controlPlane.statefulSet.${path}`)
+  context.getValue(`controlPlane.statefulSet.${path}`)
 
 /** Returns the service account of the control plane and its etcd. */
 export function renderServiceAccountName(context: TemplateContext): string {
-  const name = context.value('controlPlane.advanced.serviceAccount.name')
-  return renderUnquoted(isTruthyInGo(name) ? name : `vc-${context.release.name}`)
+  const name = context.getValue('controlPlane.advanced.serviceAccount.name')
+  return emulateUnquotedValue(isTruthyInGo(name) ? name : `vc-${context.release.name}`)
 }
 
 /**
@@ -75,22 +76,22 @@ export function renderServiceAccountName(context: TemplateContext): string {
  * version-specific parts.
  */
 const buildPodSpec = (context: TemplateContext): PodSpec => ({
-  ...renderYamlIfSet('hostAliases', context.value('controlPlane.statefulSet.hostAliases')),
-  ...renderUnquotedIfSet('runtimeClassName', context.value('controlPlane.statefulSet.runtimeClassName')),
+  ...emulateToYamlIfSet('hostAliases', context.getValue('controlPlane.statefulSet.hostAliases')),
+  ...emulateUnquotedIfSet('runtimeClassName', context.getValue('controlPlane.statefulSet.runtimeClassName')),
   terminationGracePeriodSeconds: hasOldBehaviour(context, 'short-grace-period') ? 10 : 15,
   ...buildSchedulingFields(context),
-  ...renderUnquotedIfSet('dnsPolicy', context.value('controlPlane.statefulSet.dnsPolicy')),
-  ...renderYamlIfSet('dnsConfig', context.value('controlPlane.statefulSet.dnsConfig')),
+  ...emulateUnquotedIfSet('dnsPolicy', context.getValue('controlPlane.statefulSet.dnsPolicy')),
+  ...emulateToYamlIfSet('dnsConfig', context.getValue('controlPlane.statefulSet.dnsConfig')),
   serviceAccountName: renderServiceAccountName(context),
   volumes: buildControlPlaneVolumes(context),
-  ...(!isTruthyInGo(context.value('experimental.syncSettings.disableSync')) && {
+  ...(!isTruthyInGo(context.getValue('experimental.syncSettings.disableSync')) && {
     initContainers: buildInitContainers(context),
   }),
-  enableServiceLinks: renderUnquoted(context.value('controlPlane.statefulSet.enableServiceLinks')),
+  enableServiceLinks: emulateUnquotedValue(context.getValue('controlPlane.statefulSet.enableServiceLinks')),
   containers: [
     buildControlPlaneContainer(context),
     ...buildPluginSidecars(context),
-    ...renderYamlItems<never>(context.value('controlPlane.statefulSet.sidecarContainers')),
+    ...emulateToYamlItems<never>(context.getValue('controlPlane.statefulSet.sidecarContainers')),
   ],
 })
 
@@ -98,24 +99,29 @@ const buildPodSpec = (context: TemplateContext): PodSpec => ({
  * Returns the release name for a label or selector. Where the chart omits the quotes, a name like `123`
  * becomes a number.
  */
-export const renderReleaseLabel = ({ parts, release }: TemplateContext, place: ReleasePlace): string =>
-  parts.unquotedReleases.includes(place) ? renderUnquoted(release.name) : release.name
+export const renderReleaseLabel = (
+  { versionSpecific, release }: TemplateContext,
+  place: ReleaseLabelPlace,
+): string =>
+  versionSpecific.placesWithUnquotedReleaseName.includes(place)
+    ? emulateUnquotedValue(release.name)
+    : release.name
 
 /**
  * Fields of the control plane's spec that only a StatefulSet has. The retention policy needs Kubernetes 1.27
  * or later.
  */
 const buildStatefulSetFields = (context: TemplateContext): Partial<StatefulSetSpec> => ({
-  ...(toInt(context.kubeVersion.minor) >= 27 && {
+  ...(coerceToInt(context.kubeVersion.minor) >= 27 && {
     persistentVolumeClaimRetentionPolicy: {
-      whenDeleted: renderUnquoted(
-        context.value('controlPlane.statefulSet.persistence.volumeClaim.retentionPolicy'),
+      whenDeleted: emulateUnquotedValue(
+        context.getValue('controlPlane.statefulSet.persistence.volumeClaim.retentionPolicy'),
       ),
     },
   }),
-  serviceName: renderUnquoted(`${context.release.name}-headless`),
-  podManagementPolicy: renderUnquoted(
-    context.value('controlPlane.statefulSet.scheduling.podManagementPolicy'),
+  serviceName: emulateUnquotedValue(`${context.release.name}-headless`),
+  podManagementPolicy: emulateUnquotedValue(
+    context.getValue('controlPlane.statefulSet.scheduling.podManagementPolicy'),
   ),
   ...buildVolumeClaimTemplates(context),
 })
@@ -125,7 +131,7 @@ const buildStatefulSetFields = (context: TemplateContext): Partial<StatefulSetSp
  * first.
  */
 export const controlPlaneTemplate: Template = (context) => {
-  const kind = context.parts.kind(context)
+  const kind = context.versionSpecific.chooseWorkloadKind(context)
   const object = {
     apiVersion: 'apps/v1',
     kind,
@@ -144,26 +150,26 @@ const buildWorkloadSpec = <T extends Partial<StatefulSetSpec & DeploymentSpec>>(
 ): T & Pick<StatefulSetSpec, 'selector' | 'replicas' | 'template'> => ({
   selector: { matchLabels: { app: 'vcluster', release: renderReleaseLabel(context, 'selector') } },
   ...kindSpecificFields,
-  replicas: renderUnquoted(context.value('controlPlane.statefulSet.highAvailability.replicas')),
+  replicas: emulateUnquotedValue(context.getValue('controlPlane.statefulSet.highAvailability.replicas')),
   template: buildPodTemplate(context),
 })
 
 const buildMetadata = (context: TemplateContext): ObjectMeta => ({
-  name: renderUnquoted(context.release.name),
-  namespace: renderUnquoted(context.release.namespace),
+  name: emulateUnquotedValue(context.release.name),
+  namespace: emulateUnquotedValue(context.release.namespace),
   labels: {
     app: 'vcluster',
-    chart: context.parts.chartLabel(context),
+    chart: context.versionSpecific.formatChartLabel(context),
     release: renderReleaseLabel(context, 'workload'),
     heritage: 'Helm',
-    ...renderYamlValue<Record<string, string>>(context.value('controlPlane.statefulSet.labels')),
+    ...emulateToYaml<Record<string, string>>(context.getValue('controlPlane.statefulSet.labels')),
   },
-  ...renderYamlIfSet(
+  ...emulateToYamlIfSet(
     'annotations',
     mergeLikeSprig(
       {},
-      context.value('controlPlane.statefulSet.annotations'),
-      context.value('controlPlane.advanced.globalMetadata.annotations'),
+      context.getValue('controlPlane.statefulSet.annotations'),
+      context.getValue('controlPlane.advanced.globalMetadata.annotations'),
     ),
   ),
 })
@@ -174,13 +180,13 @@ function buildPodTemplate(context: TemplateContext): PodTemplateSpec {
   return {
     metadata: {
       annotations: {
-        vClusterConfigHash: context.parts.configHash(context),
-        ...renderYamlValue<Record<string, string>>(context.value(`${pods}.annotations`)),
+        vClusterConfigHash: context.versionSpecific.computeConfigHash(context),
+        ...emulateToYaml<Record<string, string>>(context.getValue(`${pods}.annotations`)),
       },
       labels: {
         app: 'vcluster',
         release: renderReleaseLabel(context, 'pods'),
-        ...renderYamlValue<Record<string, string>>(context.value(`${pods}.labels`)),
+        ...emulateToYaml<Record<string, string>>(context.getValue(`${pods}.labels`)),
       },
     },
     spec: buildPodSpec(context),
@@ -191,7 +197,7 @@ function buildPodTemplate(context: TemplateContext): PodTemplateSpec {
 
 /** The control plane's workload; the chart first checks values that belong to no other template. */
 export const statefulSetTemplate: Template = (context) => {
-  for (const check of context.parts.checks) check(context)
+  for (const check of context.versionSpecific.valueValidators) check(context)
   return controlPlaneTemplate(context)
 }
 
@@ -225,16 +231,14 @@ function renderSectionYaml(key: string, value: Json): string {
  * `privateNodes.autoNodes` is excluded.
  */
 export function computeConfigHash(context: TemplateContext): string {
-  const { values, codec } = context
+  const { values, encodings } = context
   const privateNodes = values['privateNodes']
   if (!isObject(privateNodes))
-    throw new TemplateError('render', 'wrong type for value; expected map[string]interface {}', [
-      'privateNodes',
-    ])
+    throw new HelmError('render', 'wrong type for value; expected map[string]interface {}', ['privateNodes'])
   const hashedYaml = hasOldBehaviour(context, 'hash-of-private-nodes-only')
     ? toYaml(omitAutoNodes(privateNodes))
     : renderConfigYaml({ ...values, privateNodes: omitAutoNodes(privateNodes) })
-  return codec.sha256(codec.base64(hashedYaml))
+  return encodings.sha256(encodings.base64(hashedYaml))
 }
 
 /** Caches the copy without `autoNodes`, so that its YAML is generated once. */
@@ -253,8 +257,8 @@ function omitAutoNodes(privateNodes: JsonObject): JsonObject {
  * without a volume claim.
  */
 export const chooseWorkloadKind = (context: TemplateContext): 'StatefulSet' | 'Deployment' =>
-  context.parts.volumeClaimEnabled(context) ||
-  isTruthyInGo(context.value('controlPlane.backingStore.etcd.embedded.enabled'))
+  context.versionSpecific.isVolumeClaimEnabled(context) ||
+  isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled'))
     ? 'StatefulSet'
     : 'Deployment'
 
@@ -262,19 +266,27 @@ export const chooseWorkloadKind = (context: TemplateContext): 'StatefulSet' | 'D
 
 /** The Secret that passes the effective values to the control plane. */
 export const configSecretTemplate: Template = (context) => {
-  const { release, parts, values, codec } = context
+  const { release, versionSpecific, values, encodings } = context
   const config = renderConfigYaml(values)
   const object = {
     apiVersion: 'v1',
     kind: 'Secret',
     metadata: {
       name: `vc-config-${release.name}`,
-      namespace: renderUnquoted(release.namespace),
-      labels: { app: 'vcluster', chart: parts.chartLabel(context), release: release.name, heritage: 'Helm' },
-      ...renderYamlIfSet('annotations', context.value('controlPlane.advanced.globalMetadata.annotations')),
+      namespace: emulateUnquotedValue(release.namespace),
+      labels: {
+        app: 'vcluster',
+        chart: versionSpecific.formatChartLabel(context),
+        release: release.name,
+        heritage: 'Helm',
+      },
+      ...emulateToYamlIfSet(
+        'annotations',
+        context.getValue('controlPlane.advanced.globalMetadata.annotations'),
+      ),
     },
     type: 'Opaque',
-    data: { 'config.yaml': codec.base64(config) },
+    data: { 'config.yaml': encodings.base64(config) },
   } satisfies Secret
   configYamlBySecret.set(object, config)
   return [object]

@@ -1,20 +1,20 @@
 import { toGoString } from '../../../text/go/print.ts'
-import type { TemplateCondition, RuleSource } from '../context.ts'
+import type { TemplateCondition, PolicyRulesBuilder } from '../context.ts'
 import { buildPolicyRule, coreApiGroup, grantRulesWhen } from './rbac.ts'
-import { whenEnabled, whenAny } from './conditions.ts'
+import { whenTruthy, whenAny } from './conditions.ts'
 
 // The RBAC rules that the chart renders for volume snapshots, ported from its templates to TypeScript.
 
 // templates/_rbac.tpl, vcluster.enableVolumeSnapshotRules
 
-const hasPrivateNodes = whenEnabled('privateNodes.enabled')
+const hasPrivateNodes = whenTruthy('privateNodes.enabled')
 
 /**
  * Checks whether the snapshot rules are granted even if nothing is synced. By default they are, unless the
  * nodes are private.
  */
 export const needsVolumeSnapshotRules: TemplateCondition = (context) => {
-  const enabled = toGoString(context.value('rbac.enableVolumeSnapshotRules.enabled'))
+  const enabled = toGoString(context.getValue('rbac.enableVolumeSnapshotRules.enabled'))
   return enabled === 'true' || (enabled === 'auto' && !hasPrivateNodes(context))
 }
 
@@ -22,15 +22,19 @@ export const needsVolumeSnapshotRules: TemplateCondition = (context) => {
 
 const snapshotApiGroup = 'snapshot.storage.k8s.io'
 const editVerbs = ['create', 'delete', 'patch', 'update', 'get', 'list']
-const syncsSnapshots = whenEnabled('sync.toHost.volumeSnapshots.enabled')
+const syncsSnapshots = whenTruthy('sync.toHost.volumeSnapshots.enabled')
 
 /** These two resources are cluster-scoped, so syncing them needs a ClusterRole. */
-export const syncsSnapshotContents = whenEnabled('sync.toHost.volumeSnapshotContents.enabled')
-export const syncsSnapshotClasses = whenEnabled('sync.fromHost.volumeSnapshotClasses.enabled')
+export const syncsSnapshotContents = whenTruthy('sync.toHost.volumeSnapshotContents.enabled')
+export const syncsSnapshotClasses = whenTruthy('sync.fromHost.volumeSnapshotClasses.enabled')
 
-const grantWatch = (isSynced: TemplateCondition, resource: string): RuleSource =>
+const grantWatch = (isSynced: TemplateCondition, resource: string): PolicyRulesBuilder =>
   grantRulesWhen(isSynced, buildPolicyRule(snapshotApiGroup, [resource], ['watch']))
-const grantAccess = (isSynced: TemplateCondition, resource: string, verbs: readonly string[]): RuleSource =>
+const grantAccess = (
+  isSynced: TemplateCondition,
+  resource: string,
+  verbs: readonly string[],
+): PolicyRulesBuilder =>
   grantRulesWhen(
     whenAny(isSynced, needsVolumeSnapshotRules),
     buildPolicyRule(snapshotApiGroup, [resource], verbs),
@@ -52,6 +56,6 @@ export const snapshotClusterRoleRules = {
 
 /** The control plane may read persistent volumes if it syncs them or takes snapshots of them. */
 export const readPersistentVolumesRules = grantRulesWhen(
-  whenAny(whenEnabled('sync.toHost.persistentVolumes.enabled'), needsVolumeSnapshotRules),
+  whenAny(whenTruthy('sync.toHost.persistentVolumes.enabled'), needsVolumeSnapshotRules),
   buildPolicyRule(coreApiGroup, ['persistentvolumes'], ['get', 'list']),
 )

@@ -64,7 +64,7 @@ describe('plugins', () => {
     [{ plugins: { a: null } }, false],
     [{ plugins: null }, false],
   ])('%j needs the volume for plugins: %s', async (overrides, isNeeded) => {
-    const names = (await podList('volumes', overrides)).map((volume) => read.text(volume, ['name']))
+    const names = (await podList('volumes', overrides)).map((volume) => read.string(volume, ['name']))
     expect(names.includes('plugins')).toBe(isNeeded)
   })
 
@@ -81,7 +81,7 @@ it("the user's data volume replaces the empty one", async () => {
     'volumes',
     setting(persistence, { dataVolume, volumeClaim: { enabled: false } }),
   )
-  expect(volumes.filter((volume) => read.text(volume, ['name']) === 'data')).toEqual(dataVolume)
+  expect(volumes.filter((volume) => read.string(volume, ['name']) === 'data')).toEqual(dataVolume)
 })
 
 it('names the setting if there is no volume for binaries', async () => {

@@ -1,36 +1,36 @@
 import type { StatefulSetSpec } from 'kubernetes-types/apps/v1'
 import type { Container, Volume, VolumeMount, PersistentVolumeClaim } from 'kubernetes-types/core/v1'
 import {
-  printValue,
+  toGoStringOrEmpty,
   isTruthyInGo,
   sortGoKeys,
-  printDoubleQuoted,
+  printAndParseInQuotes,
   toGoString,
 } from '../../../text/go/print.ts'
 import { toYaml } from '../../../text/go/to-yaml.ts'
 import { tpl } from '../../../text/go/tpl.ts'
 import { isObject, type JsonObject, type Json, type JsonArray } from '../../../text/json.ts'
-import { type TemplateContext, TemplateError } from '../context.ts'
+import { type TemplateContext, HelmError } from '../context.ts'
 import { logsToFile } from './checks.ts'
 import {
   renderAccessModes,
   parseYamlBlock,
-  renderYamlValue,
-  renderYamlItems,
-  mergeLegacyPluginContainers,
-  renderYamlIfSet,
-  renderUnquotedIfSet,
-  renderQuotedWords,
-  renderUnquoted,
+  emulateToYaml,
+  emulateToYamlItems,
+  emulateLegacyPluginMergeBug,
+  emulateToYamlIfSet,
+  emulateUnquotedIfSet,
+  emulateQuotedListIfSet,
+  emulateUnquotedValue,
 } from './raw.ts'
 
 // The plugins, volumes and mounts of the control-plane pod, ported from the chart's templates to TypeScript.
 // Names in parentheses, such as `vcluster.persistence`, are the chart's own template helpers. `context.parts`
 // holds the pieces that differ between chart versions.
 //
-// Helm prints text and parses it as YAML. `renderUnquoted` returns what that gives for `{{ value }}`, and the
-// `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the value is
-// empty.
+// Helm prints text and parses it as YAML. `emulateUnquotedValue` returns what that gives for `{{ value }}`,
+// and the `renderYaml…` helpers for `{{ toYaml value }}`. Those that end in `IfSet` leave out the key if the
+// value is empty.
 
 interface PluginEntry {
   readonly key: string
@@ -39,14 +39,16 @@ interface PluginEntry {
 
 /** Builds the fields shared by all containers of a plugin: image, name, pull policy. */
 function buildPluginContainer(context: TemplateContext, { key, plugin }: PluginEntry): Container {
-  const registry = context.value('controlPlane.advanced.defaultImageRegistry')
+  const registry = context.getValue('controlPlane.advanced.defaultImageRegistry')
   const name = plugin['name']
   return {
-    image: renderUnquoted(
-      isTruthyInGo(registry) ? `${printValue(registry)}/${printValue(plugin['image'])}` : plugin['image'],
+    image: emulateUnquotedValue(
+      isTruthyInGo(registry)
+        ? `${toGoStringOrEmpty(registry)}/${toGoStringOrEmpty(plugin['image'])}`
+        : plugin['image'],
     ),
-    name: isTruthyInGo(name) ? printValue(name) : key,
-    ...renderUnquotedIfSet('imagePullPolicy', plugin['imagePullPolicy']),
+    name: isTruthyInGo(name) ? toGoStringOrEmpty(name) : key,
+    ...emulateUnquotedIfSet('imagePullPolicy', plugin['imagePullPolicy']),
   }
 }
 
@@ -83,32 +85,32 @@ export function buildPluginInitContainers(context: TemplateContext): Container[]
   const legacyContainers = pluginEntries.legacyV2(context).map((entry) => ({
     ...buildPluginContainer(context, entry),
     ...buildPluginCommand(entry),
-    securityContext: renderYamlValue<Container['securityContext'] & object>(entry.plugin['securityContext']),
+    securityContext: emulateToYaml<Container['securityContext'] & object>(entry.plugin['securityContext']),
     ...buildPluginMounts(entry),
   }))
   const currentContainers = pluginEntries.current(context).map((entry) => ({
     ...buildPluginContainer(context, entry),
     ...buildPluginCommand(entry),
-    ...renderYamlIfSet('securityContext', entry.plugin['securityContext']),
+    ...emulateToYamlIfSet('securityContext', entry.plugin['securityContext']),
     ...buildPluginMounts(entry),
   }))
-  return [...mergeLegacyPluginContainers(legacyContainers), ...currentContainers]
+  return [...emulateLegacyPluginMergeBug(legacyContainers), ...currentContainers]
 }
 
 function buildPluginCommand({ key, plugin }: PluginEntry): Pick<Container, 'command' | 'args'> {
   if (isTruthyInGo(plugin['command']) || isTruthyInGo(plugin['args']))
     return {
-      ...renderQuotedWords('command', plugin['command']),
-      ...renderQuotedWords('args', plugin['args']),
+      ...emulateQuotedListIfSet('command', plugin['command']),
+      ...emulateQuotedListIfSet('args', plugin['args']),
     }
-  return { command: ['sh'], args: ['-c', printDoubleQuoted(`cp -r /plugin /plugins/${key}`)] }
+  return { command: ['sh'], args: ['-c', printAndParseInQuotes(`cp -r /plugin /plugins/${key}`)] }
 }
 
 const buildPluginMounts = ({ plugin }: PluginEntry): Pick<Container, 'volumeMounts' | 'resources'> => ({
   volumeMounts: [{ mountPath: '/plugins', name: 'plugins' }],
   // The plugin's own mounts, if it has any, replace the default above.
-  ...renderYamlIfSet('volumeMounts', plugin['volumeMounts']),
-  ...renderYamlIfSet('resources', plugin['resources']),
+  ...emulateToYamlIfSet('volumeMounts', plugin['volumeMounts']),
+  ...emulateToYamlIfSet('resources', plugin['resources']),
 })
 
 /**
@@ -119,23 +121,23 @@ export const buildPluginSidecars = (context: TemplateContext): Container[] =>
     const { key, plugin } = entry
     return {
       ...buildPluginContainer(context, entry),
-      ...renderUnquotedIfSet('workingDir', plugin['workingDir']),
-      ...renderQuotedWords('command', plugin['command']),
-      ...renderQuotedWords('args', plugin['args']),
+      ...emulateUnquotedIfSet('workingDir', plugin['workingDir']),
+      ...emulateQuotedListIfSet('command', plugin['command']),
+      ...emulateQuotedListIfSet('args', plugin['args']),
       env: [
         { name: 'VCLUSTER_PLUGIN_ADDRESS', value: `localhost:${14000 + index}` },
-        { name: 'VCLUSTER_PLUGIN_NAME', value: printDoubleQuoted(key) },
-        ...renderYamlItems<never>(plugin['env']),
+        { name: 'VCLUSTER_PLUGIN_NAME', value: printAndParseInQuotes(key) },
+        ...emulateToYamlItems<never>(plugin['env']),
       ],
-      envFrom: renderYamlValue(plugin['envFrom']),
-      securityContext: renderYamlValue(plugin['securityContext']),
-      lifecycle: renderYamlValue(plugin['lifecycle']),
-      livenessProbe: renderYamlValue(plugin['livenessProbe']),
-      readinessProbe: renderYamlValue(plugin['readinessProbe']),
-      startupProbe: renderYamlValue(plugin['startupProbe']),
-      volumeDevices: renderYamlValue(plugin['volumeDevices']),
-      volumeMounts: renderYamlValue(plugin['volumeMounts']),
-      ...renderYamlIfSet('resources', plugin['resources']),
+      envFrom: emulateToYaml(plugin['envFrom']),
+      securityContext: emulateToYaml(plugin['securityContext']),
+      lifecycle: emulateToYaml(plugin['lifecycle']),
+      livenessProbe: emulateToYaml(plugin['livenessProbe']),
+      readinessProbe: emulateToYaml(plugin['readinessProbe']),
+      startupProbe: emulateToYaml(plugin['startupProbe']),
+      volumeDevices: emulateToYaml(plugin['volumeDevices']),
+      volumeMounts: emulateToYaml(plugin['volumeMounts']),
+      ...emulateToYamlIfSet('resources', plugin['resources']),
     }
   })
 
@@ -158,10 +160,10 @@ const pluginVolume = {
  * change types and the number of items.
  */
 export function renderAddedVolumes(context: TemplateContext): readonly Volume[] {
-  const list = context.value('controlPlane.statefulSet.persistence.addVolumes')
+  const list = context.getValue('controlPlane.statefulSet.persistence.addVolumes')
   if (!isTruthyInGo(list)) return []
   const text = toYaml(list)
-  return renderYamlItems(text.includes('{{') ? parseAppendedItems(tpl(text, context)) : list)
+  return emulateToYamlItems(text.includes('{{') ? parseAppendedItems(tpl(text, context)) : list)
 }
 
 /**
@@ -179,9 +181,9 @@ export function buildDataClaim(context: TemplateContext, path: string): Persiste
   return {
     metadata: { name: 'data' },
     spec: {
-      accessModes: renderAccessModes(context.value(`${path}.accessModes`)),
-      ...renderUnquotedIfSet('storageClassName', context.value(`${path}.storageClass`)),
-      resources: { requests: { storage: renderUnquoted(context.value(`${path}.size`)) } },
+      accessModes: renderAccessModes(context.getValue(`${path}.accessModes`)),
+      ...emulateUnquotedIfSet('storageClassName', context.getValue(`${path}.storageClass`)),
+      resources: { requests: { storage: emulateUnquotedValue(context.getValue(`${path}.size`)) } },
     },
   }
 }
@@ -192,15 +194,14 @@ export function buildDataClaim(context: TemplateContext, path: string): Persiste
  * @throws TemplateError if several stores are enabled
  */
 export function usesEmbeddedDatabase(context: TemplateContext): boolean {
-  const enabledStores = context.parts.backingStores.filter((store) =>
-    isTruthyInGo(context.value(`controlPlane.backingStore.${store}.enabled`)),
+  const enabledStores = context.versionSpecific.backingStores.filter((store) =>
+    isTruthyInGo(context.getValue(`controlPlane.backingStore.${store}.enabled`)),
   )
   if (enabledStores.length > 1)
-    throw new TemplateError(
-      'fail',
-      `only one backing store can be enabled, not ${enabledStores.join(' and ')}`,
-      ['controlPlane', 'backingStore'],
-    )
+    throw new HelmError('fail', `only one backing store can be enabled, not ${enabledStores.join(' and ')}`, [
+      'controlPlane',
+      'backingStore',
+    ])
   return enabledStores.length === 0 || enabledStores[0] === 'database.embedded'
 }
 
@@ -212,8 +213,8 @@ export const buildBaseVolumeMounts = (context: TemplateContext): VolumeMount[] =
   { name: 'binaries', mountPath: '/binaries' },
   { name: 'certs', mountPath: '/pki' },
   { name: 'helm-cache', mountPath: '/.cache/helm' },
-  ...context.parts.distroInUse(context).scratchMounts,
-  { name: 'vcluster-config', mountPath: context.parts.configFolder },
+  ...context.versionSpecific.chooseDistro(context).emptyDirMounts,
+  { name: 'vcluster-config', mountPath: context.versionSpecific.configFolder },
   { name: 'tmp', mountPath: '/tmp' },
   ...(logsToFile(context) ? [{ name: logVolume, mountPath: '/var/log/vcluster' }] : []),
 ]
@@ -223,7 +224,7 @@ export const buildBaseVolumes = (context: TemplateContext): Volume[] => [
   { name: 'tmp', emptyDir: {} },
   ...(logsToFile(context) ? [{ name: logVolume, emptyDir: { sizeLimit: '1Gi' } }] : []),
   { name: 'certs', emptyDir: {} },
-  ...context.parts.distroInUse(context).scratchMounts.map(({ name }) => ({ name, emptyDir: {} })),
+  ...context.versionSpecific.chooseDistro(context).emptyDirMounts.map(({ name }) => ({ name, emptyDir: {} })),
   { name: 'vcluster-config', secret: { secretName: `vc-config-${context.release.name}` } },
 ]
 
@@ -233,42 +234,44 @@ const persistenceSection = 'controlPlane.statefulSet.persistence'
 export function buildVolumeClaimTemplates(
   context: TemplateContext,
 ): Pick<StatefulSetSpec, 'volumeClaimTemplates'> {
-  const templates = context.value(`${persistenceSection}.volumeClaimTemplates`)
-  if (isTruthyInGo(templates)) return { volumeClaimTemplates: renderYamlValue(templates) }
-  if (!context.parts.volumeClaimEnabled(context)) return {}
+  const templates = context.getValue(`${persistenceSection}.volumeClaimTemplates`)
+  if (isTruthyInGo(templates)) return { volumeClaimTemplates: emulateToYaml(templates) }
+  if (!context.versionSpecific.isVolumeClaimEnabled(context)) return {}
   return { volumeClaimTemplates: [buildDataClaim(context, `${persistenceSection}.volumeClaim`)] }
 }
 
 /** Checks whether the control plane has its own volume claim (`vcluster.persistence.volumeClaim.enabled`). */
 export function isVolumeClaimEnabled(context: TemplateContext): boolean {
-  if (isTruthyInGo(context.value('controlPlane.statefulSet.persistence.volumeClaimTemplates'))) return true
-  const enabled = toGoString(context.value('controlPlane.statefulSet.persistence.volumeClaim.enabled'))
+  if (isTruthyInGo(context.getValue('controlPlane.statefulSet.persistence.volumeClaimTemplates'))) return true
+  const enabled = toGoString(context.getValue('controlPlane.statefulSet.persistence.volumeClaim.enabled'))
   if (enabled !== 'auto') return enabled === 'true'
   return (
     usesEmbeddedDatabase(context) ||
-    isTruthyInGo(context.value('controlPlane.backingStore.etcd.embedded.enabled'))
+    isTruthyInGo(context.getValue('controlPlane.backingStore.etcd.embedded.enabled'))
   )
 }
 
 export const buildControlPlaneMounts = (context: TemplateContext): VolumeMount[] => [
   ...pluginVolume.mounts(context),
-  ...context.parts.baseMounts(context),
-  ...renderYamlItems<VolumeMount>(context.value('controlPlane.statefulSet.persistence.addVolumeMounts')),
+  ...context.versionSpecific.buildBaseVolumeMounts(context),
+  ...emulateToYamlItems<VolumeMount>(
+    context.getValue('controlPlane.statefulSet.persistence.addVolumeMounts'),
+  ),
 ]
 
 export const buildControlPlaneVolumes = (context: TemplateContext): Volume[] => [
   ...pluginVolume.volumes(context),
   { name: 'helm-cache', emptyDir: {} },
-  ...buildBinariesVolumes(context.value(`${persistenceSection}.binariesVolume`)),
-  ...context.parts.baseVolumes(context),
+  ...buildBinariesVolumes(context.getValue(`${persistenceSection}.binariesVolume`)),
+  ...context.versionSpecific.buildBaseVolumes(context),
   ...buildDataVolumes(context),
-  ...context.parts.addedVolumes(context),
+  ...context.versionSpecific.buildAddedVolumes(context),
 ]
 
 /** The chart prints this list even if it is empty, which breaks the YAML of the surrounding list. */
 function buildBinariesVolumes(list: Json | undefined): readonly Volume[] {
-  if (isTruthyInGo(list)) return renderYamlItems(list)
-  throw new TemplateError('manifest', 'the list of volumes is incomplete: there is no volume for binaries', [
+  if (isTruthyInGo(list)) return emulateToYamlItems(list)
+  throw new HelmError('manifest', 'the list of volumes is incomplete: there is no volume for binaries', [
     'controlPlane',
     'statefulSet',
     'persistence',
@@ -277,7 +280,7 @@ function buildBinariesVolumes(list: Json | undefined): readonly Volume[] {
 }
 
 function buildDataVolumes(context: TemplateContext): readonly Volume[] {
-  const list = context.value(`${persistenceSection}.dataVolume`)
-  if (isTruthyInGo(list)) return renderYamlItems(list)
-  return context.parts.volumeClaimEnabled(context) ? [] : [{ name: 'data', emptyDir: {} }]
+  const list = context.getValue(`${persistenceSection}.dataVolume`)
+  if (isTruthyInGo(list)) return emulateToYamlItems(list)
+  return context.versionSpecific.isVolumeClaimEnabled(context) ? [] : [{ name: 'data', emptyDir: {} }]
 }

@@ -35,10 +35,10 @@ function listExportedHosts({
     ...read.list(values, additionalSecretsPath).map((_, index) => [...additionalSecretsPath, `${index}`]),
   ]
   return exportPaths
-    .filter((path) => !read.flag(values, [...path, 'insecure']))
+    .filter((path) => !read.isTrue(values, [...path, 'insecure']))
     .map((path) => [...path, 'server'])
     .flatMap((path) => {
-      const host = extractHost(read.text(values, path))
+      const host = extractHost(read.string(values, path))
       return host === null ? [] : [{ path, host }]
     })
 }
@@ -60,14 +60,14 @@ export const matchesCertificateName = (name: string, host: string): boolean =>
 function createCertificateHostTest({
   values,
   release,
-  assumedFacts,
+  assumedInputs,
 }: RuleContext): (host: string) => boolean {
-  const type = read.text(values, [...serviceSpecPath, 'type'])
-  const domain = read.text(values, splitDottedPath('networking.advanced.clusterDomain'))
+  const type = read.string(values, [...serviceSpecPath, 'type'])
+  const domain = read.string(values, splitDottedPath('networking.advanced.clusterDomain'))
   const hasAddresses =
     type === 'NodePort' ||
     type === 'LoadBalancer' ||
-    read.flag(values, splitDottedPath('controlPlane.standalone.enabled'))
+    read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))
   const apiServiceName = 'kubernetes.default.svc'
   const names = [
     'localhost',
@@ -78,15 +78,15 @@ function createCertificateHostTest({
     release.name,
     `${release.name}.${release.namespace}`,
     '*.nodes.vcluster.com',
-    read.text(values, ingressHostPath),
-    extractHost(read.text(values, splitDottedPath('controlPlane.endpoint'))),
-    read.text(values, [...serviceSpecPath, 'clusterIP']),
+    read.string(values, ingressHostPath),
+    extractHost(read.string(values, splitDottedPath('controlPlane.endpoint'))),
+    read.string(values, [...serviceSpecPath, 'clusterIP']),
     ...read.list(values, extraSansPath),
   ]
   const certificateNames = new Set(
     names.filter((name) => typeof name === 'string').map((name) => name.toLowerCase()),
   )
-  const isReleaseNameUnknown = assumedFacts?.includes('name') === true
+  const isReleaseNameUnknown = assumedInputs?.includes('name') === true
   return (host) => {
     if (certificateNames.has(host) || certificateNames.has(toWildcardName(host))) return true
     if (looksLikeIpAddress(host) && (host === '127.0.0.1' || hasAddresses)) return true
@@ -114,8 +114,8 @@ export const certificateRules: readonly Rule[] = [
     check(context) {
       const { values } = context
       // Another rule reports the host of the TLSRoute.
-      const routeHost = read.flag(values, [...tlsRoutePath, 'enabled'])
-        ? read.text(values, [...tlsRoutePath, 'host'])
+      const routeHost = read.isTrue(values, [...tlsRoutePath, 'enabled'])
+        ? read.string(values, [...tlsRoutePath, 'host'])
         : ''
       const isIncluded = createCertificateHostTest(context)
       const missingHosts = listExportedHosts(context).filter(
@@ -158,7 +158,7 @@ export const certificateRules: readonly Rule[] = [
   },
   {
     id: 'san-invalid',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     title: 'Invalid name for the certificate',
     why: 'extraSANs takes host names and IP addresses. A URL or port is written to the certificate as it is, and then matches no connection.',

@@ -4,7 +4,7 @@ import { checkDnsLabel, checkDnsSubdomain } from '../../kubernetes/formats.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule, RuleContext } from '../../engine/rule.ts'
-import { editValue, fix, toServiceName } from '../../engine/fixes.ts'
+import { editValue, fix, toValidObjectName } from '../../engine/fixes.ts'
 
 // vCluster can export its kubeconfig to Secrets in the host cluster. This rule checks their names and
 // namespaces.
@@ -15,14 +15,14 @@ const additionalSecretsPath = splitDottedPath('exportKubeConfig.additionalSecret
 /** Finds the names and namespaces of exported Secrets that Kubernetes rejects. */
 function findInvalidNames({ values }: RuleContext) {
   // In standalone mode, the kubeconfig is written to a file.
-  if (read.flag(values, splitDottedPath('controlPlane.standalone.enabled'))) return []
+  if (read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))) return []
   const secretPaths: readonly Path[] = [
     secretPath,
     ...read.list(values, additionalSecretsPath).map((_, index) => [...additionalSecretsPath, String(index)]),
   ]
   return secretPaths.flatMap((path) =>
     (['name', 'namespace'] as const).flatMap((key) => {
-      const name = read.text(values, [...path, key])
+      const name = read.string(values, [...path, key])
       // Both validators return an error message, or an empty string for a valid name.
       const validate = key === 'name' ? checkDnsSubdomain : checkDnsLabel
       const isValid = name === '' || validate(name) === ''
@@ -34,7 +34,7 @@ function findInvalidNames({ values }: RuleContext) {
 export const exportSecretNameRule: Rule = {
   id: 'export-secret-name',
   severity: 'warning',
-  replaces: ['export-secret-access'],
+  hidesSameSettingFindingsOf: ['export-secret-access'],
   title: 'Invalid name for the kubeconfig Secret',
   why: 'Kubernetes rejects the Secret. The control plane only logs the error and tries again, so the kubeconfig is never exported.',
   docs: [
@@ -43,7 +43,7 @@ export const exportSecretNameRule: Rule = {
   ],
   check: (context) =>
     findInvalidNames(context).map(({ path, key, name }) => {
-      const validName = toServiceName(name, '')
+      const validName = toValidObjectName(name, '')
       return {
         paths: [path],
         message:
@@ -52,25 +52,25 @@ export const exportSecretNameRule: Rule = {
             : t`"${name}" is not a valid namespace name.`,
         ...(validName !== '' &&
           checkDnsLabel(validName) === '' && {
-            fix: fix.confirm(t`Use ${validName}`, editValue.set(path, validName)),
+            fix: fix.toConfirm(t`Use ${validName}`, editValue.set(path, validName)),
           }),
       }
     }),
   examples: {
     bad: [
-      ruleExample.kubeConfig({ secret: { name: 'Blue_Config' } }),
-      { chart: '0.36', ...ruleExample.kubeConfig({ additionalSecrets: [{ name: 'Blue_Config' }] }) },
+      ruleExample.exportKubeConfig({ secret: { name: 'Blue_Config' } }),
+      { chart: '0.36', ...ruleExample.exportKubeConfig({ additionalSecrets: [{ name: 'Blue_Config' }] }) },
       {
         chart: '0.36',
-        ...ruleExample.kubeConfig({ additionalSecrets: [{ name: 'blue', namespace: 'Team A' }] }),
+        ...ruleExample.exportKubeConfig({ additionalSecrets: [{ name: 'blue', namespace: 'Team A' }] }),
       },
     ],
     good: [
       {},
-      ruleExample.kubeConfig({ secret: { name: 'blue.config' } }),
+      ruleExample.exportKubeConfig({ secret: { name: 'blue.config' } }),
       {
         chart: '0.36',
-        ...ruleExample.kubeConfig({ additionalSecrets: [{ name: 'blue', namespace: 'team-a' }] }),
+        ...ruleExample.exportKubeConfig({ additionalSecrets: [{ name: 'blue', namespace: 'team-a' }] }),
       },
     ],
   },

@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { lacksHost } from '../../../cluster/topology/missing-values.ts'
+import { isEnabledWithExampleHostname } from '../../../cluster/topology/missing-values.ts'
 import { extractHost } from '../../../text/formats/host-name.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { matchesCertificateName } from './certificate.ts'
@@ -10,8 +10,8 @@ import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 
 // These rules check how clients outside the host cluster reach the API server: through an Ingress, a TLSRoute
-// or a load balancer, and with the kubeconfig that vCluster exports. `lacksHost` is true for an enabled
-// Ingress or TLSRoute that has no host of its own.
+// or a load balancer, and with the kubeconfig that vCluster exports. `isEnabledWithExampleHostname` is true
+// for an enabled Ingress or TLSRoute that has no host of its own.
 
 /**
  * Matches the usual class names of controllers other than ingress-nginx. Any other class may belong to
@@ -33,8 +33,8 @@ const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
 const nginxAnnotationPrefix = 'nginx.ingress.kubernetes.io/'
 
 const isEnabled = (context: RuleContext, path: Path): boolean =>
-  read.flag(context.values, [...path, 'enabled'])
-const readHost = (context: RuleContext, path: Path): string => read.text(context.values, [...path, 'host'])
+  read.isTrue(context.values, [...path, 'enabled'])
+const readHost = (context: RuleContext, path: Path): string => read.string(context.values, [...path, 'host'])
 
 /** The class of the Ingress is set either in its spec or in an older annotation. */
 const classPaths = [
@@ -43,20 +43,24 @@ const classPaths = [
 ] as const
 const [classInSpecPath] = classPaths
 const findIngressClassPath = (context: RuleContext): Path =>
-  classPaths.find((path) => read.text(context.values, path) !== '') ?? classInSpecPath
+  classPaths.find((path) => read.string(context.values, path) !== '') ?? classInSpecPath
 
 /**
  * Checks whether TLS is meant to end at the Ingress: the kubeconfig uses a token, or the Ingress has its own
  * certificate.
  */
 function terminatesTlsOnPurpose({ values }: RuleContext): boolean {
-  const usesToken = read.text(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== ''
+  const usesToken = read.string(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== ''
   if (usesToken) return true
-  const passthrough = get(values, [...ingressPath, 'annotations', `${nginxAnnotationPrefix}ssl-passthrough`])
+  const passthrough = getAtPath(values, [
+    ...ingressPath,
+    'annotations',
+    `${nginxAnnotationPrefix}ssl-passthrough`,
+  ])
   if (formatValueForMessage(passthrough) === 'true') return false
   return read
     .list(values, [...ingressPath, 'spec', 'tls'])
-    .some((tlsEntry) => read.text(tlsEntry, ['secretName']) !== '')
+    .some((tlsEntry) => read.string(tlsEntry, ['secretName']) !== '')
 }
 
 const ingressExample = (settings: JsonObject, otherSettings: JsonObject = {}): RuleExample =>
@@ -74,21 +78,21 @@ export const exposureRules: readonly Rule[] = [
     id: 'export-secret-conflict',
     severity: 'error',
     versions: { from: '0.24' },
-    replaces: ['chart-refuses'],
+    hidesSameSettingFindingsOf: ['chart-refuses'],
     title: 'Invalid kubeconfig Secrets',
     why: '"secret" is the old form of "additionalSecrets", and the chart accepts only one of them. An additional Secret needs a name or a namespace.',
     docs: ['loft-sh/vcluster chart/templates/_exportKubeConfig.tpl@v0.24.2'],
     check(context) {
       const additionalSecrets = read.list(context.values, additionalSecretsPath)
-      const legacyName = read.text(context.values, [...secretPath, 'name']).trim()
-      const legacyNamespace = read.text(context.values, [...secretPath, 'namespace']).trim()
+      const legacyName = read.string(context.values, [...secretPath, 'name']).trim()
+      const legacyNamespace = read.string(context.values, [...secretPath, 'namespace']).trim()
       const hasLegacySecret = legacyName !== '' || legacyNamespace !== ''
       const namelessIndex = additionalSecrets.findIndex((item) =>
-        ['name', 'namespace'].every((key) => read.text(item, [key]).trim() === ''),
+        ['name', 'namespace'].every((key) => read.string(item, [key]).trim() === ''),
       )
       if (hasLegacySecret && additionalSecrets.length > 0) {
         // The old form takes these settings from exportKubeConfig, but an additional Secret inherits nothing.
-        const inheritedSettings = Object.entries(read.map(context.overrides, ['exportKubeConfig'])).filter(
+        const inheritedSettings = Object.entries(read.object(context.overrides, ['exportKubeConfig'])).filter(
           ([key]) => ['context', 'server', 'insecure', 'serviceAccount'].includes(key),
         )
         const movedSecret = {
@@ -119,16 +123,19 @@ export const exposureRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.kubeConfig({ secret: { name: 'a' }, additionalSecrets: [{ name: 'b', namespace: 'c' }] }),
-        ruleExample.kubeConfig({ additionalSecrets: [{ server: 'https://a.example.com' }] }),
-        ruleExample.kubeConfig({
+        ruleExample.exportKubeConfig({
+          secret: { name: 'a' },
+          additionalSecrets: [{ name: 'b', namespace: 'c' }],
+        }),
+        ruleExample.exportKubeConfig({ additionalSecrets: [{ server: 'https://a.example.com' }] }),
+        ruleExample.exportKubeConfig({
           server: 'https://a.example.com',
           context: 'a',
           secret: { name: 'a' },
           additionalSecrets: [{ name: 'b', server: 'https://b.example.com' }],
         }),
       ],
-      good: [{}, ruleExample.kubeConfig({ additionalSecrets: [{ name: 'b' }] })],
+      good: [{}, ruleExample.exportKubeConfig({ additionalSecrets: [{ name: 'b' }] })],
     },
   },
   {
@@ -139,27 +146,29 @@ export const exposureRules: readonly Rule[] = [
     why: 'An additional Secret inherits nothing from exportKubeConfig, not even the server.',
     docs: ['loft-sh/vcluster pkg/setup/controllers.go@v0.36.1'],
     check(context) {
-      const mainServer = read.text(context.values, serverPath)
+      const mainServer = read.string(context.values, serverPath)
       const exposurePath = [ingressPath, routePath].find((path) => isEnabled(context, path))
       const isExposed =
-        exposurePath !== undefined || read.text(context.values, serviceTypePath) === 'LoadBalancer'
+        exposurePath !== undefined || read.string(context.values, serviceTypePath) === 'LoadBalancer'
       const pointsToLocalhost = ['localhost', '127.0.0.1'].includes(extractHost(mainServer) ?? '')
       const isUsedRemotely = mainServer === '' ? isExposed : !pointsToLocalhost
       if (!isUsedRemotely) return []
       const host =
-        exposurePath && !lacksHost(context.values, exposurePath) ? readHost(context, exposurePath) : ''
+        exposurePath && !isEnabledWithExampleHostname(context.values, exposurePath)
+          ? readHost(context, exposurePath)
+          : ''
       const exposedAddress = host === '' ? '' : `https://${host}`
       const address = mainServer || exposedAddress
       return read.list(context.values, additionalSecretsPath).flatMap((item, index) => {
-        const name = read.text(item, ['name']) || read.text(item, ['namespace'])
-        if (name === '' || read.text(item, ['server']) !== '') return []
+        const name = read.string(item, ['name']) || read.string(item, ['namespace'])
+        if (name === '' || read.string(item, ['server']) !== '') return []
         const path = [...additionalSecretsPath, String(index), 'server']
         return [
           {
             paths: [path],
             message: t`The kubeconfig for "${name}" has no server of its own, so it points to localhost.`,
             ...(/^https?:\/\//.test(address) && {
-              fix: fix.confirm(t`Use ${address}`, editValue.set(path, address)),
+              fix: fix.toConfirm(t`Use ${address}`, editValue.set(path, address)),
             }),
           },
         ]
@@ -184,11 +193,11 @@ export const exposureRules: readonly Rule[] = [
     why: 'Without a server address, it points to localhost:8443.',
     docs: [chartValuesSource],
     check(context) {
-      if (read.text(context.values, serverPath) !== '') return []
+      if (read.string(context.values, serverPath) !== '') return []
       const exposurePath = [ingressPath, routePath].find((path) => isEnabled(context, path))
-      const hasLoadBalancer = read.text(context.values, serviceTypePath) === 'LoadBalancer'
+      const hasLoadBalancer = read.string(context.values, serviceTypePath) === 'LoadBalancer'
       if (!exposurePath && !hasLoadBalancer) return []
-      if (exposurePath && lacksHost(context.values, exposurePath)) return []
+      if (exposurePath && isEnabledWithExampleHostname(context.values, exposurePath)) return []
       const host = exposurePath ? readHost(context, exposurePath) : ''
       const fixPart =
         host === ''
@@ -224,7 +233,7 @@ export const exposureRules: readonly Rule[] = [
     why: 'Since 0.29, it must be a URL that starts with https:// or http://. Otherwise the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check(context) {
-      const server = read.text(context.values, serverPath)
+      const server = read.string(context.values, serverPath)
       if (server === '' || /^https?:\/\//.test(server)) return []
       const httpsUrl = `https://${server.replace(/^[a-z]+:\/\//i, '')}`
       return [
@@ -236,8 +245,8 @@ export const exposureRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [ruleExample.kubeConfig({ server: 'team-a.example.com' })],
-      good: [{}, ruleExample.kubeConfig({ server: 'https://team-a.example.com' })],
+      bad: [ruleExample.exportKubeConfig({ server: 'team-a.example.com' })],
+      good: [{}, ruleExample.exportKubeConfig({ server: 'https://team-a.example.com' })],
     },
   },
   {
@@ -247,7 +256,7 @@ export const exposureRules: readonly Rule[] = [
     why: 'The default class of the host cluster serves the Ingress, if there is one.',
     docs: [ingressTemplate],
     check: (context) =>
-      isEnabled(context, ingressPath) && read.text(context.values, findIngressClassPath(context)) === ''
+      isEnabled(context, ingressPath) && read.string(context.values, findIngressClassPath(context)) === ''
         ? [
             {
               paths: [classInSpecPath],
@@ -271,7 +280,7 @@ export const exposureRules: readonly Rule[] = [
     docs: [chartValuesSource],
     check: (context) =>
       [ingressPath, routePath]
-        .filter((path) => lacksHost(context.values, path))
+        .filter((path) => isEnabledWithExampleHostname(context.values, path))
         .map((path) => ({
           paths: [[...path, 'host']],
           message: t`Unless another values file sets the host, the chart uses its example my-host.com.`,
@@ -287,7 +296,7 @@ export const exposureRules: readonly Rule[] = [
     docs: [chartValuesSource],
     check: (context) =>
       isEnabled(context, ingressPath) &&
-      Object.keys(read.map(context.values, [...ingressPath, 'annotations'])).some((key) =>
+      Object.keys(read.object(context.values, [...ingressPath, 'annotations'])).some((key) =>
         key.startsWith(nginxAnnotationPrefix),
       )
         ? [
@@ -308,7 +317,7 @@ export const exposureRules: readonly Rule[] = [
     check(context) {
       const path = [...ingressPath, 'annotations', `${nginxAnnotationPrefix}ssl-passthrough`]
       if (!isEnabled(context, ingressPath)) return []
-      const className = read.text(context.values, findIngressClassPath(context))
+      const className = read.string(context.values, findIngressClassPath(context))
       if (className === '' && context.cluster.platform === 'gke') {
         const nginxClass = context.host?.ingressClasses?.find((name) => name.includes('nginx')) ?? 'nginx'
         const message = t`On GKE, an Ingress without a class usually goes to the built-in controller, which terminates TLS.`
@@ -316,13 +325,15 @@ export const exposureRules: readonly Rule[] = [
           {
             paths: [classInSpecPath],
             message,
-            fix: fix.confirm(t`Use ${nginxClass}`, editValue.set(classInSpecPath, nginxClass)),
+            fix: fix.toConfirm(t`Use ${nginxClass}`, editValue.set(classInSpecPath, nginxClass)),
           },
         ]
       }
       // Another controller ignores the annotations for ingress-nginx, and needs one of its own.
       if (className !== '' && !className.includes('nginx')) {
-        const hasPassthrough = Object.entries(read.map(context.values, [...ingressPath, 'annotations'])).some(
+        const hasPassthrough = Object.entries(
+          read.object(context.values, [...ingressPath, 'annotations']),
+        ).some(
           ([key, value]) =>
             key.endsWith('ssl-passthrough') &&
             !key.startsWith(nginxAnnotationPrefix) &&
@@ -342,9 +353,9 @@ export const exposureRules: readonly Rule[] = [
       }
       // The controller is ingress-nginx. Its annotation is a chart default, so removing an override restores
       // it.
-      if (formatValueForMessage(get(context.values, path)) === 'true') return []
+      if (formatValueForMessage(getAtPath(context.values, path)) === 'true') return []
       const fixEdit =
-        get(context.overrides, path) === undefined ? editValue.set(path, 'true') : editValue.unset(path)
+        getAtPath(context.overrides, path) === undefined ? editValue.set(path, 'true') : editValue.unset(path)
       const message =
         className === ''
           ? t`The Ingress has no annotation for TLS passthrough.`
@@ -402,9 +413,12 @@ export const exposureRules: readonly Rule[] = [
     check(context) {
       const host = readHost(context, routePath)
       const hasRouteHost =
-        isEnabled(context, routePath) && host !== '' && !lacksHost(context.values, routePath)
+        isEnabled(context, routePath) &&
+        host !== '' &&
+        !isEnabledWithExampleHostname(context.values, routePath)
       const names = read.list(context.values, extraSansPath)
-      if (!hasRouteHost || names.some((name) => matchesCertificateName(read.text(name, []), host))) return []
+      if (!hasRouteHost || names.some((name) => matchesCertificateName(read.string(name, []), host)))
+        return []
       const fixEdit = editList.append(context, extraSansPath, host)
       return [
         {

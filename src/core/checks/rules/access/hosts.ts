@@ -20,7 +20,7 @@ const registryPattern =
 
 /** Returns the path and the text of each setting that is a non-empty string. */
 const readNonEmptyStrings = ({ values }: RuleContext, paths: readonly Path[]) =>
-  paths.map((path) => ({ path, text: read.text(values, path) })).filter(({ text }) => text !== '')
+  paths.map((path) => ({ path, text: read.string(values, path) })).filter(({ text }) => text !== '')
 
 const ingressExample = (host: string): RuleExample =>
   ruleExample.controlPlane({ ingress: { enabled: true, host } })
@@ -33,7 +33,7 @@ export const hostNameRules: readonly Rule[] = [
     why: 'The host of an Ingress or TLSRoute is a DNS name in lowercase, without scheme, port and path. Kubernetes rejects anything else, so the installation fails.',
     docs: ['https://kubernetes.io/docs/concepts/services-networking/ingress/#hostname-wildcards'],
     check(context) {
-      const enabledPaths = exposurePaths.filter((path) => read.flag(context.values, [...path, 'enabled']))
+      const enabledPaths = exposurePaths.filter((path) => read.isTrue(context.values, [...path, 'enabled']))
       const invalidHosts = readNonEmptyStrings(
         context,
         enabledPaths.map((path) => [...path, 'host']),
@@ -70,9 +70,9 @@ export const hostNameRules: readonly Rule[] = [
   },
   {
     id: 'registry-invalid',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    replaces: ['registry-format'],
+    hidesSameSettingFindingsOf: ['registry-format'],
     title: 'Invalid image registry',
     why: 'The chart puts the registry in front of the image name. With a scheme, the name is invalid and the image cannot be pulled.',
     docs: ['https://kubernetes.io/docs/concepts/containers/images/#image-names'],

@@ -2,10 +2,10 @@ import { t } from '../../../../i18n/index.ts'
 import { cloudBalancers } from '../../../chart/facts/cloud-networks.ts'
 import { type Platform, getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { listApiNodePorts, hasLoadBalancer } from '../../../cluster/topology/cloud-use.ts'
-import { isPolicyRendered, quotaSwitches } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { isPathPrefix, get, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { isPathPrefix, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { containsIpRange } from '../../../text/formats/ip.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -24,9 +24,12 @@ const awsAnnotationPrefix = 'service.beta.kubernetes.io/aws-load-balancer'
 const targetTypeAnnotation = `${awsAnnotationPrefix}-nlb-target-type`
 
 const readAnnotations = (values: JsonObject): readonly (readonly [key: string, text: string])[] =>
-  Object.entries(read.map(values, annotationsPath)).map(([key, value]) => [key, read.scalar(value, [])])
+  Object.entries(read.object(values, annotationsPath)).map(([key, value]) => [
+    key,
+    read.scalarAsString(value, []),
+  ])
 const readLoadBalancerClass = (values: JsonObject): string =>
-  read.text(values, [...serviceSpecPath, 'loadBalancerClass'])
+  read.string(values, [...serviceSpecPath, 'loadBalancerClass'])
 
 /** Each cloud reads only its own annotations. */
 const cloudAnnotationPatterns = [
@@ -74,7 +77,7 @@ const addressAnnotationPattern = /(?:balancer-?ips?|[-/]ips|-ipv[46]|-ipv4-addre
  */
 const readRequestedAddresses = (values: JsonObject): readonly string[] =>
   [
-    read.text(values, fixedIpPath),
+    read.string(values, fixedIpPath),
     ...readAnnotations(values)
       .filter(([key]) => addressAnnotationPattern.test(key))
       .map(([, text]) => text),
@@ -128,7 +131,7 @@ function buildMakeInternalFix(context: RuleContext): Fix | undefined {
   const edits = Object.entries(cloud.internal).map(([key, value]) =>
     editValue.set([...annotationsPath, key], value),
   )
-  return fix.confirm(t`Make the load balancer internal`, ...edits)
+  return fix.toConfirm(t`Make the load balancer internal`, ...edits)
 }
 
 /** Matches a port number other than those of the Service itself, 443 and 10250. */
@@ -139,27 +142,29 @@ function bypassesNodePorts(values: JsonObject, platform: 'eks' | 'aks'): boolean
   const annotations = readAnnotations(values)
   if (platform === 'aks')
     return (
-      read.text(values, [...serviceSpecPath, 'externalTrafficPolicy']) === 'Local' ||
+      read.string(values, [...serviceSpecPath, 'externalTrafficPolicy']) === 'Local' ||
       annotations.some(([key, text]) => key.endsWith('_no_probe_rule') && text.toLowerCase() === 'true') ||
       // A health probe that names a port of the Service goes to its node port, so only another port avoids it
       // (cloud-provider-azure, azure_loadbalancer_healthprobe.go).
       annotations.some(([key, text]) => key.endsWith('_health-probe_port') && otherPortPattern.test(text))
     )
-  const target = read.text(values, [...annotationsPath, targetTypeAnnotation])
+  const target = read.string(values, [...annotationsPath, targetTypeAnnotation])
   const defaultsToIp =
     readLoadBalancerClass(values) === 'eks.amazonaws.com/nlb' ||
-    read.text(values, [...annotationsPath, `${awsAnnotationPrefix}-type`]) === 'nlb-ip'
+    read.string(values, [...annotationsPath, `${awsAnnotationPrefix}-type`]) === 'nlb-ip'
   return target === 'ip' || (target === '' && defaultsToIp)
 }
 
 /** The fix also raises the quota for node ports if that would otherwise reject the Service. */
 function buildAllocateNodePortsFix(context: RuleContext): Fix {
   const neededPorts = listApiNodePorts(context.values).length
-  const allowedPorts = quantityToNumber(get(context.values, nodePortQuotaPath) ?? undefined)
+  const allowedPorts = quantityToNumber(getAtPath(context.values, nodePortQuotaPath) ?? undefined)
   const isQuotaTooSmall =
-    isPolicyRendered(context, quotaSwitches.quota) && allowedPorts !== null && allowedPorts < neededPorts
+    isPolicyRendered(context, policyEnabledPaths.resourceQuota) &&
+    allowedPorts !== null &&
+    allowedPorts < neededPorts
   const quotaEdits = isQuotaTooSmall ? [editValue.set(nodePortQuotaPath, allowedPorts + neededPorts)] : []
-  return fix.confirm(t`Allocate node ports`, editValue.unset(allocateNodePortsPath), ...quotaEdits)
+  return fix.toConfirm(t`Allocate node ports`, editValue.unset(allocateNodePortsPath), ...quotaEdits)
 }
 
 const loadBalancerExample = (
@@ -197,7 +202,7 @@ export const loadBalancerRules: readonly Rule[] = [
         ]
       }
       const isIntended =
-        read.text(values, [...annotationsPath, `${awsAnnotationPrefix}-scheme`]) === 'internet-facing'
+        read.string(values, [...annotationsPath, `${awsAnnotationPrefix}-scheme`]) === 'internet-facing'
       const makeInternalFix = buildMakeInternalFix(context)
       return [
         {
@@ -244,7 +249,7 @@ export const loadBalancerRules: readonly Rule[] = [
       if (platform !== 'eks' && platform !== 'aks') return []
       // A node port of 0 means that the values set none.
       const lacksPort =
-        read.word(values, allocateNodePortsPath) === 'false' && listApiNodePorts(values).includes(0)
+        read.switchAsString(values, allocateNodePortsPath) === 'false' && listApiNodePorts(values).includes(0)
       if (!hasLoadBalancer(values) || !lacksPort || bypassesNodePorts(values, platform)) return []
       const message =
         platform === 'eks'
@@ -298,11 +303,13 @@ export const loadBalancerRules: readonly Rule[] = [
       'https://kubernetes-sigs.github.io/aws-load-balancer-controller/latest/guide/service/annotations/',
     ],
     check(context) {
-      const address = read.text(context.values, fixedIpPath)
+      const address = read.string(context.values, fixedIpPath)
       if (address === '' || !hasLoadBalancer(context.values) || detectLoadBalancerPlatform(context) !== 'eks')
         return []
       const message = t`AWS does not support loadBalancerIP, so the API will not get the address ${address}. Use a DNS name instead.`
-      return [{ paths: [fixedIpPath], message, fix: fix.confirm(t`Remove it`, editValue.unset(fixedIpPath)) }]
+      return [
+        { paths: [fixedIpPath], message, fix: fix.toConfirm(t`Remove it`, editValue.unset(fixedIpPath)) },
+      ]
     },
     examples: {
       bad: [loadBalancerExample('eks', { loadBalancerIP: '10.0.0.5' })],

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -24,15 +24,15 @@ const services = [
   { path: [...paths.coredns, 'service', 'spec'], workload: 'CoreDNS' },
 ] as const
 
-const isReleaseNameUnknown = ({ assumedFacts }: RuleContext): boolean =>
-  assumedFacts?.includes('name') === true
+const isReleaseNameUnknown = ({ assumedInputs }: RuleContext): boolean =>
+  assumedInputs?.includes('name') === true
 
 /**
  * Checks whether a selector matches the pods of a workload. If the release name is unknown, any value of the
  * `release` label matches.
  */
 function selectsWorkload(context: RuleContext, selector: JsonObject, workload: string): boolean {
-  const labels = listWorkloadSettings(context).find(({ name }) => name === workload)?.labels
+  const labels = listWorkloadsWithPaths(context).find(({ name }) => name === workload)?.podLabels
   return (
     labels === undefined ||
     Object.entries(selector).every(
@@ -48,10 +48,10 @@ function selectsWorkload(context: RuleContext, selector: JsonObject, workload: s
 function hasPort({ values }: RuleContext, port: Json | undefined): boolean {
   const customPorts = read.list(values, [...serviceSpecPath, 'ports'])
   const ports = customPorts.length > 0 ? customPorts : [{ name: 'https', port: 443 }]
-  const name = read.text(port, ['name'])
+  const name = read.string(port, ['name'])
   const number = read.number(port, ['number'])
   return ports.some((servicePort) =>
-    name === '' ? read.number(servicePort, ['port']) === number : read.text(servicePort, ['name']) === name,
+    name === '' ? read.number(servicePort, ['port']) === number : read.string(servicePort, ['name']) === name,
   )
 }
 
@@ -60,15 +60,15 @@ function hasPort({ values }: RuleContext, port: Json | undefined): boolean {
  * an additional container.
  */
 function targetsApiPort(port: Json): boolean {
-  const target = read.map(port, [])['targetPort'] ?? read.number(port, ['port'])
+  const target = read.object(port, [])['targetPort'] ?? read.number(port, ['port'])
   return typeof target === 'string' || target === apiContainerPort
 }
 
 /** Checks whether an Ingress backend is the Service of the control plane. */
 function isControlPlaneBackend(context: RuleContext, backend: Json): boolean {
-  const target = read.map(backend, ['service'])
+  const target = read.object(backend, ['service'])
   const isControlPlaneService =
-    read.text(target, ['name']) === context.release.name || isReleaseNameUnknown(context)
+    read.string(target, ['name']) === context.release.name || isReleaseNameUnknown(context)
   return isControlPlaneService && hasPort(context, target['port'])
 }
 
@@ -91,7 +91,7 @@ export const customRoutingRules: readonly Rule[] = [
     check: (context) =>
       services.flatMap(({ path, workload }) => {
         const selectorPath = [...path, 'selector']
-        const selector = read.map(context.values, selectorPath)
+        const selector = read.object(context.values, selectorPath)
         if (Object.keys(selector).length === 0 || selectsWorkload(context, selector, workload)) return []
         const message =
           workload === 'CoreDNS'
@@ -101,7 +101,7 @@ export const customRoutingRules: readonly Rule[] = [
           {
             paths: [selectorPath],
             message,
-            fix: fix.confirm(t`Use the selector of the chart`, editValue.unset(selectorPath)),
+            fix: fix.toConfirm(t`Use the selector of the chart`, editValue.unset(selectorPath)),
           },
         ]
       }),
@@ -137,7 +137,7 @@ export const customRoutingRules: readonly Rule[] = [
             {
               paths: [portsPath],
               message: t`No port of the Service has targetPort 8443, so the API is unreachable.`,
-              fix: fix.confirm(t`Use the ports of the chart`, editValue.unset(portsPath)),
+              fix: fix.toConfirm(t`Use the ports of the chart`, editValue.unset(portsPath)),
             },
           ]
     },
@@ -160,11 +160,11 @@ export const customRoutingRules: readonly Rule[] = [
     check(context) {
       const { values } = context
       const ingressRules = read.list(values, ingressRulesPath)
-      if (!read.flag(values, [...ingressPath, 'enabled']) || ingressRules.length === 0) return []
+      if (!read.isTrue(values, [...ingressPath, 'enabled']) || ingressRules.length === 0) return []
       const backends = [
-        read.map(values, [...ingressPath, 'spec', 'defaultBackend']),
+        read.object(values, [...ingressPath, 'spec', 'defaultBackend']),
         ...ingressRules.flatMap((rule) =>
-          read.list(rule, ['http', 'paths']).map((httpPath) => read.map(httpPath, ['backend'])),
+          read.list(rule, ['http', 'paths']).map((httpPath) => read.object(httpPath, ['backend'])),
         ),
       ]
       if (backends.some((backend) => isControlPlaneBackend(context, backend))) return []
@@ -172,7 +172,7 @@ export const customRoutingRules: readonly Rule[] = [
         {
           paths: [ingressRulesPath],
           message: t`No rule of the Ingress leads to the Service ${context.release.name}, so the API is unreachable at its host.`,
-          fix: fix.confirm(t`Use the rule of the chart`, editValue.unset(ingressRulesPath)),
+          fix: fix.toConfirm(t`Use the rule of the chart`, editValue.unset(ingressRulesPath)),
         },
       ]
     },

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -68,7 +68,7 @@ export const serviceRules: readonly Rule[] = [
     check({ values }) {
       const port = read.number(values, httpsNodePortPath) ?? automaticPort
       const replacesChartPorts = read.list(values, [...serviceSpecPath, 'ports']).length > 0
-      if (!read.flag(values, istioEnabledPath) || port <= 0 || replacesChartPorts) return []
+      if (!read.isTrue(values, istioEnabledPath) || port <= 0 || replacesChartPorts) return []
       const message = t`With Istio, two ports of the Service use node port ${port}.`
       return [
         {
@@ -129,7 +129,7 @@ export const serviceRules: readonly Rule[] = [
     docs: [serviceTemplate],
     check(context) {
       const fixedPorts = readFixedNodePorts(context)
-      const serviceType = read.text(context.values, serviceTypePath) || 'ClusterIP'
+      const serviceType = read.string(context.values, serviceTypePath) || 'ClusterIP'
       if (serviceType !== 'ClusterIP' || fixedPorts.length === 0) return []
       const ports = joinNamesWithAnd(fixedPorts.map(({ port }) => String(port)))
       return [
@@ -150,13 +150,13 @@ export const serviceRules: readonly Rule[] = [
   },
   {
     id: 'proxy-port',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'The API port cannot be changed',
     why: 'The Service, probes and network policies of the chart all use 8443.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1', serviceTemplate],
     check({ values }) {
-      const port = get(values, proxyPortPath)
+      const port = getAtPath(values, proxyPortPath)
       if (port === undefined || port === null || port === 8443) return []
       return [
         {
@@ -175,7 +175,7 @@ export const serviceRules: readonly Rule[] = [
     why: 'The control plane looks up this Service at startup, because it owns all synced objects. Without it, the control plane exits.',
     docs: ['loft-sh/vcluster pkg/util/servicecidr/servicecidr.go@v0.36.1'],
     check: ({ values }) =>
-      read.word(values, serviceEnabledPath) === 'false'
+      read.switchAsString(values, serviceEnabledPath) === 'false'
         ? [
             {
               paths: [serviceEnabledPath],

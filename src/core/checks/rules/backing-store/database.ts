@@ -22,14 +22,14 @@ const docs = [
 ]
 
 const usesExternalDatabase = ({ values }: RuleContext): boolean =>
-  read.flag(values, paths.externalDatabaseEnabled)
+  read.isTrue(values, paths.externalDatabaseEnabled)
 
 /**
  * Returns the parts of the data source, or null if the external database is disabled or has no data source.
  */
 const parseExternalDataSource = ({ values }: RuleContext): ReturnType<typeof parseDataSource> | null =>
-  read.flag(values, paths.externalDatabaseEnabled)
-    ? parseDataSource(read.text(values, paths.dataSource))
+  read.isTrue(values, paths.externalDatabaseEnabled)
+    ? parseDataSource(read.string(values, paths.externalDataSource))
     : null
 
 const withPassword = { dataSource: 'postgres://vc:s3cret@db.example.com:5432/team_a?sslmode=verify-full' }
@@ -39,7 +39,7 @@ export const databaseSecurityRules: readonly Rule[] = [
   {
     id: 'db-backup',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'This database is not managed by vCluster',
     why: 'The virtual cluster is only as available as its database.',
     docs,
@@ -64,16 +64,16 @@ export const databaseSecurityRules: readonly Rule[] = [
   {
     id: 'db-connections',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The database may run out of connections',
     why: 'Each replica has its own connection pool. Since 0.26, kine flags can limit it.',
     docs: ['loft-sh/vcluster issue 64'],
     check: (context) =>
-      usesExternalDatabase(context) && context.topology.replicas > 1
+      usesExternalDatabase(context) && context.topology.controlPlaneReplicas > 1
         ? [
             {
-              paths: [paths.replicas],
-              message: t`Each of the ${context.topology.replicas} replicas opens its own connections to the database.`,
+              paths: [paths.controlPlaneReplicas],
+              message: t`Each of the ${context.topology.controlPlaneReplicas} replicas opens its own connections to the database.`,
             },
           ]
         : [],
@@ -88,7 +88,7 @@ export const databaseSecurityRules: readonly Rule[] = [
   {
     id: 'db-password-in-logs',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The log contains the database password',
     why: 'The control plane logs the full kine command, which the process list shows too. Restrict access to the log, and rotate the password.',
     docs: ['loft-sh/vcluster pkg/util/command/command.go@v0.36.1'],
@@ -96,7 +96,7 @@ export const databaseSecurityRules: readonly Rule[] = [
       parseExternalDataSource(context)?.password
         ? [
             {
-              paths: [paths.dataSource],
+              paths: [paths.externalDataSource],
               message: t`Everyone who may read the logs or processes of the pod sees the whole data source.`,
             },
           ]
@@ -105,19 +105,21 @@ export const databaseSecurityRules: readonly Rule[] = [
   },
   {
     id: 'db-placeholder',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Placeholder in the database address',
     why: 'The address comes from the documentation and still contains its placeholders.',
     docs,
     check(context) {
-      const source = usesExternalDatabase(context) ? read.text(context.values, paths.dataSource) : ''
+      const source = usesExternalDatabase(context)
+        ? read.string(context.values, paths.externalDataSource)
+        : ''
       const placeholder = /username:password|hostname|CONNECTION_STRING|CHANGE_ME/.exec(source)?.[0]
       if (placeholder === undefined) return []
       return [
         {
-          paths: [paths.dataSource],
+          paths: [paths.externalDataSource],
           message: t`The data source still contains the placeholder "${placeholder}".`,
         },
       ]
@@ -133,7 +135,7 @@ export const databaseSecurityRules: readonly Rule[] = [
   {
     id: 'db-plaintext-password',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Database password in plain text',
     why: 'The control plane logs the full kine command, and two Secrets on the host cluster contain the password too. A data source cannot reference a Secret: use a connector or an identity provider, or keep the values file out of Git and restrict access to the log.',
     docs: [
@@ -145,7 +147,7 @@ export const databaseSecurityRules: readonly Rule[] = [
       parseExternalDataSource(context)?.password
         ? [
             {
-              paths: [paths.dataSource],
+              paths: [paths.externalDataSource],
               message: t`Anyone who can read this file or the log of the control plane can read the password.`,
             },
           ]
@@ -166,7 +168,7 @@ const mountedCertificates = {
 }
 
 const hasTlsVolume = ({ values }: RuleContext): boolean =>
-  read.list(values, paths.addVolumes).some((volume) => read.text(volume, ['name']) === 'db-tls')
+  read.list(values, paths.addVolumes).some((volume) => read.string(volume, ['name']) === 'db-tls')
 
 /** Returns the edits that mount a Secret with the certificates at /etc/db-tls. */
 function buildMountSecretEdits(context: RuleContext): readonly Edit[] {
@@ -183,14 +185,17 @@ function buildMountSecretEdits(context: RuleContext): readonly Edit[] {
  * sslmode=disable.
  */
 function buildEnableTlsEdits(context: RuleContext): readonly Edit[] {
-  const source = read.text(context.values, paths.dataSource)
+  const source = read.string(context.values, paths.externalDataSource)
   const mountEdits =
     isFileMounted(context.values, '/etc/db-tls/ca.crt') || hasTlsVolume(context)
       ? []
       : buildMountSecretEdits(context)
   return [
     editValue.set(caFilePath, '/etc/db-tls/ca.crt'),
-    editValue.set(paths.dataSource, source.replace(/([?&])sslmode=disable(?=&|$)/, '$1sslmode=verify-full')),
+    editValue.set(
+      paths.externalDataSource,
+      source.replace(/([?&])sslmode=disable(?=&|$)/, '$1sslmode=verify-full'),
+    ),
     ...mountEdits,
   ]
 }
@@ -200,13 +205,13 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-none',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Unencrypted database connection',
     why: 'All data of the virtual cluster, including its Secrets, crosses the network without TLS.',
     docs,
     check(context) {
       const source = parseExternalDataSource(context)
-      if (!source?.isWellFormed || source.host === null || read.text(context.values, caFilePath) !== '')
+      if (!source?.isWellFormed || source.host === null || read.string(context.values, caFilePath) !== '')
         return []
       // Traffic to a Service (`mysql`, `mysql.db.svc`) or to the pod itself does not leave the cluster.
       const isInsideCluster =
@@ -220,9 +225,9 @@ export const databaseTlsRules: readonly Rule[] = [
       if (!isUnencrypted) return []
       return [
         {
-          paths: [paths.dataSource, caFilePath],
+          paths: [paths.externalDataSource, caFilePath],
           message: t`The connection to ${source.host} is not encrypted.`,
-          fix: fix.confirm(t`Verify the server with a CA from a Secret`, ...buildEnableTlsEdits(context)),
+          fix: fix.toConfirm(t`Verify the server with a CA from a Secret`, ...buildEnableTlsEdits(context)),
         },
       ]
     },
@@ -241,19 +246,19 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-not-mounted',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Database certificates are not mounted',
     why: 'The control plane reads them as files in its container, and exits if they are missing. Mount them from a volume.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],
     check(context) {
       const unmountedPaths = tlsFilePaths.filter((path) => {
-        const file = read.text(context.values, path)
+        const file = read.string(context.values, path)
         return usesExternalDatabase(context) && file !== '' && !isFileMounted(context.values, file)
       })
       if (unmountedPaths.length === 0) return []
-      const names = unmountedPaths.map((path) => read.text(context.values, path)).join(', ')
+      const names = unmountedPaths.map((path) => read.string(context.values, path)).join(', ')
       const moveEdits = unmountedPaths.map((path) => {
-        const file = read.text(context.values, path).split('/').at(-1) ?? ''
+        const file = read.string(context.values, path).split('/').at(-1) ?? ''
         return editValue.set(path, `/etc/db-tls/${file}`)
       })
       const isVolumeNameFree = !hasTlsVolume(context)
@@ -262,7 +267,7 @@ export const databaseTlsRules: readonly Rule[] = [
         {
           paths: unmountedPaths,
           message: t`No volume mount of the control plane contains ${names}.`,
-          ...(isVolumeNameFree ? { fix: fix.confirm(t`Mount them from a Secret`, ...edits) } : {}),
+          ...(isVolumeNameFree ? { fix: fix.toConfirm(t`Mount them from a Secret`, ...edits) } : {}),
         },
       ]
     },
@@ -281,13 +286,13 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-pair',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Incomplete client certificate',
     why: 'The control plane needs both the certificate and its key to log in to the database.',
     docs: ['k3s-io/kine pkg/tls/config.go'],
     check(context) {
-      const hasCertificate = read.text(context.values, certFilePath) !== ''
-      const hasKey = read.text(context.values, keyFilePath) !== ''
+      const hasCertificate = read.string(context.values, certFilePath) !== ''
+      const hasKey = read.string(context.values, keyFilePath) !== ''
       if (!usesExternalDatabase(context) || hasCertificate === hasKey) return []
       const message = hasCertificate
         ? t`certFile is set, but keyFile is not.`
@@ -308,18 +313,18 @@ export const databaseTlsRules: readonly Rule[] = [
   {
     id: 'db-tls-verify-full',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The certificate must match the host name',
     why: 'Without an sslmode, kine uses verify-full as soon as certificate files are set.',
     docs: ['k3s-io/kine pkg/drivers/pgsql/pgsql.go'],
     check(context) {
       const source = parseExternalDataSource(context)
-      const configuredPaths = tlsFilePaths.filter((path) => read.text(context.values, path) !== '')
+      const configuredPaths = tlsFilePaths.filter((path) => read.string(context.values, path) !== '')
       if (!source?.isWellFormed || !source.scheme.startsWith('postgres') || configuredPaths.length === 0)
         return []
       if (/(^|&)sslmode=/.test(source.query)) return []
       const message = t`The certificate of the database must be valid for ${source.host ?? t`its host`} (sslmode=verify-full).`
-      return [{ paths: [...configuredPaths, paths.dataSource], message }]
+      return [{ paths: [...configuredPaths, paths.externalDataSource], message }]
     },
     examples: {
       bad: [

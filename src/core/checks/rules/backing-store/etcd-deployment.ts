@@ -6,7 +6,7 @@ import { buildDisruptionBudgetManifest } from '../../../chart/generators/disrupt
 import { hasDigest } from '../../../text/formats/formats.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -18,10 +18,10 @@ import { readEtcdQuotaBytes } from '../../../cluster/topology/etcd-quota.ts'
 // plane as its backing store.
 
 const serviceEnabledPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.service.enabled')
-const statefulSetEnabledPath = [...paths.etcd, 'enabled']
-const extraArgsPath = [...paths.etcd, 'extraArgs']
-const volumeSizePath = [...paths.etcdClaim, 'size']
-const resourcesPath = [...paths.etcd, 'resources']
+const statefulSetEnabledPath = [...paths.etcdStatefulSet, 'enabled']
+const extraArgsPath = [...paths.etcdStatefulSet, 'extraArgs']
+const volumeSizePath = [...paths.etcdVolumeClaim, 'size']
+const resourcesPath = [...paths.etcdStatefulSet, 'resources']
 const etcdTemplate = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 
 /**
@@ -35,27 +35,30 @@ const suggestVolumeSize = (quotaBytes: number): string =>
   `${Math.max(5, Math.ceil((2.5 * quotaBytes) / bytesPerGibibyte))}Gi`
 
 const etcdExample = (statefulSet: JsonObject, deploySettings: JsonObject = {}): RuleExample =>
-  ruleExample.store({ etcd: { deploy: { enabled: true, statefulSet, ...deploySettings } } })
+  ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true, statefulSet, ...deploySettings } } })
 
 /** Settings of deployed etcd. */
 export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-persistence-off',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'etcd has no persistent storage',
     why: 'A single member loses everything. In a larger cluster, a replaced member starts empty and cannot rejoin.',
     docs: [etcdTemplate],
     check({ topology, values }) {
-      if (topology.store !== 'deployed-etcd' || read.word(values, paths.etcdClaimEnabled) !== 'false')
+      if (
+        topology.store !== 'deployed-etcd' ||
+        read.switchAsString(values, paths.etcdVolumeClaimEnabled) !== 'false'
+      )
         return []
-      if (read.list(values, paths.etcdClaimTemplates).length > 0) return []
+      if (read.list(values, paths.etcdVolumeClaimTemplates).length > 0) return []
       const message = t`etcd has no persistent volumes, so its data is lost with its pods.`
       return [
         {
-          paths: [paths.etcdClaimEnabled],
+          paths: [paths.etcdVolumeClaimEnabled],
           message,
-          fix: fix.safe(t`Use one volume per member`, editValue.set(paths.etcdClaimEnabled, true)),
+          fix: fix.safe(t`Use one volume per member`, editValue.set(paths.etcdVolumeClaimEnabled, true)),
         },
       ]
     },
@@ -67,15 +70,15 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-quota-over-volume',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'etcd may fill its volume and crash',
     why: 'The quota must stop the database before the volume is full, and the WAL and snapshots need space too.',
     docs: ['etcd-io/website content/en/docs/v3.6/dev-guide/limit.md'],
-    check({ topology, values, deployed }) {
-      const volumeBytes = quantityToNumber(get(values, volumeSizePath))
+    check({ topology, values, runningCluster }) {
+      const volumeBytes = quantityToNumber(getAtPath(values, volumeSizePath))
       const usesChartClaim =
-        read.word(values, paths.etcdClaimEnabled) === 'true' &&
-        read.list(values, paths.etcdClaimTemplates).length === 0
+        read.switchAsString(values, paths.etcdVolumeClaimEnabled) === 'true' &&
+        read.list(values, paths.etcdVolumeClaimTemplates).length === 0
       if (topology.store !== 'deployed-etcd' || !usesChartClaim || volumeBytes === null || volumeBytes <= 0)
         return []
       const quotaBytes = readEtcdQuotaBytes(values)
@@ -88,7 +91,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
         formatValueForMessage(flag).startsWith('--quota-backend-bytes=') ? [] : items,
       )
       const hasQuotaFlag = flagsWithoutQuota.length < flags.length
-      const volume = formatValueForMessage(get(values, volumeSizePath))
+      const volume = formatValueForMessage(getAtPath(values, volumeSizePath))
       const message = isUnlimited
         ? t`A volume of ${volume} is too small for an etcd database without a quota.`
         : t`A volume of ${volume} is too small for an etcd quota of ${Number((quotaBytes / bytesPerGibibyte).toFixed(2))} GiB.`
@@ -97,11 +100,16 @@ export const etcdDeploymentRules: readonly Rule[] = [
       // quota.
       const largerSize = suggestVolumeSize(quotaBytes)
       const fixes = [
-        ...(isUnlimited || deployed
+        ...(isUnlimited || runningCluster
           ? []
-          : [fix.confirm(t`Use a volume of ${largerSize}`, editValue.set(volumeSizePath, largerSize))]),
+          : [fix.toConfirm(t`Use a volume of ${largerSize}`, editValue.set(volumeSizePath, largerSize))]),
         ...(hasQuotaFlag && defaultQuotaBytes < maxQuotaShare * volumeBytes
-          ? [fix.confirm(t`Use the default quota of 2 GiB`, editValue.set(extraArgsPath, flagsWithoutQuota))]
+          ? [
+              fix.toConfirm(
+                t`Use the default quota of 2 GiB`,
+                editValue.set(extraArgsPath, flagsWithoutQuota),
+              ),
+            ]
           : []),
       ]
       const [mainFix, ...otherFixes] = fixes
@@ -140,12 +148,12 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-resources-tiny',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Low resource requests for etcd',
     why: 'The chart requests 20m CPU and 150Mi, which is enough to start. On a busy node, such a pod is slow and among the first to be evicted.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check({ topology, overrides, cluster }) {
-      const isDefault = get(overrides, resourcesPath) === undefined
+      const isDefault = getAtPath(overrides, resourcesPath) === undefined
       if (topology.store !== 'deployed-etcd' || cluster.intent === 'development' || !isDefault) return []
       const recommendedResources = {
         requests: { cpu: '200m', memory: '512Mi' },
@@ -174,12 +182,12 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-service-disabled',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'API server may use etcd members that are not ready',
     why: 'It connects through the headless Service instead, which also lists members that are not ready.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'],
     check: ({ topology, values }) =>
-      topology.store === 'deployed-etcd' && read.word(values, serviceEnabledPath) === 'false'
+      topology.store === 'deployed-etcd' && read.switchAsString(values, serviceEnabledPath) === 'false'
         ? [
             {
               paths: [serviceEnabledPath],
@@ -193,17 +201,17 @@ export const etcdDeploymentRules: readonly Rule[] = [
   {
     id: 'etcd-statefulset-disabled',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The chart deploys no etcd',
     why: 'It creates only the Services. You must deploy etcd pods with the labels and certificates that it expects.',
     docs: [etcdTemplate, 'loft-sh/vcluster chart/templates/etcd-service.yaml@v0.24.2'],
     check: ({ topology, values }) =>
-      topology.store === 'deployed-etcd' && read.word(values, statefulSetEnabledPath) === 'false'
+      topology.store === 'deployed-etcd' && read.switchAsString(values, statefulSetEnabledPath) === 'false'
         ? [
             {
               paths: [statefulSetEnabledPath],
               message: t`The chart creates Services for etcd, but no etcd pods.`,
-              fix: fix.confirm(t`Deploy the etcd pods`, editValue.unset(statefulSetEnabledPath)),
+              fix: fix.toConfirm(t`Deploy the etcd pods`, editValue.unset(statefulSetEnabledPath)),
             },
           ]
         : [],
@@ -211,7 +219,7 @@ export const etcdDeploymentRules: readonly Rule[] = [
   },
 ]
 
-const imagePath = [...paths.etcd, 'image']
+const imagePath = [...paths.etcdStatefulSet, 'image']
 const tagPath = [...imagePath, 'tag']
 
 /** Returns the minor and patch number of an etcd 3 tag, or null for any other text. */
@@ -227,26 +235,26 @@ const extractVersion = (text: string): string | null => /3\.\d+\.\d+/.exec(text)
 const hasHealthEndpoints = ([minor, patch]: readonly [minor: number, patch: number]): boolean =>
   minor > 5 || (minor === 5 && patch >= 11) || (minor === 4 && patch >= 29)
 
-const imageExample = (settings: JsonObject): RuleExample => ruleExample.etcd({ image: settings })
+const imageExample = (settings: JsonObject): RuleExample => ruleExample.etcdStatefulSet({ image: settings })
 
 /** The image of deployed etcd. */
 export const etcdImageRules: readonly Rule[] = [
   {
     id: 'etcd-image-tag-format',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'etcd image cannot be pulled',
     why: 'registry.k8s.io tags etcd as 3.6.4-0, quay.io/coreos/etcd as v3.6.4.',
     docs: ['loft-sh/vcluster-docs _fragments/safely-upgrade-etcd.mdx'],
     check({ topology, values, catalog }) {
-      if (!topology.etcd) return []
-      const defaultTag = read.text(catalog.defaults, tagPath)
-      const registry = read.text(values, [...imagePath, 'registry'])
-      const configuredTag = read.text(values, tagPath)
+      if (!topology.hasEtcdStatefulSet) return []
+      const defaultTag = read.string(catalog.defaults, tagPath)
+      const registry = read.string(values, [...imagePath, 'registry'])
+      const configuredTag = read.string(values, tagPath)
       if (hasDigest(configuredTag)) return []
       const isKubernetesRegistry = registry === 'registry.k8s.io'
       const isQuay =
-        registry === 'quay.io' && read.text(values, [...imagePath, 'repository']) === 'coreos/etcd'
+        registry === 'quay.io' && read.string(values, [...imagePath, 'repository']) === 'coreos/etcd'
       if (!isKubernetesRegistry && !isQuay) return []
       const isValidTag = isKubernetesRegistry
         ? /^3\.\d+\.\d+-\d+$/.test(configuredTag)
@@ -283,7 +291,7 @@ export const etcdImageRules: readonly Rule[] = [
     id: 'etcd-image-too-old',
     severity: 'error',
     versions: { from: '0.28' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'etcd keeps restarting',
     why: 'Since 0.28, the probes call /livez and /readyz, which etcd introduced in 3.5.11.',
     docs: [
@@ -291,7 +299,7 @@ export const etcdImageRules: readonly Rule[] = [
       'etcd-io/website content/en/docs/v3.5/op-guide/monitoring.md',
     ],
     check({ topology, values }) {
-      const version = topology.etcd ? parseEtcdVersion(read.text(values, tagPath)) : null
+      const version = topology.hasEtcdStatefulSet ? parseEtcdVersion(read.string(values, tagPath)) : null
       if (!version || hasHealthEndpoints(version)) return []
       const message = t`etcd 3.${version.join('.')} has no /livez and /readyz, so its startup probe always fails.`
       return [{ paths: [tagPath], message, fix: fix.safe(t`Use the default tag`, editValue.unset(tagPath)) }]
@@ -315,7 +323,7 @@ const threeMemberSettings = {
 export const etcdBudgetMissingRule: Rule = {
   id: 'etcd-no-pdb',
   severity: 'warning',
-  needs: 'store',
+  skipIfAmbiguous: 'store',
   title: 'Node drains can evict several etcd members at once',
   why: 'Without a quorum of members, the API is down. The chart has no disruption budget for etcd, and the one for the control plane does not cover it.',
   docs: ['loft-sh/vcluster chart/templates/pod-disruption-budget.yaml@v0.36.1'],

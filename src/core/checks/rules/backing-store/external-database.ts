@@ -19,10 +19,10 @@ const mysqlDriverSource = 'k3s-io/kine pkg/drivers/mysql/mysql.go@v0.13.14'
 const postgresDriverSource = 'k3s-io/kine pkg/drivers/pgsql/pgsql.go@v0.13.14'
 
 const usesExternalDatabase = ({ values }: RuleContext): boolean =>
-  read.flag(values, paths.externalDatabaseEnabled)
+  read.isTrue(values, paths.externalDatabaseEnabled)
 /** Returns the data source, or an empty string if there is none or the external database is disabled. */
 const readDataSource = (context: RuleContext): string =>
-  usesExternalDatabase(context) ? read.text(context.values, paths.dataSource) : ''
+  usesExternalDatabase(context) ? read.string(context.values, paths.externalDataSource) : ''
 
 const databaseExample = (dataSource: string, otherSettings: JsonObject = {}): RuleExample =>
   ruleExample.externalDatabase({ dataSource, ...otherSettings })
@@ -38,19 +38,19 @@ export const externalDatabaseRules: readonly Rule[] = [
     id: 'db-datasource-and-connector',
     severity: 'warning',
     versions: { from: '0.21' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Two addresses for one database',
     why: 'A connector gets the address from vCluster Platform, a data source sets it here. Use one of them.',
     docs: [
       'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/database/external.mdx',
     ],
     check: (context) =>
-      readDataSource(context) !== '' && read.text(context.values, connectorPath) !== ''
+      readDataSource(context) !== '' && read.string(context.values, connectorPath) !== ''
         ? [
             {
-              paths: [connectorPath, paths.dataSource],
+              paths: [connectorPath, paths.externalDataSource],
               message: t`The external database has both a data source and a connector.`,
-              fix: fix.confirm(t`Remove the connector`, editValue.unset(connectorPath)),
+              fix: fix.toConfirm(t`Remove the connector`, editValue.unset(connectorPath)),
             },
           ]
         : [],
@@ -61,19 +61,19 @@ export const externalDatabaseRules: readonly Rule[] = [
   },
   {
     id: 'db-datasource-required',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'No database address',
     why: 'The control plane needs a data source or a vCluster Platform connector. Otherwise it exits at startup.',
     docs: [startupSource],
     check: (context) =>
       usesExternalDatabase(context) &&
       readDataSource(context) === '' &&
-      read.text(context.values, connectorPath) === ''
+      read.string(context.values, connectorPath) === ''
         ? [
             {
-              paths: [paths.dataSource, paths.externalDatabaseEnabled],
+              paths: [paths.externalDataSource, paths.externalDatabaseEnabled],
               message: t`The external database is enabled, but has neither a data source nor a connector.`,
             },
           ]
@@ -83,7 +83,7 @@ export const externalDatabaseRules: readonly Rule[] = [
   {
     id: 'db-localhost',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Database address points to the pod itself',
     why: 'In the control-plane pod, localhost is the pod itself, where no database runs.',
     docs: [startupSource],
@@ -92,11 +92,14 @@ export const externalDatabaseRules: readonly Rule[] = [
       if (host === null || !['localhost', '127.0.0.1', '::1'].includes(host)) return []
       // A proxy for the database, such as that of Cloud SQL, runs beside the control plane.
       const hasSidecar = ['sidecarContainers', 'initContainers'].some(
-        (key) => read.list(context.values, [...paths.controlPlane, key]).length > 0,
+        (key) => read.list(context.values, [...paths.controlPlaneStatefulSet, key]).length > 0,
       )
       if (hasSidecar) return []
       return [
-        { paths: [paths.dataSource], message: t`The database host ${host} is the control-plane pod itself.` },
+        {
+          paths: [paths.externalDataSource],
+          message: t`The database host ${host} is the control-plane pod itself.`,
+        },
       ]
     },
     examples: {
@@ -109,9 +112,9 @@ export const externalDatabaseRules: readonly Rule[] = [
   },
   {
     id: 'db-mysql-format',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Invalid database address',
     why: 'A MySQL address is not a URL: without tcp(...), host:port is read as a network name, and the control plane exits.',
     docs: [mysqlDriverSource],
@@ -120,12 +123,12 @@ export const externalDatabaseRules: readonly Rule[] = [
       const parts = parseDataSource(text)
       if (parts.scheme !== 'mysql' || parts.isWellFormed) return []
       const message = t`MySQL needs the form mysql://user:password@tcp(host:port)/database.`
-      if (parts.repaired === null) return [{ paths: [paths.dataSource], message }]
+      if (parts.repaired === null) return [{ paths: [paths.externalDataSource], message }]
       return [
         {
-          paths: [paths.dataSource],
+          paths: [paths.externalDataSource],
           message,
-          fix: fix.safe(t`Use tcp(host:port)`, editValue.set(paths.dataSource, parts.repaired)),
+          fix: fix.safe(t`Use tcp(host:port)`, editValue.set(paths.externalDataSource, parts.repaired)),
         },
       ]
     },
@@ -144,7 +147,7 @@ export const externalDatabaseRules: readonly Rule[] = [
   {
     id: 'db-name-case',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Database name becomes lowercase',
     why: 'For PostgreSQL, kine converts database names to lowercase, so it may use a different database.',
     docs: [postgresDriverSource],
@@ -152,9 +155,9 @@ export const externalDatabaseRules: readonly Rule[] = [
       const { scheme, database: name, isWellFormed, withDatabase } = parseDataSource(readDataSource(context))
       if (!scheme.startsWith('postgres') || !isWellFormed || name === '' || name === name.toLowerCase())
         return []
-      const lowercaseEdit = editValue.set(paths.dataSource, withDatabase(name.toLowerCase()))
+      const lowercaseEdit = editValue.set(paths.externalDataSource, withDatabase(name.toLowerCase()))
       const message = t`kine changes the database name "${name}" to "${name.toLowerCase()}".`
-      return [{ paths: [paths.dataSource], message, fix: fix.safe(t`Use lowercase`, lowercaseEdit) }]
+      return [{ paths: [paths.externalDataSource], message, fix: fix.safe(t`Use lowercase`, lowercaseEdit) }]
     },
     examples: {
       bad: [databaseExample('postgres://vc@db.example.com:5432/TeamA')],
@@ -164,7 +167,7 @@ export const externalDatabaseRules: readonly Rule[] = [
   {
     id: 'db-name-missing',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Virtual clusters may overwrite each other',
     why: 'All virtual clusters without a database name share the database "kubernetes".',
     docs: [mysqlDriverSource, postgresDriverSource],
@@ -175,11 +178,11 @@ export const externalDatabaseRules: readonly Rule[] = [
       const message = t`The data source has no database name, so "kubernetes" is used.`
       return [
         {
-          paths: [paths.dataSource],
+          paths: [paths.externalDataSource],
           message,
           fix: fix.safe(
             t`Use the database ${databaseName}`,
-            editValue.set(paths.dataSource, withDatabase(databaseName)),
+            editValue.set(paths.externalDataSource, withDatabase(databaseName)),
           ),
         },
       ]
@@ -195,9 +198,9 @@ export const externalDatabaseRules: readonly Rule[] = [
   },
   {
     id: 'db-postgres-format',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Invalid database address',
     why: 'The data source must be a valid URL, or the control plane exits. Percent-encode /, ?, #, % and spaces in user name and password.',
     docs: [postgresDriverSource],
@@ -205,9 +208,15 @@ export const externalDatabaseRules: readonly Rule[] = [
       const parts = parseDataSource(readDataSource(context))
       if (!parts.scheme.startsWith('postgres') || parts.isWellFormed) return []
       const message = t`The PostgreSQL data source is not a valid URL: percent-encode special characters in user name and password.`
-      if (parts.repaired === null) return [{ paths: [paths.dataSource], message }]
-      const encodeEdit = editValue.set(paths.dataSource, parts.repaired)
-      return [{ paths: [paths.dataSource], message, fix: fix.safe(t`Encode user and password`, encodeEdit) }]
+      if (parts.repaired === null) return [{ paths: [paths.externalDataSource], message }]
+      const encodeEdit = editValue.set(paths.externalDataSource, parts.repaired)
+      return [
+        {
+          paths: [paths.externalDataSource],
+          message,
+          fix: fix.safe(t`Encode user and password`, encodeEdit),
+        },
+      ]
     },
     examples: {
       bad: [
@@ -224,9 +233,9 @@ export const externalDatabaseRules: readonly Rule[] = [
   },
   {
     id: 'db-scheme',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Unsupported database',
     why: 'The data source must start with mysql:// or postgres://. Otherwise the control plane exits.',
     docs: ['k3s-io/kine pkg/drivers/factory.go@v0.16.4'],
@@ -238,7 +247,7 @@ export const externalDatabaseRules: readonly Rule[] = [
         scheme === ''
           ? t`The data source does not specify the type of database.`
           : t`vCluster does not support ${scheme}:// as a database.`
-      return [{ paths: [paths.dataSource], message }]
+      return [{ paths: [paths.externalDataSource], message }]
     },
     examples: {
       bad: [
@@ -254,24 +263,30 @@ export const externalDatabaseRules: readonly Rule[] = [
   {
     id: 'db-sqlite-as-external',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'SQLite data is lost with the pod',
     why: 'Each replica gets its own file in its pod, normally without a persistent volume. vCluster does not reject this, because an external database does not count as SQLite.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.24.2'],
     check(context) {
-      const { replicas, kind } = context.topology
-      if (!readDataSource(context).startsWith('sqlite://') || (replicas <= 1 && kind !== 'Deployment'))
+      const { controlPlaneReplicas, controlPlaneKind } = context.topology
+      if (
+        !readDataSource(context).startsWith('sqlite://') ||
+        (controlPlaneReplicas <= 1 && controlPlaneKind !== 'Deployment')
+      )
         return []
       const message =
-        replicas > 1
-          ? t`Each of the ${replicas} replicas would keep its own SQLite file.`
+        controlPlaneReplicas > 1
+          ? t`Each of the ${controlPlaneReplicas} replicas would keep its own SQLite file.`
           : t`The data source is a SQLite file inside the control-plane pod: if the pod is replaced, the virtual cluster starts empty.`
       const edits = [editValue.unset(paths.externalDatabase), ...buildSingleReplicaEdits(context.values)]
       return [
         {
-          paths: [paths.dataSource, ...(replicas > 1 ? [paths.replicas] : [])],
+          paths: [
+            paths.externalDataSource,
+            ...(controlPlaneReplicas > 1 ? [paths.controlPlaneReplicas] : []),
+          ],
           message,
-          fix: fix.confirm(t`Use the embedded database with 1 replica`, ...edits),
+          fix: fix.toConfirm(t`Use the embedded database with 1 replica`, ...edits),
         },
       ]
     },

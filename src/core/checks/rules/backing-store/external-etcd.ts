@@ -9,9 +9,9 @@ import {
 import { paths } from '../../../cluster/topology/paths.ts'
 import { isFileMounted } from '../../../cluster/topology/volumes.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 
 // These rules check the endpoint and the certificates of an external etcd, which the user runs and the chart
@@ -23,17 +23,17 @@ const tlsFilePaths = tls
 const defaultFileNames = ['ca.crt', 'tls.crt', 'tls.key']
 const docs = ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'loft-sh/vcluster pkg/etcd/util.go@v0.36.1']
 
-const usesExternalEtcd = ({ values }: RuleContext): boolean => read.flag(values, paths.externalEtcdEnabled)
+const usesExternalEtcd = ({ values }: RuleContext): boolean => read.isTrue(values, paths.externalEtcdEnabled)
 const readEndpoint = (context: RuleContext): string =>
-  usesExternalEtcd(context) ? read.text(context.values, endpointPath) : ''
+  usesExternalEtcd(context) ? read.string(context.values, endpointPath) : ''
 
 /**
  * Builds a fix that mounts a Secret in the folder of the first unmounted certificate file. The paths of the
  * other files are changed to that folder, and keep their file names.
  */
-function buildMountFix(context: RuleContext, unmountedFiles: readonly string[]): Pick<Problem, 'fix'> {
+function buildMountFix(context: RuleContext, unmountedFiles: readonly string[]): Pick<RawFinding, 'fix'> {
   const { values, release } = context
-  const files = tlsFilePaths.map((path) => read.text(values, path))
+  const files = tlsFilePaths.map((path) => read.string(values, path))
   // `setEtcdClientMount` changes nothing: it returns the new list of mounts, if the folder can be mounted.
   const candidateFolders = [...unmountedFiles, ...files].map(findMountFolder)
   const folder =
@@ -43,7 +43,7 @@ function buildMountFix(context: RuleContext, unmountedFiles: readonly string[]):
   if (!mounts) return {}
   const hasVolume = read
     .list(values, paths.addVolumes)
-    .some((volume) => read.text(volume, ['name']) === etcdClientVolume)
+    .some((volume) => read.string(volume, ['name']) === etcdClientVolume)
   const secret = { name: etcdClientVolume, secret: { secretName: `${release.name}-etcd-client` } }
   const edits = [
     ...(hasVolume ? [] : [editList.append(context, paths.addVolumes, secret)]),
@@ -54,7 +54,7 @@ function buildMountFix(context: RuleContext, unmountedFiles: readonly string[]):
     }),
   ]
   return {
-    fix: fix.confirm(hasVolume ? t`Mount all 3 files in ${folder}` : t`Mount them from a Secret`, ...edits),
+    fix: fix.toConfirm(hasVolume ? t`Mount all 3 files in ${folder}` : t`Mount them from a Secret`, ...edits),
   }
 }
 
@@ -75,14 +75,15 @@ const mountedCertificates = {
 const externalEtcdExample = (
   settings: JsonObject,
   statefulSet: JsonObject = mountedCertificates,
-): RuleExample => ruleExample.store({ etcd: { external: { enabled: true, ...settings } } }, statefulSet)
+): RuleExample =>
+  ruleExample.storeAndStatefulSet({ etcd: { external: { enabled: true, ...settings } } }, statefulSet)
 
 export const externalEtcdRules: readonly Rule[] = [
   {
     id: 'external-etcd-checklist',
     severity: 'info',
     versions: { from: '0.25' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'This etcd is not managed by vCluster',
     why: 'The usual recommendations for etcd apply: 3 or 5 members on SSDs, and regular snapshots.',
     docs: ['etcd-io/website content/en/docs/v3.6/op-guide/hardware.md'],
@@ -99,10 +100,10 @@ export const externalEtcdRules: readonly Rule[] = [
   },
   {
     id: 'external-etcd-endpoint-empty',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.25' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'No etcd endpoint',
     why: 'Without an endpoint, the address is just "https://", and the control plane exits.',
     docs,
@@ -122,10 +123,10 @@ export const externalEtcdRules: readonly Rule[] = [
   },
   {
     id: 'external-etcd-endpoint-list',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     versions: { from: '0.25' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Only one etcd endpoint is supported',
     why: 'The whole text is used as one address. Use a single DNS name for all members.',
     docs,
@@ -145,10 +146,10 @@ export const externalEtcdRules: readonly Rule[] = [
   },
   {
     id: 'external-etcd-endpoint-scheme',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.25' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Invalid etcd endpoint',
     why: 'The control plane always connects with https. Any other scheme results in an invalid address.',
     docs: [...docs, 'loft-sh/vcluster pkg/etcd/client.go@v0.36.1'],
@@ -177,17 +178,17 @@ export const externalEtcdRules: readonly Rule[] = [
     id: 'external-etcd-tls',
     severity: 'error',
     versions: { from: '0.25' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Missing certificates for etcd',
     why: 'The control plane needs the CA, a certificate and its key as files in its container. Mount them from a volume: there is no setting for a Secret.',
     docs,
     check(context) {
       if (!usesExternalEtcd(context)) return []
       const unmountedPaths = tlsFilePaths.filter(
-        (path) => !isFileMounted(context.values, read.text(context.values, path)),
+        (path) => !isFileMounted(context.values, read.string(context.values, path)),
       )
       if (unmountedPaths.length === 0) return []
-      const files = unmountedPaths.map((path) => read.text(context.values, path))
+      const files = unmountedPaths.map((path) => read.string(context.values, path))
       const names = unmountedPaths.map((path) => path.at(-1)).join(', ')
       const message = files.includes('')
         ? t`External etcd needs ${names} in the control-plane container.`
@@ -207,7 +208,7 @@ export const externalEtcdRules: readonly Rule[] = [
     id: 'external-etcd-shared',
     severity: 'warning',
     versions: { from: '0.25' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Clusters that share an etcd overwrite each other',
     why: 'They all use the same key prefix, so each virtual cluster needs its own etcd.',
     docs: [...docs, 'loft-sh/vcluster pkg/mappings/store/backend_etcd.go@v0.36.1'],
@@ -232,14 +233,14 @@ export const externalEtcdRules: readonly Rule[] = [
     id: 'external-etcd-version',
     severity: 'error',
     versions: { to: '0.24' },
-    replaces: ['value-key-unknown'],
+    hidesSameSettingFindingsOf: ['value-key-unknown'],
     title: 'External etcd needs vCluster 0.25 or later',
     why: 'Earlier charts reject this setting. What older documentation calls external etcd is the etcd that the chart deploys.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.25.0'],
     check({ values, overrides, topology, today = supportFactsDate }) {
-      if (get(values, paths.externalEtcd) === undefined) return []
-      const removeFix = fix.confirm(t`Remove external etcd`, editValue.unset(paths.externalEtcd))
-      const deployEtcdFix = fix.confirm(
+      if (getAtPath(values, paths.externalEtcd) === undefined) return []
+      const removeFix = fix.toConfirm(t`Remove external etcd`, editValue.unset(paths.externalEtcd))
+      const deployEtcdFix = fix.toConfirm(
         t`Use deployed etcd`,
         editValue.unset(paths.externalEtcd),
         editValue.set(paths.deployedEtcdEnabled, true),
@@ -247,12 +248,12 @@ export const externalEtcdRules: readonly Rule[] = [
       const chart = adviseVersion({ today }).minor
       const upgradeFix = { kind: 'confirm', title: t`Use vCluster ${chart}`, patch: { chart } } as const
       const message = t`This chart has no backingStore.etcd.external, so Helm rejects the file.`
-      const hasAllCertificates = tlsFilePaths.every((path) => read.text(overrides, path) !== '')
+      const hasAllCertificates = tlsFilePaths.every((path) => read.string(overrides, path) !== '')
       return [
         {
           paths: [paths.externalEtcd],
           message,
-          fix: topology.stores.length > 0 ? removeFix : deployEtcdFix,
+          fix: topology.enabledStores.length > 0 ? removeFix : deployEtcdFix,
           ...(hasAllCertificates ? { alternatives: [upgradeFix] } : {}),
         },
       ]
@@ -261,7 +262,7 @@ export const externalEtcdRules: readonly Rule[] = [
       bad: [
         externalEtcdExample({ endpoint: completeSettings.endpoint }, {}),
         externalEtcdExample(completeSettings),
-        ruleExample.store({
+        ruleExample.storeAndStatefulSet({
           etcd: { deploy: { enabled: true }, external: { endpoint: completeSettings.endpoint } },
         }),
       ],

@@ -2,9 +2,9 @@ import { t } from '../../../../i18n/index.ts'
 import { listEnabledDistros, type Distro } from '../../../cluster/topology/distro.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames, storeEnabledPaths } from '../../../cluster/topology/stores.ts'
-import { read, splitDottedPath, get } from '../../../text/values/tree.ts'
+import { read, splitDottedPath, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Rule, Problem, RuleContext } from '../../engine/rule.ts'
+import type { Rule, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 import { joinNamesWithAnd } from '../../engine/wording.ts'
 
@@ -16,76 +16,80 @@ import { joinNamesWithAnd } from '../../engine/wording.ts'
 export const storeChoiceRules: readonly Rule[] = [
   {
     id: 'store-default-sqlite',
-    isAboutStore: true,
-    alsoRunsIn: ['standalone', 'docker'],
+    isSkippedIfStoreUnknown: true,
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'SQLite allows one replica',
     why: 'By default, all data is in a SQLite file in the control-plane pod. That is fine for testing. More replicas need etcd or an external database.',
     docs: ['loft-sh/vcluster chart/templates/_backingstore.tpl@v0.36.1'],
     check: ({ topology }) =>
-      topology.stores.length > 0 || topology.store !== 'sqlite'
+      topology.enabledStores.length > 0 || topology.store !== 'sqlite'
         ? []
         : [{ paths: [], message: t`No store is chosen, so all data is in a SQLite file.` }],
     examples: {
       bad: [{}],
-      good: [ruleExample.store({ etcd: { deploy: { enabled: true } } })],
+      good: [ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true } } })],
     },
   },
   {
     id: 'store-embedded-datasource-foreign',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'This database is treated as SQLite',
     why: 'The control plane passes the address to kine, so it may work. But vCluster treats it as SQLite, and rejects more than one replica.',
     docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.24.2', 'loft-sh/vcluster issue 2475'],
     check({ values }) {
       const path = [...paths.embeddedDatabase, 'dataSource']
-      const source = read.text(values, path)
+      const source = read.string(values, path)
       if (source === '' || source.startsWith('sqlite://')) return []
       const scheme = /^([a-z0-9+.-]+):\/\//i.exec(source)?.[1] ?? t`no scheme`
       const edits = [
         editValue.unset(paths.embeddedDatabase),
-        editValue.set(paths.dataSource, source),
+        editValue.set(paths.externalDataSource, source),
         editValue.set(paths.externalDatabaseEnabled, true),
       ]
       return [
         {
           paths: [path],
           message: t`The embedded database points to another store (${scheme}), but supports only one replica.`,
-          fix: fix.confirm(t`Use it as an external database`, ...edits),
+          fix: fix.toConfirm(t`Use it as an external database`, ...edits),
         },
       ]
     },
     examples: {
       bad: [
-        ruleExample.store({
+        ruleExample.storeAndStatefulSet({
           database: { embedded: { enabled: true, dataSource: 'mysql://u:p@tcp(db:3306)/vc' } },
         }),
       ],
-      good: [ruleExample.store({ database: { embedded: { dataSource: 'sqlite:///data/state.db' } } })],
+      good: [
+        ruleExample.storeAndStatefulSet({
+          database: { embedded: { dataSource: 'sqlite:///data/state.db' } },
+        }),
+      ],
     },
   },
   {
     id: 'store-external-values-without-switch',
-    replaces: ['options-without-switch'],
-    isAboutStore: true,
+    hidesSameSettingFindingsOf: ['options-without-switch'],
+    isSkippedIfStoreUnknown: true,
     severity: 'warning',
     title: 'The external database is disabled',
     why: 'Unless it is enabled, the whole section is ignored, and the data is in SQLite in the pod.',
     docs: ['loft-sh/vcluster config/config.go@v0.24.2 (ValidateStoreChanges)'],
     check({ values, topology }) {
-      if (topology.stores.length > 0) return []
+      if (topology.enabledStores.length > 0) return []
       const connectorPath = [...paths.externalDatabase, 'connector']
-      const configuredPaths = [paths.dataSource, connectorPath].filter(
-        (path) => read.text(values, path) !== '',
+      const configuredPaths = [paths.externalDataSource, connectorPath].filter(
+        (path) => read.string(values, path) !== '',
       )
       if (configuredPaths.length === 0) return []
       return [
         {
           paths: [...configuredPaths, paths.externalDatabaseEnabled],
           message: t`The external database has an address but is disabled, so SQLite is used.`,
-          fix: fix.confirm(
+          fix: fix.toConfirm(
             t`Enable the external database`,
             editValue.set(paths.externalDatabaseEnabled, true),
           ),
@@ -94,7 +98,7 @@ export const storeChoiceRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.store({
+        ruleExample.storeAndStatefulSet({
           database: { external: { dataSource: 'postgres://vc@db.example.com:5432/team' } },
         }),
       ],
@@ -103,28 +107,30 @@ export const storeChoiceRules: readonly Rule[] = [
   },
   {
     id: 'store-multiple',
-    isAboutStore: true,
-    alsoRunsIn: ['standalone', 'docker'],
+    isSkippedIfStoreUnknown: true,
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    replaces: ['chart-refuses'],
+    hidesSameSettingFindingsOf: ['chart-refuses'],
     title: 'Several stores are enabled',
     why: 'The chart rejects more than one store. If volumeClaim.enabled is set explicitly, it does not notice, and silently uses one of them.',
     docs: ['loft-sh/vcluster chart/templates/_backingstore.tpl@v0.36.1'],
     check({ topology, values }) {
-      const [firstStore, ...otherStores] = topology.stores
+      const [firstStore, ...otherStores] = topology.enabledStores
       if (!firstStore || otherStores.length === 0) return []
       const buildKeepOnlyFix = (storeToKeep: typeof firstStore) =>
-        fix.confirm(
+        fix.toConfirm(
           t`Keep ${storeDisplayNames[storeToKeep]}`,
-          ...topology.stores
+          ...topology.enabledStores
             .filter((store) => store !== storeToKeep)
             .map((store) => editValue.set(storeEnabledPaths[store], false)),
-          ...(storeToKeep === 'sqlite' && topology.replicas > 1 ? buildSingleReplicaEdits(values) : []),
+          ...(storeToKeep === 'sqlite' && topology.controlPlaneReplicas > 1
+            ? buildSingleReplicaEdits(values)
+            : []),
         )
       return [
         {
-          paths: topology.stores.map((store) => storeEnabledPaths[store]),
-          message: t`${joinNamesWithAnd(topology.stores.map((store) => storeDisplayNames[store]))} are enabled at the same time.`,
+          paths: topology.enabledStores.map((store) => storeEnabledPaths[store]),
+          message: t`${joinNamesWithAnd(topology.enabledStores.map((store) => storeDisplayNames[store]))} are enabled at the same time.`,
           fix: buildKeepOnlyFix(firstStore),
           alternatives: otherStores.map(buildKeepOnlyFix),
         },
@@ -132,45 +138,48 @@ export const storeChoiceRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.store({ etcd: { deploy: { enabled: true }, embedded: { enabled: true } } }),
-        ruleExample.store({ database: { embedded: { enabled: true } }, etcd: { deploy: { enabled: true } } }),
-        ruleExample.store(
+        ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true }, embedded: { enabled: true } } }),
+        ruleExample.storeAndStatefulSet({
+          database: { embedded: { enabled: true } },
+          etcd: { deploy: { enabled: true } },
+        }),
+        ruleExample.storeAndStatefulSet(
           { database: { embedded: { enabled: true } }, etcd: { deploy: { enabled: true } } },
           { highAvailability: { replicas: 2 } },
         ),
       ],
-      good: [ruleExample.store({ etcd: { deploy: { enabled: true } } })],
+      good: [ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true } } })],
     },
   },
   {
     id: 'store-sqlite-production',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'warning',
-    needs: 'store',
-    hides: ['store-default-sqlite'],
+    skipIfAmbiguous: 'store',
+    hidesAllFindingsOf: ['store-default-sqlite'],
     title: 'SQLite has no failover',
     why: 'SQLite is one file on one volume in one pod: nothing takes over if it fails. For production, use etcd or an external database.',
     docs: [
       'loft-sh/vcluster-docs version-0.36.0/configure/vcluster-yaml/control-plane/components/backing-store/README.mdx',
     ],
-    check({ topology, cluster, deployed }) {
+    check({ topology, cluster, runningCluster }) {
       if (topology.store !== 'sqlite' || cluster.intent === 'development') return []
       const edits = [
-        ...topology.stores.map((store) => editValue.unset(storeEnabledPaths[store])),
+        ...topology.enabledStores.map((store) => editValue.unset(storeEnabledPaths[store])),
         editValue.set(paths.deployedEtcdEnabled, true),
         editValue.set(paths.etcdReplicas, 3),
-        editValue.set(paths.replicas, 3),
+        editValue.set(paths.controlPlaneReplicas, 3),
       ]
       return [
         {
-          paths: topology.stores.map((store) => storeEnabledPaths[store]),
+          paths: topology.enabledStores.map((store) => storeEnabledPaths[store]),
           message: t`It allows only one control-plane pod.`,
-          ...(deployed
+          ...(runningCluster
             ? {}
             : {
                 fix: {
-                  ...fix.confirm(t`Use deployed etcd with 3 members`, ...edits),
-                  short: t`Use deployed etcd`,
+                  ...fix.toConfirm(t`Use deployed etcd with 3 members`, ...edits),
+                  shortTitle: t`Use deployed etcd`,
                 },
               }),
         },
@@ -180,7 +189,10 @@ export const storeChoiceRules: readonly Rule[] = [
       bad: [{ cluster: { intent: 'production' } }],
       good: [
         {},
-        { cluster: { intent: 'production' }, ...ruleExample.store({ etcd: { deploy: { enabled: true } } }) },
+        {
+          cluster: { intent: 'production' },
+          ...ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true } } }),
+        },
       ],
     },
   },
@@ -199,22 +211,22 @@ function describeRetirement(distro: Distro, minor: number, removedInMinor: numbe
 
 /** Reports a deprecated distribution if it is enabled, and a removed one if any of its keys is set. */
 function checkRetiredDistro(
-  { values, minor, deployed }: RuleContext,
+  { values, chartMinor, runningCluster }: RuleContext,
   distro: Distro,
   removedInMinor: number,
-): readonly Problem[] {
-  const isRemoved = minor >= removedInMinor
-  const hasSettings = get(values, buildDistroPath(distro)) !== undefined
+): readonly RawFinding[] {
+  const isRemoved = chartMinor >= removedInMinor
+  const hasSettings = getAtPath(values, buildDistroPath(distro)) !== undefined
   const isAffected = isRemoved ? hasSettings : listEnabledDistros(values).includes(distro)
   if (!isAffected) return []
-  const message = describeRetirement(distro, minor, removedInMinor)
-  const isUnused = isRemoved && !read.flag(values, buildDistroEnabledPath(distro))
+  const message = describeRetirement(distro, chartMinor, removedInMinor)
+  const isUnused = isRemoved && !read.isTrue(values, buildDistroEnabledPath(distro))
   const removeFix = isUnused
     ? fix.safe(t`Remove the setting`, editValue.unset(buildDistroPath(distro)))
-    : fix.confirm(t`Use k8s`, editValue.unset(buildDistroPath(distro)))
+    : fix.toConfirm(t`Use k8s`, editValue.unset(buildDistroPath(distro)))
   const path = isRemoved ? buildDistroPath(distro) : buildDistroEnabledPath(distro)
   // A running cluster cannot simply switch, so it gets no fix while the chart still has its distribution.
-  const isStillInUse = deployed && !isRemoved
+  const isStillInUse = runningCluster && !isRemoved
   return [{ paths: [path], message, ...(isStillInUse ? {} : { fix: removeFix }) }]
 }
 
@@ -222,14 +234,14 @@ function checkRetiredDistro(
 export const distroRules: readonly Rule[] = [
   {
     id: 'distro-k0s',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     // A release from before 0.20 has to be upgraded, but there is no upgrade path from k0s to a supported
     // chart.
-    severity({ minor, convertedFrom }) {
-      if (minor >= 26 || convertedFrom === 'k0s') return 'error'
-      return minor === 25 ? 'warning' : 'info'
+    severity({ chartMinor, convertedFromDistro }) {
+      if (chartMinor >= 26 || convertedFromDistro === 'k0s') return 'error'
+      return chartMinor === 25 ? 'warning' : 'info'
     },
-    replaces: ['value-key-unknown'],
+    hidesSameSettingFindingsOf: ['value-key-unknown'],
     title: 'k0s is not supported after vCluster 0.25',
     why: 'Data cannot be migrated from k0s to k8s, so the virtual cluster must be recreated.',
     docs: [migrationGuide],
@@ -247,12 +259,12 @@ export const distroRules: readonly Rule[] = [
   },
   {
     id: 'distro-k3s',
-    alsoRunsIn: ['standalone', 'docker'],
-    severity({ minor }) {
-      if (minor >= 33) return 'error'
-      return minor >= 25 ? 'warning' : 'info'
+    alsoInDeploymentModes: ['standalone', 'docker'],
+    severity({ chartMinor }) {
+      if (chartMinor >= 33) return 'error'
+      return chartMinor >= 25 ? 'warning' : 'info'
     },
-    replaces: ['value-key-removed-on-upgrade', 'value-key-unknown'],
+    hidesSameSettingFindingsOf: ['value-key-removed-on-upgrade', 'value-key-unknown'],
     title: 'k3s is not supported after vCluster 0.32',
     why: 'Upgrades to 0.25 through 0.32 convert k3s to k8s, which cannot be undone.',
     docs: [migrationGuide, 'loft-sh/vcluster pkg/k8s/migrate.go@v0.25.2'],
@@ -271,10 +283,10 @@ export const distroRules: readonly Rule[] = [
   },
   {
     id: 'distro-multiple',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { to: '0.32' },
-    replaces: ['chart-refuses'],
+    hidesSameSettingFindingsOf: ['chart-refuses'],
     title: 'Several distributions are enabled',
     why: 'Both the chart and the control plane accept only one.',
     docs: ['loft-sh/vcluster chart/templates/_distro.tpl@v0.24.2'],
@@ -288,7 +300,7 @@ export const distroRules: readonly Rule[] = [
         {
           paths: distros.map(buildDistroEnabledPath),
           message,
-          fix: fix.confirm(t`Keep ${distroToKeep}`, ...edits),
+          fix: fix.toConfirm(t`Keep ${distroToKeep}`, ...edits),
         },
       ]
     },
@@ -299,10 +311,10 @@ export const distroRules: readonly Rule[] = [
   },
   {
     id: 'distro-none-enabled',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { to: '0.32' },
-    onlyIfChanged: [splitDottedPath('controlPlane.distro')],
+    onlyIfSetByUser: [splitDottedPath('controlPlane.distro')],
     title: 'Default distribution: k8s',
     why: 'You do not need to enable k8s explicitly.',
     docs: ['loft-sh/vcluster chart/templates/_distro.tpl@v0.24.2'],
@@ -310,7 +322,7 @@ export const distroRules: readonly Rule[] = [
       if (listEnabledDistros(values).length > 0) return []
       const path = buildDistroEnabledPath('k8s')
       const message = t`No distribution is enabled, so the control plane runs standard Kubernetes (k8s).`
-      return get(overrides, path) === undefined
+      return getAtPath(overrides, path) === undefined
         ? [{ paths: [path], message }]
         : [{ paths: [path], message, fix: fix.safe(t`Remove the setting`, editValue.unset(path)) }]
     },

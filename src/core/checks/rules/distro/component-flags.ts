@@ -3,7 +3,7 @@ import { readArgs } from '../../../cluster/topology/args.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import { isObject, type Json, type JsonArray } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { buildExtraArgsPath, flagComponents, parseFlagName, replaceFlag } from './flags/extra-args.ts'
 import { featureGateRules } from './flags/feature-gates.ts'
@@ -33,8 +33,8 @@ const startupSource = 'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'
 const serverOptionsSource =
   'kubernetes/kubernetes staging/src/k8s.io/apiserver/pkg/server/options/server_run_options.go'
 const sizingGuide = 'loft-sh/vcluster-docs deploy/control-plane/sizing-and-performance.mdx'
-const cpuLimitPath = [...paths.controlPlane, 'resources', 'limits', 'cpu']
-const memoryLimitPath = [...paths.controlPlane, 'resources', 'limits', 'memory']
+const cpuLimitPath = [...paths.controlPlaneStatefulSet, 'resources', 'limits', 'cpu']
+const memoryLimitPath = [...paths.controlPlaneStatefulSet, 'resources', 'limits', 'memory']
 
 /** Flags that the control plane sets itself. */
 const generatedFlags: ReadonlySet<string> = new Set(
@@ -109,7 +109,7 @@ export const componentFlagRules: readonly Rule[] = [
   oidcFlagsRule,
   {
     id: 'flag-duplicate',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'This flag may override another one',
     why: 'Up to 0.25, the last flag wins. Later versions remove their own flag of the same name, which can cut the API server off from its store or certificates.',
@@ -132,7 +132,7 @@ export const componentFlagRules: readonly Rule[] = [
           const changesApiPort = !isRepeated && name === parseFlagName(apiPortFlag) && flag !== apiPortFlag
           const isHarmful = changesApiPort || (isRepeated && lastArg?.flag !== flag)
           const message = describeDuplicateFlag(name, isRepeated, changesApiPort)
-          const createFix = isRepeated ? fix.safe : fix.confirm
+          const createFix = isRepeated ? fix.safe : fix.toConfirm
           const suggestedFix = createFix(
             t`Remove ${formatValueForMessage(flag)}`,
             replaceFlag(context, flagPath, null),
@@ -149,23 +149,23 @@ export const componentFlagRules: readonly Rule[] = [
       }),
     examples: {
       bad: [
-        ruleExample.apiArgs('--v=2', '--v=4'),
-        ruleExample.apiArgs('--v', '2', '--v=4'),
-        ruleExample.apiArgs('--etcd-servers=https://etcd:2379'),
-        ruleExample.apiArgs('--secure-port=7443'),
+        ruleExample.apiServerArgs('--v=2', '--v=4'),
+        ruleExample.apiServerArgs('--v', '2', '--v=4'),
+        ruleExample.apiServerArgs('--etcd-servers=https://etcd:2379'),
+        ruleExample.apiServerArgs('--secure-port=7443'),
       ],
       good: [
-        ruleExample.apiArgs('--v=2'),
+        ruleExample.apiServerArgs('--v=2'),
         ruleExample.k8s({ apiServer: { command: ['/binaries/own'], extraArgs: ['--secure-port=7443'] } }),
-        ruleExample.apiArgs('--feature-gates=WatchList=true', '--feature-gates=AllBeta=true'),
-        ruleExample.apiArgs('--api-audiences', 'a', '--api-audiences', 'b', '--oidc-client-id', 'a'),
+        ruleExample.apiServerArgs('--feature-gates=WatchList=true', '--feature-gates=AllBeta=true'),
+        ruleExample.apiServerArgs('--api-audiences', 'a', '--api-audiences', 'b', '--oidc-client-id', 'a'),
         {},
       ],
     },
   },
   {
     id: 'flag-format',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'Malformed flag',
     why: 'Write --name=value, or name and value as two items. Otherwise the process exits.',
@@ -190,21 +190,21 @@ export const componentFlagRules: readonly Rule[] = [
       ),
     examples: {
       bad: [
-        ruleExample.apiArgs('v=4'),
-        ruleExample.apiArgs('--v = 4'),
-        ruleExample.apiArgs('--profiling', 'false'),
-        ruleExample.apiArgs('--audit-log-path /tmp/audit.log'),
+        ruleExample.apiServerArgs('v=4'),
+        ruleExample.apiServerArgs('--v = 4'),
+        ruleExample.apiServerArgs('--profiling', 'false'),
+        ruleExample.apiServerArgs('--audit-log-path /tmp/audit.log'),
       ],
       good: [
-        ruleExample.apiArgs('--v=4', '--profiling'),
-        ruleExample.apiArgs('--oidc-client-id', 'kube', '-v=4'),
+        ruleExample.apiServerArgs('--v=4', '--profiling'),
+        ruleExample.apiServerArgs('--oidc-client-id', 'kube', '-v=4'),
         {},
       ],
     },
   },
   {
     id: 'inflight-high',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'The control plane may be overloaded',
     why: 'Each request in flight uses CPU and memory. The vendor recommends 800 and 400 for clusters with many operators, with at least 4 CPU and 8Gi per replica.',
@@ -217,14 +217,14 @@ export const componentFlagRules: readonly Rule[] = [
         limits.reading + limits.writing <= recommendedTotalLimit
       )
         return []
-      const cpu = quantityToNumber(get(context.values, cpuLimitPath) ?? undefined)
-      const memory = quantityToNumber(get(context.values, memoryLimitPath) ?? undefined)
+      const cpu = quantityToNumber(getAtPath(context.values, cpuLimitPath) ?? undefined)
+      const memory = quantityToNumber(getAtPath(context.values, memoryLimitPath) ?? undefined)
       // Null means that there is no limit.
       const hasEnoughCpu = cpu === null || cpu >= 4
       const hasEnoughMemory = memory === null || memory >= 8 * bytesPerGibibyte
       if (hasEnoughCpu && hasEnoughMemory) return []
       const message = t`${limits.reading + limits.writing} concurrent requests need more CPU or memory than the control plane has.`
-      const suggestedFix = fix.confirm(
+      const suggestedFix = fix.toConfirm(
         t`Use 800 and 400 with 4 CPU and 8Gi`,
         buildRequestLimitEdit(context, `${readLimitFlag}=800`, `${writeLimitFlag}=400`),
         editValue.set(cpuLimitPath, '4'),
@@ -234,13 +234,13 @@ export const componentFlagRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.apiArgs(`${readLimitFlag}=2000`, `${writeLimitFlag}=1000`),
-        ruleExample.apiArgs(`${readLimitFlag}=801`, `${writeLimitFlag}=400`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=2000`, `${writeLimitFlag}=1000`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=801`, `${writeLimitFlag}=400`),
         highLimitExample({ cpu: '3900m', memory: '8Gi' }),
         highLimitExample({ cpu: '4', memory: '8191Mi' }),
       ],
       good: [
-        ruleExample.apiArgs(`${readLimitFlag}=800`, `${writeLimitFlag}=400`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=800`, `${writeLimitFlag}=400`),
         {},
         highLimitExample({ cpu: '4', memory: '8Gi' }),
       ],
@@ -248,7 +248,7 @@ export const componentFlagRules: readonly Rule[] = [
   },
   {
     id: 'inflight-low',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'API request limits are below the defaults',
     why: 'The API server answers excess requests, including those of the syncer, with 429 (Too Many Requests). Small clusters can tolerate that.',
@@ -268,22 +268,22 @@ export const componentFlagRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.apiArgs(`${readLimitFlag}=300`, `${writeLimitFlag}=100`),
-        ruleExample.apiArgs(`${readLimitFlag}=399`),
-        ruleExample.apiArgs(`${writeLimitFlag}=199`),
-        ruleExample.apiArgs(`${readLimitFlag}=1`, `${writeLimitFlag}=0`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=300`, `${writeLimitFlag}=100`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=399`),
+        ruleExample.apiServerArgs(`${writeLimitFlag}=199`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=1`, `${writeLimitFlag}=0`),
       ],
       good: [
         {},
-        ruleExample.apiArgs(`${readLimitFlag}=800`, `${writeLimitFlag}=400`),
-        ruleExample.apiArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=200`),
-        ruleExample.apiArgs(`${readLimitFlag}=0`, `${writeLimitFlag}=0`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=800`, `${writeLimitFlag}=400`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=200`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=0`, `${writeLimitFlag}=0`),
       ],
     },
   },
   {
     id: 'inflight-negative',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'Invalid API request limit',
     why: 'The limits must be whole numbers, 0 or more. Otherwise the API server exits.',
@@ -313,13 +313,16 @@ export const componentFlagRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [ruleExample.apiArgs(readLimitFlag, '-1'), ruleExample.apiArgs(`${writeLimitFlag}=many`)],
-      good: [ruleExample.apiArgs(`${readLimitFlag}=400`), {}],
+      bad: [
+        ruleExample.apiServerArgs(readLimitFlag, '-1'),
+        ruleExample.apiServerArgs(`${writeLimitFlag}=many`),
+      ],
+      good: [ruleExample.apiServerArgs(`${readLimitFlag}=400`), {}],
     },
   },
   {
     id: 'inflight-ratio',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'API request limits may be swapped',
     why: 'Clusters read far more than they write, so the defaults allow twice as many read requests. The two numbers may be swapped.',
@@ -339,19 +342,19 @@ export const componentFlagRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.apiArgs(`${readLimitFlag}=200`, `${writeLimitFlag}=400`),
-        ruleExample.apiArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=401`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=200`, `${writeLimitFlag}=400`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=401`),
       ],
       good: [
-        ruleExample.apiArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=200`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=200`),
         {},
-        ruleExample.apiArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=400`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=400`, `${writeLimitFlag}=400`),
       ],
     },
   },
   {
     id: 'inflight-sum',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'API request limits allow no requests',
     why: 'The sum of both flags must be above 0. Otherwise the API server exits.',
@@ -368,11 +371,11 @@ export const componentFlagRules: readonly Rule[] = [
       ]
     },
     examples: {
-      bad: [ruleExample.apiArgs(`${readLimitFlag}=0`, `${writeLimitFlag}=0`)],
+      bad: [ruleExample.apiServerArgs(`${readLimitFlag}=0`, `${writeLimitFlag}=0`)],
       good: [
-        ruleExample.apiArgs(`${readLimitFlag}=0`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=0`),
         {},
-        ruleExample.apiArgs(`${readLimitFlag}=1`, `${writeLimitFlag}=0`),
+        ruleExample.apiServerArgs(`${readLimitFlag}=1`, `${writeLimitFlag}=0`),
       ],
     },
   },

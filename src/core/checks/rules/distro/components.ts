@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -19,12 +19,15 @@ const urlFaultPattern = /\s|%(?![0-9A-Fa-f]{2})|^:/
 
 /** Says why the `clientConfig` of a webhook is invalid. Returns null if it is valid. */
 function describeClientConfigFault(clientConfig: Json): string | null {
-  const service = get(clientConfig, ['service'])
-  const url = get(clientConfig, ['url'])
-  const bundle = read.text(clientConfig, ['caBundle'])
+  const service = getAtPath(clientConfig, ['service'])
+  const url = getAtPath(clientConfig, ['url'])
+  const bundle = read.string(clientConfig, ['caBundle'])
   if (bundle !== '' && !base64Pattern.test(bundle)) return t`its CA bundle is not base64`
   if (!isObject(service) && (url === undefined || url === null)) return t`it has neither a service nor a URL`
-  if (isObject(service) && (read.text(service, ['name']) === '' || read.text(service, ['namespace']) === ''))
+  if (
+    isObject(service) &&
+    (read.string(service, ['name']) === '' || read.string(service, ['namespace']) === '')
+  )
     return t`its service needs a name and a namespace`
   if (typeof url === 'string' && urlFaultPattern.test(url)) return t`its URL cannot be read`
   return null
@@ -41,7 +44,7 @@ const webhookExample = (clientConfig: JsonObject): RuleExample =>
 
 export const centralAdmissionRule: Rule = {
   id: 'central-admission',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'Invalid admission webhook',
   why: 'The control plane calls central admission webhooks itself, and exits if one has no valid address. They require a licence.',
@@ -50,8 +53,8 @@ export const centralAdmissionRule: Rule = {
     webhookListPaths.flatMap((listPath) =>
       read.list(values, listPath).flatMap((configuration, configurationIndex) =>
         read.list(configuration, ['webhooks']).flatMap((hook, webhookIndex) => {
-          const fault = describeClientConfigFault(read.map(hook, ['clientConfig']))
-          const name = read.text(hook, ['name']) || read.text(configuration, ['metadata', 'name'])
+          const fault = describeClientConfigFault(read.object(hook, ['clientConfig']))
+          const name = read.string(hook, ['name']) || read.string(configuration, ['metadata', 'name'])
           const clientConfigPaths = [
             [...listPath, String(configurationIndex), 'webhooks', String(webhookIndex), 'clientConfig'],
           ]
@@ -75,10 +78,10 @@ export const centralAdmissionRule: Rule = {
   },
 }
 
-const apiServerEnabledPath = [...paths.k8s, 'apiServer', 'enabled']
-const controllerManagerEnabledPath = [...paths.k8s, 'controllerManager', 'enabled']
-const schedulerEnabledPath = [...paths.k8s, 'scheduler', 'enabled']
-const schedulerArgsPath = [...paths.k8s, 'scheduler', 'extraArgs']
+const apiServerEnabledPath = [...paths.k8sDistro, 'apiServer', 'enabled']
+const controllerManagerEnabledPath = [...paths.k8sDistro, 'controllerManager', 'enabled']
+const schedulerEnabledPath = [...paths.k8sDistro, 'scheduler', 'enabled']
+const schedulerArgsPath = [...paths.k8sDistro, 'scheduler', 'extraArgs']
 const virtualSchedulerPath = splitDottedPath('controlPlane.advanced.virtualScheduler.enabled')
 const hybridSchedulingPath = splitDottedPath('sync.toHost.pods.hybridScheduling')
 const nodeSyncPath = splitDottedPath('sync.fromHost.nodes.enabled')
@@ -86,12 +89,12 @@ const startupSource = 'loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1'
 const validationSource = 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'
 
 const hasScheduler = ({ values }: RuleContext): boolean =>
-  read.flag(values, virtualSchedulerPath) || read.flag(values, schedulerEnabledPath)
+  read.isTrue(values, virtualSchedulerPath) || read.isTrue(values, schedulerEnabledPath)
 
 /** Returns the path of the setting that turns the virtual scheduler on, or null if none does. */
-function findSchedulerSwitch({ values, minor }: RuleContext) {
-  if (read.flag(values, virtualSchedulerPath)) return virtualSchedulerPath
-  if (read.flag(values, schedulerEnabledPath) && resolveDistro(values, minor) === 'k8s')
+function findSchedulerSwitch({ values, chartMinor }: RuleContext) {
+  if (read.isTrue(values, virtualSchedulerPath)) return virtualSchedulerPath
+  if (read.isTrue(values, schedulerEnabledPath) && resolveDistro(values, chartMinor) === 'k8s')
     return schedulerEnabledPath
   return null
 }
@@ -103,13 +106,14 @@ const virtualSchedulerExample = (otherOverrides: JsonObject = {}): RuleExample =
 export const componentRules: readonly Rule[] = [
   {
     id: 'apiserver-off',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'API server is disabled',
     why: 'The control plane waits for its own API server and exits after 5 minutes.',
     docs: [startupSource],
-    check: ({ values, minor }) =>
-      read.word(values, apiServerEnabledPath) === 'false' && resolveDistro(values, minor) === 'k8s'
+    check: ({ values, chartMinor }) =>
+      read.switchAsString(values, apiServerEnabledPath) === 'false' &&
+      resolveDistro(values, chartMinor) === 'k8s'
         ? [
             {
               paths: [apiServerEnabledPath],
@@ -122,18 +126,19 @@ export const componentRules: readonly Rule[] = [
   },
   {
     id: 'controllermanager-off',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Controller manager is disabled',
     why: 'It creates the pods of Deployments, and the default service account without which a namespace accepts no pods. It also runs garbage collection.',
     docs: [startupSource],
-    check: ({ values, minor }) =>
-      read.word(values, controllerManagerEnabledPath) === 'false' && resolveDistro(values, minor) === 'k8s'
+    check: ({ values, chartMinor }) =>
+      read.switchAsString(values, controllerManagerEnabledPath) === 'false' &&
+      resolveDistro(values, chartMinor) === 'k8s'
         ? [
             {
               paths: [controllerManagerEnabledPath],
               message: t`The controller manager is disabled, so Deployments create no pods.`,
-              fix: fix.confirm(
+              fix: fix.toConfirm(
                 t`Enable the controller manager`,
                 editValue.unset(controllerManagerEnabledPath),
               ),
@@ -144,19 +149,19 @@ export const componentRules: readonly Rule[] = [
   },
   {
     id: 'custom-command',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'This command replaces all generated flags',
     why: 'They include addresses, certificates and the store. To add flags, use extraArgs.',
     docs: [startupSource],
     check: ({ values }) =>
       ['apiServer', 'controllerManager', 'scheduler']
-        .map((name) => [...paths.k8s, name, 'command'])
+        .map((name) => [...paths.k8sDistro, name, 'command'])
         .filter((path) => read.list(values, path).length > 0)
         .map((path) => ({
           paths: [path],
           message: t`${path.at(-2) ?? ''} starts without the addresses and certificates that vCluster normally passes to it.`,
-          fix: fix.confirm(t`Remove the command`, editValue.unset(path)),
+          fix: fix.toConfirm(t`Remove the command`, editValue.unset(path)),
         })),
     examples: {
       bad: [ruleExample.k8s({ apiServer: { command: ['/binaries/kube-apiserver', '--v=4'] } })],
@@ -172,7 +177,7 @@ export const componentRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster pkg/config/lint.go@v0.36.1'],
     check(context) {
       const hostSchedulersPath = [...hybridSchedulingPath, 'hostSchedulers']
-      if (!read.flag(context.values, [...hybridSchedulingPath, 'enabled']) || !hasScheduler(context))
+      if (!read.isTrue(context.values, [...hybridSchedulingPath, 'enabled']) || !hasScheduler(context))
         return []
       if (read.list(context.values, hostSchedulersPath).length > 0) return []
       return [
@@ -210,7 +215,7 @@ export const componentRules: readonly Rule[] = [
     why: 'Since 0.26, the scheduler is enabled under its distribution.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.26.0'],
     check({ values }) {
-      if (!read.flag(values, virtualSchedulerPath)) return []
+      if (!read.isTrue(values, virtualSchedulerPath)) return []
       const moveEdits = [editValue.unset(virtualSchedulerPath), editValue.set(schedulerEnabledPath, true)]
       return [
         {
@@ -232,11 +237,11 @@ export const componentRules: readonly Rule[] = [
     why: 'The virtual scheduler must see the nodes of the host cluster. Without them, the control plane exits at startup.',
     docs: [validationSource],
     check(context) {
-      const { values, minor } = context
-      const isHybrid = minor >= 26 && read.flag(values, [...hybridSchedulingPath, 'enabled'])
+      const { values, chartMinor } = context
+      const isHybrid = chartMinor >= 26 && read.isTrue(values, [...hybridSchedulingPath, 'enabled'])
       const schedulerSwitch = findSchedulerSwitch(context)
       if (!schedulerSwitch && !isHybrid) return []
-      if (read.flag(values, nodeSyncPath) || read.flag(values, ['privateNodes', 'enabled'])) return []
+      if (read.isTrue(values, nodeSyncPath) || read.isTrue(values, ['privateNodes', 'enabled'])) return []
       return [
         {
           paths: [nodeSyncPath, schedulerSwitch ?? [...hybridSchedulingPath, 'enabled']],
@@ -269,7 +274,7 @@ export const componentRules: readonly Rule[] = [
     check(context) {
       const { values } = context
       if (read.list(values, schedulerArgsPath).length === 0 || hasScheduler(context)) return []
-      if (read.flag(values, ['privateNodes', 'enabled'])) return []
+      if (read.isTrue(values, ['privateNodes', 'enabled'])) return []
       return [
         {
           paths: [schedulerArgsPath],

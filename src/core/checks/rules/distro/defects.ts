@@ -6,7 +6,7 @@ import {
   hasDefect,
 } from '../../../chart/facts/defects.ts'
 import { splitDottedPath } from '../../../text/values/tree.ts'
-import type { Problem, Rule } from '../../engine/rule.ts'
+import type { RawFinding, Rule } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { appendFixedReleases } from '../../engine/wording.ts'
 
@@ -19,7 +19,7 @@ const buildApiKeyOverrides = (namespace: string) => ({ external: { platform: { a
 /** Reports the known bugs that affect these values or this host cluster. */
 export const versionDefectRule: Rule = {
   id: 'version-defect',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'Known defect of this version',
   why: 'This release of vCluster has a bug that affects these settings or this host cluster. A later release fixes it.',
@@ -29,18 +29,18 @@ export const versionDefectRule: Rule = {
   check(context) {
     const { catalog, values, cluster, release } = context
     const clusterFacts = { kubeVersion: cluster.kubeVersion, namespace: release.namespace }
-    return findTriggeredDefects(catalog.chartVersion, values, clusterFacts).map((defect): Problem => {
+    return findTriggeredDefects(catalog.chartVersion, values, clusterFacts).map((defect): RawFinding => {
       // `path` is the setting that triggers the bug. Without one, the finding points to the chart version. If
       // the workaround is to add an item to a list in the values, `listAddition` names both.
       const { title, workaround, path, add: listAddition } = defect.warning
       return {
-        ...(path === undefined ? { paths: [], field: 'chart' } : { paths: [splitDottedPath(path)] }),
+        ...(path === undefined ? { paths: [], configField: 'chart' } : { paths: [splitDottedPath(path)] }),
         message: appendFixedReleases(
           `${translate(title)}. ${translate(workaround)}`,
           ...listNewerFixedReleases(catalog.chartVersion, defect),
         ),
         ...(listAddition && {
-          fix: fix.confirm(
+          fix: fix.toConfirm(
             t`Add it to ${listAddition.list}`,
             editList.append(context, splitDottedPath(listAddition.list), listAddition.item),
           ),
@@ -73,7 +73,7 @@ const renewalDefect = defects['certificates-not-renewed']
  */
 export const certificatesNotRenewedRule: Rule = {
   id: 'certificates-not-renewed',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { from: '0.26', to: '0.32' },
   title: 'Certificates expire after a year',
@@ -85,7 +85,7 @@ export const certificatesNotRenewedRule: Rule = {
       t`This release does not renew its certificates, even at a restart. Upgrade, or run vcluster certs rotate (from 0.27 on) before they expire.`,
       ...listNewerFixedReleases(chartVersion, renewalDefect),
     )
-    return [{ paths: [], field: 'chart', message }]
+    return [{ paths: [], configField: 'chart', message }]
   },
   examples: { bad: [{ chart: '0.26' }, { chart: '0.30' }], good: [{ chart: '0.31' }] },
 }

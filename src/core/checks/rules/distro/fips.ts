@@ -7,7 +7,7 @@ import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // If the control plane uses the FIPS image of vCluster, this rule checks that Kubernetes, CoreDNS and etcd
 // are FIPS builds too. `deploymentMode` is set only for Standalone and the Docker driver, which have no host
@@ -21,29 +21,29 @@ const etcdSetting = 'controlPlane.backingStore.etcd'
  * of a host cluster.
  */
 const hasDedicatedNodes = ({ values, deploymentMode }: RuleContext): boolean =>
-  Boolean(deploymentMode) || read.flag(values, splitDottedPath('privateNodes.enabled'))
+  Boolean(deploymentMode) || read.isTrue(values, splitDottedPath('privateNodes.enabled'))
 
-const reportFipsUnavailable = (message: string): readonly Problem[] => [
+const reportFipsUnavailable = (message: string): readonly RawFinding[] => [
   {
     paths: [fipsImagePath],
     message,
-    fix: fix.confirm(t`Use the usual image`, editValue.unset(fipsImagePath)),
+    fix: fix.toConfirm(t`Use the usual image`, editValue.unset(fipsImagePath)),
   },
 ]
 
-function checkKubernetesImage(context: RuleContext): readonly Problem[] {
-  const { values, overrides, catalog, minor, deploymentMode } = context
-  const distro = resolveDistro(values, minor)
+function checkKubernetesImage(context: RuleContext): readonly RawFinding[] {
+  const { values, overrides, catalog, chartMinor, deploymentMode } = context
+  const distro = resolveDistro(values, chartMinor)
   if (distro !== 'k8s') return reportFipsUnavailable(t`Only the k8s distribution has FIPS images.`)
-  if (hasDedicatedNodes(context) && minor < fipsTagsSince)
+  if (hasDedicatedNodes(context) && chartMinor < fipsTagsSince)
     return reportFipsUnavailable(t`FIPS on private nodes and Standalone needs vCluster 0.31 or later.`)
-  const missingImages = deploymentMode ? [] : listMissingFipsSettings(overrides, catalog.defaults, minor)
+  const missingImages = deploymentMode ? [] : listMissingFipsSettings(overrides, catalog.defaults, chartMinor)
   if (missingImages.length === 0) return []
   return [
     {
       paths: [...missingImages.map(([path]) => path), fipsImagePath],
       message: t`The Kubernetes image is not a FIPS build.`,
-      fix: fix.confirm(
+      fix: fix.toConfirm(
         t`Use the FIPS image`,
         ...missingImages.map(([path, value = '']) => editValue.set(path, value)),
       ),
@@ -51,17 +51,17 @@ function checkKubernetesImage(context: RuleContext): readonly Problem[] {
   ]
 }
 
-function checkCorednsImage(context: RuleContext): readonly Problem[] {
+function checkCorednsImage(context: RuleContext): readonly RawFinding[] {
   const { values } = context
-  const hasFipsImage = read.text(values, [...paths.coredns, 'deployment', 'image']).includes('fips')
-  const isDisabled = read.word(values, [...paths.coredns, 'enabled']) === 'false'
-  if (hasDedicatedNodes(context) || hasFipsImage || isDisabled || read.flag(values, embeddedDnsPath))
+  const hasFipsImage = read.string(values, [...paths.coredns, 'deployment', 'image']).includes('fips')
+  const isDisabled = read.switchAsString(values, [...paths.coredns, 'enabled']) === 'false'
+  if (hasDedicatedNodes(context) || hasFipsImage || isDisabled || read.isTrue(values, embeddedDnsPath))
     return []
   return [
     {
       paths: [fipsImagePath, embeddedDnsPath],
       message: t`CoreDNS has no FIPS image, so it must run inside the control plane.`,
-      fix: fix.confirm(t`Use embedded CoreDNS`, editValue.set(embeddedDnsPath, true)),
+      fix: fix.toConfirm(t`Use embedded CoreDNS`, editValue.set(embeddedDnsPath, true)),
     },
   ]
 }
@@ -70,8 +70,8 @@ function checkCorednsImage(context: RuleContext): readonly Problem[] {
  * vCluster's manual mentions an image etcd-fips but none of its tags, so the fix switches to embedded etcd
  * instead.
  */
-function checkEtcdImage({ values, topology, deployed }: RuleContext): readonly Problem[] {
-  const image = read.map(values, splitDottedPath(`${etcdSetting}.deploy.statefulSet.image`))
+function checkEtcdImage({ values, topology, runningCluster }: RuleContext): readonly RawFinding[] {
+  const image = read.object(values, splitDottedPath(`${etcdSetting}.deploy.statefulSet.image`))
   if (topology.store !== 'deployed-etcd' || JSON.stringify(image).includes('fips')) return []
   const edits = [
     editValue.unset(paths.deployedEtcdEnabled),
@@ -81,7 +81,7 @@ function checkEtcdImage({ values, topology, deployed }: RuleContext): readonly P
     {
       paths: [fipsImagePath, paths.deployedEtcdEnabled],
       message: t`The image of deployed etcd is not a FIPS build. Use embedded etcd, or set a FIPS image for etcd.`,
-      ...(!deployed && { fix: fix.confirm(t`Use embedded etcd`, ...edits) }),
+      ...(!runningCluster && { fix: fix.toConfirm(t`Use embedded etcd`, ...edits) }),
     },
   ]
 }
@@ -99,7 +99,7 @@ const fipsExample = (settings: JsonObject = {}, chart = '0.36'): RuleExample => 
 export const fipsRules: readonly Rule[] = [
   {
     id: 'fips-incomplete',
-    alsoRunsIn: ['standalone'],
+    alsoInDeploymentModes: ['standalone'],
     severity: 'warning',
     title: 'A component is not a FIPS build',
     why: 'The FIPS image of vCluster covers only the control plane itself. Kubernetes, CoreDNS and deployed etcd have images of their own.',

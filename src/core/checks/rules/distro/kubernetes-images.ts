@@ -6,8 +6,8 @@ import type { RuleExample } from '../../engine/rule.ts'
 
 // The rules about the Kubernetes version of the virtual cluster share these paths and helpers.
 
-export const k8sVersionPath = [...paths.k8s, 'version']
-export const k8sImageTagPath = [...paths.k8s, 'image', 'tag']
+export const k8sVersionPath = [...paths.k8sDistro, 'version']
+export const k8sImageTagPath = [...paths.k8sDistro, 'image', 'tag']
 
 /** The chart template that the rules cite as their source. */
 export const initContainersTemplate = 'loft-sh/vcluster chart/templates/_init-containers.tpl@v0.24.2, v0.36.1'

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import type { PreviousRelease } from '../../../config.ts'
+import type { RunningReleaseState } from '../../../config.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import {
   resolveTenantKubernetesVersion,
@@ -14,7 +14,7 @@ import {
   getTestedKubernetesRange,
 } from '../../../chart/facts/support.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { flagComponents } from './flags/extra-args.ts'
 import {
   k8sImageTagPath,
@@ -23,7 +23,7 @@ import {
   initContainersTemplate,
   k8sVersionPath,
 } from './kubernetes-images.ts'
-import type { Fix, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { appendFixedReleases } from '../../engine/wording.ts'
 
@@ -31,19 +31,19 @@ import { appendFixedReleases } from '../../engine/wording.ts'
 // release and with the version of the host cluster. Minor versions are numbers: 34 means Kubernetes 1.34.
 // Only `context.minor` and `catalog.minor` are the version of the chart.
 
-const componentTagPaths = flagComponents.map((name) => [...paths.k8s, name, 'image', 'tag'])
+const componentTagPaths = flagComponents.map((name) => [...paths.k8sDistro, name, 'image', 'tag'])
 const supportSource = 'loft-sh/vcluster config/default_extra_values.go@v0.36.1'
 
-const isK8s = ({ values, minor }: RuleContext): boolean => resolveDistro(values, minor) === 'k8s'
+const isK8s = ({ values, chartMinor }: RuleContext): boolean => resolveDistro(values, chartMinor) === 'k8s'
 
 /** Builds a fix that sets another version, and removes all settings that would override it. */
 function buildUseVersionFix(context: RuleContext, tag: string): Fix {
-  const { minor, overrides } = context
-  const targetPath = getKubernetesVersionPath(minor)
+  const { chartMinor, overrides } = context
+  const targetPath = getKubernetesVersionPath(chartMinor)
   const competingPaths = [k8sVersionPath, k8sImageTagPath, ...componentTagPaths].filter(
-    (path) => path.join('.') !== targetPath.join('.') && get(overrides, path) !== undefined,
+    (path) => path.join('.') !== targetPath.join('.') && getAtPath(overrides, path) !== undefined,
   )
-  return fix.confirm(t`Use ${tag}`, ...competingPaths.map(editValue.unset), editValue.set(targetPath, tag))
+  return fix.toConfirm(t`Use ${tag}`, ...competingPaths.map(editValue.unset), editValue.set(targetPath, tag))
 }
 
 const findImageTag = (context: RuleContext, minor: number | null): string | undefined =>
@@ -64,7 +64,7 @@ const describeUntestedVersion = ({ catalog }: RuleContext, kubernetesMinor: numb
 function checkTenantIsTested(
   context: RuleContext,
   { minor, path }: ReturnType<typeof resolveTenantKubernetesVersion>,
-): readonly Problem[] {
+): readonly RawFinding[] {
   if (minor === null || isTested(context, minor) || findImageTag(context, minor) === undefined) return []
   const [, newest] = getTestedKubernetesRange(context.catalog.minor) ?? []
   const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
@@ -86,7 +86,7 @@ function checkTenantIsTested(
  * Reports an untested version of the host cluster. If its nodes run different versions, the oldest is checked
  * too.
  */
-function checkHostIsTested(context: RuleContext, statedMinor: number | null): readonly Problem[] {
+function checkHostIsTested(context: RuleContext, statedMinor: number | null): readonly RawFinding[] {
   const { oldest: oldestOnNodes = null, newest: newestOnNodes = null } = context.host?.kubernetes ?? {}
   const nodesMatchStatedVersion = parseMinorNumber(newestOnNodes) === statedMinor
   const hostMinors = nodesMatchStatedVersion ? [parseMinorNumber(oldestOnNodes), statedMinor] : [statedMinor]
@@ -95,7 +95,7 @@ function checkHostIsTested(context: RuleContext, statedMinor: number | null): re
     .filter((hostMinor) => !isTested(context, hostMinor))
     .map((hostMinor) => ({
       paths: [],
-      field: 'cluster.kubeVersion',
+      configField: 'cluster.kubeVersion',
       message: `${describeUntestedVersion(context, hostMinor)} ${t`The host cluster runs it.`}`,
     }))
 }
@@ -103,8 +103,8 @@ function checkHostIsTested(context: RuleContext, statedMinor: number | null): re
 /** Describes the running release of an example. `chart` is the version without its patch number. */
 const buildPreviousRelease = (
   chartVersion: string,
-  values: PreviousRelease['values'] = {},
-): PreviousRelease => ({
+  values: RunningReleaseState['values'] = {},
+): RunningReleaseState => ({
   chart: chartVersion.replace(/\.\d+$/, ''),
   values,
   version: chartVersion,
@@ -114,7 +114,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
   {
     id: 'k8s-compat-untested',
     severity: 'info',
-    needs: 'distro',
+    skipIfAmbiguous: 'distro',
     title: 'Untested combination of Kubernetes versions',
     why: 'vCluster is tested with the same minor version in both clusters, and with certain versions only. Others usually work.',
     docs: ['loft-sh/vcluster-docs static/api/k8s-compatibility.json'],
@@ -158,8 +158,8 @@ export const kubernetesVersionRules: readonly Rule[] = [
     id: 'k8s-endpointslice-skew',
     severity: 'warning',
     versions: { to: '0.30' },
-    needs: 'distro',
-    hides: ['k8s-compat-untested'],
+    skipIfAmbiguous: 'distro',
+    hidesAllFindingsOf: ['k8s-compat-untested'],
     title: 'Services may have no endpoints',
     why: 'Kubernetes 1.34 changed EndpointSlices in a way that 1.30 and 1.31 cannot handle.',
     docs: ['loft-sh/vcluster-docs static/api/k8s-compatibility.json (branch vcluster-v0.30)'],
@@ -194,8 +194,8 @@ export const kubernetesVersionRules: readonly Rule[] = [
     id: 'k8s-skew-ready-false',
     severity: 'warning',
     versions: { to: '0.36' },
-    needs: 'distro',
-    hides: ['k8s-compat-untested'],
+    skipIfAmbiguous: 'distro',
+    hidesAllFindingsOf: ['k8s-compat-untested'],
     title: 'Pods may never become ready',
     why: 'They run but stay Ready=False if the host cluster has 1.34 or later and the virtual cluster an earlier version. Fixed in 0.35.3 and 0.36.1.',
     docs: [
@@ -226,7 +226,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
           paths: [tenant.path],
           message,
           fix: buildUseVersionFix(context, tag),
-          alternatives: context.deployed ? [] : [upgradeFix],
+          alternatives: context.runningCluster ? [] : [upgradeFix],
         },
       ]
     },
@@ -255,7 +255,7 @@ export const kubernetesVersionRules: readonly Rule[] = [
     id: 'k8s-version-follows-host',
     severity: 'info',
     versions: { from: '0.21', to: '0.24' },
-    needs: 'distro',
+    skipIfAmbiguous: 'distro',
     title: 'Kubernetes version follows the host cluster',
     why: 'Without a version, each upgrade uses that of the host cluster. If Helm has no access to the cluster, it renders yet another version.',
     docs: [initContainersTemplate],
@@ -282,9 +282,9 @@ export const kubernetesVersionRules: readonly Rule[] = [
   },
   {
     id: 'k8s-version-unsupported',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
-    needs: 'distro',
+    skipIfAmbiguous: 'distro',
     title: 'Unsupported Kubernetes version',
     why: 'vCluster publishes images for certain versions only. Others are untested and, since 0.25, usually cannot be pulled.',
     docs: [supportSource],

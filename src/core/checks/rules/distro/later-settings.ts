@@ -9,8 +9,8 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { adviseVersion, supportFactsDate } from '../../../chart/facts/support.ts'
 import { isAtLeast } from '../../../text/formats/minor.ts'
 import type { Json, Path } from '../../../text/json.ts'
-import { get, splitDottedPath, set } from '../../../text/values/tree.ts'
-import type { Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import { getAtPath, splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules report settings that the chosen chart version rejects because they were only added in a later
 // one.
@@ -21,15 +21,15 @@ import type { Problem, Rule, RuleContext } from '../../engine/rule.ts'
 export const findVersionsWithSetting = (
   { catalog, overrides }: RuleContext,
   path: Path,
-): OtherVersions | null => findOtherVersions(getReleasedMinor(catalog), path, get(overrides, path))
+): OtherVersions | null => findOtherVersions(getReleasedMinor(catalog), path, getAtPath(overrides, path))
 
 /**
  * Reports a setting of a later chart. The fix switches to that chart, since the user wants the setting. A
  * running cluster gets no fix, because it needs an upgrade plan.
  */
-export function reportSettingTooNew(context: RuleContext, versions: OtherVersions): Problem {
+export function reportSettingTooNew(context: RuleContext, versions: OtherVersions): RawFinding {
   const problem = { paths: [versions.path], message: describeVersions(versions) }
-  if (context.deployed || context.release.isUpgrade) return problem
+  if (context.runningCluster || context.release.isUpgrade) return problem
   // `first` to `last` is the newest range of charts with the setting. Without `last`, the latest chart has
   // it.
   const { first: firstChart, last: lastChart } = versions.newest ?? versions
@@ -38,7 +38,7 @@ export function reportSettingTooNew(context: RuleContext, versions: OtherVersion
   return { ...problem, fix: { kind: 'confirm', title: t`Use vCluster ${chart}`, patch: { chart } } }
 }
 
-interface NewerSetting extends Pick<Rule, 'id' | 'title' | 'why' | 'alsoRunsIn'> {
+interface NewerSetting extends Pick<Rule, 'id' | 'title' | 'why' | 'alsoInDeploymentModes'> {
   readonly path: Path
   /** First minor version with this setting, as a number. */
   readonly since: number
@@ -51,13 +51,14 @@ function buildNewerSettingRule({ path, since, sample, ...rule }: NewerSetting): 
     ...rule,
     severity: 'error',
     versions: { to: `0.${since - 1}` },
-    replaces: ['value-key-unknown'],
+    hidesSameSettingFindingsOf: ['value-key-unknown'],
     docs: [`loft-sh/vcluster chart/values.schema.json@v0.${since}.0`],
     check(context) {
-      const versions = get(context.values, path) === undefined ? null : findVersionsWithSetting(context, path)
+      const versions =
+        getAtPath(context.values, path) === undefined ? null : findVersionsWithSetting(context, path)
       return versions ? [reportSettingTooNew(context, versions)] : []
     },
-    examples: { bad: [{ overrides: set({}, path, sample) }], good: [{}] },
+    examples: { bad: [{ overrides: setAtPath({}, path, sample) }], good: [{}] },
   }
 }
 
@@ -81,7 +82,7 @@ export const newerSettingRules: readonly Rule[] = [
   }),
   buildNewerSettingRule({
     id: 'private-nodes-version',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     title: 'Private nodes need vCluster 0.26 or later',
     why: 'Earlier charts reject this section.',
     path: ['privateNodes'],

@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
 import {
   adviseVersion,
-  type Support,
+  type SupportStatus,
   supportFactsDate,
   getSupportStatus,
 } from '../../../chart/facts/support.ts'
 import { patchSettings } from '../../../chart/facts/patch-settings.ts'
 import { isAtLeast, parseMinorNumber, parsePatchNumber } from '../../../text/formats/minor.ts'
-import { get, splitDottedPath } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { editValue } from '../../engine/fixes.ts'
 import { isConnectedToPlatform } from '../values/licence.ts'
 import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
@@ -26,7 +26,8 @@ const buildSupportQuery = (context: RuleContext) => ({
   hasPlatform: isConnectedToPlatform(context) || ['free', 'paid'].includes(context.cluster.licence ?? ''),
 })
 
-const isNewCluster = ({ deployed, release }: RuleContext): boolean => deployed === null && !release.isUpgrade
+const isNewCluster = ({ runningCluster, release }: RuleContext): boolean =>
+  runningCluster === null && !release.isUpgrade
 
 /**
  * Returns the minor version to use instead, or null if the chart is already the best choice.
@@ -49,7 +50,7 @@ function buildVersionFix(context: RuleContext, recommendedMinor: string | null):
   // Supported versions have only the k8s distribution, so the fix also removes k3s and k0s.
   const edits = ['k3s', 'k0s']
     .map((distro) => splitDottedPath(`controlPlane.distro.${distro}`))
-    .filter((path) => get(context.overrides, [...path, 'enabled']) === true)
+    .filter((path) => getAtPath(context.overrides, [...path, 'enabled']) === true)
     .map((path) => editValue.unset(path))
   if (edits.length > 0)
     return {
@@ -64,7 +65,7 @@ function buildVersionFix(context: RuleContext, recommendedMinor: string | null):
   }
 }
 
-export function describeVersionSupport(minor: string, { state, until }: Support): string {
+export function describeVersionSupport(minor: string, { state, until }: SupportStatus): string {
   if (state === 'ended') return t`vCluster ${minor} has had no fixes since ${until}.`
   return state === 'security'
     ? t`vCluster ${minor} gets only critical security fixes, until ${until}.`
@@ -74,7 +75,7 @@ export function describeVersionSupport(minor: string, { state, until }: Support)
 export const versionSupportRules: readonly Rule[] = [
   {
     id: 'version-eol',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'This version is no longer supported',
     why: 'After three months of support, a version gets only critical security fixes for three more months, then none.',
@@ -87,11 +88,11 @@ export const versionSupportRules: readonly Rule[] = [
       const message = `${describeVersionSupport(minor, supportStatus)} ${suggestNextStep(context, recommendedMinor)}`
       const { fix } = buildVersionFix(context, recommendedMinor)
       // In a pipeline, a warning that appears with the date would fail a build in which nothing has changed.
-      const isWarning = context.isPage === true && supportStatus.state === 'ended' && fix !== undefined
+      const isWarning = context.isInWebPage === true && supportStatus.state === 'ended' && fix !== undefined
       return [
         {
           paths: [],
-          field: 'chart',
+          configField: 'chart',
           message,
           ...(fix && { fix }),
           ...(isWarning && { severity: 'warning' as const }),
@@ -109,7 +110,7 @@ export const versionSupportRules: readonly Rule[] = [
   },
   {
     id: 'version-support-ends',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Support for this version ends soon',
     why: 'After that date, it gets only critical security fixes.',
@@ -120,7 +121,7 @@ export const versionSupportRules: readonly Rule[] = [
       if (supportStatus?.state !== 'ending') return []
       const recommendedMinor = findRecommendedVersion(context)
       const message = `${describeVersionSupport(minor, supportStatus)} ${suggestNextStep(context, recommendedMinor)}`
-      return [{ paths: [], field: 'chart', message, ...buildVersionFix(context, recommendedMinor) }]
+      return [{ paths: [], configField: 'chart', message, ...buildVersionFix(context, recommendedMinor) }]
     },
     examples: {
       bad: [{ chart: '0.38' }],
@@ -143,20 +144,20 @@ const defragTimeoutOverrides = {
 
 export const patchTooOldRule: Rule = {
   id: 'value-newer-than-patch',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.37' },
   title: 'This patch release does not have the setting yet',
   why: 'Helm rejects settings that a chart does not have.',
   docs: ['https://github.com/loft-sh/vcluster/releases'],
-  check({ catalog, minor, overrides, allOverrides = overrides }) {
+  check({ catalog, chartMinor, overrides, overridesAsWritten = overrides }) {
     // `patchSettings` lists the settings that a patch release added, such as one `since` 0.37.7.
     return patchSettings.flatMap(({ path: dottedPath, since }) => {
       const path = splitDottedPath(dottedPath)
       const isNewer =
-        parseMinorNumber(since) === minor &&
+        parseMinorNumber(since) === chartMinor &&
         (parsePatchNumber(catalog.chartVersion) ?? 0) < (parsePatchNumber(since) ?? 0)
-      if (!isNewer || get(allOverrides, path) === undefined) return []
+      if (!isNewer || getAtPath(overridesAsWritten, path) === undefined) return []
       const message = t`${dottedPath} exists from chart ${since}, but this release uses ${catalog.chartVersion}.`
       return [{ paths: [path], message }]
     })

@@ -6,12 +6,12 @@ import { runsPods, corednsExample } from './coredns.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import {
-  containsMaskedPlaceholder,
-  initDeployExample,
-  initDeployPaths,
+  containsTextFilledLater,
+  buildInitManifestExample,
+  initManifestPaths,
   type InitManifest,
-  parseInitManifests,
-  readInitManifests,
+  listInitManifests,
+  parseManifestsText,
 } from '../manifests/embedded-manifests.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 
@@ -26,7 +26,7 @@ const docs = [
 ]
 
 const needsDns = (values: JsonObject): boolean =>
-  read.word(values, [...paths.coredns, 'enabled']) !== 'false' && runsPods(values)
+  read.switchAsString(values, [...paths.coredns, 'enabled']) !== 'false' && runsPods(values)
 
 const stripComments = (text: string): string => text.replaceAll(/#.*/g, '')
 
@@ -64,14 +64,14 @@ const noKubernetesPluginRule: Rule = {
   why: 'overwriteConfig replaces the whole Corefile. Only its kubernetes plugin knows the Services of the virtual cluster.',
   docs,
   check({ values }) {
-    const corefile = read.text(values, overwriteConfigPath)
-    const isUsed = corefile !== '' && read.text(values, overwriteManifestsPath) === '' && needsDns(values)
+    const corefile = read.string(values, overwriteConfigPath)
+    const isUsed = corefile !== '' && read.string(values, overwriteManifestsPath) === '' && needsDns(values)
     if (!isUsed || mayResolveServices(corefile)) return []
     return [
       {
         paths: [overwriteConfigPath],
         message: t`The Corefile has no kubernetes plugin, so Service names do not resolve.`,
-        fix: fix.confirm(t`Use the default Corefile`, editValue.unset(overwriteConfigPath)),
+        fix: fix.toConfirm(t`Use the default Corefile`, editValue.unset(overwriteConfigPath)),
       },
     ]
   },
@@ -100,16 +100,16 @@ const configMap = `apiVersion: v1\n${buildManifest('ConfigMap')}`
 const noWorkloadRule: Rule = {
   id: 'coredns-no-workload',
   severity: 'warning',
-  hides: ['coredns-no-service'],
+  hidesAllFindingsOf: ['coredns-no-service'],
   title: 'The manifests do not run CoreDNS',
   why: 'overwriteManifests replaces all manifests of CoreDNS, including its Deployment and its Service.',
   docs,
   check({ values }) {
-    const text = read.text(values, overwriteManifestsPath)
-    if (text === '' || !needsDns(values) || read.flag(values, [...paths.coredns, 'embedded'])) return []
+    const text = read.string(values, overwriteManifestsPath)
+    if (text === '' || !needsDns(values) || read.isTrue(values, [...paths.coredns, 'embedded'])) return []
     // The user may also deploy CoreDNS with the manifests that are applied inside the virtual cluster.
     const initManifests = ['manifests', 'manifestsTemplate'].map((key) =>
-      read.text(values, ['experimental', 'deploy', 'vcluster', key]),
+      read.string(values, ['experimental', 'deploy', 'vcluster', key]),
     )
     const candidates = [text, ...initManifests.filter((manifest) => manifest.includes('coredns'))]
     if (candidates.some((manifest) => workloadPattern.test(stripComments(manifest)))) return []
@@ -117,7 +117,7 @@ const noWorkloadRule: Rule = {
       {
         paths: [overwriteManifestsPath],
         message: t`overwriteManifests has no Deployment, so no CoreDNS pod is created.`,
-        fix: fix.confirm(t`Use the default manifests`, editValue.unset(overwriteManifestsPath)),
+        fix: fix.toConfirm(t`Use the default manifests`, editValue.unset(overwriteManifestsPath)),
       },
     ]
   },
@@ -134,16 +134,16 @@ const noWorkloadRule: Rule = {
 }
 
 const mayEqual = (text: string, expected: string): boolean =>
-  text === expected || containsMaskedPlaceholder(text)
+  text === expected || containsTextFilledLater(text)
 
 const mayBeDnsService = (object: JsonObject): boolean =>
-  mayEqual(read.text(object, ['kind']), 'Service') &&
-  mayEqual(read.text(object, ['metadata', 'name']), 'kube-dns') &&
-  mayEqual(read.text(object, ['metadata', 'namespace']), 'kube-system')
+  mayEqual(read.string(object, ['kind']), 'Service') &&
+  mayEqual(read.string(object, ['metadata', 'name']), 'kube-dns') &&
+  mayEqual(read.string(object, ['metadata', 'namespace']), 'kube-system')
 
 /** Checks whether a document has the Service kube-dns, or may have it once it is complete. */
-const mayContainDnsService = ({ objects, fault, isPartial }: InitManifest): boolean =>
-  isPartial || fault !== null || objects.some(mayBeDnsService)
+const mayContainDnsService = ({ objects, errorMessage, mayHaveUnreadObjects }: InitManifest): boolean =>
+  mayHaveUnreadObjects || errorMessage !== null || objects.some(mayBeDnsService)
 
 const deployment = `apiVersion: apps/v1\n${buildManifest('Deployment')}`
 const buildService = (name: string, namespace = 'kube-system'): string =>
@@ -159,17 +159,17 @@ const noServiceRule: Rule = {
   why: 'overwriteManifests also replaces the Service kube-dns. vCluster writes its address into every pod, and creates no pod in the host cluster until it exists.',
   docs: [...docs, 'loft-sh/vcluster pkg/controllers/resources/pods/translate.go@v0.36.1'],
   check({ values }) {
-    const text = read.text(values, overwriteManifestsPath)
+    const text = read.string(values, overwriteManifestsPath)
     if (text === '' || !needsDns(values)) return []
     // The Service may also come from the manifests or charts that are applied inside the virtual cluster.
-    const manifests = [...readInitManifests(text, overwriteManifestsPath), ...parseInitManifests(values)]
-    const hasDnsChart = /coredns|kube-dns/.test(JSON.stringify(read.list(values, initDeployPaths.helm)))
+    const manifests = [...parseManifestsText(text, overwriteManifestsPath), ...listInitManifests(values)]
+    const hasDnsChart = /coredns|kube-dns/.test(JSON.stringify(read.list(values, initManifestPaths.helm)))
     if (hasDnsChart || manifests.some(mayContainDnsService)) return []
     return [
       {
         paths: [overwriteManifestsPath],
         message: t`overwriteManifests has no Service kube-dns in kube-system, so no workload starts. Add that Service.`,
-        fix: fix.confirm(t`Use the default manifests`, editValue.unset(overwriteManifestsPath)),
+        fix: fix.toConfirm(t`Use the default manifests`, editValue.unset(overwriteManifestsPath)),
       },
     ]
   },
@@ -183,7 +183,7 @@ const noServiceRule: Rule = {
       {},
       manifestsExample(deployment, buildService('kube-dns')),
       manifestsExample(deployment, buildService('${DNS_NAME}')),
-      initDeployExample({ manifests: buildService('kube-dns') }, withoutService),
+      buildInitManifestExample({ manifests: buildService('kube-dns') }, withoutService),
       corednsExample({ overwriteManifests: deployment, enabled: false }),
     ],
   },

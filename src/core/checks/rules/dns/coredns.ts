@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -22,7 +22,8 @@ const docs = ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/compo
  * API, and nothing uses its DNS.
  */
 export const runsPods = (values: JsonObject): boolean =>
-  read.word(values, podSyncPath) !== 'false' || read.flag(values, splitDottedPath('privateNodes.enabled'))
+  read.switchAsString(values, podSyncPath) !== 'false' ||
+  read.isTrue(values, splitDottedPath('privateNodes.enabled'))
 
 export const corednsExample = (settings: JsonObject, controlPlane: JsonObject = {}): RuleExample =>
   ruleExample.controlPlane({ ...controlPlane, coredns: settings })
@@ -79,12 +80,12 @@ export const corednsRules: readonly Rule[] = [
     why: 'Service names resolve only if you install your own DNS server.',
     docs,
     check: ({ values }) =>
-      read.word(values, enabledPath) === 'false' && runsPods(values)
+      read.switchAsString(values, enabledPath) === 'false' && runsPods(values)
         ? [
             {
               paths: [enabledPath],
               message: t`CoreDNS is disabled, so Service names do not resolve.`,
-              fix: fix.confirm(t`Enable CoreDNS`, editValue.unset(enabledPath)),
+              fix: fix.toConfirm(t`Enable CoreDNS`, editValue.unset(enabledPath)),
             },
           ]
         : [],
@@ -108,7 +109,7 @@ export const corednsRules: readonly Rule[] = [
     why: 'It runs in the control-plane pods and has no Deployment of its own.',
     docs,
     check: ({ values, overrides }) =>
-      read.flag(values, embeddedPath) && get(overrides, deploymentPath) !== undefined
+      read.isTrue(values, embeddedPath) && getAtPath(overrides, deploymentPath) !== undefined
         ? [
             {
               paths: [deploymentPath],
@@ -129,7 +130,7 @@ export const corednsRules: readonly Rule[] = [
     why: 'Names that the virtual cluster cannot resolve are forwarded to the DNS of the host cluster, which weakens isolation.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check: ({ values }) =>
-      read.flag(values, hostFallbackPath)
+      read.isTrue(values, hostFallbackPath)
         ? [
             {
               paths: [hostFallbackPath],
@@ -149,11 +150,11 @@ export const corednsRules: readonly Rule[] = [
     why: 'The Service kube-dns sends queries to port 1053 of CoreDNS. A server block without a port listens on port 53.',
     docs: ['loft-sh/vcluster pkg/coredns/template.go@v0.36.1', 'loft-sh/vcluster-docs PR 2336'],
     check({ values }) {
-      const corefile = read.text(values, overwriteConfigPath)
+      const corefile = read.string(values, overwriteConfigPath)
       const hasCustomService =
-        read.text(values, [...paths.coredns, 'overwriteManifests']) !== '' ||
+        read.string(values, [...paths.coredns, 'overwriteManifests']) !== '' ||
         read.list(values, [...paths.coredns, 'service', 'spec', 'ports']).length > 0
-      if (read.word(values, enabledPath) === 'false' || hasCustomService) return []
+      if (read.switchAsString(values, enabledPath) === 'false' || hasCustomService) return []
       const ports = findServerBlocks(corefile).flatMap(({ addresses }) =>
         addresses.split(/[\s,]+/).map(parsePort),
       )
@@ -195,12 +196,12 @@ export const corednsRules: readonly Rule[] = [
     why: 'Only the embedded CoreDNS of the pro image supports them.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check: ({ values }) =>
-      read.list(values, resolveDnsPath).length > 0 && !read.flag(values, embeddedPath)
+      read.list(values, resolveDnsPath).length > 0 && !read.isTrue(values, embeddedPath)
         ? [
             {
               paths: [resolveDnsPath, embeddedPath],
               message: t`networking.resolveDNS has no effect: CoreDNS is not embedded.`,
-              fix: fix.confirm(t`Use embedded CoreDNS`, editValue.set(embeddedPath, true)),
+              fix: fix.toConfirm(t`Use embedded CoreDNS`, editValue.set(embeddedPath, true)),
             },
           ]
         : [],

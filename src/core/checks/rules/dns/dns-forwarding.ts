@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { get, splitDottedPath, read } from '../../../text/values/tree.ts'
-import { isGoAddress } from '../../startup-validation/index.ts'
+import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { isIpAddressForGo } from '../../startup-validation/index.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -16,11 +16,13 @@ const corefileTemplate = 'loft-sh/vcluster pkg/coredns/template.go@v0.36.1'
 /** Returns the value of `fallbackDns`, or an empty string if the Corefile does not use it. */
 function readFallbackServers({ values }: RuleContext): string {
   const isUnused =
-    !read.flag(values, splitDottedPath('policies.networkPolicy.enabled')) ||
-    read.flag(values, splitDottedPath('networking.advanced.fallbackHostCluster')) ||
-    read.word(values, [...paths.coredns, 'enabled']) === 'false' ||
-    ['overwriteConfig', 'overwriteManifests'].some((key) => read.text(values, [...paths.coredns, key]) !== '')
-  return isUnused ? '' : read.text(values, fallbackDnsPath).trim()
+    !read.isTrue(values, splitDottedPath('policies.networkPolicy.enabled')) ||
+    read.isTrue(values, splitDottedPath('networking.advanced.fallbackHostCluster')) ||
+    read.switchAsString(values, [...paths.coredns, 'enabled']) === 'false' ||
+    ['overwriteConfig', 'overwriteManifests'].some(
+      (key) => read.string(values, [...paths.coredns, key]) !== '',
+    )
+  return isUnused ? '' : read.string(values, fallbackDnsPath).trim()
 }
 
 /**
@@ -36,7 +38,7 @@ function isValidServer(text: string, isEmbedded: boolean): boolean {
   // Takes the host from `[2001:db8::1]:53` or `10.0.0.11:5353`, and removes an IPv6 zone such as `%eth0`.
   const [, ipv6Host, hostBeforePort] = /^(?:\[([^\]]*)\](?::[^:]*)?|([^:]*):[^:]*)$/.exec(address) ?? []
   const host = ipv6Host ?? hostBeforePort ?? address
-  return isGoAddress(host.replace(/%[^%]*$/, ''))
+  return isIpAddressForGo(host.replace(/%[^%]*$/, ''))
 }
 
 const hostNamePattern = /^[a-z][-a-z\d.]*$/i
@@ -46,7 +48,7 @@ const toSortableVersion = (major: number, minor: number, patch: number): number 
 
 /** From 1.14.4 on, CoreDNS also accepts host names. The images of vCluster 0.36 are older. */
 function acceptsHostNames({ values }: RuleContext): boolean {
-  const image = read.text(values, imagePath)
+  const image = read.string(values, imagePath)
   if (image === '') return false
   const versionMatch = /:v?(\d+)\.(\d+)\.(\d+)/.exec(image)
   const [major = 0, minor = 0, patch = 0] = versionMatch?.slice(1).map(Number) ?? []
@@ -67,7 +69,7 @@ export const dnsForwardingRules: readonly Rule[] = [
     docs: [corefileTemplate, 'loft-sh/vcluster issue 1406'],
     check(context) {
       const servers = readFallbackServers(context)
-      if (servers === '' || get(context.overrides, fallbackDnsPath) !== undefined) return []
+      if (servers === '' || getAtPath(context.overrides, fallbackDnsPath) !== undefined) return []
       return [
         {
           paths: [fallbackDnsPath],
@@ -89,7 +91,7 @@ export const dnsForwardingRules: readonly Rule[] = [
     check(context) {
       const servers = readFallbackServers(context)
       const isValid = (text: string): boolean =>
-        isValidServer(text, read.flag(context.values, [...paths.coredns, 'embedded']))
+        isValidServer(text, read.isTrue(context.values, [...paths.coredns, 'embedded']))
       const invalidServer = servers.split(/\s+/).find((text) => text !== '' && !isValid(text))
       if (invalidServer === undefined) return []
       if (acceptsHostNames(context) && hostNamePattern.test(invalidServer)) return []

@@ -14,26 +14,26 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitManifestTexts } from '../../../text/values/manifest-text.ts'
 import { formatPath, read } from '../../../text/values/tree.ts'
-import { changeHostManifest, editValue, fix } from '../../engine/fixes.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import { buildManifestReplacementEdit, editValue, fix } from '../../engine/fixes.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // This tool can add Prometheus alerts to the "host manifests": extra objects in the values that the chart
 // creates in the host cluster. These rules check that such alerts still fit the rest of the configuration.
 
-function checkAlertsAreCurrent({ values, topology }: RuleContext): readonly Problem[] {
-  const documents = splitManifestTexts(read.text(values, paths.hostManifestsTemplate))
+function checkAlertsAreCurrent({ values, topology }: RuleContext): readonly RawFinding[] {
+  const documents = splitManifestTexts(read.string(values, paths.hostManifestsTemplate))
   const manifest = documents.find(isAlertRules)
   if (!manifest) return []
   // The alerts contain the seconds between two backups, which must match the schedule in the values.
   const { labels, backupPeriod } = readAlertRules(manifest)
   const schedulePeriod = getBackupPeriodSeconds(values)
-  const problems: Problem[] = []
+  const problems: RawFinding[] = []
   if (schedulePeriod !== backupPeriod) {
-    const edit = changeHostManifest(values, manifest, setBackupPeriod(manifest, schedulePeriod))
+    const edit = buildManifestReplacementEdit(values, manifest, setBackupPeriod(manifest, schedulePeriod))
     problems.push({
       paths: [paths.hostManifestsTemplate],
       message: t`The alerts do not match the backup schedule. Set $backupPeriod to ${schedulePeriod}.`,
-      fix: fix.confirm(t`Match the backup schedule`, edit),
+      fix: fix.toConfirm(t`Match the backup schedule`, edit),
     })
   }
   // The alerts that version 1.2.0 of this tool wrote have no ServiceMonitor for etcd's size, and no alert for
@@ -44,11 +44,11 @@ function checkAlertsAreCurrent({ values, topology }: RuleContext): readonly Prob
       buildAlertRulesManifest({ labels, backupPeriod: schedulePeriod }),
       buildSizeMonitorManifest(labels),
     ]
-    const edit = changeHostManifest(values, manifest, currentManifests.join('---\n'))
+    const edit = buildManifestReplacementEdit(values, manifest, currentManifests.join('---\n'))
     problems.push({
       paths: [paths.hostManifestsTemplate],
       message: t`These alerts have no ServiceMonitor for the size of etcd, so they may miss a full etcd.`,
-      ...(areValidAlertLabels(labels) && { fix: fix.confirm(t`Replace the alerts`, edit) }),
+      ...(areValidAlertLabels(labels) && { fix: fix.toConfirm(t`Replace the alerts`, edit) }),
     })
   }
   return problems
@@ -100,17 +100,17 @@ export const alertsWithoutCertificatesRule: Rule = {
   check({ values, topology: { store } }) {
     // Each of these two settings removes a certificate from the exported kubeconfig.
     const settingPaths: (readonly string[])[] = []
-    if (read.text(values, ['exportKubeConfig', 'serviceAccount', 'name']) !== '')
+    if (read.string(values, ['exportKubeConfig', 'serviceAccount', 'name']) !== '')
       settingPaths.push(['exportKubeConfig', 'serviceAccount'])
-    if (read.flag(values, ['exportKubeConfig', 'insecure']))
+    if (read.isTrue(values, ['exportKubeConfig', 'insecure']))
       settingPaths.push(['exportKubeConfig', 'insecure'])
     if (settingPaths.length === 0 || (store !== 'deployed-etcd' && store !== 'embedded-etcd')) return []
-    if (!splitManifestTexts(read.text(values, paths.hostManifestsTemplate)).some(isSizeMonitor)) return []
+    if (!splitManifestTexts(read.string(values, paths.hostManifestsTemplate)).some(isSizeMonitor)) return []
     return [
       {
         paths: [...settingPaths, paths.hostManifestsTemplate],
         message: t`With ${settingPaths.map(formatPath).join(', ')}, the Secret lacks a certificate that the alerts need. Export such a kubeconfig as an additional Secret.`,
-        fix: fix.confirm(t`Keep the certificates`, ...settingPaths.map((path) => editValue.unset(path))),
+        fix: fix.toConfirm(t`Keep the certificates`, ...settingPaths.map((path) => editValue.unset(path))),
       },
     ]
   },

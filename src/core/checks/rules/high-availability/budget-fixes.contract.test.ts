@@ -3,7 +3,7 @@ import { apply } from '../../../apply.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { type Config, defaultConfig } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { fixesOf, quickFindings } from '../examples.fixture.ts'
 import { rules } from '../index.ts'
 
@@ -26,7 +26,7 @@ test.each<[string, JsonObject]>([
   const budgets = findingsOf(config, id)
     .flatMap(fixesOf)
     .filter(({ title }) => title.includes('1 replica'))
-    .map(({ patch }) => get(apply(config, patch).overrides, paths.podDisruptionBudget))
+    .map(({ patch }) => getAtPath(apply(config, patch).overrides, paths.podDisruptionBudget))
   expect(budgets).toEqual([undefined])
 })
 

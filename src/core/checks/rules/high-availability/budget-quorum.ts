@@ -4,19 +4,19 @@ import { countRequiredHealthyPods } from '../../../cluster/topology/disruption-b
 import { listHostManifestTexts } from '../../../cluster/topology/host-manifests.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
-import { toWorkload } from '../../../cluster/topology/workloads.ts'
+import { readAsWorkload } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { readEmbeddedManifest, setManifestValue } from '../../../text/values/manifest-text.ts'
-import { get, read } from '../../../text/values/tree.ts'
+import { getAtPath, read } from '../../../text/values/tree.ts'
 import { readBudgetLimits } from './budget.ts'
-import { changeHostManifest, fix } from '../../engine/fixes.ts'
+import { buildManifestReplacementEdit, fix } from '../../engine/fixes.ts'
 import { listRenderedObjects } from '../manifests/rendered-objects.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // This rule checks a PodDisruptionBudget that the user wrote into the "host manifests", the extra objects
 // that the chart creates in the host cluster. The budget must keep a majority of the etcd members running.
 
-const readName = (object: JsonObject): string => read.scalar(object, ['metadata', 'name'])
+const readName = (object: JsonObject): string => read.scalarAsString(object, ['metadata', 'name'])
 
 /**
  * Returns the path of the setting that contains the budget, and a fix that allows only one eviction at a
@@ -26,28 +26,28 @@ function locateAndTightenBudget(
   { values, release }: RuleContext,
   budget: JsonObject,
   podCount: number,
-): Pick<Problem, 'paths' | 'fix'> {
+): Pick<RawFinding, 'paths' | 'fix'> {
   const manifest = listHostManifestTexts(values).find((text) => {
     const { kind, name } = readEmbeddedManifest(text)
     // A template in the name, such as `{{ .Release.Name }}`, is taken to be the name of the release.
     return kind === budget['kind'] && name.replace(/\{\{[^{}]*\}\}/, release.name) === readName(budget)
   })
   const isInPlainManifests = read
-    .text(values, paths.hostManifests)
+    .string(values, paths.hostManifests)
     .includes(manifest?.trim() ?? readName(budget))
   const path = isInPlainManifests ? paths.hostManifests : paths.hostManifestsTemplate
   const location = { paths: [path] }
   if (!manifest) return location
   const tightenedManifest =
-    read.scalar(budget, ['spec', 'minAvailable']) === ''
+    read.scalarAsString(budget, ['spec', 'minAvailable']) === ''
       ? setManifestValue(manifest, ['spec', 'maxUnavailable'], 1)
       : setManifestValue(manifest, ['spec', 'minAvailable'], podCount - 1)
   if (tightenedManifest === manifest) return location
   return {
     ...location,
-    fix: fix.confirm(
+    fix: fix.toConfirm(
       t`Allow one eviction at a time`,
-      changeHostManifest(values, manifest, tightenedManifest, path),
+      buildManifestReplacementEdit(values, manifest, tightenedManifest, path),
     ),
   }
 }
@@ -66,7 +66,7 @@ function etcdBudgetExample(limit: string, replicas = 3): RuleExample {
 export const budgetBelowQuorumRule: Rule = {
   id: 'etcd-pdb-below-quorum',
   severity: 'warning',
-  needs: 'store',
+  skipIfAmbiguous: 'store',
   title: 'Node drains can break the etcd quorum',
   why: 'A disruption budget in the host manifests must keep more than half of the etcd members, or the API goes down.',
   docs: ['etcd-io/website content/en/docs/v3.6/faq.md'],
@@ -76,7 +76,7 @@ export const budgetBelowQuorumRule: Rule = {
     if (listHostManifestTexts(context.values).length === 0) return []
     const objects = listRenderedObjects(context)
     const filterByKind = (kind: string) => objects.filter((object) => object['kind'] === kind)
-    const workloads = ['StatefulSet', 'Deployment'].flatMap(filterByKind).map(toWorkload)
+    const workloads = ['StatefulSet', 'Deployment'].flatMap(filterByKind).map(readAsWorkload)
     const controlPlane = workloads.find(({ name }) => name === release.name)
     const etcd = workloads.find(({ name }) => name === `${release.name}-etcd`)
     const memberWorkload = topology.store === 'deployed-etcd' ? etcd : controlPlane
@@ -86,14 +86,14 @@ export const budgetBelowQuorumRule: Rule = {
     // Kubernetes does not evict a pod that has several budgets. The rule `pdb-max-ge-quorum` checks the
     // chart's own budget.
     const [budget, secondBudget] = filterByKind('PodDisruptionBudget').filter((object) =>
-      matchesLabelSelector(get(object, ['spec', 'selector']), memberWorkload.labels),
+      matchesLabelSelector(getAtPath(object, ['spec', 'selector']), memberWorkload.podLabels),
     )
     if (!budget || secondBudget) return []
     const isChartBudget = memberWorkload === controlPlane && readBudgetLimits(context) !== null
     if (isChartBudget) return []
     // A selector that has only the release label also matches the control-plane pods.
     const podCount = workloads
-      .filter(({ labels }) => matchesLabelSelector(get(budget, ['spec', 'selector']), labels))
+      .filter(({ podLabels }) => matchesLabelSelector(getAtPath(budget, ['spec', 'selector']), podLabels))
       .reduce((sum, { replicas }) => sum + replicas, 0)
     const evictableMembers = Math.min(
       memberWorkload.replicas,

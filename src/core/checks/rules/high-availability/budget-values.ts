@@ -4,8 +4,8 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { type Json, type Path, isObject } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
-import type { Rule, Problem } from '../../engine/rule.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
+import type { Rule, RawFinding } from '../../engine/rule.ts'
 import {
   readBudgetLimits,
   budgetPaths,
@@ -14,7 +14,7 @@ import {
   buildOneEvictionFix,
   budgetExample,
 } from './budget.ts'
-import { editValue, fix, addHostManifest } from '../../engine/fixes.ts'
+import { editValue, fix, buildAddHostManifestEdit } from '../../engine/fixes.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 
 // These rules find settings of the control plane's PodDisruptionBudget ("pdb") that Helm, Kubernetes or the
@@ -43,7 +43,7 @@ export const budgetValueRules: readonly Rule[] = [
           paths: [minAvailablePath, maxUnavailablePath],
           message,
           fix: fix.safe(t`Remove minAvailable`, editValue.unset(minAvailablePath)),
-          alternatives: [fix.confirm(t`Remove maxUnavailable`, editValue.unset(maxUnavailablePath))],
+          alternatives: [fix.toConfirm(t`Remove maxUnavailable`, editValue.unset(maxUnavailablePath))],
         },
       ]
     },
@@ -60,7 +60,7 @@ export const budgetValueRules: readonly Rule[] = [
     why: 'The policy decides whether pods that are not ready may be evicted: IfHealthyBudget or AlwaysAllow. Kubernetes before 1.27 does not support it.',
     docs: ['https://kubernetes.io/docs/tasks/run-application/configure-pdb/'],
     check(context) {
-      const policy = read.map(context.values, budgetPath)['unhealthyPodEvictionPolicy']
+      const policy = read.object(context.values, budgetPath)['unhealthyPodEvictionPolicy']
       const hasPolicy = policy !== undefined && policy !== null && policy !== ''
       if (readBudgetLimits(context) === null || !hasPolicy) return []
       const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
@@ -81,7 +81,7 @@ export const budgetValueRules: readonly Rule[] = [
         {
           paths: [evictionPolicyPath],
           message,
-          fix: fix.confirm(t`Use AlwaysAllow`, editValue.set(evictionPolicyPath, 'AlwaysAllow')),
+          fix: fix.toConfirm(t`Use AlwaysAllow`, editValue.set(evictionPolicyPath, 'AlwaysAllow')),
         },
       ]
     },
@@ -114,17 +114,17 @@ export const budgetValueRules: readonly Rule[] = [
     id: 'pdb-spec-key',
     severity: 'error',
     versions: { from: '0.31' },
-    replaces: ['value-key-unknown'],
+    hidesSameSettingFindingsOf: ['value-key-unknown'],
     title: 'Unknown key podDisruptionBudget.spec',
     why: 'minAvailable, maxUnavailable and unhealthyPodEvictionPolicy belong directly below podDisruptionBudget.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.31.0'],
     check({ values }) {
-      const spec = read.map(values, budgetPath)['spec']
+      const spec = read.object(values, budgetPath)['spec']
       if (spec === undefined) return []
       const keys = ['minAvailable', 'maxUnavailable', 'unhealthyPodEvictionPolicy']
       const keysToMove = keys.filter((key) => isObject(spec) && spec[key] !== undefined && spec[key] !== null)
       const edits = keysToMove.map((key) =>
-        editValue.set([...budgetPath, key], read.map(values, [...budgetPath, 'spec'])[key] ?? null),
+        editValue.set([...budgetPath, key], read.object(values, [...budgetPath, 'spec'])[key] ?? null),
       )
       const message = t`Helm rejects podDisruptionBudget.spec: its settings belong one level up.`
       return [
@@ -147,20 +147,20 @@ export const budgetValueRules: readonly Rule[] = [
     id: 'pdb-unsupported',
     severity: 'error',
     versions: { to: '0.30' },
-    replaces: ['value-key-unknown'],
+    hidesSameSettingFindingsOf: ['value-key-unknown'],
     title: 'Charts before 0.31 have no podDisruptionBudget',
     why: 'Helm rejects the setting. A PodDisruptionBudget in a host manifest has the same effect.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.30.5', budgetTemplate],
     check({ values }) {
-      if (get(values, budgetPath) === undefined) return []
+      if (getAtPath(values, budgetPath) === undefined) return []
       // `vcluster` is the `app` label of the control-plane pods. A host manifest is an extra object that the
       // chart creates.
       const manifestEdits = hasHostBudget(values, 'vcluster')
         ? []
-        : [addHostManifest(values, buildDisruptionBudgetManifest('vcluster'))]
+        : [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest('vcluster'))]
       const message = t`This chart has no podDisruptionBudget: use 0.31 or later, or a host manifest.`
       const suggestedFix =
-        read.word(values, enabledPath) === 'false'
+        read.switchAsString(values, enabledPath) === 'false'
           ? fix.safe(t`Remove the settings`, editValue.unset(budgetPath))
           : fix.safe(t`Use a host manifest`, editValue.unset(budgetPath), ...manifestEdits)
       return [{ paths: [budgetPath], message, fix: suggestedFix }]
@@ -201,7 +201,7 @@ export const budgetValueRules: readonly Rule[] = [
   },
 ]
 
-function checkLimit(amount: Json | undefined, limitPath: Path): readonly Problem[] {
+function checkLimit(amount: Json | undefined, limitPath: Path): readonly RawFinding[] {
   if (amount === undefined) return []
   const isCount = typeof amount === 'number' && Number.isInteger(amount) && amount >= 0
   const isText = typeof amount === 'string' && /^\d+%?$/.test(amount)

@@ -3,10 +3,10 @@ import { hasHostBudget } from '../../../cluster/topology/host-manifests.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
-import { editValue, fix, addHostManifest } from '../../engine/fixes.ts'
+import { editValue, fix, buildAddHostManifestEdit } from '../../engine/fixes.ts'
 import { joinNamesWithAnd } from '../../engine/wording.ts'
 
 // These rules check the effect of the control plane's PodDisruptionBudget ("pdb"): whether it is missing,
@@ -52,7 +52,7 @@ interface Budget {
  * rejects.
  */
 export function readBudgetLimits({ values }: RuleContext): Budget | null {
-  const budget = read.map(values, budgetPath)
+  const budget = read.object(values, budgetPath)
   if (budget['enabled'] !== true || Object.hasOwn(budget, 'spec')) return null
   return { min: normalizeLimit(budget['minAvailable']), max: normalizeLimit(budget['maxUnavailable']) }
 }
@@ -86,7 +86,7 @@ export const budgetEffectRules: readonly Rule[] = [
     id: 'pdb-empty-blocks-all',
     severity: 'warning',
     versions: { from: '0.31' },
-    replaces: ['pdb-single-replica'],
+    hidesSameSettingFindingsOf: ['pdb-single-replica'],
     title: 'Node drains hang: empty disruption budget',
     why: 'A disruption budget without minAvailable or maxUnavailable blocks every eviction, which also stalls the cluster autoscaler.',
     docs: [...docs, disruptionControllerSource],
@@ -107,29 +107,29 @@ export const budgetEffectRules: readonly Rule[] = [
     id: 'pdb-max-ge-quorum',
     severity: 'warning',
     versions: { from: '0.31' },
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Node drains can break the etcd quorum',
     why: 'With embedded etcd, each control-plane pod is an etcd member. Without a quorum, the virtual cluster stops.',
     docs: ['etcd-io/website content/en/docs/v3.6/faq.md'],
     check(context) {
-      const { store, replicas } = context.topology
+      const { store, controlPlaneReplicas } = context.topology
       const budget = readBudgetLimits(context)
-      if (!budget || store !== 'embedded-etcd' || replicas < 1) return []
-      const toleratedFailures = Math.floor((replicas - 1) / 2)
-      const evictablePods = countEvictablePods(budget, replicas)
+      if (!budget || store !== 'embedded-etcd' || controlPlaneReplicas < 1) return []
+      const toleratedFailures = Math.floor((controlPlaneReplicas - 1) / 2)
+      const evictablePods = countEvictablePods(budget, controlPlaneReplicas)
       if (evictablePods === null || evictablePods <= toleratedFailures) return []
-      const message = t`The disruption budget allows evicting ${evictablePods} of ${replicas} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`
+      const message = t`The disruption budget allows evicting ${evictablePods} of ${controlPlaneReplicas} etcd members at once; etcd tolerates the loss of ${toleratedFailures}.`
       const limitPath = isBudgetLimitSet(budget.max) ? maxUnavailablePath : minAvailablePath
       const oneEvictionFix = buildOneEvictionFix()
       // With fewer than 3 members, no budget keeps the quorum.
-      const threeReplicasFix = fix.confirm(
+      const threeReplicasFix = fix.toConfirm(
         t`Use ${3} replica${pluralSuffix(3)}`,
-        editValue.set(paths.replicas, 3),
+        editValue.set(paths.controlPlaneReplicas, 3),
         ...(oneEvictionFix.patch.edits ?? []),
       )
       return [
         {
-          paths: [limitPath, paths.replicas],
+          paths: [limitPath, paths.controlPlaneReplicas],
           message,
           fix: toleratedFailures >= 1 ? oneEvictionFix : threeReplicasFix,
         },
@@ -155,13 +155,13 @@ export const budgetEffectRules: readonly Rule[] = [
     why: 'minAvailable is as high as the number of replicas. Percentages are rounded up.',
     docs: [disruptionControllerSource],
     check(context) {
-      const { replicas } = context.topology
+      const { controlPlaneReplicas } = context.topology
       const amount = readBudgetLimits(context)?.min
-      const requiredPods = isBudgetLimitSet(amount) ? toPodCount(amount, replicas) : null
-      if (requiredPods === null || replicas < 1 || requiredPods < replicas) return []
+      const requiredPods = isBudgetLimitSet(amount) ? toPodCount(amount, controlPlaneReplicas) : null
+      if (requiredPods === null || controlPlaneReplicas < 1 || requiredPods < controlPlaneReplicas) return []
       const percentageText = typeof amount === 'string' && amount.endsWith('%') ? ` (${amount})` : ''
-      const message = t`The disruption budget requires ${requiredPods} of ${replicas} pods${percentageText}, so node drains hang.`
-      return [{ paths: [minAvailablePath, paths.replicas], message, fix: buildOneEvictionFix() }]
+      const message = t`The disruption budget requires ${requiredPods} of ${controlPlaneReplicas} pods${percentageText}, so node drains hang.`
+      return [{ paths: [minAvailablePath, paths.controlPlaneReplicas], message, fix: buildOneEvictionFix() }]
     },
     examples: {
       bad: [
@@ -183,14 +183,14 @@ export const budgetEffectRules: readonly Rule[] = [
     why: 'A disruption budget prevents this. Charts before 0.31 have no setting for it and need a host manifest.',
     docs,
     check(context) {
-      const { topology, minor, values } = context
+      const { topology, chartMinor, values } = context
       // A budget may also be among the host manifests, the extra objects that the chart creates. It selects
       // the control-plane pods by their `app` label, `vcluster`.
-      if (topology.replicas < 2 || hasHostBudget(values, 'vcluster')) return []
-      const chartHasBudget = minor >= 31
+      if (topology.controlPlaneReplicas < 2 || hasHostBudget(values, 'vcluster')) return []
+      const chartHasBudget = chartMinor >= 31
       const hasBudgetSetting = chartHasBudget
-        ? read.word(values, enabledPath) === 'true'
-        : get(values, budgetPath) !== undefined
+        ? read.switchAsString(values, enabledPath) === 'true'
+        : getAtPath(values, budgetPath) !== undefined
       if (hasBudgetSetting) return []
       const edits = chartHasBudget
         ? [
@@ -198,9 +198,11 @@ export const budgetEffectRules: readonly Rule[] = [
             editValue.unset(minAvailablePath),
             editValue.set(maxUnavailablePath, 1),
           ]
-        : [addHostManifest(values, buildDisruptionBudgetManifest('vcluster'))]
-      const message = t`The ${topology.replicas} control-plane replicas have no disruption budget, so the API may go down during maintenance.`
-      return [{ paths: [paths.replicas], message, fix: fix.safe(t`Add a disruption budget`, ...edits) }]
+        : [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest('vcluster'))]
+      const message = t`The ${topology.controlPlaneReplicas} control-plane replicas have no disruption budget, so the API may go down during maintenance.`
+      return [
+        { paths: [paths.controlPlaneReplicas], message, fix: fix.safe(t`Add a disruption budget`, ...edits) },
+      ]
     },
     examples: {
       bad: [
@@ -231,11 +233,11 @@ export const budgetEffectRules: readonly Rule[] = [
     why: 'With minAvailable: 1, no node drain can evict the pod. With maxUnavailable: 1, every node drain can.',
     docs: ['loft-sh/vcluster issue 1466'],
     check(context) {
-      if (readBudgetLimits(context) === null || context.topology.replicas !== 1) return []
+      if (readBudgetLimits(context) === null || context.topology.controlPlaneReplicas !== 1) return []
       const message = t`With one control-plane pod, the disruption budget either blocks node drains or protects nothing.`
       return [
         {
-          paths: [enabledPath, paths.replicas],
+          paths: [enabledPath, paths.controlPlaneReplicas],
           message,
           fix: fix.safe(t`Remove the disruption budget`, editValue.unset(budgetPath)),
         },

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { type WorkloadSettings, listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { chooseSharedNodeTitle } from '../scheduling/antiaffinity.ts'
@@ -16,8 +16,8 @@ import { survivesNodeFailure, describeNodeSharing } from '../scheduling/worst-pl
 
 const docs = ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx']
 
-const findCorednsWorkload = (context: RuleContext): WorkloadSettings | undefined =>
-  listWorkloadSettings(context).find(({ name }) => name === 'CoreDNS')
+const findCorednsWorkload = (context: RuleContext): WorkloadWithPaths | undefined =>
+  listWorkloadsWithPaths(context).find(({ name }) => name === 'CoreDNS')
 
 const threeReplicaSettings = {
   backingStore: { etcd: { deploy: { enabled: true } } },
@@ -49,15 +49,15 @@ export const corednsReplicaRules: readonly Rule[] = [
       const workload = findCorednsWorkload(context)
       // This also skips private nodes, because we know nothing about the nodes that CoreDNS runs on there.
       if (!workload || getDnsLocation(values) !== 'pods' || survivesNodeFailure(context, workload)) return []
-      const isSingleNodeSetup = cluster.nodes === 1 && topology.replicas <= 1
+      const isSingleNodeSetup = cluster.nodes === 1 && topology.controlPlaneReplicas <= 1
       return [
         {
           // `workload.scheduling` is the path of the map with the scheduling settings.
-          paths: [[...workload.scheduling, 'topologySpreadConstraints'], paths.dnsReplicas],
+          paths: [[...workload.schedulingPath, 'topologySpreadConstraints'], paths.corednsReplicas],
           ...chooseSharedNodeTitle(workload),
           message: describeNodeSharing(context, workload),
           fix: isSingleNodeSetup
-            ? fix.confirm(t`Use 1 CoreDNS replica`, editValue.set(paths.dnsReplicas, 1))
+            ? fix.toConfirm(t`Use 1 CoreDNS replica`, editValue.set(paths.corednsReplicas, 1))
             : buildKeepApartFix(context, workload),
         },
       ]
@@ -87,12 +87,12 @@ export const corednsReplicaRules: readonly Rule[] = [
     check(context) {
       const { values, topology } = context
       const workload = findCorednsWorkload(context)
-      if (workload?.replicas !== 1 || topology.replicas <= 1 || !runsPods(values)) return []
+      if (workload?.replicas !== 1 || topology.controlPlaneReplicas <= 1 || !runsPods(values)) return []
       const edits = buildScaleUpEdits(context, workload, 2)
       return [
         {
-          paths: [paths.dnsReplicas, paths.replicas],
-          message: t`There are ${topology.replicas} control-plane replicas, but only one CoreDNS pod.`,
+          paths: [paths.corednsReplicas, paths.controlPlaneReplicas],
+          message: t`There are ${topology.controlPlaneReplicas} control-plane replicas, but only one CoreDNS pod.`,
           ...(edits && { fix: fix.safe(t`Use 2 CoreDNS replicas`, ...edits) }),
         },
       ]

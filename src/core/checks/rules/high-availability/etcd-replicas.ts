@@ -1,9 +1,9 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Fix, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { buildScaleUpEdits } from '../scheduling/keep-apart.ts'
 
@@ -14,10 +14,13 @@ import { buildScaleUpEdits } from '../scheduling/keep-apart.ts'
 const docs = [
   'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/etcd/embedded.mdx',
 ]
-const replicasPath = paths.replicas
+const replicasPath = paths.controlPlaneReplicas
 
 const embeddedEtcdExample = (replicas: number, cluster: RuleExample['cluster'] = {}): RuleExample => ({
-  ...ruleExample.store({ etcd: { embedded: { enabled: true } } }, { highAvailability: { replicas } }),
+  ...ruleExample.storeAndStatefulSet(
+    { etcd: { embedded: { enabled: true } } },
+    { highAvailability: { replicas } },
+  ),
   cluster,
 })
 
@@ -51,8 +54,11 @@ function suggestOddMemberCounts(
 const buildCountFixes = (
   counts: readonly number[],
   buildFix: (count: number) => Fix,
-): Pick<Problem, 'fix' | 'alternatives'> => {
-  const [first, ...alternatives] = counts.map((count) => ({ ...buildFix(count), short: t`Use ${count}` }))
+): Pick<RawFinding, 'fix' | 'alternatives'> => {
+  const [first, ...alternatives] = counts.map((count) => ({
+    ...buildFix(count),
+    shortTitle: t`Use ${count}`,
+  }))
   return { ...(first && { fix: first }), alternatives }
 }
 
@@ -60,19 +66,23 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'embedded-even-replicas',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Even number of etcd members',
     why: 'With embedded etcd, each control-plane pod is a member. A fourth one raises the quorum from 2 to 3, so still only one may fail.',
     docs,
     check(context) {
-      const { store, replicas } = context.topology
-      if (store !== 'embedded-etcd' || replicas < 2 || replicas % 2 !== 0) return []
+      const { store, controlPlaneReplicas } = context.topology
+      if (store !== 'embedded-etcd' || controlPlaneReplicas < 2 || controlPlaneReplicas % 2 !== 0) return []
       return [
         {
           paths: [replicasPath],
-          message: describeEvenMemberCount(replicas),
+          message: describeEvenMemberCount(controlPlaneReplicas),
           ...buildCountFixes(
-            suggestOddMemberCounts(context, replicas, context.deployed?.topology.replicas),
+            suggestOddMemberCounts(
+              context,
+              controlPlaneReplicas,
+              context.runningCluster?.topology.controlPlaneReplicas,
+            ),
             (count) =>
               fix.safe(
                 count === 1 ? t`Use 1 replica` : t`Use ${count} replicas`,
@@ -99,16 +109,16 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'embedded-helm-bootstrap',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Install one replica first, then scale',
     why: 'All members start at the same time, and each may form its own etcd cluster.',
     docs: ['loft-sh/vcluster-docs deploy/control-plane/sizing-and-performance.mdx'],
-    check: ({ topology, deployed }) =>
-      topology.store === 'embedded-etcd' && topology.replicas > 1 && !deployed
+    check: ({ topology, runningCluster }) =>
+      topology.store === 'embedded-etcd' && topology.controlPlaneReplicas > 1 && !runningCluster
         ? [
             {
               paths: [replicasPath],
-              message: t`${topology.replicas} embedded etcd members that start together may not form one cluster: install with 1, then scale up.`,
+              message: t`${topology.controlPlaneReplicas} embedded etcd members that start together may not form one cluster: install with 1, then scale up.`,
             },
           ]
         : [],
@@ -125,18 +135,20 @@ export const embeddedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'embedded-single',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Only one etcd member',
     why: 'If its pod fails, the virtual cluster stops. You can scale to 3 members later without losing data.',
     docs,
     check: ({ topology, cluster }) =>
-      topology.store === 'embedded-etcd' && topology.replicas === 1 && cluster.intent !== 'development'
+      topology.store === 'embedded-etcd' &&
+      topology.controlPlaneReplicas === 1 &&
+      cluster.intent !== 'development'
         ? [
             {
               paths: [replicasPath],
               message: t`Embedded etcd keeps a single copy of the data, and cannot fail over.`,
               // Several replicas cannot share a single data volume.
-              ...(topology.data === 'volume'
+              ...(topology.dataVolumeKind === 'volume'
                 ? {}
                 : { fix: fix.safe(t`Use 3 replicas`, editValue.set(replicasPath, 3)) }),
             },
@@ -157,28 +169,31 @@ const buildMemberCountFix = (replicas: number) =>
 
 /** Three members survive a failure only on different nodes, and a drain only with a disruption budget. */
 function buildThreeMembersFix(context: RuleContext): Fix {
-  const etcd = listWorkloadSettings(context).find(({ name }) => name === 'etcd')
+  const etcd = listWorkloadsWithPaths(context).find(({ name }) => name === 'etcd')
   const edits = etcd && buildScaleUpEdits(context, etcd, 3)
-  return edits ? fix.confirm(buildMemberCountFix(3).title, ...edits) : buildMemberCountFix(3)
+  return edits ? fix.toConfirm(buildMemberCountFix(3).title, ...edits) : buildMemberCountFix(3)
 }
 
 function deployedEtcdExample(replicas: number, controlPlaneReplicas = 1): RuleExample {
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas } } }
-  return ruleExample.store({ etcd: { deploy } }, { highAvailability: { replicas: controlPlaneReplicas } })
+  return ruleExample.storeAndStatefulSet(
+    { etcd: { deploy } },
+    { highAvailability: { replicas: controlPlaneReplicas } },
+  )
 }
 
 export const deployedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-even',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Even number of etcd members',
     why: 'More than half of the members must run. A fourth member raises that quorum from 2 to 3, so it adds cost but no safety.',
     docs: [etcdFaq],
     check(context) {
       const { store, etcdReplicas: members } = context.topology
       if (store !== 'deployed-etcd' || members < 2 || members % 2 !== 0) return []
-      const counts = suggestOddMemberCounts(context, members, context.deployed?.topology.etcdReplicas)
+      const counts = suggestOddMemberCounts(context, members, context.runningCluster?.topology.etcdReplicas)
       return [
         {
           paths: [membersPath],
@@ -195,7 +210,7 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-many',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Too many etcd members',
     why: 'Every write waits for a quorum. Five members are usually enough.',
     docs: [etcdFaq, 'loft-sh/vcluster pkg/setup/initialize.go@v0.24.2'],
@@ -217,23 +232,23 @@ export const deployedEtcdReplicaRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-one',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Single etcd member',
     why: 'All API servers depend on it, and its volume is the only copy of the data.',
     docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/high-availability.mdx'],
     check(context) {
-      const { topology, cluster, deployed } = context
-      const { store, etcdReplicas: members, replicas } = topology
+      const { topology, cluster, runningCluster } = context
+      const { store, etcdReplicas: members, controlPlaneReplicas } = topology
       if (store !== 'deployed-etcd' || members !== 1) return []
-      if (replicas <= 1 && cluster.intent === 'development') return []
+      if (controlPlaneReplicas <= 1 && cluster.intent === 'development') return []
       return [
         {
-          paths: replicas > 1 ? [membersPath, paths.replicas] : [membersPath],
+          paths: controlPlaneReplicas > 1 ? [membersPath, paths.controlPlaneReplicas] : [membersPath],
           message:
-            replicas > 1
-              ? t`${replicas} control-plane replicas depend on one etcd member.`
+            controlPlaneReplicas > 1
+              ? t`${controlPlaneReplicas} control-plane replicas depend on one etcd member.`
               : t`Everything depends on one etcd member.`,
-          ...(deployed ? {} : { fix: buildThreeMembersFix(context) }),
+          ...(runningCluster ? {} : { fix: buildThreeMembersFix(context) }),
         },
       ]
     },

@@ -2,9 +2,9 @@ import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { estimateLeaderFailoverSeconds } from '../../../chart/facts/failure-times.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // Several control-plane replicas elect a leader through a Lease. These rules check the three timings of that
@@ -38,7 +38,7 @@ const buildTimingsFix = (lease: number, renew: number, retry: number) =>
 
 function timingsExample(timings: JsonObject, replicas = 3): RuleExample {
   const deploy = { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } }
-  return ruleExample.store({ etcd: { deploy } }, { highAvailability: { replicas, ...timings } })
+  return ruleExample.storeAndStatefulSet({ etcd: { deploy } }, { highAvailability: { replicas, ...timings } })
 }
 const buildTimings = (lease: number, renew: number, retry: number): JsonObject => ({
   leaseDuration: lease,
@@ -59,7 +59,7 @@ export const leaderElectionRules: readonly Rule[] = [
     docs,
     check({ values, topology }) {
       const { lease, renew } = readTimings(values)
-      if (topology.replicas <= 1 || lease > renew || lease < 1 || renew < 1) return []
+      if (topology.controlPlaneReplicas <= 1 || lease > renew || lease < 1 || renew < 1) return []
       const longerLease = Math.ceil(renew * 1.5)
       return [
         {
@@ -93,9 +93,9 @@ export const leaderElectionRules: readonly Rule[] = [
     why: 'All three times must be at least 1 second, or every replica exits at startup. A time set to null counts as 0.',
     docs,
     check({ values, topology }) {
-      if (topology.replicas <= 1) return []
+      if (topology.controlPlaneReplicas <= 1) return []
       const invalidPaths = timingPaths.filter((path) => {
-        const value = get(values, path) ?? 0
+        const value = getAtPath(values, path) ?? 0
         return typeof value === 'number' && value < 1
       })
       if (invalidPaths.length === 0) return []
@@ -125,7 +125,7 @@ export const leaderElectionRules: readonly Rule[] = [
     docs,
     check({ values, topology }) {
       const { lease, retry } = readTimings(values)
-      if (topology.replicas <= 1 || lease <= 120) return []
+      if (topology.controlPlaneReplicas <= 1 || lease <= 120) return []
       const [, longestFailoverSeconds] = estimateLeaderFailoverSeconds({ duration: lease, retry })
       const message = t`If the leader fails, another replica may take over only after ${longestFailoverSeconds} seconds.`
       return [{ paths: [leaseDurationPath], message, fix: buildTimingsFix(15, 10, 2) }]
@@ -150,7 +150,7 @@ export const leaderElectionRules: readonly Rule[] = [
       // This is renew - 1.2 * retry, computed without rounding errors.
       const slackSeconds = (10 * renew - 12 * retry) / 10
       const areTimingsValid = renew >= 1 && retry >= 1 && slackSeconds > 0 && lease > renew
-      if (topology.replicas <= 1 || !areTimingsValid) return []
+      if (topology.controlPlaneReplicas <= 1 || !areTimingsValid) return []
       if (lease >= 10 && slackSeconds >= 2) return []
       const isShort = lease < 10
       const message = isShort
@@ -203,7 +203,7 @@ export const leaderElectionRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster cmd/vcluster/cmd/start.go@v0.36.1'],
     check({ values, topology }) {
       const { lease, renew, retry } = readTimings(values)
-      if (topology.replicas !== 1 || (lease === 60 && renew === 40 && retry === 15)) return []
+      if (topology.controlPlaneReplicas !== 1 || (lease === 60 && renew === 40 && retry === 15)) return []
       const changedPaths = timingPaths.filter(
         (path, index) => read.number(values, path) !== defaultSeconds[index],
       )
@@ -231,7 +231,7 @@ export const leaderElectionRules: readonly Rule[] = [
       const { lease, renew, retry } = readTimings(values)
       // This is renew > 1.2 * retry, computed without rounding errors.
       const leavesTimeForRetry = 5 * renew > 6 * retry
-      if (topology.replicas <= 1 || renew < 1 || retry < 1 || leavesTimeForRetry) return []
+      if (topology.controlPlaneReplicas <= 1 || renew < 1 || retry < 1 || leavesTimeForRetry) return []
       const deadline = 2 * retry
       const edits = [editValue.set(renewDeadlinePath, deadline)]
       if (lease <= deadline) edits.push(editValue.set(leaseDurationPath, Math.ceil(deadline * 1.5)))
@@ -258,8 +258,8 @@ export const leaderElectionRules: readonly Rule[] = [
   },
 ]
 
-function checkTimingType(values: JsonObject, path: Path): readonly Problem[] {
-  const value = get(values, path)
+function checkTimingType(values: JsonObject, path: Path): readonly RawFinding[] {
+  const value = getAtPath(values, path)
   if (value === undefined || value === null || Number.isInteger(value)) return []
   const name = path.at(-1) ?? ''
   const message = t`${name} takes a whole number of seconds, not ${JSON.stringify(value).slice(0, maxShownValueLength)}.`

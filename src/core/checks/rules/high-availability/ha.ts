@@ -1,16 +1,16 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames, storeEnabledPaths } from '../../../cluster/topology/stores.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule } from '../../engine/rule.ts'
 import { editValue, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 
 // These rules check the high availability ("ha") of the control plane: the number of its replicas, and what
 // several replicas need in order to work. `topology.data` is `volume` if the data is on a single volume,
 // which replicas cannot share. `deployed` is the virtual cluster that already runs, or null for a new one.
 
-const replicasPath = paths.replicas
+const replicasPath = paths.controlPlaneReplicas
 const maxShownValueLength = 40
 const docs = ['loft-sh/vcluster pkg/leaderelection/leaderelection.go@v0.24.2']
 const highAvailabilityGuide =
@@ -22,13 +22,13 @@ const buildReplicaCountFix = (replicas: number) =>
 /**
  * The web page shows this one warning for a single replica and a single etcd member (see `same-cause.ts`).
  */
-function describeSinglePods(canScaleBoth: boolean): Problem {
+function describeSinglePods(canScaleBoth: boolean): RawFinding {
   const edits = [editValue.set(replicasPath, 3), editValue.set(paths.etcdReplicas, 3)]
   return {
     paths: [replicasPath, paths.etcdReplicas],
     title: t`No failover`,
     message: t`The API stops if the only control-plane pod or the only etcd member fails.`,
-    ...(canScaleBoth && { fix: fix.confirm(t`Survive one failed node`, ...edits) }),
+    ...(canScaleBoth && { fix: fix.toConfirm(t`Survive one failed node`, ...edits) }),
   }
 }
 
@@ -43,17 +43,17 @@ export const haReplicaRules: readonly Rule[] = [
   {
     id: 'ha-cp-single-etcd-many',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Single control-plane pod for several etcd members',
     why: 'etcd survives the loss of a member, but the API is unavailable while the only control-plane pod restarts.',
     docs: [highAvailabilityGuide],
     check: ({ topology }) =>
-      topology.store === 'deployed-etcd' && topology.etcdReplicas > 1 && topology.replicas === 1
+      topology.store === 'deployed-etcd' && topology.etcdReplicas > 1 && topology.controlPlaneReplicas === 1
         ? [
             {
               paths: [paths.etcdReplicas, replicasPath],
               message: t`${topology.etcdReplicas} etcd members serve one control-plane pod.`,
-              ...(topology.data === 'volume' ? {} : { fix: buildReplicaCountFix(3) }),
+              ...(topology.dataVolumeKind === 'volume' ? {} : { fix: buildReplicaCountFix(3) }),
             },
           ]
         : [],
@@ -65,14 +65,20 @@ export const haReplicaRules: readonly Rule[] = [
   {
     id: 'ha-even-is-fine',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'An even number of replicas is fine here',
     why: 'These replicas need no quorum: one holds a lease, and any other can take over. Only etcd needs an odd number of members.',
     docs,
     check({ topology }) {
-      const { store, replicas } = topology
-      if (store === 'sqlite' || store === 'embedded-etcd' || replicas < 2 || replicas % 2 !== 0) return []
-      const message = t`With ${storeDisplayNames[store]}, ${replicas} replicas need no quorum.`
+      const { store, controlPlaneReplicas } = topology
+      if (
+        store === 'sqlite' ||
+        store === 'embedded-etcd' ||
+        controlPlaneReplicas < 2 ||
+        controlPlaneReplicas % 2 !== 0
+      )
+        return []
+      const message = t`With ${storeDisplayNames[store]}, ${controlPlaneReplicas} replicas need no quorum.`
       return [{ paths: [replicasPath], message }]
     },
     examples: { bad: [{ overrides: buildEtcdOverrides(2) }], good: [{ overrides: buildEtcdOverrides(3) }] },
@@ -84,11 +90,11 @@ export const haReplicaRules: readonly Rule[] = [
     why: 'Replicas help if a pod or node fails. If the host cluster is lost, only a snapshot stored elsewhere helps.',
     docs: [highAvailabilityGuide],
     check: ({ topology }) =>
-      topology.store !== 'sqlite' && topology.replicas > 1
+      topology.store !== 'sqlite' && topology.controlPlaneReplicas > 1
         ? [
             {
               paths: [replicasPath],
-              message: t`All ${topology.replicas} replicas stop if the host cluster fails.`,
+              message: t`All ${topology.controlPlaneReplicas} replicas stop if the host cluster fails.`,
             },
           ]
         : [],
@@ -104,7 +110,7 @@ export const haReplicaRules: readonly Rule[] = [
     why: 'It must be a whole number, 0 or more.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.36.1'],
     check({ values, topology }) {
-      const value = get(values, replicasPath)
+      const value = getAtPath(values, replicasPath)
       if (value === undefined || value === null) return []
       if (typeof value === 'number' && Number.isInteger(value) && value >= 0) return []
       const valueText = JSON.stringify(value).slice(0, maxShownValueLength)
@@ -135,11 +141,11 @@ export const haReplicaRules: readonly Rule[] = [
     why: 'All replicas serve the API, but only one runs the controllers and the syncer. Beyond three, they mainly use memory.',
     docs,
     check: ({ topology }) =>
-      topology.replicas > 5
+      topology.controlPlaneReplicas > 5
         ? [
             {
               paths: [replicasPath],
-              message: t`Only one of the ${topology.replicas} replicas runs the controllers.`,
+              message: t`Only one of the ${topology.controlPlaneReplicas} replicas runs the controllers.`,
               fix: buildReplicaCountFix(3),
             },
           ]
@@ -152,19 +158,19 @@ export const haReplicaRules: readonly Rule[] = [
   {
     id: 'ha-single-production',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Only one control-plane replica',
     why: 'If its node fails, the API is unavailable for minutes until the pod runs elsewhere. With 3 replicas on a shared store, another one takes over in about a minute.',
     docs: [highAvailabilityGuide],
-    check({ topology, cluster, isPage, deployed }) {
-      if (cluster.intent === 'development' || topology.replicas !== 1) return []
-      if (isPage && topology.store === 'deployed-etcd' && topology.etcdReplicas === 1) {
-        const canScaleBoth = deployed === null && topology.data !== 'volume'
+    check({ topology, cluster, isInWebPage, runningCluster }) {
+      if (cluster.intent === 'development' || topology.controlPlaneReplicas !== 1) return []
+      if (isInWebPage && topology.store === 'deployed-etcd' && topology.etcdReplicas === 1) {
+        const canScaleBoth = runningCluster === null && topology.dataVolumeKind !== 'volume'
         return [describeSinglePods(canScaleBoth)]
       }
       const threeReplicasFix = { ...buildReplicaCountFix(3), kind: 'confirm' as const }
       // Replicas cannot share a SQLite file or a single data volume.
-      const canShareStore = topology.store !== 'sqlite' && topology.data !== 'volume'
+      const canShareStore = topology.store !== 'sqlite' && topology.dataVolumeKind !== 'volume'
       const message = t`If the only control-plane pod fails, no other pod can take over.`
       return [{ paths: [replicasPath], message, ...(canShareStore ? { fix: threeReplicasFix } : {}) }]
     },
@@ -180,7 +186,7 @@ export const haReplicaRules: readonly Rule[] = [
 
 const roleEnabledPath = splitDottedPath('rbac.role.enabled')
 const overwriteRulesPath = splitDottedPath('rbac.role.overwriteRules')
-const probesPath = [...paths.controlPlane, 'probes']
+const probesPath = [...paths.controlPlaneStatefulSet, 'probes']
 const probeNames = ['livenessProbe', 'readinessProbe', 'startupProbe']
 const threeMemberEtcd = {
   backingStore: { etcd: { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } } },
@@ -195,16 +201,16 @@ export const haRequirementRules: readonly Rule[] = [
     why: 'Without probes, Kubernetes does not notice them, and a rolling update continues before the new pod works.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check({ values, topology }) {
-      if (topology.replicas <= 1) return []
+      if (topology.controlPlaneReplicas <= 1) return []
       const disabledPaths = probeNames
         .map((name) => [...probesPath, name, 'enabled'])
-        .filter((path) => read.word(values, path) === 'false')
+        .filter((path) => read.switchAsString(values, path) === 'false')
       if (disabledPaths.length === 0) return []
       const names = disabledPaths.map((path) => path.at(-2)).join(', ')
       return [
         {
           paths: disabledPaths,
-          message: t`Without ${names}, Kubernetes may not notice that one of the ${topology.replicas} replicas hangs.`,
+          message: t`Without ${names}, Kubernetes may not notice that one of the ${topology.controlPlaneReplicas} replicas hangs.`,
           fix: fix.safe(t`Enable the probes`, ...disabledPaths.map(editValue.unset)),
         },
       ]
@@ -235,16 +241,16 @@ export const haRequirementRules: readonly Rule[] = [
   {
     id: 'ha-role-disabled',
     // Users who disable the Role usually create it elsewhere, so that is only a note.
-    severity: ({ values }) => (read.word(values, roleEnabledPath) === 'false' ? 'info' : 'warning'),
-    needs: 'store',
+    severity: ({ values }) => (read.switchAsString(values, roleEnabledPath) === 'false' ? 'info' : 'warning'),
+    skipIfAmbiguous: 'store',
     title: 'Leader election fails, so nothing is synced',
     why: 'The replicas elect a leader through a Lease object, and only the chart’s Role grants access to it.',
     docs: ['loft-sh/vcluster chart/templates/role.yaml@v0.36.1'],
     check({ values, topology }) {
-      const { store, replicas } = topology
-      if (replicas <= 1 && store !== 'embedded-etcd') return []
+      const { store, controlPlaneReplicas } = topology
+      if (controlPlaneReplicas <= 1 && store !== 'embedded-etcd') return []
       const rules = read.list(values, overwriteRulesPath)
-      const isRoleDisabled = read.word(values, roleEnabledPath) === 'false'
+      const isRoleDisabled = read.switchAsString(values, roleEnabledPath) === 'false'
       const lacksLeases =
         rules.length > 0 && !rules.some((rule) => read.list(rule, ['resources']).includes('leases'))
       if (!isRoleDisabled && !lacksLeases) return []
@@ -256,7 +262,7 @@ export const haRequirementRules: readonly Rule[] = [
         {
           paths: [roleEnabledPath],
           message,
-          fix: fix.confirm(t`Enable the Role`, editValue.unset(roleEnabledPath)),
+          fix: fix.toConfirm(t`Enable the Role`, editValue.unset(roleEnabledPath)),
         },
       ]
     },
@@ -291,12 +297,12 @@ function describeSqliteReplicas(replicas: number, store: string, minor: number):
 
 export const sqliteReplicasRule: Rule = {
   id: 'ha-sqlite-replicas',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   // Charts before 0.20 accept replicas with a store that only k3s knows.
-  severity: ({ convertedFrom, topology }) =>
-    convertedFrom && topology.store !== 'sqlite' ? 'warning' : 'error',
-  needs: 'store',
-  hides: [
+  severity: ({ convertedFromDistro, topology }) =>
+    convertedFromDistro && topology.store !== 'sqlite' ? 'warning' : 'error',
+  skipIfAmbiguous: 'store',
+  hidesAllFindingsOf: [
     'coredns-single',
     'cp-antiaffinity-missing',
     'ha-lease-order',
@@ -313,54 +319,54 @@ export const sqliteReplicasRule: Rule = {
     'loft-sh/vcluster pkg/config/validation.go@v0.36.1',
     'loft-sh/vcluster pkg/cli/create_helm.go@v0.36.1',
   ],
-  check({ topology, deployed, minor, deploymentMode, convertedFrom, isPage, values }) {
+  check({ topology, runningCluster, chartMinor, deploymentMode, convertedFromDistro, isInWebPage, values }) {
     // `declaredStore` is the store according to `backingStore`. The effective `store` differs if a data
     // source or a k3s flag points elsewhere, which only chart 0.20 accepts with several replicas.
-    const { store, declared: declaredStore, stores, replicas } = topology
-    if (declaredStore !== 'sqlite' || replicas <= 1) return []
-    if (store !== 'sqlite' && minor === 20) return []
+    const { store, declaredStore, enabledStores, controlPlaneReplicas } = topology
+    if (declaredStore !== 'sqlite' || controlPlaneReplicas <= 1) return []
+    if (store !== 'sqlite' && chartMinor === 20) return []
     // `convertedFrom` is set if the values come from a chart before 0.20.
-    if (convertedFrom && store !== 'sqlite')
+    if (convertedFromDistro && store !== 'sqlite')
       return [
         {
-          paths: [paths.replicas],
-          message: t`Before an upgrade to 0.21, the store of k3s must be in backingStore. Otherwise, all ${replicas} replicas exit at startup.`,
+          paths: [paths.controlPlaneReplicas],
+          message: t`Before an upgrade to 0.21, the store of k3s must be in backingStore. Otherwise, all ${controlPlaneReplicas} replicas exit at startup.`,
         },
       ]
     // Standalone and the Docker driver have no pods.
     if (deploymentMode)
       return [
         {
-          paths: [paths.replicas],
-          message: t`With SQLite and ${replicas} replicas, the control plane exits at startup, although this number adds no machines.`,
-          fix: fix.confirm(t`Remove it`, editValue.unset(paths.replicas)),
+          paths: [paths.controlPlaneReplicas],
+          message: t`With SQLite and ${controlPlaneReplicas} replicas, the control plane exits at startup, although this number adds no machines.`,
+          fix: fix.toConfirm(t`Remove it`, editValue.unset(paths.controlPlaneReplicas)),
         },
       ]
-    const disableStoreEdits = stores.map((name) => editValue.unset(storeEnabledPaths[name]))
-    const deployedEtcdFix = fix.confirm(
+    const disableStoreEdits = enabledStores.map((name) => editValue.unset(storeEnabledPaths[name]))
+    const deployedEtcdFix = fix.toConfirm(
       // In the web page, this fix also spreads the pods and adds disruption budgets, so it has another title.
-      isPage && !deployed ? t`Make it highly available` : t`Use deployed etcd with 3 members`,
+      isInWebPage && !runningCluster ? t`Make it highly available` : t`Use deployed etcd with 3 members`,
       ...disableStoreEdits,
       editValue.set(paths.deployedEtcdEnabled, true),
       editValue.set(paths.etcdReplicas, 3),
-      editValue.set(paths.replicas, 3),
+      editValue.set(paths.controlPlaneReplicas, 3),
     )
-    const embeddedEtcdFix = fix.confirm(
+    const embeddedEtcdFix = fix.toConfirm(
       t`Use embedded etcd with 3 replicas`,
       ...disableStoreEdits,
       editValue.set(paths.embeddedEtcdEnabled, true),
-      editValue.set(paths.replicas, 3),
+      editValue.set(paths.controlPlaneReplicas, 3),
     )
-    const oneReplicaFix = fix.confirm(t`Use 1 replica`, ...buildSingleReplicaEdits(values))
+    const oneReplicaFix = fix.toConfirm(t`Use 1 replica`, ...buildSingleReplicaEdits(values))
     // A user who already runs SQLite, or has chosen it, most likely wants to keep it.
-    const isSqliteChosen = deployed !== null || stores.length > 0
+    const isSqliteChosen = runningCluster !== null || enabledStores.length > 0
     const [mainFix, ...otherFixes] = isSqliteChosen
       ? [oneReplicaFix, embeddedEtcdFix, deployedEtcdFix]
       : [deployedEtcdFix, embeddedEtcdFix, oneReplicaFix]
     return [
       {
-        paths: [paths.replicas],
-        message: describeSqliteReplicas(replicas, store, minor),
+        paths: [paths.controlPlaneReplicas],
+        message: describeSqliteReplicas(controlPlaneReplicas, store, chartMinor),
         ...(mainFix ? { fix: mainFix } : {}),
         alternatives: otherFixes,
       },
@@ -369,7 +375,10 @@ export const sqliteReplicasRule: Rule = {
   examples: {
     bad: [
       ruleExample.statefulSet({ highAvailability: { replicas: 3 } }),
-      ruleExample.store({ database: { embedded: { enabled: true } } }, { highAvailability: { replicas: 2 } }),
+      ruleExample.storeAndStatefulSet(
+        { database: { embedded: { enabled: true } } },
+        { highAvailability: { replicas: 2 } },
+      ),
       ...['0.20', '0.21'].map((chart) => ({
         chart,
         ...ruleExample.statefulSet({ highAvailability: { replicas: 2 } }),
@@ -384,7 +393,10 @@ export const sqliteReplicasRule: Rule = {
     ],
     good: [
       {},
-      ruleExample.store({ etcd: { deploy: { enabled: true } } }, { highAvailability: { replicas: 3 } }),
+      ruleExample.storeAndStatefulSet(
+        { etcd: { deploy: { enabled: true } } },
+        { highAvailability: { replicas: 3 } },
+      ),
     ],
   },
 }

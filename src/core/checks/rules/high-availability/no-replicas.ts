@@ -1,6 +1,6 @@
 import { pluralSuffix, t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { type WorkloadSettings, listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Edit } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
@@ -15,32 +15,32 @@ import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 
 const findStoppedWorkloads = (
   context: RuleContext,
-  name: WorkloadSettings['name'],
-): readonly WorkloadSettings[] =>
-  listWorkloadSettings(context).filter((workload) => workload.name === name && workload.replicas <= 0)
+  name: WorkloadWithPaths['name'],
+): readonly WorkloadWithPaths[] =>
+  listWorkloadsWithPaths(context).filter((workload) => workload.name === name && workload.replicas <= 0)
 
 /**
  * Builds a fix that scales the workload up and spreads its pods. If there are too few nodes for that, the fix
  * uses one replica.
  */
-function buildScaleUpFix(context: RuleContext, workload: WorkloadSettings, replicas: number): Fix {
+function buildScaleUpFix(context: RuleContext, workload: WorkloadWithPaths, replicas: number): Fix {
   const edits = replicas > 1 ? buildScaleUpEdits(context, workload, replicas) : null
   if (!edits) return fix.safe(formatFixTitle(workload, 1), editValue.set(workload.replicasPath, 1))
   const dnsEdits = workload.name === 'control plane' ? buildSecondDnsPodEdits(context) : []
   const allEdits = [...edits, ...dnsEdits]
-  const createFix = allEdits.length > 1 ? fix.confirm : fix.safe
+  const createFix = allEdits.length > 1 ? fix.toConfirm : fix.safe
   return createFix(formatFixTitle(workload, replicas), ...allEdits)
 }
 
 /** Several control-plane replicas need a second CoreDNS pod. */
 function buildSecondDnsPodEdits(context: RuleContext): readonly Edit[] {
-  const dns = listWorkloadSettings(context).find(
+  const dns = listWorkloadsWithPaths(context).find(
     (workload) => workload.name === 'CoreDNS' && workload.replicas === 1,
   )
   return (dns && buildScaleUpEdits(context, dns, 2)) ?? []
 }
 
-function formatFixTitle({ name }: WorkloadSettings, count: number): string {
+function formatFixTitle({ name }: WorkloadWithPaths, count: number): string {
   if (name === 'CoreDNS') return count === 1 ? t`Use 1 CoreDNS replica` : t`Use 2 CoreDNS replicas`
   return name === 'etcd'
     ? t`Use ${count} etcd member${pluralSuffix(count)}`
@@ -52,12 +52,12 @@ function formatFixTitle({ name }: WorkloadSettings, count: number): string {
  * wants them.
  */
 function intendsSeveralReplicas(context: RuleContext): boolean {
-  const { store, data, etcd, etcdReplicas } = context.topology
-  const hasSingleDataVolume = data === 'volume'
-  const hasSingleEtcdMember = etcd && etcdReplicas <= 1
+  const { store, dataVolumeKind, hasEtcdStatefulSet, etcdReplicas } = context.topology
+  const hasSingleDataVolume = dataVolumeKind === 'volume'
+  const hasSingleEtcdMember = hasEtcdStatefulSet && etcdReplicas <= 1
   if (store === 'sqlite' || hasSingleDataVolume || hasSingleEtcdMember) return false
-  const hasBudget = read.flag(context.values, [...paths.podDisruptionBudget, 'enabled'])
-  return hasBudget || listWorkloadSettings(context).some(({ replicas }) => replicas > 1)
+  const hasBudget = read.isTrue(context.values, [...paths.podDisruptionBudget, 'enabled'])
+  return hasBudget || listWorkloadsWithPaths(context).some(({ replicas }) => replicas > 1)
 }
 
 const buildReplicaSettings = (replicas: number): JsonObject => ({ highAvailability: { replicas } })
@@ -79,9 +79,9 @@ export const zeroReplicaRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/coredns.mdx'],
     check: (context) =>
       findStoppedWorkloads(context, 'CoreDNS').map((workload) => ({
-        paths: [paths.dnsReplicas],
+        paths: [paths.corednsReplicas],
         message: t`CoreDNS has ${workload.replicas} replicas, so Service names do not resolve.`,
-        fix: buildScaleUpFix(context, workload, context.topology.replicas > 1 ? 2 : 1),
+        fix: buildScaleUpFix(context, workload, context.topology.controlPlaneReplicas > 1 ? 2 : 1),
       })),
     examples: {
       bad: [corednsExample({ deployment: { replicas: 0 } }), replicasExample(3, 3, 0)],
@@ -91,7 +91,7 @@ export const zeroReplicaRules: readonly Rule[] = [
   {
     id: 'etcd-replicas-zero',
     severity: ({ topology }) => (topology.etcdReplicas < 0 ? 'error' : 'warning'),
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'No etcd members',
     why: 'The control plane waits 10 minutes for etcd and then exits. Kubernetes rejects negative numbers.',
     docs: ['loft-sh/vcluster pkg/etcd/util.go@v0.36.1'],
@@ -102,7 +102,7 @@ export const zeroReplicaRules: readonly Rule[] = [
         fix: buildScaleUpFix(
           context,
           workload,
-          context.cluster.intent === 'development' && context.topology.replicas <= 1 ? 1 : 3,
+          context.cluster.intent === 'development' && context.topology.controlPlaneReplicas <= 1 ? 1 : 3,
         ),
       })),
     examples: {
@@ -122,7 +122,7 @@ export const zeroReplicaRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check: (context) =>
       findStoppedWorkloads(context, 'control plane').map((workload) => ({
-        paths: [paths.replicas],
+        paths: [paths.controlPlaneReplicas],
         message: t`With 0 replicas, the API is down and nothing is synced.`,
         fix: buildScaleUpFix(context, workload, intendsSeveralReplicas(context) ? 3 : 1),
       })),

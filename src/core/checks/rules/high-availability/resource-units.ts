@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { readResourceAmount, listSizedContainers } from '../../../cluster/topology/resources.ts'
+import { readResourceAmount, listContainersWithResources } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber, bytesPerMebibyte } from '../../../text/formats/quantity.ts'
 import type { JsonObject, Json } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
@@ -13,16 +13,16 @@ import { formatComponentName, formatValueForMessage } from '../../engine/wording
 const quantityDocs = 'https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'
 
 const controlPlaneExample = (resources: JsonObject): RuleExample => ruleExample.statefulSet({ resources })
-const etcdExample = (resources: JsonObject): RuleExample => ruleExample.etcd({ resources })
+const etcdExample = (resources: JsonObject): RuleExample => ruleExample.etcdStatefulSet({ resources })
 
 /**
  * Lists the requests and limits of every container, both as written (`configured`) and as a number
  * (`amount`).
  */
 function listConfiguredQuantities(context: RuleContext) {
-  return listSizedContainers(context).flatMap((container) =>
+  return listContainersWithResources(context).flatMap((container) =>
     (['requests', 'limits'] as const).flatMap((kind) =>
-      Object.keys(read.map(context.values, [...container.path, kind])).map((resource) => ({
+      Object.keys(read.object(context.values, [...container.path, kind])).map((resource) => ({
         container,
         kind,
         resource,
@@ -57,8 +57,8 @@ export const resourceUnitRules: readonly Rule[] = [
     docs: [quantityDocs],
     check: (context) =>
       listConfiguredQuantities(context)
-        .filter(({ configured: text, amount }) => text !== undefined && (amount === null || amount < 0))
-        .map(({ path, configured: text, container, resource }) => {
+        .filter(({ rawValue: text, amount }) => text !== undefined && (amount === null || amount < 0))
+        .map(({ path, rawValue: text, container, resource }) => {
           const correction = repairQuantity(resource, formatValueForMessage(text))
           const message = t`${formatValueForMessage(text)} is not a valid ${resource} quantity for ${formatComponentName(container)}.`
           return {
@@ -88,15 +88,15 @@ export const resourceUnitRules: readonly Rule[] = [
   {
     id: 'resources-suspicious',
     severity: 'warning',
-    replaces: ['resources-below-default', 'resources-limit-low'],
+    hidesSameSettingFindingsOf: ['resources-below-default', 'resources-limit-low'],
     title: 'Wrong unit in a resource quantity',
     why: 'For memory, m means thousandths of a byte. For CPU, a number without a unit means whole cores, and M means millions of them.',
     docs: [quantityDocs],
     check(context) {
-      const suspects = listConfiguredQuantities(context).filter(({ resource, configured: text, amount }) =>
+      const suspects = listConfiguredQuantities(context).filter(({ resource, rawValue: text, amount }) =>
         isSuspicious(resource, text, amount),
       )
-      return suspects.map(({ path, configured: text, kind, resource, container }) => {
+      return suspects.map(({ path, rawValue: text, kind, resource, container }) => {
         const describeFault = (): string => {
           if (resource !== 'cpu')
             return t`${formatValueForMessage(text)} is less than 16Mi of memory, far too little for ${formatComponentName(container)}. Check the unit.`
@@ -110,7 +110,7 @@ export const resourceUnitRules: readonly Rule[] = [
           (other) => other.container === container && other.resource === resource,
         )
         const edits = relatedSuspects.flatMap((other) => {
-          const correction = guessIntendedQuantity(other.resource, formatValueForMessage(other.configured))
+          const correction = guessIntendedQuantity(other.resource, formatValueForMessage(other.rawValue))
           return correction === null ? [] : [editValue.set(other.path, correction)]
         })
         const correction = guessIntendedQuantity(resource, formatValueForMessage(text))
@@ -119,7 +119,7 @@ export const resourceUnitRules: readonly Rule[] = [
           const quantity = readResourceAmount(context, container, bound, resource)
           const isChanged = relatedSuspects.some((other) => other.kind === bound)
           return isChanged
-            ? quantityToNumber(guessIntendedQuantity(resource, formatValueForMessage(quantity.configured)))
+            ? quantityToNumber(guessIntendedQuantity(resource, formatValueForMessage(quantity.rawValue)))
             : quantity.amount
         }
         const request = getAmountAfterFix('requests')

@@ -1,23 +1,23 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import {
-  listSizedContainers,
+  listContainersWithResources,
   readResourceAmount,
-  resourceNames,
+  computeResourceNames,
 } from '../../../cluster/topology/resources.ts'
 import { controlPlaneMemory } from '../../../chart/facts/control-plane-memory.ts'
 import { bytesPerGibibyte, bytesPerMebibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { starvesControlPlane, recommendedLimits } from '../isolation/limits.ts'
-import type { RuleExample, Rule, Problem, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, Rule, RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { formatComponentName, joinNamesWithAnd, formatValueForMessage } from '../../engine/wording.ts'
 
 // These rules check whether the CPU and memory requests and limits of the control plane and etcd have
 // sensible sizes. `readResourceAmount` returns a quantity both as written (`configured`, undefined if it is
-// not set) and as a number (`amount`). The first of `listSizedContainers` is the control plane.
+// not set) and as a number (`amount`). The first of `listContainersWithResources` is the control plane.
 
 const guaranteedResources: JsonObject = {
   requests: { cpu: '2', memory: '4Gi' },
@@ -37,8 +37,8 @@ export const burstablePodRule: Rule = {
   ],
   check(context) {
     const hasEqualRequestsAndLimits = (name: string): boolean =>
-      listSizedContainers(context)
-        .filter((container) => container.name === name)
+      listContainersWithResources(context)
+        .filter((container) => container.componentName === name)
         .every((container) =>
           ['cpu', 'memory'].every((resource) => {
             const request = readResourceAmount(context, container, 'requests', resource).amount
@@ -49,11 +49,11 @@ export const burstablePodRule: Rule = {
           }),
         )
     if (!hasEqualRequestsAndLimits('control plane') || hasEqualRequestsAndLimits('init container')) return []
-    const initResourcesPath = [...paths.k8s, 'resources']
-    if (Object.keys(read.map(context.values, initResourcesPath)).length === 0) return []
+    const initResourcesPath = [...paths.k8sDistro, 'resources']
+    if (Object.keys(read.object(context.values, initResourcesPath)).length === 0) return []
     return [
       {
-        paths: [[...paths.controlPlane, 'resources'], initResourcesPath],
+        paths: [[...paths.controlPlaneStatefulSet, 'resources'], initResourcesPath],
         message: t`Requests and limits of its init container differ, so the pod is Burstable.`,
       },
     ]
@@ -72,14 +72,14 @@ export const burstablePodRule: Rule = {
 
 const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
 const sizingGuide = 'loft-sh/vcluster-docs deploy/control-plane/sizing-and-performance.mdx'
-const resourcesPath = [...paths.controlPlane, 'resources']
+const resourcesPath = [...paths.controlPlaneStatefulSet, 'resources']
 const memoryLimitPath = [...resourcesPath, 'limits', 'memory']
-const envPath = [...paths.controlPlane, 'env']
+const envPath = [...paths.controlPlaneStatefulSet, 'env']
 const forProduction = { cluster: { intent: 'production' } } as const
 
 const controlPlaneExample = (resources: JsonObject, otherSettings: JsonObject = {}): RuleExample =>
   ruleExample.statefulSet({ resources, ...otherSettings })
-const etcdExample = (resources: JsonObject): RuleExample => ruleExample.etcd({ resources })
+const etcdExample = (resources: JsonObject): RuleExample => ruleExample.etcdStatefulSet({ resources })
 
 export const resourceRules: readonly Rule[] = [
   {
@@ -89,14 +89,14 @@ export const resourceRules: readonly Rule[] = [
     why: 'The node reserves only the request. If it runs short, pods that use more than they request are evicted first.',
     docs: [chartValuesSource],
     check(context) {
-      const [container] = listSizedContainers(context)
+      const [container] = listContainersWithResources(context)
       if (!container) return []
       return ['memory', 'ephemeral-storage'].flatMap((resource) => {
-        const { path, configured, amount } = readResourceAmount(context, container, 'requests', resource)
-        const defaultRequest = get(context.catalog.defaults, path)
+        const { path, rawValue, amount } = readResourceAmount(context, container, 'requests', resource)
+        const defaultRequest = getAtPath(context.catalog.defaults, path)
         if (amount === null || amount >= (quantityToNumber(defaultRequest) ?? 0)) return []
-        const message = t`The control plane requests ${formatValueForMessage(configured)} of ${resource} instead of ${formatValueForMessage(defaultRequest)}.`
-        return [{ paths: [path], message, fix: fix.confirm(t`Use the default`, editValue.unset(path)) }]
+        const message = t`The control plane requests ${formatValueForMessage(rawValue)} of ${resource} instead of ${formatValueForMessage(defaultRequest)}.`
+        return [{ paths: [path], message, fix: fix.toConfirm(t`Use the default`, editValue.unset(path)) }]
       })
     },
     examples: {
@@ -107,23 +107,23 @@ export const resourceRules: readonly Rule[] = [
   {
     id: 'resources-limit-low',
     severity: 'warning',
-    replaces: ['resources-profile'],
+    hidesSameSettingFindingsOf: ['resources-profile'],
     title: 'Limit is too low for the control plane',
     why: 'The API server, controllers and syncer share one container. With less than 1 CPU or 1Gi of memory, it usually restarts under load.',
     docs: [sizingGuide],
     check(context) {
-      const [container] = listSizedContainers(context)
+      const [container] = listContainersWithResources(context)
       if (!container) return []
-      return Object.entries(recommendedLimits[container.name] ?? {}).flatMap(
+      return Object.entries(recommendedLimits[container.componentName] ?? {}).flatMap(
         ([resource, recommendedLimit]) => {
-          const { path, configured, amount } = readResourceAmount(context, container, 'limits', resource)
+          const { path, rawValue, amount } = readResourceAmount(context, container, 'limits', resource)
           // Kubernetes treats 0 as no limit.
           if (amount === null || amount <= 0 || !starvesControlPlane(resource, amount)) return []
           const message =
             resource === 'cpu'
-              ? t`A CPU limit of ${formatValueForMessage(configured)} throttles the API server, so the control plane starts slowly and may restart under load.`
-              : t`With a memory limit of ${formatValueForMessage(configured)}, the control plane may be killed: it uses about 560 MiB when idle.`
-          const suggestedFix = fix.confirm(
+              ? t`A CPU limit of ${formatValueForMessage(rawValue)} throttles the API server, so the control plane starts slowly and may restart under load.`
+              : t`With a memory limit of ${formatValueForMessage(rawValue)}, the control plane may be killed: it uses about 560 MiB when idle.`
+          const suggestedFix = fix.toConfirm(
             t`Raise the limit to ${recommendedLimit}`,
             editValue.set(path, recommendedLimit),
           )
@@ -154,14 +154,16 @@ export const resourceRules: readonly Rule[] = [
     why: 'In large containers, Go frees memory late. Setting GOMEMLIMIT to about three quarters of the limit prevents this.',
     docs: [sizingGuide],
     check(context) {
-      const limit = quantityToNumber(get(context.values, memoryLimitPath) ?? undefined)
+      const limit = quantityToNumber(getAtPath(context.values, memoryLimitPath) ?? undefined)
       if (limit === null || limit < 8 * bytesPerGibibyte) return []
       if (
-        read.list(context.values, envPath).some((variable) => read.text(variable, ['name']) === 'GOMEMLIMIT')
+        read
+          .list(context.values, envPath)
+          .some((variable) => read.string(variable, ['name']) === 'GOMEMLIMIT')
       )
         return []
       const value = `${Math.floor((0.75 * limit) / bytesPerMebibyte)}MiB`
-      const message = t`The memory limit is ${formatValueForMessage(get(context.values, memoryLimitPath))}, but GOMEMLIMIT is not set.`
+      const message = t`The memory limit is ${formatValueForMessage(getAtPath(context.values, memoryLimitPath))}, but GOMEMLIMIT is not set.`
       const fixEdit = editList.append(context, envPath, { name: 'GOMEMLIMIT', value })
       return [
         { paths: [memoryLimitPath, envPath], message, fix: fix.safe(t`Set GOMEMLIMIT to ${value}`, fixEdit) },
@@ -185,18 +187,19 @@ export const resourceRules: readonly Rule[] = [
       'https://kubernetes.io/docs/concepts/scheduling-eviction/node-pressure-eviction/',
     ],
     check(context) {
-      const [container] = listSizedContainers(context)
-      const isSmallDevCluster = context.cluster.intent === 'development' && context.topology.replicas < 2
+      const [container] = listContainersWithResources(context)
+      const isSmallDevCluster =
+        context.cluster.intent === 'development' && context.topology.controlPlaneReplicas < 2
       if (!container || isSmallDevCluster) return []
       const request = readResourceAmount(context, container, 'requests', 'memory')
-      const defaultRequest = quantityToNumber(get(context.catalog.defaults, request.path))
+      const defaultRequest = quantityToNumber(getAtPath(context.catalog.defaults, request.path))
       if (request.amount === null || request.amount !== defaultRequest) return []
       const limit = readResourceAmount(context, container, 'limits', 'memory').amount
       const fitsBelowLimit = limit === null || limit >= (quantityToNumber(controlPlaneMemory) ?? 0)
       return [
         {
           paths: [request.path],
-          message: t`The control plane uses more memory than the ${formatValueForMessage(request.configured)} that it requests.`,
+          message: t`The control plane uses more memory than the ${formatValueForMessage(request.rawValue)} that it requests.`,
           ...(fitsBelowLimit && {
             fix: fix.safe(t`Request ${controlPlaneMemory}`, editValue.set(request.path, controlPlaneMemory)),
           }),
@@ -223,14 +226,14 @@ export const resourceRules: readonly Rule[] = [
     why: 'The node reserves nothing for this pod. If the node runs short, the pod is slow and among the first to be evicted.',
     docs: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
     check: (context) =>
-      listSizedContainers(context)
-        .filter(({ name }) => name === 'control plane' || name === 'etcd')
+      listContainersWithResources(context)
+        .filter(({ componentName }) => componentName === 'control plane' || componentName === 'etcd')
         .flatMap((container) =>
-          ['cpu', 'memory'].flatMap((resource): readonly Problem[] => {
-            const { path, configured: text } = readResourceAmount(context, container, 'requests', resource)
+          ['cpu', 'memory'].flatMap((resource): readonly RawFinding[] => {
+            const { path, rawValue: text } = readResourceAmount(context, container, 'requests', resource)
             if (text !== undefined) return []
             const message =
-              container.name === 'etcd'
+              container.componentName === 'etcd'
                 ? t`etcd has no ${resource} request.`
                 : t`The control plane has no ${resource} request.`
             return [
@@ -258,19 +261,19 @@ export const resourceRules: readonly Rule[] = [
     docs: [chartValuesSource, sizingGuide],
     check(context) {
       if (context.cluster.intent === 'development') return []
-      return listSizedContainers(context)
-        .filter(({ name }) => name === 'control plane' || name === 'etcd')
+      return listContainersWithResources(context)
+        .filter(({ componentName }) => componentName === 'control plane' || componentName === 'etcd')
         .flatMap((container) => {
-          const { path, configured: text } = readResourceAmount(context, container, 'limits', 'memory')
+          const { path, rawValue: text } = readResourceAmount(context, container, 'limits', 'memory')
           if (text !== undefined) return []
-          const isEtcd = container.name === 'etcd'
+          const isEtcd = container.componentName === 'etcd'
           const suggestedLimit = isEtcd ? '2Gi' : '4Gi'
           const request = readResourceAmount(context, container, 'requests', 'memory').amount ?? 0
           const fixPart =
             request > (quantityToNumber(suggestedLimit) ?? 0)
               ? {}
               : {
-                  fix: fix.confirm(
+                  fix: fix.toConfirm(
                     t`Set the limit to ${suggestedLimit}`,
                     editValue.set(path, suggestedLimit),
                   ),
@@ -305,7 +308,7 @@ export const resourceRules: readonly Rule[] = [
     why: 'The vendor recommends for each replica: 1 CPU and 2Gi for sandboxes, 2 CPU and 4Gi for small teams, 4 CPU and 8Gi for production, more with many operators.',
     docs: [sizingGuide],
     check(context) {
-      const [container] = listSizedContainers(context)
+      const [container] = listContainersWithResources(context)
       if (context.cluster.intent === 'development' || !container) return []
       const cpu = readResourceAmount(context, container, 'limits', 'cpu')
       const memory = readResourceAmount(context, container, 'limits', 'memory')
@@ -315,7 +318,7 @@ export const resourceRules: readonly Rule[] = [
       ]
       if (lowLimits.length === 0) return []
       const amounts = joinNamesWithAnd(
-        lowLimits.map(({ configured: text, path }) => `${formatValueForMessage(text)} ${path.at(-1) ?? ''}`),
+        lowLimits.map(({ rawValue: text, path }) => `${formatValueForMessage(text)} ${path.at(-1) ?? ''}`),
       )
       return [
         {
@@ -336,15 +339,18 @@ export const resourceRules: readonly Rule[] = [
     why: 'Kubernetes rejects this. Helm merges your values with the defaults, so a limit alone can already be below the default request.',
     docs: [chartValuesSource],
     check: (context) =>
-      listSizedContainers(context).flatMap((container) =>
-        resourceNames.flatMap((resource) => {
+      listContainersWithResources(context).flatMap((container) =>
+        computeResourceNames.flatMap((resource) => {
           const request = readResourceAmount(context, container, 'requests', resource)
           const limit = readResourceAmount(context, container, 'limits', resource)
           if (request.amount === null || limit.amount === null || request.amount <= limit.amount) return []
-          const message = t`The ${resource} request of ${formatComponentName(container)} (${formatValueForMessage(request.configured)}) is above its limit (${formatValueForMessage(limit.configured)}).`
-          const value = request.configured ?? ''
-          const isTooLow = container.name === 'control plane' && starvesControlPlane(resource, request.amount)
-          const recommendedLimit = isTooLow ? recommendedLimits[container.name]?.[resource] : undefined
+          const message = t`The ${resource} request of ${formatComponentName(container)} (${formatValueForMessage(request.rawValue)}) is above its limit (${formatValueForMessage(limit.rawValue)}).`
+          const value = request.rawValue ?? ''
+          const isTooLow =
+            container.componentName === 'control plane' && starvesControlPlane(resource, request.amount)
+          const recommendedLimit = isTooLow
+            ? recommendedLimits[container.componentName]?.[resource]
+            : undefined
           const suggestedFix =
             recommendedLimit === undefined
               ? fix.safe(
@@ -352,7 +358,7 @@ export const resourceRules: readonly Rule[] = [
                   editValue.set(request.path, value),
                   editValue.set(limit.path, value),
                 )
-              : fix.confirm(
+              : fix.toConfirm(
                   t`Raise the limit to ${recommendedLimit}`,
                   editValue.set(limit.path, recommendedLimit),
                 )
@@ -375,6 +381,6 @@ export const resourceRules: readonly Rule[] = [
  * written out.
  */
 function buildRestoreDefaultEdits({ overrides, catalog }: RuleContext, path: Path) {
-  if (get(overrides, path) === null) return [editValue.unset(path)]
-  return [editValue.set(path, get(catalog.defaults, path) ?? '')]
+  if (getAtPath(overrides, path) === null) return [editValue.unset(path)]
+  return [editValue.set(path, getAtPath(catalog.defaults, path) ?? '')]
 }

@@ -1,12 +1,12 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Edit, Platform } from '../../../config.ts'
 import { nonRootUserId, buildRestrictedSecurityContexts } from '../../../chart/facts/restricted-contexts.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { findPodSecurityFaults, isFixedBySecurityContexts } from '../../../cluster/needs/pod-security.ts'
-import { equals, get, splitDottedPath, read } from '../../../text/values/tree.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import { isSameJson, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { findInitSecurityContextPath } from '../pods/security-context.ts'
 
@@ -21,12 +21,12 @@ const pathMapperPath = splitDottedPath('controlPlane.hostPathMapper.enabled')
  * the rejected fields.
  */
 export function findPodsRejectedByLevel(context: RuleContext, level: string) {
-  return listWorkloadSettings(context).flatMap((workload) => {
+  return listWorkloadsWithPaths(context).flatMap((workload) => {
     // The control plane creates CoreDNS with a security context that every level accepts.
-    const pod = workload.name === 'CoreDNS' || workload.containers.length === 0 ? null : workload.pod
+    const pod = workload.name === 'CoreDNS' || workload.containers.length === 0 ? null : workload.podSpec
     const isOpenShift = context.cluster.platform === 'openshift'
     const faults = pod ? findPodSecurityFaults(level, pod, isOpenShift) : []
-    return faults.length === 0 ? [] : [{ pods: workload.pods, faults }]
+    return faults.length === 0 ? [] : [{ pods: workload.podsDisplayName, faults }]
   })
 }
 
@@ -37,13 +37,13 @@ export function findPodsRejectedByLevel(context: RuleContext, level: string) {
 const isAlreadyRestricted = (values: JsonObject, path: Path): boolean =>
   (read.number(values, path) ?? 0) > 0 ||
   read.list(values, [...path, 'drop']).includes('ALL') ||
-  read.text(values, [...path, 'type']) === 'Localhost'
+  read.string(values, [...path, 'type']) === 'Localhost'
 
 /**
  * Builds a fix that sets the security contexts that the "restricted" level requires. There is no fix if the
  * pods also violate the level in other ways.
  */
-export function buildRestrictedLevelFix(context: RuleContext): Pick<Problem, 'fix'> {
+export function buildRestrictedLevelFix(context: RuleContext): Pick<RawFinding, 'fix'> {
   const { values, cluster, topology } = context
   const allFaults = findPodsRejectedByLevel(context, 'restricted').flatMap(({ faults }) => faults)
   if (!allFaults.every(isFixedBySecurityContexts)) return {}
@@ -64,13 +64,16 @@ export function buildRestrictedLevelFix(context: RuleContext): Pick<Problem, 'fi
     const fields: JsonObject = mustRemoveRoot ? { ...requiredFields, runAsUser: null } : requiredFields
     return Object.entries(fields).flatMap(([key, value]) => {
       const path = [...contextPath, key]
-      return equals(get(values, path), value) || isAlreadyRestricted(values, path)
+      return isSameJson(getAtPath(values, path), value) || isAlreadyRestricted(values, path)
         ? []
         : [editValue.set(path, value)]
     })
   }
 
-  const edits = [paths.controlPlane, ...(topology.etcd ? [paths.etcd] : [])].flatMap((workloadPath) => {
+  const edits = [
+    paths.controlPlaneStatefulSet,
+    ...(topology.hasEtcdStatefulSet ? [paths.etcdStatefulSet] : []),
+  ].flatMap((workloadPath) => {
     const podContextPath = [...workloadPath, 'security', 'podSecurityContext']
     const containerContextPath = [...workloadPath, 'security', 'containerSecurityContext']
     const { podSecurityContext, containerSecurityContext } = buildRestrictedSecurityContexts(
@@ -79,12 +82,12 @@ export function buildRestrictedLevelFix(context: RuleContext): Pick<Problem, 'fi
     return [
       ...buildContextEdits(podContextPath, podSecurityContext),
       ...buildContextEdits(containerContextPath, containerSecurityContext),
-      ...(workloadPath === paths.controlPlane
+      ...(workloadPath === paths.controlPlaneStatefulSet
         ? buildContextEdits(findInitSecurityContextPath(values), containerSecurityContext)
         : []),
     ]
   })
-  return edits.length === 0 ? {} : { fix: fix.confirm(t`Run without root and privileges`, ...edits) }
+  return edits.length === 0 ? {} : { fix: fix.toConfirm(t`Run without root and privileges`, ...edits) }
 }
 
 /**
@@ -113,7 +116,7 @@ function mayBeRke2({ host, cluster }: RuleContext): boolean {
  */
 const listBaselineViolations = (context: RuleContext): readonly string[] => [
   ...new Set(findPodsRejectedByLevel(context, 'baseline').flatMap(({ faults }) => faults)),
-  ...(read.flag(context.values, pathMapperPath) ? ['hostPathMapper'] : []),
+  ...(read.isTrue(context.values, pathMapperPath) ? ['hostPathMapper'] : []),
 ]
 
 const platformExample = (platform: Platform, overrides: JsonObject = {}): RuleExample => ({
@@ -124,7 +127,7 @@ const platformExample = (platform: Platform, overrides: JsonObject = {}): RuleEx
 const hostPathOverrides = {
   controlPlane: { statefulSet: { persistence: { addVolumes: [{ name: 'a', hostPath: { path: '/a' } }] } } },
 }
-const platformLocation = { paths: [], field: 'cluster.platform' } as const
+const platformLocation = { paths: [], configField: 'cluster.platform' } as const
 
 export const admissionRules: readonly Rule[] = [
   {
@@ -160,13 +163,16 @@ export const admissionRules: readonly Rule[] = [
       const faults = listBaselineViolations(context).join(', ')
       if (faults !== '')
         return [{ ...platformLocation, message: t`Talos enforces "baseline", which rejects ${faults}.` }]
-      if (platform !== 'talos' || read.text(context.values, tenantLevelPath) !== '') return []
-      if (read.flag(context.values, ['privateNodes', 'enabled'])) return []
+      if (platform !== 'talos' || read.string(context.values, tenantLevelPath) !== '') return []
+      if (read.isTrue(context.values, ['privateNodes', 'enabled'])) return []
       return [
         {
           ...platformLocation,
           message: t`Talos enforces "baseline": the control plane passes, but workloads with hostPath, host network or privileges are rejected.`,
-          fix: fix.confirm(t`Reject them in the virtual cluster`, editValue.set(tenantLevelPath, 'baseline')),
+          fix: fix.toConfirm(
+            t`Reject them in the virtual cluster`,
+            editValue.set(tenantLevelPath, 'baseline'),
+          ),
         },
       ]
     },

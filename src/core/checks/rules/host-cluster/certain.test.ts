@@ -3,7 +3,7 @@ import { loadVersion } from '../../../chart/load-version.ts'
 import { summariseHostCluster } from '../../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../../cluster/host/host-facts.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, set } from '../../../text/values/tree.ts'
+import { splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
 import { findValuesKubernetesRejects } from '../../language/rejected-values.ts'
 import { buildRuleInput } from '../../rule-input.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
@@ -17,7 +17,10 @@ function found(example: RuleExample, hasPlatform = false) {
   const config = buildExampleConfig({ versions: { to: '0.36' } }, example)
   const cluster = { ...config.cluster, ...(config.host && summariseHostCluster(config.host)) }
   return runRules(
-    buildRuleInput({ ...config, cluster }, version, { kubernetes: findValuesKubernetesRejects, hasPlatform }),
+    buildRuleInput({ ...config, cluster }, version, {
+      findKubernetesRejections: findValuesKubernetesRejects,
+      hasVclusterPlatform: hasPlatform,
+    }),
   )
 }
 
@@ -25,7 +28,7 @@ const messagesOf = (example: RuleExample, hasPlatform = false): readonly string[
   found(example, hasPlatform).map(({ severity, rule }) => `${severity} ${rule}`)
 
 const at = (path: string, value: JsonObject[string]): RuleExample => ({
-  overrides: set({}, splitDottedPath(path), value),
+  overrides: setAtPath({}, splitDottedPath(path), value),
 })
 const inZones = (...zones: readonly (string | null)[]) => ({
   nodes: zones.map((zone, index): HostNode => ({

@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { findNearestKey } from '../../../chart/catalog/fields.ts'
+import { findSimilarName } from '../../../chart/catalog/fields.ts'
 import type { HostFacts } from '../../../cluster/host/host-facts.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { listNestedSettings } from '../../engine/find-causing-setting.ts'
 
@@ -26,28 +26,28 @@ const classKinds: Readonly<Record<ClassKind, { readonly key: string; readonly fa
 /**
  * Reports each class that a rendered object uses and the host cluster lacks, at the settings that name it.
  */
-function reportMissingClasses(context: RuleContext, kind: ClassKind): readonly Problem[] {
+function reportMissingClasses(context: RuleContext, kind: ClassKind): readonly RawFinding[] {
   const { key, fact } = classKinds[kind]
   // Kubernetes reserves the names of its own priority classes for system namespaces.
   const existingNames =
     (context.host?.[fact] as readonly string[] | null)?.filter((name) => !name.startsWith('system-')) ?? []
-  const missingClasses = (context.unmetHostNeeds ?? []).filter((need) => need.kind === kind)
+  const missingClasses = (context.unmetHostRequirements ?? []).filter((need) => need.kind === kind)
   return missingClasses.flatMap(({ name }) => {
     const replacement =
-      findNearestKey(name, existingNames) ?? (existingNames.length === 1 ? (existingNames[0] ?? null) : null)
+      findSimilarName(name, existingNames) ?? (existingNames.length === 1 ? (existingNames[0] ?? null) : null)
     const existingText =
       existingNames.length === 0
         ? ''
         : ` ${t`It has ${existingNames.slice(0, maxListedClasses).join(', ')}.`}`
-    return listNestedSettings(context.allOverrides ?? context.overrides)
+    return listNestedSettings(context.overridesAsWritten ?? context.overrides)
       .filter(({ path, value }) => path.at(-1) === key && value === name)
       .map(({ path }) => ({
         paths: [path],
         message: t`The host cluster has no ${kind} ${name}.` + existingText,
         fix:
           replacement === null
-            ? fix.confirm(t`Remove the setting`, editValue.unset(path))
-            : fix.confirm(t`Use ${replacement}`, editValue.set(path, replacement)),
+            ? fix.toConfirm(t`Remove the setting`, editValue.unset(path))
+            : fix.toConfirm(t`Use ${replacement}`, editValue.set(path, replacement)),
       }))
   })
 }
@@ -63,7 +63,7 @@ const ingressClassExample = (ingressClassName: string, host: Partial<HostFacts>)
   host,
 })
 const runtimeClassExample = (runtimeClassName: string, host: Partial<HostFacts>): RuleExample => ({
-  ...ruleExample.toHost({ pods: { runtimeClassName } }),
+  ...ruleExample.syncToHost({ pods: { runtimeClassName } }),
   host,
 })
 
@@ -71,8 +71,8 @@ export const hostClassRules: readonly Rule[] = [
   {
     id: 'priorityclass-missing',
     severity: 'error',
-    facts: ['priorityClasses'],
-    supersedes: ['priorityclass-exists'],
+    requiredHostFacts: ['priorityClasses'],
+    skipsGuessingRules: ['priorityclass-exists'],
     title: 'The priority class does not exist',
     why: 'Kubernetes creates no pod with an unknown priority class.',
     docs: ['https://kubernetes.io/docs/concepts/scheduling-eviction/pod-priority-preemption/'],
@@ -91,7 +91,7 @@ export const hostClassRules: readonly Rule[] = [
   {
     id: 'ingressclass-missing',
     severity: 'error',
-    facts: ['ingressClasses'],
+    requiredHostFacts: ['ingressClasses'],
     title: 'The Ingress class does not exist',
     why: 'No controller serves the Ingress, so the API is not reachable through it.',
     docs: ['https://kubernetes.io/docs/concepts/services-networking/ingress/#ingress-class'],
@@ -105,7 +105,7 @@ export const hostClassRules: readonly Rule[] = [
     id: 'runtimeclass-missing',
     severity: 'error',
     versions: { from: '0.23' },
-    facts: ['runtimeClasses'],
+    requiredHostFacts: ['runtimeClasses'],
     title: 'The runtime class does not exist',
     why: 'Kubernetes creates no pod with an unknown runtime class.',
     docs: ['https://kubernetes.io/docs/concepts/containers/runtime-class/'],

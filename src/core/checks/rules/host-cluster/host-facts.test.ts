@@ -7,8 +7,8 @@ import { derive, type LoadedChart } from '../../../derive.ts'
 import { type HostFacts, summariseHostCluster, readHost } from '../../../cluster/host/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { loadVersion } from '../../../chart/load-version.ts'
-import type { View } from '../../../derive-values.ts'
-import { splitDottedPath, set } from '../../../text/values/tree.ts'
+import type { DerivedView } from '../../../derive-values.ts'
+import { splitDottedPath, setAtPath } from '../../../text/values/tree.ts'
 
 async function loadChart(minor: string): Promise<LoadedChart> {
   const version = await loadVersion(minor)
@@ -33,22 +33,23 @@ function readFacts(id: string): HostFacts {
 }
 
 /** What the wizard says about values on a recorded cluster. */
-function viewOn(id: string, overrides: JsonObject = {}, changes: Partial<Config> = {}): View {
+function viewOn(id: string, overrides: JsonObject = {}, changes: Partial<Config> = {}): DerivedView {
   const host = readFacts(id)
   const cluster = { ...defaultConfig.cluster, intent: 'production' as const, ...summariseHostCluster(host) }
   return derive({ ...defaultConfig, chart: '0.38', cluster, host, overrides, ...changes }, version)
 }
 
-const messagesOf = (view: View): string =>
+const messagesOf = (view: DerivedView): string =>
   view.findings.map(({ severity, rule, message }) => `${severity} ${rule}: ${message}`).join('\n')
 
-const at = (path: string, value: JsonObject[string]): JsonObject => set({}, splitDottedPath(path), value)
+const at = (path: string, value: JsonObject[string]): JsonObject =>
+  setAtPath({}, splitDottedPath(path), value)
 const statefulSet = (path: string, value: JsonObject[string]): JsonObject =>
   at(`controlPlane.statefulSet.${path}`, value)
 const onClass = (name: string): JsonObject => statefulSet('persistence.volumeClaim.storageClass', name)
 
 const etcd = (path: string, value: JsonObject[string]): JsonObject =>
-  set(
+  setAtPath(
     at('controlPlane.backingStore.etcd.deploy.enabled', true),
     splitDottedPath(`controlPlane.backingStore.etcd.deploy.statefulSet.${path}`),
     value,
@@ -141,7 +142,7 @@ test.each<[about: string, id: string, overrides: JsonObject, changes: Partial<Co
   [
     'too few nodes',
     'nodes-down/host',
-    set(
+    setAtPath(
       etcd('scheduling.affinity', onePerNode),
       splitDottedPath('controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas'),
       3,
@@ -169,19 +170,19 @@ test.each<[about: string, id: string, overrides: JsonObject, changes: Partial<Co
 
 test('facts replace guesses and questions', () => {
   const guesses = /storageclass-(?:unset|not-builtin|eks-driver)|priorityclass-exists/
-  const values = set(
+  const values = setAtPath(
     onClass('gp3'),
     splitDottedPath('controlPlane.statefulSet.scheduling.priorityClassName'),
     'platform',
   )
   const known = viewOn('eks-managed/host', values)
   expect(messagesOf(known)).not.toMatch(guesses)
-  expect(known.checks).toEqual([])
-  expect(known.questions).toEqual([])
+  expect(known.manualHostChecks).toEqual([])
+  expect(known.openQuestions).toEqual([])
   const cluster = { ...defaultConfig.cluster, platform: 'eks' as const }
   const unknown = viewOn('eks-managed/host', values, { host: null, cluster })
   expect(messagesOf(unknown)).toMatch(guesses)
-  expect(unknown.checks.map(({ id }) => id)).toContain('priorityclass/platform')
+  expect(unknown.manualHostChecks.map(({ id }) => id)).toContain('priorityclass/platform')
 })
 
 test('a list that was not read answers nothing', () => {
@@ -189,13 +190,15 @@ test('a list that was not read answers nothing', () => {
   const view = viewOn('eks-managed/host', values, {
     host: { ...readFacts('eks-managed/host'), priorityClasses: null },
   })
-  expect(view.answers).toContainEqual(expect.objectContaining({ id: 'priorityclass/tenants', isMet: null }))
+  expect(view.hostCheckResults).toContainEqual(
+    expect.objectContaining({ id: 'priorityclass/tenants', isMet: null }),
+  )
   expect(messagesOf(view)).toContain('info priorityclass-exists')
 })
 
 test('facts of a virtual cluster are not used', () => {
   const view = viewOn('inside-virtual/host', onClass('gp3'))
-  expect(view.answers.every(({ isMet }) => isMet === null)).toBe(true)
+  expect(view.hostCheckResults.every(({ isMet }) => isMet === null)).toBe(true)
   expect(messagesOf(view)).not.toContain('storageclass-missing')
 })
 
@@ -206,15 +209,15 @@ test('a number of nodes that the user stated wins', () => {
 })
 
 test('EKS Auto Mode gets a class for its own driver, and no add-on', () => {
-  const { checks, findings } = viewOn('eks-auto/host', onClass('gp3'))
-  const manifest = checks.find(({ id }) => id === 'storageclass/gp3')?.help?.text
+  const { manualHostChecks, findings } = viewOn('eks-auto/host', onClass('gp3'))
+  const manifest = manualHostChecks.find(({ id }) => id === 'storageclass/gp3')?.help?.text
   expect(manifest).toContain('provisioner: ebs.csi.eks.amazonaws.com\n')
-  expect(JSON.stringify([checks, findings.map(({ message }) => message)])).not.toMatch(/add-?on/)
+  expect(JSON.stringify([manualHostChecks, findings.map(({ message }) => message)])).not.toMatch(/add-?on/)
 })
 
 test('EKS that was not read gets a class for each driver', () => {
-  const { checks } = viewOn('eks-auto/host', onClass('gp3'), { host: null })
-  const { text, other } = checks.find(({ id }) => id === 'storageclass/gp3')?.help ?? {}
+  const { manualHostChecks } = viewOn('eks-auto/host', onClass('gp3'), { host: null })
+  const { text, otherHostVariant } = manualHostChecks.find(({ id }) => id === 'storageclass/gp3')?.help ?? {}
   expect(text).toContain('provisioner: ebs.csi.aws.com ')
-  expect(other?.text).toContain('provisioner: ebs.csi.eks.amazonaws.com\n')
+  expect(otherHostVariant?.text).toContain('provisioner: ebs.csi.eks.amazonaws.com\n')
 })

@@ -40,7 +40,7 @@ export const hostNamespaceRules: readonly Rule[] = [
   {
     id: 'namespace-rejects-pods',
     severity: 'error',
-    facts: ['namespaces'],
+    requiredHostFacts: ['namespaces'],
     title: 'The namespace rejects these pods',
     why: 'It enforces a Pod Security level. By default, the control plane runs as root, which "baseline" accepts and "restricted" rejects.',
     docs: ['https://kubernetes.io/docs/concepts/security/pod-security-admission/'],
@@ -49,7 +49,7 @@ export const hostNamespaceRules: readonly Rule[] = [
       const level = host?.namespaces?.find(({ name }) => name === release.namespace)?.enforce ?? ''
       return findPodsRejectedByLevel(context, level).map(({ pods, faults }) => ({
         paths: [],
-        field: 'release.namespace' as const,
+        configField: 'release.namespace' as const,
         message: t`${release.namespace} enforces the Pod Security level ${level}, which rejects the ${pods} (${faults.join(', ')}).`,
         ...(level === 'restricted' && buildRestrictedLevelFix(context)),
       }))
@@ -65,8 +65,8 @@ export const hostNamespaceRules: readonly Rule[] = [
   {
     id: 'namespace-quota-exceeded',
     severity: 'error',
-    needs: 'store',
-    facts: ['quotas'],
+    skipIfAmbiguous: 'store',
+    requiredHostFacts: ['quotas'],
     title: 'The namespace quota is used up',
     why: 'Kubernetes rejects pods and volumes that exceed the quota.',
     docs: ['https://kubernetes.io/docs/concepts/policy/resource-quotas/'],
@@ -84,7 +84,7 @@ export const hostNamespaceRules: readonly Rule[] = [
           if (neededAmount <= remainingAmount) return []
           const remainingText = formatQuotaAmount(key, Math.max(0, remainingAmount))
           const message = t`The quota ${name} has ${remainingText} of ${key} left, but the virtual cluster needs ${formatQuotaAmount(key, neededAmount)}.`
-          return [{ paths: [], field: 'release.namespace' as const, message }]
+          return [{ paths: [], configField: 'release.namespace' as const, message }]
         }),
       )
     },

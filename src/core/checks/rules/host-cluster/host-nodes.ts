@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
-import { type WorkloadSettings, listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { hasNodesOnDemand, summariseHostCluster } from '../../../cluster/host/host-cluster.ts'
 import type { HostNode } from '../../../cluster/host/host-facts.ts'
 import { findFittingNodes, hasContradictoryNodeRules, type NodeFit } from '../../../cluster/needs/node-fit.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -16,7 +16,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
  * Checks whether the pods of a workload run on the host cluster. All do, except CoreDNS when it runs on
  * private nodes.
  */
-export const runsOnHost = ({ values }: RuleContext, { name }: WorkloadSettings): boolean =>
+export const runsOnHost = ({ values }: RuleContext, { name }: WorkloadWithPaths): boolean =>
   name !== 'CoreDNS' || getDnsLocation(values) === 'pods'
 
 /**
@@ -24,7 +24,7 @@ export const runsOnHost = ({ values }: RuleContext, { name }: WorkloadSettings):
  * the nodes were not read or are created on demand, if the user stated a different node count, or if the
  * workload does not run on the host cluster.
  */
-export function matchHostNodes(context: RuleContext, workload: WorkloadSettings): NodeFit | null {
+export function matchHostNodes(context: RuleContext, workload: WorkloadWithPaths): NodeFit | null {
   const { host, cluster } = context
   if (!host?.nodes || hasNodesOnDemand(host)) return null
   const contradictsStatedCount = cluster.nodes !== null && cluster.nodes !== summariseHostCluster(host).nodes
@@ -39,7 +39,10 @@ export const readNodeZone = ({ host }: RuleContext, { zone }: HostNode): HostNod
   zone === null && host?.platform === 'aks' ? '0' : zone
 
 /** Lists the zones of the nodes that can run a workload. Returns null if they are not known. */
-export function listFittingZones(context: RuleContext, workload: WorkloadSettings): readonly string[] | null {
+export function listFittingZones(
+  context: RuleContext,
+  workload: WorkloadWithPaths,
+): readonly string[] | null {
   const zones = matchHostNodes(context, workload)?.fitting.map((hostNode) => readNodeZone(context, hostNode))
   if (!zones || zones.includes(undefined)) return null
   return [...new Set(zones.flatMap((zone) => zone ?? []))].toSorted()
@@ -93,32 +96,32 @@ export const noNodeFitsRules: readonly Rule[] = [
   {
     id: 'no-node-fits',
     severity: 'error',
-    facts: ['nodes'],
+    requiredHostFacts: ['nodes'],
     title: 'No node can run these pods',
     why: 'They stay Pending until a node accepts them and has enough CPU and memory.',
     docs: ['https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'],
     check: (context) =>
-      listWorkloadSettings(context).flatMap((workload) => {
+      listWorkloadsWithPaths(context).flatMap((workload) => {
         const fit = matchHostNodes(context, workload)
         if (!fit || fit.fitting.length > 0 || workload.replicas === 0) return []
         // Another rule reports settings that no node could ever satisfy.
         if (hasContradictoryNodeRules(workload)) return []
-        const selectorPath = [...workload.scheduling, 'nodeSelector']
-        const hasUserSelector = get(context.overrides, selectorPath) !== undefined
-        const { nodeSelector: _, ...podWithoutSelector } = workload.pod
+        const selectorPath = [...workload.schedulingPath, 'nodeSelector']
+        const hasUserSelector = getAtPath(context.overrides, selectorPath) !== undefined
+        const { nodeSelector: _, ...podWithoutSelector } = workload.podSpec
         const fitWithoutSelector =
           context.host && hasUserSelector
-            ? findFittingNodes(context.host, { ...workload, pod: podWithoutSelector })
+            ? findFittingNodes(context.host, { ...workload, podSpec: podWithoutSelector })
             : null
         const fitsWithoutSelector = (fitWithoutSelector?.fitting.length ?? 0) > 0
         return [
           {
-            paths: [hasUserSelector ? selectorPath : workload.scheduling],
-            message: t`No node can run the ${workload.pods} (${describeUnfitNodes(fit)}).`,
+            paths: [hasUserSelector ? selectorPath : workload.schedulingPath],
+            message: t`No node can run the ${workload.podsDisplayName} (${describeUnfitNodes(fit)}).`,
             // Only a warning for CoreDNS, because the API starts without DNS.
             ...(workload.name === 'CoreDNS' && { severity: 'warning' as const }),
             ...(fitsWithoutSelector && {
-              fix: fix.confirm(t`Remove the node selector`, editValue.unset(selectorPath)),
+              fix: fix.toConfirm(t`Remove the node selector`, editValue.unset(selectorPath)),
             }),
           },
         ]

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import type { ClaimClass } from '../../../cluster/topology/volumes.ts'
+import type { StorageClassSetting } from '../../../cluster/topology/volumes.ts'
 import { cloudDiskDrivers, hyperdiskClassName, isDiskType } from '../../../chart/facts/disks.ts'
 import type { HostFacts, HostStorageClass } from '../../../cluster/host/host-facts.ts'
 import {
@@ -8,7 +8,7 @@ import {
   findIncompatibleMachines,
 } from '../../../cluster/needs/fitting-class.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   formatStorageClassAdvice,
   buildReplaceClassFix,
@@ -24,9 +24,13 @@ import { formatComponentName } from '../../engine/wording.ts'
  * Reports the fault, and suggests another class of the host cluster. If there is none, the user must create
  * one.
  */
-const reportUnusableClass = (context: RuleContext, claimClass: ClaimClass, fault: string): Problem => ({
+const reportUnusableClass = (
+  context: RuleContext,
+  claimClass: StorageClassSetting,
+  fault: string,
+): RawFinding => ({
   paths: [claimClass.path],
-  message: `${fault} ${formatStorageClassAdvice(context, claimClass.name)}`,
+  message: `${fault} ${formatStorageClassAdvice(context, claimClass.className)}`,
   ...buildReplaceClassFix(claimClass, context),
 })
 
@@ -41,11 +45,15 @@ const findUnattachableClaims = (context: RuleContext) =>
     return unfitNodes && unfitNodes.machines.length > 0 ? [{ ...unfitNodes, claimClass }] : []
   })
 
-function describeMissingClass({ cluster }: RuleContext, { name, claim }: ClaimClass): string {
-  if (name === '') return t`The host cluster has no default storage class for ${formatComponentName(claim)}.`
-  if (isDiskType(name, cluster.platform) && name !== hyperdiskClassName)
-    return t`${name} is a disk type, not a storage class.`
-  return t`The host cluster has no storage class ${name}.`
+function describeMissingClass(
+  { cluster }: RuleContext,
+  { className, claimSettings }: StorageClassSetting,
+): string {
+  if (className === '')
+    return t`The host cluster has no default storage class for ${formatComponentName(claimSettings)}.`
+  if (isDiskType(className, cluster.platform) && className !== hyperdiskClassName)
+    return t`${className} is a disk type, not a storage class.`
+  return t`The host cluster has no storage class ${className}.`
 }
 
 const buildStorageClass = (name: string, fields: Partial<HostStorageClass> = {}): HostStorageClass => ({
@@ -56,7 +64,7 @@ const buildStorageClass = (name: string, fields: Partial<HostStorageClass> = {})
   ...fields,
 })
 const storageClassExample = (storageClass: string, host: Partial<HostFacts>): RuleExample => ({
-  ...ruleExample.claim({ storageClass }),
+  ...ruleExample.volumeClaim({ storageClass }),
   host,
 })
 const gp3 = buildStorageClass('gp3')
@@ -80,10 +88,10 @@ const n4HostFacts = {
 export const hostStorageRules: readonly Rule[] = [
   {
     id: 'storageclass-missing',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'error',
-    facts: ['storageClasses'],
-    supersedes: [
+    requiredHostFacts: ['storageClasses'],
+    skipsGuessingRules: [
       'storageclass-disk-type',
       'storageclass-newer-platform',
       'storageclass-not-builtin',
@@ -98,7 +106,7 @@ export const hostStorageRules: readonly Rule[] = [
       const hasDefaultClass = classes.some(({ isDefault }) => isDefault)
       return resolveStorageClasses(context)
         .filter(({ hostClass, claimClass }) => {
-          const getsDefaultClass = claimClass.name === '' && hasDefaultClass
+          const getsDefaultClass = claimClass.className === '' && hasDefaultClass
           return !hostClass && !getsDefaultClass
         })
         .map(({ claimClass }) =>
@@ -119,10 +127,10 @@ export const hostStorageRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-driver-missing',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'error',
-    facts: ['storageClasses', 'csiDrivers'],
-    supersedes: ['storageclass-eks-driver'],
+    requiredHostFacts: ['storageClasses', 'csiDrivers'],
+    skipsGuessingRules: ['storageclass-eks-driver'],
     title: 'The driver of the storage class is not installed',
     why: 'The class exists, but no volume is created, and the pod stays Pending. EKS Auto Mode has a driver of its own.',
     docs: ['https://docs.aws.amazon.com/eks/latest/userguide/create-storage-class.html'],
@@ -131,8 +139,8 @@ export const hostStorageRules: readonly Rule[] = [
         const driver = hostClass && context.host && findMissingCsiDriver(hostClass, context.host)
         if (!driver) return []
         const fault = context.host?.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode)
-          ? t`${claimClass.name} needs the driver ${driver}, which Auto Mode does not use.`
-          : t`${claimClass.name} needs the driver ${driver}, which is not installed.`
+          ? t`${claimClass.className} needs the driver ${driver}, which Auto Mode does not use.`
+          : t`${claimClass.className} needs the driver ${driver}, which is not installed.`
         return [reportUnusableClass(context, claimClass, fault)]
       }),
     examples: {
@@ -144,9 +152,9 @@ export const hostStorageRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-disk-unsupported',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: (context) => (findUnattachableClaims(context).some(({ isAll }) => isAll) ? 'error' : 'warning'),
-    facts: ['storageClasses', 'nodes'],
+    requiredHostFacts: ['storageClasses', 'nodes'],
     title: 'The nodes cannot attach these disks',
     why: 'Some machine types of Google Cloud, such as N4 and C4, support only Hyperdisk, which E2 and N2 do not support. The disk is created, but not attached.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/storage-overview'],
@@ -155,7 +163,7 @@ export const hostStorageRules: readonly Rule[] = [
         reportUnusableClass(
           context,
           claimClass,
-          t`${machines.join(', ')} nodes cannot attach the persistent disks of ${claimClass.name}.`,
+          t`${machines.join(', ')} nodes cannot attach the persistent disks of ${claimClass.className}.`,
         ),
       ),
     examples: {

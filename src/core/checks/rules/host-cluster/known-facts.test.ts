@@ -35,7 +35,7 @@ test.each<[number, number | null, string, readonly string[]]>([
 ])('%i etcd members on %s nodes', (members, nodes, message, fixes) => {
   const found = finding('etcd-replicas-even', { overrides: etcd(members), cluster: { nodes } })
   expect(found.message).toBe(message)
-  expect([found.fix, ...(found.alternatives ?? [])].map((fix) => fix?.short)).toEqual(fixes)
+  expect([found.fix, ...(found.alternatives ?? [])].map((fix) => fix?.shortTitle)).toEqual(fixes)
 })
 
 test.each<[number | null, string]>([

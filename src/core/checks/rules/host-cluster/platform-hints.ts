@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import type { Cluster } from '../../../config.ts'
+import type { StatedClusterFacts } from '../../../config.ts'
 import {
   firstKubernetesVersions,
   isOlderKubernetesVersion,
@@ -22,7 +22,7 @@ const ingressClassPath = splitDottedPath('controlPlane.ingress.spec.ingressClass
  * Says that the platform has no ingress-nginx, which the chart's annotations are written for. Returns null if
  * it may have it.
  */
-function describeMissingNginx({ platform, kubeVersion }: Cluster): string | null {
+function describeMissingNginx({ platform, kubeVersion }: StatedClusterFacts): string | null {
   const since = firstKubernetesVersions.withoutNginx
   // Null means that the platform has no Ingress controller, and undefined that we do not know.
   const builtInClass = getPlatformFacts(platform).ingressClass
@@ -34,11 +34,11 @@ function describeMissingNginx({ platform, kubeVersion }: Cluster): string | null
   return t`Since ${since}, new clusters of ${name} no longer include ingress-nginx.`
 }
 
-const loadBalancerExample = (cluster: Partial<Cluster>): RuleExample => ({
+const loadBalancerExample = (cluster: Partial<StatedClusterFacts>): RuleExample => ({
   ...ruleExample.controlPlane({ service: { spec: { type: 'LoadBalancer' } } }),
   cluster,
 })
-const ingressExample = (cluster: Partial<Cluster>): RuleExample => ({
+const ingressExample = (cluster: Partial<StatedClusterFacts>): RuleExample => ({
   ...ruleExample.controlPlane({ ingress: { enabled: true, host: 'a.example.com' } }),
   cluster,
 })
@@ -61,7 +61,7 @@ export const platformHintRules: readonly Rule[] = [
       if (platform !== 'gke' || kubeVersion === null || !newest) return []
       if (isOlderKubernetesVersion(kubeVersion, newest)) return []
       const message = t`GKE upgrades automatically beyond ${newest}, the latest tested version. A maintenance exclusion delays that.`
-      return [{ paths: [], field: 'cluster.kubeVersion', message }]
+      return [{ paths: [], configField: 'cluster.kubeVersion', message }]
     },
     examples: {
       bad: [{ chart: '0.38', cluster: { platform: 'gke', kubeVersion: '1.36' } }],
@@ -77,8 +77,8 @@ export const platformHintRules: readonly Rule[] = [
     check({ values, cluster, host }) {
       // An empty class name may stand for ingress-nginx too. `webapprouting` is the one of AKS.
       const nginxClassPattern = /^$|nginx|webapprouting/
-      const className = read.text(values, ingressClassPath)
-      if (!read.flag(values, ingressEnabledPath) || !nginxClassPattern.test(className)) return []
+      const className = read.string(values, ingressClassPath)
+      if (!read.isTrue(values, ingressEnabledPath) || !nginxClassPattern.test(className)) return []
       const classes = host?.ingressClasses
       if (!classes) {
         const message = describeMissingNginx(cluster)
@@ -109,7 +109,7 @@ export const platformHintRules: readonly Rule[] = [
       'https://docs.k3s.io/networking/networking-services',
     ],
     check({ values, cluster }) {
-      if (read.text(values, serviceTypePath) !== 'LoadBalancer') return []
+      if (read.string(values, serviceTypePath) !== 'LoadBalancer') return []
       if (getPlatformFacts(cluster.platform).hasLoadBalancer === false) {
         const message = t`This platform includes no load balancer: install one first, such as MetalLB.`
         return [{ paths: [serviceTypePath], message }]

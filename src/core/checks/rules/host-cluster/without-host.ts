@@ -7,9 +7,9 @@ import {
   type DeploymentMode,
 } from '../../../cluster/topology/without-host.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { formatPath, get, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { formatPath, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Fix, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // vCluster can run without a host cluster in two deployment modes: Standalone, as a service on Linux
@@ -36,19 +36,19 @@ const formatModeName = (deploymentMode: DeploymentMode): string =>
 const installationRules: readonly Rule[] = [
   {
     id: 'standalone-install',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     // Without a deployment mode, a tool installs the file with Helm.
     severity: ({ deploymentMode }) => (deploymentMode ? 'info' : 'warning'),
     versions: { from: '0.26' },
-    hides: ['store-default-sqlite'],
+    hidesAllFindingsOf: ['store-default-sqlite'],
     title: 'This file is for Standalone',
     why: 'Standalone runs as a service on Linux machines, and needs no host cluster. Helm and the tools that use it cannot install it.',
     docs: [`${standaloneManual}/basics.mdx`],
-    check({ deploymentMode, allOverrides, overrides, hasPlatform }) {
+    check({ deploymentMode, overridesAsWritten, overrides, hasVclusterPlatform }) {
       const isStandalone = deploymentMode
         ? deploymentMode === 'standalone'
-        : read.flag(allOverrides ?? overrides, standaloneEnabledPath)
-      if (!isStandalone || hasPlatform === true) return []
+        : read.isTrue(overridesAsWritten ?? overrides, standaloneEnabledPath)
+      if (!isStandalone || hasVclusterPlatform === true) return []
       const message = t`Helm does not install Standalone. Save the file as /etc/vcluster/vcluster.yaml on the machine, and run install-standalone.sh there.`
       return [{ paths: [standaloneEnabledPath], message }]
     },
@@ -59,10 +59,10 @@ const installationRules: readonly Rule[] = [
   },
   {
     id: 'docker-driver',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { from: '0.31' },
-    hides: ['store-default-sqlite'],
+    hidesAllFindingsOf: ['store-default-sqlite'],
     title: 'This file is for the Docker driver',
     why: 'The vCluster CLI runs such a cluster in containers on one computer. It does not remember the values: an upgrade without the file deletes all workers with their volumes.',
     docs: [dockerDriverSource],
@@ -84,12 +84,12 @@ const installationRules: readonly Rule[] = [
     id: 'docker-only',
     severity: 'info',
     versions: { from: '0.31' },
-    hides: ['store-default-sqlite'],
+    hidesAllFindingsOf: ['store-default-sqlite'],
     title: 'Helm ignores these settings',
     why: 'Only "vcluster create --driver=docker" reads them.',
     docs: [dockerDriverSource],
     check: ({ overrides }) =>
-      get(overrides, dockerSection) === undefined
+      getAtPath(overrides, dockerSection) === undefined
         ? []
         : [{ paths: [dockerSection], message: t`Helm ignores experimental.docker.` }],
     examples: {
@@ -108,9 +108,10 @@ const isExposureSetting = (path: Path): boolean => exposureSettings.includes(for
 
 const noEffectRule: Rule = {
   id: 'without-host-no-effect',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: ({ overrides }) =>
-    listHostOnlySettings(overrides).some(isExposureSetting) || get(overrides, paths.replicas) !== undefined
+    listHostOnlySettings(overrides).some(isExposureSetting) ||
+    getAtPath(overrides, paths.controlPlaneReplicas) !== undefined
       ? 'warning'
       : 'info',
   versions: { from: '0.26' },
@@ -122,7 +123,7 @@ const noEffectRule: Rule = {
       ? listHostOnlySettings(overrides).map((path) => ({
           paths: [path],
           message: t`${formatModeName(deploymentMode)} ignores ${formatPath(path)}.`,
-          fix: fix.confirm(t`Remove it`, editValue.unset(path)),
+          fix: fix.toConfirm(t`Remove it`, editValue.unset(path)),
         }))
       : [],
   examples: {
@@ -136,18 +137,18 @@ const deployedEtcd = { etcd: { deploy: { enabled: true } } }
 
 /** Builds a fix that replaces the store at `storePath` by SQLite, which allows only one replica. */
 export const buildSqliteFix = ({ topology }: RuleContext, storePath: Path): Fix =>
-  fix.confirm(
+  fix.toConfirm(
     t`Use SQLite`,
     editValue.unset(storePath),
-    ...(topology.replicas > 1 ? [editValue.unset(paths.replicas)] : []),
+    ...(topology.controlPlaneReplicas > 1 ? [editValue.unset(paths.controlPlaneReplicas)] : []),
   )
 
 const storeRule: Rule = {
   id: 'standalone-store',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: ({ topology }) => (topology.store === 'deployed-etcd' ? 'error' : 'info'),
   versions: { from: '0.26' },
-  needs: 'store',
+  skipIfAmbiguous: 'store',
   title: 'Store is not supported without a host cluster',
   why: 'Without a host cluster, etcd cannot run in its own pods. SQLite works on one control-plane machine, and embedded etcd on several.',
   docs: [
@@ -159,7 +160,7 @@ const storeRule: Rule = {
     const isDeployed = topology.store === 'deployed-etcd'
     if (!deploymentMode || (!isDeployed && topology.store !== 'external-database')) return []
     const storePath = isDeployed ? paths.deployedEtcdEnabled : paths.externalDatabaseEnabled
-    const embeddedEtcdFix = fix.confirm(
+    const embeddedEtcdFix = fix.toConfirm(
       t`Use embedded etcd`,
       editValue.unset(storePath),
       editValue.set(paths.embeddedEtcdEnabled, true),
@@ -177,7 +178,10 @@ const storeRule: Rule = {
   },
   examples: {
     bad: [storeExample(deployedEtcd), { ...storeExample(deployedEtcd), cluster: { licence: 'none' } }],
-    good: [storeExample({ etcd: { embedded: { enabled: true } } }), ruleExample.store(deployedEtcd)],
+    good: [
+      storeExample({ etcd: { embedded: { enabled: true } } }),
+      ruleExample.storeAndStatefulSet(deployedEtcd),
+    ],
   },
 }
 
@@ -186,7 +190,7 @@ const extraSansPath = splitDottedPath('controlPlane.proxy.extraSANs')
 
 const endpointRule: Rule = {
   id: 'standalone-endpoint',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'info',
   versions: { from: '0.26' },
   title: 'The endpoint is not in extraSANs',
@@ -194,7 +198,7 @@ const endpointRule: Rule = {
   docs: [`${standaloneManual}/high-availability.mdx`, 'loft-sh/vcluster pkg/server/cert/cert.go@v0.36.1'],
   check({ deploymentMode, values }) {
     // Takes the host from `api.example.com:8443` or `[2001:db8::1]:8443`.
-    const host = /^\[?([^/\s]+?)\]?:\d+$/.exec(read.text(values, endpointPath))?.[1]
+    const host = /^\[?([^/\s]+?)\]?:\d+$/.exec(read.string(values, endpointPath))?.[1]
     const names = read.list(values, extraSansPath)
     if (deploymentMode !== 'standalone' || host === undefined) return []
     const wildcardName = host.replace(/^[^.]+/, '*')
@@ -220,7 +224,7 @@ const workersPath = [...dockerSection, 'nodes']
 
 const workerNameRule: Rule = {
   id: 'docker-worker-name',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.31' },
   title: 'Invalid Docker worker name',
@@ -229,8 +233,8 @@ const workerNameRule: Rule = {
   check({ deploymentMode, values, release }) {
     if (deploymentMode !== 'docker') return []
     const usedNames = new Set<string>()
-    return read.list(values, workersPath).flatMap((node, index): readonly Problem[] => {
-      const name = read.text(node, ['name'])
+    return read.list(values, workersPath).flatMap((node, index): readonly RawFinding[] => {
+      const name = read.string(node, ['name'])
       const namePaths = [[...workersPath, String(index), 'name']]
       if (name === '') return [{ paths: namePaths, message: t`Worker ${index + 1} has no name.` }]
       if (name === release.name)

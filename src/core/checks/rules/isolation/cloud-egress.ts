@@ -14,7 +14,7 @@ import {
   publicEgressReaches,
 } from './egress.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { reportBlockedDestination } from './unreachable.ts'
 
 // In the clouds, DNS and cloud credentials may be served by an address on the node. These rules warn if the
@@ -26,7 +26,7 @@ const networkPolicyTemplate = 'loft-sh/vcluster chart/templates/networkpolicy.ya
 const linkLocalRange = '169.254.0.0/16'
 
 const hasSharedNodes = ({ values }: RuleContext): boolean =>
-  !read.flag(values, splitDottedPath('privateNodes.enabled'))
+  !read.isTrue(values, splitDottedPath('privateNodes.enabled'))
 
 /**
  * Checks whether an egress rule allows DNS to an address where the platform may have its resolver. A rule
@@ -37,7 +37,7 @@ function allowsNodeDns(rule: Json, { cluster }: RuleContext): boolean {
     read.list(rule, ['ports']).length > 0
       ? read.list(dnsEgress[cluster.platform ?? 'other'] ?? {}, ['to'])
       : []
-  const ranges = peers.map((peer) => read.text(peer, ['ipBlock', 'cidr'])).filter((range) => range !== '')
+  const ranges = peers.map((peer) => read.string(peer, ['ipBlock', 'cidr'])).filter((range) => range !== '')
   return (
     [linkLocalRange, ...ranges].some((range) => allowsEgressToRange(rule, range, 53)) ||
     (allowsPort(rule, 53) && JSON.stringify(rule).includes('node-local-dns'))
@@ -50,7 +50,7 @@ function allowsNodeDns(rule: Json, { cluster }: RuleContext): boolean {
  */
 function findSidesWithoutDns(context: RuleContext): readonly PolicySide[] {
   const isWorkloadOpen =
-    context.minor < 31 ||
+    context.chartMinor < 31 ||
     !hasSharedNodes(context) ||
     (context.cluster.platform !== 'eks' && publicEgressReaches(context, linkLocalRange))
   const sides: readonly PolicySide[] = isWorkloadOpen ? ['controlPlane'] : ['controlPlane', 'workload']
@@ -154,8 +154,8 @@ const gkeMetadataPorts = [80, 988]
 const reachesGkeMetadata = (rule: Json): boolean =>
   gkeMetadataPorts.some((port) => allowsEgressToRange(rule, gkeMetadata, port))
 
-function checkWorkloadIdentity(context: RuleContext): readonly Problem[] {
-  const { values, cluster, minor } = context
+function checkWorkloadIdentity(context: RuleContext): readonly RawFinding[] {
+  const { values, cluster, chartMinor } = context
   const usesGkeIdentity = hasGkeIdentity(values, 'workloadServiceAccount')
   const isGke = usesGkeIdentity || cluster.platform === 'gke'
   if (!hasSharedNodes(context) || !mayUseCloudIdentity(values) || !(isGke || cluster.platform === 'eks'))
@@ -183,7 +183,7 @@ function checkWorkloadIdentity(context: RuleContext): readonly Problem[] {
       severity: usesGkeIdentity ? 'warning' : 'info',
       message,
       // Older charts have no setting for the egress of workloads.
-      ...(minor >= 25 && { fix: buildAllowEgressFix(context, title, ['workload'], rule) }),
+      ...(chartMinor >= 25 && { fix: buildAllowEgressFix(context, title, ['workload'], rule) }),
     },
   ]
 }

@@ -2,7 +2,7 @@ import { listHostManifestObjects } from '../../../cluster/topology/host-manifest
 import { containsIpRange } from '../../../text/formats/ip.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
-import { addHostManifest, editList, fix } from '../../engine/fixes.ts'
+import { buildAddHostManifestEdit, editList, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
 
 // These helpers tell which traffic the network policies of the chart allow, and build fixes that allow more.
@@ -21,8 +21,8 @@ export function findEgressRulesPath(minor: number, side: PolicySide): Path | nul
   return minor >= 25 ? splitDottedPath(`policies.networkPolicy.${key}`) : null
 }
 
-export function readEgressRules({ values, minor }: RuleContext, side: PolicySide): readonly Json[] {
-  const path = findEgressRulesPath(minor, side)
+export function readEgressRules({ values, chartMinor }: RuleContext, side: PolicySide): readonly Json[] {
+  const path = findEgressRulesPath(chartMinor, side)
   return path ? read.list(values, path) : []
 }
 
@@ -35,7 +35,7 @@ const hasCustomNetworkPolicy = (values: JsonObject): boolean =>
  * allow anything.
  */
 export const hasOnlyChartPolicies = ({ values }: RuleContext): boolean =>
-  read.flag(values, splitDottedPath('policies.networkPolicy.enabled')) && !hasCustomNetworkPolicy(values)
+  read.isTrue(values, splitDottedPath('policies.networkPolicy.enabled')) && !hasCustomNetworkPolicy(values)
 
 /** Checks whether an egress or ingress rule allows a port. A rule without ports allows all. */
 export function allowsPort(rule: Json, port: number): boolean {
@@ -49,7 +49,7 @@ export function allowsPort(rule: Json, port: number): boolean {
 
 /** Checks whether an egress rule allows this port on any address of a CIDR range. */
 export function allowsEgressToRange(rule: Json, range: string, port: number): boolean {
-  const blocks = read.list(rule, ['to']).map((peer) => read.text(peer, ['ipBlock', 'cidr']))
+  const blocks = read.list(rule, ['to']).map((peer) => read.string(peer, ['ipBlock', 'cidr']))
   const overlaps = (block: string): boolean => containsIpRange(block, range) || containsIpRange(range, block)
   return allowsPort(rule, port) && (blocks.length === 0 || blocks.some(overlaps))
 }
@@ -64,14 +64,14 @@ export function allowsOnlyDns(rule: Json): boolean {
  * Returns the range that workloads may reach, with its exceptions. `cidr` is empty if public egress is
  * disabled.
  */
-export function readPublicEgress({ values, minor }: RuleContext) {
+export function readPublicEgress({ values, chartMinor }: RuleContext) {
   const path = splitDottedPath(
-    `policies.networkPolicy.${minor >= 31 ? 'workload.publicEgress' : 'outgoingConnections.ipBlock'}`,
+    `policies.networkPolicy.${chartMinor >= 31 ? 'workload.publicEgress' : 'outgoingConnections.ipBlock'}`,
   )
-  const isOpen = minor < 31 || read.flag(values, [...path, 'enabled'])
+  const isOpen = chartMinor < 31 || read.isTrue(values, [...path, 'enabled'])
   return {
     path,
-    cidr: isOpen ? read.text(values, [...path, 'cidr']) : '',
+    cidr: isOpen ? read.string(values, [...path, 'cidr']) : '',
     except: read.list(values, [...path, 'except']),
   }
 }
@@ -81,7 +81,7 @@ export function publicEgressReaches(context: RuleContext, range: string): boolea
   const { cidr, except } = readPublicEgress(context)
   return (
     (containsIpRange(cidr, range) || containsIpRange(range, cidr)) &&
-    !except.some((exception) => containsIpRange(read.text(exception, []), range))
+    !except.some((exception) => containsIpRange(read.string(exception, []), range))
   )
 }
 
@@ -111,11 +111,13 @@ export function buildAllowEgressFix(
   rule: JsonObject,
 ): Fix {
   const listPaths = sides
-    .map((side) => findEgressRulesPath(context.minor, side))
+    .map((side) => findEgressRulesPath(context.chartMinor, side))
     .filter((path) => path !== null)
   const edits = listPaths.map((path) => editList.append(context, path, rule))
-  return fix.confirm(
+  return fix.toConfirm(
     title,
-    ...(edits.length > 0 ? edits : [addHostManifest(context.values, buildEgressPolicyManifest(rule))]),
+    ...(edits.length > 0
+      ? edits
+      : [buildAddHostManifestEdit(context.values, buildEgressPolicyManifest(rule))]),
   )
 }

@@ -1,16 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
 import {
   isPolicyRendered,
-  quotaSwitches,
-  type SizedContainer,
+  policyEnabledPaths,
+  type ContainerWithResources,
   readResourceAmount,
-  listSizedContainers,
-  resourceNames,
+  listContainersWithResources,
+  computeResourceNames,
 } from '../../../cluster/topology/resources.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Rule, RuleContext, Problem } from '../../engine/rule.ts'
+import type { Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName, formatValueForMessage } from '../../engine/wording.ts'
 
@@ -19,12 +19,14 @@ import { formatComponentName, formatValueForMessage } from '../../engine/wording
 // `readResourceAmount` returns a quantity both as written (`configured`, undefined if it is not set) and as a
 // number (`amount`).
 
-const { limits: limitRangeEnabledPath, quota: quotaEnabledPath } = quotaSwitches
+const { limitRange: limitRangeEnabledPath, resourceQuota: quotaEnabledPath } = policyEnabledPaths
 const limitDefaultsPath = splitDottedPath('policies.limitRange.default')
 const limitTemplate = 'loft-sh/vcluster chart/templates/limitrange.yaml@v0.36.1'
 
 /** These limits leave room for the usual load. */
-export const recommendedLimits: Partial<Record<SizedContainer['name'], Readonly<Record<string, string>>>> = {
+export const recommendedLimits: Partial<
+  Record<ContainerWithResources['componentName'], Readonly<Record<string, string>>>
+> = {
   'control plane': { cpu: '2', memory: '2Gi' },
   etcd: { cpu: '1', memory: '2Gi' },
 }
@@ -46,22 +48,22 @@ export const limitRangeRules: readonly Rule[] = [
     docs: [limitTemplate, 'https://kubernetes.io/docs/concepts/policy/limit-range/'],
     check(context) {
       if (!isPolicyRendered(context, limitRangeEnabledPath)) return []
-      return listSizedContainers(context)
-        .filter(({ name }) => name !== 'CoreDNS')
+      return listContainersWithResources(context)
+        .filter(({ componentName }) => componentName !== 'CoreDNS')
         .flatMap((container) =>
-          resourceNames.flatMap((resource) => {
+          computeResourceNames.flatMap((resource) => {
             const request = readResourceAmount(context, container, 'requests', resource)
             const limit = readResourceAmount(context, container, 'limits', resource)
-            const defaultLimit = get(context.values, [...limitDefaultsPath, resource])
+            const defaultLimit = getAtPath(context.values, [...limitDefaultsPath, resource])
             const defaultAmount = quantityToNumber(defaultLimit)
-            const hasOwnLimit = limit.configured !== undefined
+            const hasOwnLimit = limit.rawValue !== undefined
             if (hasOwnLimit || request.amount === null || defaultAmount === null) return []
             if (request.amount <= defaultAmount) return []
             const componentName = formatComponentName(container)
-            const message = t`The LimitRange limits ${componentName} to ${formatValueForMessage(defaultLimit)} ${resource}, below its request of ${formatValueForMessage(request.configured)}.`
+            const message = t`The LimitRange limits ${componentName} to ${formatValueForMessage(defaultLimit)} ${resource}, below its request of ${formatValueForMessage(request.rawValue)}.`
             const suggestedFix = fix.safe(
-              t`Set the limit to ${formatValueForMessage(request.configured)}`,
-              editValue.set(limit.path, request.configured ?? ''),
+              t`Set the limit to ${formatValueForMessage(request.rawValue)}`,
+              editValue.set(limit.path, request.rawValue ?? ''),
             )
             return [{ paths: [limit.path, request.path], message, fix: suggestedFix }]
           }),
@@ -96,16 +98,16 @@ export const limitRangeRules: readonly Rule[] = [
     docs: [limitTemplate],
     check(context) {
       if (!isPolicyRendered(context, limitRangeEnabledPath)) return []
-      return listSizedContainers(context).flatMap((container) =>
-        Object.entries(recommendedLimits[container.name] ?? {}).flatMap(
-          ([resource, recommendedLimit]): readonly Problem[] => {
-            const { path, configured } = readResourceAmount(context, container, 'limits', resource)
-            const defaultLimit = get(context.values, [...limitDefaultsPath, resource])
+      return listContainersWithResources(context).flatMap((container) =>
+        Object.entries(recommendedLimits[container.componentName] ?? {}).flatMap(
+          ([resource, recommendedLimit]): readonly RawFinding[] => {
+            const { path, rawValue } = readResourceAmount(context, container, 'limits', resource)
+            const defaultLimit = getAtPath(context.values, [...limitDefaultsPath, resource])
             const amount = quantityToNumber(defaultLimit)
             const recommendedAmount = quantityToNumber(recommendedLimit) ?? 0
-            if (configured !== undefined || amount === null || amount >= recommendedAmount) return []
+            if (rawValue !== undefined || amount === null || amount >= recommendedAmount) return []
             const request = readResourceAmount(context, container, 'requests', resource).amount ?? 0
-            const isEtcd = container.name === 'etcd'
+            const isEtcd = container.componentName === 'etcd'
             return [
               {
                 paths: [path, limitRangeEnabledPath],
@@ -159,16 +161,16 @@ const quotaRequirements = [
 ] as const
 
 /** Reports the requests and limits that the quota requires and a container of the chart lacks. */
-function reportMissingAmounts(context: RuleContext): readonly Problem[] {
-  const quota = read.map(context.values, quotaPath)
-  return listSizedContainers(context).flatMap((container) => {
+function reportMissingAmounts(context: RuleContext): readonly RawFinding[] {
+  const quota = read.object(context.values, quotaPath)
+  return listContainersWithResources(context).flatMap((container) => {
     const missingAmounts = quotaRequirements.flatMap(([kind, resource, keys]) => {
       const isRequired = keys.some((key) => quota[key] !== undefined && quota[key] !== null)
       if (!isRequired) return []
       const quantity = readResourceAmount(context, container, kind, resource)
       // Kubernetes uses the limit as the request if only the limit is set.
-      const hasLimit = readResourceAmount(context, container, 'limits', resource).configured !== undefined
-      const isSet = quantity.configured !== undefined || (kind === 'requests' && hasLimit)
+      const hasLimit = readResourceAmount(context, container, 'limits', resource).rawValue !== undefined
+      const isSet = quantity.rawValue !== undefined || (kind === 'requests' && hasLimit)
       return isSet ? [] : [{ name: `${kind}.${resource}`, path: quantity.path }]
     })
     const [firstMissing] = missingAmounts
@@ -178,17 +180,18 @@ function reportMissingAmounts(context: RuleContext): readonly Problem[] {
       {
         paths: [firstMissing.path, limitRangeEnabledPath],
         message: t`No pod is created: ${formatComponentName(container)} has no ${names}, which the quota requires.`,
-        fix: fix.confirm(t`Enable the LimitRange`, editValue.set(limitRangeEnabledPath, true)),
+        fix: fix.toConfirm(t`Enable the LimitRange`, editValue.set(limitRangeEnabledPath, true)),
       },
     ]
   })
 }
 
 /** Reports the containers of the chart that are outside the bounds of the LimitRange. */
-function reportAmountsOutOfRange(context: RuleContext): readonly Problem[] {
-  return listSizedContainers(context).flatMap((container) =>
-    resourceNames.flatMap((resource) => {
-      const readRangeSetting = (key: string) => read.map(context.values, [...limitRangePath, key])[resource]
+function reportAmountsOutOfRange(context: RuleContext): readonly RawFinding[] {
+  return listContainersWithResources(context).flatMap((container) =>
+    computeResourceNames.flatMap((resource) => {
+      const readRangeSetting = (key: string) =>
+        read.object(context.values, [...limitRangePath, key])[resource]
       const min = readRangeSetting('min') ?? undefined
       const max = readRangeSetting('max') ?? undefined
       const request = readResourceAmount(context, container, 'requests', resource)
@@ -203,7 +206,7 @@ function reportAmountsOutOfRange(context: RuleContext): readonly Problem[] {
           {
             paths: [request.path, [...limitRangePath, 'min', resource]],
             message: t`The LimitRange rejects the pod: ${componentName} requests less ${resource} than ${formatValueForMessage(min)}.`,
-            fix: fix.confirm(
+            fix: fix.toConfirm(
               t`Request ${formatValueForMessage(min)}`,
               editValue.set(request.path, min ?? ''),
             ),
@@ -225,7 +228,7 @@ export const controlPlaneQuotaRules: readonly Rule[] = [
   {
     id: 'quota-own-pods',
     severity: 'error',
-    hides: ['quota-needs-requests'],
+    hidesAllFindingsOf: ['quota-needs-requests'],
     title: 'The quota rejects the control plane',
     why: 'A quota for CPU or memory requires every pod to set its own, including the control plane and CoreDNS. A LimitRange sets defaults for them.',
     docs: ['https://kubernetes.io/docs/concepts/policy/resource-quotas/', 'loft-sh/vcluster issue 1746'],

@@ -38,12 +38,15 @@ export const networkEnforcementRule: Rule = {
     'loft-sh/vcluster-docs configure/vcluster-yaml/policies/network-policy.mdx',
     'https://docs.aws.amazon.com/eks/latest/userguide/cni-network-policy-configure.html',
   ],
-  check({ values, cluster, confirmedChecks }) {
-    if (!read.flag(values, networkPolicyEnabledPath) || confirmedChecks?.includes(enforcementCheckId))
+  check({ values, cluster, confirmedRequirementIds }) {
+    if (
+      !read.isTrue(values, networkPolicyEnabledPath) ||
+      confirmedRequirementIds?.includes(enforcementCheckId)
+    )
       return []
     // With private nodes, the policies do not isolate tenants, and the user has no check to tick, so the
     // finding stays a note.
-    const platformWarning = read.flag(values, splitDottedPath('privateNodes.enabled'))
+    const platformWarning = read.isTrue(values, splitDottedPath('privateNodes.enabled'))
       ? undefined
       : warningsByPlatform[cluster.platform ?? 'other']?.()
     if (platformWarning !== undefined)

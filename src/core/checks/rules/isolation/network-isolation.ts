@@ -8,7 +8,7 @@ import { containsIpRange } from '../../../text/formats/ip.ts'
 import { findEgressRulesPath, hasOnlyChartPolicies, readPublicEgress, publicEgressReaches } from './egress.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { listServiceReplications } from '../workloads/replicated-services.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 
@@ -41,7 +41,7 @@ function createNamespaceEgressTest(
       const [ports, peers] = [read.list(rule, ['ports']), read.list(rule, ['to'])]
       if (ports.length > 0 && ports.every(isUnrelated)) return []
       return peers.length > 0
-        ? peers.map((target) => read.text(target, ['namespaceSelector', 'matchLabels', namespaceNameLabel]))
+        ? peers.map((target) => read.string(target, ['namespaceSelector', 'matchLabels', namespaceNameLabel]))
         : [anyNamespace]
     }),
   )
@@ -59,14 +59,14 @@ function reportBlockedEgress(
   causePath: Path,
   namespace: string,
   message: string,
-): Problem {
+): RawFinding {
   if (egressPath === null) return { paths: [causePath], message }
   const paths = [egressPath, causePath]
   // There is no fix for the namespace of the release, because it would also open the control plane and its
   // store.
   if (namespace === context.release.namespace) return { paths, message }
   const allowEdit = editList.append(context, egressPath, { to: [buildNamespacePeer(namespace)] })
-  return { paths, message, fix: fix.confirm(t`Allow egress to ${namespace}`, allowEdit) }
+  return { paths, message, fix: fix.toConfirm(t`Allow egress to ${namespace}`, allowEdit) }
 }
 
 /**
@@ -79,10 +79,10 @@ function findRouteSyncPaths(values: JsonObject): readonly Path[] {
     ...['ingresses', 'gatewayApi', 'gatewayApi.httpRoutes', 'gatewayApi.tlsRoutes'].map((key) =>
       splitDottedPath(`sync.toHost.${key}.enabled`),
     ),
-    ...Object.keys(read.map(values, customResourcesPath))
+    ...Object.keys(read.object(values, customResourcesPath))
       .filter((key) => key.includes('routes.gateway.networking.k8s.io'))
       .map((key) => [...customResourcesPath, key, 'enabled']),
-  ].filter((path) => read.flag(values, path))
+  ].filter((path) => read.isTrue(values, path))
 }
 
 const isolatedExample = (
@@ -140,7 +140,7 @@ const rules: readonly Rule[] = [
   {
     id: 'isolation-blocks-host-service',
     severity: 'warning',
-    hides: ['netpol-private-egress'],
+    hidesAllFindingsOf: ['netpol-private-egress'],
     title: 'Network policy blocks a replicated Service',
     why: 'Workloads cannot reach private addresses, which the pods of the host cluster usually have. Before 0.25, you can only remove their range from outgoingConnections.ipBlock.except.',
     docs: [
@@ -154,7 +154,7 @@ const rules: readonly Rule[] = [
         privateRanges.some((range) => publicEgressReaches(context, range))
       )
         return []
-      const egressPath = findEgressRulesPath(context.minor, 'workload')
+      const egressPath = findEgressRulesPath(context.chartMinor, 'workload')
       const mayReachNamespace = createNamespaceEgressTest(
         egressPath ? read.list(context.values, egressPath) : [],
         dnsPorts,
@@ -207,12 +207,12 @@ const rules: readonly Rule[] = [
     why: 'The control plane may reach other namespaces only on ports 443, 6443 and 8443, but the pods of the metrics server usually listen on 10250. Before 0.25, you need a NetworkPolicy of your own.',
     docs: [networkPolicyTemplate, 'loft-sh/vcluster-docs _fragments/metrics-server.mdx'],
     check(context) {
-      const { values, minor, release, cluster } = context
+      const { values, chartMinor, release, cluster } = context
       const causePath = [...metricsPath, 'enabled']
-      if (!hasOnlyChartPolicies(context) || !read.flag(values, causePath)) return []
+      if (!hasOnlyChartPolicies(context) || !read.isTrue(values, causePath)) return []
       const metricsNamespace =
-        read.text(values, [...metricsPath, 'apiService', 'service', 'namespace']) || 'kube-system'
-      const egressPath = findEgressRulesPath(minor, 'controlPlane')
+        read.string(values, [...metricsPath, 'apiService', 'service', 'namespace']) || 'kube-system'
+      const egressPath = findEgressRulesPath(chartMinor, 'controlPlane')
       const unrelatedPorts = [
         ...dnsPorts,
         ...listEgressDestinations(values, { release, platform: cluster.platform })
@@ -257,14 +257,14 @@ const rules: readonly Rule[] = [
     why: 'A connection is allowed if any NetworkPolicy allows it. To use both, enforce the isolation with an AdminNetworkPolicy on the host cluster.',
     docs: ['loft-sh/vcluster-docs configure/vcluster-yaml/sync/to-host/networking/network-policies.mdx'],
     check: ({ values }) =>
-      read.flag(values, networkPolicyEnabledPath) && read.flag(values, policySyncPath)
+      read.isTrue(values, networkPolicyEnabledPath) && read.isTrue(values, policySyncPath)
         ? [
             {
               paths: [policySyncPath],
               message: t`With their own NetworkPolicies, tenants can allow what ${formatPath(networkPolicyEnabledPath.slice(0, -1))} blocks, and cannot block what it allows.`,
-              fix: fix.confirm(t`Stop syncing NetworkPolicies`, editValue.set(policySyncPath, false)),
+              fix: fix.toConfirm(t`Stop syncing NetworkPolicies`, editValue.set(policySyncPath, false)),
               alternatives: [
-                fix.confirm(t`Disable network isolation`, editValue.set(networkPolicyEnabledPath, false)),
+                fix.toConfirm(t`Disable network isolation`, editValue.set(networkPolicyEnabledPath, false)),
               ],
             },
           ]
@@ -281,7 +281,7 @@ const rules: readonly Rule[] = [
       const isCloud = ['eks', 'gke', 'aks'].some((platform) => platform === context.cluster.platform)
       const isUnknown = (context.cluster.platform ?? 'other') === 'other'
       const isOpen =
-        read.flag(context.values, networkPolicyEnabledPath) && publicEgressReaches(context, metadataAddress)
+        read.isTrue(context.values, networkPolicyEnabledPath) && publicEgressReaches(context, metadataAddress)
       if (!isOpen || !(isCloud || isUnknown)) return []
       const { path, cidr } = readPublicEgress(context)
       const exceptPath = [...path, 'except']
@@ -297,7 +297,7 @@ const rules: readonly Rule[] = [
       // Kubernetes accepts only exceptions that are smaller than the range.
       const [mainFix, ...alternatives] = rangesToBlock
         .filter((range) => range !== cidr && containsIpRange(cidr, range))
-        .map((range) => fix.confirm(t`Block ${range}`, editList.append(context, exceptPath, range)))
+        .map((range) => fix.toConfirm(t`Block ${range}`, editList.append(context, exceptPath, range)))
       if (isUnknown) {
         const message = t`In a cloud, workloads can reach 169.254.169.254, which may give them the credentials of the node.`
         // The host cluster may be GKE, where Workload Identity needs this address.

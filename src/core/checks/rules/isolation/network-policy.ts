@@ -16,7 +16,7 @@ const networkPolicyEnabledPath = splitDottedPath('policies.networkPolicy.enabled
 const controlPlaneIngressPath = splitDottedPath('policies.networkPolicy.controlPlane.ingress')
 const networkPolicyTemplate = 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.36.1'
 
-const hasNetworkPolicies = ({ values }: RuleContext): boolean => read.flag(values, networkPolicyEnabledPath)
+const hasNetworkPolicies = ({ values }: RuleContext): boolean => read.isTrue(values, networkPolicyEnabledPath)
 
 const listEgressPaths = (minor: number): readonly Path[] =>
   [findEgressRulesPath(minor, 'controlPlane'), findEgressRulesPath(minor, 'workload')].filter(
@@ -33,7 +33,7 @@ const openshiftDnsPort = 5353
 function allowsOpenshiftDns(rule: Json): boolean {
   const namespaces = read
     .list(rule, ['to'])
-    .map((peer) => read.text(peer, ['namespaceSelector', 'matchLabels', 'kubernetes.io/metadata.name']))
+    .map((peer) => read.string(peer, ['namespaceSelector', 'matchLabels', 'kubernetes.io/metadata.name']))
   // The name is empty for a peer that does not select one namespace by name.
   const mayReachNamespace =
     namespaces.length === 0 || namespaces.some((name) => name === '' || name === 'openshift-dns')
@@ -47,7 +47,7 @@ const isPrivateRange = (range: Json): boolean =>
 /** Checks whether workloads can reach the internet but no private networks, as with the chart defaults. */
 function isPublicOnly(context: RuleContext): boolean {
   const { cidr, except } = readPublicEgress(context)
-  const workloadEgressPath = findEgressRulesPath(context.minor, 'workload')
+  const workloadEgressPath = findEgressRulesPath(context.chartMinor, 'workload')
   return (
     cidr === '0.0.0.0/0' &&
     except.some(isPrivateRange) &&
@@ -82,7 +82,7 @@ export const networkPolicyRules: readonly Rule[] = [
             t`The network policy blocks port 8443 from outside.`,
             ...defects['netpol-api-blocked'].fixedIn,
           ),
-          fix: fix.confirm(t`Allow ingress to port 8443`, allowEdit),
+          fix: fix.toConfirm(t`Allow ingress to port 8443`, allowEdit),
         },
       ]
     },
@@ -113,13 +113,13 @@ export const networkPolicyRules: readonly Rule[] = [
       if (!hasNetworkPolicies(context) || context.cluster.platform !== 'openshift') return []
       const message = t`The network policies block the DNS of OpenShift: allow egress to ports 53 and 5353.`
       // Charts before 0.25 have no setting for egress rules, so there is no fix.
-      if (context.minor < 25) return [{ paths: [networkPolicyEnabledPath], message }]
-      const pathsWithoutDns = listEgressPaths(context.minor).filter(
+      if (context.chartMinor < 25) return [{ paths: [networkPolicyEnabledPath], message }]
+      const pathsWithoutDns = listEgressPaths(context.chartMinor).filter(
         (path) => !read.list(context.values, path).some(allowsOpenshiftDns),
       )
       if (pathsWithoutDns.length === 0) return []
       const edits = pathsWithoutDns.map((path) => editList.append(context, path, openshiftDnsEgress))
-      return [{ paths: [networkPolicyEnabledPath], message, fix: fix.confirm(t`Allow DNS`, ...edits) }]
+      return [{ paths: [networkPolicyEnabledPath], message, fix: fix.toConfirm(t`Allow DNS`, ...edits) }]
     },
     examples: {
       bad: [
@@ -181,12 +181,12 @@ export const networkPolicyRules: readonly Rule[] = [
     id: 'netpol-private-nodes',
     severity: 'info',
     versions: { from: '0.33' },
-    hides: ['netpol-private-egress'],
+    hidesAllFindingsOf: ['netpol-private-egress'],
     title: 'Workloads on private nodes are not covered',
     why: 'They do not run on the host cluster, so the chart creates only the policies for the control plane and for snapshots.',
     docs: [networkPolicyTemplate],
     check: (context) =>
-      hasNetworkPolicies(context) && read.flag(context.values, ['privateNodes', 'enabled'])
+      hasNetworkPolicies(context) && read.isTrue(context.values, ['privateNodes', 'enabled'])
         ? [
             {
               paths: [networkPolicyEnabledPath, ['privateNodes', 'enabled']],

@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { formatPath, get, splitDottedPath, read, unset } from '../../../text/values/tree.ts'
+import { formatPath, getAtPath, splitDottedPath, read, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
-import { addHostManifest, editValue, fix } from '../../engine/fixes.ts'
+import { buildAddHostManifestEdit, editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check that the control plane has the permissions (RBAC) that it needs in the host cluster. They
 // render the chart with its own Role and ClusterRole, and compare that with what the user's values grant. A
@@ -17,7 +17,7 @@ const maxListedResources = 5
 
 /** People who name a service account usually bind it themselves. */
 const hasCustomServiceAccount = ({ values }: RuleContext): boolean =>
-  read.text(values, splitDottedPath('controlPlane.advanced.serviceAccount.name')) !== ''
+  read.string(values, splitDottedPath('controlPlane.advanced.serviceAccount.name')) !== ''
 
 /** A rule of a Role or ClusterRole. */
 interface Grant {
@@ -27,12 +27,12 @@ interface Grant {
 }
 
 /** Lists the rules of all Roles and ClusterRoles that the chart renders with these overrides. */
-const renderGrants = ({ renderObjects }: RuleContext, overrides: JsonObject): readonly Grant[] =>
-  (renderObjects?.(overrides) ?? []).flatMap((object) => {
-    const kind = read.text(object, ['kind'])
+const renderGrants = ({ renderObjectsForOverrides }: RuleContext, overrides: JsonObject): readonly Grant[] =>
+  (renderObjectsForOverrides?.(overrides) ?? []).flatMap((object) => {
+    const kind = read.string(object, ['kind'])
     if (kind !== 'Role' && kind !== 'ClusterRole') return []
-    const namespace = kind === 'Role' ? read.text(object, ['metadata', 'namespace']) : null
-    return read.maps(object, ['rules']).map((rule) => ({ rule, namespace }))
+    const namespace = kind === 'Role' ? read.string(object, ['metadata', 'namespace']) : null
+    return read.objectList(object, ['rules']).map((rule) => ({ rule, namespace }))
   })
 
 const readStrings = (rule: JsonObject, key: string): readonly string[] =>
@@ -61,7 +61,7 @@ function findMissingRules(context: RuleContext, section: Path, overrides: JsonOb
     ...renderGrants(context, {}).filter(({ namespace }) => namespace === null),
   ]
   // Without these two settings, the chart renders its own rules.
-  const overridesWithChartRules = unset(unset(overrides, [...section, 'enabled']), [
+  const overridesWithChartRules = unsetAtPath(unsetAtPath(overrides, [...section, 'enabled']), [
     ...section,
     'overwriteRules',
   ])
@@ -97,14 +97,14 @@ function findSettingsNeedingRules(
   const groups = ['sync.fromHost', 'sync.toHost', 'integrations', 'networking', 'controlPlane.distro.k8s']
   const candidates = groups
     .map(splitDottedPath)
-    .flatMap((group) => Object.keys(read.map(overrides, group)).map((key) => [...group, key]))
+    .flatMap((group) => Object.keys(read.object(overrides, group)).map((key) => [...group, key]))
   return candidates.filter(
-    (path) => findMissingRules(context, section, unset(overrides, path)).length < missingRules.length,
+    (path) => findMissingRules(context, section, unsetAtPath(overrides, path)).length < missingRules.length,
   )
 }
 
 const isDisabled = ({ values }: RuleContext, section: Path): boolean =>
-  read.word(values, [...section, 'enabled']) === 'false'
+  read.switchAsString(values, [...section, 'enabled']) === 'false'
 
 const rbacExample = (rbac: JsonObject, otherOverrides: JsonObject = {}): RuleExample => ({
   overrides: { rbac, ...otherOverrides },
@@ -144,7 +144,7 @@ export const permissionRules: readonly Rule[] = [
                 causes.length > 0
                   ? t`Without the ${kind}, the control plane has no access to ${resources} for ${causes.map(formatPath).join(', ')}.`
                   : t`Without the ${kind}, the control plane has no access to ${resources}.`,
-              fix: fix.confirm(t`Create the ${kind}`, editValue.unset(enabledPath)),
+              fix: fix.toConfirm(t`Create the ${kind}`, editValue.unset(enabledPath)),
             },
           ]
         }),
@@ -176,7 +176,7 @@ export const permissionRules: readonly Rule[] = [
             {
               paths: [path],
               message: t`${formatPath(path)} does not grant all permissions of the control plane for ${formatResourceNames(missingRules)}.`,
-              fix: fix.confirm(t`Add the missing rules`, editValue.set(path, [...rules, ...missingRules])),
+              fix: fix.toConfirm(t`Add the missing rules`, editValue.set(path, [...rules, ...missingRules])),
             },
           ]
         }),
@@ -202,43 +202,43 @@ export const permissionRules: readonly Rule[] = [
     check(context) {
       const { values, release } = context
       const otherNamespacePaths = listSecretNamespacePaths(values).filter(
-        (path) => !['', release.namespace].includes(read.text(values, path)),
+        (path) => !['', release.namespace].includes(read.string(values, path)),
       )
       // Only a render shows the permissions.
-      if (otherNamespacePaths.length === 0 || !context.renderObjects) return []
+      if (otherNamespacePaths.length === 0 || !context.renderObjectsForOverrides) return []
       const grants = renderGrants(context, context.overrides)
       const forbiddenPaths = otherNamespacePaths.filter(
         (path) =>
           !grants.some((grant) =>
-            grantAllows(grant, read.text(values, path), coreApiGroup, 'secrets', 'create'),
+            grantAllows(grant, read.string(values, path), coreApiGroup, 'secrets', 'create'),
           ),
       )
       return forbiddenPaths.map((path) => {
-        const namespace = read.text(values, path)
+        const namespace = read.string(values, path)
         return {
           paths: [path],
           message: t`The control plane may not write Secrets in the namespace ${namespace}: grant it with a Role there.`,
-          fix: fix.confirm(
+          fix: fix.toConfirm(
             t`Create a Role in ${namespace}`,
-            addHostManifest(values, buildSecretRoleManifest(namespace)),
+            buildAddHostManifestEdit(values, buildSecretRoleManifest(namespace)),
           ),
         }
       })
     },
     examples: {
       bad: [
-        ruleExample.kubeConfig({ secret: { name: 'team-a', namespace: 'argocd' } }),
+        ruleExample.exportKubeConfig({ secret: { name: 'team-a', namespace: 'argocd' } }),
         {
           chart: '0.36',
-          ...ruleExample.kubeConfig({ additionalSecrets: [{ name: 'team-a', namespace: 'argocd' }] }),
+          ...ruleExample.exportKubeConfig({ additionalSecrets: [{ name: 'team-a', namespace: 'argocd' }] }),
         },
       ],
       good: [
         {},
-        ruleExample.kubeConfig({ secret: { name: 'team-a' } }),
+        ruleExample.exportKubeConfig({ secret: { name: 'team-a' } }),
         {
           release: { namespace: 'argocd' },
-          ...ruleExample.kubeConfig({ secret: { name: 'team-a', namespace: 'argocd' } }),
+          ...ruleExample.exportKubeConfig({ secret: { name: 'team-a', namespace: 'argocd' } }),
         },
         {
           overrides: {
@@ -263,7 +263,7 @@ function listSecretNamespacePaths(values: JsonObject): readonly Path[] {
     ...read
       .list(values, additionalSecretsPath)
       .map((_, index) => [...additionalSecretsPath, String(index), 'namespace']),
-  ].filter((path) => typeof get(values, path) === 'string')
+  ].filter((path) => typeof getAtPath(values, path) === 'string')
 }
 
 const buildSecretRoleManifest = (namespace: string): string => `apiVersion: rbac.authorization.k8s.io/v1

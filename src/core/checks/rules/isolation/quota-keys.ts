@@ -1,12 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
-import { isPolicyRendered, quotaSwitches, resourceNames } from '../../../cluster/topology/resources.ts'
+import {
+  isPolicyRendered,
+  policyEnabledPaths,
+  computeResourceNames,
+} from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
-import { get, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { isFeatureEnabled, hasVirtualScheduler } from '../workloads/host-sync.ts'
 import { computeChartQuotaUse, readWrittenQuota } from './quota-use.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
@@ -19,10 +23,10 @@ const quotaDocs = 'https://kubernetes.io/docs/concepts/policy/resource-quotas/'
 
 /** Returns the amounts of the quota, or an empty object if the chart does not create it. */
 const readQuotaAmounts = (context: RuleContext): JsonObject =>
-  isPolicyRendered(context, quotaSwitches.quota) ? read.map(context.values, quotaPath) : {}
+  isPolicyRendered(context, policyEnabledPaths.resourceQuota) ? read.object(context.values, quotaPath) : {}
 
 const buildRenameKeyFix = (newKey: string, oldKey: string, amount: Json) =>
-  fix.confirm(
+  fix.toConfirm(
     t`Use ${newKey}`,
     editValue.unset([...quotaPath, oldKey]),
     editValue.set([...quotaPath, newKey], amount),
@@ -50,10 +54,10 @@ const neverCountsRule: Rule = {
   docs: [quotaDocs, 'loft-sh/vcluster pkg/controllers/resources/register.go@v0.36.1'],
   check(context) {
     const amounts = readQuotaAmounts(context)
-    return Object.entries(amounts).flatMap(([key, amount]): Problem[] => {
+    return Object.entries(amounts).flatMap(([key, amount]): RawFinding[] => {
       if (amount === null) return []
       const path = [...quotaPath, key]
-      const removeFix = fix.confirm(t`Remove it`, editValue.unset(path))
+      const removeFix = fix.toConfirm(t`Remove it`, editValue.unset(path))
       if (isUncountedDevice(key)) {
         const countedKey = `requests.${key.replace(/^limits\./, '')}`
         const message = t`Kubernetes never counts ${key}, only ${countedKey}.`
@@ -68,7 +72,7 @@ const neverCountsRule: Rule = {
       const kindMatch = neverSyncedPattern.exec(key)
       if (!kindMatch) return []
       const [, resource = key] = kindMatch
-      const isSyncedAsCustomResource = read.flag(context.values, [
+      const isSyncedAsCustomResource = read.isTrue(context.values, [
         'sync',
         'toHost',
         'customResources',
@@ -82,17 +86,17 @@ const neverCountsRule: Rule = {
   },
   examples: {
     bad: [
-      ruleExample.quota({ 'count/deployments.apps': 10 }),
-      ruleExample.quota({ 'count/jobs.batch': 10 }),
-      ruleExample.quota({ 'limits.nvidia.com/gpu': 2 }),
-      ruleExample.quota({ 'nvidia.com/gpu': 2, 'requests.nvidia.com/gpu': 2 }),
+      ruleExample.resourceQuota({ 'count/deployments.apps': 10 }),
+      ruleExample.resourceQuota({ 'count/jobs.batch': 10 }),
+      ruleExample.resourceQuota({ 'limits.nvidia.com/gpu': 2 }),
+      ruleExample.resourceQuota({ 'nvidia.com/gpu': 2, 'requests.nvidia.com/gpu': 2 }),
     ],
     good: [
-      ruleExample.quota({
+      ruleExample.resourceQuota({
         'requests.nvidia.com/gpu': 2,
         'gp3.storageclass.storage.k8s.io/requests.storage': '50Gi',
       }),
-      ruleExample.quota({ 'count/ingresses.networking.k8s.io': 5 }),
+      ruleExample.resourceQuota({ 'count/ingresses.networking.k8s.io': 5 }),
     ],
   },
 }
@@ -111,7 +115,7 @@ const equivalentKeys = [
 const lowerDefaultRule: Rule = {
   id: 'quota-default-twin-wins',
   severity: 'warning',
-  replaces: ['quota-merge'],
+  hidesSameSettingFindingsOf: ['quota-merge'],
   title: 'A lower default quota still applies',
   why: 'Helm merges your quota with the chart defaults, which limit the same thing under another key. The lower amount applies.',
   docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1', quotaDocs],
@@ -120,7 +124,7 @@ const lowerDefaultRule: Rule = {
     return equivalentKeys.flatMap(([key, defaultKey]) => {
       const userAmount = amounts[key] ?? null
       const defaultKeyAmount = amounts[defaultKey]
-      const isDefault = defaultKeyAmount === get(context.catalog.defaults, [...quotaPath, defaultKey])
+      const isDefault = defaultKeyAmount === getAtPath(context.catalog.defaults, [...quotaPath, defaultKey])
       const isUserAmountHigher =
         (quantityToNumber(userAmount) ?? 0) > (quantityToNumber(defaultKeyAmount) ?? Infinity)
       if (!isDefault || !isUserAmountHigher) return []
@@ -138,24 +142,24 @@ const lowerDefaultRule: Rule = {
   },
   examples: {
     bad: [
-      ruleExample.quota({ pods: 200 }),
-      ruleExample.quota({ memory: '64Gi' }),
-      ruleExample.quota({ pods: 21 }),
+      ruleExample.resourceQuota({ pods: 200 }),
+      ruleExample.resourceQuota({ memory: '64Gi' }),
+      ruleExample.resourceQuota({ pods: 21 }),
     ],
     good: [
-      ruleExample.quota({ 'count/pods': 200 }),
-      ruleExample.quota({ pods: 10 }),
-      ruleExample.quota({ pods: 200, 'count/pods': 300 }),
-      ruleExample.quota({ pods: 20 }),
+      ruleExample.resourceQuota({ 'count/pods': 200 }),
+      ruleExample.resourceQuota({ pods: 10 }),
+      ruleExample.resourceQuota({ pods: 200, 'count/pods': 300 }),
+      ruleExample.resourceQuota({ pods: 20 }),
     ],
   },
 }
 
 /** Reports a raised quota for the requests of a resource that the quota for its limits keeps out of reach. */
-function checkRequestQuota(context: RuleContext, resource: string): readonly Problem[] {
+function checkRequestQuota(context: RuleContext, resource: string): readonly RawFinding[] {
   const amounts = readQuotaAmounts(context)
   const isDefault = (key: string): boolean =>
-    amounts[key] === get(context.catalog.defaults, [...quotaPath, key])
+    amounts[key] === getAtPath(context.catalog.defaults, [...quotaPath, key])
   const limitKey = `limits.${resource}`
   const limitAmount = quantityToNumber(amounts[limitKey]) ?? Infinity
   // `cpu` means the same as `requests.cpu`. If either is within the limits, it is the one that applies.
@@ -168,7 +172,7 @@ function checkRequestQuota(context: RuleContext, resource: string): readonly Pro
   const limit = formatValueForMessage(amounts[limitKey])
   const problem = {
     paths: [requestKey, limitKey].map((key) => [...quotaPath, key]),
-    fix: fix.confirm(
+    fix: fix.toConfirm(
       t`Set ${limitKey} to ${requested}`,
       editValue.set([...quotaPath, limitKey], amounts[requestKey] ?? null),
     ),
@@ -185,24 +189,24 @@ function checkRequestQuota(context: RuleContext, resource: string): readonly Pro
 const cappedRequestsRule: Rule = {
   id: 'quota-requests-capped',
   severity: 'warning',
-  replaces: ['quota-merge'],
+  hidesSameSettingFindingsOf: ['quota-merge'],
   title: 'The quota for limits caps the requests',
   why: 'The limit of a container is never below its request, so pods cannot request more than the quota allows for limits. Helm merges your quota with the chart defaults, which have one.',
   docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1', quotaDocs],
-  check: (context) => resourceNames.flatMap((resource) => checkRequestQuota(context, resource)),
+  check: (context) => computeResourceNames.flatMap((resource) => checkRequestQuota(context, resource)),
   examples: {
     bad: [
-      ruleExample.quota({ 'requests.cpu': 96, 'requests.memory': '384Gi' }),
-      ruleExample.quota({ 'requests.cpu': 21 }),
-      ruleExample.quota({ 'requests.ephemeral-storage': '1Ti' }),
-      ruleExample.quota({ 'requests.cpu': 40, 'limits.cpu': 30 }),
+      ruleExample.resourceQuota({ 'requests.cpu': 96, 'requests.memory': '384Gi' }),
+      ruleExample.resourceQuota({ 'requests.cpu': 21 }),
+      ruleExample.resourceQuota({ 'requests.ephemeral-storage': '1Ti' }),
+      ruleExample.resourceQuota({ 'requests.cpu': 40, 'limits.cpu': 30 }),
     ],
     good: [
-      ruleExample.quota({ 'requests.cpu': 20 }),
-      ruleExample.quota({ 'requests.cpu': 96, 'limits.cpu': 96 }),
-      ruleExample.quota({ 'requests.cpu': 96, 'limits.cpu': null }),
-      ruleExample.quota({ 'limits.cpu': 8 }),
-      ruleExample.quota({ cpu: 96 }),
+      ruleExample.resourceQuota({ 'requests.cpu': 20 }),
+      ruleExample.resourceQuota({ 'requests.cpu': 96, 'limits.cpu': 96 }),
+      ruleExample.resourceQuota({ 'requests.cpu': 96, 'limits.cpu': null }),
+      ruleExample.resourceQuota({ 'limits.cpu': 8 }),
+      ruleExample.resourceQuota({ cpu: 96 }),
     ],
   },
 }
@@ -213,12 +217,12 @@ const proxyKubeletsByIpPath = splitDottedPath('networking.advanced.proxyKubelets
 /** A scheduler in the virtual cluster implies `selector.all`, unless labels select the nodes. */
 const seesAllNodes = (values: JsonObject): boolean =>
   isFeatureEnabled(values, 'sync.fromHost.nodes') &&
-  (read.flag(values, [...nodeSelectorPath, 'all']) ||
+  (read.isTrue(values, [...nodeSelectorPath, 'all']) ||
     (hasVirtualScheduler(values) &&
-      Object.keys(read.map(values, [...nodeSelectorPath, 'labels'])).length === 0))
+      Object.keys(read.object(values, [...nodeSelectorPath, 'labels'])).length === 0))
 
 const nodeSyncExample = (nodeCount: number, amounts: JsonObject = {}): RuleExample => ({
-  ...ruleExample.quota(amounts, {
+  ...ruleExample.resourceQuota(amounts, {
     sync: { fromHost: { nodes: { enabled: true, selector: { all: true } } } },
   }),
   cluster: { nodes: nodeCount },
@@ -233,8 +237,8 @@ const nodeServicesRule: Rule = {
   check(context) {
     const { values, cluster, host } = context
     const nodeCount = host?.nodes?.length ?? cluster.nodes
-    if (nodeCount === null || !seesAllNodes(values) || !read.flag(values, proxyKubeletsByIpPath)) return []
-    return ['count/services', 'services'].flatMap((key): Problem[] => {
+    if (nodeCount === null || !seesAllNodes(values) || !read.isTrue(values, proxyKubeletsByIpPath)) return []
+    return ['count/services', 'services'].flatMap((key): RawFinding[] => {
       const allowedServices = quantityToNumber(readQuotaAmounts(context)[key])
       const chartServices = computeChartQuotaUse(context, key) ?? 0
       if (allowedServices === null || nodeCount + chartServices < allowedServices) return []
@@ -243,11 +247,11 @@ const nodeServicesRule: Rule = {
       return [
         {
           paths: [path, [...nodeSelectorPath, 'all'], proxyKubeletsByIpPath],
-          fact: 'nodes',
+          missingFact: 'nodes',
           message: t`The quota allows ${allowedServices} Services: the nodes take ${nodeCount}, and the virtual cluster itself ${chartServices}. None is left for workloads.`,
-          fix: fix.confirm(t`Allow ${suggestedQuota} Services`, editValue.set(path, suggestedQuota)),
+          fix: fix.toConfirm(t`Allow ${suggestedQuota} Services`, editValue.set(path, suggestedQuota)),
           alternatives: [
-            fix.confirm(t`Reach kubelets by host name only`, editValue.set(proxyKubeletsByIpPath, false)),
+            fix.toConfirm(t`Reach kubelets by host name only`, editValue.set(proxyKubeletsByIpPath, false)),
           ],
         },
       ]

@@ -5,12 +5,12 @@ import {
   computeQuotaUsage,
   normaliseQuotaKey,
 } from '../../../cluster/topology/quota-share.ts'
-import { isPolicyRendered, quotaSwitches } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { getDnsLocation } from '../../../cluster/topology/workloads.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { get, splitDottedPath, read } from '../../../text/values/tree.ts'
-import { toolNames } from '../../../tool-names.ts'
+import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { installerTraitsById } from '../../../tool-names.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { listRenderedObjects } from '../manifests/rendered-objects.ts'
@@ -24,8 +24,8 @@ import { formatValueForMessage } from '../../engine/wording.ts'
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 
 /** Returns the quota as written in the user's file, including amounts that repeat a chart default. */
-export const readWrittenQuota = ({ allOverrides, overrides }: RuleContext): JsonObject =>
-  read.map(allOverrides ?? overrides, quotaPath)
+export const readWrittenQuota = ({ overridesAsWritten, overrides }: RuleContext): JsonObject =>
+  read.object(overridesAsWritten ?? overrides, quotaPath)
 
 /** Helm creates these kinds no later than the ResourceQuota, so the quota cannot reject them. */
 const isCreatedBeforeQuota = (kind: string): boolean =>
@@ -33,12 +33,12 @@ const isCreatedBeforeQuota = (kind: string): boolean =>
 
 /** Returns the name under which a quota counts such objects: `services`, `statefulsets.apps`. */
 function toResourceName(object: JsonObject): string {
-  const kind = read.text(object, ['kind']).toLowerCase()
+  const kind = read.string(object, ['kind']).toLowerCase()
   // Forms the plural: `policy` becomes `policies`, and `ingress` becomes `ingresses`.
   const stem = kind.replace(/(?<![aeiou])y$/, 'ie').replace(/s$/, 'se')
   const plural = kind === 'endpoints' ? kind : `${stem}s`
   // The core API has no group: its `apiVersion` is just `v1`.
-  const [group = '', version] = read.text(object, ['apiVersion']).split('/')
+  const [group = '', version] = read.string(object, ['apiVersion']).split('/')
   return version === undefined ? plural : `${plural}.${group}`
 }
 
@@ -48,19 +48,19 @@ function toResourceName(object: JsonObject): string {
  * loft-sh/vcluster v0.36.1; the others were counted with Kubernetes 1.34.3 and Helm 4.2.0.
  */
 function countRuntimeObjects(context: RuleContext): readonly (readonly [resource: string, count: number])[] {
-  const { values, topology, minor, release, cluster } = context
+  const { values, topology, chartMinor, release, cluster } = context
   const tool = cluster.previous?.installer?.tool ?? cluster.tool
   const hasCertificateSecret =
-    minor >= 33 ||
-    !['k3s', 'k0s'].some((name) => read.flag(values, ['controlPlane', 'distro', name, 'enabled']))
+    chartMinor >= 33 ||
+    !['k3s', 'k0s'].some((name) => read.isTrue(values, ['controlPlane', 'distro', name, 'enabled']))
   const hasDns = getDnsLocation(values) !== 'none'
   const exportedSecrets = read
-    .maps(values, splitDottedPath('exportKubeConfig.additionalSecrets'))
-    .filter((secret) => ['', release.namespace].includes(read.text(secret, ['namespace'])))
+    .objectList(values, splitDottedPath('exportKubeConfig.additionalSecrets'))
+    .filter((secret) => ['', release.namespace].includes(read.string(secret, ['namespace'])))
   const exportedNames = new Set(
-    exportedSecrets.map((secret) => read.text(secret, ['name'])).filter((name) => name !== ''),
+    exportedSecrets.map((secret) => read.string(secret, ['name'])).filter((name) => name !== ''),
   )
-  const helmSecrets = tool && toolNames[tool].onlyRenders ? 0 : 1
+  const helmSecrets = tool && installerTraitsById[tool].onlyRenders ? 0 : 1
   return [
     // The kubeconfig, the certificates, exported kubeconfigs, and Helm's release Secret, which Argo CD does
     // not create.
@@ -70,7 +70,7 @@ function countRuntimeObjects(context: RuleContext): readonly (readonly [resource
     ['configmaps', 1 + (getDnsLocation(values) === 'pods' ? 2 : 0)],
     ['serviceaccounts', 1],
     ['services', hasDns ? 1 : 0],
-    ['leases.coordination.k8s.io', topology.replicas > 1 ? 1 : 0],
+    ['leases.coordination.k8s.io', topology.controlPlaneReplicas > 1 ? 1 : 0],
   ]
 }
 
@@ -82,7 +82,7 @@ function countChartObjects(context: RuleContext): ReadonlyMap<string, number> {
   }
   const objects = listRenderedObjects(context).filter(
     (object) =>
-      !isCreatedBeforeQuota(read.text(object, ['kind'])) &&
+      !isCreatedBeforeQuota(read.string(object, ['kind'])) &&
       isInReleaseNamespace(object, context.release.namespace),
   )
   for (const object of objects) {
@@ -131,7 +131,7 @@ export function countFittingTenantPods(context: RuleContext, key: string): numbe
     bound === 'requests' || bound === 'limits'
       ? computeContainerQuotaUsage(context.values, {}, bound, resource)
       : countPerPod
-  const allowedAmount = quantityToNumber(get(context.values, [...quotaPath, key]) ?? undefined)
+  const allowedAmount = quantityToNumber(getAtPath(context.values, [...quotaPath, key]) ?? undefined)
   const neededAmount = allowedAmount === null || !amountPerPod ? null : computeChartQuotaUse(context, key)
   if (allowedAmount === null || neededAmount === null) return null
   // The epsilon absorbs floating-point error in fractions of a CPU, such as 0.1.
@@ -156,13 +156,13 @@ const twoReplicas = {
 export const quotaTooSmallRule: Rule = {
   id: 'quota-too-small',
   severity: 'error',
-  needs: 'store',
+  skipIfAmbiguous: 'store',
   title: 'Quota is too small for the virtual cluster',
   why: 'Its own pods, Secrets, Services and other objects count against the quota of the namespace, in addition to the workloads. Kubernetes rejects objects that exceed it.',
   docs: ['loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'],
   check(context) {
-    if (!isPolicyRendered(context, quotaSwitches.quota)) return []
-    return Object.entries(read.map(context.values, quotaPath)).flatMap(([key, configuredAmount]) => {
+    if (!isPolicyRendered(context, policyEnabledPaths.resourceQuota)) return []
+    return Object.entries(read.object(context.values, quotaPath)).flatMap(([key, configuredAmount]) => {
       const allowedAmount = configuredAmount === null ? null : quantityToNumber(configuredAmount)
       const neededAmount = allowedAmount === null ? null : computeChartQuotaUse(context, key)
       if (allowedAmount === null || neededAmount === null || neededAmount <= allowedAmount) return []
@@ -172,15 +172,15 @@ export const quotaTooSmallRule: Rule = {
   },
   examples: {
     bad: [
-      ruleExample.quota({ 'count/pods': 1 }),
-      ruleExample.quota({ 'requests.storage': '1Gi' }),
-      ruleExample.quota({ 'count/secrets': 3 }),
-      ruleExample.quota({ secrets: 2 }),
-      ruleExample.quota({ 'count/statefulsets.apps': 0 }),
-      ruleExample.quota({ 'count/services': 2 }),
-      ruleExample.quota({ 'count/configmaps': 0 }),
-      ruleExample.quota({ persistentvolumeclaims: 0 }),
-      ruleExample.quota(
+      ruleExample.resourceQuota({ 'count/pods': 1 }),
+      ruleExample.resourceQuota({ 'requests.storage': '1Gi' }),
+      ruleExample.resourceQuota({ 'count/secrets': 3 }),
+      ruleExample.resourceQuota({ secrets: 2 }),
+      ruleExample.resourceQuota({ 'count/statefulsets.apps': 0 }),
+      ruleExample.resourceQuota({ 'count/services': 2 }),
+      ruleExample.resourceQuota({ 'count/configmaps': 0 }),
+      ruleExample.resourceQuota({ persistentvolumeclaims: 0 }),
+      ruleExample.resourceQuota(
         {},
         {
           controlPlane: {
@@ -192,29 +192,32 @@ export const quotaTooSmallRule: Rule = {
           },
         },
       ),
-      ruleExample.quota({ 'count/serviceaccounts': 2 }),
-      ruleExample.quota({ 'count/controllerrevisions.apps': 0 }),
-      ruleExample.quota({ 'count/replicasets.apps': 0 }, twoReplicas),
-      ruleExample.quota({ 'count/leases.coordination.k8s.io': 0 }, twoReplicas),
+      ruleExample.resourceQuota({ 'count/serviceaccounts': 2 }),
+      ruleExample.resourceQuota({ 'count/controllerrevisions.apps': 0 }),
+      ruleExample.resourceQuota({ 'count/replicasets.apps': 0 }, twoReplicas),
+      ruleExample.resourceQuota({ 'count/leases.coordination.k8s.io': 0 }, twoReplicas),
     ],
     good: [
-      ruleExample.quota({}),
-      ruleExample.quota({
+      ruleExample.resourceQuota({}),
+      ruleExample.resourceQuota({
         'count/pods': 2,
         'count/secrets': 4,
         'count/services': 3,
         'count/statefulsets.apps': 1,
       }),
-      ruleExample.quota({ 'count/deployments.apps': 0, 'count/widgets.example.com': 0 }),
+      ruleExample.resourceQuota({ 'count/deployments.apps': 0, 'count/widgets.example.com': 0 }),
       {},
-      ruleExample.quota({
+      ruleExample.resourceQuota({
         'count/leases.coordination.k8s.io': 0,
         'count/serviceaccounts': 3,
         'count/controllerrevisions.apps': 1,
       }),
-      { ...ruleExample.quota({ 'count/configmaps': 3 }), chart: '0.36' },
-      ruleExample.quota({ 'count/leases.coordination.k8s.io': 1, 'count/replicasets.apps': 1 }, twoReplicas),
-      { ...ruleExample.quota({ 'count/secrets': 3 }), cluster: { tool: 'argo-cd' } },
+      { ...ruleExample.resourceQuota({ 'count/configmaps': 3 }), chart: '0.36' },
+      ruleExample.resourceQuota(
+        { 'count/leases.coordination.k8s.io': 1, 'count/replicasets.apps': 1 },
+        twoReplicas,
+      ),
+      { ...ruleExample.resourceQuota({ 'count/secrets': 3 }), cluster: { tool: 'argo-cd' } },
     ],
   },
 }
@@ -226,17 +229,17 @@ const buildCpuLimitOverrides = (cpu: string): JsonObject => ({
 export const quotaWithoutRoomRule: Rule = {
   id: 'quota-no-room',
   severity: 'warning',
-  needs: 'store',
+  skipIfAmbiguous: 'store',
   title: 'Quota leaves no room for tenants',
   why: 'The control plane, etcd and CoreDNS count against the quota. Kubernetes rejects a pod of a tenant that does not fit into the rest.',
   docs: ['loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36.1'],
   check(context) {
     if (
-      !isPolicyRendered(context, quotaSwitches.quota) ||
-      read.flag(context.values, splitDottedPath('privateNodes.enabled'))
+      !isPolicyRendered(context, policyEnabledPaths.resourceQuota) ||
+      read.isTrue(context.values, splitDottedPath('privateNodes.enabled'))
     )
       return []
-    return Object.entries(read.map(context.values, quotaPath)).flatMap(([key, configuredAmount]) => {
+    return Object.entries(read.object(context.values, quotaPath)).flatMap(([key, configuredAmount]) => {
       if (normaliseQuotaKey(key) === 'count/services' || countFittingTenantPods(context, key) !== 0) return []
       const neededAmount = computeChartQuotaUse(context, key) ?? 0
       const largerQuota = formatQuotaAmount(
@@ -250,20 +253,20 @@ export const quotaWithoutRoomRule: Rule = {
           ...(key.includes('.') ? [splitDottedPath(`controlPlane.statefulSet.resources.${key}`)] : []),
         ],
         message: t`The virtual cluster itself takes ${formatQuotaAmount(key, neededAmount)} of ${formatValueForMessage(configuredAmount)} ${key}, so no pod of a tenant fits into the quota.`,
-        fix: fix.confirm(t`Set ${key} to ${largerQuota}`, editValue.set([...quotaPath, key], largerQuota)),
+        fix: fix.toConfirm(t`Set ${key} to ${largerQuota}`, editValue.set([...quotaPath, key], largerQuota)),
       }
     })
   },
   examples: {
     bad: [
-      ruleExample.quota({ 'limits.cpu': 2 }, buildCpuLimitOverrides('1')),
-      ruleExample.quota({ 'count/pods': 2 }),
-      ruleExample.quota({ pods: 2 }),
+      ruleExample.resourceQuota({ 'limits.cpu': 2 }, buildCpuLimitOverrides('1')),
+      ruleExample.resourceQuota({ 'count/pods': 2 }),
+      ruleExample.resourceQuota({ pods: 2 }),
     ],
     good: [
-      ruleExample.quota({ 'limits.cpu': 3 }, buildCpuLimitOverrides('1')),
-      ruleExample.quota({ 'count/pods': 3 }),
-      ruleExample.quota({}),
+      ruleExample.resourceQuota({ 'limits.cpu': 3 }, buildCpuLimitOverrides('1')),
+      ruleExample.resourceQuota({ 'count/pods': 3 }),
+      ruleExample.resourceQuota({}),
     ],
   },
 }

@@ -5,10 +5,10 @@ import {
   hasLoadBalancer,
   countNeededNodePorts,
 } from '../../../cluster/topology/cloud-use.ts'
-import { isPolicyRendered, quotaSwitches } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -20,7 +20,7 @@ import { countFittingTenantPods, readWrittenQuota } from './quota-use.ts'
 
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 
-const { quota: quotaEnabledPath, limits: limitRangeEnabledPath } = quotaSwitches
+const { resourceQuota: quotaEnabledPath, limitRange: limitRangeEnabledPath } = policyEnabledPaths
 const serviceTypePath = splitDottedPath('controlPlane.service.spec.type')
 const allocateNodePortsPath = splitDottedPath('controlPlane.service.spec.allocateLoadBalancerNodePorts')
 const nodePortsPath = [...quotaPath, 'services.nodeports']
@@ -29,7 +29,7 @@ const quotaTemplate = 'loft-sh/vcluster chart/templates/resourcequota.yaml@v0.36
 const limitTemplate = 'loft-sh/vcluster chart/templates/limitrange.yaml@v0.36.1'
 
 const readQuotaAmount = ({ values }: RuleContext, key: string): number | null =>
-  quantityToNumber(get(values, [...quotaPath, key]) ?? undefined)
+  quantityToNumber(getAtPath(values, [...quotaPath, key]) ?? undefined)
 
 /**
  * For each quota key that the user left at its default, counts the tenant pods that fit. Each pod has one
@@ -65,8 +65,8 @@ export const tenantQuotaRules: readonly Rule[] = [
     why: 'If one is enabled and the other is "auto", the chart creates both.',
     docs: [quotaTemplate, limitTemplate],
     check({ values }) {
-      const quotaSetting = read.word(values, quotaEnabledPath)
-      const limitRangeSetting = read.word(values, limitRangeEnabledPath)
+      const quotaSetting = read.switchAsString(values, quotaEnabledPath)
+      const limitRangeSetting = read.switchAsString(values, limitRangeEnabledPath)
       const isQuotaExplicit = quotaSetting === 'true' && limitRangeSetting === 'auto'
       const isLimitRangeExplicit = limitRangeSetting === 'true' && quotaSetting === 'auto'
       if (!isQuotaExplicit && !isLimitRangeExplicit) return []
@@ -121,12 +121,12 @@ export const tenantQuotaRules: readonly Rule[] = [
     examples: {
       bad: [
         ruleExample.policies({ resourceQuota: { enabled: true } }),
-        ruleExample.quota(raisedQuota),
-        ruleExample.quota({ ...raisedQuota, 'limits.ephemeral-storage': '800Gi' }),
+        ruleExample.resourceQuota(raisedQuota),
+        ruleExample.resourceQuota({ ...raisedQuota, 'limits.ephemeral-storage': '800Gi' }),
       ],
       good: [
         {},
-        ruleExample.quota({
+        ruleExample.resourceQuota({
           ...raisedQuota,
           'limits.cpu': 110,
           'count/services': 110,
@@ -134,9 +134,9 @@ export const tenantQuotaRules: readonly Rule[] = [
           'limits.ephemeral-storage': '900Gi',
           'limits.memory': '60Gi',
         }),
-        ruleExample.quota({ 'count/pods': 10 }),
-        ruleExample.quota({ pods: 10 }),
-        ruleExample.quota({ 'limits.cpu': 8 }),
+        ruleExample.resourceQuota({ 'count/pods': 10 }),
+        ruleExample.resourceQuota({ pods: 10 }),
+        ruleExample.resourceQuota({ 'limits.cpu': 8 }),
       ],
     },
   },
@@ -147,10 +147,10 @@ export const tenantQuotaRules: readonly Rule[] = [
     why: 'The Service of the control plane counts against the quota, so Kubernetes rejects it during the installation.',
     docs: ['kubernetes/kubernetes pkg/quota/v1/evaluator/core/services.go'],
     check(context) {
-      const allowedCount = quantityToNumber(get(context.values, loadBalancersPath) ?? undefined)
+      const allowedCount = quantityToNumber(getAtPath(context.values, loadBalancersPath) ?? undefined)
       if (
         !isPolicyRendered(context, quotaEnabledPath) ||
-        read.text(context.values, serviceTypePath) !== 'LoadBalancer'
+        read.string(context.values, serviceTypePath) !== 'LoadBalancer'
       )
         return []
       if (allowedCount === null || allowedCount >= 1) return []
@@ -159,13 +159,16 @@ export const tenantQuotaRules: readonly Rule[] = [
         {
           paths: [loadBalancersPath, serviceTypePath],
           message,
-          fix: fix.confirm(t`Allow 2 load balancers`, editValue.set(loadBalancersPath, '2')),
+          fix: fix.toConfirm(t`Allow 2 load balancers`, editValue.set(loadBalancersPath, '2')),
         },
       ]
     },
     examples: {
       bad: [
-        ruleExample.quota({ 'services.loadbalancers': 0 }, buildServiceOverrides({ type: 'LoadBalancer' })),
+        ruleExample.resourceQuota(
+          { 'services.loadbalancers': 0 },
+          buildServiceOverrides({ type: 'LoadBalancer' }),
+        ),
       ],
       good: [
         ruleExample.policies(
@@ -194,7 +197,7 @@ export const tenantQuotaRules: readonly Rule[] = [
       if (
         portsForTenants < 0 ||
         portsForTenants >= balancersForTenants ||
-        read.flag(values, splitDottedPath('privateNodes.enabled'))
+        read.isTrue(values, splitDottedPath('privateNodes.enabled'))
       )
         return []
       const suggestedPorts = countNeededNodePorts(values, balancers)
@@ -205,7 +208,7 @@ export const tenantQuotaRules: readonly Rule[] = [
           paths: [loadBalancersPath, nodePortsPath],
           ...((isCopyOfDefaults || portsForTenants > 0) && { severity: 'info' }),
           message: t`Kubernetes rejects a tenant's LoadBalancer Service once the node ports are used up, and services.nodeports leaves ${portsForTenants} for tenants.`,
-          fix: fix.confirm(
+          fix: fix.toConfirm(
             t`Set services.nodeports to ${suggestedPorts}`,
             editValue.set(nodePortsPath, suggestedPorts),
           ),
@@ -214,17 +217,17 @@ export const tenantQuotaRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.quota({ 'services.loadbalancers': 3 }),
-        ruleExample.quota(
+        ruleExample.resourceQuota({ 'services.loadbalancers': 3 }),
+        ruleExample.resourceQuota(
           { 'services.loadbalancers': 2, 'services.nodeports': 1 },
           buildServiceOverrides({ type: 'LoadBalancer' }),
         ),
-        ruleExample.quota({ 'services.loadbalancers': 2, 'services.nodeports': 1 }),
+        ruleExample.resourceQuota({ 'services.loadbalancers': 2, 'services.nodeports': 1 }),
       ],
       good: [
         ruleExample.policies({ resourceQuota: { enabled: true } }),
-        ruleExample.quota({ 'services.loadbalancers': 0 }),
-        ruleExample.quota({ 'services.loadbalancers': 3, 'services.nodeports': 3 }),
+        ruleExample.resourceQuota({ 'services.loadbalancers': 0 }),
+        ruleExample.resourceQuota({ 'services.loadbalancers': 3, 'services.nodeports': 3 }),
       ],
     },
   },
@@ -235,8 +238,8 @@ export const tenantQuotaRules: readonly Rule[] = [
     why: 'Helm merges your quota with the defaults: a key that you omit keeps its default. Set it to null to remove it.',
     docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
     check(context) {
-      const overriddenKeys = Object.keys(read.map(context.overrides, quotaPath))
-      const allKeys = Object.keys(read.map(context.values, quotaPath))
+      const overriddenKeys = Object.keys(read.object(context.overrides, quotaPath))
+      const allKeys = Object.keys(read.object(context.values, quotaPath))
       const writtenKeys = new Set(Object.keys(readWrittenQuota(context)))
       const defaultKeys = allKeys.filter((key) => !writtenKeys.has(key))
       if (
@@ -252,7 +255,7 @@ export const tenantQuotaRules: readonly Rule[] = [
       return [{ paths: [quotaPath], message: t`Default limits still apply to ${shownKeys}.` }]
     },
     examples: {
-      bad: [ruleExample.quota({ 'count/pods': 100 })],
+      bad: [ruleExample.resourceQuota({ 'count/pods': 100 })],
       good: [ruleExample.policies({ resourceQuota: { enabled: true } }), {}],
     },
   },
@@ -263,7 +266,8 @@ export const tenantQuotaRules: readonly Rule[] = [
     why: 'A quota for CPU and memory requires them for every pod. The LimitRange sets defaults for them.',
     docs: ['https://kubernetes.io/docs/concepts/policy/resource-quotas/'],
     check: ({ values }) =>
-      read.word(values, quotaEnabledPath) === 'true' && read.word(values, limitRangeEnabledPath) === 'false'
+      read.switchAsString(values, quotaEnabledPath) === 'true' &&
+      read.switchAsString(values, limitRangeEnabledPath) === 'false'
         ? [
             {
               paths: [limitRangeEnabledPath, quotaEnabledPath],
@@ -294,9 +298,9 @@ export const tenantQuotaRules: readonly Rule[] = [
     why: 'A Service of type NodePort takes two (API and kubelet), a LoadBalancer one. The default quota allows none, so Kubernetes rejects the Service.',
     docs: ['kubernetes/kubernetes pkg/quota/v1/evaluator/core/services.go', quotaTemplate],
     check(context) {
-      const type = read.text(context.values, serviceTypePath)
+      const type = read.string(context.values, serviceTypePath)
       const neededPorts = countApiNodePorts(context.values)
-      const allowedCount = quantityToNumber(get(context.values, nodePortsPath) ?? undefined)
+      const allowedCount = quantityToNumber(getAtPath(context.values, nodePortsPath) ?? undefined)
       if (
         !isPolicyRendered(context, quotaEnabledPath) ||
         allowedCount === null ||
@@ -307,11 +311,11 @@ export const tenantQuotaRules: readonly Rule[] = [
         context.values,
         quantityToNumber(readWrittenQuota(context)['services.loadbalancers']) ?? 0,
       )
-      const raiseQuotaFix = fix.confirm(
+      const raiseQuotaFix = fix.toConfirm(
         t`Set services.nodeports to ${suggestedPorts}`,
         editValue.set(nodePortsPath, suggestedPorts),
       )
-      const noNodePortsFix = fix.confirm(
+      const noNodePortsFix = fix.toConfirm(
         t`Allocate no node ports (not on EKS or AKS)`,
         editValue.set(allocateNodePortsPath, false),
       )

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { isPolicyRendered, quotaSwitches } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -22,16 +22,18 @@ const namespaceSwitches = ['sync.toHost.namespaces.enabled', 'experimental.multi
 )
 const syncManual = 'loft-sh/vcluster-docs configure/vcluster-yaml/sync'
 
-const buildDisableFix = (path: Path): Fix => fix.confirm(t`Disable it`, editValue.set(path, false))
+const buildDisableFix = (path: Path): Fix => fix.toConfirm(t`Disable it`, editValue.set(path, false))
 
 const enforcesPodSecurity = (values: JsonObject): boolean =>
-  ['baseline', 'restricted'].includes(read.text(values, splitDottedPath('policies.podSecurityStandard')))
+  ['baseline', 'restricted'].includes(read.string(values, splitDottedPath('policies.podSecurityStandard')))
 
 /** Lists the kinds of limits that the chart creates in the namespace of the release. */
 const listLimitKinds = (context: RuleContext): readonly string[] => [
-  ...(isPolicyRendered(context, quotaSwitches.quota) ? ['ResourceQuota'] : []),
-  ...(isPolicyRendered(context, quotaSwitches.limits) ? ['LimitRange'] : []),
-  ...(read.flag(context.values, splitDottedPath('policies.networkPolicy.enabled')) ? ['NetworkPolicy'] : []),
+  ...(isPolicyRendered(context, policyEnabledPaths.resourceQuota) ? ['ResourceQuota'] : []),
+  ...(isPolicyRendered(context, policyEnabledPaths.limitRange) ? ['LimitRange'] : []),
+  ...(read.isTrue(context.values, splitDottedPath('policies.networkPolicy.enabled'))
+    ? ['NetworkPolicy']
+    : []),
 ]
 
 /** Checks whether the values restrict tenants, which shows that they are not fully trusted. */
@@ -43,36 +45,36 @@ const limitsTenants = (context: RuleContext): boolean =>
  * if any.
  */
 const findMultiNamespaceSwitch = (values: JsonObject): Path | undefined =>
-  namespaceSwitches.find((path) => read.flag(values, path))
+  namespaceSwitches.find((path) => read.isTrue(values, path))
 
 /**
  * Builds a fix that narrows a mapping to the one Secret that its target names, or else removes the mapping. A
  * mapping is `source: target`, and the empty source stands for the whole namespace of the release.
  */
 function buildNarrowMappingFix(mappings: JsonObject, key: string): Fix {
-  const target = read.text(mappings, [key])
+  const target = read.string(mappings, [key])
   // Takes `login` from `shared/login`, but nothing from `shared/*`.
   const name = /^[^/]+\/([^/*]+)$/.exec(target)?.[1]
   const removeEdit = editValue.unset([...secretMappingsPath, key])
   if (key === '' && name !== undefined)
-    return fix.confirm(
+    return fix.toConfirm(
       t`Sync only ${name}`,
       removeEdit,
       editValue.set([...secretMappingsPath, `/${name}`], target),
     )
   // The control plane exits if the sync has no mapping.
   const disableEdits = Object.keys(mappings).length === 1 ? [editValue.set(secretSyncPath, false)] : []
-  return fix.confirm(t`Remove this entry`, removeEdit, ...disableEdits)
+  return fix.toConfirm(t`Remove this entry`, removeEdit, ...disableEdits)
 }
 
 const enabled = { enabled: true }
 const secretMappingExample = (map: JsonObject): RuleExample => ({
   release: { namespace: 'team' },
-  ...ruleExample.fromHost({ secrets: { ...enabled, mappings: { byName: map } } }),
+  ...ruleExample.syncFromHost({ secrets: { ...enabled, mappings: { byName: map } } }),
 })
-const nodeSyncExample = (settings: JsonObject): RuleExample => ruleExample.fromHost({ nodes: settings })
+const nodeSyncExample = (settings: JsonObject): RuleExample => ruleExample.syncFromHost({ nodes: settings })
 const hostPriorityExample = (settings: JsonObject, otherOverrides: JsonObject = {}): RuleExample =>
-  ruleExample.fromHost({ priorityClasses: { ...enabled, ...settings } }, otherOverrides)
+  ruleExample.syncFromHost({ priorityClasses: { ...enabled, ...settings } }, otherOverrides)
 const baselinePolicy = { policies: { podSecurityStandard: 'baseline' } }
 const quotaPolicy = { policies: { resourceQuota: enabled } }
 const namespaceSync = { ...enabled, mappings: { byName: { 'team-*': 'host-*' } } }
@@ -84,12 +86,12 @@ const rules: readonly Rule[] = [
     id: 'host-secrets-of-control-plane',
     severity: 'warning',
     versions: { from: '0.23' },
-    replaces: ['sync-mapping-name-ignored'],
+    hidesSameSettingFindingsOf: ['sync-mapping-name-ignored'],
     title: 'The mapping exposes Secrets of a control plane',
     why: 'A mapping for a whole namespace copies every Secret in it into the virtual cluster, without exceptions.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/secrets/from_host_syncer.go@v0.36.1'],
     check({ values, release }) {
-      const mappings = read.flag(values, secretSyncPath) ? read.map(values, secretMappingsPath) : {}
+      const mappings = read.isTrue(values, secretSyncPath) ? read.object(values, secretMappingsPath) : {}
       const releaseNamespaceKeys = ['', `${release.namespace}/*`]
       return Object.keys(mappings)
         .filter((key) => releaseNamespaceKeys.includes(key) || key === 'kube-system/*')
@@ -117,7 +119,7 @@ const rules: readonly Rule[] = [
     why: 'Pod Security checks pods, not the PersistentVolumes behind them. Volumes from a storage class work without this sync.',
     docs: [`${syncManual}/to-host/storage/persistent-volumes.mdx`],
     check: ({ values }) =>
-      read.flag(values, volumeSyncPath) && enforcesPodSecurity(values)
+      read.isTrue(values, volumeSyncPath) && enforcesPodSecurity(values)
         ? [
             {
               paths: [volumeSyncPath],
@@ -127,9 +129,9 @@ const rules: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [ruleExample.toHost({ persistentVolumes: enabled }, baselinePolicy)],
+      bad: [ruleExample.syncToHost({ persistentVolumes: enabled }, baselinePolicy)],
       good: [
-        ruleExample.toHost(
+        ruleExample.syncToHost(
           { persistentVolumes: enabled },
           { policies: { podSecurityStandard: 'privileged' } },
         ),
@@ -144,7 +146,7 @@ const rules: readonly Rule[] = [
     docs: ['loft-sh/vcluster pkg/server/server.go@v0.36.1'],
     check({ values }) {
       const path = [...nodeSyncPath, 'syncBackChanges']
-      if (!read.flag(values, [...nodeSyncPath, 'enabled']) || !read.flag(values, path)) return []
+      if (!read.isTrue(values, [...nodeSyncPath, 'enabled']) || !read.isTrue(values, path)) return []
       const message = t`Tenants can change the labels and taints of nodes, which affects everyone on the host cluster.`
       return [{ paths: [path], message, fix: buildDisableFix(path) }]
     },
@@ -160,7 +162,7 @@ const rules: readonly Rule[] = [
     why: 'Priority classes keep their value on the host cluster, up to one billion. Without synced classes, vCluster removes the priority of each pod.',
     docs: ['loft-sh/vcluster pkg/controllers/resources/priorityclasses/translate.go@v0.36.1'],
     check: (context) =>
-      read.flag(context.values, priorityClassSyncPath) && limitsTenants(context)
+      read.isTrue(context.values, priorityClassSyncPath) && limitsTenants(context)
         ? [
             {
               paths: [priorityClassSyncPath],
@@ -171,10 +173,10 @@ const rules: readonly Rule[] = [
         : [],
     examples: {
       bad: [
-        ruleExample.toHost({ priorityClasses: enabled }, baselinePolicy),
-        ruleExample.toHost({ priorityClasses: enabled }, quotaPolicy),
+        ruleExample.syncToHost({ priorityClasses: enabled }, baselinePolicy),
+        ruleExample.syncToHost({ priorityClasses: enabled }, quotaPolicy),
       ],
-      good: [ruleExample.toHost({ priorityClasses: enabled })],
+      good: [ruleExample.syncToHost({ priorityClasses: enabled })],
     },
   },
   {
@@ -189,16 +191,16 @@ const rules: readonly Rule[] = [
       const enabledPath = [...hostPriorityClassesPath, 'enabled']
       const selectorPath = [...hostPriorityClassesPath, 'selector']
       const hasSelector =
-        Object.keys(read.map(values, [...selectorPath, 'matchLabels'])).length > 0 ||
+        Object.keys(read.object(values, [...selectorPath, 'matchLabels'])).length > 0 ||
         read.list(values, [...selectorPath, 'matchExpressions']).length > 0
-      if (!read.flag(values, enabledPath) || !(hasSelector || limitsTenants(context))) return []
+      if (!read.isTrue(values, enabledPath) || !(hasSelector || limitsTenants(context))) return []
       return [
         {
           paths: [hasSelector ? selectorPath : enabledPath],
           // A selector together with restricted tenants shows that the user relies on the selector.
           ...(hasSelector && limitsTenants(context) && { severity: 'warning' }),
           message: t`A pod of class system-node-critical can evict other pods of the host cluster, and no selector prevents that.`,
-          fix: fix.confirm(t`Stop syncing these classes`, editValue.unset(hostPriorityClassesPath)),
+          fix: fix.toConfirm(t`Stop syncing these classes`, editValue.unset(hostPriorityClassesPath)),
         },
       ]
     },
@@ -228,17 +230,17 @@ const rules: readonly Rule[] = [
         {
           paths: [path],
           message,
-          fix: fix.confirm(t`Keep workloads in one namespace`, editValue.unset(path.slice(0, -1))),
+          fix: fix.toConfirm(t`Keep workloads in one namespace`, editValue.unset(path.slice(0, -1))),
         },
       ]
     },
     examples: {
       bad: [
-        { chart: '0.36', ...ruleExample.toHost({ namespaces: namespaceSync }, quotaPolicy) },
+        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync }, quotaPolicy) },
         { chart: '0.25', overrides: { ...multiNamespace, policies: { networkPolicy: enabled } } },
       ],
       good: [
-        { chart: '0.36', ...ruleExample.toHost({ namespaces: namespaceSync }, baselinePolicy) },
+        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync }, baselinePolicy) },
         { overrides: quotaPolicy },
       ],
     },
@@ -253,14 +255,18 @@ const rules: readonly Rule[] = [
     ),
     check({ values }) {
       const allNodesPath = [...nodeSyncPath, 'selector', 'all']
-      const hasLabels = Object.keys(read.map(values, [...nodeSyncPath, 'selector', 'labels'])).length > 0
-      if (!hasLabels || !read.flag(values, allNodesPath) || !read.flag(values, [...nodeSyncPath, 'enabled']))
+      const hasLabels = Object.keys(read.object(values, [...nodeSyncPath, 'selector', 'labels'])).length > 0
+      if (
+        !hasLabels ||
+        !read.isTrue(values, allNodesPath) ||
+        !read.isTrue(values, [...nodeSyncPath, 'enabled'])
+      )
         return []
       return [
         {
           paths: [allNodesPath],
           message: t`All nodes are visible. Pods that name a node, or that the virtual cluster schedules, can run on any of them.`,
-          fix: fix.confirm(t`Show only nodes with these labels`, editValue.unset(allNodesPath)),
+          fix: fix.toConfirm(t`Show only nodes with these labels`, editValue.unset(allNodesPath)),
         },
       ]
     },
@@ -281,7 +287,7 @@ const rules: readonly Rule[] = [
     check({ values }) {
       const poolLabelsPath = [...nodeSyncPath, 'selector', 'labels']
       const enabledPath = [...nodeSyncPath, 'enabled']
-      if (Object.keys(read.map(values, poolLabelsPath)).length === 0 || read.flag(values, enabledPath))
+      if (Object.keys(read.object(values, poolLabelsPath)).length === 0 || read.isTrue(values, enabledPath))
         return []
       const edits = [
         editValue.set(enabledPath, true),
@@ -291,7 +297,7 @@ const rules: readonly Rule[] = [
         {
           paths: [poolLabelsPath, enabledPath],
           message: t`A pod with nodeName can run on any node of the host cluster. Sync real nodes to prevent that; pods outside the pool are then deleted.`,
-          fix: fix.confirm(t`Sync real nodes`, ...edits),
+          fix: fix.toConfirm(t`Sync real nodes`, ...edits),
         },
       ]
     },
@@ -311,23 +317,23 @@ const rules: readonly Rule[] = [
     ],
     check({ values }) {
       const path = findMultiNamespaceSwitch(values)
-      if (!path || !read.flag(values, policySyncPath)) return []
+      if (!path || !read.isTrue(values, policySyncPath)) return []
       return [
         {
           paths: [policySyncPath, path],
           message: t`NetworkPolicies cannot be synced to several namespaces. The first one that a tenant creates may stop the control plane.`,
-          fix: fix.confirm(t`Stop syncing NetworkPolicies`, editValue.set(policySyncPath, false)),
+          fix: fix.toConfirm(t`Stop syncing NetworkPolicies`, editValue.set(policySyncPath, false)),
         },
       ]
     },
     examples: {
       bad: [
-        { chart: '0.36', ...ruleExample.toHost({ namespaces: namespaceSync, networkPolicies: enabled }) },
-        { chart: '0.20', ...ruleExample.toHost({ networkPolicies: enabled }, multiNamespace) },
+        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync, networkPolicies: enabled }) },
+        { chart: '0.20', ...ruleExample.syncToHost({ networkPolicies: enabled }, multiNamespace) },
       ],
       good: [
-        ruleExample.toHost({ networkPolicies: enabled }),
-        { chart: '0.36', ...ruleExample.toHost({ namespaces: namespaceSync }) },
+        ruleExample.syncToHost({ networkPolicies: enabled }),
+        { chart: '0.36', ...ruleExample.syncToHost({ namespaces: namespaceSync }) },
       ],
     },
   },

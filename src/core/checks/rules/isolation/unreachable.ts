@@ -14,7 +14,7 @@ import {
   allowsOnlyDns,
   allowsEgressToRange,
 } from './egress.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // The control plane connects to "destinations" outside its pod, such as a database, an OIDC issuer or a
 // proxy. These rules report destinations that the network policy of the chart blocks. The `egress` of a
@@ -30,13 +30,13 @@ const networkPolicyTemplate = 'loft-sh/vcluster chart/templates/networkpolicy.ya
 function mayReach(rule: Json, { kind, host, port, egress }: Destination): boolean {
   if (kind === 'identity') {
     // Cloud credentials have fixed addresses and ports, which are listed in `egress`.
-    const addresses = read.list(egress, ['to']).map((peer) => read.text(peer, ['ipBlock', 'cidr']))
+    const addresses = read.list(egress, ['to']).map((peer) => read.string(peer, ['ipBlock', 'cidr']))
     const ports = read.list(egress, ['ports']).map((entry) => read.number(entry, ['port']) ?? 0)
     return addresses.some((address) =>
       ports.some((identityPort) => allowsEgressToRange(rule, address, identityPort)),
     )
   }
-  const blocks = read.list(rule, ['to']).map((peer) => read.text(peer, ['ipBlock', 'cidr']))
+  const blocks = read.list(rule, ['to']).map((peer) => read.string(peer, ['ipBlock', 'cidr']))
   // The block is empty for a peer that selects pods or namespaces instead of addresses.
   const mayContain = (block: string): boolean =>
     block === '' ||
@@ -81,9 +81,9 @@ function describeBlockedDestination({
 export function reportBlockedDestination(
   context: RuleContext,
   ...kinds: readonly Destination['kind'][]
-): readonly Problem[] {
+): readonly RawFinding[] {
   if (!hasOnlyChartPolicies(context)) return []
-  const { values, release, cluster, minor } = context
+  const { values, release, cluster, chartMinor } = context
   const rules = readEgressRules(context, 'controlPlane')
   const blockedDestination = listEgressDestinations(values, { release, platform: cluster.platform }).find(
     (destination) =>
@@ -93,7 +93,7 @@ export function reportBlockedDestination(
   )
   if (!blockedDestination?.egress) return []
   const [message, title] = describeBlockedDestination(blockedDestination)
-  const egressPath = findEgressRulesPath(minor, 'controlPlane')
+  const egressPath = findEgressRulesPath(chartMinor, 'controlPlane')
   return [
     {
       paths: [networkPolicyEnabledPath, ...(egressPath ? [egressPath] : []), blockedDestination.path],
@@ -166,7 +166,7 @@ export const unreachableRules: readonly Rule[] = [
   {
     id: 'netpol-external-store',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Network policy blocks the store',
     why: 'By default, the control plane may connect only to certain ports. It will not start if it cannot reach its external database or etcd.',
     docs: [networkPolicyTemplate, 'loft-sh/vcluster chart/templates/networkpolicy.yaml@v0.24.2'],

@@ -12,7 +12,7 @@ function view(overrides: JsonObject) {
   const config: Config = { ...defaultConfig, overrides }
   const found = derive(config, version)
   const errors = found.findings.filter(({ severity }) => severity === 'error')
-  return { config, rejections: found.rejections, errors, version }
+  return { config, rejections: found.helmRejections, errors, version }
 }
 const host = (text: string): JsonObject => ({
   experimental: { deploy: { host: { manifestsTemplate: text } } },
@@ -43,7 +43,7 @@ test.each<{ name: string; overrides: JsonObject; path: string }>([
   expect(error?.paths.map((at) => at.join('.'))).toEqual([path])
   expect(error?.message).not.toContain('\n')
   const cured = apply(config, error?.fix?.patch ?? {})
-  expect(derive(cured, loaded).rejections).toEqual([])
+  expect(derive(cured, loaded).helmRejections).toEqual([])
 })
 
 test.each<{ overrides: JsonObject; rule: string }>([

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
-import { readInitManifests } from './embedded-manifests.ts'
+import { parseManifestsText } from './embedded-manifests.ts'
 
-const faultsIn = (text: string) => readInitManifests(text, []).flatMap(({ fault }) => fault ?? [])
+const faultsIn = (text: string) =>
+  parseManifestsText(text, []).flatMap(({ errorMessage }) => errorMessage ?? [])
 const secret = 'apiVersion: v1\nkind: Secret\nstringData:\n'
 
 test('a fault names its line in the whole text, and none of its values', () => {
@@ -13,5 +14,5 @@ test('a fault names its line in the whole text, and none of its values', () => {
 
 test('only a limited number of documents with aliases is expanded', () => {
   const text = `${secret}  a: &a b\n  c: *a\n---\n`.repeat(1000)
-  expect(readInitManifests(text, [])).toHaveLength(20)
+  expect(parseManifestsText(text, [])).toHaveLength(20)
 })

@@ -9,14 +9,17 @@ import type { RuleExample } from '../../engine/rule.ts'
 // startup. This file parses that text for the rules. Placeholders that another tool fills in later, such as
 // `${NAME}`, are first replaced by a fixed word (the mask), so that the rest can be parsed.
 
-export const initDeployPaths = {
+export const initManifestPaths = {
   manifests: splitDottedPath('experimental.deploy.vcluster.manifests'),
   template: splitDottedPath('experimental.deploy.vcluster.manifestsTemplate'),
   helm: splitDottedPath('experimental.deploy.vcluster.helm'),
 }
 
 /** Builds a rule example with these settings under `experimental.deploy.vcluster`. */
-export const initDeployExample = (settings: JsonObject, otherOverrides: JsonObject = {}): RuleExample => ({
+export const buildInitManifestExample = (
+  settings: JsonObject,
+  otherOverrides: JsonObject = {},
+): RuleExample => ({
   overrides: { experimental: { deploy: { vcluster: settings } }, ...otherOverrides },
 })
 
@@ -51,10 +54,10 @@ export interface InitManifest {
   readonly line: number
   readonly objects: readonly JsonObject[]
   /** Null if the document is valid. */
-  readonly fault: string | null
+  readonly errorMessage: string | null
   readonly hasPlaceholders: boolean
   /** Whether lines are filled in later, or the following documents may have been skipped. */
-  readonly isPartial: boolean
+  readonly mayHaveUnreadObjects: boolean
 }
 
 /** An object of the manifests whose apiVersion and kind are known. */
@@ -65,13 +68,13 @@ export interface InitObject extends Pick<InitManifest, 'path' | 'line' | 'hasPla
   readonly name: string
   readonly namespace: string
   /** Whether a template may leave the object out or change its structure. */
-  readonly isConditional: boolean
+  readonly mayBeChangedByTemplate: boolean
 }
 
 /** Returns all init manifests of the values. Several rules need them, so the result is cached. */
-export const parseInitManifests = memoizePerObject((values: JsonObject): readonly InitManifest[] =>
-  [initDeployPaths.manifests, initDeployPaths.template].flatMap((path) =>
-    readInitManifests(read.text(values, path), path),
+export const listInitManifests = memoizePerObject((values: JsonObject): readonly InitManifest[] =>
+  [initManifestPaths.manifests, initManifestPaths.template].flatMap((path) =>
+    parseManifestsText(read.string(values, path), path),
   ),
 )
 
@@ -80,11 +83,13 @@ export const parseInitManifests = memoizePerObject((values: JsonObject): readonl
  * items.
  */
 export function listInitObjects(values: JsonObject): readonly InitObject[] {
-  const manifests = parseInitManifests(values)
+  const manifests = listInitManifests(values)
   // A template's `{{ if }}` can span several documents, so one incomplete document casts doubt on all that
   // share its `path` object.
-  const doubtfulPaths = new Set(manifests.filter(({ isPartial }) => isPartial).map(({ path }) => path))
-  const validManifests = manifests.filter(({ fault }) => fault === null)
+  const doubtfulPaths = new Set(
+    manifests.filter(({ mayHaveUnreadObjects }) => mayHaveUnreadObjects).map(({ path }) => path),
+  )
+  const validManifests = manifests.filter(({ errorMessage }) => errorMessage === null)
   return validManifests.flatMap((manifest) => listManifestObjects(manifest, doubtfulPaths.has(manifest.path)))
 }
 
@@ -94,13 +99,13 @@ function listManifestObjects(
 ): readonly InitObject[] {
   const initObjects: InitObject[] = []
   for (const object of objects) {
-    const apiVersion = read.text(object, ['apiVersion'])
-    const kind = read.text(object, ['kind'])
-    const isTypeKnown = apiVersion !== '' && kind !== '' && !containsMaskedPlaceholder([apiVersion, kind])
+    const apiVersion = read.string(object, ['apiVersion'])
+    const kind = read.string(object, ['kind'])
+    const isTypeKnown = apiVersion !== '' && kind !== '' && !containsTextFilledLater([apiVersion, kind])
     const isList = kind.endsWith('List') && 'items' in object
     if (!isTypeKnown || isList) continue
-    const name = read.text(object, ['metadata', 'name'])
-    const namespace = read.text(object, ['metadata', 'namespace'])
+    const name = read.string(object, ['metadata', 'name'])
+    const namespace = read.string(object, ['metadata', 'namespace'])
     initObjects.push({
       path,
       line,
@@ -110,7 +115,7 @@ function listManifestObjects(
       kind,
       name,
       namespace,
-      isConditional: mayBeChangedByTemplate,
+      mayBeChangedByTemplate,
     })
   }
   return initObjects
@@ -120,7 +125,7 @@ function listManifestObjects(
  * Splits and parses manifests as the control plane does: loft-sh/vcluster
  * pkg/controllers/deploy/unstructured.go@v0.36.1.
  */
-export function readInitManifests(text: string, path: Path): readonly InitManifest[] {
+export function parseManifestsText(text: string, path: Path): readonly InitManifest[] {
   const manifests: InitManifest[] = []
   let nextLine = 1
   let aliasDocumentCount = 0
@@ -135,7 +140,7 @@ export function readInitManifests(text: string, path: Path): readonly InitManife
 
     const manifest = parseDocument(document, firstLine, path)
     const maySkipLaterDocuments = aliasDocumentCount === maxDocumentsWithAliases
-    manifests.push(maySkipLaterDocuments ? { ...manifest, isPartial: true } : manifest)
+    manifests.push(maySkipLaterDocuments ? { ...manifest, mayHaveUnreadObjects: true } : manifest)
   }
   return manifests
 }
@@ -143,7 +148,7 @@ export function readInitManifests(text: string, path: Path): readonly InitManife
 /** @param firstLine the line of the whole text on which the document, or its `---`, starts */
 function parseDocument(document: string, firstLine: number, path: Path): InitManifest {
   const contentLine = document.startsWith('\n') ? firstLine + 1 : firstLine
-  const { value = null, errorLine } = readEmbeddedYaml(document)
+  const { value = null, errorLine } = parseYamlWithPlaceholders(document)
   const precedingLineCount = firstLine - 1
   const errorMessage =
     errorLine === undefined
@@ -155,10 +160,10 @@ function parseDocument(document: string, firstLine: number, path: Path): InitMan
   return {
     path,
     line: contentLine,
-    objects: isObject(value) ? [value, ...read.maps(value, ['items'])] : [],
-    fault: errorMessage,
+    objects: isObject(value) ? [value, ...read.objectList(value, ['items'])] : [],
+    errorMessage,
     hasPlaceholders: maskedDocument !== document || hasUnmaskedAction,
-    isPartial: hasMaskedLines(maskedDocument) || hasUnmaskedAction,
+    mayHaveUnreadObjects: hasMaskedLines(maskedDocument) || hasUnmaskedAction,
   }
 }
 
@@ -166,7 +171,7 @@ function describeInvalidManifest(document: string, value: Json, line: number): s
   if (value === null) return null
   if (!isObject(value)) return t`The manifest at line ${line} of this text is not a map.`
   if (Object.keys(value).length === 0 || hasMaskedLines(maskPlaceholders(document))) return null
-  const missingKey = ['kind', 'apiVersion'].find((key) => read.text(value, [key]) === '')
+  const missingKey = ['kind', 'apiVersion'].find((key) => read.string(value, [key]) === '')
   if (missingKey) return t`The manifest at line ${line} of this text has no ${missingKey}.`
   const kindCount = document.split(/^kind:/m).length - 1
   return kindCount > 1
@@ -175,7 +180,7 @@ function describeInvalidManifest(document: string, value: Json, line: number): s
 }
 
 /** Parses YAML after masking its placeholders: `name: ${APP}` gives `{ name: 'FILLED_LATER' }`. */
-export function readEmbeddedYaml(text: string): EmbeddedYaml {
+export function parseYamlWithPlaceholders(text: string): EmbeddedYaml {
   const maskedText = maskPlaceholders(text)
   if (hasMaskedLines(maskedText)) return parseWithoutMaskedLines(maskedText)
   const maskedResult = parseYaml(maskedText)
@@ -204,6 +209,6 @@ function hasMaskedLines(maskedText: string): boolean {
 }
 
 /** Checks whether a part of a parsed manifest contained a placeholder. */
-export function containsMaskedPlaceholder(value: Json): boolean {
+export function containsTextFilledLater(value: Json): boolean {
   return JSON.stringify(value).includes(mask)
 }

@@ -17,12 +17,12 @@ const serviceAccountPaths = ['serviceAccount', 'workloadServiceAccount'].map((ke
 )
 const hostManifestPaths = [paths.hostManifests, paths.hostManifestsTemplate]
 
-const readName = (object: JsonObject): string => read.text(object, ['metadata', 'name'])
+const readName = (object: JsonObject): string => read.string(object, ['metadata', 'name'])
 const buildObjectId = (object: JsonObject, { release }: RuleContext): string =>
   [
-    read.text(object, ['apiVersion']),
-    read.text(object, ['kind']),
-    read.text(object, ['metadata', 'namespace']) || release.namespace,
+    read.string(object, ['apiVersion']),
+    read.string(object, ['kind']),
+    read.string(object, ['metadata', 'namespace']) || release.namespace,
     readName(object),
   ].join(' ')
 
@@ -32,12 +32,12 @@ const buildObjectId = (object: JsonObject, { release }: RuleContext): string =>
  */
 function findOriginPaths({ values }: RuleContext, object: JsonObject): readonly Path[] {
   const accountNamePaths = serviceAccountPaths
-    .filter((path) => read.word(values, [...path, 'enabled']) !== 'false')
+    .filter((path) => read.switchAsString(values, [...path, 'enabled']) !== 'false')
     .map((path) => [...path, 'name'])
-    .filter((path) => object['kind'] === 'ServiceAccount' && read.text(values, path) === readName(object))
+    .filter((path) => object['kind'] === 'ServiceAccount' && read.string(values, path) === readName(object))
   return accountNamePaths.length > 0
     ? accountNamePaths
-    : hostManifestPaths.filter((path) => read.text(values, path) !== '')
+    : hostManifestPaths.filter((path) => read.string(values, path) !== '')
 }
 
 /**
@@ -46,14 +46,14 @@ function findOriginPaths({ values }: RuleContext, object: JsonObject): readonly 
  */
 function listObjectsToCheck(context: RuleContext): readonly JsonObject[] {
   const namingPaths = [...serviceAccountPaths.map((path) => [...path, 'name']), ...hostManifestPaths]
-  const hasCustomNames = namingPaths.some((path) => read.text(context.values, path) !== '')
+  const hasCustomNames = namingPaths.some((path) => read.string(context.values, path) !== '')
   return hasCustomNames ? listRenderedObjects(context) : []
 }
 
 /** Checks whether Kubernetes creates this object in every namespace. */
 const isBuiltIn = (object: JsonObject): boolean =>
   ['ServiceAccount default', 'ConfigMap kube-root-ca.crt'].includes(
-    `${read.text(object, ['kind'])} ${readName(object)}`,
+    `${read.string(object, ['kind'])} ${readName(object)}`,
   )
 
 const serviceAccountExample = (...names: readonly string[]): RuleExample => {
@@ -83,11 +83,11 @@ export const existingObjectRules: readonly Rule[] = [
             const isAccount = path.at(-1) === 'name'
             return {
               paths: [path],
-              message: t`Every namespace already has a ${read.text(object, ['kind'])} called "${readName(object)}", so the installation fails.`,
+              message: t`Every namespace already has a ${read.string(object, ['kind'])} called "${readName(object)}", so the installation fails.`,
               ...(isAccount && {
-                fix: fix.confirm(t`Use the name of the chart`, editValue.unset(path)),
+                fix: fix.toConfirm(t`Use the name of the chart`, editValue.unset(path)),
                 alternatives: [
-                  fix.confirm(
+                  fix.toConfirm(
                     t`Use the existing account`,
                     editValue.set([...path.slice(0, -1), 'enabled'], false),
                   ),
@@ -127,7 +127,7 @@ export const existingObjectRules: readonly Rule[] = [
         .flatMap((object) => {
           const originPaths = findOriginPaths(context, object)
           if (originPaths.length === 0) return []
-          const message = t`There are two objects of kind ${read.text(object, ['kind'])} called "${readName(object)}".`
+          const message = t`There are two objects of kind ${read.string(object, ['kind'])} called "${readName(object)}".`
           return [{ paths: originPaths.toReversed(), message }]
         })
     },

@@ -2,10 +2,10 @@ import { t } from '../../../../i18n/index.ts'
 import { explainTemplateError } from '../../../chart/catalog/template-errors.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { isObject } from '../../../text/json.ts'
-import { read, formatPath, get } from '../../../text/values/tree.ts'
+import { read, formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { parseYaml } from '../../../text/values/yaml.ts'
 import { listRenderedObjects } from './rendered-objects.ts'
-import type { RuleExample, Rule, Problem, RuleContext, TemplateRejection } from '../../engine/rule.ts'
+import type { RuleExample, Rule, RawFinding, RuleContext, TemplateRejection } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules report values that Helm cannot render. The first checks the "host manifests", which are extra
@@ -35,19 +35,19 @@ const configMapManifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: a
 export const hostManifestsRule: Rule = {
   id: 'host-manifests-yaml',
   severity: 'error',
-  replaces: ['chart-refuses'],
+  hidesSameSettingFindingsOf: ['chart-refuses'],
   title: 'Invalid host manifests',
   why: 'They must be valid YAML, with a --- line between objects. Otherwise Helm rejects them.',
   docs: ['loft-sh/vcluster chart/templates/manifests.yaml@v0.36.1'],
   check: ({ values }) =>
     [paths.hostManifests, paths.hostManifestsTemplate].flatMap((path) => {
-      const text = read.text(values, path)
+      const text = read.string(values, path)
       // Text with braces is a template, so only its rendered form can be checked.
       const fault =
         path === paths.hostManifestsTemplate && text.includes('{{') ? null : describeFirstFault(text)
       if (fault === null) return []
       const message = `${formatPath(path)}: ${fault}.`
-      return [{ paths: [path], message, fix: fix.confirm(t`Remove it`, editValue.unset(path)) }]
+      return [{ paths: [path], message, fix: fix.toConfirm(t`Remove it`, editValue.unset(path)) }]
     }),
   examples: {
     bad: [
@@ -64,25 +64,25 @@ export const hostManifestsRule: Rule = {
 }
 
 /** Explains the error. If exactly one setting of the user causes it, the fix removes that setting. */
-function reportTemplateError({ overrides }: RuleContext, rejection: TemplateRejection): Problem {
+function reportTemplateError({ overrides }: RuleContext, rejection: TemplateRejection): RawFinding {
   const problem = explainTemplateError(overrides, rejection)
   const [path, secondPath] = problem.paths
-  if (!path || secondPath || get(overrides, path) === undefined) return problem
-  return get(overrides, path) === null
+  if (!path || secondPath || getAtPath(overrides, path) === undefined) return problem
+  return getAtPath(overrides, path) === null
     ? { ...problem, fix: fix.safe(t`Use the default of ${formatPath(path)}`, editValue.unset(path)) }
-    : { ...problem, fix: fix.confirm(t`Remove it`, editValue.unset(path)) }
+    : { ...problem, fix: fix.toConfirm(t`Remove it`, editValue.unset(path)) }
 }
 
 /** Reports errors of the chart templates that no other rule explains. */
 export const chartRejectsRule: Rule = {
   id: 'chart-refuses',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'Helm cannot render the chart with these values',
   why: 'A template of the chart fails, so nothing is installed.',
   docs: ['https://helm.sh/docs/chart_template_guide/debugging/', 'loft-sh/vcluster chart/templates@v0.36.1'],
   check(context) {
-    const rejection = context.rendering?.rejection
+    const rejection = context.renderedChart?.rejection
     // A placeholder of another tool can look like an invalid template. It is the cause if the chart renders
     // without the placeholders.
     const isCausedByPlaceholder =

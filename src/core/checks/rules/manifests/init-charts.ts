@@ -2,14 +2,14 @@ import { t } from '../../../../i18n/index.ts'
 import { isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import {
-  initDeployExample,
+  buildInitManifestExample,
   type EmbeddedYaml,
-  parseInitManifests,
-  initDeployPaths,
-  readEmbeddedYaml,
+  listInitManifests,
+  initManifestPaths,
+  parseYamlWithPlaceholders,
 } from './embedded-manifests.ts'
 import { isSyncedFromHost } from '../workloads/host-sync.ts'
-import type { Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
@@ -39,24 +39,24 @@ function listInitCharts(values: JsonObject): readonly InitChart[] {
   const parsedTexts = new Map<string, EmbeddedYaml>()
   const readOnce = (text: string): EmbeddedYaml => {
     if (!parsedTexts.has(text) && parsedTexts.size < maxParsedValueTexts)
-      parsedTexts.set(text, readEmbeddedYaml(text))
+      parsedTexts.set(text, parseYamlWithPlaceholders(text))
     return parsedTexts.get(text) ?? {}
   }
-  return read.list(values, initDeployPaths.helm).map((entry, index) => ({
+  return read.list(values, initManifestPaths.helm).map((entry, index) => ({
     entry,
-    name: read.text(entry, ['chart', 'name']),
-    repo: read.text(entry, ['chart', 'repo']),
-    readValues: () => readOnce(read.text(entry, ['values'])),
-    buildPath: (key) => [...initDeployPaths.helm, String(index), ...splitDottedPath(key)],
+    name: read.string(entry, ['chart', 'name']),
+    repo: read.string(entry, ['chart', 'repo']),
+    readValues: () => readOnce(read.string(entry, ['values'])),
+    buildPath: (key) => [...initManifestPaths.helm, String(index), ...splitDottedPath(key)],
   }))
 }
 
 const initChartExample = (chart: JsonObject, otherFields: JsonObject = {}) =>
-  initDeployExample({ helm: [{ chart, ...otherFields }] })
+  buildInitManifestExample({ helm: [{ chart, ...otherFields }] })
 const podinfo = { name: 'podinfo', repo: 'oci://ghcr.io/stefanprodan/charts' }
 
-function checkChartSource({ entry, name, repo, buildPath }: InitChart): readonly Problem[] {
-  if (!isObject(entry) || repo !== '' || read.text(entry, ['bundle']) !== '') return []
+function checkChartSource({ entry, name, repo, buildPath }: InitChart): readonly RawFinding[] {
+  if (!isObject(entry) || repo !== '' || read.string(entry, ['bundle']) !== '') return []
   const paths = [buildPath('chart.repo'), buildPath('bundle')]
   const message = t`This chart has neither chart.repo nor bundle, so it cannot be installed.`
   // If the name is a whole URL such as `oci://ghcr.io/team/podinfo`, the fix splits it before the last part.
@@ -66,10 +66,10 @@ function checkChartSource({ entry, name, repo, buildPath }: InitChart): readonly
     editValue.set(buildPath('chart.repo'), registry),
     editValue.set(buildPath('chart.name'), chart),
   ]
-  return [{ paths, message, fix: fix.confirm(t`Split the name into repo and name`, ...edits) }]
+  return [{ paths, message, fix: fix.toConfirm(t`Split the name into repo and name`, ...edits) }]
 }
 
-function checkChartValues({ readValues, buildPath }: InitChart): readonly Problem[] {
+function checkChartValues({ readValues, buildPath }: InitChart): readonly RawFinding[] {
   const { value = null, errorLine } = readValues()
   if (errorLine === undefined && (value === null || isObject(value))) return []
   const message =
@@ -81,7 +81,7 @@ function checkChartValues({ readValues, buildPath }: InitChart): readonly Proble
 
 const chartCannotInstallRule: Rule = {
   id: 'chart-cannot-install',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'A chart cannot be installed',
   why: 'The control plane installs the charts in order and stops at the first failure. Only its log and an annotation report that.',
@@ -109,7 +109,7 @@ const findChartsWithNameInRepo = ({ values }: RuleContext): readonly InitChart[]
       name !== '' &&
       /^oci:\/\/[^/]+\//.test(repo) &&
       repo.endsWith(`/${name}`) &&
-      !read.text(entry, ['bundle']),
+      !read.string(entry, ['bundle']),
   )
 
 /** Counts the parts after the host: 2 for `oci://ghcr.io/team/podinfo`. */
@@ -117,7 +117,7 @@ const countPathParts = (repo: string): number => repo.slice('oci://'.length).spl
 
 const repoRepeatsNameRule: Rule = {
   id: 'chart-repo-repeats-name',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   // The first part of the path is often an organization with a chart of its own name:
   // oci://public.ecr.aws/karpenter.
   severity: (context) =>
@@ -129,7 +129,7 @@ const repoRepeatsNameRule: Rule = {
     findChartsWithNameInRepo(context).map(({ name, repo, buildPath }) => ({
       paths: [buildPath('chart.repo'), buildPath('chart.name')],
       message: t`The control plane will pull …/${formatValueForMessage(name)}/${formatValueForMessage(name)}, which usually does not exist.`,
-      fix: fix.confirm(
+      fix: fix.toConfirm(
         t`Remove the name from the repository`,
         editValue.set(buildPath('chart.repo'), repo.slice(0, -name.length - 1)),
       ),
@@ -168,11 +168,11 @@ function createsIngressClass({ name, readValues }: InitChart): boolean {
   if (setting === undefined) return false
   const { value } = readValues()
   // These charts create the class by default, so an empty setting counts as true.
-  return value !== undefined && ['', 'true'].includes(read.word(value, splitDottedPath(setting)))
+  return value !== undefined && ['', 'true'].includes(read.switchAsString(value, splitDottedPath(setting)))
 }
 
 const classSyncExample = (key: string, vcluster: JsonObject) =>
-  initDeployExample(vcluster, { sync: { fromHost: { [key]: { enabled: true } } } })
+  buildInitManifestExample(vcluster, { sync: { fromHost: { [key]: { enabled: true } } } })
 const storageClassManifests = { manifests: buildManifest('storage.k8s.io/v1', 'StorageClass') }
 const traefik = { chart: { name: 'traefik', repo: 'https://traefik.github.io/charts' } }
 
@@ -192,8 +192,8 @@ const classDeletedRule: Rule = {
         host?.[key]?.map((hostClass) => (typeof hostClass === 'string' ? hostClass : hostClass.name)),
       )
       const isOnlyInVirtualCluster = (object: JsonObject): boolean =>
-        object['kind'] === kind && !hostClassNames.has(read.text(object, ['metadata', 'name']))
-      const manifestWithClass = parseInitManifests(values).find(({ objects }) =>
+        object['kind'] === kind && !hostClassNames.has(read.string(object, ['metadata', 'name']))
+      const manifestWithClass = listInitManifests(values).find(({ objects }) =>
         objects.some(isOnlyInVirtualCluster),
       )
       let path = manifestWithClass?.path
@@ -205,7 +205,7 @@ const classDeletedRule: Rule = {
         {
           paths: [path, syncEnabledPath],
           message: t`vCluster deletes the ${kind} that this creates, unless the host cluster has one of the same name.`,
-          fix: fix.confirm(t`Stop syncing these classes`, editValue.set(syncEnabledPath, false)),
+          fix: fix.toConfirm(t`Stop syncing these classes`, editValue.set(syncEnabledPath, false)),
         },
       ]
     }),
@@ -213,13 +213,13 @@ const classDeletedRule: Rule = {
     bad: [
       classSyncExample('storageClasses', storageClassManifests),
       classSyncExample('ingressClasses', { helm: [traefik] }),
-      initDeployExample(storageClassManifests, {
+      buildInitManifestExample(storageClassManifests, {
         controlPlane: { advanced: { virtualScheduler: { enabled: true } } },
         sync: { fromHost: { nodes: { enabled: true } } },
       }),
     ],
     good: [
-      initDeployExample(storageClassManifests),
+      buildInitManifestExample(storageClassManifests),
       classSyncExample('ingressClasses', storageClassManifests),
       classSyncExample('ingressClasses', {
         helm: [{ ...traefik, values: 'ingressClass:\n  enabled: false\n' }],

@@ -3,12 +3,12 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { read } from '../../../text/values/tree.ts'
 import { findManifestsTemplateFault } from '../../startup-validation/index.ts'
 import {
-  initDeployExample,
-  parseInitManifests,
-  initDeployPaths,
-  readInitManifests,
+  buildInitManifestExample,
+  listInitManifests,
+  initManifestPaths,
+  parseManifestsText,
 } from './embedded-manifests.ts'
-import type { Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check the text of the "init manifests", which the control plane applies in the virtual cluster
@@ -16,8 +16,8 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 const buildConfigMap = (value: string): string =>
   `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: info\ndata:\n  a: ${value}\n`
-const manifestsExample = (text: string) => initDeployExample({ manifests: text })
-const templateExample = (text: string) => initDeployExample({ manifestsTemplate: text })
+const manifestsExample = (text: string) => buildInitManifestExample({ manifests: text })
+const templateExample = (text: string) => buildInitManifestExample({ manifestsTemplate: text })
 
 /** Inserts `---` before every `apiVersion` of a document except the first. */
 const insertSeparators = (text: string): string =>
@@ -34,7 +34,7 @@ const insertSeparators = (text: string): string =>
 
 const unreadableManifestsRule: Rule = {
   id: 'manifests-unreadable',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'Invalid manifests for the virtual cluster',
   why: 'Helm passes this text on without reading it. If the control plane cannot read it, it applies nothing and exits; before 0.22, it retries forever.',
@@ -43,22 +43,25 @@ const unreadableManifestsRule: Rule = {
     'loft-sh/vcluster pkg/controllers/deploy/start.go@v0.36.1',
   ],
   check: ({ values }) =>
-    [initDeployPaths.manifests, initDeployPaths.template].flatMap((path): Problem[] => {
-      const text = read.text(values, path)
+    [initManifestPaths.manifests, initManifestPaths.template].flatMap((path): RawFinding[] => {
+      const text = read.string(values, path)
       // Only the result of a template must be YAML.
-      if (path === initDeployPaths.template && text.includes('{{')) return []
-      const message = parseInitManifests(values).find(
-        (manifest) => manifest.path === path && manifest.fault !== null,
-      )?.fault
+      if (path === initManifestPaths.template && text.includes('{{')) return []
+      const message = listInitManifests(values).find(
+        (manifest) => manifest.path === path && manifest.errorMessage !== null,
+      )?.errorMessage
       if (!message) return []
       const repairedText = insertSeparators(text)
-      if (repairedText === text || readInitManifests(repairedText, path).some(({ fault }) => fault !== null))
+      if (
+        repairedText === text ||
+        parseManifestsText(repairedText, path).some(({ errorMessage }) => errorMessage !== null)
+      )
         return [{ paths: [path], message }]
       return [
         {
           paths: [path],
           message,
-          fix: fix.confirm(t`Separate the objects`, editValue.set(path, repairedText)),
+          fix: fix.toConfirm(t`Separate the objects`, editValue.set(path, repairedText)),
         },
       ]
     }),
@@ -82,9 +85,9 @@ const unreadableManifestsRule: Rule = {
  * Checks whether another tool renders the values file first. The signs are `{{` in other values, or a use of
  * vCluster Platform's values in this text.
  */
-const hasOuterTemplate = ({ placeholderPaths, allOverrides }: RuleContext, text: string): boolean =>
+const hasOuterTemplate = ({ placeholderPaths, overridesAsWritten }: RuleContext, text: string): boolean =>
   text.includes('.Values.loft.') ||
-  placeholderPaths.some((path) => read.text(allOverrides, path).includes('{{'))
+  placeholderPaths.some((path) => read.string(overridesAsWritten, path).includes('{{'))
 
 /** Matches a template action that uses anything of `.Release`. */
 const anyReleaseActionPattern = /\{\{[^{}]*\.Release\./
@@ -93,7 +96,7 @@ const plainReleaseActionPattern = /\{\{-?\s*\$?\.Release\.Name(?:space)?\s*-?\}\
 
 const templateInManifestsRule: Rule = {
   id: 'template-in-manifests',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'Template in plain manifests',
   why: 'Only manifestsTemplate is rendered. The text in manifests is applied as it is, with its braces.',
@@ -102,19 +105,19 @@ const templateInManifestsRule: Rule = {
     'loft-sh/vcluster chart/templates/manifests.yaml@v0.36.1',
   ],
   check: (context) =>
-    [initDeployPaths.manifests, paths.hostManifests].flatMap((path): Problem[] => {
-      const text = read.text(context.values, path)
+    [initManifestPaths.manifests, paths.hostManifests].flatMap((path): RawFinding[] => {
+      const text = read.string(context.values, path)
       if (!anyReleaseActionPattern.test(text) || hasOuterTemplate(context, text)) return []
       const message = t`Nothing fills in .Release here. Move these manifests to manifestsTemplate.`
       // Other braces may be meant for another program, and would break the template.
       if (text.replace(plainReleaseActionPattern, '').includes('{{')) return [{ paths: [path], message }]
       const templatePath = [...path.slice(0, -1), 'manifestsTemplate']
-      const existingTemplate = read.text(context.allOverrides ?? context.values, templatePath)
+      const existingTemplate = read.string(context.overridesAsWritten ?? context.values, templatePath)
       const edits = [
         editValue.unset(path),
         editValue.set(templatePath, existingTemplate ? `${text.trimEnd()}\n---\n${existingTemplate}` : text),
       ]
-      return [{ paths: [path], message, fix: fix.confirm(t`Move them to manifestsTemplate`, ...edits) }]
+      return [{ paths: [path], message, fix: fix.toConfirm(t`Move them to manifestsTemplate`, ...edits) }]
     }),
   examples: {
     bad: [
@@ -128,7 +131,7 @@ const templateInManifestsRule: Rule = {
     ],
     good: [
       manifestsExample(buildConfigMap('"{{ $labels.instance }} is down"')),
-      initDeployExample(
+      buildInitManifestExample(
         { manifests: buildConfigMap('"{{ .Release.Name }}"') },
         { controlPlane: { ingress: { host: '{{ .Values.host }}' } } },
       ),
@@ -138,16 +141,16 @@ const templateInManifestsRule: Rule = {
 
 const helmFunctionsRule: Rule = {
   id: 'helm-functions-in-template',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'The control plane cannot render this template',
   why: 'It renders the template with the built-in functions of Go, without those of Helm. On an error it exits; before 0.22, it retries forever.',
   docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'https://pkg.go.dev/text/template#hdr-Functions'],
   check(context) {
-    const text = read.text(context.values, initDeployPaths.template)
+    const text = read.string(context.values, initManifestPaths.template)
     const message =
       text.includes('{{') && !hasOuterTemplate(context, text) ? findManifestsTemplateFault(text) : null
-    return message === null ? [] : [{ paths: [initDeployPaths.template], message }]
+    return message === null ? [] : [{ paths: [initManifestPaths.template], message }]
   },
   examples: {
     bad: ['{{ .Release.Name | quote }}', '{{ now }}', '"{{ $labels.instance }}"', '{{ if .Values }}'].map(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadVersion } from '../../../chart/load-version.ts'
 import { buildRuleInput } from '../../rule-input.ts'
-import { initDeployExample } from './embedded-manifests.ts'
+import { buildInitManifestExample } from './embedded-manifests.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import { runRules } from '../../engine/findings.ts'
 import { initNeedRules } from './init-needs.ts'
@@ -52,4 +52,4 @@ test.each([
     'an incomplete object may be a patch',
     { manifests: object('apps/v1', 'Deployment', '  namespace: kube-system\nspec:\n  replicas: 2\n') },
   ],
-])('%s if %s', (expected, _, vcluster) => expect(found(initDeployExample(vcluster))).toBe(expected))
+])('%s if %s', (expected, _, vcluster) => expect(found(buildInitManifestExample(vcluster))).toBe(expected))

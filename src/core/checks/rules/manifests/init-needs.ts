@@ -5,12 +5,12 @@ import type { JsonObject } from '../../../text/json.ts'
 import { isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { parseCustomResourceGroup } from '../../startup-validation/index.ts'
 import {
-  initDeployExample,
+  buildInitManifestExample,
   type InitObject,
-  parseInitManifests,
+  listInitManifests,
   listInitObjects,
-  initDeployPaths,
-  containsMaskedPlaceholder,
+  initManifestPaths,
+  containsTextFilledLater,
 } from './embedded-manifests.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { isFeatureEnabled } from '../workloads/host-sync.ts'
@@ -53,13 +53,13 @@ const featureGroups: Readonly<Record<string, readonly string[]>> = {
 const listGroupsDefinedByManifests = (values: JsonObject): readonly string[] =>
   listInitObjects(values)
     .filter(({ kind }) => kind === 'CustomResourceDefinition' || kind === 'APIService')
-    .map(({ object }) => read.text(object, ['spec', 'group']))
+    .map(({ object }) => read.string(object, ['spec', 'group']))
 
 /** Lists the API groups of the custom resources that vCluster defines itself. */
 function listGroupsDefinedByVcluster(values: JsonObject): readonly string[] {
   const syncedGroups = ['sync.toHost', 'sync.fromHost', 'experimental.proxy']
-    .flatMap((section) => Object.entries(read.map(values, splitDottedPath(`${section}.customResources`))))
-    .filter(([, resource]) => read.flag(resource, ['enabled']))
+    .flatMap((section) => Object.entries(read.object(values, splitDottedPath(`${section}.customResources`))))
+    .filter(([, resource]) => read.isTrue(resource, ['enabled']))
     .map(([key]) => parseCustomResourceGroup(key))
   const groupsOfFeatures = Object.entries(featureGroups)
     .filter(([, features]) => features.some((feature) => isFeatureEnabled(values, feature)))
@@ -78,7 +78,7 @@ function findObjectWithUndefinedKind(values: JsonObject): InitObject | undefined
   )
 }
 
-const hasCharts = (values: JsonObject): boolean => read.list(values, initDeployPaths.helm).length > 0
+const hasCharts = (values: JsonObject): boolean => read.list(values, initManifestPaths.helm).length > 0
 
 /** With these settings, other programs or closed-source code may create namespaces and definitions. */
 const providerPaths = [
@@ -101,11 +101,11 @@ function rateMissingDependency(context: RuleContext): 'error' | 'warning' {
   const { values, overrides, placeholderPaths } = context
   const sections = [...providerPaths, ['sync'], ['experimental']]
   const mayComeFromElsewhere =
-    context.deployed !== null ||
-    context.hasPlatform === true ||
+    context.runningCluster !== null ||
+    context.hasVclusterPlatform === true ||
     hasCharts(values) ||
-    resolveDistro(values, context.minor) !== 'k8s' ||
-    providerPaths.some((path) => Object.keys(read.map(overrides, path)).length > 0)
+    resolveDistro(values, context.chartMinor) !== 'k8s' ||
+    providerPaths.some((path) => Object.keys(read.object(overrides, path)).length > 0)
   if (mayComeFromElsewhere) return 'warning'
 
   // Another tool fills in placeholders later, which may enable a provider.
@@ -114,15 +114,15 @@ function rateMissingDependency(context: RuleContext): 'error' | 'warning' {
   )
   if (hasUnknownSettings) return 'warning'
 
-  const hasUnreadManifests = parseInitManifests(values).some(
-    ({ isPartial, fault }) => isPartial || fault !== null,
+  const hasUnreadManifests = listInitManifests(values).some(
+    ({ mayHaveUnreadObjects, errorMessage }) => mayHaveUnreadObjects || errorMessage !== null,
   )
   if (hasUnreadManifests) return 'warning'
 
   const hasUnknownObjects = listInitObjects(values).some(
-    ({ kind, name, isConditional }) =>
-      isConditional ||
-      (containsMaskedPlaceholder(name) && ['Namespace', 'CustomResourceDefinition'].includes(kind)),
+    ({ kind, name, mayBeChangedByTemplate }) =>
+      mayBeChangedByTemplate ||
+      (containsTextFilledLater(name) && ['Namespace', 'CustomResourceDefinition'].includes(kind)),
   )
   return hasUnknownObjects ? 'warning' : 'error'
 }
@@ -164,13 +164,13 @@ const issuer = buildManifest('cert-manager.io/v1', 'ClusterIssuer')
 const certManagerCharts = [{ chart: { name: 'cert-manager', repo: 'https://charts.jetstack.io' } }]
 const definition = `${buildManifest('apiextensions.k8s.io/v1', 'CustomResourceDefinition')}spec:\n  group: cert-manager.io\n`
 const manifestsExample = (...documents: readonly string[]) =>
-  initDeployExample({ manifests: documents.join('---\n') })
+  buildInitManifestExample({ manifests: documents.join('---\n') })
 const startupSource = 'loft-sh/vcluster pkg/controllers/deploy/start.go@v0.36.1'
 
 export const initNeedRules: readonly Rule[] = [
   {
     id: 'manifests-before-charts',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     title: 'Manifests are applied before the charts',
     why: 'A kind that a chart defines is still unknown in a new virtual cluster. The manifests fail and the charts are never installed; from 0.22, the control plane exits.',
@@ -183,18 +183,18 @@ export const initNeedRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        initDeployExample({ helm: certManagerCharts, manifests: issuer }),
-        initDeployExample({ helm: certManagerCharts, manifestsTemplate: issuer }),
+        buildInitManifestExample({ helm: certManagerCharts, manifests: issuer }),
+        buildInitManifestExample({ helm: certManagerCharts, manifestsTemplate: issuer }),
       ],
       good: [
-        initDeployExample({
+        buildInitManifestExample({
           helm: certManagerCharts,
           manifests: buildManifest('rbac.authorization.k8s.io/v1', 'ClusterRole'),
         }),
-        initDeployExample({ helm: certManagerCharts, manifests: `${definition}---\n${issuer}` }),
+        buildInitManifestExample({ helm: certManagerCharts, manifests: `${definition}---\n${issuer}` }),
         {
           chart: '0.36',
-          ...initDeployExample(
+          ...buildInitManifestExample(
             { helm: certManagerCharts, manifests: issuer },
             { integrations: { certManager: { enabled: true } } },
           ),
@@ -204,7 +204,7 @@ export const initNeedRules: readonly Rule[] = [
   },
   {
     id: 'manifest-kind-undefined',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: rateMissingDependency,
     title: 'A manifest has no CustomResourceDefinition',
     why: 'A virtual cluster does not have the custom resources of its host cluster. On an unknown kind, the control plane exits; before 0.22, it retries forever.',
@@ -223,12 +223,12 @@ export const initNeedRules: readonly Rule[] = [
   },
   {
     id: 'manifest-namespace-missing',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: rateMissingDependency,
     title: 'The namespace of a manifest is missing',
     why: 'The manifests are applied before any chart creates its namespace. Without the namespace, the control plane exits; before 0.22, it retries forever.',
     docs: [startupSource],
-    check({ values, allOverrides = values }) {
+    check({ values, overridesAsWritten = values }) {
       const { prematureObjects, allNamespaces } = analyseNamespaces(values)
       const objectsWithoutNamespace = prematureObjects.filter(
         (object) => !allNamespaces.has(object.namespace),
@@ -238,20 +238,20 @@ export const initNeedRules: readonly Rule[] = [
       const namespaceManifests = [...new Set(objectsWithoutNamespace.map((object) => object.namespace))].map(
         buildNamespace,
       )
-      const existingText = read.text(allOverrides, initDeployPaths.manifests).replace(/^---\n/, '')
+      const existingText = read.string(overridesAsWritten, initManifestPaths.manifests).replace(/^---\n/, '')
       const text = [...namespaceManifests, existingText].filter(Boolean).join('---\n')
       return [
         {
           paths: [firstObject.path],
           message: t`A new virtual cluster will fail at startup unless the namespace ${firstObject.namespace} exists (line ${firstObject.line} of this text). Add it to the manifests.`,
-          fix: fix.confirm(t`Add the missing namespaces`, editValue.set(initDeployPaths.manifests, text)),
+          fix: fix.toConfirm(t`Add the missing namespaces`, editValue.set(initManifestPaths.manifests, text)),
         },
       ]
     },
     examples: {
       bad: [
         manifestsExample(buildSecret('shop'), buildSecret('billing')),
-        initDeployExample({ helm: certManagerCharts, manifestsTemplate: buildSecret('shop') }),
+        buildInitManifestExample({ helm: certManagerCharts, manifestsTemplate: buildSecret('shop') }),
       ],
       good: [
         manifestsExample(
@@ -268,7 +268,7 @@ export const initNeedRules: readonly Rule[] = [
   },
   {
     id: 'manifest-needs-restart',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { from: '0.22' },
     title: 'The manifests need a second start',

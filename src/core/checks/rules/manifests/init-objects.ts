@@ -3,16 +3,16 @@ import { isKnownKind } from '../../../chart/facts/kubernetes-types.ts'
 import { resolveTenantKubernetesVersion } from '../../../cluster/topology/kubernetes-version.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { findPlaceholderPaths } from '../../../text/values/placeholders.ts'
-import { formatPath, get } from '../../../text/values/tree.ts'
+import { formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { isKindServed } from '../../kubernetes/kinds.ts'
 import { newestKnownKubeMinor, type ApiServerRejection, validateObjects } from '../../kubernetes/validate.ts'
 import {
-  initDeployExample,
+  buildInitManifestExample,
   type InitObject,
   listInitObjects,
-  containsMaskedPlaceholder,
+  containsTextFilledLater,
 } from './embedded-manifests.ts'
-import type { Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 
 // At startup, the control plane applies the "init manifests" of the values in the virtual cluster. This rule
@@ -54,10 +54,10 @@ function isRealFault(
   { stage, path }: ApiServerRejection,
   { object, apiVersion, kind, hasPlaceholders }: InitObject,
 ) {
-  const value = get(object, path) ?? null
+  const value = getAtPath(object, path) ?? null
   const dependsOnPlaceholder =
-    containsMaskedPlaceholder(value) ||
-    containsMaskedPlaceholder(path) ||
+    containsTextFilledLater(value) ||
+    containsTextFilledLater(path) ||
     findPlaceholderPaths(value, path).length > 0
   if (dependsOnPlaceholder) return false
   // Each kind has its own rules for names, so a validation error (`invalid`) is certain only for a kind that
@@ -73,14 +73,14 @@ function checkInitObject(
   initObject: InitObject,
   context: RuleContext,
   knownMinor: number | null,
-): Problem | null {
-  const { object, apiVersion, path, line, isConditional } = initObject
+): RawFinding | null {
+  const { object, apiVersion, path, line, mayBeChangedByTemplate } = initObject
   const kubernetesMinor = knownMinor ?? newestKnownKubeMinor
   const kind = formatValueForMessage(initObject.kind)
-  const buildProblem = (message: string, isCertain: boolean): Problem => ({
+  const buildProblem = (message: string, isCertain: boolean): RawFinding => ({
     paths: [path],
     message,
-    severity: isCertain && !isConditional ? 'error' : 'warning',
+    severity: isCertain && !mayBeChangedByTemplate ? 'error' : 'warning',
   })
   const isApiMissing =
     isRemoved(initObject, kubernetesMinor) || !isKindServed(apiVersion, initObject.kind, kubernetesMinor)
@@ -98,7 +98,9 @@ function checkInitObject(
   if (!fault) return null
   // For an object that exists, the manifest is only a patch and may be incomplete.
   const mayExist =
-    context.deployed !== null || initObject.namespace === 'kube-system' || initObject.name === 'kubernetes'
+    context.runningCluster !== null ||
+    initObject.namespace === 'kube-system' ||
+    initObject.name === 'kubernetes'
   return buildProblem(
     t`The ${kind} at line ${line} of this text has an invalid ${formatPath(fault.path)}: ${fault.reason}.`,
     fault.stage === 'decode' || !mayExist,
@@ -111,7 +113,7 @@ const maxProblems = 20
 const buildManifest = (apiVersion: string, kind: string, body = ''): string =>
   `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n${body}`
 const manifestsExample = (manifests: string, otherOverrides: JsonObject = {}) =>
-  initDeployExample({ manifests }, otherOverrides)
+  buildInitManifestExample({ manifests }, otherOverrides)
 const configMapExample = (body: string) => manifestsExample(buildManifest('v1', 'ConfigMap', body))
 const flowSchemaExample = (tag: string) => ({
   ...manifestsExample(buildManifest('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema'), {
@@ -122,7 +124,7 @@ const flowSchemaExample = (tag: string) => ({
 
 export const initObjectRejectedRule: Rule = {
   id: 'manifest-rejected',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'The virtual cluster rejects a manifest',
   why: 'The control plane applies the manifests at startup. If its API server rejects one, it exits; before 0.22, it retries forever.',

@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { isPolicyRendered, quotaSwitches } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import type { Json, Path } from '../../../text/json.ts'
 import type { KubernetesProblem } from '../../language/kubernetes.ts'
-import { get, isPathPrefix, read } from '../../../text/values/tree.ts'
+import { getAtPath, isPathPrefix, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Fix, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -10,7 +10,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // The chart copies many values into Kubernetes objects without checking them. This rule reports those that do
 // not match the schema of Kubernetes.
 
-const policySwitchPaths: readonly Path[] = [quotaSwitches.quota, quotaSwitches.limits]
+const policySwitchPaths: readonly Path[] = [policyEnabledPaths.resourceQuota, policyEnabledPaths.limitRange]
 
 /** Checks whether the chart uses a setting, which it does unless a section that contains it is disabled. */
 function isUsed({ values }: RuleContext, path: Path): boolean {
@@ -21,7 +21,9 @@ function isUsed({ values }: RuleContext, path: Path): boolean {
   // The distribution k8s runs even if it is not enabled.
   if (path.includes('distro')) return true
   const enclosingSections = path.map((_, length) => path.slice(0, length))
-  return enclosingSections.every((section) => read.word(values, [...section, 'enabled']) !== 'false')
+  return enclosingSections.every(
+    (section) => read.switchAsString(values, [...section, 'enabled']) !== 'false',
+  )
 }
 
 /**
@@ -46,14 +48,14 @@ function convertToExpectedType(
  */
 function suggestFix({ overrides }: RuleContext, problem: KubernetesProblem): Fix | null {
   const { kind, path, suggestion, expectedForm } = problem
-  const value = get(overrides, path)
+  const value = getAtPath(overrides, path)
   const convertedValue = kind === 'wrong-type' ? convertToExpectedType(value, expectedForm) : undefined
   if (convertedValue !== undefined)
     return fix.safe(t`Use ${JSON.stringify(convertedValue)}`, editValue.set(path, convertedValue))
   if (suggestion === null || value === undefined) return null
   if (kind === 'wrong-word') return fix.safe(t`Use ${suggestion}`, editValue.set(path, suggestion))
   const renamedPath = [...path.slice(0, -1), suggestion]
-  return kind === 'unknown-field' && get(overrides, renamedPath) === undefined
+  return kind === 'unknown-field' && getAtPath(overrides, renamedPath) === undefined
     ? fix.safe(t`Rename to ${suggestion}`, editValue.unset(path), editValue.set(renamedPath, value))
     : null
 }
@@ -65,7 +67,7 @@ export const kubernetesValuesRule: Rule = {
   why: 'The chart copies these values to Kubernetes objects without checking them, so the installation fails only when they are created.',
   docs: ['https://kubernetes.io/docs/reference/kubernetes-api/'],
   check: (context) =>
-    (context.kubernetes?.(context.catalog, context.overrides) ?? [])
+    (context.findKubernetesRejections?.(context.catalog, context.overrides) ?? [])
       .filter(({ path }) => isUsed(context, path))
       .map((problem) => {
         const suggestedFix = suggestFix(context, problem)

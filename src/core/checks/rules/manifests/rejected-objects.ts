@@ -5,10 +5,10 @@ import type { RejectionStage } from '../../kubernetes/decode.ts'
 import { newestKnownKubeMinor, type ApiServerRejection, validateObjects } from '../../kubernetes/validate.ts'
 import { groupItems } from '../../../text/values/group-by.ts'
 import { findPlaceholderPaths } from '../../../text/values/placeholders.ts'
-import { formatPath, get, splitDottedPath, unset } from '../../../text/values/tree.ts'
+import { formatPath, getAtPath, splitDottedPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { listRenderedObjects } from './rendered-objects.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   identifyFault,
   listNestedSettings,
@@ -42,7 +42,7 @@ interface Cause {
  * in manifests.
  */
 const isFilledLater = ({ object, path }: ApiServerRejection): boolean =>
-  findPlaceholderPaths(get(object, path) ?? null, path).length > 0 ||
+  findPlaceholderPaths(getAtPath(object, path) ?? null, path).length > 0 ||
   findPlaceholderPaths(path.at(-1) ?? '').length > 0
 
 const serviceAccountNamePath = splitDottedPath('controlPlane.advanced.serviceAccount.name')
@@ -54,15 +54,16 @@ const isExternalServiceAccount = (
   { object, path }: ApiServerRejection,
   { overrides }: RuleContext,
 ): boolean =>
-  path.at(-1) === 'serviceAccountName' && get(object, path) === get(overrides, serviceAccountNamePath)
+  path.at(-1) === 'serviceAccountName' &&
+  getAtPath(object, path) === getAtPath(overrides, serviceAccountNamePath)
 
 /**
  * Finds the setting behind each rejection. A rejection is skipped if a setting that was already found
  * explains it too.
  */
 function findCauses(context: RuleContext): readonly Cause[] {
-  const { rendering, renderObjects, overrides } = context
-  if (!rendering) return []
+  const { renderedChart, renderObjectsForOverrides, overrides } = context
+  if (!renderedChart) return []
   const kubernetesMinor = parseMinorNumber(context.cluster.kubeVersion) ?? newestKnownKubeMinor
   const findRejections = (objects: readonly JsonObject[]): readonly ApiServerRejection[] =>
     validateObjects(objects, kubernetesMinor).filter(
@@ -80,7 +81,7 @@ function findCauses(context: RuleContext): readonly Cause[] {
     const cachedOutcome = outcomes.get(key)
     if (cachedOutcome !== undefined) return cachedOutcome
     if (outcomes.size >= maxRenders) return null
-    const objects = renderObjects?.(unset(overrides, setting)) ?? []
+    const objects = renderObjectsForOverrides?.(unsetAtPath(overrides, setting)) ?? []
     const outcome =
       objects.length === 0 ? null : { objects, faults: groupItems(findRejections(objects), identifyFault) }
     outcomes.set(key, outcome)
@@ -121,13 +122,13 @@ function reportRejections(
   context: RuleContext,
   stages: readonly RejectionStage[],
   formatMessage: (field: string, object: string, reason: string) => string,
-): readonly Problem[] {
+): readonly RawFinding[] {
   return findCausesCached(context)
     .filter(({ rejection }) => stages.includes(rejection.stage))
     .map(({ rejection, setting }) => {
       const text = formatMessage(formatPath(rejection.path), formatObjectName(rejection), rejection.reason)
       if (setting) return { paths: [setting], message: text }
-      return { paths: [], field: 'release.name', message: text }
+      return { paths: [], configField: 'release.name', message: text }
     })
 }
 
@@ -140,7 +141,7 @@ export const rejectedObjectRules: readonly Rule[] = [
   {
     id: 'kubernetes-rejects-object',
     severity: 'error',
-    replaces: ['limitrange-own-pods', 'pdb-min-ge-replicas'],
+    hidesSameSettingFindingsOf: ['limitrange-own-pods', 'pdb-min-ge-replicas'],
     title: 'Kubernetes rejects an object',
     why: 'The API server of the host cluster checks each object of the chart. If it rejects one, the installation fails.',
     docs: [validationSource],

@@ -6,9 +6,11 @@ import type { RuleContext } from '../../engine/rule.ts'
  * placeholders that another tool fills in later, the chart is rendered again without them.
  */
 export const listRenderedObjects = ({
-  rendering,
-  renderObjects,
+  renderedChart,
+  renderObjectsForOverrides,
   overrides,
   placeholderPaths,
 }: RuleContext): readonly JsonObject[] =>
-  rendering && placeholderPaths.length === 0 ? rendering.objects : (renderObjects?.(overrides) ?? [])
+  renderedChart && placeholderPaths.length === 0
+    ? renderedChart.objects
+    : (renderObjectsForOverrides?.(overrides) ?? [])

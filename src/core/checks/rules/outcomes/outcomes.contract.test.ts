@@ -7,7 +7,7 @@ import { buildDisruptionBudgetManifest } from '../../../chart/generators/disrupt
 import { paths } from '../../../cluster/topology/paths.ts'
 import type { Config } from '../../../config.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { set, unset } from '../../../text/values/tree.ts'
+import { setAtPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import { fixesOf, quickFindings } from '../examples.fixture.ts'
 import { buildZonalExampleNodes } from '../host-cluster/host-nodes.ts'
@@ -32,12 +32,12 @@ interface Expected {
   readonly fixes?: readonly JsonObject[]
 }
 
-const scheduling = [...paths.controlPlane, 'scheduling']
+const scheduling = [...paths.controlPlaneStatefulSet, 'scheduling']
 const apart = [...scheduling, 'affinity', 'podAntiAffinity']
 const shortNames: Readonly<Record<string, Path>> = {
   ...paths,
   distro: ['controlPlane', 'distro'],
-  tag: [...paths.k8s, 'image', 'tag'],
+  tag: [...paths.k8sDistro, 'image', 'tag'],
   sqlite: [...paths.embeddedDatabase, 'enabled'],
   deployed: paths.deployedEtcdEnabled,
   embedded: paths.embeddedEtcdEnabled,
@@ -78,7 +78,8 @@ function configOf({
   })
     .filter((entry) => !isFact(entry))
     .reduce<JsonObject>(
-      (all, [name, value]) => (value === null ? unset(all, pathOf(name)) : set(all, pathOf(name), value)),
+      (all, [name, value]) =>
+        value === null ? unsetAtPath(all, pathOf(name)) : setAtPath(all, pathOf(name), value),
       {},
     )
   const previous = running ? { chart, values: configOf(running as JsonObject).overrides } : null
@@ -118,9 +119,9 @@ test.each(tables)('%s has the expected outcomes', (id, rows) => {
     )
     const actual = found.map((finding) => ({
       is: finding.severity,
-      at: finding.field ?? finding.paths.map((path) => path.join('.')).join(' '),
+      at: finding.configField ?? finding.paths.map((path) => path.join('.')).join(' '),
       says: [finding.title, finding.message, ...fixesOf(finding).map(({ title }) => title)].join(' '),
-      asks: finding.fact,
+      asks: finding.missingFact,
       fixes: fixesOf(finding).map(({ kind, patch }) => ({
         safe: kind === 'safe',
         ...resultOf(apply(config, patch)),

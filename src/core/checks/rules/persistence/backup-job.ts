@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { toolNames, defaultToolId } from '../../../tool-names.ts'
+import { installerTraitsById, defaultInstallerId } from '../../../tool-names.ts'
 import {
   type BackupJob,
   backupSettingPatterns,
@@ -16,9 +16,9 @@ import {
 import { paths } from '../../../cluster/topology/paths.ts'
 import { explainInvalidCron } from '../../../text/formats/cron.ts'
 import { read } from '../../../text/values/tree.ts'
-import type { RuleExample, Fix, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { listImagePrograms } from '../../../chart/facts/image-programs.ts'
-import { changeHostManifest, fix } from '../../engine/fixes.ts'
+import { buildManifestReplacementEdit, fix } from '../../engine/fixes.ts'
 import { isOldBackupJob, isUneditedManifest } from '../../../chart/generators/unedited.ts'
 import {
   isOldFolderLine,
@@ -46,26 +46,26 @@ function buildReplaceJobFix(
   manifest: string,
   job: BackupJob,
 ): { readonly fix?: Fix } {
-  const allManifests = read.text(values, paths.hostManifestsTemplate)
+  const allManifests = read.string(values, paths.hostManifestsTemplate)
   const areSettingsKnown = (Object.keys(backupSettingPatterns) as BackupSetting[]).every(
     (key) => key === 'size' || readKnownBackupSetting(values, key) !== null,
   )
   if (!areSettingsKnown || !allManifests.includes(manifest.trim())) return {}
-  const edit = changeHostManifest(
+  const edit = buildManifestReplacementEdit(
     values,
     manifest,
     setBackupScratchSpace(buildBackupJobManifest(job), cluster.platform),
   )
-  const buildFix = isUneditedManifest(`${manifest.trim()}\n`) ? fix.safe : fix.confirm
+  const buildFix = isUneditedManifest(`${manifest.trim()}\n`) ? fix.safe : fix.toConfirm
   return { fix: buildFix(t`Replace the backup job`, edit) }
 }
 
 /** Checks that the image of etcd has the programs that the job calls. */
-function checkImagePrograms(context: RuleContext, job: BackupJob): readonly Problem[] {
+function checkImagePrograms(context: RuleContext, job: BackupJob): readonly RawFinding[] {
   const { values } = context
   const manifest = listHostManifestTexts(values).find(isBackupJob) ?? ''
   const etcdImage = ['repository', 'tag']
-    .map((key) => read.scalar(values, [...paths.etcd, 'image', key]))
+    .map((key) => read.scalarAsString(values, [...paths.etcdStatefulSet, 'image', key]))
     .join(':')
   const image = findCustomSnapshotImage(manifest) ?? etcdImage
   // `programs` lists the programs in the image, if we know that image.
@@ -96,37 +96,38 @@ function checkImagePrograms(context: RuleContext, job: BackupJob): readonly Prob
 }
 
 /** Checks whether a Flux Kustomization may take variables from an object that only the cluster has. */
-function mayGetVariables({ objectsBeside = () => [] }: RuleContext): boolean {
-  const isSubstitutionDisabled = objectsBeside('HelmRelease').some(
+function mayGetVariables({ findObjectsInFolder = () => [] }: RuleContext): boolean {
+  const isSubstitutionDisabled = findObjectsInFolder('HelmRelease').some(
     (object) =>
-      read.text(object, ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']) === 'disabled',
+      read.string(object, ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']) ===
+      'disabled',
   )
-  const sources = objectsBeside('Kustomization').flatMap((object) =>
-    read.maps(object, ['spec', 'postBuild', 'substituteFrom']),
+  const sources = findObjectsInFolder('Kustomization').flatMap((object) =>
+    read.objectList(object, ['spec', 'postBuild', 'substituteFrom']),
   )
-  return !isSubstitutionDisabled && sources.some((source) => read.flag(source, ['optional']))
+  return !isSubstitutionDisabled && sources.some((source) => read.isTrue(source, ['optional']))
 }
 
 /**
  * Reports an S3 job whose shell variables Flux has replaced, or may replace. That affects jobs that version
  * 1.4.0 or earlier of this tool wrote.
  */
-function findSubstitutionProblems(context: RuleContext, job: BackupJob): readonly Problem[] {
+function findSubstitutionProblems(context: RuleContext, job: BackupJob): readonly RawFinding[] {
   const { values, cluster } = context
   const manifest = listHostManifestTexts(values).find(isBackupJob) ?? ''
   const lines = manifest.split('\n')
   const isSubstituted = lines.some(isSubstitutedFolderLine)
   const { substitutesVariables } =
-    toolNames[cluster.previous?.installer?.tool ?? cluster.tool ?? defaultToolId]
+    installerTraitsById[cluster.previous?.installer?.tool ?? cluster.tool ?? defaultInstallerId]
   if (!isSubstituted && !(substitutesVariables && lines.some(isOldFolderLine))) return []
   const path = paths.hostManifestsTemplate
-  if (!read.text(values, path).includes(manifest.trim())) return []
+  if (!read.string(values, path).includes(manifest.trim())) return []
   const fixPart = isOldBackupJob(manifest)
     ? buildReplaceJobFix(context, manifest, job)
     : {
         fix: fix.safe(
           t`Update the backup script`,
-          changeHostManifest(values, manifest, updateFolderLine(manifest)),
+          buildManifestReplacementEdit(values, manifest, updateFolderLine(manifest)),
         ),
       }
   if (isSubstituted) {
@@ -144,12 +145,12 @@ function findSubstitutionProblems(context: RuleContext, job: BackupJob): readonl
   ]
 }
 
-function checkBackupJob(context: RuleContext): readonly Problem[] {
+function checkBackupJob(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   const job = findBackupJob(values)
   if (!job) return []
   const hasEtcd = [paths.deployedEtcdEnabled, paths.migrateFromDeployedEtcd].some((path) =>
-    read.flag(values, path),
+    read.isTrue(values, path),
   )
   if (!hasEtcd)
     return [

@@ -1,11 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
-import { type Claim, listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
+import { type VolumeClaimSettings, listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json, JsonArray, Path } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { repairByteQuantity } from '../high-availability/resource-units.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName, formatValueForMessage } from '../../engine/wording.ts'
 
@@ -24,13 +24,13 @@ const maxShownValueLength = 40
  */
 function checkAccessModes(
   context: RuleContext,
-  describeFault: (modes: JsonArray, claim: Claim) => string | null,
-): readonly Problem[] {
+  describeFault: (modes: JsonArray, claim: VolumeClaimSettings) => string | null,
+): readonly RawFinding[] {
   return listVolumeClaimSettings(context)
-    .filter(({ isRendered }) => isRendered)
+    .filter(({ usesVolumeClaimSetting }) => usesVolumeClaimSetting)
     .flatMap((claim) => {
-      const path = [...claim.path, 'accessModes']
-      if (!Array.isArray(get(context.values, path))) return []
+      const path = [...claim.volumeClaimPath, 'accessModes']
+      if (!Array.isArray(getAtPath(context.values, path))) return []
       const text = describeFault(read.list(context.values, path), claim)
       if (text === null) return []
       return [
@@ -43,15 +43,15 @@ function checkAccessModes(
     })
 }
 
-const accessModeExample = (...accessModes: JsonArray): RuleExample => ruleExample.claim({ accessModes })
+const accessModeExample = (...accessModes: JsonArray): RuleExample => ruleExample.volumeClaim({ accessModes })
 const etcdAccessModeExample = (...accessModes: JsonArray): RuleExample =>
-  ruleExample.etcdClaim({ accessModes })
+  ruleExample.etcdVolumeClaim({ accessModes })
 
 export const accessModeRules: readonly Rule[] = [
   {
     id: 'accessmodes-invalid',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Unusable access mode',
     why: 'Kubernetes accepts ReadWriteOnce, ReadWriteOncePod, ReadWriteMany and ReadOnlyMany, but a read-only volume cannot store data.',
     docs: ['https://kubernetes.io/docs/concepts/storage/persistent-volumes/#access-modes'],
@@ -70,14 +70,14 @@ export const accessModeRules: readonly Rule[] = [
   {
     id: 'accessmodes-multiple',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Only one access mode is supported here',
     why: 'The chart renders the list without commas, so Kubernetes reads the unknown mode "ReadWriteOnce ReadWriteMany". Use volumeClaimTemplates to set several.',
     docs,
     check: (context) =>
-      checkAccessModes(context, (modes, { name }) => {
+      checkAccessModes(context, (modes, { componentName }) => {
         if (modes.length <= 1) return null
-        return name === 'etcd'
+        return componentName === 'etcd'
           ? t`The chart merges the ${modes.length} access modes of etcd into one invalid value.`
           : t`The chart merges the ${modes.length} access modes of the control plane into one invalid value.`
       }),
@@ -92,14 +92,14 @@ export const accessModeRules: readonly Rule[] = [
   {
     id: 'accessmodes-rwx',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'ReadWriteMany volumes are slow and risky for databases',
     why: 'They are usually NFS, SMB or CephFS: slow to write, with file locks that SQLite and etcd cannot rely on. Each pod has its own volume, so none needs to be shared.',
     docs: ['etcd-io/website content/en/docs/v3.6/op-guide/hardware.md'],
     check: (context) =>
-      checkAccessModes(context, (modes, { name }) => {
+      checkAccessModes(context, (modes, { componentName }) => {
         if (modes.length !== 1 || modes[0] !== 'ReadWriteMany') return null
-        return name === 'etcd'
+        return componentName === 'etcd'
           ? t`ReadWriteMany usually means a network file system, which can corrupt the data of etcd.`
           : t`ReadWriteMany usually means a network file system, which can corrupt the data of the control plane.`
       }),
@@ -111,7 +111,7 @@ export const accessModeRules: readonly Rule[] = [
 ]
 
 interface ClaimSize {
-  readonly claim: Claim
+  readonly claim: VolumeClaimSettings
   readonly path: Path
   /** The size as the values give it, such as `10Gi`. */
   readonly configured: Json
@@ -122,10 +122,10 @@ interface ClaimSize {
 /** Lists the sizes of the claims that the chart renders from `volumeClaim`. */
 function listClaimSizes(context: RuleContext): readonly ClaimSize[] {
   return listVolumeClaimSettings(context)
-    .filter(({ isRendered }) => isRendered)
+    .filter(({ usesVolumeClaimSetting }) => usesVolumeClaimSetting)
     .flatMap((claim) => {
-      const path = [...claim.path, 'size']
-      const configured = get(context.values, path)
+      const path = [...claim.volumeClaimPath, 'size']
+      const configured = getAtPath(context.values, path)
       return configured === undefined
         ? []
         : [{ claim, path, configured, bytes: quantityToNumber(configured) }]
@@ -136,7 +136,7 @@ function listClaimSizes(context: RuleContext): readonly ClaimSize[] {
  * The default size of 5Gi holds the largest etcd database with its write-ahead log, so asking for more is
  * only advice.
  */
-const lowerSeverityIfLarge = (bytes: number | null): Pick<Problem, 'severity'> =>
+const lowerSeverityIfLarge = (bytes: number | null): Pick<RawFinding, 'severity'> =>
   (bytes ?? 0) >= 5 * bytesPerGibibyte ? { severity: 'info' } : {}
 
 const buildSizeFix = (path: Path, size: string) => fix.safe(t`Use ${size}`, editValue.set(path, size))
@@ -146,15 +146,15 @@ const sizeExample = (size: Json, etcd: 'deploy' | 'embedded' | null = null): Rul
     ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
     statefulSet: { persistence: { volumeClaim: { size } } },
   })
-const etcdSizeExample = (size: Json): RuleExample => ruleExample.etcdClaim({ size })
+const etcdSizeExample = (size: Json): RuleExample => ruleExample.etcdVolumeClaim({ size })
 const forProduction = { cluster: { intent: 'production' } } as const
 
 export const claimSizeRules: readonly Rule[] = [
   {
     id: 'etcd-size-small',
     severity: 'warning',
-    needs: 'store',
-    replaces: ['etcd-quota-over-volume'],
+    skipIfAmbiguous: 'store',
+    hidesSameSettingFindingsOf: ['etcd-quota-over-volume'],
     title: 'The etcd volume is too small',
     why: 'The etcd database can grow to 2 GiB, and its WAL and snapshots need space too. Small cloud disks are also slower.',
     docs: ['etcd-io/website content/en/docs/v3.6/dev-guide/limit.md'],
@@ -163,7 +163,10 @@ export const claimSizeRules: readonly Rule[] = [
       return listClaimSizes(context)
         .filter(
           ({ claim, bytes }) =>
-            claim.name === 'etcd' && bytes !== null && bytes > 0 && bytes < minGibibytes * bytesPerGibibyte,
+            claim.componentName === 'etcd' &&
+            bytes !== null &&
+            bytes > 0 &&
+            bytes < minGibibytes * bytesPerGibibyte,
         )
         .map(({ path, configured, bytes }) => ({
           paths: [path],
@@ -183,7 +186,7 @@ export const claimSizeRules: readonly Rule[] = [
   {
     id: 'size-invalid',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Invalid volume size',
     why: 'A size is a number with a unit and no space, such as 10Gi.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'],
@@ -191,7 +194,7 @@ export const claimSizeRules: readonly Rule[] = [
       listClaimSizes(context)
         .filter(({ bytes }) => bytes === null || bytes <= 0)
         .map(({ claim, path, configured }) => {
-          const repairedSize = repairByteQuantity(read.text(configured, []))
+          const repairedSize = repairByteQuantity(read.string(configured, []))
           return {
             paths: [path],
             message: t`${JSON.stringify(configured).slice(0, maxShownValueLength)} is not a valid volume size for ${formatComponentName(claim)}.`,
@@ -209,8 +212,8 @@ export const claimSizeRules: readonly Rule[] = [
   {
     id: 'size-no-unit',
     severity: 'warning',
-    needs: 'store',
-    replaces: ['etcd-size-small', 'etcd-quota-over-volume'],
+    skipIfAmbiguous: 'store',
+    hidesSameSettingFindingsOf: ['etcd-size-small', 'etcd-quota-over-volume'],
     title: 'Volume is far too small',
     why: 'Storage providers reject volumes below 1Gi or round them up, and the store soon fills them. A number without a unit means bytes.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/common-definitions/quantity/'],
@@ -221,7 +224,7 @@ export const claimSizeRules: readonly Rule[] = [
           // Up to four digits, the user forgot the unit. A longer number is meant as bytes.
           const lacksUnit = /^\d{1,4}$/.test(formatValueForMessage(configured))
           // With 1Gi, etcd would fill its volume before it reaches its quota.
-          const suggestedSize = claim.name === 'etcd' ? '10Gi' : '1Gi'
+          const suggestedSize = claim.componentName === 'etcd' ? '10Gi' : '1Gi'
           return {
             paths: [path],
             message: lacksUnit
@@ -244,7 +247,7 @@ export const claimSizeRules: readonly Rule[] = [
   {
     id: 'size-small',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The volume may fill up in production',
     why: 'The default is 5Gi. Embedded etcd alone can use 2 GiB plus its WAL, and small cloud disks are often slow.',
     docs: [
@@ -259,7 +262,7 @@ export const claimSizeRules: readonly Rule[] = [
       return listClaimSizes(context)
         .filter(
           ({ claim, bytes }) =>
-            claim.name === 'control plane' &&
+            claim.componentName === 'control plane' &&
             bytes !== null &&
             bytes > 0 &&
             bytes < minGibibytes * bytesPerGibibyte,

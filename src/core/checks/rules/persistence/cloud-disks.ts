@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { listDataStorageClasses } from '../../../cluster/topology/volumes.ts'
-import type { Cluster } from '../../../config.ts'
+import { listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
+import type { StatedClusterFacts } from '../../../config.ts'
 import {
   cloudDiskDrivers,
   hyperdiskClassName,
@@ -14,7 +14,7 @@ import {
   findIncompatibleMachines,
 } from '../../../cluster/needs/fitting-class.ts'
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule } from '../../engine/rule.ts'
 import {
@@ -28,8 +28,8 @@ import {
 
 const hyperdiskDocs = ['https://cloud.google.com/kubernetes-engine/docs/concepts/hyperdisk']
 
-const storageClassExample = (storageClass: string, cluster: Partial<Cluster>): RuleExample => ({
-  ...ruleExample.claim({ storageClass }),
+const storageClassExample = (storageClass: string, cluster: Partial<StatedClusterFacts>): RuleExample => ({
+  ...ruleExample.volumeClaim({ storageClass }),
   cluster,
 })
 const gke = { platform: 'gke' } as const
@@ -38,17 +38,23 @@ const oldGke = { platform: 'gke', kubeVersion: '1.34' } as const
 export const cloudDiskRules: readonly Rule[] = [
   {
     id: 'storageclass-azure-small',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'Small Premium SSD volumes are slow',
     why: 'Their size sets their speed, and bursts last about 30 minutes. A busy backing store needs more.',
     docs: ['https://learn.microsoft.com/azure/virtual-machines/disks-types#premium-ssd-size'],
     check: (context) =>
-      listDataStorageClasses(context).flatMap(({ name, claim, path }) => {
-        const sizePath = [...claim.path, 'size']
-        const isSmall = (quantityToNumber(get(context.values, sizePath)) ?? Infinity) <= 32 * bytesPerGibibyte
-        if (!claim.isRendered || !isSmall || !/^managed(?:-csi)?-premium$/.test(name)) return []
-        const message = t`On ${name}, a volume of up to 32Gi has 120 IOPS once its burst credits are used up. 128Gi has 500.`
+      listStorageClassSettings(context).flatMap(({ className, claimSettings, path }) => {
+        const sizePath = [...claimSettings.volumeClaimPath, 'size']
+        const isSmall =
+          (quantityToNumber(getAtPath(context.values, sizePath)) ?? Infinity) <= 32 * bytesPerGibibyte
+        if (
+          !claimSettings.usesVolumeClaimSetting ||
+          !isSmall ||
+          !/^managed(?:-csi)?-premium$/.test(className)
+        )
+          return []
+        const message = t`On ${className}, a volume of up to 32Gi has 120 IOPS once its burst credits are used up. 128Gi has 500.`
         return [{ paths: [sizePath, path], message }]
       }),
     examples: {
@@ -58,19 +64,19 @@ export const cloudDiskRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-disk-type',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'warning',
-    replaces: ['storageclass-not-builtin', 'storageclass-hdd'],
+    hidesSameSettingFindingsOf: ['storageclass-not-builtin', 'storageclass-hdd'],
     title: 'A disk type instead of a storage class',
     why: 'The volume stays Pending, unless you have created a class with this name.',
     docs: hyperdiskDocs,
     check: (context) =>
-      listDataStorageClasses(context).flatMap((claimClass) => {
-        const recommendedClass = recommendStorageClass(context, claimClass.name)
+      listStorageClassSettings(context).flatMap((claimClass) => {
+        const recommendedClass = recommendStorageClass(context, claimClass.className)
         // Without dynamic-rwo, this is the class that newer machines need.
-        const isNeeded = claimClass.name === hyperdiskClassName && recommendedClass !== 'dynamic-rwo'
-        if (!isDiskType(claimClass.name, context.cluster.platform) || isNeeded) return []
-        const message = `${t`${claimClass.name} is a disk type, not a storage class.`} ${formatStorageClassAdvice(context, claimClass.name)}`
+        const isNeeded = claimClass.className === hyperdiskClassName && recommendedClass !== 'dynamic-rwo'
+        if (!isDiskType(claimClass.className, context.cluster.platform) || isNeeded) return []
+        const message = `${t`${claimClass.className} is a disk type, not a storage class.`} ${formatStorageClassAdvice(context, claimClass.className)}`
         return [{ paths: [claimClass.path], message, ...buildReplaceClassFix(claimClass, context) }]
       }),
     examples: {
@@ -88,13 +94,13 @@ export const cloudDiskRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-eks-driver',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'EKS needs the right driver for these volumes',
     why: 'Otherwise they stay Pending. The add-on needs an IAM role, and its setting defaultStorageClass.enabled creates a default class. Fargate cannot mount EBS volumes.',
     docs: ['https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html'],
     check(context) {
-      const classes = listDataStorageClasses(context).map(({ name }) => name)
+      const classes = listStorageClassSettings(context).map(({ className }) => className)
       const { host, cluster } = context
       if (cluster.platform !== 'eks' || classes.length === 0) return []
       if (host?.csiDrivers?.includes(cloudDiskDrivers.ebsAddOn)) return []
@@ -104,13 +110,13 @@ export const cloudDiskRules: readonly Rule[] = [
       const addOnText = t`Without Auto Mode, EKS needs the EBS CSI driver add-on.`
       const driverText = driver === cloudDiskDrivers.ebsAddOn ? addOnText : autoModeText
       const message = driver === null ? `${autoModeText} ${addOnText}` : driverText
-      return [{ paths: [], field: 'cluster.platform', message }]
+      return [{ paths: [], configField: 'cluster.platform', message }]
     },
     examples: { bad: [{ cluster: { platform: 'eks' } }], good: [{ cluster: gke }] },
   },
   {
     id: 'storageclass-machine-type',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'Newer machines cannot attach these disks',
     why: 'Their pods stay in ContainerCreating. Since 1.35.3, GKE includes dynamic-rwo, which chooses a disk type that fits the node.',
@@ -124,16 +130,16 @@ export const cloudDiskRules: readonly Rule[] = [
       if (areMachinesCovered) return []
       // The disk types that start with `pd-` are Persistent Disks.
       return resolveStorageClasses(context)
-        .filter(({ claimClass }) => guessDiskType(claimClass.name, cluster.platform)?.startsWith('pd-'))
+        .filter(({ claimClass }) => guessDiskType(claimClass.className, cluster.platform)?.startsWith('pd-'))
         .map(({ claimClass }) => {
-          const recommendedClass = recommendStorageClass(context, claimClass.name)
+          const recommendedClass = recommendStorageClass(context, claimClass.className)
           const fitsAllMachines = recommendedClass === 'dynamic-rwo'
           const advice = fitsAllMachines
             ? `${t`Use ${recommendedClass}`}.`
             : t`For those, create a storage class with the disk type ${hyperdiskClassName}.`
           return {
             paths: [claimClass.path],
-            message: `${t`N4, C4 and newer machines of Google Cloud cannot attach the disks of ${claimClass.name}.`} ${advice}`,
+            message: `${t`N4, C4 and newer machines of Google Cloud cannot attach the disks of ${claimClass.className}.`} ${advice}`,
             ...(fitsAllMachines && buildReplaceClassFix(claimClass, context)),
           }
         })
@@ -149,17 +155,17 @@ export const cloudDiskRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-newer-platform',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'warning',
     title: 'The host cluster is too old for this storage class',
     why: 'The volume stays Pending, unless you have created a class with this name.',
     docs: hyperdiskDocs,
     check: (context) =>
-      listDataStorageClasses(context).flatMap((claimClass) => {
+      listStorageClassSettings(context).flatMap((claimClass) => {
         const { platform, kubeVersion } = context.cluster
-        const firstVersion = findVersionRequiredForClass(claimClass.name, platform, kubeVersion)
+        const firstVersion = findVersionRequiredForClass(claimClass.className, platform, kubeVersion)
         if (firstVersion === null) return []
-        const message = `${t`${claimClass.name} is included only since Kubernetes ${firstVersion}.`} ${formatStorageClassAdvice(context, claimClass.name)}`
+        const message = `${t`${claimClass.className} is included only since Kubernetes ${firstVersion}.`} ${formatStorageClassAdvice(context, claimClass.className)}`
         return [{ paths: [claimClass.path], message, ...buildReplaceClassFix(claimClass, context) }]
       }),
     examples: {

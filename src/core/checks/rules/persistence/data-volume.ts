@@ -5,7 +5,7 @@ import {
   findDataLocation,
   isInControlPlane,
 } from '../../../cluster/topology/data-location.ts'
-import { type Workload, toWorkload } from '../../../cluster/topology/workloads.ts'
+import { type Workload, readAsWorkload } from '../../../cluster/topology/workloads.ts'
 import { findUnnamedClaimPaths } from '../../../cluster/topology/missing-values.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../../text/json.ts'
@@ -23,16 +23,16 @@ const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
 
 const readDataVolumes = ({ values }: RuleContext): JsonArray => read.list(values, paths.dataVolume)
 const readClaimName = (volume: Json | undefined): string =>
-  read.text(volume, ['persistentVolumeClaim', 'claimName'])
+  read.string(volume, ['persistentVolumeClaim', 'claimName'])
 const buildVolumePath = (index: number): readonly string[] => [...paths.dataVolume, String(index)]
 const useClaimEdits = [editValue.unset(paths.dataVolume), editValue.set(paths.volumeClaimEnabled, 'auto')]
 const buildKeepVolumeFix = (values: JsonObject): Fix =>
-  fix.confirm(t`Keep the volume, and use 1 replica`, ...buildSingleReplicaEdits(values))
+  fix.toConfirm(t`Keep the volume, and use 1 replica`, ...buildSingleReplicaEdits(values))
 
-const findRenderedControlPlane = ({ rendering, topology, release }: RuleContext): Workload | undefined =>
-  rendering?.objects
-    .filter(({ kind }) => kind === topology.kind)
-    .map((object) => toWorkload(object))
+const findRenderedControlPlane = ({ renderedChart, topology, release }: RuleContext): Workload | undefined =>
+  renderedChart?.objects
+    .filter(({ kind }) => kind === topology.controlPlaneKind)
+    .map((object) => readAsWorkload(object))
     .find(({ name }) => name === release.name)
 
 /**
@@ -42,7 +42,7 @@ const findRenderedControlPlane = ({ rendering, topology, release }: RuleContext)
 export function findControlPlaneDataLocation(context: RuleContext): DataLocation | null {
   const controlPlane = findRenderedControlPlane(context)
   if (controlPlane) return findDataLocation(controlPlane)
-  return context.topology.data === 'emptyDir' ? { kind: 'emptyDir' } : null
+  return context.topology.dataVolumeKind === 'emptyDir' ? { kind: 'emptyDir' } : null
 }
 
 const hostPathVolume: JsonArray = [{ name: 'data', hostPath: { path: '/srv/vcluster' } }]
@@ -66,17 +66,17 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-ignored',
     severity: 'warning',
-    needs: 'store',
-    hides: ['datavolume-pvc-exists'],
+    skipIfAmbiguous: 'store',
+    hidesAllFindingsOf: ['datavolume-pvc-exists'],
     title: 'Your data volume is ignored',
     why: 'The StatefulSet creates its own volume named "data", which takes precedence. To reuse a volume, create the PersistentVolumeClaim data-NAME-0 before the installation.',
     docs: [chartValuesSource, 'kubernetes/kubernetes pkg/controller/statefulset'],
     check(context) {
       const { topology, release } = context
       const volumes = readDataVolumes(context)
-      if (volumes.length === 0 || topology.data !== 'claim') return []
+      if (volumes.length === 0 || topology.dataVolumeKind !== 'claim') return []
       const name = readClaimName(
-        volumes.find((volume) => read.text(volume, ['name']) === 'data') ?? volumes[0],
+        volumes.find((volume) => read.string(volume, ['name']) === 'data') ?? volumes[0],
       )
       const hasTemplates = read.list(context.values, paths.volumeClaimTemplates).length > 0
       const disableClaimEdits = [
@@ -90,9 +90,9 @@ export const dataVolumeRules: readonly Rule[] = [
             name === ''
               ? t`dataVolume is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`
               : t`${name} is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`,
-          fix: fix.confirm(t`Use dataVolume instead`, ...disableClaimEdits),
+          fix: fix.toConfirm(t`Use dataVolume instead`, ...disableClaimEdits),
           alternatives: [
-            fix.confirm(
+            fix.toConfirm(
               t`Remove dataVolume and create data-${release.name}-0 first`,
               editValue.unset(paths.dataVolume),
             ),
@@ -164,7 +164,8 @@ export const dataVolumeRules: readonly Rule[] = [
     check(context) {
       const volumes = readDataVolumes(context)
       const [firstVolume] = volumes
-      if (volumes.length === 0 || volumes.some((volume) => read.text(volume, ['name']) === 'data')) return []
+      if (volumes.length === 0 || volumes.some((volume) => read.string(volume, ['name']) === 'data'))
+        return []
       const message = t`No volume in dataVolume is called "data".`
       if (!isObject(firstVolume)) return [{ paths: [paths.dataVolume], message }]
       const renameEdit = editList.replace(context, buildVolumePath(0), { ...firstVolume, name: 'data' })
@@ -197,20 +198,20 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-replicas',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Replicas cannot share one volume',
     why: 'A ReadWriteOnce volume can be mounted on one node only. On a shared one, the replicas overwrite each other’s files.',
     docs: [statefulSetTemplate],
     check({ topology, values }) {
-      const { data, replicas, store } = topology
-      if (data !== 'volume' || replicas <= 1 || store === 'embedded-etcd') return []
-      const message = t`All ${replicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`
+      const { dataVolumeKind, controlPlaneReplicas, store } = topology
+      if (dataVolumeKind !== 'volume' || controlPlaneReplicas <= 1 || store === 'embedded-etcd') return []
+      const message = t`All ${controlPlaneReplicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`
       return [
         {
-          paths: [paths.dataVolume, paths.replicas],
+          paths: [paths.dataVolume, paths.controlPlaneReplicas],
           message,
           fix: buildKeepVolumeFix(values),
-          alternatives: [fix.confirm(t`Remove dataVolume`, ...useClaimEdits)],
+          alternatives: [fix.toConfirm(t`Remove dataVolume`, ...useClaimEdits)],
         },
       ]
     },
@@ -228,7 +229,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-rollout',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Upgrades cannot replace the pod safely',
     why: 'A Deployment keeps the old pod until the new one is ready. On another node, the new one cannot mount the volume; on the same node, both write to one database. Scale to 0 before an upgrade, or let a StatefulSet adopt the volume.',
     docs: [statefulSetTemplate],
@@ -253,7 +254,7 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'datavolume-host-path',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The data is lost if the pod changes its node',
     why: 'A hostPath is another directory on each node. With an empty store, vCluster deletes all workloads.',
     docs: ['https://kubernetes.io/docs/concepts/storage/volumes/#hostpath'],
@@ -276,19 +277,19 @@ export const dataVolumeRules: readonly Rule[] = [
   {
     id: 'embedded-shared-datavolume',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'etcd members cannot share a volume',
     why: 'Each pod is an etcd member with its own database, and needs its own volume.',
     docs: [statefulSetTemplate],
     check({ topology, values }) {
-      const { data, replicas, store } = topology
-      if (store !== 'embedded-etcd' || data !== 'volume' || replicas <= 1) return []
-      const message = t`${replicas} etcd members would write to one volume.`
+      const { dataVolumeKind, controlPlaneReplicas, store } = topology
+      if (store !== 'embedded-etcd' || dataVolumeKind !== 'volume' || controlPlaneReplicas <= 1) return []
+      const message = t`${controlPlaneReplicas} etcd members would write to one volume.`
       return [
         {
-          paths: [paths.dataVolume, paths.replicas],
+          paths: [paths.dataVolume, paths.controlPlaneReplicas],
           message,
-          fix: fix.confirm(t`Use one volume per member`, ...useClaimEdits),
+          fix: fix.toConfirm(t`Use one volume per member`, ...useClaimEdits),
           alternatives: [buildKeepVolumeFix(values)],
         },
       ]

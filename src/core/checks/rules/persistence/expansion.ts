@@ -33,7 +33,7 @@ export const splitVariableReferences = (value: string): readonly Piece[] =>
 export function sortByVariableReferences(variables: JsonArray): JsonArray {
   const firstIndexByName = new Map<string, number>()
   for (const [index, variable] of variables.entries()) {
-    const name = read.text(variable, ['name'])
+    const name = read.string(variable, ['name'])
     if (!firstIndexByName.has(name)) firstIndexByName.set(name, index)
   }
 
@@ -49,7 +49,7 @@ export function sortByVariableReferences(variables: JsonArray): JsonArray {
     if (referrers.includes(index)) return false
     const variable = variables[index] ?? null
     let hasCycle = false
-    for (const { name } of splitVariableReferences(read.text(variable, ['value']))) {
+    for (const { name } of splitVariableReferences(read.string(variable, ['value']))) {
       const referencedIndex = name ? firstIndexByName.get(name) : undefined
       if (referencedIndex === undefined || referencedIndex === index) continue
       hasCycle = !addVariable(referencedIndex, [...referrers, index])

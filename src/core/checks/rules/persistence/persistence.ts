@@ -3,7 +3,7 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames } from '../../../cluster/topology/stores.ts'
 import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
 import type { JsonArray, JsonObject, Json } from '../../../text/json.ts'
-import { read, splitDottedPath, get } from '../../../text/values/tree.ts'
+import { read, splitDottedPath, getAtPath } from '../../../text/values/tree.ts'
 import { findControlPlaneDataLocation } from './data-volume.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
@@ -30,23 +30,25 @@ export const claimTemplateRules: readonly Rule[] = [
   {
     id: 'vct-no-data',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'No volumeClaimTemplate named "data"',
     why: 'Your templates replace that of the chart, but the container still mounts "data". Without it, no pod is created.',
     docs,
     check: (context) =>
       listVolumeClaimSettings(context)
-        .filter(({ hasTemplates, templates: templatesPath }) => {
+        .filter(({ hasCustomTemplates, templatesPath }) => {
           const items = read.list(context.values, templatesPath)
-          return hasTemplates && !items.some((item) => read.text(item, ['metadata', 'name']) === 'data')
+          return (
+            hasCustomTemplates && !items.some((item) => read.string(item, ['metadata', 'name']) === 'data')
+          )
         })
-        .map(({ templates: templatesPath, name }) => ({
+        .map(({ templatesPath, componentName }) => ({
           paths: [templatesPath],
           message:
-            name === 'etcd'
+            componentName === 'etcd'
               ? t`No volumeClaimTemplate of etcd is called "data".`
               : t`No volumeClaimTemplate of the control plane is called "data".`,
-          fix: fix.confirm(t`Use the default volume`, editValue.unset(templatesPath)),
+          fix: fix.toConfirm(t`Use the default volume`, editValue.unset(templatesPath)),
         })),
     examples: {
       bad: [claimTemplateExample([buildClaimTemplate('other')])],
@@ -56,17 +58,17 @@ export const claimTemplateRules: readonly Rule[] = [
   {
     id: 'vct-overrides-claim',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Only volumeClaimTemplates take effect',
     why: 'With volumeClaimTemplates, only the retention policy of volumeClaim is used.',
     docs,
     check: (context) =>
       listVolumeClaimSettings(context)
-        .filter(({ hasTemplates }) => hasTemplates)
-        .flatMap(({ path }) => {
+        .filter(({ hasCustomTemplates }) => hasCustomTemplates)
+        .flatMap(({ volumeClaimPath }) => {
           const ignoredPaths = keysReplacedByTemplates
-            .map((key) => [...path, key])
-            .filter((settingPath) => get(context.overrides, settingPath) !== undefined)
+            .map((key) => [...volumeClaimPath, key])
+            .filter((settingPath) => getAtPath(context.overrides, settingPath) !== undefined)
           if (ignoredPaths.length === 0) return []
           const message = t`volumeClaimTemplates override ${ignoredPaths.map((settingPath) => settingPath.at(-1)).join(', ')} of volumeClaim.`
           return [
@@ -79,7 +81,7 @@ export const claimTemplateRules: readonly Rule[] = [
         }),
     examples: {
       bad: [claimTemplateExample([buildClaimTemplate('data')], { size: '10Gi' })],
-      good: [claimTemplateExample([buildClaimTemplate('data')]), ruleExample.claim({ size: '10Gi' })],
+      good: [claimTemplateExample([buildClaimTemplate('data')]), ruleExample.volumeClaim({ size: '10Gi' })],
     },
   },
 ]
@@ -88,17 +90,18 @@ const claimEnabledPath = paths.volumeClaimEnabled
 const persistenceHelpers = 'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1'
 const setAutoEdit = editValue.set(claimEnabledPath, 'auto')
 const buildUseClaimEdits = ({ topology }: RuleContext) =>
-  topology.data === 'volume' ? [setAutoEdit, editValue.unset(paths.dataVolume)] : [setAutoEdit]
+  topology.dataVolumeKind === 'volume' ? [setAutoEdit, editValue.unset(paths.dataVolume)] : [setAutoEdit]
 const storesDataInPod = (context: RuleContext): boolean =>
   findControlPlaneDataLocation(context)?.kind === 'emptyDir'
 
 function describeWorkloadKind(context: RuleContext): string {
-  const { kind, store, data } = context.topology
+  const { controlPlaneKind, store, dataVolumeKind } = context.topology
   const name = storeDisplayNames[store]
-  if (data === 'claim') return t`With ${name}, the control plane is a ${kind} with its own volume.`
-  if (data === 'volume' && !storesDataInPod(context))
-    return t`With ${name}, the control plane is a ${kind} with a volume that you provide.`
-  return t`With ${name}, the control plane is a ${kind} without a persistent volume.`
+  if (dataVolumeKind === 'claim')
+    return t`With ${name}, the control plane is a ${controlPlaneKind} with its own volume.`
+  if (dataVolumeKind === 'volume' && !storesDataInPod(context))
+    return t`With ${name}, the control plane is a ${controlPlaneKind} with a volume that you provide.`
+  return t`With ${name}, the control plane is a ${controlPlaneKind} without a persistent volume.`
 }
 
 function claimEnabledExample(value: Json, etcd: 'deploy' | 'embedded' | null = null): RuleExample {
@@ -111,8 +114,8 @@ function claimEnabledExample(value: Json, etcd: 'deploy' | 'embedded' | null = n
 export const persistenceRules: readonly Rule[] = [
   {
     id: 'embedded-no-persistence',
-    severity: ({ minor }) => (minor === 20 ? 'error' : 'warning'),
-    needs: 'store',
+    severity: ({ chartMinor }) => (chartMinor === 20 ? 'error' : 'warning'),
+    skipIfAmbiguous: 'store',
     title: 'Embedded etcd has no persistent storage',
     why: 'A replaced pod loses its etcd member, which cannot rejoin by itself. In 0.20, the members do not even find each other.',
     docs: [persistenceHelpers, 'loft-sh/vcluster PR 2158'],
@@ -120,9 +123,9 @@ export const persistenceRules: readonly Rule[] = [
       const { topology, values } = context
       if (topology.store !== 'embedded-etcd' || read.list(values, paths.volumeClaimTemplates).length > 0)
         return []
-      if (topology.kind === 'StatefulSet' && !storesDataInPod(context)) return []
+      if (topology.controlPlaneKind === 'StatefulSet' && !storesDataInPod(context)) return []
       const message = t`Embedded etcd has no persistent volume, so its data is lost with its pods.`
-      const createFix = topology.data === 'volume' ? fix.confirm : fix.safe
+      const createFix = topology.dataVolumeKind === 'volume' ? fix.toConfirm : fix.safe
       return [
         {
           paths: [claimEnabledPath],
@@ -142,8 +145,8 @@ export const persistenceRules: readonly Rule[] = [
   {
     id: 'kind-explained',
     severity: 'info',
-    needs: 'store',
-    onlyIfChanged: [
+    skipIfAmbiguous: 'store',
+    onlyIfSetByUser: [
       splitDottedPath('controlPlane.backingStore'),
       splitDottedPath('controlPlane.statefulSet'),
     ],
@@ -153,29 +156,32 @@ export const persistenceRules: readonly Rule[] = [
     check: (context) => [{ paths: [], message: describeWorkloadKind(context) }],
     examples: {
       bad: [
-        ruleExample.store({ etcd: { deploy: { enabled: true } } }),
+        ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true } } }),
         ruleExample.statefulSet({ labels: { team: 'a' } }),
       ],
-      good: [{}, ruleExample.store({ etcd: { deploy: { enabled: true }, embedded: { enabled: true } } })],
+      good: [
+        {},
+        ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true }, embedded: { enabled: true } } }),
+      ],
     },
   },
   {
     id: 'persistence-off-sqlite',
     // For development, storage without a volume can be intended.
     severity: ({ cluster }) => (cluster.intent === 'development' ? 'info' : 'warning'),
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'SQLite has no persistent storage',
     why: 'Every change to the values replaces the pod and leaves an empty virtual cluster. That is fine only for disposable clusters.',
     docs: [persistenceHelpers],
     check(context) {
-      const { store, kind } = context.topology
-      if (store !== 'sqlite' || kind !== 'Deployment' || !storesDataInPod(context)) return []
+      const { store, controlPlaneKind } = context.topology
+      if (store !== 'sqlite' || controlPlaneKind !== 'Deployment' || !storesDataInPod(context)) return []
       const message = t`The SQLite file is stored in the pod: if the pod is replaced, the virtual cluster is empty.`
       return [
         {
           paths: [claimEnabledPath],
           message,
-          fix: fix.confirm(t`Use a persistent volume`, ...buildUseClaimEdits(context)),
+          fix: fix.toConfirm(t`Use a persistent volume`, ...buildUseClaimEdits(context)),
         },
       ]
     },
@@ -187,17 +193,17 @@ export const persistenceRules: readonly Rule[] = [
   {
     id: 'persistence-unneeded',
     // Templates may be for other files, and a running StatefulSet cannot drop its volumes.
-    severity: ({ values, deployed }) =>
-      deployed || read.list(values, paths.volumeClaimTemplates).length > 0 ? 'info' : 'warning',
-    needs: 'store',
+    severity: ({ values, runningCluster }) =>
+      runningCluster || read.list(values, paths.volumeClaimTemplates).length > 0 ? 'info' : 'warning',
+    skipIfAmbiguous: 'store',
     title: 'Unneeded persistent volumes',
     why: 'With this store, the control plane has no data of its own, but each replica would still wait for its volume at startup.',
     docs: [persistenceHelpers],
-    check({ topology, values, deployed }) {
-      const { store, replicas } = topology
+    check({ topology, values, runningCluster }) {
+      const { store, controlPlaneReplicas } = topology
       if (store === 'sqlite' || store === 'embedded-etcd') return []
       const hasTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
-      const isClaimEnabled = read.word(values, claimEnabledPath) === 'true'
+      const isClaimEnabled = read.switchAsString(values, claimEnabledPath) === 'true'
       if (!isClaimEnabled && !hasTemplates) return []
       const unusedPaths = ['size', 'storageClass', 'retentionPolicy'].map((key) => [
         ...paths.volumeClaim,
@@ -215,10 +221,10 @@ export const persistenceRules: readonly Rule[] = [
             ...(hasTemplates ? [paths.volumeClaimTemplates] : []),
           ],
           message:
-            replicas === 1
+            controlPlaneReplicas === 1
               ? t`With ${storeDisplayNames[store]}, the volume of the control plane would stay empty.`
-              : t`With ${storeDisplayNames[store]}, the ${replicas} volumes of the control plane would stay empty.`,
-          ...(deployed ? {} : { fix: fix.confirm(t`Use no volume`, ...edits) }),
+              : t`With ${storeDisplayNames[store]}, the ${controlPlaneReplicas} volumes of the control plane would stay empty.`,
+          ...(runningCluster ? {} : { fix: fix.toConfirm(t`Use no volume`, ...edits) }),
         },
       ]
     },
@@ -234,7 +240,7 @@ export const persistenceRules: readonly Rule[] = [
     why: 'With any value except "true" and "auto", the data is stored in the pod and lost with it.',
     docs: [persistenceHelpers],
     check({ values }) {
-      const configured = get(values, claimEnabledPath)
+      const configured = getAtPath(values, claimEnabledPath)
       if (typeof configured !== 'string' || ['true', 'false', 'auto', ''].includes(configured)) return []
       const message = t`"${configured}" is treated as false: only true and auto create a volume.`
       return [{ paths: [claimEnabledPath], message, fix: fix.safe(t`Use auto`, setAutoEdit) }]
@@ -263,14 +269,14 @@ export const volumeSnapshotRules: readonly Rule[] = [
     id: 'volume-snapshot-keys-removed',
     severity: 'error',
     versions: { from: '0.36' },
-    replaces: ['chart-refuses'],
+    hidesSameSettingFindingsOf: ['chart-refuses'],
     title: 'Volume snapshot settings were removed',
     why: 'The chart stops if any of these settings exists, even with "enabled: false".',
     docs: ['loft-sh/vcluster chart/templates/_validate.tpl@v0.36.1'],
-    check({ values, minor }) {
+    check({ values, chartMinor }) {
       const removedPaths =
-        minor === 36 ? [...pathsRejectedBy036, snapshotControllerPath] : [snapshotControllerPath]
-      const presentPaths = removedPaths.filter((path) => get(values, path) !== undefined)
+        chartMinor === 36 ? [...pathsRejectedBy036, snapshotControllerPath] : [snapshotControllerPath]
+      const presentPaths = removedPaths.filter((path) => getAtPath(values, path) !== undefined)
       if (presentPaths.length === 0) return []
       const names = presentPaths.map((path) => path.join('.')).join(', ')
       const message = t`This version of the chart rejects ${names}, whatever the value.`
@@ -298,8 +304,8 @@ export const volumeSnapshotRules: readonly Rule[] = [
     why: 'If only one of them is synced, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.35.3'],
     check({ values }) {
-      const syncsSnapshots = read.flag(values, snapshotSyncPath)
-      if (syncsSnapshots === read.flag(values, snapshotContentSyncPath)) return []
+      const syncsSnapshots = read.isTrue(values, snapshotSyncPath)
+      if (syncsSnapshots === read.isTrue(values, snapshotContentSyncPath)) return []
       const message = syncsSnapshots
         ? t`Volume snapshots are synced without their contents, so the control plane will not start.`
         : t`Snapshot contents are synced without their volume snapshots, so the control plane will not start.`
@@ -316,11 +322,14 @@ export const volumeSnapshotRules: readonly Rule[] = [
     },
     examples: {
       bad: [
-        ruleExample.toHost({ volumeSnapshots: { enabled: true } }),
-        ruleExample.toHost({ volumeSnapshotContents: { enabled: true } }),
+        ruleExample.syncToHost({ volumeSnapshots: { enabled: true } }),
+        ruleExample.syncToHost({ volumeSnapshotContents: { enabled: true } }),
       ],
       good: [
-        ruleExample.toHost({ volumeSnapshots: { enabled: true }, volumeSnapshotContents: { enabled: true } }),
+        ruleExample.syncToHost({
+          volumeSnapshots: { enabled: true },
+          volumeSnapshotContents: { enabled: true },
+        }),
       ],
     },
   },

@@ -3,7 +3,7 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { Json } from '../../../text/json.ts'
-import { get, splitDottedPath } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -14,7 +14,7 @@ import { formatValueForMessage } from '../../engine/wording.ts'
 
 const statefulSetTemplate = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const controlPlanePolicyPath = [...paths.volumeClaim, 'retentionPolicy']
-const etcdPolicyPath = [...paths.etcdClaim, 'retentionPolicy']
+const etcdPolicyPath = [...paths.etcdVolumeClaim, 'retentionPolicy']
 const etcdStatefulSetTemplate = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 /** Retention policies need Kubernetes 1.27 or later on the host cluster. */
 const firstMinorWithRetention = 27
@@ -26,22 +26,23 @@ const isValid = (configured: Json | undefined): boolean =>
 /** Lists the retention policy of each workload that has a volume claim. */
 function listRetentionPolicies(context: RuleContext) {
   return listVolumeClaimSettings(context)
-    .filter(({ exists }) => exists)
-    .map(({ name, path }) => {
-      const policyPath = [...path, 'retentionPolicy']
-      return { name, path: policyPath, configured: get(context.values, policyPath) }
+    .filter(({ hasAnyClaim }) => hasAnyClaim)
+    .map(({ componentName, volumeClaimPath }) => {
+      const policyPath = [...volumeClaimPath, 'retentionPolicy']
+      return { name: componentName, path: policyPath, configured: getAtPath(context.values, policyPath) }
     })
 }
 
-const policyExample = (retentionPolicy: string): RuleExample => ruleExample.claim({ retentionPolicy })
-const etcdPolicyExample = (retentionPolicy: string): RuleExample => ruleExample.etcdClaim({ retentionPolicy })
+const policyExample = (retentionPolicy: string): RuleExample => ruleExample.volumeClaim({ retentionPolicy })
+const etcdPolicyExample = (retentionPolicy: string): RuleExample =>
+  ruleExample.etcdVolumeClaim({ retentionPolicy })
 const production = { intent: 'production' } as const
 
 export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-delete',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'An uninstall deletes the data',
     why: 'The volumes are deleted with the StatefulSet. That also happens if you rename the release, change the store, or recreate the StatefulSet to change an immutable field.',
     docs: [statefulSetTemplate, etcdStatefulSetTemplate],
@@ -79,17 +80,17 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-etcd-spelling',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Only the exact value Delete deletes etcd volumes',
     why: 'The chart treats every other value as Retain, without a warning.',
     docs: [etcdStatefulSetTemplate],
     check({ topology, values }) {
-      const configured = get(values, etcdPolicyPath)
-      if (!topology.etcd || isValid(configured)) return []
+      const configured = getAtPath(values, etcdPolicyPath)
+      if (!topology.hasEtcdStatefulSet || isValid(configured)) return []
       const intendedPolicy =
         formatValueForMessage(configured).toLowerCase() === 'delete' ? 'Delete' : 'Retain'
       const message = t`"${formatValueForMessage(configured)}" is treated as Retain.`
-      const createFix = intendedPolicy === 'Delete' ? fix.confirm : fix.safe
+      const createFix = intendedPolicy === 'Delete' ? fix.toConfirm : fix.safe
       return [
         {
           paths: [etcdPolicyPath],
@@ -106,13 +107,13 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-invalid',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Invalid retention policy',
     why: 'The chart copies the value into the StatefulSet, and Kubernetes accepts only Retain and Delete.',
     docs: [statefulSetTemplate],
     check({ topology, values }) {
-      const configured = get(values, controlPlanePolicyPath)
-      if (topology.kind !== 'StatefulSet' || isValid(configured)) return []
+      const configured = getAtPath(values, controlPlanePolicyPath)
+      if (topology.controlPlaneKind !== 'StatefulSet' || isValid(configured)) return []
       const message = t`"${formatValueForMessage(configured)}" is not a valid retention policy: use Retain or Delete.`
       return [
         {
@@ -127,7 +128,7 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-old-host',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The host cluster keeps the volumes',
     why: 'Retention policies need Kubernetes 1.27 or later on the host cluster. Earlier versions always keep the volumes.',
     docs: [statefulSetTemplate],
@@ -153,8 +154,8 @@ export const retentionRules: readonly Rule[] = [
   {
     id: 'retention-retain-leftover',
     severity: 'info',
-    needs: 'store',
-    onlyIfChanged: [
+    skipIfAmbiguous: 'store',
+    onlyIfSetByUser: [
       splitDottedPath('controlPlane.backingStore'),
       splitDottedPath('controlPlane.statefulSet'),
     ],

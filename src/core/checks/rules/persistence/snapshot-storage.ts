@@ -6,7 +6,7 @@ import { findMissingSnapshotTarget, snapshotTargets } from '../../../cluster/top
 import type { Path } from '../../../text/json.ts'
 import { formatPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { Fix, Problem, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, RuleContext } from '../../engine/rule.ts'
 
 // vCluster Platform can take snapshots on a schedule. These functions check where it stores them, for the
 // rules in `snapshots.ts`. `section` is the path of the snapshot settings, which depends on the chart
@@ -30,20 +30,20 @@ const buildLocationPath = (storagePath: Path, type: string): Path => [
 ]
 
 const buildStorageTypeFix = (storagePath: Path, type: string): Fix =>
-  fix.confirm(t`Use the type ${type}`, editValue.set([...storagePath, 'type'], type))
+  fix.toConfirm(t`Use the type ${type}`, editValue.set([...storagePath, 'type'], type))
 
 /** Reports the first fault that keeps vCluster Platform from finding the storage. */
-export function checkSnapshotStorage(context: RuleContext, section: Path): readonly Problem[] {
+export function checkSnapshotStorage(context: RuleContext, section: Path): readonly RawFinding[] {
   const { values, catalog } = context
   const storagePath = [...section, 'storage']
   const typePath = [...storagePath, 'type']
-  const type = read.scalar(values, typePath)
+  const type = read.scalarAsString(values, typePath)
   const types = [...snapshotTargets.keys()].filter(
     (candidate) =>
       candidate !== 'azure' || supportsSetting(catalog, splitDottedPath('snapshots.auto.storage.azure')),
   )
   const typeWithLocation = types.find(
-    (candidate) => read.scalar(values, buildLocationPath(storagePath, candidate)) !== '',
+    (candidate) => read.scalarAsString(values, buildLocationPath(storagePath, candidate)) !== '',
   )
   // The type must be valid, and must be the one that has a location.
   if (!types.includes(type)) {
@@ -71,16 +71,16 @@ export function checkSnapshotStorage(context: RuleContext, section: Path): reado
     missingLocationPath ??
     directoryKeys
       .map((key) => [...storagePath, type, ...splitDottedPath(key)])
-      .find((path) => !read.text(values, path))
+      .find((path) => !read.string(values, path))
   if (!emptyPath) return checkLocationUrl(context, storagePath, type)
   const name = formatPath(emptyPath.slice(section.length))
   return [{ paths: [emptyPath, typePath], message: t`No snapshot will be taken until ${name} is set.` }]
 }
 
-function checkLocationUrl({ values }: RuleContext, storagePath: Path, type: string): readonly Problem[] {
+function checkLocationUrl({ values }: RuleContext, storagePath: Path, type: string): readonly RawFinding[] {
   const path = buildLocationPath(storagePath, type)
   const scheme = urlSchemes.get(type)
-  const url = read.scalar(values, path)
+  const url = read.scalarAsString(values, path)
   if (!scheme) return []
   const hasNameAfterScheme = url.startsWith(scheme) && /^[^/\s]/.test(url.slice(scheme.length))
   if (hasNameAfterScheme) return []
@@ -89,7 +89,7 @@ function checkLocationUrl({ values }: RuleContext, storagePath: Path, type: stri
   // https:// does not imply the type azure, because a bucket or a registry may have such an address too.
   const typeOfUrl = ['s3', 'oci'].find((candidate) => candidate !== type && url.startsWith(`${candidate}://`))
   if (typeOfUrl) {
-    const changeTypeFix = fix.confirm(
+    const changeTypeFix = fix.toConfirm(
       t`Use the type ${typeOfUrl}`,
       editValue.set([...storagePath, 'type'], typeOfUrl),
       editValue.set(buildLocationPath(storagePath, typeOfUrl), url),
@@ -100,7 +100,7 @@ function checkLocationUrl({ values }: RuleContext, storagePath: Path, type: stri
   // Matches `ghcr.io/shop/backups` and `backups`.
   const lacksOnlyScheme = /^\w[^:]*\/|^[\w.-]+$/.test(url)
   if (!lacksOnlyScheme) return [{ paths: [path], message }]
-  return [{ paths: [path], message, fix: fix.confirm(t`Add ${scheme}`, editValue.set(path, scheme + url)) }]
+  return [{ paths: [path], message, fix: fix.toConfirm(t`Add ${scheme}`, editValue.set(path, scheme + url)) }]
 }
 
 const addTrailingSlash = (path: string): string => (path.endsWith('/') ? path : `${path}/`)
@@ -110,9 +110,9 @@ const addTrailingSlash = (path: string): string => (path.endsWith('/') ? path : 
  * vCluster Platform mounts.
  */
 function isPersistent({ values, topology }: RuleContext, name: string): boolean {
-  if (name === 'data' && topology.data === 'claim') return true
+  if (name === 'data' && topology.dataVolumeKind === 'claim') return true
   const volume = [paths.dataVolume, paths.addVolumes]
-    .flatMap((path) => read.maps(values, path))
+    .flatMap((path) => read.objectList(values, path))
     .find((candidate) => candidate['name'] === name)
   if (volume) return !isEphemeralVolume(volume)
   // These are the chart's own volumes, which are deleted with the pod.
@@ -120,19 +120,19 @@ function isPersistent({ values, topology }: RuleContext, name: string): boolean 
 }
 
 /** Reports a directory for snapshots that is not on a persistent volume. */
-export function checkSnapshotDirectory(context: RuleContext, section: Path): readonly Problem[] {
+export function checkSnapshotDirectory(context: RuleContext, section: Path): readonly RawFinding[] {
   const { values } = context
   const containerPath = [...section, 'storage', 'container']
   const path = [...containerPath, 'path']
-  const directory = read.text(values, path).replace(/^container:\/\//, '')
-  if (read.text(values, [...section, 'storage', 'type']) !== 'container' || directory === '') return []
+  const directory = read.string(values, path).replace(/^container:\/\//, '')
+  if (read.string(values, [...section, 'storage', 'type']) !== 'container' || directory === '') return []
   const snapshotMount = {
-    name: read.text(values, [...containerPath, 'volume', 'name']),
-    mountPath: read.text(values, [...containerPath, 'volume', 'path']),
+    name: read.string(values, [...containerPath, 'volume', 'name']),
+    mountPath: read.string(values, [...containerPath, 'volume', 'path']),
   }
   const addedMounts = read
-    .maps(values, paths.addVolumeMounts)
-    .map((entry) => ({ name: read.text(entry, ['name']), mountPath: read.text(entry, ['mountPath']) }))
+    .objectList(values, paths.addVolumeMounts)
+    .map((entry) => ({ name: read.string(entry, ['name']), mountPath: read.string(entry, ['mountPath']) }))
   // The deepest mount hides those above it.
   const [mount] = [...addedMounts, { name: 'data', mountPath: '/data' }, snapshotMount]
     .filter(
@@ -149,7 +149,7 @@ export function checkSnapshotDirectory(context: RuleContext, section: Path): rea
         ? t`The directory ${directory} is on the volume ${mount.name}, which is deleted with the pod. Use a volume claim, a bucket or a registry.`
         : t`No volume is mounted at ${directory}, so the files will be lost with the container.`,
       ...(canMove && {
-        fix: fix.confirm(
+        fix: fix.toConfirm(
           t`Write to ${snapshotMount.mountPath}`,
           editValue.set(path, snapshotMount.mountPath),
         ),

@@ -4,9 +4,9 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { findSnapshotSection } from '../../../cluster/topology/snapshots.ts'
 import { explainInvalidCron } from '../../../text/formats/cron.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { get, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { checkSnapshotDirectory, checkSnapshotStorage } from './snapshot-storage.ts'
 
 // vCluster Platform can take snapshots of a virtual cluster on a schedule. The chart accepts any such
@@ -22,16 +22,16 @@ const legacySectionPath = splitDottedPath('external.platform.autoSnapshot')
  * reads.
  */
 const ifScheduled =
-  (check: (context: RuleContext, section: Path) => readonly Problem[]): Rule['check'] =>
+  (check: (context: RuleContext, section: Path) => readonly RawFinding[]): Rule['check'] =>
   (context) => {
     const section = findSnapshotSection(context.values)
     // Chart 0.32 moved the settings from `external.platform` to `snapshots`.
-    const expectedRootKey = context.minor < 32 ? 'external' : 'snapshots'
+    const expectedRootKey = context.chartMinor < 32 ? 'external' : 'snapshots'
     return section?.[0] === expectedRootKey ? check(context, section) : []
   }
 
-function reportUnsupportedStore({ topology: { store }, values, minor }: RuleContext): Problem | null {
-  if (chooseBackupMethod(store, values, minor) === 'snapshot') return null
+function reportUnsupportedStore({ topology: { store }, values, chartMinor }: RuleContext): RawFinding | null {
+  if (chooseBackupMethod(store, values, chartMinor) === 'snapshot') return null
   if (store === 'deployed-etcd')
     return {
       paths: [paths.deployedEtcdEnabled],
@@ -79,13 +79,13 @@ function isTimeZone(timeZone: string): boolean {
   }
 }
 
-function checkSchedule({ values }: RuleContext, section: Path): readonly Problem[] {
+function checkSchedule({ values }: RuleContext, section: Path): readonly RawFinding[] {
   const path = [...section, 'schedule']
   const zonePath = [...section, 'timezone']
-  const schedule = read.scalar(values, path)
-  const zone = read.text(values, zonePath)
+  const schedule = read.scalarAsString(values, path)
+  const zone = read.string(values, zonePath)
   const reason = explainInvalidCron(schedule)
-  const dailyFix = fix.confirm(t`Take a snapshot daily at 03:00`, editValue.set(path, '0 3 * * *'))
+  const dailyFix = fix.toConfirm(t`Take a snapshot daily at 03:00`, editValue.set(path, '0 3 * * *'))
   const message =
     schedule === ''
       ? t`Snapshots are configured, but nothing says when to take them.`
@@ -98,15 +98,15 @@ function checkSchedule({ values }: RuleContext, section: Path): readonly Problem
   ]
 }
 
-const checkLegacyEnabled = ({ values, minor }: RuleContext): readonly Problem[] =>
-  minor < 32 &&
-  read.text(values, [...legacySectionPath, 'schedule']) !== '' &&
-  get(values, [...legacySectionPath, 'enabled']) === undefined
+const checkLegacyEnabled = ({ values, chartMinor }: RuleContext): readonly RawFinding[] =>
+  chartMinor < 32 &&
+  read.string(values, [...legacySectionPath, 'schedule']) !== '' &&
+  getAtPath(values, [...legacySectionPath, 'enabled']) === undefined
     ? [
         {
           paths: [[...legacySectionPath, 'enabled'], legacySectionPath],
           message: t`Before 0.32, the schedule has no effect without enabled: true.`,
-          fix: fix.confirm(t`Enable snapshots`, editValue.set([...legacySectionPath, 'enabled'], true)),
+          fix: fix.toConfirm(t`Enable snapshots`, editValue.set([...legacySectionPath, 'enabled'], true)),
         },
       ]
     : []
@@ -151,13 +151,13 @@ export const snapshotRules: readonly Rule[] = [
   {
     id: 'snapshots-unsupported',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Scheduled snapshots do not protect this backing store',
     why: 'vCluster can only be relied on to restore snapshots of SQLite and embedded etcd. Other stores need their own backup.',
     docs: [snapshotManual, 'loft-sh/vcluster-docs manage/backup-restore/backup.mdx'],
     check: ifScheduled((context, section) => {
       const problem = reportUnsupportedStore(context)
-      const turnOffFix = fix.confirm(t`Turn off scheduled snapshots`, editValue.unset(section))
+      const turnOffFix = fix.toConfirm(t`Turn off scheduled snapshots`, editValue.unset(section))
       return problem ? [{ ...problem, paths: [section, ...problem.paths], fix: turnOffFix }] : []
     }),
     examples: {
@@ -273,13 +273,13 @@ export const snapshotRules: readonly Rule[] = [
       // Sets only the limits that are missing, 0 or not a number.
       const edits = Object.entries(usualRetention)
         .map(([key, value]) => editValue.set([...section, 'retention', key], value))
-        .filter(({ path }) => !Number(read.scalar(values, path)))
+        .filter(({ path }) => !Number(read.scalarAsString(values, path)))
       if (edits.length === 0) return []
       return [
         {
           paths: edits.map(({ path }) => path),
           message: t`vCluster Platform may reject the schedule unless retention.period and retention.maxSnapshots are both set.`,
-          fix: fix.confirm(t`Limit the retention`, ...edits),
+          fix: fix.toConfirm(t`Limit the retention`, ...edits),
         },
       ]
     }),

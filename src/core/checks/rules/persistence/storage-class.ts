@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
-import { type ClaimClass, listDataStorageClasses } from '../../../cluster/topology/volumes.ts'
-import type { Cluster } from '../../../config.ts'
+import { type StorageClassSetting, listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
+import type { StatedClusterFacts } from '../../../config.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { findSsdAlternative, type StorageKind } from '../../../chart/facts/storage-classes.ts'
 import { ruleExample } from '../../engine/example.ts'
@@ -9,7 +9,7 @@ import {
   buildReplaceClassFix,
   resolveStorageClasses,
 } from '../workloads/used-classes.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
 
@@ -44,7 +44,7 @@ function findHardDiskClasses(context: RuleContext) {
   return resolveStorageClasses(context).flatMap((entry) => {
     if (entry.kind === 'hdd') return [entry]
     const isStandard =
-      entry.kind === null && entry.claimClass.name === 'standard' && holdsEtcd(context, entry.claimClass)
+      entry.kind === null && entry.claimClass.className === 'standard' && holdsEtcd(context, entry.claimClass)
     return mayBeCloud && isStandard ? [{ ...entry, isSure: false }] : []
   })
 }
@@ -53,33 +53,36 @@ function findHardDiskClasses(context: RuleContext) {
  * Suggests a class with SSDs. If the platform is unknown, only the name of the current class can tell which
  * cloud it is.
  */
-function buildFasterClassFix(claimClass: ClaimClass, context: RuleContext): Pick<Problem, 'fix'> {
+function buildFasterClassFix(claimClass: StorageClassSetting, context: RuleContext): Pick<RawFinding, 'fix'> {
   const platformFix = buildReplaceClassFix(claimClass, context)
   const { platform } = context.cluster
   if (context.host?.storageClasses || (platform !== null && platform !== 'other')) return platformFix
-  const ssd = findSsdAlternative(claimClass.name)
-  if (ssd !== undefined) return { fix: fix.confirm(t`Use ${ssd}`, editValue.set(claimClass.path, ssd)) }
+  const ssd = findSsdAlternative(claimClass.className)
+  if (ssd !== undefined) return { fix: fix.toConfirm(t`Use ${ssd}`, editValue.set(claimClass.path, ssd)) }
   return platform === null
-    ? { fix: fix.confirm(t`Use the default class`, editValue.unset(claimClass.path)) }
+    ? { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
     : platformFix
 }
 
-const holdsEtcd = ({ topology }: RuleContext, { claim }: ClaimClass): boolean =>
-  claim.name === 'etcd' || topology.store === 'embedded-etcd'
+const holdsEtcd = ({ topology }: RuleContext, { claimSettings }: StorageClassSetting): boolean =>
+  claimSettings.componentName === 'etcd' || topology.store === 'embedded-etcd'
 
-const etcdClassExample = (storageClass: string, cluster: Partial<Cluster> = {}): RuleExample => ({
-  ...ruleExample.etcdClaim({ storageClass }),
+const etcdClassExample = (storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample => ({
+  ...ruleExample.etcdVolumeClaim({ storageClass }),
   cluster,
 })
-const sqliteClassExample = (storageClass: string, cluster: Partial<Cluster> = {}): RuleExample => ({
-  ...ruleExample.claim({ storageClass }),
+const sqliteClassExample = (
+  storageClass: string,
+  cluster: Partial<StatedClusterFacts> = {},
+): RuleExample => ({
+  ...ruleExample.volumeClaim({ storageClass }),
   cluster,
 })
 
 export const storageClassRules: readonly Rule[] = [
   {
     id: 'storageclass-gp2',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'Small gp2 volumes are slow',
     why: 'gp2 has 3 IOPS per GiB, at least 100, and its burst credits run out. gp3 has 3000 at any size, but you must create its storage class first.',
@@ -89,7 +92,7 @@ export const storageClassRules: readonly Rule[] = [
         ? []
         : findClassesOfKind(context, 'ssd-burst').map(({ claimClass }) => ({
             paths: [claimClass.path],
-            message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatComponentName(claimClass.claim)} once its burst credits are used up.`,
+            message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatComponentName(claimClass.claimSettings)} once its burst credits are used up.`,
             ...buildReplaceClassFix(claimClass, context),
           })),
     examples: {
@@ -99,9 +102,9 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-hdd',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'warning',
-    replaces: ['storageclass-machine-type', 'storageclass-standard-ambiguous'],
+    hidesSameSettingFindingsOf: ['storageclass-machine-type', 'storageclass-standard-ambiguous'],
     title: 'HDD storage for etcd',
     why: 'etcd needs each write on disk within 10 ms (99th percentile of WAL fsync). On slower disks, it keeps electing new leaders, and API requests time out. SQLite also waits for the disk.',
     docs: etcdDocs,
@@ -110,9 +113,9 @@ export const storageClassRules: readonly Rule[] = [
         paths: [claimClass.path],
         ...(!holdsEtcd(context, claimClass) && { title: t`HDD storage for the control plane` }),
         message: isSure
-          ? t`${claimClass.name} uses hard disks, which are too slow for ${formatComponentName(claimClass.claim)}: API requests time out.` +
-            formatBetterClassHint(context, claimClass.name)
-          : t`Judging by its name, ${claimClass.name} may use hard disks, which are too slow for ${formatComponentName(claimClass.claim)}.`,
+          ? t`${claimClass.className} uses hard disks, which are too slow for ${formatComponentName(claimClass.claimSettings)}: API requests time out.` +
+            formatBetterClassHint(context, claimClass.className)
+          : t`Judging by its name, ${claimClass.className} may use hard disks, which are too slow for ${formatComponentName(claimClass.claimSettings)}.`,
         ...buildFasterClassFix(claimClass, context),
       })),
     examples: {
@@ -120,7 +123,7 @@ export const storageClassRules: readonly Rule[] = [
         etcdClassExample('standard', { platform: 'gke' }),
         etcdClassExample('slow-hdd'),
         sqliteClassExample('st1', { platform: 'eks' }),
-        ruleExample.etcd({
+        ruleExample.etcdStatefulSet({
           highAvailability: { replicas: 2 },
           persistence: { volumeClaim: { storageClass: 'standard' } },
         }),
@@ -134,7 +137,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-network-block',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'Each write is replicated over the network',
     why: 'On SSD pools, that is usually fast enough. etcd replicates its data itself, so a single copy in the storage layer is enough.',
@@ -142,13 +145,13 @@ export const storageClassRules: readonly Rule[] = [
     check: (context) =>
       findClassesOfKind(context, 'net-block').map(({ claimClass }) => ({
         paths: [claimClass.path],
-        message: t`Measure the fsync latency of ${claimClass.name} before ${formatComponentName(claimClass.claim)} depends on it.`,
+        message: t`Measure the fsync latency of ${claimClass.className} before ${formatComponentName(claimClass.claimSettings)} depends on it.`,
       })),
     examples: { bad: [etcdClassExample('longhorn')], good: [etcdClassExample('gp3')] },
   },
   {
     id: 'storageclass-network-file',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'warning',
     title: 'File storage can corrupt the database',
     why: 'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.',
@@ -157,9 +160,9 @@ export const storageClassRules: readonly Rule[] = [
       findClassesOfKind(context, 'net-file', 'object').map(({ claimClass, isSure }) => ({
         paths: [claimClass.path],
         message: isSure
-          ? t`${claimClass.name} is not block storage, which ${formatComponentName(claimClass.claim)} needs for reliable locks and writes.` +
-            formatBetterClassHint(context, claimClass.name)
-          : t`Judging by its name, ${claimClass.name} is not block storage, which ${formatComponentName(claimClass.claim)} needs for reliable locks and writes.`,
+          ? t`${claimClass.className} is not block storage, which ${formatComponentName(claimClass.claimSettings)} needs for reliable locks and writes.` +
+            formatBetterClassHint(context, claimClass.className)
+          : t`Judging by its name, ${claimClass.className} is not block storage, which ${formatComponentName(claimClass.claimSettings)} needs for reliable locks and writes.`,
         ...buildReplaceClassFix(claimClass, context),
       })),
     examples: {
@@ -173,7 +176,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-node-local',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'The volume ties its pod to one node',
     why: 'Local disks are fast, but if the node is lost, so is its data: SQLite loses everything, and an etcd member must be rebuilt.',
@@ -182,8 +185,8 @@ export const storageClassRules: readonly Rule[] = [
       findClassesOfKind(context, 'local').map(({ claimClass, isSure }) => ({
         paths: [claimClass.path],
         message: isSure
-          ? t`${claimClass.name} uses local disks: if a node is lost, ${formatComponentName(claimClass.claim)} loses the data on it.`
-          : t`${claimClass.name} appears to use local disks: if a node is lost, ${formatComponentName(claimClass.claim)} loses the data on it.`,
+          ? t`${claimClass.className} uses local disks: if a node is lost, ${formatComponentName(claimClass.claimSettings)} loses the data on it.`
+          : t`${claimClass.className} appears to use local disks: if a node is lost, ${formatComponentName(claimClass.claimSettings)} loses the data on it.`,
       })),
     examples: {
       bad: [sqliteClassExample('local-path'), sqliteClassExample('standard', { platform: 'kind' })],
@@ -192,17 +195,17 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-not-builtin',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'The storage class may not exist',
     why: 'Names such as gp3 or pd-ssd are disk types, not storage classes. Without a class of that name, the volume stays Pending.',
     docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/'],
     check: (context) =>
-      listDataStorageClasses(context)
-        .filter(({ name }) => customClassNames.has(name))
+      listStorageClassSettings(context)
+        .filter(({ className }) => customClassNames.has(className))
         .map((claimClass) => ({
           paths: [claimClass.path],
-          message: t`No platform creates a storage class ${claimClass.name} by default: check that it exists.`,
+          message: t`No platform creates a storage class ${claimClass.className} by default: check that it exists.`,
         })),
     examples: {
       bad: [etcdClassExample('gp3', { platform: 'eks' }), etcdClassExample('fast-ssd')],
@@ -211,7 +214,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-standard-ambiguous',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     title: 'This storage class differs by platform',
     why: '"standard" means hard disks on GKE, but a directory on the node in kind and minikube. "default" means Standard SSD on AKS.',
@@ -219,11 +222,11 @@ export const storageClassRules: readonly Rule[] = [
     check: (context) =>
       context.cluster.platform !== null
         ? []
-        : listDataStorageClasses(context)
-            .filter(({ name }) => name === 'standard' || name === 'default')
+        : listStorageClassSettings(context)
+            .filter(({ className }) => className === 'standard' || className === 'default')
             .map((claimClass) => ({
               paths: [claimClass.path],
-              message: t`"${claimClass.name}" may be a hard disk, an SSD or a directory on the node.`,
+              message: t`"${claimClass.className}" may be a hard disk, an SSD or a directory on the node.`,
             })),
     examples: {
       bad: [etcdClassExample('standard')],
@@ -232,7 +235,7 @@ export const storageClassRules: readonly Rule[] = [
   },
   {
     id: 'storageclass-unset',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: ({ cluster }) => (cluster.platform === 'eks' ? 'warning' : 'info'),
     title: 'No storage class',
     why: 'The default class of the host cluster is used. New clusters of EKS, RKE2 and Talos have none.',
@@ -245,12 +248,14 @@ export const storageClassRules: readonly Rule[] = [
       // Other platforms have a default class, or the check of the host cluster covers it.
       if (platform !== null && platform !== 'bare-metal' && getPlatformFacts(platform).defaultClass !== null)
         return []
-      return listDataStorageClasses(context)
-        .filter(({ name }) => name === '')
+      return listStorageClassSettings(context)
+        .filter(({ className }) => className === '')
         .map((claimClass) => ({
           paths: [claimClass.path],
-          message: t`Unless the host cluster has a default class, ${formatComponentName(claimClass.claim)} will stay Pending.`,
-          ...(platform === null ? { fact: 'platform' as const } : buildReplaceClassFix(claimClass, context)),
+          message: t`Unless the host cluster has a default class, ${formatComponentName(claimClass.claimSettings)} will stay Pending.`,
+          ...(platform === null
+            ? { missingFact: 'platform' as const }
+            : buildReplaceClassFix(claimClass, context)),
         }))
     },
     examples: {
@@ -264,7 +269,7 @@ export const storageClassRules: readonly Rule[] = [
         sqliteClassExample('gp3'),
         { cluster: { platform: 'gke' } },
         { cluster: { platform: 'k3s' } },
-        ruleExample.claim({ enabled: false }),
+        ruleExample.volumeClaim({ enabled: false }),
       ],
     },
   },

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { type Json, type JsonArray, type JsonObject, type Path, isObject } from '../../../text/json.ts'
-import { read, get, set } from '../../../text/values/tree.ts'
+import { read, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -10,7 +10,7 @@ import { editValue, fix } from '../../engine/fixes.ts'
 // The user can add volumes and mounts to the pods of the control plane and of etcd. These rules check that
 // they fit together, and do not clash with those that the chart adds itself.
 
-const binariesVolumePath = [...paths.controlPlane, 'persistence', 'binariesVolume']
+const binariesVolumePath = [...paths.controlPlaneStatefulSet, 'persistence', 'binariesVolume']
 const statefulSetTemplate = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const etcdStatefulSetTemplate = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 
@@ -36,20 +36,21 @@ interface PodVolumes {
  */
 const needsPluginVolume = (values: JsonObject): boolean =>
   ['plugins', 'plugin'].some((section) =>
-    Object.values(read.map(values, [section])).some(
+    Object.values(read.object(values, [section])).some(
       (plugin) =>
-        read.text(plugin, ['image']) !== '' &&
-        (section === 'plugins' || read.text(plugin, ['version']) === 'v2'),
+        read.string(plugin, ['image']) !== '' &&
+        (section === 'plugins' || read.string(plugin, ['version']) === 'v2'),
     ),
   )
 
 function listPodVolumes(context: RuleContext): readonly PodVolumes[] {
-  const { minor, values, topology } = context
-  const distro = resolveDistro(values, minor)
-  const configMountPaths = minor <= 25 ? ['/var/vcluster', '/manifests/coredns'] : ['/var/lib/vcluster']
+  const { chartMinor, values, topology } = context
+  const distro = resolveDistro(values, chartMinor)
+  const configMountPaths = chartMinor <= 25 ? ['/var/vcluster', '/manifests/coredns'] : ['/var/lib/vcluster']
   const commonVolumes = ['data', 'binaries', 'certs', 'tmp', 'helm-cache', 'vcluster-config']
   const hasPlugins = needsPluginVolume(values)
-  const hasDnsVolume = minor <= 25 && read.word(values, [...paths.coredns, 'enabled']) !== 'false'
+  const hasDnsVolume =
+    chartMinor <= 25 && read.switchAsString(values, [...paths.coredns, 'enabled']) !== 'false'
   const distroVolumes = [
     ...(distro === 'k3s' ? ['k3s-config'] : []),
     ...(distro === 'k0s' ? ['run-k0s'] : []),
@@ -59,7 +60,7 @@ function listPodVolumes(context: RuleContext): readonly PodVolumes[] {
     volumesPath: paths.addVolumes,
     mountsPath: paths.addVolumeMounts,
     claimTemplatesPath: paths.volumeClaimTemplates,
-    hasClaim: topology.data === 'claim',
+    hasClaim: topology.dataVolumeKind === 'claim',
     chartVolumeNames: [
       ...commonVolumes,
       ...(hasPlugins ? ['plugins'] : []),
@@ -78,27 +79,29 @@ function listPodVolumes(context: RuleContext): readonly PodVolumes[] {
   }
   const etcd: PodVolumes = {
     name: 'etcd',
-    volumesPath: [...paths.etcd, 'persistence', 'addVolumes'],
-    mountsPath: [...paths.etcd, 'persistence', 'addVolumeMounts'],
-    claimTemplatesPath: paths.etcdClaimTemplates,
-    hasClaim: read.word(values, [...paths.etcd, 'persistence', 'volumeClaim', 'enabled']) !== 'false',
+    volumesPath: [...paths.etcdStatefulSet, 'persistence', 'addVolumes'],
+    mountsPath: [...paths.etcdStatefulSet, 'persistence', 'addVolumeMounts'],
+    claimTemplatesPath: paths.etcdVolumeClaimTemplates,
+    hasClaim:
+      read.switchAsString(values, [...paths.etcdStatefulSet, 'persistence', 'volumeClaim', 'enabled']) !==
+      'false',
     chartVolumeNames: ['data', 'certs'],
     mountPaths: ['/var/lib/etcd', '/run/config/pki'],
   }
-  return topology.etcd ? [controlPlane, etcd] : [controlPlane]
+  return topology.hasEtcdStatefulSet ? [controlPlane, etcd] : [controlPlane]
 }
 
 /** Lists the folders that the chart mounts in the control-plane container. */
 export const listChartMountPaths = (context: RuleContext): readonly string[] =>
   listPodVolumes(context)[0]?.mountPaths ?? []
 
-const readName = (item: Json): string => read.text(item, ['name'])
-const readMountPath = (item: Json): string => read.text(item, ['mountPath'])
+const readName = (item: Json): string => read.string(item, ['name'])
+const readMountPath = (item: Json): string => read.string(item, ['mountPath'])
 const readNames = ({ values }: RuleContext, path: Path): readonly string[] =>
   read.list(values, path).map(readName)
 
 const renameEntries = (list: JsonArray, from: string, to: string): JsonArray =>
-  list.map((item) => (isObject(item) && readName(item) === from ? set(item, ['name'], to) : item))
+  list.map((item) => (isObject(item) && readName(item) === from ? setAtPath(item, ['name'], to) : item))
 
 function volumesExample(
   addVolumes: JsonArray,
@@ -118,7 +121,7 @@ export const volumeMountRules: readonly Rule[] = [
   {
     id: 'binaries-volume',
     severity: 'error',
-    replaces: ['chart-refuses'],
+    hidesSameSettingFindingsOf: ['chart-refuses'],
     title: 'No volume named "binaries"',
     why: 'The Kubernetes binaries are unpacked into it. An empty list also breaks the YAML of the chart.',
     docs: [statefulSetTemplate],
@@ -126,7 +129,7 @@ export const volumeMountRules: readonly Rule[] = [
       const list = read.list(context.values, binariesVolumePath)
       if (list.some((item) => readName(item) === 'binaries')) return []
       // `chart-refuses` reports a section that is null.
-      if (get(context.values, binariesVolumePath.slice(0, -1)) === undefined) return []
+      if (getAtPath(context.values, binariesVolumePath.slice(0, -1)) === undefined) return []
       const message =
         list.length === 0
           ? t`The list of binariesVolume is empty.`
@@ -207,7 +210,7 @@ export const volumeMountRules: readonly Rule[] = [
       listPodVolumes(context).flatMap(({ volumesPath, mountsPath, claimTemplatesPath, chartVolumeNames }) => {
         const claims = read
           .list(context.values, claimTemplatesPath)
-          .map((item) => read.text(item, ['metadata', 'name']))
+          .map((item) => read.string(item, ['metadata', 'name']))
         const volumeNames = new Set([...chartVolumeNames, ...readNames(context, volumesPath), ...claims])
         return read.list(context.values, mountsPath).flatMap((item, index) => {
           const name = readName(item)
@@ -247,7 +250,7 @@ export const volumeMountRules: readonly Rule[] = [
           if (index < 0) return []
           const newName = `extra-${volume}`
           const edits = [volumesPath, mountsPath]
-            .filter((path) => get(context.overrides, path) !== undefined)
+            .filter((path) => getAtPath(context.overrides, path) !== undefined)
             .map((path) =>
               editValue.set(path, renameEntries(read.list(context.values, path), volume, newName)),
             )

@@ -5,7 +5,7 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read, equals, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, isSameJson, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -18,15 +18,17 @@ const telemetryPath = splitDottedPath('telemetry.enabled')
 const rewriteHostsImagePath = [...rewriteHostsPath, 'initContainer', 'image']
 
 /** A common registry for all images is the only sign in the values that a cluster has no internet access. */
-const isAirGapped = ({ values }: RuleContext): boolean => read.text(values, registryPath) !== ''
+const isAirGapped = ({ values }: RuleContext): boolean => read.string(values, registryPath) !== ''
 
 /**
  * Returns the full name of the init container's image. The setting is either a string, or a map of its parts.
  */
 function formatRewriteHostsImage(values: JsonObject): string {
-  const configured = get(values, rewriteHostsImagePath)
+  const configured = getAtPath(values, rewriteHostsImagePath)
   if (typeof configured === 'string') return configured
-  const [host, repository, tag] = ['registry', 'repository', 'tag'].map((key) => read.text(configured, [key]))
+  const [host, repository, tag] = ['registry', 'repository', 'tag'].map((key) =>
+    read.string(configured, [key]),
+  )
   return `${host ? `${host}/` : ''}${repository}:${tag}`
 }
 
@@ -37,13 +39,13 @@ const mirrorRegistryExample = (otherOverrides: JsonObject = {}): RuleExample =>
 export const airGapRules: readonly Rule[] = [
   {
     id: 'airgap-telemetry',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Telemetry needs internet access',
     why: 'All images come from one registry, which usually means that there is no internet access. Telemetry is still enabled.',
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check: (context) =>
-      isAirGapped(context) && read.flag(context.values, telemetryPath)
+      isAirGapped(context) && read.isTrue(context.values, telemetryPath)
         ? [
             {
               paths: [telemetryPath],
@@ -65,10 +67,10 @@ export const airGapRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
     check(context) {
       const { values, catalog } = context
-      if (!isAirGapped(context) || !read.flag(values, [...rewriteHostsPath, 'enabled'])) return []
-      const isDefaultImage = equals(
-        get(values, rewriteHostsImagePath) ?? null,
-        get(catalog.defaults, rewriteHostsImagePath) ?? null,
+      if (!isAirGapped(context) || !read.isTrue(values, [...rewriteHostsPath, 'enabled'])) return []
+      const isDefaultImage = isSameJson(
+        getAtPath(values, rewriteHostsImagePath) ?? null,
+        getAtPath(catalog.defaults, rewriteHostsImagePath) ?? null,
       )
       if (!isDefaultImage) return []
       const message = t`Copy ${formatValueForMessage(formatRewriteHostsImage(values))} too: StatefulSet pods in the virtual cluster start with it.`
@@ -81,7 +83,7 @@ export const airGapRules: readonly Rule[] = [
   },
 ]
 
-const controlPlaneImagePath = [...paths.controlPlane, 'image']
+const controlPlaneImagePath = [...paths.controlPlaneStatefulSet, 'image']
 const repositoryPath = [...controlPlaneImagePath, 'repository']
 const tagPath = [...controlPlaneImagePath, 'tag']
 const helperTemplate = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
@@ -91,15 +93,15 @@ const imageExample = (settings: JsonObject): RuleExample => ruleExample.stateful
 export const imageRules: readonly Rule[] = [
   {
     id: 'image-deprecated',
-    severity: ({ minor }) => (minor >= 25 ? 'error' : 'info'),
+    severity: ({ chartMinor }) => (chartMinor >= 25 ? 'error' : 'info'),
     title: 'This image is no longer published',
     why: 'loft-sh/vcluster has had no new tags since 0.25.0. Use loft-sh/vcluster-oss (open source) or loft-sh/vcluster-pro (the default).',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.25.0', 'loft-sh/vcluster PR 2646'],
     check(context) {
-      const { values, minor } = context
-      if (read.text(values, repositoryPath) !== 'loft-sh/vcluster') return []
+      const { values, chartMinor } = context
+      if (read.string(values, repositoryPath) !== 'loft-sh/vcluster') return []
       const message =
-        minor >= 25
+        chartMinor >= 25
           ? t`There is no image loft-sh/vcluster for this version.`
           : t`The image loft-sh/vcluster is not published after 0.24.`
       const needsPro = listEnabledProFeatures(context).length > 0
@@ -127,10 +129,10 @@ export const imageRules: readonly Rule[] = [
     why: 'The chart puts the registry in front of the repository, which already starts with one.',
     docs: [helperTemplate],
     check({ values }) {
-      const defaultRegistry = read.text(values, registryPath)
+      const defaultRegistry = read.string(values, registryPath)
       return imagePaths.flatMap((path) => {
-        const [host = '', ...pathParts] = read.text(values, [...path, 'repository']).split('/')
-        const registry = read.text(values, [...path, 'registry'])
+        const [host = '', ...pathParts] = read.string(values, [...path, 'repository']).split('/')
+        const registry = read.string(values, [...path, 'registry'])
         // The first part is a registry if it has a dot or a port, as in `ghcr.io/loft-sh/vcluster`.
         const startsWithRegistry = pathParts.length > 0 && /[.:]/.test(host)
         const hasRegistrySetting = registry !== '' || defaultRegistry !== ''
@@ -164,7 +166,7 @@ export const imageRules: readonly Rule[] = [
     why: 'Probes, mounts and flags change between versions. Without a tag, the image always matches the chart.',
     docs: [helperTemplate],
     check({ values, catalog }) {
-      const tag = read.text(values, tagPath)
+      const tag = read.string(values, tagPath)
       // The installed patch release is unknown, so only minor versions are compared.
       if (tag === '' || parseMinorNumber(tag) === parseMinorNumber(catalog.minor)) return []
       // These are left to the rules `image-tag-v` and `image-tag-moving`.
@@ -184,12 +186,12 @@ export const imageRules: readonly Rule[] = [
     why: 'Flux appends the digest of an OCIRepository to the chart version, and the chart uses its version as the image tag. A tag cannot contain a plus sign.',
     docs: ['https://fluxcd.io/flux/components/helm/helmreleases/', helperTemplate],
     check({ values, cluster, catalog: { chartVersion } }) {
-      if (cluster.tracksDigest !== true || read.text(values, tagPath) !== '') return []
+      if (cluster.tracksDigest !== true || read.string(values, tagPath) !== '') return []
       return [
         {
           paths: [tagPath],
           message: t`With an OCIRepository, Flux makes the image tag VERSION+DIGEST, which is not valid. Set the tag, use a HelmRepository of type oci, or enable the feature gate DisableChartDigestTracking of helm-controller.`,
-          fix: fix.confirm(t`Use ${chartVersion}`, editValue.set(tagPath, chartVersion)),
+          fix: fix.toConfirm(t`Use ${chartVersion}`, editValue.set(tagPath, chartVersion)),
         },
       ]
     },
@@ -207,10 +209,10 @@ export const imageRules: readonly Rule[] = [
     check: ({ values }) =>
       imagePaths
         .map((path) => [...path, 'tag'])
-        .filter((path) => /^(latest|main|master|edge|stable|dev)$/.test(read.text(values, path)))
+        .filter((path) => /^(latest|main|master|edge|stable|dev)$/.test(read.string(values, path)))
         .map((path) => ({
           paths: [path],
-          message: t`The tag "${read.text(values, path)}" may point to another image tomorrow.`,
+          message: t`The tag "${read.string(values, path)}" may point to another image tomorrow.`,
           fix: fix.safe(t`Use the default tag`, editValue.unset(path)),
         })),
     examples: { bad: [imageExample({ tag: 'latest' })], good: [{}] },
@@ -222,7 +224,7 @@ export const imageRules: readonly Rule[] = [
     why: 'Unlike Kubernetes, vCluster tags its images without a leading v.',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.36.1'],
     check({ values, catalog: { minor, chartVersion } }) {
-      const tag = read.text(values, tagPath)
+      const tag = read.string(values, tagPath)
       const isKubernetesVersion = /^v?1\.[23]\d\./.test(tag) // such as v1.33.4
       if (!isKubernetesVersion && !/^v\d/.test(tag)) return []
       const tagWithoutV = tag.slice(1)
@@ -230,7 +232,7 @@ export const imageRules: readonly Rule[] = [
       const isPublished =
         tagWithoutV.startsWith(`${minor}.`) &&
         parsePatch(tagWithoutV) <= parsePatch(getLatestPatchVersion({ minor, chartVersion }))
-      const createFix = isPublished ? fix.safe : fix.confirm
+      const createFix = isPublished ? fix.safe : fix.toConfirm
       const removeVFix = createFix(t`Use ${tagWithoutV}`, editValue.set(tagPath, tagWithoutV))
       return [
         {
@@ -239,7 +241,7 @@ export const imageRules: readonly Rule[] = [
             ? t`${tag} is a version of Kubernetes, not of vCluster: set it under controlPlane.distro.k8s.`
             : t`The tag ${tag} does not exist: use ${tagWithoutV}.`,
           fix: isKubernetesVersion
-            ? fix.confirm(t`Use the default tag`, editValue.unset(tagPath))
+            ? fix.toConfirm(t`Use the default tag`, editValue.unset(tagPath))
             : removeVFix,
         },
       ]
@@ -261,7 +263,7 @@ export const imageRules: readonly Rule[] = [
     why: 'The control plane and etcd use those of the service account, CoreDNS and workloads those of the workload service account.',
     docs: ['loft-sh/vcluster chart/templates/serviceaccount.yaml@v0.36.1'],
     check({ values, release }) {
-      const registry = read.text(values, registryPath)
+      const registry = read.string(values, registryPath)
       const pullSecretPaths = ['serviceAccount', 'workloadServiceAccount'].map((name) =>
         splitDottedPath(`controlPlane.advanced.${name}.imagePullSecrets`),
       )
@@ -270,7 +272,7 @@ export const imageRules: readonly Rule[] = [
         {
           paths: [registryPath, ...pullSecretPaths],
           message: t`No pull secret is set: if ${registry} requires a login, no image can be pulled.`,
-          fix: fix.confirm(
+          fix: fix.toConfirm(
             t`Use the Secret ${release.name}-registry`,
             ...pullSecretPaths.map((path) => editValue.set(path, [{ name: `${release.name}-registry` }])),
           ),
@@ -292,14 +294,14 @@ export const imageRules: readonly Rule[] = [
   },
   {
     id: 'registry-example',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
-    hides: ['pull-secrets', 'registry-flatten'],
+    hidesAllFindingsOf: ['pull-secrets', 'registry-flatten'],
     title: 'Placeholder registry',
     why: 'Names that end in .example are reserved for documentation and never exist (RFC 2606).',
     docs: ['https://www.rfc-editor.org/rfc/rfc2606'],
     check({ values }) {
-      const registry = read.text(values, registryPath)
+      const registry = read.string(values, registryPath)
       // Matches a host that ends in `.example`, with or without a port or a path.
       if (!/^[^/:]+\.example(?=[:/]|$)/.test(registry)) return []
       const message = t`No image can be pulled from ${registry}: enter the address of your own registry.`
@@ -320,7 +322,7 @@ export const imageRules: readonly Rule[] = [
       'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/air-gapped.mdx',
     ],
     check({ values }) {
-      const registry = read.text(values, registryPath)
+      const registry = read.string(values, registryPath)
       if (registry === '') return []
       return [{ paths: [registryPath], message: t`etcd, for example, is pulled from ${registry}/etcd.` }]
     },
@@ -331,7 +333,7 @@ export const imageRules: readonly Rule[] = [
   },
   {
     id: 'registry-format',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'This image cannot be pulled',
     why: 'A registry is a lowercase host with an optional port and path, without https:// and without a trailing slash.',
@@ -339,7 +341,7 @@ export const imageRules: readonly Rule[] = [
     check({ values }) {
       const registryPaths = [registryPath, ...imagePaths.map((path) => [...path, 'registry'])]
       return registryPaths.flatMap((path) => {
-        const registry = read.text(values, path)
+        const registry = read.string(values, path)
         const cleanedRegistry = registry
           .replace(/^[a-z]+:\/\//i, '')
           .replace(/\/+$/, '')

@@ -16,7 +16,7 @@ import type { JsonArray, JsonObject } from '../../../text/json.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { splitVariableReferences } from '../persistence/expansion.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { isNameUnknown } from '../../engine/fix-safety.ts'
 
 // If the control plane has an HTTP proxy, its connections to etcd and to the API of the host cluster must
@@ -79,7 +79,7 @@ function findProxiedDestinations(context: RuleContext, entries: readonly string[
       if (kind === 'host-api')
         return !entries.some((noProxyEntry) => mayExemptHostApi(noProxyEntry, platform))
       if (entry === null || isExemptFromProxy(entries, host, port)) return false
-      const hasNoOtherMembers = kind === 'embedded-etcd' && topology.replicas === 1
+      const hasNoOtherMembers = kind === 'embedded-etcd' && topology.controlPlaneReplicas === 1
       if (hasNoOtherMembers) return false
       return !entries.some((noProxyEntry) => patternsForAnyRelease[kind]?.test(noProxyEntry))
     })
@@ -92,7 +92,7 @@ function describeDestinations(destinations: readonly Destination[]): string {
   return hasEtcd ? 'etcd' : destinations.map(({ host }) => host).join(', ')
 }
 
-function checkNoProxy(context: RuleContext): readonly Problem[] {
+function checkNoProxy(context: RuleContext): readonly RawFinding[] {
   const { values, release } = context
   const variables = expandVariables(context)
   const noProxy = findProxyVariable(variables, 'NO_PROXY')
@@ -150,7 +150,7 @@ const envExample = (env: JsonArray, backingStore?: JsonObject): RuleExample => (
 })
 const embeddedEtcdExample = (replicas: number): RuleExample => ({
   release: { name: 'shop' },
-  ...ruleExample.store(
+  ...ruleExample.storeAndStatefulSet(
     { etcd: { embedded: { enabled: true } } },
     { env: [httpsProxy, buildNoProxy('$(KUBERNETES_SERVICE_HOST)')], highAvailability: { replicas } },
   ),

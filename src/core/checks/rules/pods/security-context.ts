@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
@@ -11,10 +11,10 @@ import { joinNamesWithAnd, formatValueForMessage } from '../../engine/wording.ts
 // These rules check the security contexts of the control plane and etcd: which user they run as, and whether
 // each field is set at the right level (pod or container).
 
-const podContextPath = [...paths.controlPlane, 'security', 'podSecurityContext']
-const containerContextPath = [...paths.controlPlane, 'security', 'containerSecurityContext']
-const etcdPodContextPath = [...paths.etcd, 'security', 'podSecurityContext']
-const etcdContainerContextPath = [...paths.etcd, 'security', 'containerSecurityContext']
+const podContextPath = [...paths.controlPlaneStatefulSet, 'security', 'podSecurityContext']
+const containerContextPath = [...paths.controlPlaneStatefulSet, 'security', 'containerSecurityContext']
+const etcdPodContextPath = [...paths.etcdStatefulSet, 'security', 'podSecurityContext']
+const etcdContainerContextPath = [...paths.etcdStatefulSet, 'security', 'containerSecurityContext']
 const podSecurityStandardPath = splitDottedPath('policies.podSecurityStandard')
 const statefulSetTemplate = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const rootlessDocs = 'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/rootless-mode.mdx'
@@ -36,7 +36,9 @@ const podOnlyFields = ['fsGroup', 'fsGroupChangePolicy', 'supplementalGroups', '
 
 /** Returns the path of the init containers' security context, which is a setting of the distribution. */
 export function findInitSecurityContextPath(values: JsonObject): Path {
-  const distro = ['k3s', 'k0s'].find((name) => read.flag(values, ['controlPlane', 'distro', name, 'enabled']))
+  const distro = ['k3s', 'k0s'].find((name) =>
+    read.isTrue(values, ['controlPlane', 'distro', name, 'enabled']),
+  )
   return ['controlPlane', 'distro', distro ?? 'k8s', 'securityContext']
 }
 
@@ -73,7 +75,10 @@ export const securityContextRules: readonly Rule[] = [
         ...(isRoot ? [editValue.set(userPath, null)] : []),
         ...(hasRule ? [] : [editList.append(context, extraRulesPath, endpointsRule)]),
       ]
-      const suggestedFix = fix.confirm(isRoot ? t`Let OpenShift choose the user` : t`Add the rule`, ...edits)
+      const suggestedFix = fix.toConfirm(
+        isRoot ? t`Let OpenShift choose the user` : t`Add the rule`,
+        ...edits,
+      )
       return [{ paths: isRoot ? [userPath] : [extraRulesPath], message, fix: suggestedFix }]
     },
     examples: {
@@ -107,14 +112,14 @@ export const securityContextRules: readonly Rule[] = [
     why: 'It must be privileged, baseline or restricted. Otherwise the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check({ values }) {
-      const configured = get(values, podSecurityStandardPath)
+      const configured = getAtPath(values, podSecurityStandardPath)
       if (configured === undefined || configured === null || configured === '') return []
       if (['privileged', 'baseline', 'restricted'].includes(formatValueForMessage(configured))) return []
       return [
         {
           paths: [podSecurityStandardPath],
           message: t`The control plane exits with "${formatValueForMessage(configured)}": use privileged, baseline or restricted.`,
-          fix: fix.confirm(t`Use baseline`, editValue.set(podSecurityStandardPath, 'baseline')),
+          fix: fix.toConfirm(t`Use baseline`, editValue.set(podSecurityStandardPath, 'baseline')),
         },
       ]
     },
@@ -126,23 +131,25 @@ export const securityContextRules: readonly Rule[] = [
   {
     id: 'rootless-fsgroup',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'The pod may not be able to write to its volume',
     why: 'A new volume belongs to root. Only fsGroup gives another user write access.',
     docs: [rootlessDocs],
     check(context) {
-      const claims = listVolumeClaimSettings(context).filter(({ exists }) => exists)
+      const claims = listVolumeClaimSettings(context).filter(({ hasAnyClaim }) => hasAnyClaim)
       const etcdUser =
         read.number(context.values, [...etcdContainerContextPath, 'runAsUser']) ??
         read.number(context.values, [...etcdPodContextPath, 'runAsUser']) ??
         rootUser
-      return claims.flatMap(({ name }) => {
+      return claims.flatMap(({ componentName }) => {
         const [user, contextPath] =
-          name === 'etcd' ? [etcdUser, etcdPodContextPath] : [readControlPlaneUser(context), podContextPath]
+          componentName === 'etcd'
+            ? [etcdUser, etcdPodContextPath]
+            : [readControlPlaneUser(context), podContextPath]
         const fsGroupPath = [...contextPath, 'fsGroup']
         if (user <= 0 || read.number(context.values, fsGroupPath) !== null) return []
         const message =
-          name === 'etcd'
+          componentName === 'etcd'
             ? t`etcd runs as user ${user}, but without fsGroup it may not be able to write to its volume.`
             : t`The control plane runs as user ${user}, but without fsGroup it may not be able to write to its volume.`
         return [
@@ -177,7 +184,7 @@ export const securityContextRules: readonly Rule[] = [
     check(context) {
       if (readControlPlaneUser(context) <= 0) return []
       const isEmpty = (path: readonly string[]): boolean =>
-        Object.keys(read.map(context.values, path)).length === 0
+        Object.keys(read.object(context.values, path)).length === 0
       const initContextPath = findInitSecurityContextPath(context.values)
       const hasNonRootPodUser =
         (read.number(context.values, [...podContextPath, 'runAsUser']) ?? rootUser) > rootUser
@@ -185,12 +192,14 @@ export const securityContextRules: readonly Rule[] = [
         ...(isEmpty(initContextPath) && !hasNonRootPodUser
           ? [{ path: initContextPath, name: t`the init containers` }]
           : []),
-        ...(context.topology.etcd && isEmpty(etcdContainerContextPath) && isEmpty(etcdPodContextPath)
+        ...(context.topology.hasEtcdStatefulSet &&
+        isEmpty(etcdContainerContextPath) &&
+        isEmpty(etcdPodContextPath)
           ? [{ path: etcdContainerContextPath, name: 'etcd' }]
           : []),
       ]
       if (unsecuredContainers.length === 0) return []
-      const controlPlaneContext = read.map(context.values, containerContextPath)
+      const controlPlaneContext = read.object(context.values, containerContextPath)
       const user = read.number(controlPlaneContext, ['runAsUser']) ?? 0
       const edits = unsecuredContainers.flatMap(({ path }) => [
         editValue.set(path, controlPlaneContext),
@@ -238,7 +247,7 @@ export const securityContextRules: readonly Rule[] = [
     check({ values }) {
       const userPath = [...containerContextPath, 'runAsUser']
       if (
-        !read.flag(values, [...containerContextPath, 'runAsNonRoot']) ||
+        !read.isTrue(values, [...containerContextPath, 'runAsNonRoot']) ||
         read.number(values, userPath) !== rootUser
       )
         return []
@@ -251,7 +260,7 @@ export const securityContextRules: readonly Rule[] = [
         {
           paths: [[...containerContextPath, 'runAsNonRoot'], userPath],
           message: t`runAsNonRoot is set, but the user is still 0.`,
-          fix: fix.confirm(t`Run as user 12345`, ...edits),
+          fix: fix.toConfirm(t`Run as user 12345`, ...edits),
         },
       ]
     },
@@ -276,9 +285,9 @@ export const securityContextRules: readonly Rule[] = [
       return levels.flatMap(({ wrongPath, rightPath, keys }) =>
         keys.flatMap((key) => {
           const path = [...wrongPath, key]
-          const configured = get(context.values, path)
+          const configured = getAtPath(context.values, path)
           if (configured === undefined || configured === null) return []
-          const isAlreadySet = get(context.overrides, [...rightPath, key]) !== undefined
+          const isAlreadySet = getAtPath(context.overrides, [...rightPath, key]) !== undefined
           const moveEdits = [
             editValue.unset(path),
             ...(isAlreadySet ? [] : [editValue.set([...rightPath, key], configured)]),

@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { isPolicyRendered, quotaSwitches } from '../../../cluster/topology/resources.ts'
+import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { Json } from '../../../text/json.ts'
-import { get, splitDottedPath } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
@@ -21,11 +21,13 @@ const slowLimitCores = 0.1
  * two, so the pod then needs no more of it than before.
  */
 function suggestCpuLimit(context: RuleContext): Json {
-  const defaultLimit = isPolicyRendered(context, quotaSwitches.limits)
-    ? get(context.values, splitDottedPath('policies.limitRange.default.cpu'))
+  const defaultLimit = isPolicyRendered(context, policyEnabledPaths.limitRange)
+    ? getAtPath(context.values, splitDottedPath('policies.limitRange.default.cpu'))
     : null
   const limit =
-    get(context.values, [...paths.controlPlane, 'resources', 'limits', 'cpu']) ?? defaultLimit ?? null
+    getAtPath(context.values, [...paths.controlPlaneStatefulSet, 'resources', 'limits', 'cpu']) ??
+    defaultLimit ??
+    null
   const cores = quantityToNumber(limit) ?? 0
   return cores > 0 && cores < 1 ? limit : '1'
 }
@@ -44,15 +46,15 @@ const limitExample = (cpu: Json): RuleExample => ({
 export const slowStartRule: Rule = {
   id: 'init-container-slow-start',
   severity: 'info',
-  needs: 'distro',
-  hasHarmlessFixes: true,
+  skipIfAmbiguous: 'distro',
+  skipsFixSimulation: true,
   title: 'Slow start of the control plane',
   why: 'An init container copies Kubernetes at every start of the pod. With the default limit of 100m CPU, one user measured 24 to 53 seconds for that.',
   docs: ['loft-sh/vcluster chart/templates/_init-containers.tpl@v0.36.1'],
   check(context) {
-    const distro = resolveDistro(context.values, context.minor)
+    const distro = resolveDistro(context.values, context.chartMinor)
     const path = splitDottedPath(`controlPlane.distro.${distro}.resources.limits.cpu`)
-    const limit = get(context.values, path)
+    const limit = getAtPath(context.values, path)
     if (!isSlow(limit)) return []
     const suggestedLimit = suggestCpuLimit(context)
     return [
@@ -60,7 +62,7 @@ export const slowStartRule: Rule = {
         paths: [path],
         message: t`The init container that copies Kubernetes is limited to ${formatValueForMessage(limit)} CPU, which delays every start of the pod.`,
         ...(!isSlow(suggestedLimit) && {
-          fix: fix.confirm(
+          fix: fix.toConfirm(
             t`Raise the limit to ${formatValueForMessage(suggestedLimit)}`,
             editValue.set(path, suggestedLimit),
           ),

@@ -4,7 +4,7 @@ import { isPathPrefix, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { splitVariableReferences } from '../persistence/expansion.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // These rules check the environment variables of the control plane. Kubernetes expands `$(NAME)` and `$$` in
 // their values, and Go parses the proxy variables as URLs, so a value may not arrive as it was written.
@@ -13,7 +13,7 @@ import type { Problem, Rule, RuleContext } from '../../engine/rule.ts'
  * Reports the first variable that refers to a later one. The others are left out, because one move may fix
  * them too.
  */
-function checkReferenceOrder({ values }: RuleContext): readonly Problem[] {
+function checkReferenceOrder({ values }: RuleContext): readonly RawFinding[] {
   const variables = listControlPlaneVariables(values)
   // The list is reversed so that the first definition of a name wins.
   const firstIndexByName = new Map(variables.map(({ name }, index) => [name, index] as const).toReversed())
@@ -34,7 +34,7 @@ function checkReferenceOrder({ values }: RuleContext): readonly Problem[] {
           paths: [path],
           message: t`${name} refers to ${referencedName}, which is defined after it, so Kubernetes leaves the reference as it is.`,
           ...(isPathPrefix(listPath, laterVariable.path) && {
-            fix: fix.confirm(t`Define ${referencedName} first`, editValue.set(listPath, reorderedItems)),
+            fix: fix.toConfirm(t`Define ${referencedName} first`, editValue.set(listPath, reorderedItems)),
           }),
         },
       ]
@@ -49,7 +49,7 @@ const invalidLoginCharacters = /%(?![\da-f]{2})|[^\w.~!$&'()*+,;=:@%-]/giu
 const percentEncode = (character: string): string =>
   encodeURIComponent(character.replace(/\p{Cs}/u, '\ufffd'))
 
-function checkProxyLogins({ values }: RuleContext): readonly Problem[] {
+function checkProxyLogins({ values }: RuleContext): readonly RawFinding[] {
   const variables = listControlPlaneVariables(values)
   return (['HTTPS_PROXY', 'HTTP_PROXY'] as const).flatMap((name) => {
     const variable = findProxyVariable(variables, name)
@@ -67,7 +67,7 @@ function checkProxyLogins({ values }: RuleContext): readonly Problem[] {
     return {
       paths: [variable.path],
       message: t`The login in ${variable.name} has characters that a URL cannot contain, so the control plane will not use this proxy.`,
-      fix: fix.confirm(
+      fix: fix.toConfirm(
         t`Percent-encode the login`,
         editValue.set([...variable.path, 'value'], scheme + encodedLogin + host),
       ),
@@ -94,7 +94,7 @@ const isCredential = (name: string, value: string): boolean =>
   loginWithDollarsPattern.test(value.slice(0, maxAddressLength)) ||
   (/pass|pwd|secret|token|key/i.test(name) && !passwordHashPattern.test(value))
 
-const checkDollarSigns = ({ values }: RuleContext): readonly Problem[] =>
+const checkDollarSigns = ({ values }: RuleContext): readonly RawFinding[] =>
   listControlPlaneVariables(values).flatMap(({ name, value, path }) => {
     if (value === null) return []
     const escapedValue = value.replaceAll(accidentalEscapePattern, (dollarSigns) => dollarSigns.repeat(2))
@@ -102,7 +102,7 @@ const checkDollarSigns = ({ values }: RuleContext): readonly Problem[] =>
     return {
       paths: [path],
       message: t`Kubernetes replaces $$ in ${name} with a single $, so the control plane gets a different value.`,
-      fix: fix.confirm(t`Double the dollar signs`, editValue.set([...path, 'value'], escapedValue)),
+      fix: fix.toConfirm(t`Double the dollar signs`, editValue.set([...path, 'value'], escapedValue)),
     }
   })
 

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { getActiveFleet, namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
 import { findApiDnsName } from '../../../cluster/topology/api-name.ts'
-import { lacksHost } from '../../../cluster/topology/missing-values.ts'
+import { isEnabledWithExampleHostname } from '../../../cluster/topology/missing-values.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import type { Edit } from '../../../config.ts'
 import { extractHost, isHostName } from '../../../text/formats/host-name.ts'
@@ -10,7 +10,7 @@ import { groupItems } from '../../../text/values/group-by.ts'
 import { listScalars } from '../../../text/values/leaves.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { Problem, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleContext } from '../../engine/rule.ts'
 
 // A "fleet" is a group of virtual clusters that share one values file. In that file, a placeholder
 // (`each-vcluster`) stands for the name of each cluster. These checks find addresses and Secrets that lack
@@ -34,12 +34,12 @@ function listAdditionalSecretPaths(values: JsonObject): readonly Path[] {
  * Reports kubeconfig Secrets with a fixed name in a fixed namespace. Without a namespace, each virtual
  * cluster uses its own.
  */
-export function checkSharedSecrets({ values, release }: RuleContext): readonly Problem[] {
+export function checkSharedSecrets({ values, release }: RuleContext): readonly RawFinding[] {
   return [splitDottedPath('exportKubeConfig.secret'), ...listAdditionalSecretPaths(values)].flatMap(
     (secretPath) => {
       const path = [...secretPath, 'name']
-      const name = read.text(values, path)
-      const namespace = read.text(values, [...secretPath, 'namespace'])
+      const name = read.string(values, path)
+      const namespace = read.string(values, [...secretPath, 'namespace'])
       if (name === '' || namespace === '' || containsName(`${namespace}/${name}`, namePlaceholder)) return []
       const newName = containsName(name, release.name)
         ? replaceName(name, release.name, namePlaceholder)
@@ -47,7 +47,7 @@ export function checkSharedSecrets({ values, release }: RuleContext): readonly P
       return {
         paths: [path],
         message: t`All virtual clusters would overwrite each other in this Secret. Put ${namePlaceholder} into its name.`,
-        fix: fix.confirm(t`Insert ${namePlaceholder}`, editValue.set(path, newName)),
+        fix: fix.toConfirm(t`Insert ${namePlaceholder}`, editValue.set(path, newName)),
       }
     },
   )
@@ -63,17 +63,19 @@ function findFixedAddressPaths(values: JsonObject): readonly Path[] {
   return [
     ...['ingress', 'tlsRoute']
       .map((key) => ['controlPlane', key])
-      .filter((path) => read.flag(values, [...path, 'enabled']) && !lacksHost(values, path))
+      .filter(
+        (path) => read.isTrue(values, [...path, 'enabled']) && !isEnabledWithExampleHostname(values, path),
+      )
       .map((path) => [...path, 'host']),
     [...splitDottedPath('controlPlane.service.annotations'), 'external-dns.alpha.kubernetes.io/hostname'],
     splitDottedPath('controlPlane.endpoint'),
     serverPath,
     ...listAdditionalSecretPaths(values).map((secretPath) => [...secretPath, 'server']),
-    ...(findApiDnsName(values)?.name === read.text(values, sanPath) ? [sanPath] : []),
-    ...(read.flag(values, paths.externalDatabaseEnabled) ? [paths.dataSource] : []),
-    ...(read.flag(values, paths.externalEtcdEnabled) ? [[...paths.externalEtcd, 'endpoint']] : []),
+    ...(findApiDnsName(values)?.name === read.string(values, sanPath) ? [sanPath] : []),
+    ...(read.isTrue(values, paths.externalDatabaseEnabled) ? [paths.externalDataSource] : []),
+    ...(read.isTrue(values, paths.externalEtcdEnabled) ? [[...paths.externalEtcd, 'endpoint']] : []),
   ].filter((path) => {
-    const text = read.text(values, path)
+    const text = read.string(values, path)
     return text !== '' && !text.includes('//localhost') && !containsName(text, namePlaceholder)
   })
 }
@@ -105,8 +107,8 @@ const databaseNamePattern = /(?<=[^/]\/)[-\w]+(?=(?:\?[^@]*)?$)/
  * host wherever it is repeated.
  */
 function buildPlaceholderEdits({ values, overrides, release }: RuleContext, path: Path): readonly Edit[] {
-  const address = read.text(values, path)
-  if (path === paths.dataSource) {
+  const address = read.string(values, path)
+  if (path === paths.externalDataSource) {
     const newAddress = address.replace(databaseNamePattern, (database) =>
       containsName(database, release.name)
         ? replaceName(database, release.name, namePlaceholder)
@@ -129,11 +131,11 @@ function buildPlaceholderEdits({ values, overrides, release }: RuleContext, path
 }
 
 /** Reports each address that all virtual clusters would share. */
-export function checkSharedAddresses(context: RuleContext): readonly Problem[] {
+export function checkSharedAddresses(context: RuleContext): readonly RawFinding[] {
   const { values } = context
   // Settings with the same host share one finding, but each store gets its own.
   const groups = groupItems(findFixedAddressPaths(values), (path) =>
-    path.includes('backingStore') ? path.join('.') : (extractHost(read.text(values, path)) ?? ''),
+    path.includes('backingStore') ? path.join('.') : (extractHost(read.string(values, path)) ?? ''),
   )
   return [...groups.values()].map((addressPaths) => {
     const [path = []] = addressPaths
@@ -143,7 +145,7 @@ export function checkSharedAddresses(context: RuleContext): readonly Problem[] {
       message: path.includes('backingStore')
         ? t`All virtual clusters would overwrite each other in this store. Put ${namePlaceholder} into its address: each gets its own name there.`
         : t`All virtual clusters would have this address. Put ${namePlaceholder} into it: each gets its own name there.`,
-      ...(edits.length > 0 && { fix: fix.confirm(t`Insert ${namePlaceholder}`, ...edits) }),
+      ...(edits.length > 0 && { fix: fix.toConfirm(t`Insert ${namePlaceholder}`, ...edits) }),
     }
   })
 }
@@ -160,10 +162,10 @@ export function checkNamePlaceholder({
   overrides,
   cluster,
   release: { name },
-}: RuleContext): readonly Problem[] {
+}: RuleContext): readonly RawFinding[] {
   const settings = listStringSettings(overrides)
   const buildReplaceFix = (from: string, to: string, affectedSettings: typeof settings) =>
-    fix.confirm(
+    fix.toConfirm(
       t`Insert ${to}`,
       ...affectedSettings.map(({ path, text }) => editValue.set(path, replaceName(text, from, to))),
     )
@@ -181,7 +183,7 @@ export function checkNamePlaceholder({
     ]
   }
   const reportedHosts = new Set(
-    findFixedAddressPaths(values).map((path) => extractHost(read.text(values, path))),
+    findFixedAddressPaths(values).map((path) => extractHost(read.string(values, path))),
   )
   return settings
     .filter(({ text }) => looksLikeAddress(text) && !reportedHosts.has(extractHost(text)))

@@ -5,12 +5,12 @@ import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
 import type { Fleet } from '../../../config.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { get, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { checkNamePlaceholder, checkSharedAddresses, checkSharedSecrets } from './fleet-names.ts'
 import { buildZonalExampleNodes } from '../host-cluster/host-nodes.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // A "fleet" is a group of virtual clusters that share one values file, in which the placeholder
 // `each-vcluster` stands for the name of each. These rules report faults that appear only in a fleet.
@@ -20,7 +20,7 @@ const buildServicePath = (key: string): Path => splitDottedPath(`controlPlane.se
 /** Lists the paths of the ports and addresses that only one Service can have. */
 const listExclusivePaths = (values: JsonObject): readonly Path[] => [
   ...['httpsNodePort', 'kubeletNodePort', 'spec.loadBalancerIP', 'spec.externalIPs'].map(buildServicePath),
-  ...(read.text(values, buildServicePath('spec.clusterIP')) === 'None'
+  ...(read.string(values, buildServicePath('spec.clusterIP')) === 'None'
     ? []
     : [buildServicePath('spec.clusterIP')]),
   ...read
@@ -30,9 +30,9 @@ const listExclusivePaths = (values: JsonObject): readonly Path[] => [
 
 /** An empty text, an empty list and the port 0 all leave the choice to Kubernetes. */
 const isSet = (values: JsonObject, path: Path): boolean =>
-  Boolean(get(values, path)) && JSON.stringify(get(values, path)) !== '[]'
+  Boolean(getAtPath(values, path)) && JSON.stringify(getAtPath(values, path)) !== '[]'
 
-function checkUnshareableSettings(context: RuleContext): readonly Problem[] {
+function checkUnshareableSettings(context: RuleContext): readonly RawFinding[] {
   const { values, cluster } = context
   if (!getActiveFleet(cluster)) return []
   return [
@@ -41,19 +41,19 @@ function checkUnshareableSettings(context: RuleContext): readonly Problem[] {
       .map((path) => ({
         paths: [path],
         message: t`Only one virtual cluster can have this port or address.`,
-        fix: fix.confirm(t`Remove it`, editValue.unset(path)),
+        fix: fix.toConfirm(t`Remove it`, editValue.unset(path)),
       })),
     ...checkSharedAddresses(context),
     ...checkSharedSecrets(context),
   ]
 }
 
-function checkFleetFitsNodes({ cluster, host, rendering, values }: RuleContext): readonly Problem[] {
+function checkFleetFitsNodes({ cluster, host, renderedChart, values }: RuleContext): readonly RawFinding[] {
   const fleet = getActiveFleet(cluster)
-  if (fleet?.kind !== 'several' || !host?.nodes || hasNodesOnDemand(host) || !rendering) return []
+  if (fleet?.kind !== 'several' || !host?.nodes || hasNodesOnDemand(host) || !renderedChart) return []
   const nodes = host.nodes.filter(({ ready, schedulable }) => ready && schedulable)
   const requestsPerCluster = computeFootprint(
-    rendering.objects.map((object) => ({ source: '', object })),
+    renderedChart.objects.map((object) => ({ source: '', object })),
     values,
   )
   const clustersPerResource = (['cpu', 'memory'] as const).map((resource) => {
@@ -70,7 +70,7 @@ function checkFleetFitsNodes({ cluster, host, rendering, values }: RuleContext):
     ? [
         {
           paths: [],
-          field: 'cluster.nodes',
+          configField: 'cluster.nodes',
           message: t`The nodes have CPU and memory for at most ${maxClusters} of the ${clusterCount} virtual clusters, even without other pods.`,
         },
       ]
@@ -89,7 +89,7 @@ const fleetExample = (controlPlane: JsonObject): RuleExample => ({
 })
 const exportedSecretExample = (secret: JsonObject): RuleExample => ({
   ...fleetExample({}),
-  ...ruleExample.kubeConfig({ additionalSecrets: [secret] }),
+  ...ruleExample.exportKubeConfig({ additionalSecrets: [secret] }),
 })
 const buildDatabaseSettings = (name: string): JsonObject => ({
   backingStore: {
@@ -147,7 +147,7 @@ export const fleetRules: readonly Rule[] = [
   {
     id: 'fleet-too-large',
     severity: 'warning',
-    facts: ['nodes'],
+    requiredHostFacts: ['nodes'],
     title: 'The nodes are too small for all virtual clusters',
     why: 'Their requests add up. Pods that find no room stay Pending.',
     docs: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],

@@ -3,8 +3,8 @@ import { getMaxReleaseNameLength } from '../../../cluster/topology/topology.ts'
 import { nameLimits } from '../../../chart/facts/name-limits.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Fix, Rule, RuleContext, Problem } from '../../engine/rule.ts'
-import { toServiceName } from '../../engine/fixes.ts'
+import type { Fix, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
+import { toValidObjectName } from '../../engine/fixes.ts'
 
 // These rules check the name and the namespace of the Helm release. The chart uses both in the names of its
 // objects, so the limits of Kubernetes and of YAML apply to them.
@@ -35,7 +35,7 @@ const longRelease = {
 }
 const namespaceLengthExample = (length: number) => ({
   release: { name: 'payments1', namespace: 'n'.repeat(length) },
-  ...ruleExample.fromHost({ nodes: { enabled: true } }),
+  ...ruleExample.syncFromHost({ nodes: { enabled: true } }),
 })
 
 export const clusterRoleNameRule: Rule = {
@@ -47,9 +47,9 @@ export const clusterRoleNameRule: Rule = {
   check(context) {
     const { name, namespace } = context.release
     const length = name.length + namespace.length
-    if (length <= maxCombinedLength || !context.rendering?.kinds.includes('ClusterRole')) return []
+    if (length <= maxCombinedLength || !context.renderedChart?.kinds.includes('ClusterRole')) return []
     const message = t`Name and namespace have ${length} characters together: beyond ${maxCombinedLength}, the name of the ClusterRole is truncated.`
-    return [{ paths: [], field: 'release.namespace', message, fix: buildShortenFix(context) }]
+    return [{ paths: [], configField: 'release.namespace', message, fix: buildShortenFix(context) }]
   },
   examples: {
     bad: [
@@ -58,7 +58,7 @@ export const clusterRoleNameRule: Rule = {
       namespaceLengthExample(50),
     ],
     good: [
-      ruleExample.fromHost({ nodes: { enabled: true } }),
+      ruleExample.syncFromHost({ nodes: { enabled: true } }),
       { release: longRelease, overrides: { rbac: { clusterRole: { enabled: false } } } },
       namespaceLengthExample(48),
     ],
@@ -73,12 +73,12 @@ const nonStringYamlPattern = /^(true|false|yes|no|on|off|null|y|n|\d+(e\d+)?|0x[
 
 const sharedNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
 
-function reportNamespace(message: string, namespace: string): readonly Problem[] {
+function reportNamespace(message: string, namespace: string): readonly RawFinding[] {
   const patch = { release: { namespace } }
   return [
     {
       paths: [],
-      field: 'release.namespace',
+      configField: 'release.namespace',
       message,
       fix: { kind: 'safe', title: t`Use the namespace "${namespace}"`, patch },
     },
@@ -101,7 +101,7 @@ export const namespaceRules: readonly Rule[] = [
         )
       if (dnsLabelPattern.test(name) && name.length <= nameLimits.namespace) return []
       const validNamespace = truncateName(
-        toServiceName(name === '' ? `vcluster-${release.name}` : name, 'vcluster-'),
+        toValidObjectName(name === '' ? `vcluster-${release.name}` : name, 'vcluster-'),
         nameLimits.namespace,
       )
       return reportNamespace(
@@ -132,7 +132,7 @@ export const namespaceRules: readonly Rule[] = [
       release.namespace === 'vcluster-platform'
         ? reportNamespace(
             t`vcluster-platform belongs to vCluster Platform: a virtual cluster needs its own namespace.`,
-            truncateName(toServiceName(`vcluster-${release.name}`), nameLimits.namespace),
+            truncateName(toValidObjectName(`vcluster-${release.name}`), nameLimits.namespace),
           )
         : [],
     examples: {
@@ -150,7 +150,7 @@ export const namespaceRules: readonly Rule[] = [
       sharedNamespaces.includes(release.namespace)
         ? reportNamespace(
             t`The control plane could change all pods and Secrets in "${release.namespace}": give it a namespace of its own.`,
-            truncateName(toServiceName(`vcluster-${release.name}`), nameLimits.namespace),
+            truncateName(toValidObjectName(`vcluster-${release.name}`), nameLimits.namespace),
           )
         : [],
     examples: {
@@ -181,14 +181,14 @@ export const namespaceRules: readonly Rule[] = [
 
 /** Suggests a name that passes every rule in this file. */
 function buildRenameFix(name: string, limit: number = nameLimits.etcdStatefulSet): Fix {
-  const slugName = toServiceName(name)
+  const slugName = toValidObjectName(name)
   const allowedName = nonStringYamlPattern.test(slugName) || slugName === 'loft' ? `vc-${slugName}` : slugName
   const newName = truncateName(allowedName, limit)
   return { kind: 'safe', title: t`Use the name "${newName}"`, patch: { release: { name: newName } } }
 }
 
-function reportReleaseName(message: string, fix: Fix): readonly Problem[] {
-  return [{ paths: [], field: 'release.name', message, fix }]
+function reportReleaseName(message: string, fix: Fix): readonly RawFinding[] {
+  return [{ paths: [], configField: 'release.name', message, fix }]
 }
 
 export const releaseNameRules: readonly Rule[] = [
@@ -205,15 +205,18 @@ export const releaseNameRules: readonly Rule[] = [
       const limit = getMaxReleaseNameLength(context.topology)
       const { name } = context.release
       if (name.length <= limit) return []
-      const message = context.topology.etcd
+      const message = context.topology.hasEtcdStatefulSet
         ? t`The name has ${name.length} characters, but only ${limit} are possible with an etcd StatefulSet.`
-        : t`The name has ${name.length} characters, but only ${limit} are possible with a ${context.topology.kind}.`
+        : t`The name has ${name.length} characters, but only ${limit} are possible with a ${context.topology.controlPlaneKind}.`
       return reportReleaseName(message, buildRenameFix(name, limit))
     },
     examples: {
       bad: [
         { release: { name: 'a'.repeat(53) } },
-        { release: { name: 'b'.repeat(48) }, ...ruleExample.store({ etcd: { deploy: { enabled: true } } }) },
+        {
+          release: { name: 'b'.repeat(48) },
+          ...ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true } } }),
+        },
       ],
       good: [{ release: { name: 'a'.repeat(52) } }],
     },

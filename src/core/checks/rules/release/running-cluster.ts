@@ -4,15 +4,15 @@ import type { EffectName } from '../../../cluster/changes/effect-kinds.ts'
 import {
   findValueCorrection,
   buildEtcdMigration,
-  findWayForward,
+  findUpgradeWorkaround,
 } from '../../../cluster/changes/corrections.ts'
 import { getEffectGroup } from '../../../cluster/changes/effect.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { compareSeverity, type Severity } from '../../../cluster/topology/severity.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { isPathPrefix, set, read } from '../../../text/values/tree.ts'
+import { isPathPrefix, setAtPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { fix, editValue } from '../../engine/fixes.ts'
 import { describeEffect } from '../../../cluster/changes/changed-settings.ts'
 
@@ -28,7 +28,7 @@ interface EffectRule extends Omit<Rule, 'severity' | 'check' | 'examples'> {
 
 const expandDottedPaths = (valuesByPath: JsonObject): JsonObject =>
   Object.entries(valuesByPath).reduce<JsonObject>(
-    (values, [path, value]) => set(values, path.split('.'), value ?? null),
+    (values, [path, value]) => setAtPath(values, path.split('.'), value ?? null),
     {},
   )
 
@@ -60,11 +60,11 @@ const cliSource = `${vclusterRepository} pkg/cli/create_helm.go@v0.36.1`
 const effectRules: readonly EffectRule[] = [
   {
     id: 'store-change',
-    isAboutStore: true,
-    alsoRunsIn: ['standalone', 'docker'],
+    isSkippedIfStoreUnknown: true,
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['store-refused', 'store-unchecked', 'store-perhaps-unchecked', 'store-copy-unsupported'],
     // The running store decides whether the number of replicas is valid, and not the new one.
-    hides: ['ha-sqlite-replicas'],
+    hidesAllFindingsOf: ['ha-sqlite-replicas'],
     title: 'The store of a running cluster cannot be changed',
     why: 'Virtual clusters installed before 0.33 reject another store and exit. Later ones start empty, which deletes all workloads.',
     docs: [
@@ -79,12 +79,12 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'store-change-empty',
-    isAboutStore: true,
-    alsoRunsIn: ['standalone', 'docker'],
+    isSkippedIfStoreUnknown: true,
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['tenant-emptied', 'tenant-scrambled'],
     // As above, the running store decides about the replicas. `store-change` is hidden because this rule also
     // names the damage.
-    hides: ['ha-sqlite-replicas', 'store-change'],
+    hidesAllFindingsOf: ['ha-sqlite-replicas', 'store-change'],
     title: 'The store would start empty',
     why: 'The syncer then deletes all pods, volumes, Services and Secrets on the host cluster that the new store does not contain. If the reclaim policy is Delete, their data is lost, and going back to the old store does not restore it.',
     docs: [
@@ -99,7 +99,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'other-place',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['other-place'],
     title: 'The store address would change',
     why: 'If the new database or etcd is empty, the syncer deletes all workloads. Migrate the data first.',
@@ -108,7 +108,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'distro-change',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['distro-refused', 'distro-unchecked'],
     title: 'The distribution of a running cluster cannot be changed',
     why: 'The only supported change is from k3s to k8s, with 0.25 to 0.32, and it cannot be undone. Charts up to 0.32 reject any other change at startup; later ones allow it, but the data is incompatible.',
@@ -155,7 +155,7 @@ const effectRules: readonly EffectRule[] = [
   {
     id: 'service-removed',
     effects: ['service-removed'],
-    replaces: ['service-disabled'],
+    hidesSameSettingFindingsOf: ['service-disabled'],
     title: 'All synced objects would be deleted',
     why: 'They are owned by the Service, and the control plane will not start without it.',
     docs: [
@@ -225,7 +225,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'k8s-version-downgrade',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['kubernetes-back', 'kubernetes-skips'],
     title: 'Kubernetes cannot be downgraded or skip a minor version',
     why: 'The API server may not be able to read data that another minor version has stored.',
@@ -234,7 +234,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'version-skip-minor',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['minors-skipped'],
     title: 'This upgrade skips minor versions',
     why: 'Only upgrades by one minor version are tested.',
@@ -243,7 +243,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'private-nodes-vpn-change',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['vpn-fixed', 'node-mode-fixed', 'way-fixed', 'machines-fixed'],
     title: 'The node type of a running cluster cannot be changed',
     why: 'Private nodes and their VPN are set up at installation. Only "vcluster create --upgrade" rejects a change of the VPN; Helm, Argo CD, Flux and Terraform accept any change.',
@@ -271,7 +271,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'service-range-changed',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['service-range-changed'],
     title: 'Existing Services keep their addresses',
     why: 'New Services get addresses from the new range, and the API server certificate still contains the first address of the old one.',
@@ -280,7 +280,7 @@ const effectRules: readonly EffectRule[] = [
   },
   {
     id: 'domain-changed',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     effects: ['domain-changed'],
     title: 'Tokens and pods keep the old domain',
     why: 'It is part of the issuer of all tokens and of the DNS search list of all pods, so both must be recreated.',
@@ -343,27 +343,27 @@ const effectRules: readonly EffectRule[] = [
 const createSeverityLookup =
   (effectNames: readonly EffectName[]) =>
   ({ changes }: RuleContext): Severity => {
-    const matchingEffects = (changes?.effects ?? []).filter(({ effect }) => effectNames.includes(effect))
+    const matchingEffects = (changes?.effects ?? []).filter(({ name }) => effectNames.includes(name))
     return matchingEffects.toSorted(compareSeverity)[0]?.severity ?? 'info'
   }
 
 /** Reports each of these effects that the change has, with a fix that undoes or migrates it. */
 function reportEffects(
-  { changes, catalog, isPage }: RuleContext,
+  { changes, catalog, isInWebPage }: RuleContext,
   effectNames: readonly EffectName[],
-): readonly Problem[] {
+): readonly RawFinding[] {
   if (!changes) return []
-  const { from: runningSetup, to: newSetup } = changes
+  const { runningRelease: runningSetup, newRelease: newSetup } = changes
   return changes.effects
-    .filter(({ effect }) => effectNames.includes(effect))
+    .filter(({ name }) => effectNames.includes(name))
     .map((effect) => {
       // A migration of the data is the best fix. Undoing the change is offered unless the effect is only a
       // note.
       const revertCorrection = findValueCorrection(runningSetup, newSetup, effect)
-      const migration = effect.effect === 'tenant-emptied' ? buildEtcdMigration(runningSetup, newSetup) : null
+      const migration = effect.name === 'tenant-emptied' ? buildEtcdMigration(runningSetup, newSetup) : null
       const [mainFix, ...otherFixes] = [migration, effect.severity === 'info' ? null : revertCorrection]
         .filter((correction) => correction !== null)
-        .map(({ title, edits }) => fix.confirm(title, ...edits))
+        .map(({ title, edits }) => fix.toConfirm(title, ...edits))
 
       // The finding points to the settings that the fix would undo, or else to those of the effect that this
       // chart has.
@@ -374,15 +374,15 @@ function reportEffects(
       )
       const isCausedByChartVersion = effect.paths.length === 0 && runningSetup.catalog !== newSetup.catalog
 
-      const forward = isPage ? findWayForward(effect) : undefined
+      const forward = isInWebPage ? findUpgradeWorkaround(effect) : undefined
       // If the web page can list manual steps that make the change possible, it is only a warning. It stays
       // an error in a pipeline, which would skip the steps, and if skipping them loses data.
-      const isRoutine = forward === 'steps' && getEffectGroup(effect.effect) === 'refused'
+      const isRoutine = forward === 'steps' && getEffectGroup(effect.name) === 'refused'
       return {
-        ...(forward && { forward }),
+        ...(forward && { upgradeWorkaround: forward }),
         ...(isRoutine && { severity: 'warning' as const }),
         paths: revertedEffectPaths.length > 0 ? revertedEffectPaths : knownPaths,
-        ...(isCausedByChartVersion && { field: 'chart' as const }),
+        ...(isCausedByChartVersion && { configField: 'chart' as const }),
         message: describeEffect(runningSetup, newSetup, effect),
         ...(mainFix && { fix: mainFix }),
         ...(otherFixes.length > 0 && { alternatives: otherFixes }),
@@ -402,7 +402,7 @@ export const runningClusterRuleIds: ReadonlySet<string> = new Set(effectRules.ma
 
 export const unusedMigrationFlagRule: Rule = {
   id: 'store-migrate-flag-alone',
-  isAboutStore: true,
+  isSkippedIfStoreUnknown: true,
   // With another store, the flag is only a leftover. With SQLite, the user probably meant to move the data,
   // and it does not move.
   severity: ({ topology }) => (topology.store === 'sqlite' ? 'warning' : 'info'),
@@ -410,17 +410,21 @@ export const unusedMigrationFlagRule: Rule = {
   why: 'It tells embedded etcd to migrate the data of deployed etcd, but embedded etcd is disabled.',
   docs: ['loft-sh/vcluster chart/templates/_backingstore.tpl@v0.24.2'],
   check: ({ values }) =>
-    read.flag(values, paths.migrateFromDeployedEtcd) && !read.flag(values, paths.embeddedEtcdEnabled)
+    read.isTrue(values, paths.migrateFromDeployedEtcd) && !read.isTrue(values, paths.embeddedEtcdEnabled)
       ? [
           {
             paths: [paths.migrateFromDeployedEtcd, paths.embeddedEtcdEnabled],
             message: t`migrateFromDeployedEtcd has no effect: embedded etcd is disabled.`,
-            fix: fix.confirm(t`Remove the flag`, editValue.unset(paths.migrateFromDeployedEtcd)),
+            fix: fix.toConfirm(t`Remove the flag`, editValue.unset(paths.migrateFromDeployedEtcd)),
           },
         ]
       : [],
   examples: {
-    bad: [ruleExample.store({ etcd: { embedded: { migrateFromDeployedEtcd: true } } })],
-    good: [ruleExample.store({ etcd: { embedded: { enabled: true, migrateFromDeployedEtcd: true } } })],
+    bad: [ruleExample.storeAndStatefulSet({ etcd: { embedded: { migrateFromDeployedEtcd: true } } })],
+    good: [
+      ruleExample.storeAndStatefulSet({
+        etcd: { embedded: { enabled: true, migrateFromDeployedEtcd: true } },
+      }),
+    ],
   },
 }

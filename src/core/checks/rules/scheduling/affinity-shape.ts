@@ -1,14 +1,14 @@
 import { t } from '../../../../i18n/index.ts'
-import { affinityLists } from '../../../cluster/topology/anti-affinity.ts'
+import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
 import {
   type AffinityTerm,
   listAffinityTerms,
-  listWorkloadSettings,
+  listWorkloadsWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
 import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext, Problem } from '../../engine/rule.ts'
+import type { RuleExample, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 
@@ -20,7 +20,7 @@ const operators = ['In', 'NotIn', 'Exists', 'DoesNotExist']
 
 function listSelectorFaults(selector: Json | undefined): readonly string[] {
   return read.list(selector, ['matchExpressions']).flatMap((expression) => {
-    const operator = read.text(expression, ['operator'])
+    const operator = read.string(expression, ['operator'])
     if (!operators.includes(operator)) return [t`"${operator}" is not a valid operator`]
     const needsValues = operator === 'In' || operator === 'NotIn'
     return needsValues && read.list(expression, ['values']).length === 0 ? [t`${operator} needs values`] : []
@@ -28,19 +28,24 @@ function listSelectorFaults(selector: Json | undefined): readonly string[] {
 }
 
 /** Lists the reasons for which the API server rejects a term. The list is empty for a valid one. */
-function listTermFaults({ item, term, isRequired, topologyKey }: AffinityTerm): readonly string[] {
-  if (!isObject(item)) return [t`${formatValueForMessage(item)} is not a valid affinity term`]
-  const weight = item['weight']
+function listTermFaults({
+  listEntry,
+  podAffinityTerm,
+  isRequired,
+  topologyKey,
+}: AffinityTerm): readonly string[] {
+  if (!isObject(listEntry)) return [t`${formatValueForMessage(listEntry)} is not a valid affinity term`]
+  const weight = listEntry['weight']
   const hasValidWeight =
     typeof weight === 'number' && Number.isInteger(weight) && weight >= 1 && weight <= 100
   return [
     ...(!isRequired && !hasValidWeight ? [t`weight must be between 1 and 100`] : []),
-    ...(!isRequired && !isObject(item['podAffinityTerm']) ? [t`podAffinityTerm is missing`] : []),
-    ...(isRequired && isObject(item['podAffinityTerm'])
+    ...(!isRequired && !isObject(listEntry['podAffinityTerm']) ? [t`podAffinityTerm is missing`] : []),
+    ...(isRequired && isObject(listEntry['podAffinityTerm'])
       ? [t`podAffinityTerm is allowed only in preferred terms`]
       : []),
     ...(topologyKey === '' ? [t`topologyKey is missing`] : []),
-    ...listSelectorFaults(isObject(term) ? term['labelSelector'] : undefined),
+    ...listSelectorFaults(isObject(podAffinityTerm) ? podAffinityTerm['labelSelector'] : undefined),
   ]
 }
 
@@ -48,13 +53,13 @@ function listTermFaults({ item, term, isRequired, topologyKey }: AffinityTerm): 
  * Converts a term to the format of its list, required or preferred. Returns null if that would not make it
  * valid.
  */
-function repairTerm({ item, isRequired }: AffinityTerm): JsonObject | null {
-  if (!isObject(item)) return null
-  const { weight, podAffinityTerm, ...otherFields } = item
+function repairTerm({ listEntry, isRequired }: AffinityTerm): JsonObject | null {
+  if (!isObject(listEntry)) return null
+  const { weight, podAffinityTerm, ...otherFields } = listEntry
   const termFields = isObject(podAffinityTerm) ? podAffinityTerm : otherFields
   const term = {
     ...termFields,
-    topologyKey: read.text(termFields, ['topologyKey']) || 'kubernetes.io/hostname',
+    topologyKey: read.string(termFields, ['topologyKey']) || 'kubernetes.io/hostname',
   }
   if (listSelectorFaults(term['labelSelector' as keyof typeof term]).length > 0) return null
   if (isRequired) return term
@@ -67,7 +72,7 @@ function checkTerm(context: RuleContext, term: AffinityTerm) {
   if (faults.length === 0) return []
   const repairedTerm = repairTerm(term)
   // A fix that has to guess the topology key needs confirmation, because the key decides where pods may run.
-  const createFix = term.topologyKey === '' ? fix.confirm : fix.safe
+  const createFix = term.topologyKey === '' ? fix.toConfirm : fix.safe
   const fixPart = repairedTerm
     ? { fix: createFix(t`Correct the rule`, editList.replace(context, term.path, repairedTerm)) }
     : {}
@@ -76,12 +81,18 @@ function checkTerm(context: RuleContext, term: AffinityTerm) {
 }
 
 /** Kubernetes accepts Gt and Lt with any text, but the scheduler compares only whole numbers. */
-const checkNumericComparisons = (context: RuleContext): readonly Problem[] =>
-  listWorkloadSettings(context).flatMap(({ scheduling }) => {
-    const path = [...scheduling, 'affinity', 'nodeAffinity', affinityLists.required, 'nodeSelectorTerms']
+const checkNumericComparisons = (context: RuleContext): readonly RawFinding[] =>
+  listWorkloadsWithPaths(context).flatMap(({ schedulingPath }) => {
+    const path = [
+      ...schedulingPath,
+      'affinity',
+      'nodeAffinity',
+      affinityListKeys.required,
+      'nodeSelectorTerms',
+    ]
     return read.list(context.values, path).flatMap((term, index) =>
-      read.list(term, ['matchExpressions']).flatMap((expression, expressionIndex): readonly Problem[] => {
-        const operator = read.text(expression, ['operator'])
+      read.list(term, ['matchExpressions']).flatMap((expression, expressionIndex): readonly RawFinding[] => {
+        const operator = read.string(expression, ['operator'])
         const [value] = read.list(expression, ['values'])
         const isComparison = operator === 'Gt' || operator === 'Lt'
         if (!isComparison || typeof value !== 'string') return []

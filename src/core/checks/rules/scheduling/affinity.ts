@@ -1,18 +1,18 @@
 import { t } from '../../../../i18n/index.ts'
 import type { NodeFit } from '../../../cluster/needs/node-fit.ts'
-import { affinityLists } from '../../../cluster/topology/anti-affinity.ts'
-import { findPinnedNode } from '../../../cluster/topology/placement.ts'
+import { affinityListKeys } from '../../../cluster/topology/anti-affinity.ts'
+import { findPinnedNodeName } from '../../../cluster/topology/placement.ts'
 import {
   type AffinityTerm,
   listAffinityTerms,
-  listWorkloadSettings,
-  type WorkloadSettings,
+  listWorkloadsWithPaths,
+  type WorkloadWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
 import type { Edit } from '../../../config.ts'
 import { isObject, type JsonObject } from '../../../text/json.ts'
-import { read, set } from '../../../text/values/tree.ts'
+import { read, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import {
   formatNodeNames,
@@ -21,7 +21,7 @@ import {
   describeUnfitNodes,
   listFittingZones,
 } from '../host-cluster/host-nodes.ts'
-import type { Rule, RuleContext, Fix, Problem, RuleExample } from '../../engine/rule.ts'
+import type { Rule, RuleContext, Fix, RawFinding, RuleExample } from '../../engine/rule.ts'
 import { editList, fix, editValue } from '../../engine/fixes.ts'
 import { buildKeepApartFix, chooseFixSelector } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
@@ -40,8 +40,11 @@ import {
 const hostnameKey = 'kubernetes.io/hostname'
 const schedulingDocs = 'https://kubernetes.io/docs/concepts/scheduling-eviction/assign-pod-node/'
 
-const selectsItself = ({ term, workload }: AffinityTerm): boolean =>
-  matchesLabelSelector(isObject(term) ? term['labelSelector'] : undefined, workload.labels)
+const selectsItself = ({ podAffinityTerm, workload }: AffinityTerm): boolean =>
+  matchesLabelSelector(
+    isObject(podAffinityTerm) ? podAffinityTerm['labelSelector'] : undefined,
+    workload.podLabels,
+  )
 
 /** Returns the path from the list item to the affinity term itself. */
 const getTermSubpath = ({ isRequired }: AffinityTerm): readonly string[] =>
@@ -56,17 +59,17 @@ function isFeasible({ cluster }: RuleContext, { isRequired, topologyKey, workloa
 
 function buildSelectOwnPodsFix(context: RuleContext, term: AffinityTerm): Fix {
   const matchLabels = chooseFixSelector(context, term.workload)
-  const { path, item } = term
-  const changedItem = isObject(item)
-    ? set(item, [...getTermSubpath(term), 'labelSelector'], { matchLabels })
-    : item
+  const { path, listEntry } = term
+  const changedItem = isObject(listEntry)
+    ? setAtPath(listEntry, [...getTermSubpath(term), 'labelSelector'], { matchLabels })
+    : listEntry
   return fix.safe(
     t`Select ${formatSelectorForMessage(matchLabels)}`,
     editList.replace(context, path, changedItem),
   )
 }
 
-function formatPreferTitle({ name }: WorkloadSettings): string {
+function formatPreferTitle({ name }: WorkloadWithPaths): string {
   if (name === 'etcd') return t`Prefer different nodes for etcd`
   return name === 'CoreDNS'
     ? t`Prefer different nodes for CoreDNS`
@@ -82,15 +85,15 @@ function buildRemoveTermEdit(context: RuleContext, { path }: AffinityTerm): Edit
 
 /** Builds a fix that moves a required term to the preferred ones. */
 function buildMakePreferredFix(context: RuleContext, term: AffinityTerm): Fix {
-  const { path, item, workload } = term
+  const { path, listEntry, workload } = term
   // The path ends in the name of the list and an index.
-  const preferredPath = [...path.slice(0, -2), affinityLists.preferred]
-  return fix.confirm(
+  const preferredPath = [...path.slice(0, -2), affinityListKeys.preferred]
+  return fix.toConfirm(
     formatPreferTitle(workload),
     buildRemoveTermEdit(context, term),
     editValue.set(preferredPath, [
       ...read.list(context.values, preferredPath),
-      { weight: 100, podAffinityTerm: item },
+      { weight: 100, podAffinityTerm: listEntry },
     ]),
   )
 }
@@ -103,7 +106,7 @@ function buildFewNodesFixes(
   context: RuleContext,
   term: AffinityTerm,
   nodes: number,
-): Pick<Problem, 'fix' | 'alternatives'> {
+): Pick<RawFinding, 'fix' | 'alternatives'> {
   const { workload } = term
   const makePreferredFix = buildMakePreferredFix(context, term)
   const { title, patch } = buildKeepApartFix(context, workload)
@@ -127,28 +130,33 @@ const findRequiredAntiAffinity = (context: RuleContext, key = hostnameKey): read
       term.kind === 'podAntiAffinity' && term.isRequired && term.topologyKey === key && selectsItself(term),
   )
 
-function describeNodeShortage(workload: WorkloadSettings, fit: NodeFit | null, nodes: number | null): string {
-  const { replicas, pods } = workload
-  const pinnedNode = findPinnedNode(workload)
-  if (pinnedNode !== null) return t`${replicas} ${pods} need a node each, but are pinned to ${pinnedNode}.`
+function describeNodeShortage(
+  workload: WorkloadWithPaths,
+  fit: NodeFit | null,
+  nodes: number | null,
+): string {
+  const { replicas, podsDisplayName } = workload
+  const pinnedNode = findPinnedNodeName(workload)
+  if (pinnedNode !== null)
+    return t`${replicas} ${podsDisplayName} need a node each, but are pinned to ${pinnedNode}.`
   if (fit?.unfitNodesByReason.size)
-    return t`${replicas} ${pods} need a node each, but only ${formatNodeNames(fit.fitting)} can run them (${describeUnfitNodes(fit)}).`
+    return t`${replicas} ${podsDisplayName} need a node each, but only ${formatNodeNames(fit.fitting)} can run them (${describeUnfitNodes(fit)}).`
   return nodes === null
-    ? t`${replicas} ${pods} need ${replicas} nodes: with fewer, some stay Pending.`
-    : t`${replicas} ${pods} need a node each, but the host cluster has only ${nodes}.`
+    ? t`${replicas} ${podsDisplayName} need ${replicas} nodes: with fewer, some stay Pending.`
+    : t`${replicas} ${podsDisplayName} need a node each, but the host cluster has only ${nodes}.`
 }
 
 /**
  * Reports zone anti-affinity that needs more zones than the host cluster has. Skipped if a usable node has no
  * zone label, because the term does not limit the pods on such a node.
  */
-const checkZoneCount = (context: RuleContext): readonly Problem[] =>
+const checkZoneCount = (context: RuleContext): readonly RawFinding[] =>
   findRequiredAntiAffinity(context, 'topology.kubernetes.io/zone').flatMap(({ workload, path }) => {
     const zoneNames = listFittingZones(context, workload)
     const zones = countFittingZones(context, workload)
     if (zones === 0 || zones >= workload.replicas) return []
     if (matchHostNodes(context, workload)?.fitting.some(({ zone }) => !zone)) return []
-    const message = t`The ${workload.pods} need ${workload.replicas} zones, but the host cluster has ${zoneNames ? `${zones} (${zoneNames.join(', ')})` : zones}.`
+    const message = t`The ${workload.podsDisplayName} need ${workload.replicas} zones, but the host cluster has ${zoneNames ? `${zones} (${zoneNames.join(', ')})` : zones}.`
     return [{ paths: [path, workload.replicasPath], message }]
   })
 
@@ -176,7 +184,10 @@ const buildPreferredTerms = (labels: JsonObject): JsonObject => ({
 })
 const controlPlaneLabels = { app: 'vcluster', release: 'my-vcluster' }
 const etcdAffinityExample = (podAntiAffinity: JsonObject, replicas = 3): RuleExample =>
-  ruleExample.etcd({ highAvailability: { replicas }, scheduling: { affinity: { podAntiAffinity } } })
+  ruleExample.etcdStatefulSet({
+    highAvailability: { replicas },
+    scheduling: { affinity: { podAntiAffinity } },
+  })
 
 export const affinityRules: readonly Rule[] = [
   {
@@ -189,19 +200,21 @@ export const affinityRules: readonly Rule[] = [
       'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1',
     ],
     check(context) {
-      const spreadWorkloadNames = listWorkloadSettings(context)
+      const spreadWorkloadNames = listWorkloadsWithPaths(context)
         .filter((workload) => survivesNodeFailure(context, workload))
         .map(({ name }) => name)
       return listAffinityTerms(context)
-        .filter((term) => term.kind === 'podAntiAffinity' && isObject(term.term) && !selectsItself(term))
+        .filter(
+          (term) => term.kind === 'podAntiAffinity' && isObject(term.podAffinityTerm) && !selectsItself(term),
+        )
         .map((term) => {
           const { workload, path } = term
-          const matchLabels = read.map(term.term, ['labelSelector', 'matchLabels'])
+          const matchLabels = read.object(term.podAffinityTerm, ['labelSelector', 'matchLabels'])
           const text =
             Object.keys(matchLabels).length > 0 ? formatSelectorForMessage(matchLabels) : t`other labels`
           return {
             paths: [[...path, ...getTermSubpath(term), 'labelSelector']],
-            message: t`The rule selects ${text}, but the ${workload.pods} have ${formatSelectorForMessage(workload.selector)}, so it has no effect.`,
+            message: t`The rule selects ${text}, but the ${workload.podsDisplayName} have ${formatSelectorForMessage(workload.chartPodLabels)}, so it has no effect.`,
             // If other rules already keep the pods apart, the term may be meant to keep other pods away.
             ...(spreadWorkloadNames.includes(workload.name) && { severity: 'info' }),
             ...(isFeasible(context, term) ? { fix: buildSelectOwnPodsFix(context, term) } : {}),
@@ -240,7 +253,7 @@ export const affinityRules: readonly Rule[] = [
     why: 'A pod without a node of its own stays Pending. An etcd cluster that lacks a member may not survive another failure.',
     docs: [schedulingDocs],
     check(context) {
-      const nodeProblems = findRequiredAntiAffinity(context).flatMap((term): Problem[] => {
+      const nodeProblems = findRequiredAntiAffinity(context).flatMap((term): RawFinding[] => {
         const { workload, path } = term
         // Null means that the number of nodes is unknown, so only one is certain.
         const nodes = countFittingNodes(context, workload)
@@ -253,7 +266,7 @@ export const affinityRules: readonly Rule[] = [
           {
             paths: [path, workload.replicasPath],
             message: describeNodeShortage(workload, matchHostNodes(context, workload), nodes),
-            ...(nodes === null ? { fact: 'nodes' } : buildFewNodesFixes(context, term, nodes)),
+            ...(nodes === null ? { missingFact: 'nodes' } : buildFewNodesFixes(context, term, nodes)),
           },
         ]
       })
@@ -310,13 +323,18 @@ export const affinityRules: readonly Rule[] = [
   {
     id: 'antiaffinity-surge-deadlock',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Rolling updates cannot finish on a single node',
     why: 'The new pod starts before the old one stops, but this rule does not let them share a node.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1 (strategy)'],
     check(context) {
       const { topology, cluster } = context
-      if (topology.kind !== 'Deployment' || topology.replicas !== 1 || cluster.nodes !== 1) return []
+      if (
+        topology.controlPlaneKind !== 'Deployment' ||
+        topology.controlPlaneReplicas !== 1 ||
+        cluster.nodes !== 1
+      )
+        return []
       return findRequiredAntiAffinity(context)
         .filter(({ workload }) => workload.name === 'control plane')
         .map((term) => ({
@@ -361,7 +379,7 @@ export const affinityRules: readonly Rule[] = [
         )
         .map(({ workload, path }) => ({
           paths: [path, workload.replicasPath],
-          message: t`${workload.replicas} ${workload.pods} on ${workload.replicas} nodes: draining a node leaves one of them Pending.`,
+          message: t`${workload.replicas} ${workload.podsDisplayName} on ${workload.replicas} nodes: draining a node leaves one of them Pending.`,
         }))
     },
     examples: {

@@ -1,11 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { readPlacementRules } from '../../../cluster/topology/placement.ts'
-import { listWorkloadSettings, type WorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths, type WorkloadWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { buildKeepApartFix } from './keep-apart.ts'
 import { survivesNodeFailure, describeNodeSharing } from './worst-placement.ts'
 
@@ -21,7 +21,10 @@ const threeReplicas: RuleExample['overrides'] = {
   },
 }
 const schedulingExample = (scheduling: NonNullable<RuleExample['overrides']>, replicas = 3): RuleExample =>
-  ruleExample.store({ etcd: { deploy: { enabled: true } } }, { highAvailability: { replicas }, scheduling })
+  ruleExample.storeAndStatefulSet(
+    { etcd: { deploy: { enabled: true } } },
+    { highAvailability: { replicas }, scheduling },
+  )
 const selector = { matchLabels: { app: 'vcluster', release: 'my-vcluster' } }
 const nodeAffinity = {
   requiredDuringSchedulingIgnoredDuringExecution: {
@@ -33,11 +36,13 @@ const nodeAffinity = {
  * Returns a finding title that says why the workload's per-node placement rules are not enough. If it has no
  * such rules, the finding keeps the title of its rule.
  */
-export function chooseSharedNodeTitle(workload: WorkloadSettings): Pick<Problem, 'title'> {
-  const rules = readPlacementRules(workload).filter(({ by: topologyLevel }) => topologyLevel === 'node')
+export function chooseSharedNodeTitle(workload: WorkloadWithPaths): Pick<RawFinding, 'title'> {
+  const rules = readPlacementRules(workload).filter(
+    ({ domainKind: topologyLevel }) => topologyLevel === 'node',
+  )
   if (rules.length === 0) return {}
   return {
-    title: rules.some(({ isStrict }) => isStrict)
+    title: rules.some(({ isRequired }) => isRequired)
       ? t`Replicas may share a node`
       : t`Anti-affinity is only preferred`,
   }
@@ -50,11 +55,11 @@ export const controlPlaneAntiAffinityRule: Rule = {
   why: 'The chart spreads etcd members across nodes, but not control-plane pods. If all replicas run on one node, the API fails with it.',
   docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
   check(context) {
-    const workload = listWorkloadSettings(context).find(({ name }) => name === 'control plane')
+    const workload = listWorkloadsWithPaths(context).find(({ name }) => name === 'control plane')
     if (!workload || survivesNodeFailure(context, workload)) return []
     return [
       {
-        paths: [[...workload.scheduling, 'affinity'], paths.replicas],
+        paths: [[...workload.schedulingPath, 'affinity'], paths.controlPlaneReplicas],
         ...chooseSharedNodeTitle(workload),
         message: describeNodeSharing(context, workload),
         fix: buildKeepApartFix(context, workload),
@@ -115,11 +120,11 @@ export const controlPlaneAntiAffinityRule: Rule = {
   },
 }
 
-const etcdAffinityPath = [...paths.etcd, 'scheduling', 'affinity']
+const etcdAffinityPath = [...paths.etcdStatefulSet, 'scheduling', 'affinity']
 const docs = ['loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1']
 
 function etcdAffinityExample(affinity: JsonObject, replicas = 3): RuleExample {
-  return ruleExample.etcd({ highAvailability: { replicas }, scheduling: { affinity } })
+  return ruleExample.etcdStatefulSet({ highAvailability: { replicas }, scheduling: { affinity } })
 }
 function etcdSpreadExample(constraintFields: JsonObject): RuleExample {
   const constraint = {
@@ -129,7 +134,7 @@ function etcdSpreadExample(constraintFields: JsonObject): RuleExample {
     labelSelector: { matchLabels: { app: 'vcluster-etcd' } },
     ...constraintFields,
   }
-  return ruleExample.etcd({
+  return ruleExample.etcdStatefulSet({
     highAvailability: { replicas: 3 },
     scheduling: { topologySpreadConstraints: [constraint] },
   })
@@ -152,13 +157,13 @@ const podAntiAffinity = {
  */
 function findUnprotectedEtcd(
   context: RuleContext,
-): { readonly workload: WorkloadSettings; readonly isDropped: boolean } | null {
+): { readonly workload: WorkloadWithPaths; readonly isDropped: boolean } | null {
   const { topology, values } = context
-  const workload = listWorkloadSettings(context).find(({ name }) => name === 'etcd')
+  const workload = listWorkloadsWithPaths(context).find(({ name }) => name === 'etcd')
   if (!workload || topology.store !== 'deployed-etcd' || survivesNodeFailure(context, workload)) return null
   // A placement rule of the kind `apart` is an anti-affinity term.
   const isDropped =
-    Object.keys(read.map(values, etcdAffinityPath)).length > 0 &&
+    Object.keys(read.object(values, etcdAffinityPath)).length > 0 &&
     !readPlacementRules(workload).some(({ kind }) => kind === 'apart')
   return { workload, isDropped }
 }
@@ -167,7 +172,7 @@ export const etcdAffinityRules: readonly Rule[] = [
   {
     id: 'etcd-affinity-drops-default',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'No anti-affinity for etcd',
     why: 'The chart spreads etcd members across nodes and zones only if affinity is empty.',
     docs,
@@ -194,7 +199,7 @@ export const etcdAffinityRules: readonly Rule[] = [
   {
     id: 'etcd-antiaffinity-soft',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Anti-affinity of etcd is only preferred',
     why: 'The default anti-affinity is only preferred. If several members share a node, etcd can lose its quorum when that node fails.',
     docs,

@@ -1,17 +1,17 @@
 import { t } from '../../../../i18n/index.ts'
 import { cloudDiskDrivers } from '../../../chart/facts/disks.ts'
 import { getPoolLabel } from '../../../chart/facts/node-labels.ts'
-import type { LabelNeed } from '../../../cluster/needs/check.ts'
+import type { LabelRequirement } from '../../../cluster/needs/check.ts'
 import { isTolerated } from '../../../cluster/needs/node-fit.ts'
 import { listNodeRequirements } from '../../../cluster/needs/nodes.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { type WorkloadSettings, listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
-import { getDnsLocation, tenantSelectorPath } from '../../../cluster/topology/workloads.ts'
+import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
+import { getDnsLocation, tenantNodeSelectorPath } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { read, set } from '../../../text/values/tree.ts'
+import { read, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editList, editValue, fix } from '../../engine/fixes.ts'
-import type { Problem, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { corednsExample } from '../dns/coredns.ts'
 import { runsOnHost } from '../host-cluster/host-nodes.ts'
 import { findConfiningSetting } from './node-pools.ts'
@@ -26,27 +26,29 @@ const computeClassLabel = getPoolLabel('gke', automaticMode)
 const systemPoolTaint = { key: 'CriticalAddonsOnly', effect: 'NoSchedule' }
 const systemPoolToleration = { ...systemPoolTaint, operator: 'Exists' }
 
-const requiresSystemPool = ({ key, operator, values }: LabelNeed): boolean =>
+const requiresSystemPool = ({ key, operator, values }: LabelRequirement): boolean =>
   key === autoModePoolLabel && operator === 'In' && values.length === 1 && values[0] === 'system'
 
-function checkSystemPool(context: RuleContext, workload: WorkloadSettings): readonly Problem[] {
-  const isConfined = listNodeRequirements(workload.pod).every((term) => term.some(requiresSystemPool))
-  if (!isConfined || isTolerated(systemPoolTaint, read.maps(workload.pod, ['tolerations']))) return []
+function checkSystemPool(context: RuleContext, workload: WorkloadWithPaths): readonly RawFinding[] {
+  const isConfined = listNodeRequirements(workload.podSpec).every((term) => term.some(requiresSystemPool))
+  if (!isConfined || isTolerated(systemPoolTaint, read.objectList(workload.podSpec, ['tolerations'])))
+    return []
   // CoreDNS also gets the node selector of the tenants' pods.
   const causePath =
-    findConfiningSetting(context.values, workload.scheduling, requiresSystemPool) ?? tenantSelectorPath
-  const canTolerate = workload.name !== 'CoreDNS' || context.minor >= 21
+    findConfiningSetting(context.values, workload.schedulingPath, requiresSystemPool) ??
+    tenantNodeSelectorPath
+  const canTolerate = workload.name !== 'CoreDNS' || context.chartMinor >= 21
   const tolerationEdit = editList.append(
     context,
-    [...workload.scheduling, 'tolerations'],
+    [...workload.schedulingPath, 'tolerations'],
     systemPoolToleration,
   )
   return [
     {
       paths: [causePath],
-      message: t`With EKS Auto Mode, the ${workload.pods} stay Pending: they do not tolerate CriticalAddonsOnly. Choose another pool, or tolerate the taint.`,
-      ...(context.cluster.platform === null && { fact: 'platform' as const }),
-      ...(canTolerate && { fix: fix.confirm(t`Tolerate the taint`, tolerationEdit) }),
+      message: t`With EKS Auto Mode, the ${workload.podsDisplayName} stay Pending: they do not tolerate CriticalAddonsOnly. Choose another pool, or tolerate the taint.`,
+      ...(context.cluster.platform === null && { missingFact: 'platform' as const }),
+      ...(canTolerate && { fix: fix.toConfirm(t`Tolerate the taint`, tolerationEdit) }),
     },
   ]
 }
@@ -68,14 +70,16 @@ const systemPoolRule: Rule = {
     // Auto Mode is recognised by its disk driver, if the drivers were read.
     const mayBeAutoMode = context.host?.csiDrivers?.includes(cloudDiskDrivers.ebsAutoMode) ?? true
     if (!mayBeEks || !mayBeAutoMode) return []
-    return listWorkloadSettings(context)
+    return listWorkloadsWithPaths(context)
       .filter((workload) => workload.replicas > 0 && runsOnHost(context, workload))
       .flatMap((workload) => checkSystemPool(context, workload))
   },
   examples: {
     bad: [
       eksExample(systemPool),
-      ruleExample.etcd({ scheduling: { ...systemPool, tolerations: [{ key: 'a', operator: 'Exists' }] } }),
+      ruleExample.etcdStatefulSet({
+        scheduling: { ...systemPool, tolerations: [{ key: 'a', operator: 'Exists' }] },
+      }),
       corednsExample({ deployment: systemPool }),
     ],
     good: [
@@ -104,12 +108,12 @@ const computeClassRule: Rule = {
   ],
   check({ values }) {
     // The node selector of the tenants' pods wins over that of CoreDNS.
-    const path = [tenantSelectorPath, dnsSelectorPath]
+    const path = [tenantNodeSelectorPath, dnsSelectorPath]
       .map((selectorPath) => [...selectorPath, computeClassLabel])
-      .find((labelPath) => read.text(values, labelPath) !== '')
-    const hasOwnManifests = read.text(values, [...paths.coredns, 'overwriteManifests']) !== ''
+      .find((labelPath) => read.string(values, labelPath) !== '')
+    const hasOwnManifests = read.string(values, [...paths.coredns, 'overwriteManifests']) !== ''
     if (!path || hasOwnManifests || getDnsLocation(values) !== 'pods') return []
-    const className = read.text(values, path)
+    const className = read.string(values, path)
     // Only the predefined classes, such as Balanced, start with a capital. The report is not about them.
     const isPredefined = /^[A-Z]/.test(className)
     const isOwnSelector = path[0] === 'controlPlane'
@@ -118,7 +122,7 @@ const computeClassRule: Rule = {
         paths: [path],
         message: t`CoreDNS selects both the compute class ${className} and kubernetes.io/os. If GKE rejects that, Service names do not resolve.`,
         ...(isPredefined && { severity: 'info' as const }),
-        ...(isOwnSelector && { fix: fix.confirm(t`Remove it`, editValue.unset(path)) }),
+        ...(isOwnSelector && { fix: fix.toConfirm(t`Remove it`, editValue.unset(path)) }),
       },
     ]
   },
@@ -126,7 +130,7 @@ const computeClassRule: Rule = {
     bad: [
       computeClassExample('vclusters'),
       computeClassExample('Balanced'),
-      { overrides: set({}, tenantSelectorPath, { [computeClassLabel]: 'tenants' }) },
+      { overrides: setAtPath({}, tenantNodeSelectorPath, { [computeClassLabel]: 'tenants' }) },
     ],
     good: [
       {},

@@ -1,19 +1,19 @@
 import { t } from '../../../../i18n/index.ts'
 import { buildDisruptionBudgetManifest } from '../../../chart/generators/disruption-budget.ts'
 import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
-import { affinityLists, buildNodeAntiAffinityTerm } from '../../../cluster/topology/anti-affinity.ts'
+import { affinityListKeys, buildOnePodPerNodeTerm } from '../../../cluster/topology/anti-affinity.ts'
 import { hasHostBudget, listHostBudgetNames } from '../../../cluster/topology/host-manifests.ts'
 import { type PlacementRule, readPlacementRules } from '../../../cluster/topology/placement.ts'
 import {
   listAffinityTerms,
   listSpreadConstraints,
-  type WorkloadSettings,
+  type WorkloadWithPaths,
 } from '../../../cluster/topology/scheduling.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import type { Labels } from '../../../cluster/topology/workloads.ts'
 import type { Edit } from '../../../config.ts'
-import { get, read } from '../../../text/values/tree.ts'
-import { addHostManifest, editValue, fix } from '../../engine/fixes.ts'
+import { getAtPath, read } from '../../../text/values/tree.ts'
+import { buildAddHostManifestEdit, editValue, fix } from '../../engine/fixes.ts'
 import type { Fix, RuleContext } from '../../engine/rule.ts'
 import { survivesNodeFailure, findWorstPlacement } from './worst-placement.ts'
 import { memoizePerObject } from '../../../text/once-for.ts'
@@ -30,9 +30,9 @@ const hostnameKey = 'kubernetes.io/hostname'
  * Returns the labels with which a fix selects a workload's pods. If the release name is unknown, `release` is
  * left out from 0.25 on: a namespace can then hold only one virtual cluster, so the other labels are enough.
  */
-export function chooseFixSelector(context: RuleContext, { selector }: WorkloadSettings): Labels {
-  const { release: _, ...withoutRelease } = selector
-  return context.minor >= 25 && isNameUnknown(context) ? withoutRelease : selector
+export function chooseFixSelector(context: RuleContext, { chartPodLabels }: WorkloadWithPaths): Labels {
+  const { release: _, ...withoutRelease } = chartPodLabels
+  return context.chartMinor >= 25 && isNameUnknown(context) ? withoutRelease : chartPodLabels
 }
 
 /** Returns the number of host nodes, or null if it is unknown or nodes are created on demand. */
@@ -43,7 +43,7 @@ const readFixedNodeCount = ({ cluster, host }: RuleContext): number | null =>
  * Returns the edits that put each pod on its own node. They use required anti-affinity, or for CoreDNS a
  * spread constraint, as the chart and the form do.
  */
-const buildKeepApartEdits = (context: RuleContext, workload: WorkloadSettings): readonly Edit[] =>
+const buildKeepApartEdits = (context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] =>
   workload.name === 'CoreDNS'
     ? [buildEvenSpreadEdit(context, workload)]
     : buildAntiAffinityEdits(context, workload)
@@ -52,17 +52,17 @@ const buildKeepApartEdits = (context: RuleContext, workload: WorkloadSettings): 
  * Checks whether the workload would survive a failed node if one strict spread constraint (maxSkew 1)
  * replaced its per-node rules.
  */
-function isSpreadEnough(context: RuleContext, workload: WorkloadSettings): boolean {
+function isSpreadEnough(context: RuleContext, workload: WorkloadWithPaths): boolean {
   const evenSpread: PlacementRule = {
     kind: 'spread',
-    by: 'node',
-    isStrict: true,
+    domainKind: 'node',
+    isRequired: true,
     skew: 1,
     minDomains: 1,
     weight: 1,
   }
-  const zoneRules = readPlacementRules(workload).filter(({ by }) => by === 'zone')
-  return findWorstPlacement(context, workload, [...zoneRules, evenSpread]).crowded.length === 0
+  const zoneRules = readPlacementRules(workload).filter(({ domainKind }) => domainKind === 'zone')
+  return findWorstPlacement(context, workload, [...zoneRules, evenSpread]).crowdedPodOrdinals.length === 0
 }
 
 /**
@@ -71,12 +71,12 @@ function isSpreadEnough(context: RuleContext, workload: WorkloadSettings): boole
  */
 export function buildScaleUpEdits(
   context: RuleContext,
-  workload: WorkloadSettings,
+  workload: WorkloadWithPaths,
   replicas: number,
 ): readonly Edit[] | null {
   const scaledWorkload = { ...workload, replicas }
   const hasTooFewNodes = (readFixedNodeCount(context) ?? replicas) < replicas
-  if (hasTooFewNodes || findWorstPlacement(context, scaledWorkload).running < replicas) return null
+  if (hasTooFewNodes || findWorstPlacement(context, scaledWorkload).runningPodCount < replicas) return null
   return [
     editValue.set(workload.replicasPath, replicas),
     ...(survivesNodeFailure(context, scaledWorkload) ? [] : buildKeepApartEdits(context, workload)),
@@ -92,7 +92,7 @@ export const buildEtcdBudgetEdits = ({ values, release }: RuleContext): readonly
   hasHostBudget(values, 'vcluster-etcd') ||
   listHostBudgetNames(values, release.name).includes(`${release.name}-etcd`)
     ? []
-    : [addHostManifest(values, buildDisruptionBudgetManifest('vcluster-etcd'))]
+    : [buildAddHostManifestEdit(values, buildDisruptionBudgetManifest('vcluster-etcd'))]
 
 /**
  * Each affinity term may ask for this fix, and computing it reads all terms, so it is cached. The key is the
@@ -104,18 +104,18 @@ const computeFixCached = memoizePerObject(computeFix)
  * Builds the fix that keeps a workload's pods on different nodes. It is `safe` only if there is a node for
  * each replica.
  */
-export const buildKeepApartFix = (context: RuleContext, workload: WorkloadSettings): Fix =>
+export const buildKeepApartFix = (context: RuleContext, workload: WorkloadWithPaths): Fix =>
   computeFixCached(workload, context)
 
-function computeFix(workload: WorkloadSettings, context: RuleContext): Fix {
+function computeFix(workload: WorkloadWithPaths, context: RuleContext): Fix {
   const { replicas } = workload
   const nodes = readFixedNodeCount(context)
   const edits = buildKeepApartEdits(context, workload)
   const hasRoom = hasNodesOnDemand(context.host) || (nodes ?? countNodesAlreadyRequired(context)) >= replicas
   if (hasRoom) return fix.safe(t`Require different nodes`, ...edits)
-  if (nodes === null) return fix.confirm(t`Require different nodes`, ...edits)
+  if (nodes === null) return fix.toConfirm(t`Require different nodes`, ...edits)
   if (isSpreadEnough(context, workload))
-    return fix.confirm(t`Require an even spread`, buildEvenSpreadEdit(context, workload))
+    return fix.toConfirm(t`Require an even spread`, buildEvenSpreadEdit(context, workload))
   return {
     kind: 'confirm',
     title: t`Plan for ${replicas} nodes`,
@@ -126,19 +126,19 @@ function computeFix(workload: WorkloadSettings, context: RuleContext): Fix {
 /**
  * Adds required node anti-affinity, and removes the preferred term that it supersedes. All other terms stay.
  */
-function buildAntiAffinityEdits(context: RuleContext, workload: WorkloadSettings): readonly Edit[] {
-  const antiAffinityPath = [...workload.scheduling, 'affinity', 'podAntiAffinity']
-  const requiredPath = [...antiAffinityPath, affinityLists.required]
-  const preferredPath = [...antiAffinityPath, affinityLists.preferred]
+function buildAntiAffinityEdits(context: RuleContext, workload: WorkloadWithPaths): readonly Edit[] {
+  const antiAffinityPath = [...workload.schedulingPath, 'affinity', 'podAntiAffinity']
+  const requiredPath = [...antiAffinityPath, affinityListKeys.required]
+  const preferredPath = [...antiAffinityPath, affinityListKeys.preferred]
   const preferences = read.list(context.values, preferredPath)
   const remainingPreferences = preferences.filter(
     (item) =>
-      read.text(item, ['podAffinityTerm', 'topologyKey']) !== hostnameKey ||
-      !matchesLabelSelector(get(item, ['podAffinityTerm', 'labelSelector']), workload.labels),
+      read.string(item, ['podAffinityTerm', 'topologyKey']) !== hostnameKey ||
+      !matchesLabelSelector(getAtPath(item, ['podAffinityTerm', 'labelSelector']), workload.podLabels),
   )
   const addEdit = editValue.set(requiredPath, [
     ...read.list(context.values, requiredPath),
-    buildNodeAntiAffinityTerm(chooseFixSelector(context, workload)),
+    buildOnePodPerNodeTerm(chooseFixSelector(context, workload)),
   ])
   if (remainingPreferences.length === preferences.length) return [addEdit]
   return [
@@ -153,20 +153,20 @@ function buildAntiAffinityEdits(context: RuleContext, workload: WorkloadSettings
  * Replaces the workload's per-node spread constraints with a strict one. Unlike anti-affinity, it allows more
  * pods than nodes.
  */
-function buildEvenSpreadEdit(context: RuleContext, workload: WorkloadSettings): Edit {
+function buildEvenSpreadEdit(context: RuleContext, workload: WorkloadWithPaths): Edit {
   const remainingConstraints = listSpreadConstraints(context)
     .filter((constraint) => constraint.workload === workload)
     .filter(
-      ({ topologyKey, whenUnsatisfiable, item }) =>
+      ({ topologyKey, whenUnsatisfiable, rawConstraint }) =>
         topologyKey !== hostnameKey ||
         // Kubernetes accepts only one strict constraint for a key, whatever it selects.
         (whenUnsatisfiable !== 'DoNotSchedule' &&
-          !matchesLabelSelector(get(item, ['labelSelector']), workload.labels)),
+          !matchesLabelSelector(getAtPath(rawConstraint, ['labelSelector']), workload.podLabels)),
     )
   return editValue.set(
-    [...workload.scheduling, 'topologySpreadConstraints'],
+    [...workload.schedulingPath, 'topologySpreadConstraints'],
     [
-      ...remainingConstraints.map(({ item }) => item),
+      ...remainingConstraints.map(({ rawConstraint }) => rawConstraint),
       {
         maxSkew: 1,
         topologyKey: hostnameKey,

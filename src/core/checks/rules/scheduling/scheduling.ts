@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import { type Path, isObject, type Json, type JsonObject } from '../../../text/json.ts'
-import { read, get } from '../../../text/values/tree.ts'
+import { read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
@@ -14,8 +14,8 @@ import { formatValueForMessage } from '../../engine/wording.ts'
 // spells it: `1.10`, not `1.1`.
 
 const maxShownValueLength = 40
-const podManagementPath = [...paths.controlPlane, 'scheduling', 'podManagementPolicy']
-const etcdPodManagementPath = [...paths.etcd, 'scheduling', 'podManagementPolicy']
+const podManagementPath = [...paths.controlPlaneStatefulSet, 'scheduling', 'podManagementPolicy']
+const etcdPodManagementPath = [...paths.etcdStatefulSet, 'scheduling', 'podManagementPolicy']
 const buildUseParallelFix = (path: Path) => fix.safe(t`Use Parallel`, editValue.set(path, 'Parallel'))
 
 const podManagementExample = (
@@ -27,11 +27,11 @@ const podManagementExample = (
     statefulSet: { scheduling: { podManagementPolicy } },
   })
 const etcdPodManagementExample = (replicas: number, podManagementPolicy = 'OrderedReady'): RuleExample =>
-  ruleExample.etcd({ highAvailability: { replicas }, scheduling: { podManagementPolicy } })
+  ruleExample.etcdStatefulSet({ highAvailability: { replicas }, scheduling: { podManagementPolicy } })
 
 const listPodManagementPaths = ({ topology }: RuleContext): readonly Path[] => [
-  ...(topology.kind === 'StatefulSet' ? [podManagementPath] : []),
-  ...(topology.etcd ? [etcdPodManagementPath] : []),
+  ...(topology.controlPlaneKind === 'StatefulSet' ? [podManagementPath] : []),
+  ...(topology.hasEtcdStatefulSet ? [etcdPodManagementPath] : []),
 ]
 
 /** The pod management policy decides in which order the pods of a StatefulSet start. */
@@ -39,14 +39,14 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'embedded-ordered-ready',
     severity: 'warning',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'etcd may not recover after a failure',
     why: 'If several members are down, OrderedReady starts only the first, which waits for a quorum. This cannot be changed on a running StatefulSet.',
     docs: [
       'loft-sh/vcluster-docs configure/vcluster-yaml/control-plane/components/backing-store/etcd/embedded.mdx',
     ],
     check: ({ topology, values }) =>
-      topology.store === 'embedded-etcd' && read.text(values, podManagementPath) === 'OrderedReady'
+      topology.store === 'embedded-etcd' && read.string(values, podManagementPath) === 'OrderedReady'
         ? [
             {
               paths: [podManagementPath],
@@ -63,14 +63,14 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'etcd-ordered-ready',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'etcd will not start',
     why: 'OrderedReady starts the second member only when the first is ready, but the first waits for a quorum.',
     docs: ['loft-sh/vcluster PR 229', 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'],
     check: ({ topology, values }) =>
-      topology.etcd &&
+      topology.hasEtcdStatefulSet &&
       topology.etcdReplicas > 1 &&
-      read.text(values, etcdPodManagementPath) === 'OrderedReady'
+      read.string(values, etcdPodManagementPath) === 'OrderedReady'
         ? [
             {
               paths: [etcdPodManagementPath, paths.etcdReplicas],
@@ -87,13 +87,13 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'podmanagement-invalid',
     severity: 'error',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Invalid pod management policy',
     why: 'A StatefulSet supports Parallel and OrderedReady.',
     docs: ['kubernetes/kubernetes pkg/apis/apps/validation/validation.go'],
     check: (context) =>
       listPodManagementPaths(context).flatMap((path) => {
-        const configured = get(context.values, path)
+        const configured = getAtPath(context.values, path)
         if (configured === undefined || configured === '') return []
         if (configured === 'Parallel' || configured === 'OrderedReady') return []
         const message = t`${JSON.stringify(configured).slice(0, maxShownValueLength)} is not a valid pod management policy: use Parallel or OrderedReady.`
@@ -107,12 +107,12 @@ export const podManagementRules: readonly Rule[] = [
   {
     id: 'podmanagement-no-effect',
     severity: 'info',
-    needs: 'store',
+    skipIfAmbiguous: 'store',
     title: 'Pod management policy has no effect',
     why: 'Only a StatefulSet has one, and the control plane is a Deployment.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check: ({ topology, overrides }) =>
-      topology.kind === 'Deployment' && get(overrides, podManagementPath) !== undefined
+      topology.controlPlaneKind === 'Deployment' && getAtPath(overrides, podManagementPath) !== undefined
         ? [
             {
               paths: [podManagementPath],
@@ -134,19 +134,21 @@ const taintEffects: readonly Json[] = ['NoSchedule', 'PreferNoSchedule', 'NoExec
  * settings.
  */
 function listPriorityClasses(context: RuleContext): readonly { path: Path; name: string; pods: string }[] {
-  return listWorkloadSettings(context)
-    .map(({ name, scheduling, pods }) => {
-      const path = [...(name === 'CoreDNS' ? paths.coredns : scheduling), 'priorityClassName']
-      return { path, name: read.text(context.values, path), pods }
+  return listWorkloadsWithPaths(context)
+    .map(({ name, schedulingPath, podsDisplayName }) => {
+      const path = [...(name === 'CoreDNS' ? paths.coredns : schedulingPath), 'priorityClassName']
+      return { path, name: read.string(context.values, path), pods: podsDisplayName }
     })
     .filter(({ name }) => name !== '')
 }
 
 function listTolerations(context: RuleContext): readonly { path: Path; item: Json; pods: string }[] {
-  return listWorkloadSettings(context).flatMap(({ scheduling, pods }) =>
-    read
-      .list(context.values, [...scheduling, 'tolerations'])
-      .map((item, index) => ({ path: [...scheduling, 'tolerations', String(index)], item, pods })),
+  return listWorkloadsWithPaths(context).flatMap(({ schedulingPath, podsDisplayName }) =>
+    read.list(context.values, [...schedulingPath, 'tolerations']).map((item, index) => ({
+      path: [...schedulingPath, 'tolerations', String(index)],
+      item,
+      pods: podsDisplayName,
+    })),
   )
 }
 
@@ -176,12 +178,12 @@ const isText = (value: Json | undefined): boolean => typeof (value ?? '') === 's
  * Returns the toleration with its key and value as strings, if that makes it valid. Otherwise it returns
  * null.
  */
-function quoteToleration({ written }: RuleContext, path: Path, item: Json): JsonObject | null {
+function quoteToleration({ findScalarSpelling }: RuleContext, path: Path, item: Json): JsonObject | null {
   if (!isObject(item)) return null
   const unquotedKeys = (['key', 'value'] as const).filter((name) => !isText(item[name]))
   const toQuotedEntry = (name: string) => [
     name,
-    written?.([...path, name], item[name] ?? null) ?? formatValueForMessage(item[name]),
+    findScalarSpelling?.([...path, name], item[name] ?? null) ?? formatValueForMessage(item[name]),
   ]
   const quotedToleration = { ...item, ...Object.fromEntries(unquotedKeys.map(toQuotedEntry)) }
   return unquotedKeys.length > 0 && listTolerationFaults(quotedToleration).length === 0
@@ -203,21 +205,21 @@ export const schedulingRules: readonly Rule[] = [
     why: 'Node selectors and environment variables must be strings, but the chart passes numbers and booleans on unchanged.',
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check(context) {
-      const selectorPaths = listWorkloadSettings(context).map((workload) => [
-        ...workload.scheduling,
+      const selectorPaths = listWorkloadsWithPaths(context).map((workload) => [
+        ...workload.schedulingPath,
         'nodeSelector',
       ])
       const nodeLabelPaths = selectorPaths.flatMap((path) =>
-        Object.keys(read.map(context.values, path)).map((key) => [...path, key]),
+        Object.keys(read.object(context.values, path)).map((key) => [...path, key]),
       )
-      const envPaths = [paths.controlPlane, paths.etcd].map((path) => [...path, 'env'])
+      const envPaths = [paths.controlPlaneStatefulSet, paths.etcdStatefulSet].map((path) => [...path, 'env'])
       const variablePaths = envPaths.flatMap((path) =>
         read.list(context.values, path).map((_, index) => [...path, String(index), 'value']),
       )
       return [...nodeLabelPaths, ...variablePaths].flatMap((path) => {
-        const configured = get(context.values, path)
+        const configured = getAtPath(context.values, path)
         if (typeof configured !== 'number' && typeof configured !== 'boolean') return []
-        const text = context.written?.(path, configured) ?? formatValueForMessage(configured)
+        const text = context.findScalarSpelling?.(path, configured) ?? formatValueForMessage(configured)
         // The message does not repeat the value of a variable, which may be a password.
         const message =
           path.at(-1) === 'value'
@@ -245,13 +247,15 @@ export const schedulingRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'],
     check({ values, topology, release }) {
       const apps = [
-        [paths.controlPlane, 'vcluster', t`control-plane pods`],
-        ...(topology.etcd ? ([[paths.etcd, 'vcluster-etcd', t`etcd members`]] as const) : []),
+        [paths.controlPlaneStatefulSet, 'vcluster', t`control-plane pods`],
+        ...(topology.hasEtcdStatefulSet
+          ? ([[paths.etcdStatefulSet, 'vcluster-etcd', t`etcd members`]] as const)
+          : []),
       ] as const
       return apps.flatMap(([workloadPath, app, pods]) =>
         Object.entries({ app, release: release.name }).flatMap(([key, chartValue]) => {
           const path = [...workloadPath, 'pods', 'labels', key]
-          const value = get(values, path)
+          const value = getAtPath(values, path)
           if (value === undefined || value === chartValue) return []
           return {
             paths: [path],
@@ -294,7 +298,7 @@ export const schedulingRules: readonly Rule[] = [
         systemPriorityClasses.includes(name),
       )
       // The fix removes the class from all workloads, because the reason is the same for each.
-      const removeFix = fix.confirm(
+      const removeFix = fix.toConfirm(
         t`Remove the priority class`,
         ...systemClassUses.map(({ path }) => editValue.unset(path)),
       )
@@ -371,7 +375,9 @@ export const schedulingRules: readonly Rule[] = [
     docs: [`${schedulingDocs}taint-and-toleration/`],
     check: (context) =>
       listTolerations(context)
-        .filter(({ item }) => read.text(item, ['operator']) === 'Exists' && read.text(item, ['key']) === '')
+        .filter(
+          ({ item }) => read.string(item, ['operator']) === 'Exists' && read.string(item, ['key']) === '',
+        )
         .map(({ path, pods }) => ({
           paths: [path],
           message: t`This toleration matches every taint, so the ${pods} stay on a failed node: add a key.`,

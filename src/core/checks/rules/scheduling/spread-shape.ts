@@ -2,9 +2,9 @@ import { t } from '../../../../i18n/index.ts'
 import { type SpreadConstraint, listSpreadConstraints } from '../../../cluster/topology/scheduling.ts'
 import { isObject, type JsonObject } from '../../../text/json.ts'
 import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
-import { read, unset } from '../../../text/values/tree.ts'
+import { read, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { spreadConstraintExample } from './spread.ts'
 
@@ -37,12 +37,13 @@ export const spreadValuesRule: Rule = {
  * Reports the invalid fields of a constraint. `item` is the constraint as written, and its "action" is
  * `whenUnsatisfiable`.
  */
-function checkConstraint(context: RuleContext, constraint: SpreadConstraint): readonly Problem[] {
-  const { item, path, topologyKey, whenUnsatisfiable } = constraint
-  if (!isObject(item)) return []
-  const maxSkew = read.number(item, ['maxSkew'])
+function checkConstraint(context: RuleContext, constraint: SpreadConstraint): readonly RawFinding[] {
+  const { rawConstraint, path, topologyKey, whenUnsatisfiable } = constraint
+  if (!isObject(rawConstraint)) return []
+  const maxSkew = read.number(rawConstraint, ['maxSkew'])
   const hasValidAction = whenUnsatisfiable === 'DoNotSchedule' || whenUnsatisfiable === 'ScheduleAnyway'
-  const hasMisplacedMinDomains = Object.hasOwn(item, 'minDomains') && whenUnsatisfiable === 'ScheduleAnyway'
+  const hasMisplacedMinDomains =
+    Object.hasOwn(rawConstraint, 'minDomains') && whenUnsatisfiable === 'ScheduleAnyway'
   const faults = [
     ...(maxSkew === null || maxSkew < 1 ? [t`maxSkew must be 1 or more`] : []),
     ...(hasValidAction ? [] : [t`whenUnsatisfiable must be DoNotSchedule or ScheduleAnyway`]),
@@ -52,14 +53,14 @@ function checkConstraint(context: RuleContext, constraint: SpreadConstraint): re
   if (faults.length === 0) return []
   const intendedAction = /^do/i.test(whenUnsatisfiable) ? 'DoNotSchedule' : 'ScheduleAnyway'
   const repairedConstraint = {
-    ...(hasMisplacedMinDomains ? unset(item, ['minDomains']) : item),
+    ...(hasMisplacedMinDomains ? unsetAtPath(rawConstraint, ['minDomains']) : rawConstraint),
     maxSkew: maxSkew === null || maxSkew < 1 ? 1 : maxSkew,
     whenUnsatisfiable: hasValidAction ? whenUnsatisfiable : intendedAction,
     topologyKey: topologyKey === '' ? 'kubernetes.io/hostname' : topologyKey,
   }
   // The action and the topology key decide where pods may run, so a fix that guesses either needs
   // confirmation.
-  const createFix = hasValidAction && topologyKey !== '' ? fix.safe : fix.confirm
+  const createFix = hasValidAction && topologyKey !== '' ? fix.safe : fix.toConfirm
   return [
     {
       paths: [path],
@@ -94,7 +95,7 @@ export const spreadDuplicateRule: Rule = {
       .map(({ path, topologyKey, whenUnsatisfiable }) => ({
         paths: [path],
         message: t`A constraint for ${topologyKey || t`no key`} with ${whenUnsatisfiable || t`nothing`} already exists.`,
-        fix: fix.confirm(t`Remove the second constraint`, editList.remove(context, path)),
+        fix: fix.toConfirm(t`Remove the second constraint`, editList.remove(context, path)),
       }))
   },
   examples: {

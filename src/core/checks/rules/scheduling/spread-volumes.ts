@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { listSpreadConstraints } from '../../../cluster/topology/scheduling.ts'
-import { type Claim, listDataStorageClasses } from '../../../cluster/topology/volumes.ts'
+import { type VolumeClaimSettings, listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass } from '../../../chart/facts/storage-classes.ts'
 import type { HostStorageClass } from '../../../cluster/host/host-facts.ts'
@@ -18,7 +18,7 @@ const zoneKey = 'topology.kubernetes.io/zone'
 const zonalStorageKinds: readonly string[] = ['ssd', 'ssd-burst', 'hdd']
 
 const zonalVolumesExample = (claim: JsonObject, topologyKey = zoneKey): RuleExample =>
-  ruleExample.store(
+  ruleExample.storeAndStatefulSet(
     { etcd: { embedded: { enabled: true } } },
     {
       highAvailability: { replicas: 3 },
@@ -42,7 +42,10 @@ const aks = { platform: 'aks', zones: 3 } as const
  * The binding mode of the class decides whether the volumes follow the pods into their zones, so the message
  * depends on it.
  */
-function describeZonalVolumes(workload: Claim['name'], hostClass: HostStorageClass | null): string {
+function describeZonalVolumes(
+  workload: VolumeClaimSettings['componentName'],
+  hostClass: HostStorageClass | null,
+): string {
   const isEtcd = workload === 'etcd'
   if (hostClass?.binding === 'WaitForFirstConsumer')
     return isEtcd
@@ -58,22 +61,26 @@ function describeZonalVolumes(workload: Claim['name'], hostClass: HostStorageCla
 export const spreadZonalVolumesRule: Rule = {
   id: 'spread-zonal-volumes',
   severity: 'info',
-  needs: 'store',
+  skipIfAmbiguous: 'store',
   title: 'Each volume stays in the zone where it was created',
   why: 'Its pod can run only there. With WaitForFirstConsumer, the pods are spread before the volumes are created; later, they cannot move.',
   docs: ['https://kubernetes.io/docs/concepts/storage/storage-classes/#volume-binding-mode'],
   check(context) {
     const { platform } = context.cluster
     if (!getPlatformFacts(platform).isCloud) return []
-    return listDataStorageClasses(context).flatMap(({ claim, path, name }) => {
+    return listStorageClassSettings(context).flatMap(({ claimSettings, path, className }) => {
       const constraint = listSpreadConstraints(context).find(
-        ({ workload, topologyKey }) => workload.name === claim.name && topologyKey === zoneKey,
+        ({ workload, topologyKey }) =>
+          workload.name === claimSettings.componentName && topologyKey === zoneKey,
       )
       // An empty name stands for the default class of the cloud, which is taken to use SSDs.
-      const kind = name === '' ? 'ssd' : classifyStorageClass(name, platform)?.kind
+      const kind = className === '' ? 'ssd' : classifyStorageClass(className, platform)?.kind
       if (!constraint || kind === undefined) return []
-      if (!zonalStorageKinds.includes(kind) || isZoneRedundant(name, context)) return []
-      const message = describeZonalVolumes(claim.name, findHostStorageClass(name, context.host))
+      if (!zonalStorageKinds.includes(kind) || isZoneRedundant(className, context)) return []
+      const message = describeZonalVolumes(
+        claimSettings.componentName,
+        findHostStorageClass(className, context.host),
+      )
       return [{ paths: [[...constraint.path, 'topologyKey'], path], message }]
     })
   },

@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
-import { countModelledPods } from '../../../cluster/failures/planned-host.ts'
+import { capSimulatedReplicas } from '../../../cluster/failures/planned-host.ts'
 import { readPlacementRules } from '../../../cluster/topology/placement.ts'
 import { type SpreadConstraint, listSpreadConstraints } from '../../../cluster/topology/scheduling.ts'
 import { matchesLabelSelector } from '../../../cluster/topology/selector.ts'
 import { isObject, type Json, type JsonObject } from '../../../text/json.ts'
-import { read, set, unset } from '../../../text/values/tree.ts'
+import { read, setAtPath, unsetAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { matchHostNodes, buildZonalExampleNodes, listFittingZones } from '../host-cluster/host-nodes.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editList, fix } from '../../engine/fixes.ts'
 import { chooseFixSelector } from './keep-apart.ts'
 import { formatSelectorForMessage } from '../../engine/wording.ts'
@@ -28,16 +28,27 @@ const zoneKey = 'topology.kubernetes.io/zone'
 
 const isStrict = ({ whenUnsatisfiable }: SpreadConstraint): boolean => whenUnsatisfiable === 'DoNotSchedule'
 
-function buildSetFieldEdit(context: RuleContext, { path, item }: SpreadConstraint, key: string, value: Json) {
-  return editList.replace(context, path, isObject(item) ? set(item, [key], value) : item)
+function buildSetFieldEdit(
+  context: RuleContext,
+  { path, rawConstraint }: SpreadConstraint,
+  key: string,
+  value: Json,
+) {
+  return editList.replace(
+    context,
+    path,
+    isObject(rawConstraint) ? setAtPath(rawConstraint, [key], value) : rawConstraint,
+  )
 }
 
 /** The fix also removes minDomains, which Kubernetes accepts only with DoNotSchedule. */
 function buildScheduleAnywayFix(context: RuleContext, constraint: SpreadConstraint) {
-  const item = isObject(constraint.item) ? unset(constraint.item, ['minDomains']) : constraint.item
-  return fix.confirm(
+  const item = isObject(constraint.rawConstraint)
+    ? unsetAtPath(constraint.rawConstraint, ['minDomains'])
+    : constraint.rawConstraint
+  return fix.toConfirm(
     t`Use ScheduleAnyway`,
-    buildSetFieldEdit(context, { ...constraint, item }, 'whenUnsatisfiable', 'ScheduleAnyway'),
+    buildSetFieldEdit(context, { ...constraint, rawConstraint: item }, 'whenUnsatisfiable', 'ScheduleAnyway'),
   )
 }
 
@@ -58,13 +69,13 @@ const readMinDomains = (item: Json): number => read.number(item, ['minDomains'])
  */
 const checkNodeCount = (context: RuleContext) =>
   listSpreadConstraints(context).flatMap((constraint) => {
-    const { workload, item, topologyKey, path } = constraint
+    const { workload, rawConstraint, topologyKey, path } = constraint
     if (!isStrict(constraint) || topologyKey !== 'kubernetes.io/hostname') return []
     const nodes = countFittingNodes(context, workload) ?? 0
-    if (nodes === 0 || nodes >= readMinDomains(item)) return []
+    if (nodes === 0 || nodes >= readMinDomains(rawConstraint)) return []
     // With fewer nodes than minDomains, each takes at most maxSkew pods.
-    if (workload.replicas <= nodes * readMaxSkew(item)) return []
-    const message = t`The ${workload.pods} need ${readMinDomains(item)} nodes, but only ${nodes} can run them.`
+    if (workload.replicas <= nodes * readMaxSkew(rawConstraint)) return []
+    const message = t`The ${workload.podsDisplayName} need ${readMinDomains(rawConstraint)} nodes, but only ${nodes} can run them.`
     return [{ paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }]
   })
 
@@ -78,7 +89,7 @@ export function spreadConstraintExample(constraint: JsonObject, replicas = 3, et
     labelSelector: controlPlaneSelector,
     ...constraint,
   }
-  return ruleExample.store(
+  return ruleExample.storeAndStatefulSet(
     { etcd: { [etcd]: { enabled: true } } },
     { highAvailability: { replicas }, scheduling: { topologySpreadConstraints: [completeConstraint] } },
   )
@@ -88,7 +99,8 @@ export function spreadConstraintExample(constraint: JsonObject, replicas = 3, et
 const failsOnlyTogether = cachePerWorkload((context, workload): boolean => {
   const rules = readPlacementRules(workload)
   const fits = (selectedRules: typeof rules): boolean =>
-    findWorstPlacement(context, workload, selectedRules).running >= countModelledPods(workload.replicas)
+    findWorstPlacement(context, workload, selectedRules).runningPodCount >=
+    capSimulatedReplicas(workload.replicas)
   return !fits(rules) && rules.every((rule) => fits([rule]))
 })
 
@@ -102,7 +114,7 @@ const checkUnevenZones = (context: RuleContext) =>
     .filter(({ workload }) => failsOnlyTogether(context, workload))
     .map((constraint) => ({
       paths: [constraint.path],
-      message: t`A zone has too few nodes for its share of the ${constraint.workload.pods}, so some stay Pending.`,
+      message: t`A zone has too few nodes for its share of the ${constraint.workload.podsDisplayName}, so some stay Pending.`,
       fix: buildScheduleAnywayFix(context, constraint),
     }))
 
@@ -117,23 +129,23 @@ export const spreadConstraintRules: readonly Rule[] = [
       const zones = context.cluster.zones ?? 0
       return listSpreadConstraints(context)
         .filter((constraint) => isStrict(constraint) && constraint.topologyKey === zoneKey)
-        .filter(({ workload, item }) => {
+        .filter(({ workload, rawConstraint }) => {
           // A failed zone still counts as empty, which limits the others to maxSkew pods each (kubernetes
           // plugins/podtopologyspread). With minDomains, this is what the user asked for.
           return (
             zones > 1 &&
-            readMinDomains(item) === 1 &&
+            readMinDomains(rawConstraint) === 1 &&
             // With `Honor`, the scheduler does not count the tainted nodes of a failed zone.
-            read.text(item, ['nodeTaintsPolicy']) !== 'Honor' &&
-            workload.replicas > (zones - 1) * readMaxSkew(item)
+            read.string(rawConstraint, ['nodeTaintsPolicy']) !== 'Honor' &&
+            workload.replicas > (zones - 1) * readMaxSkew(rawConstraint)
           )
         })
         .map((constraint) => ({
           paths: [constraint.path],
           message:
-            readMaxSkew(constraint.item) === 1
-              ? t`${constraint.workload.replicas} ${constraint.workload.pods} use ${zones} zones: if one fails, its pods stay Pending.`
-              : t`${constraint.workload.replicas} ${constraint.workload.pods} use ${zones} zones: if one fails, some of its pods can stay Pending.`,
+            readMaxSkew(constraint.rawConstraint) === 1
+              ? t`${constraint.workload.replicas} ${constraint.workload.podsDisplayName} use ${zones} zones: if one fails, its pods stay Pending.`
+              : t`${constraint.workload.replicas} ${constraint.workload.podsDisplayName} use ${zones} zones: if one fails, some of its pods can stay Pending.`,
           fix: buildScheduleAnywayFix(context, constraint),
         }))
     },
@@ -161,16 +173,16 @@ export const spreadConstraintRules: readonly Rule[] = [
     check(context) {
       const zoneProblems = listSpreadConstraints(context).flatMap((constraint) => {
         if (!isStrict(constraint) || constraint.topologyKey !== zoneKey) return []
-        const { workload, item, path } = constraint
+        const { workload, rawConstraint, path } = constraint
         const zoneCount = countFittingZones(context, workload)
         const hasTooFewZones =
           zoneCount > 0 &&
-          zoneCount < readMinDomains(item) &&
-          workload.replicas > zoneCount * readMaxSkew(item)
+          zoneCount < readMinDomains(rawConstraint) &&
+          workload.replicas > zoneCount * readMaxSkew(rawConstraint)
         if (!hasTooFewZones) return []
         const zoneNames = listFittingZones(context, workload)
         const zonesText = zoneNames ? `${zoneCount} (${zoneNames.join(', ')})` : zoneCount
-        const message = t`The ${workload.pods} need ${readMinDomains(item)} zones, but the host cluster has ${zonesText}.`
+        const message = t`The ${workload.podsDisplayName} need ${readMinDomains(rawConstraint)} zones, but the host cluster has ${zonesText}.`
         return [{ paths: [path], message, fix: buildScheduleAnywayFix(context, constraint) }]
       })
       return [...zoneProblems, ...checkNodeCount(context), ...checkUnevenZones(context)]
@@ -210,12 +222,15 @@ export const spreadConstraintRules: readonly Rule[] = [
     check: (context) =>
       listSpreadConstraints(context)
         .filter(
-          ({ item, workload }) =>
-            !matchesLabelSelector(isObject(item) ? item['labelSelector'] : undefined, workload.labels),
+          ({ rawConstraint, workload }) =>
+            !matchesLabelSelector(
+              isObject(rawConstraint) ? rawConstraint['labelSelector'] : undefined,
+              workload.podLabels,
+            ),
         )
         .map((constraint) => ({
           paths: [[...constraint.path, 'labelSelector']],
-          message: t`The constraint for ${constraint.topologyKey || t`no key`} does not match the ${constraint.workload.pods} (${formatSelectorForMessage(constraint.workload.selector)}).`,
+          message: t`The constraint for ${constraint.topologyKey || t`no key`} does not match the ${constraint.workload.podsDisplayName} (${formatSelectorForMessage(constraint.workload.chartPodLabels)}).`,
           ...(constraint.workload.replicas <= 1 && { severity: 'info' }),
           fix: buildSelectOwnPodsFix(context, constraint),
         })),
@@ -255,7 +270,7 @@ export const spreadConstraintRules: readonly Rule[] = [
     check(context) {
       return listSpreadConstraints(context)
         .filter((constraint) => isStrict(constraint) && constraint.topologyKey === zoneKey)
-        .flatMap((constraint): readonly Problem[] => {
+        .flatMap((constraint): readonly RawFinding[] => {
           const { workload, path } = constraint
           // If no node fits at all, another rule reports that.
           if (matchHostNodes(context, workload)?.fitting.length === 0) return []
@@ -264,11 +279,11 @@ export const spreadConstraintRules: readonly Rule[] = [
             return [
               {
                 paths: [path],
-                message: t`Without the label topology.kubernetes.io/zone on the nodes, the scheduler cannot place the ${workload.pods}.`,
-                fact: 'zones',
+                message: t`Without the label topology.kubernetes.io/zone on the nodes, the scheduler cannot place the ${workload.podsDisplayName}.`,
+                missingFact: 'zones',
               },
             ]
-          const message = t`No node has the label topology.kubernetes.io/zone, so the scheduler cannot place the ${workload.pods}.`
+          const message = t`No node has the label topology.kubernetes.io/zone, so the scheduler cannot place the ${workload.podsDisplayName}.`
           return zones > 0
             ? []
             : [

@@ -1,15 +1,15 @@
 import { t } from '../../../../i18n/index.ts'
 import {
   findAllowedNodes,
-  countModelledPods,
+  capSimulatedReplicas,
   modelHostCluster,
 } from '../../../cluster/failures/planned-host.ts'
 import type { SchedulableNode } from '../../../cluster/failures/placement.ts'
-import { type WorstSpread, computeWorstSpread } from '../../../cluster/failures/worst-case.ts'
+import { type WorkloadPacking, packWorkloadTightly } from '../../../cluster/failures/worst-case.ts'
 import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
 import { hasContradictoryNodeRules } from '../../../cluster/needs/node-fit.ts'
-import { findPinnedNode, readPlacementRules } from '../../../cluster/topology/placement.ts'
-import { type WorkloadSettings, listWorkloadSettings } from '../../../cluster/topology/scheduling.ts'
+import { findPinnedNodeName, readPlacementRules } from '../../../cluster/topology/placement.ts'
+import { type WorkloadWithPaths, listWorkloadsWithPaths } from '../../../cluster/topology/scheduling.ts'
 import type { Severity } from '../../../cluster/topology/severity.ts'
 import { matchHostNodes, listFittingZones } from '../host-cluster/host-nodes.ts'
 import type { RuleContext } from '../../engine/rule.ts'
@@ -25,10 +25,10 @@ import { memoizePerObject } from '../../../text/once-for.ts'
  * constraints.
  */
 export function cachePerWorkload<Result>(
-  compute: (context: RuleContext, workload: WorkloadSettings) => Result,
+  compute: (context: RuleContext, workload: WorkloadWithPaths) => Result,
 ): typeof compute {
   const getContextCache = memoizePerObject((context: RuleContext) =>
-    memoizePerObject((workload: WorkloadSettings) => compute(context, workload)),
+    memoizePerObject((workload: WorkloadWithPaths) => compute(context, workload)),
   )
   return (context, workload) => getContextCache(context)(workload)
 }
@@ -36,7 +36,7 @@ export function cachePerWorkload<Result>(
 /** Lists the nodes of the modelled host cluster that can run a workload. */
 const listModelledNodes = cachePerWorkload((context, workload): readonly SchedulableNode[] => {
   const clusterFacts = { cluster: context.cluster, host: context.host ?? null }
-  const modelledHost = modelHostCluster(clusterFacts, [...listWorkloadSettings(context), workload])
+  const modelledHost = modelHostCluster(clusterFacts, [...listWorkloadsWithPaths(context), workload])
   const { allowedNodeNames } = findAllowedNodes(clusterFacts, modelledHost, workload)
   // Without a set of names, every node is allowed.
   return modelledHost.nodes.filter(({ name }) => allowedNodeNames?.has(name) ?? true)
@@ -52,7 +52,7 @@ export const countFittingNodes = cachePerWorkload((context, workload): number | 
     matchHostNodes(context, workload)?.fitting.length ??
     (hasNodesOnDemand(context.host) ? null : context.cluster.nodes)
   // Pods that are pinned to a node can use at most that one.
-  return findPinnedNode(workload) === null ? count : Math.min(count ?? 1, 1)
+  return findPinnedNodeName(workload) === null ? count : Math.min(count ?? 1, 1)
 })
 
 /**
@@ -61,14 +61,14 @@ export const countFittingNodes = cachePerWorkload((context, workload): number | 
  */
 export function findWorstPlacement(
   context: RuleContext,
-  workload: WorkloadSettings,
+  workload: WorkloadWithPaths,
   rules = readPlacementRules(workload),
-): WorstSpread {
+): WorkloadPacking {
   const { name, replicas } = workload
   const holdsData =
     name === 'etcd' || (name === 'control plane' && context.topology.store === 'embedded-etcd')
-  return computeWorstSpread(
-    { count: countModelledPods(replicas), rules, holdsData },
+  return packWorkloadTightly(
+    { replicaCount: capSimulatedReplicas(replicas), placementRules: rules, storesClusterData: holdsData },
     listModelledNodes(context, workload),
   )
 }
@@ -77,22 +77,22 @@ export function findWorstPlacement(
  * Checks whether strict placement rules guarantee that enough pods survive the failure of any one node. A
  * single replica always passes, because there is nothing to spread.
  */
-export const survivesNodeFailure = (context: RuleContext, workload: WorkloadSettings): boolean =>
-  workload.replicas <= 1 || findWorstPlacement(context, workload).crowded.length === 0
+export const survivesNodeFailure = (context: RuleContext, workload: WorkloadWithPaths): boolean =>
+  workload.replicas <= 1 || findWorstPlacement(context, workload).crowdedPodOrdinals.length === 0
 
 /** Says how many of the workload's pods share a node in the worst placement. */
-export function describeNodeSharing(context: RuleContext, workload: WorkloadSettings): string {
-  const { replicas, pods } = workload
-  const { together: podsOnOneNode } = findWorstPlacement(context, workload)
-  if (podsOnOneNode < countModelledPods(replicas))
-    return t`${podsOnOneNode} of the ${replicas} ${pods} may run on one node, and fail together.`
+export function describeNodeSharing(context: RuleContext, workload: WorkloadWithPaths): string {
+  const { replicas, podsDisplayName } = workload
+  const { maxPodsOnOneNode: podsOnOneNode } = findWorstPlacement(context, workload)
+  if (podsOnOneNode < capSimulatedReplicas(replicas))
+    return t`${podsOnOneNode} of the ${replicas} ${podsDisplayName} may run on one node, and fail together.`
   if (listModelledNodes(context, workload).length === 1)
     return replicas === 2
-      ? t`Both ${pods} share the only node.`
-      : t`All ${replicas} ${pods} share the only node.`
+      ? t`Both ${podsDisplayName} share the only node.`
+      : t`All ${replicas} ${podsDisplayName} share the only node.`
   return replicas === 2
-    ? t`Both ${pods} may run on one node, and fail together.`
-    : t`All ${replicas} ${pods} may run on one node, and fail together.`
+    ? t`Both ${podsDisplayName} may run on one node, and fail together.`
+    : t`All ${replicas} ${podsDisplayName} may run on one node, and fail together.`
 }
 
 /**
@@ -100,9 +100,11 @@ export function describeNodeSharing(context: RuleContext, workload: WorkloadSett
  * a quorum of etcd.
  */
 export const ratePendingPods = memoizePerObject((context: RuleContext): Severity => {
-  const isDown = listWorkloadSettings(context).some(
+  const isDown = listWorkloadsWithPaths(context).some(
     (workload) =>
-      workload.name !== 'CoreDNS' && workload.replicas > 0 && findWorstPlacement(context, workload).isDown,
+      workload.name !== 'CoreDNS' &&
+      workload.replicas > 0 &&
+      findWorstPlacement(context, workload).hasTooFewPods,
   )
   return isDown ? 'error' : 'warning'
 })
@@ -111,7 +113,7 @@ export const ratePendingPods = memoizePerObject((context: RuleContext): Severity
  * Counts the zones that can run a workload, at most one per usable node. Returns 0 if there are no zones, or
  * their number is unknown.
  */
-export function countFittingZones(context: RuleContext, workload: WorkloadSettings): number {
+export function countFittingZones(context: RuleContext, workload: WorkloadWithPaths): number {
   const zones = listFittingZones(context, workload)?.length ?? context.cluster.zones ?? 0
   return Math.min(zones, countFittingNodes(context, workload) ?? zones)
 }

@@ -13,11 +13,11 @@ import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 const volumeListPaths: readonly Path[] = [
   paths.addVolumes,
   paths.dataVolume,
-  [...paths.controlPlane, 'persistence', 'binariesVolume'],
-  [...paths.etcd, 'persistence', 'addVolumes'],
+  [...paths.controlPlaneStatefulSet, 'persistence', 'binariesVolume'],
+  [...paths.etcdStatefulSet, 'persistence', 'addVolumes'],
 ]
 const containerListPaths: readonly Path[] = ['initContainers', 'sidecarContainers'].map((key) => [
-  ...paths.controlPlane,
+  ...paths.controlPlaneStatefulSet,
   key,
 ])
 
@@ -47,7 +47,7 @@ const gatedFields: readonly GatedField[] = [
   {
     lists: volumeListPaths,
     key: 'image',
-    isGated: (item) => Object.keys(read.map(item, ['image'])).length > 0,
+    isGated: (item) => Object.keys(read.object(item, ['image'])).length > 0,
     from: oldestVersion,
     to: 34,
     message: (name) =>
@@ -56,7 +56,7 @@ const gatedFields: readonly GatedField[] = [
   {
     lists: containerListPaths,
     key: 'restartPolicy',
-    isGated: (item) => !['', 'Always'].includes(read.text(item, ['restartPolicy'])),
+    isGated: (item) => !['', 'Always'].includes(read.string(item, ['restartPolicy'])),
     from: 34,
     to: 34,
     message: (name) => t`Kubernetes 1.34 ignores the restart policy of "${name}" by default.`,
@@ -78,7 +78,7 @@ function findIgnoredFields({ values, cluster }: RuleContext) {
         if (!isGated(item)) continue
         ignoredFields.push({
           path: [...listPath, String(index), key],
-          message: message(read.text(item, ['name'])),
+          message: message(read.string(item, ['name'])),
         })
       }
     }
@@ -107,7 +107,11 @@ export const disabledFieldsRule: Rule = {
   why: 'The feature is off by default in this Kubernetes version, so the API server removes the field without an error. Its feature gate can enable it.',
   docs: ['https://kubernetes.io/docs/reference/command-line-tools-reference/feature-gates/'],
   check: (context) =>
-    findIgnoredFields(context).map(({ path, message }) => ({ paths: [path], message, fact: 'kubeVersion' })),
+    findIgnoredFields(context).map(({ path, message }) => ({
+      paths: [path],
+      message,
+      missingFact: 'kubeVersion',
+    })),
   examples: {
     bad: [
       statefulSetExample(imageVolumeSettings, '1.34.3'),

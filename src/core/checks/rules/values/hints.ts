@@ -1,12 +1,12 @@
 import { t } from '../../../../i18n/index.ts'
-import { describeField } from '../../../chart/catalog/fields.ts'
+import { findChartSetting } from '../../../chart/catalog/fields.ts'
 import { movedSettings } from '../../../chart/catalog/moved-settings.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { findK3sDatastorePath } from '../../../cluster/topology/topology.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { splitDottedPath, read, formatPath, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, formatPath, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Problem, Rule } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules give assorted hints: about deprecated settings, and about settings that need something outside
@@ -20,7 +20,7 @@ const firstOpenshiftId = 1_000_000_000
 
 const policySyncPath = splitDottedPath('sync.toHost.networkPolicies.enabled')
 const ingressPath = splitDottedPath('controlPlane.ingress')
-const securityPath = [...paths.controlPlane, 'security']
+const securityPath = [...paths.controlPlaneStatefulSet, 'security']
 
 /** Replacements of deprecated settings. Source: config/config.go of loft-sh/vcluster at v0.36.1. */
 const successors: Readonly<Record<string, string>> = {
@@ -35,25 +35,25 @@ const successors: Readonly<Record<string, string>> = {
   ),
 }
 
-function reportDeprecatedSetting(path: Path, overrides: JsonObject): Problem {
+function reportDeprecatedSetting(path: Path, overrides: JsonObject): RawFinding {
   const name = formatPath(path)
   // Only private nodes read networking.serviceCIDR. Source: pkg/util/servicecidr/servicecidr.go at v0.36.1.
-  const isUnread = name === 'serviceCIDR' && !read.flag(overrides, ['privateNodes', 'enabled'])
+  const isUnread = name === 'serviceCIDR' && !read.isTrue(overrides, ['privateNodes', 'enabled'])
   const successor = isUnread ? undefined : successors[path.join('.')]
   if (successor === undefined)
     return {
       paths: [path],
       message: t`${name} is deprecated and has no replacement.`,
-      fix: fix.confirm(t`Remove ${name}`, editValue.unset(path)),
+      fix: fix.toConfirm(t`Remove ${name}`, editValue.unset(path)),
     }
-  const value = get(overrides, path)
+  const value = getAtPath(overrides, path)
   // Only strings have the same format in both places.
-  const canMove = typeof value === 'string' && get(overrides, splitDottedPath(successor)) === undefined
+  const canMove = typeof value === 'string' && getAtPath(overrides, splitDottedPath(successor)) === undefined
   const moveEdits = canMove ? [editValue.unset(path), editValue.set(splitDottedPath(successor), value)] : []
   return {
     paths: [path],
     message: t`${name} is deprecated: use ${successor}.`,
-    ...(canMove && { fix: fix.confirm(t`Move it to ${successor}`, ...moveEdits) }),
+    ...(canMove && { fix: fix.toConfirm(t`Move it to ${successor}`, ...moveEdits) }),
   }
 }
 
@@ -72,12 +72,12 @@ export const hintRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/environment/eks.mdx'],
     check: ({ values, cluster }) =>
       cluster.platform === 'eks' &&
-      read.word(values, [...paths.coredns, 'enabled']) !== 'false' &&
-      !read.flag(values, ['privateNodes', 'enabled'])
+      read.switchAsString(values, [...paths.coredns, 'enabled']) !== 'false' &&
+      !read.isTrue(values, ['privateNodes', 'enabled'])
         ? [
             {
               paths: [],
-              field: 'cluster.platform',
+              configField: 'cluster.platform',
               message: t`The security groups of your nodes must allow port 1053 (UDP and TCP) between them.`,
             },
           ]
@@ -98,7 +98,7 @@ export const hintRules: readonly Rule[] = [
     why: 'The DNS pods (k8s-app: vcluster-kube-dns) listen on port 1053, so allowing port 53 alone is not enough.',
     docs: ['loft-sh/vcluster issues 390 and 2452'],
     check: ({ values }) =>
-      read.flag(values, policySyncPath)
+      read.isTrue(values, policySyncPath)
         ? [
             {
               paths: [policySyncPath],
@@ -107,13 +107,13 @@ export const hintRules: readonly Rule[] = [
           ]
         : [],
     examples: {
-      bad: [ruleExample.toHost({ networkPolicies: { enabled: true } })],
+      bad: [ruleExample.syncToHost({ networkPolicies: { enabled: true } })],
       good: [{}],
     },
   },
   {
     id: 'value-deprecated',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     title: 'Deprecated setting',
     why: 'It still works in this version, but will be removed.',
@@ -124,7 +124,9 @@ export const hintRules: readonly Rule[] = [
         .filter((dottedPath) => !/distro|virtualScheduler|volumeSnapshot/i.test(dottedPath))
         .map((dottedPath) => dottedPath.split('.'))
         .filter(
-          (path) => get(overrides, path) !== undefined && describeField(catalog, path)?.rejected === false,
+          (path) =>
+            getAtPath(overrides, path) !== undefined &&
+            findChartSetting(catalog, path)?.isRejectedByChart === false,
         )
         .map((path) => reportDeprecatedSetting(path, overrides)),
     examples: {
@@ -144,13 +146,13 @@ export const hintRules: readonly Rule[] = [
     why: 'TLS passthrough is disabled by default. Without it, clients see a certificate named "Kubernetes Ingress Controller Fake Certificate" or "ingress.local".',
     docs: ['loft-sh/vcluster-docs manage/accessing-vcluster.mdx'],
     check({ values }) {
-      const className = read.text(values, [...ingressPath, 'spec', 'ingressClassName'])
-      const annotations = Object.keys(read.map(values, [...ingressPath, 'annotations']))
+      const className = read.string(values, [...ingressPath, 'spec', 'ingressClassName'])
+      const annotations = Object.keys(read.object(values, [...ingressPath, 'annotations']))
       const isNginx =
         className === ''
           ? !annotations.some((key) => /cilium|haproxy|traefik/.test(key))
           : className.includes('nginx')
-      if (!read.flag(values, [...ingressPath, 'enabled']) || !isNginx) return []
+      if (!read.isTrue(values, [...ingressPath, 'enabled']) || !isNginx) return []
       return [
         {
           paths: [[...ingressPath, 'enabled']],
@@ -211,7 +213,7 @@ export const hintRules: readonly Rule[] = [
   },
   {
     id: 'store-by-variable',
-    isAboutStore: true,
+    isSkippedIfStoreUnknown: true,
     severity: 'info',
     versions: { to: '0.32' },
     title: 'The store is configured outside backingStore',

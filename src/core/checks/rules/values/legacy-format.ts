@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import { supportsSetting } from '../../../chart/catalog/fields.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { get, splitDottedPath } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { Rule } from '../../engine/rule.ts'
 
@@ -66,22 +66,22 @@ const keysOfBothFormats = new Set(['plugin', 'pro', 'rbac', 'serviceCIDR', 'sync
  */
 const isLegacyFile = (overrides: JsonObject, catalog: Catalog): boolean =>
   !Object.keys(overrides).some((key) => supportsSetting(catalog, [key]) && !keysOfBothFormats.has(key)) &&
-  !['toHost', 'fromHost'].some((key) => get(overrides, ['sync', key]) !== undefined)
+  !['toHost', 'fromHost'].some((key) => getAtPath(overrides, ['sync', key]) !== undefined)
 
 export const legacyValuesFormatRule: Rule = {
   id: 'legacy-values-format',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
-  replaces: ['value-key-unknown'],
+  hidesSameSettingFindingsOf: ['value-key-unknown'],
   title: 'Outdated values format',
   why: 'Charts since 0.20 cannot read this file. The vCluster CLI 0.30 converts it, with "vcluster convert config --distro=DISTRO".',
   docs: ['loft-sh/vcluster config/legacyconfig@v0.24.2'],
-  check({ overrides, catalog, rejections }) {
+  check({ overrides, catalog, schemaRejections }) {
     const isWholeFileLegacy = isLegacyFile(overrides, catalog)
     // Each key is named up to its first part that the chart does not know: `sync.nodes` for
     // `sync.nodes.syncAllNodes`.
     const legacyKeys = [...legacyTopLevelKeys, ...(isWholeFileLegacy ? legacyNestedKeys : [])]
-      .filter((path) => get(overrides, path) !== undefined)
+      .filter((path) => getAtPath(overrides, path) !== undefined)
       .flatMap((path) => {
         const firstUnknownIndex = path.findIndex(
           (_, index) => !supportsSetting(catalog, path.slice(0, index + 1)),
@@ -97,7 +97,7 @@ export const legacyValuesFormatRule: Rule = {
     // just be a mistake in a current file.
     const rejectedPaths =
       isWholeFileLegacy && names.length > 1
-        ? rejections.flatMap(({ path }) => (path?.length ? [path] : []))
+        ? schemaRejections.flatMap(({ path }) => (path?.length ? [path] : []))
         : []
     return [{ paths: [...names.map(splitDottedPath), ...rejectedPaths], message }]
   },

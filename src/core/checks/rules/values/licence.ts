@@ -4,7 +4,7 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { type FeatureInUse, listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import type { ProFeature } from '../../../chart/facts/pro-features.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
-import { toolNames } from '../../../tool-names.ts'
+import { installerTraitsById } from '../../../tool-names.ts'
 import { ruleExample } from '../../engine/example.ts'
 import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -14,7 +14,7 @@ import { buildSqliteFix } from '../host-cluster/without-host.ts'
 // rules report such features if either is missing. A feature `isRejected` if the open-source image does not
 // support it. `cluster.licence` is null if the user has not stated one.
 
-const repositoryPath = [...paths.controlPlane, 'image', 'repository']
+const repositoryPath = [...paths.controlPlaneStatefulSet, 'image', 'repository']
 
 const formatFeatureNames = (features: readonly ProFeature[]): string =>
   [...new Set(features.map(({ name }) => translate(name)))].join(', ')
@@ -32,10 +32,10 @@ const platformKeyPaths = ['platform', 'external.platform'].map((path) =>
 
 /** Checks whether the virtual cluster is connected to vCluster Platform, which includes the free tier. */
 export const isConnectedToPlatform = ({
-  hasPlatform,
+  hasVclusterPlatform,
   values,
-}: Pick<RuleContext, 'hasPlatform' | 'values'>): boolean =>
-  hasPlatform === true || platformKeyPaths.some((path) => read.text(values, path) !== '')
+}: Pick<RuleContext, 'hasVclusterPlatform' | 'values'>): boolean =>
+  hasVclusterPlatform === true || platformKeyPaths.some((path) => read.string(values, path) !== '')
 
 export const licenceRules: readonly Rule[] = [
   {
@@ -45,7 +45,7 @@ export const licenceRules: readonly Rule[] = [
     why: 'It lacks these features. It ignores an integration, and exits at startup with any of the others.',
     docs: ['loft-sh/vcluster pkg/pro@v0.36.1'],
     check(context) {
-      if (!read.text(context.values, repositoryPath).endsWith('vcluster-oss')) return []
+      if (!read.string(context.values, repositoryPath).endsWith('vcluster-oss')) return []
       const features = listEnabledProFeatures(context).filter(({ isRejected }) => isRejected)
       if (features.length === 0) return []
       // pkg/integrations/integrations.go@v0.36.1 registers only the metrics server.
@@ -56,7 +56,7 @@ export const licenceRules: readonly Rule[] = [
         {
           paths: [repositoryPath, ...features.map(({ path }) => path)],
           message,
-          fix: fix.confirm(t`Use the pro image`, editValue.unset(repositoryPath)),
+          fix: fix.toConfirm(t`Use the pro image`, editValue.unset(repositoryPath)),
         },
       ]
     },
@@ -70,7 +70,7 @@ export const licenceRules: readonly Rule[] = [
   },
   {
     id: 'image-pro-no-licence',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'warning',
     title: 'Licence required',
     why: 'Without a connected vCluster Platform, the control plane exits at startup or disables the feature. The free tier needs only the connection, the other tiers are paid.',
@@ -80,13 +80,13 @@ export const licenceRules: readonly Rule[] = [
     ],
     check(context) {
       const statedLicence = context.cluster.licence
-      if (statedLicence === 'paid' || read.text(context.values, repositoryPath).endsWith('vcluster-oss'))
+      if (statedLicence === 'paid' || read.string(context.values, repositoryPath).endsWith('vcluster-oss'))
         return []
       const hasFreeTier =
         statedLicence === 'free' || (statedLicence === null && isConnectedToPlatform(context))
       // A feature that the running virtual cluster already uses must have a licence, so it is not reported.
       const runningFeatures =
-        statedLicence === null && context.deployed ? listEnabledProFeatures(context.deployed) : []
+        statedLicence === null && context.runningCluster ? listEnabledProFeatures(context.runningCluster) : []
       const features = listEnabledProFeatures(context).filter(
         ({ tier, name }) =>
           (!hasFreeTier || tier !== 'free') &&
@@ -96,12 +96,14 @@ export const licenceRules: readonly Rule[] = [
         const [feature, ...otherUses] = features.filter((candidate) => candidate.name === name)
         if (!feature) return []
         const suggestedFix =
-          context.deployed || usesFips(context.values) ? undefined : buildFreeAlternativeFix(context, feature)
+          context.runningCluster || usesFips(context.values)
+            ? undefined
+            : buildFreeAlternativeFix(context, feature)
         return [
           {
             paths: [feature.path, ...otherUses.map(({ path }) => path)],
             message: describeLicenceNeed(context, feature),
-            ...(statedLicence === null && { fact: 'licence' as const }),
+            ...(statedLicence === null && { missingFact: 'licence' as const }),
             ...(statedLicence === 'none' && feature.isRejected && { severity: 'error' as const }),
             ...(suggestedFix && { fix: suggestedFix }),
           },
@@ -119,14 +121,14 @@ export const licenceRules: readonly Rule[] = [
           chart: '0.36',
         },
         {
-          ...ruleExample.toHost({ services: { patches: [{ path: 'metadata', labels: {} }] } }),
+          ...ruleExample.syncToHost({ services: { patches: [{ path: 'metadata', labels: {} }] } }),
           chart: '0.32',
         },
         { overrides: { sleep: { auto: { afterInactivity: '1h' } } }, chart: '0.36' },
         ruleExample.controlPlane({ ...embeddedEtcd, statefulSet: { highAvailability: { replicas: 2 } } }),
         ...['0.34', '0.35'].map((chart) => ({
           chart,
-          ...ruleExample.toHost({ customResources: { 'widgets.example.com': { enabled: true } } }),
+          ...ruleExample.syncToHost({ customResources: { 'widgets.example.com': { enabled: true } } }),
         })),
         {
           chart: '0.36',
@@ -162,10 +164,10 @@ const featuresReplacedByCommand = new Set(['Sleep', 'Scheduled deletion'])
 
 /** Names an alternative that needs no licence and works for this installation; empty if there is none. */
 function describeFreeAlternative(
-  { minor, cluster, deploymentMode }: RuleContext,
+  { chartMinor, cluster, deploymentMode }: RuleContext,
   feature: FeatureInUse,
 ): string {
-  if (feature.path.join('.') === 'sync.toHost.customResources' && minor >= 35)
+  if (feature.path.join('.') === 'sync.toHost.customResources' && chartMinor >= 35)
     return t`Gateway API routes synced with sync.toHost.gatewayApi need none.`
   // Deployed etcd needs a host cluster.
   if (deploymentMode && isBackingStore(feature))
@@ -175,8 +177,8 @@ function describeFreeAlternative(
   // The vCluster CLI neither pauses nor deletes a Standalone machine.
   if (deploymentMode === 'standalone') return ''
   const toolId = cluster.previous?.installer?.tool ?? cluster.tool
-  if (!toolId || !toolNames[toolId].isGitOps) return advice
-  return `${advice} ${t`Stop ${toolNames[toolId].title} from syncing this release first, or it may undo that.`}`
+  if (!toolId || !installerTraitsById[toolId].isGitOps) return advice
+  return `${advice} ${t`Stop ${installerTraitsById[toolId].title} from syncing this release first, or it may undo that.`}`
 }
 
 function describeLicenceNeed(context: RuleContext, feature: FeatureInUse): string {
@@ -190,12 +192,12 @@ function buildFreeAlternativeFix(context: RuleContext, feature: FeatureInUse): F
   const { path } = feature
   const key = path.join('.')
   if (key === 'controlPlane.coredns.embedded')
-    return fix.confirm(t`Run CoreDNS in its own pods`, editValue.unset(path))
+    return fix.toConfirm(t`Run CoreDNS in its own pods`, editValue.unset(path))
   if (!isBackingStore(feature)) return undefined
   const storePath = key.includes('database') ? paths.externalDatabase : path
   if (context.deploymentMode) return buildSqliteFix(context, storePath)
-  const memberEdits = context.topology.replicas > 1 ? [editValue.set(paths.etcdReplicas, 3)] : []
-  return fix.confirm(
+  const memberEdits = context.topology.controlPlaneReplicas > 1 ? [editValue.set(paths.etcdReplicas, 3)] : []
+  return fix.toConfirm(
     t`Use deployed etcd`,
     editValue.unset(storePath),
     editValue.set(paths.deployedEtcdEnabled, true),

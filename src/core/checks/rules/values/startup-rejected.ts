@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { toolNames } from '../../../tool-names.ts'
+import { installerTraitsById } from '../../../tool-names.ts'
 import type { Path } from '../../../text/json.ts'
 import {
   findCreateCommandRejections,
@@ -8,7 +8,7 @@ import {
 } from '../../startup-validation/index.ts'
 import { formatPath, isPathPrefix } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Fix, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // Helm accepts some values that vCluster itself then rejects, at the startup of the control plane or in
@@ -21,13 +21,13 @@ import { editValue, fix } from '../../engine/fixes.ts'
 export function reportStartupRejections(
   rejections: Iterable<StartupRejection>,
   { placeholderPaths }: RuleContext,
-): readonly Problem[] {
+): readonly RawFinding[] {
   const isFilledLater = (path: Path): boolean =>
     placeholderPaths.some(
       (placeholderPath) => isPathPrefix(placeholderPath, path) || isPathPrefix(path, placeholderPath),
     )
   return [...rejections]
-    .filter(({ needs: involvedPaths = [] }) => !involvedPaths.some(isFilledLater))
+    .filter(({ relatedPaths: involvedPaths = [] }) => !involvedPaths.some(isFilledLater))
     .map((rejection) => {
       const suggestedFix = suggestFix(rejection)
       return {
@@ -38,10 +38,11 @@ export function reportStartupRejections(
     })
 }
 
-function suggestFix({ remove: pathToRemove, disable: sectionToDisable }: StartupRejection): Fix | null {
-  if (pathToRemove) return fix.confirm(t`Remove ${pathToRemove.at(-1) ?? ''}`, editValue.unset(pathToRemove))
+function suggestFix({ pathToRemove, sectionToDisable }: StartupRejection): Fix | null {
+  if (pathToRemove)
+    return fix.toConfirm(t`Remove ${pathToRemove.at(-1) ?? ''}`, editValue.unset(pathToRemove))
   return sectionToDisable
-    ? fix.confirm(
+    ? fix.toConfirm(
         t`Disable ${formatPath(sectionToDisable)}`,
         editValue.set([...sectionToDisable, 'enabled'], false),
       )
@@ -54,18 +55,18 @@ function suggestFix({ remove: pathToRemove, disable: sectionToDisable }: Startup
  * takes effect.
  */
 const isLegacyReplicaProblem = (
-  { paths: [path = []] }: Problem,
-  { convertedFrom, topology }: RuleContext,
+  { paths: [path = []] }: RawFinding,
+  { convertedFromDistro, topology }: RuleContext,
 ): boolean =>
-  Boolean(convertedFrom) &&
-  topology.declared === 'sqlite' &&
+  Boolean(convertedFromDistro) &&
+  topology.declaredStore === 'sqlite' &&
   topology.store !== 'sqlite' &&
   path.at(-1) === 'replicas'
 
 export const startupRejectionRules: readonly Rule[] = [
   {
     id: 'start-refused',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'The control plane will not start',
     why: 'Helm installs this value, but the control plane rejects it and exits, so its pod restarts again and again.',
@@ -76,13 +77,13 @@ export const startupRejectionRules: readonly Rule[] = [
       ),
     examples: {
       bad: [
-        ruleExample.toHost({ pods: { enforceTolerations: ['a:b:c'] } }),
+        ruleExample.syncToHost({ pods: { enforceTolerations: ['a:b:c'] } }),
         { overrides: { networking: { resolveDNS: [{ service: 'a/b' }] } } },
         { chart: '0.36', overrides: { sleep: { auto: { afterInactivity: '1d' } } } },
         { chart: '0.36', overrides: { sync: { toHost: { pods: { patches: [{ path: 'spec.a' }] } } } } },
       ],
       good: [
-        ruleExample.toHost({ pods: { enforceTolerations: ['a=b:NoSchedule'] } }),
+        ruleExample.syncToHost({ pods: { enforceTolerations: ['a=b:NoSchedule'] } }),
         { chart: '0.36', overrides: { sleep: { auto: { afterInactivity: '24h' } } } },
         {},
       ],
@@ -90,7 +91,8 @@ export const startupRejectionRules: readonly Rule[] = [
   },
   {
     id: 'create-refused',
-    severity: ({ cluster }) => (toolNames[cluster.tool ?? 'vcluster'].validatesValues ? 'warning' : 'info'),
+    severity: ({ cluster }) =>
+      installerTraitsById[cluster.tool ?? 'vcluster'].validatesValues ? 'warning' : 'info',
     versions: { from: '0.26' },
     title: 'Rejected by vcluster create',
     why: 'The vCluster CLI checks more than the control plane. Helm still installs these values, but vcluster create stops with an error.',
@@ -100,10 +102,13 @@ export const startupRejectionRules: readonly Rule[] = [
       bad: [
         {
           release: { name: 'my-vcluster', namespace: 'team-x' },
-          ...ruleExample.toHost({ namespaces: { enabled: true, mappings: { byName: { a: 'team-x' } } } }),
+          ...ruleExample.syncToHost({ namespaces: { enabled: true, mappings: { byName: { a: 'team-x' } } } }),
         },
       ],
-      good: [ruleExample.toHost({ namespaces: { enabled: true, mappings: { byName: { a: 'other' } } } }), {}],
+      good: [
+        ruleExample.syncToHost({ namespaces: { enabled: true, mappings: { byName: { a: 'other' } } } }),
+        {},
+      ],
     },
   },
 ]

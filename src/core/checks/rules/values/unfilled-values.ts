@@ -17,19 +17,19 @@ const evaluatedSections = ['experimental', 'global', 'persistence', 'service']
 
 export const filledLaterRule: Rule = {
   id: 'value-filled-later',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'info',
   title: 'Some values are filled in later',
   why: 'Flux, Argo CD or another tool replaces them before Helm reads the file. Until then, they are treated as unset.',
   docs: ['https://fluxcd.io/flux/components/kustomize/kustomizations/#post-build-variable-substitution'],
-  check: ({ placeholderPaths, allOverrides }) => {
+  check: ({ placeholderPaths, overridesAsWritten }) => {
     const [firstPath] = placeholderPaths
     if (!firstPath) return []
     // Helm does not evaluate {{ .Release.Name }} in values, except in a few sections.
     const releaseReferencePath = placeholderPaths.find(
       (path) =>
         !path.some((key) => evaluatedSections.includes(key)) &&
-        releaseActionPattern.test(read.text(allOverrides, path)),
+        releaseActionPattern.test(read.string(overridesAsWritten, path)),
     )
     const message =
       placeholderPaths.length === 1
@@ -59,13 +59,13 @@ export const filledLaterRule: Rule = {
  */
 export const valueToFillInRule: Rule = {
   id: 'value-to-fill-in',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   title: 'A value must be filled in',
   why: 'Only you know it, so the file has a comment in its place. Without the value, the chart default applies.',
   docs: ['https://helm.sh/docs/chart_template_guide/values_files/'],
-  check: ({ markedValues = [] }) =>
-    markedValues.map(({ path, title }) => ({
+  check: ({ valuesMarkedToFill = [] }) =>
+    valuesMarkedToFill.map(({ path, title }) => ({
       paths: [path],
       message: t`${title} is still to fill in (${formatPath(path)}).`,
     })),
@@ -86,7 +86,7 @@ const passwordVariableExample = (value: string): RuleExample =>
 
 export const secretPlaceholderRule: Rule = {
   id: 'secret-placeholder-left',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'A password, token or key is missing',
   why: 'Shared links and exported files omit it. Add it here, or in a separate values file that you pass last.',

@@ -1,11 +1,18 @@
 import { t } from '../../../../i18n/index.ts'
 import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { equals, formatPath, get, isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
+import {
+  isSameJson,
+  formatPath,
+  getAtPath,
+  isPathPrefix,
+  splitDottedPath,
+  read,
+} from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleId } from '../../engine/rule-ids.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   listLeafPaths,
   findDisabledSection,
@@ -22,16 +29,19 @@ import {
  * Checks whether the file turns the feature off explicitly, or another tool fills in a switch for it later.
  */
 const isDeliberatelyOff = (
-  { allOverrides, overrides, placeholderPaths }: RuleContext,
+  { overridesAsWritten, overrides, placeholderPaths }: RuleContext,
   feature: SwitchedSection,
 ): boolean =>
-  get(allOverrides ?? overrides, getSwitchPath(feature)) !== undefined ||
+  getAtPath(overridesAsWritten ?? overrides, getSwitchPath(feature)) !== undefined ||
   placeholderPaths.some((path) => feature.otherSwitches?.includes(formatPath(path)))
 
 /** Checks whether a setting has a value that is neither its default nor empty. */
 function isChanged({ overrides, catalog }: RuleContext, path: Path): boolean {
-  const value = get(overrides, path) ?? null
-  return !['[]', '""', 'null'].includes(JSON.stringify(value)) && !equals(value, get(catalog.defaults, path))
+  const value = getAtPath(overrides, path) ?? null
+  return (
+    !['[]', '""', 'null'].includes(JSON.stringify(value)) &&
+    !isSameJson(value, getAtPath(catalog.defaults, path))
+  )
 }
 
 /**
@@ -46,7 +56,7 @@ const findDisabledFeatures = (context: RuleContext, rule: RuleId) =>
     )
     .map((feature) => {
       const section = splitDottedPath(feature.part)
-      const unused = listLeafPaths(read.map(context.overrides, section), section).filter(
+      const unused = listLeafPaths(read.object(context.overrides, section), section).filter(
         (path) => isChanged(context, path) && findDisabledSection(context, path) === feature,
       )
       return { feature, unused }
@@ -68,9 +78,9 @@ function findLargestUnusedSection(feature: SwitchedSection, path: Path): Path {
   )
 }
 
-function checkDisabledFeatures(context: RuleContext): readonly Problem[] {
+function checkDisabledFeatures(context: RuleContext): readonly RawFinding[] {
   // Another rule reports the settings that private nodes ignore.
-  const ignoredFeaturePattern = read.flag(context.values, ['privateNodes', 'enabled'])
+  const ignoredFeaturePattern = read.isTrue(context.values, ['privateNodes', 'enabled'])
     ? /^(?:sync|policies|sleepMode)\b/
     : null
   return findDisabledFeatures(context, 'options-without-switch').flatMap(({ feature, unused }) => {
@@ -84,8 +94,8 @@ function checkDisabledFeatures(context: RuleContext): readonly Problem[] {
       message: t`${formatPath(firstSection)} has no effect until you enable ${part}.`,
       // If enabling the feature is a decision for the user to make, the fix removes the settings instead.
       fix: isDecision
-        ? fix.confirm(t`Remove the settings`, ...removeEdits.values())
-        : fix.confirm(t`Enable ${part}`, editValue.set(getSwitchPath(feature), true)),
+        ? fix.toConfirm(t`Remove the settings`, ...removeEdits.values())
+        : fix.toConfirm(t`Enable ${part}`, editValue.set(getSwitchPath(feature), true)),
     }
   })
 }
@@ -115,8 +125,8 @@ export const optionsWithoutSwitchRule: Rule = {
       syncFromHostExample({ storageClasses: { selector: { matchLabels: { team: 'a' } } } }),
       syncFromHostExample({ secrets: { mappings: { byName: { 'shared/login': 'default/login' } } } }),
       syncFromHostExample({ nodes: { selector: { all: true } } }),
-      ruleExample.store({ etcd: { deploy: threeMembers } }),
-      ruleExample.store({ etcd: { deploy: { enabled: true } } }, largerClaim),
+      ruleExample.storeAndStatefulSet({ etcd: { deploy: threeMembers } }),
+      ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true } } }, largerClaim),
       ruleExample.controlPlane({ serviceMonitor: { labels: { release: 'prometheus' } } }),
     ],
     good: [
@@ -124,7 +134,7 @@ export const optionsWithoutSwitchRule: Rule = {
       ruleExample.policies({ resourceQuota: { enabled: false, quota } }),
       ruleExample.policies({ resourceQuota: { quota: { 'count/pods': 20 } } }),
       syncFromHostExample({ nodes: { selector: { labels: { pool: 'a' } } } }),
-      ruleExample.store({ etcd: { deploy: { enabled: true, ...threeMembers } } }),
+      ruleExample.storeAndStatefulSet({ etcd: { deploy: { enabled: true, ...threeMembers } } }),
       ruleExample.statefulSet(largerClaim),
       ruleExample.controlPlane({ ingress: { host: 'a.example.com' } }),
       syncFromHostExample({ storageClasses: { selector: { matchLabels: {} } } }),
@@ -153,18 +163,19 @@ const extraArgs = ['--service-cidr=10.48.0.0/16']
 
 export const otherDistroOptionsRule: Rule = {
   id: 'distro-settings-unused',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { to: '0.32' },
-  needs: 'distro',
-  hides: ['distro-none-enabled'],
+  skipIfAmbiguous: 'distro',
+  hidesAllFindingsOf: ['distro-none-enabled'],
   title: 'Settings for a distribution that does not run',
   why: 'Only the section of the enabled distribution is read, or that of k8s if none is enabled. To keep the settings for later, set enabled to false.',
   docs: ['loft-sh/vcluster chart/templates/_distro.tpl@v0.24.2'],
   check(context) {
-    const activeDistro = resolveDistro(context.values, context.minor)
+    const activeDistro = resolveDistro(context.values, context.chartMinor)
     const hasResources =
-      get(context.overrides, splitDottedPath(`controlPlane.distro.${activeDistro}.resources`)) !== undefined
+      getAtPath(context.overrides, splitDottedPath(`controlPlane.distro.${activeDistro}.resources`)) !==
+      undefined
     return findDisabledFeatures(context, 'distro-settings-unused').flatMap(({ feature, unused }) => {
       const unusedSetting = [...behaviourSettings, ...(hasResources ? [] : ['resources'])]
         .map((key) => `${feature.part}.${key}`)
@@ -175,7 +186,7 @@ export const otherDistroOptionsRule: Rule = {
         {
           paths: [path, splitDottedPath(`controlPlane.distro.${activeDistro}.enabled`)],
           message: t`${unusedSetting} has no effect, because the control plane runs ${activeDistro}.`,
-          fix: fix.confirm(t`Remove the setting`, editValue.unset(path)),
+          fix: fix.toConfirm(t`Remove the setting`, editValue.unset(path)),
         },
       ]
     })

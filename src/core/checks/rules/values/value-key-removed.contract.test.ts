@@ -79,9 +79,9 @@ test.each<Case>([
     (finding) => finding.rule === 'value-key-removed-on-upgrade',
   )
   const cured = apply(config, found?.fix?.patch ?? {})
-  const { minimal, rejections } = derive(cured, version)
-  expect(minimal).toEqual(after)
-  expect(rejections).toEqual([])
+  const { minimalOverrides, helmRejections } = derive(cured, version)
+  expect(minimalOverrides).toEqual(after)
+  expect(helmRejections).toEqual([])
 })
 
 test('removing a setting that is in effect needs a confirmation', async () => {

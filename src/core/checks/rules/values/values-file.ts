@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
 import {
-  describeField,
+  findChartSetting,
   isCertainTypo,
   listSchemaKeys,
-  findNearestKey,
+  findSimilarName,
 } from '../../../chart/catalog/fields.ts'
 import { migrateValues } from '../../../chart/catalog/migrate.ts'
 import { movedSettings } from '../../../chart/catalog/moved-settings.ts'
@@ -12,29 +12,36 @@ import type { OtherVersions } from '../../../chart/catalog/other-versions.ts'
 import { removedInPatch } from '../../../chart/facts/patch-settings.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { type Json, type Path, type JsonObject } from '../../../text/json.ts'
-import { equals, formatPath, get, splitDottedPath, set, unset } from '../../../text/values/tree.ts'
+import {
+  isSameJson,
+  formatPath,
+  getAtPath,
+  splitDottedPath,
+  setAtPath,
+  unsetAtPath,
+} from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Rule, Problem, RuleContext, SchemaRejection, Fix } from '../../engine/rule.ts'
+import type { Rule, RawFinding, RuleContext, SchemaRejection, Fix } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { findDisabledMoveTarget } from '../../engine/switched-parts.ts'
 import { findVersionsWithSetting, reportSettingTooNew } from '../distro/later-settings.ts'
-import { fitEditsToSchema } from '../../engine/schema-valid-edits.ts'
+import { tryFitEditsToSchema } from '../../engine/schema-valid-edits.ts'
 
 // These rules report values that the schema of the chart rejects: unknown keys, wrong types, and settings
 // that an upgrade removes. Most of the code looks for the best fix, such as correcting a typo or moving a
 // setting to its new path.
 
 function isUnknownKey(context: RuleContext, path: Path | undefined): path is Path {
-  return path !== undefined && path.length > 0 && describeField(context.catalog, path) === null
+  return path !== undefined && path.length > 0 && findChartSetting(context.catalog, path) === null
 }
 
 /** Returns the path of a similar key that was probably meant, unless that key is already set. */
 function suggestSimilarKey({ catalog, overrides }: RuleContext, path: Path): Path | null {
   const parentPath = path.slice(0, -1)
-  const key = findNearestKey(path.at(-1) ?? '', listSchemaKeys(catalog, parentPath))
+  const key = findSimilarName(path.at(-1) ?? '', listSchemaKeys(catalog, parentPath))
   if (key === null) return null
   const suggestedPath = [...parentPath, key]
-  return get(overrides, suggestedPath) === undefined ? suggestedPath : null
+  return getAtPath(overrides, suggestedPath) === undefined ? suggestedPath : null
 }
 
 /**
@@ -46,7 +53,7 @@ function explainMovedSetting(
   path: Path,
   knownOverrides: JsonObject,
   otherVersions: OtherVersions | null,
-): Pick<Problem, 'message' | 'fix'> | null {
+): Pick<RawFinding, 'message' | 'fix'> | null {
   const move = findSettingMove(context.overrides, path, context.catalog)
   if (!move) return null
   const name = formatPath(path)
@@ -65,18 +72,18 @@ function explainMovedSetting(
     return {
       message: t`${name} does not exist. As ${newPaths}, it would have no effect, because ${disabledFeature.part} is off.`,
     }
-  const edits = fitEditsToSchema(context, knownOverrides, move.edits)
+  const edits = tryFitEditsToSchema(context, knownOverrides, move.edits)
   // A single edit only removes the old setting.
   const title = move.edits.length > 1 ? t`Move it to ${newPaths}` : t`Remove ${name}`
   return {
     message: appendLastVersion(t`${name} is now ${newPaths}.`),
-    ...(edits && { fix: (move.isLossy ? fix.confirm : fix.safe)(title, ...edits) }),
+    ...(edits && { fix: (move.isLossy ? fix.toConfirm : fix.safe)(title, ...edits) }),
   }
 }
 
 /** Explains a setting that a patch release removed, although earlier ones of its minor version have it. */
-function explainPatchRemoval({ minor }: RuleContext, name: string): Omit<Problem, 'paths'> | null {
-  const release = removedInPatch.releases.find((version) => parseMinorNumber(version) === minor)
+function explainPatchRemoval({ chartMinor }: RuleContext, name: string): Omit<RawFinding, 'paths'> | null {
+  const release = removedInPatch.releases.find((version) => parseMinorNumber(version) === chartMinor)
   if (name !== removedInPatch.path || release === undefined) return null
   return { message: t`Chart ${release} and later reject ${name}, which earlier ones accept.` }
 }
@@ -89,10 +96,10 @@ function reportUnknownKey(
   context: RuleContext,
   rejection: SchemaRejection,
   knownOverrides: JsonObject,
-): Problem {
+): RawFinding {
   const path = rejection.path ?? []
   const name = formatPath(path)
-  const removeFix = fix.confirm(t`Remove ${name}`, editValue.unset(path))
+  const removeFix = fix.toConfirm(t`Remove ${name}`, editValue.unset(path))
 
   // The key may belong to another chart version: an earlier patch release, a later chart, or an older one.
   const patchProblem = explainPatchRemoval(context, name)
@@ -110,16 +117,16 @@ function reportUnknownKey(
 
   // Otherwise it may be a typo.
   const suggestedPath = otherVersions ? null : suggestSimilarKey(context, path)
-  const value: Json | undefined = get(context.overrides, path)
+  const value: Json | undefined = getAtPath(context.overrides, path)
   const plainProblem = { paths: [path], message: rejection.message, fix: removeFix }
   if (!suggestedPath || value === undefined) return plainProblem
-  const edits = fitEditsToSchema(context, knownOverrides, [
+  const edits = tryFitEditsToSchema(context, knownOverrides, [
     editValue.unset(path),
     editValue.set(suggestedPath, value),
   ])
   if (!edits) return plainProblem
   const title = t`Rename to ${suggestedPath.at(-1) ?? ''}`
-  const createFix = isCertainTypo(path.at(-1) ?? '', suggestedPath.at(-1) ?? '') ? fix.safe : fix.confirm
+  const createFix = isCertainTypo(path.at(-1) ?? '', suggestedPath.at(-1) ?? '') ? fix.safe : fix.toConfirm
   return {
     paths: [path],
     message: rejection.message,
@@ -132,18 +139,18 @@ function reportUnknownKey(
  * Suggests converting a value from an older chart's format, or quoting a number or boolean where the chart
  * takes a string. The quoted text comes from the file, since only that tells 1.0 from 1.
  */
-function suggestFixesForValue(context: RuleContext, path: Path): Pick<Problem, 'fix' | 'alternatives'> {
-  const removeFix = fix.confirm(t`Remove ${formatPath(path)}`, editValue.unset(path))
+function suggestFixesForValue(context: RuleContext, path: Path): Pick<RawFinding, 'fix' | 'alternatives'> {
+  const removeFix = fix.toConfirm(t`Remove ${formatPath(path)}`, editValue.unset(path))
   const { moves } = migrateValues(context.overrides, context.catalog)
-  const move = moves.find(({ from, to }) => equals(from, path) && to.length > 0)
-  if (move) return { fix: fix.confirm(t`Use the new format`, ...move.edits), alternatives: [removeFix] }
-  const value = get(context.overrides, path)
+  const move = moves.find(({ from, to }) => isSameJson(from, path) && to.length > 0)
+  if (move) return { fix: fix.toConfirm(t`Use the new format`, ...move.edits), alternatives: [removeFix] }
+  const value = getAtPath(context.overrides, path)
   const isScalar = typeof value === 'number' || typeof value === 'boolean'
-  if (!isScalar || describeField(context.catalog, path)?.type !== 'string') return { fix: removeFix }
+  if (!isScalar || findChartSetting(context.catalog, path)?.type !== 'string') return { fix: removeFix }
   // `written` returns the value as the file spells it.
-  const text = context.written?.(path, value) ?? null
+  const text = context.findScalarSpelling?.(path, value) ?? null
   // `storageClass: false` does not mean a class of that name.
-  const createFix = text !== null && typeof value === 'number' ? fix.safe : fix.confirm
+  const createFix = text !== null && typeof value === 'number' ? fix.safe : fix.toConfirm
   return {
     fix: createFix(t`Add quotes`, editValue.set(path, text ?? String(value))),
     alternatives: [removeFix],
@@ -153,7 +160,7 @@ function suggestFixesForValue(context: RuleContext, path: Path): Pick<Problem, '
 export const schemaRules: readonly Rule[] = [
   {
     id: 'value-key-unknown',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'Unknown setting',
     why: 'Helm rejects the whole file if it contains a key that the chart does not know.',
@@ -162,9 +169,9 @@ export const schemaRules: readonly Rule[] = [
       'loft-sh/vcluster pkg/config/parse.go@v0.36.1',
     ],
     check(context) {
-      const unknownKeys = context.rejections.filter(({ path }) => isUnknownKey(context, path))
+      const unknownKeys = context.schemaRejections.filter(({ path }) => isUnknownKey(context, path))
       const knownOverrides = unknownKeys.reduce(
-        (overrides, { path = [] }) => unset(overrides, path),
+        (overrides, { path = [] }) => unsetAtPath(overrides, path),
         context.overrides,
       )
       return unknownKeys.map((rejection) => reportUnknownKey(context, rejection, knownOverrides))
@@ -175,7 +182,7 @@ export const schemaRules: readonly Rule[] = [
         { overrides: { controlPlain: {} } },
         { overrides: { sync: { ingresses: { enabled: true } } } },
         { chart: '0.24', overrides: { controlPlane: { distro: { k8s: { image: { tag: 'v1.32.1' } } } } } },
-        { chart: '0.21', overrides: set({}, splitDottedPath(removedInPatch.path), true) },
+        { chart: '0.21', overrides: setAtPath({}, splitDottedPath(removedInPatch.path), true) },
         { chart: '0.36', overrides: { experimental: { reuseNamespace: true } } },
         { chart: '0.36', overrides: { experimental: { multiNamespaceMode: { enabled: true } } } },
         { chart: '0.36', overrides: { external: { platform: { project: 'team', own: true } } } },
@@ -189,13 +196,13 @@ export const schemaRules: readonly Rule[] = [
   },
   {
     id: 'value-refused',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     title: 'Helm rejects this value',
     why: 'The schema of the chart defines the type of each setting.',
     docs: ['loft-sh/vcluster chart/values.schema.json@v0.36.1'],
     check: (context) =>
-      context.rejections
+      context.schemaRejections
         .filter(({ path }) => !isUnknownKey(context, path))
         .map(({ message, path }) => ({
           paths: path === undefined || path.length === 0 ? [] : [path],
@@ -212,7 +219,7 @@ export const schemaRules: readonly Rule[] = [
         },
         {
           chart: '0.27',
-          ...ruleExample.toHost({
+          ...ruleExample.syncToHost({
             pods: { rewriteHosts: { initContainer: { image: 'library/alpine:3.20' } } },
           }),
         },
@@ -227,14 +234,14 @@ const removedSettings = [
   ...new Map(movedSettings.map(({ from, removedInMinor }) => [from.join('.'), removedInMinor])),
 ].map(([path, since]) => ({ path, since }))
 
-const isSet = (values: Json, path: string): boolean => get(values, splitDottedPath(path)) !== undefined
+const isSet = (values: Json, path: string): boolean => getAtPath(values, splitDottedPath(path)) !== undefined
 
 /** Moves the value to the setting that replaces it, or removes it if there is none. */
 function buildMoveOrRemoveFix({ overrides, catalog }: RuleContext, path: string): Fix {
   const move = findSettingMove(overrides, splitDottedPath(path), catalog)
   return move && move.edits.length > 1
-    ? fix.confirm(t`Move it to ${move.to.map(formatPath).join(', ')}`, ...move.edits)
-    : fix.confirm(t`Remove ${path}`, editValue.unset(splitDottedPath(path)))
+    ? fix.toConfirm(t`Move it to ${move.to.map(formatPath).join(', ')}`, ...move.edits)
+    : fix.toConfirm(t`Remove ${path}`, editValue.unset(splitDottedPath(path)))
 }
 
 const egressRules = [{ ports: [{ port: 5432, protocol: 'TCP' }] }]
@@ -247,20 +254,25 @@ const clusterStoreOverrides = {
 
 export const valueKeyRemovedRule: Rule = {
   id: 'value-key-removed-on-upgrade',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
-  replaces: ['value-key-unknown'],
+  hidesSameSettingFindingsOf: ['value-key-unknown'],
   title: 'Setting was removed in the new version',
   why: 'An upgrade with the old values fails before anything is changed.',
   docs: ['loft-sh/vcluster config/warnings.go@v0.36.1', 'loft-sh/vcluster chart/values.schema.json@v0.36.1'],
   check(context) {
-    const { deployed, minor, overrides, cluster, catalog } = context
-    if (!deployed || !cluster.previous || deployed.minor >= minor) return []
+    const { runningCluster, chartMinor, overrides, cluster, catalog } = context
+    if (!runningCluster || !cluster.previous || runningCluster.chartMinor >= chartMinor) return []
     const { values: deployedValues } = cluster.previous
     // Other rules report the settings that the schema still has.
     const removedInUse = removedSettings
-      .filter(({ path, since }) => since > deployed.minor && since <= minor && isSet(deployedValues, path))
-      .filter(({ path }) => isSet(overrides, path) && describeField(catalog, splitDottedPath(path)) === null)
+      .filter(
+        ({ path, since }) =>
+          since > runningCluster.chartMinor && since <= chartMinor && isSet(deployedValues, path),
+      )
+      .filter(
+        ({ path }) => isSet(overrides, path) && findChartSetting(catalog, splitDottedPath(path)) === null,
+      )
     // If both a section and a setting in it were removed, only the setting is reported.
     return removedInUse
       .filter(({ path }) => !removedInUse.some((inner) => inner.path.startsWith(`${path}.`)))

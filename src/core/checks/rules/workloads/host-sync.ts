@@ -6,7 +6,7 @@ import { splitDottedPath, read } from '../../../text/values/tree.ts'
 
 /** Checks whether the section with this dotted path, such as `sync.toHost.pods`, has `enabled: true`. */
 export const isFeatureEnabled = (values: JsonObject, feature: string): boolean =>
-  read.word(values, splitDottedPath(`${feature}.enabled`)) === 'true'
+  read.switchAsString(values, splitDottedPath(`${feature}.enabled`)) === 'true'
 
 /** Checks whether a scheduler runs in the virtual cluster. */
 export const hasVirtualScheduler = (values: JsonObject): boolean =>
@@ -28,7 +28,7 @@ export function isSyncedFromHost(values: JsonObject, kind: string): boolean {
   // With `auto`, storage classes are synced for a virtual scheduler that has to place pods with volumes.
   return (
     kind === 'storageClasses' &&
-    read.word(values, splitDottedPath('sync.fromHost.storageClasses.enabled')) === 'auto' &&
+    read.switchAsString(values, splitDottedPath('sync.fromHost.storageClasses.enabled')) === 'auto' &&
     hasVirtualScheduler(values) &&
     isSyncEnabled('toHost.persistentVolumeClaims') &&
     !isSyncEnabled('toHost.storageClasses')

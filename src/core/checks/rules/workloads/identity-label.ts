@@ -28,7 +28,7 @@ export const identityLabelRule: Rule = {
   check(context) {
     const { values, cluster } = context
     if (cluster.platform !== 'aks' || !mayUseCloudIdentity(values)) return []
-    if (read.flag(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))) return []
+    if (read.isTrue(values, splitDottedPath('experimental.multiNamespaceMode.enabled'))) return []
     const keepsLabel = read
       .list(values, syncLabelsPath)
       .some((entry) => entry === identityLabelKey || entry === 'azure.workload.identity/*')
@@ -37,7 +37,7 @@ export const identityLabelRule: Rule = {
       {
         paths: [splitDottedPath('sync.toHost.serviceAccounts.enabled'), syncLabelsPath],
         message: t`vCluster 0.20 renames the pod label ${identityLabelKey}, so AKS ignores it.`,
-        fix: fix.confirm(t`Keep the label`, editList.append(context, syncLabelsPath, identityLabelKey)),
+        fix: fix.toConfirm(t`Keep the label`, editList.append(context, syncLabelsPath, identityLabelKey)),
       },
     ]
   },

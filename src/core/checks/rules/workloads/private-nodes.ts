@@ -6,10 +6,10 @@ import {
   listSharedNodeFeatures,
 } from '../../startup-validation/index.ts'
 import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
-import { splitDottedPath, read, get } from '../../../text/values/tree.ts'
+import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { containsIpRange } from '../../../text/formats/ip.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext, Problem } from '../../engine/rule.ts'
+import type { RuleExample, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // With "private nodes", a virtual cluster has its own worker machines instead of running its pods on the host
@@ -29,22 +29,23 @@ const networkingExample = (networking: JsonObject): RuleExample => ({
 
 export const privateNodeCidrRule: Rule = {
   id: 'private-nodes-cidr',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'warning',
   versions: { from: '0.26' },
   title: 'Pod and Service IP ranges overlap',
   why: 'Pods and Services of private nodes need separate ranges. Otherwise traffic may go to the wrong destination.',
   docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
   check({ values }) {
-    const pods = read.text(values, podCidrPath)
-    const services = read.text(values, serviceCidrPath)
-    if (!read.flag(values, privateNodesEnabledPath) || !isIpv4Range(pods) || !isIpv4Range(services)) return []
+    const pods = read.string(values, podCidrPath)
+    const services = read.string(values, serviceCidrPath)
+    if (!read.isTrue(values, privateNodesEnabledPath) || !isIpv4Range(pods) || !isIpv4Range(services))
+      return []
     if (!containsIpRange(pods, services) && !containsIpRange(services, pods)) return []
     return [
       {
         paths: [podCidrPath, serviceCidrPath],
         message: t`Pods (${pods}) and Services (${services}) may get the same address: use separate ranges.`,
-        fix: fix.confirm(
+        fix: fix.toConfirm(
           t`Use the default ranges`,
           editValue.unset(podCidrPath),
           editValue.unset(serviceCidrPath),
@@ -77,15 +78,15 @@ const privateNodesExample = (otherOverrides: JsonObject = {}): RuleExample => ({
 export const privateNodeLimitRules: readonly Rule[] = [
   {
     id: 'private-nodes-ignored',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'info',
     versions: { from: '0.26' },
     title: 'Private nodes ignore these settings',
     why: 'With private nodes, nothing is synced with the host cluster, Services are not replicated, and the virtual cluster does not sleep.',
     docs: ['loft-sh/vcluster-docs _fragments/private-nodes-limitations.mdx'],
     check({ values, overrides }) {
-      if (!read.flag(values, privateNodesEnabledPath)) return []
-      const configuredPaths = ignoredPaths.filter((path) => get(overrides, path) !== undefined)
+      if (!read.isTrue(values, privateNodesEnabledPath)) return []
+      const configuredPaths = ignoredPaths.filter((path) => getAtPath(overrides, path) !== undefined)
       if (configuredPaths.length === 0) return []
       const names = configuredPaths.map((path) => path.join('.')).join(', ')
       const message =
@@ -111,15 +112,15 @@ const validationSource = 'loft-sh/vcluster pkg/config/validation.go@v0.36.1'
 const usableEndpointPattern = /^(\[[0-9a-f:]+\]|[^:/\s]+):\d{1,5}$/i
 
 const hasPrivateNodes = ({ values }: Pick<RuleContext, 'values'>): boolean =>
-  read.flag(values, privateNodesEnabledPath)
+  read.isTrue(values, privateNodesEnabledPath)
 
 /** Finds the enabled features that private nodes do not support. */
-function findConflictingFeatures({ values, minor }: RuleContext): readonly Path[] {
+function findConflictingFeatures({ values, chartMinor }: RuleContext): readonly Path[] {
   const switches = [
-    ...listSharedNodeFeatures(minor),
-    ...(minor <= 32 ? ['controlPlane.distro.k0s.enabled'] : []),
+    ...listSharedNodeFeatures(chartMinor),
+    ...(chartMinor <= 32 ? ['controlPlane.distro.k0s.enabled'] : []),
   ]
-  return switches.map(splitDottedPath).filter((path) => read.flag(values, path))
+  return switches.map(splitDottedPath).filter((path) => read.isTrue(values, path))
 }
 
 const loadBalancerOverrides = { controlPlane: { service: { spec: { type: 'LoadBalancer' } } } }
@@ -127,7 +128,7 @@ const loadBalancerOverrides = { controlPlane: { service: { spec: { type: 'LoadBa
 export const privateNodeRules: readonly Rule[] = [
   {
     id: 'private-nodes-conflict',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
     versions: { from: '0.26' },
     title: 'Not supported with private nodes',
@@ -138,7 +139,7 @@ export const privateNodeRules: readonly Rule[] = [
       return conflicts.map((path) => ({
         paths: [path, privateNodesEnabledPath],
         message: t`${path.join('.')} does not work with private nodes.`,
-        fix: fix.confirm(t`Disable it`, editValue.set(path, false)),
+        fix: fix.toConfirm(t`Disable it`, editValue.set(path, false)),
       }))
     },
     examples: {
@@ -156,16 +157,16 @@ export const privateNodeRules: readonly Rule[] = [
   },
   {
     id: 'private-nodes-endpoint',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     // The control plane starts with any text around the colon, but no node can use it.
     severity: (context) =>
-      hasPrivateNodes(context) && isHostPort(read.text(context.values, endpointPath)) ? 'warning' : 'error',
+      hasPrivateNodes(context) && isHostPort(read.string(context.values, endpointPath)) ? 'warning' : 'error',
     versions: { from: '0.26' },
     title: 'Invalid control-plane endpoint',
     why: 'Private nodes reach the API at this host:port. The control plane exits if the port is missing, or if private nodes are disabled.',
     docs: [validationSource],
     check(context) {
-      const endpoint = read.text(context.values, endpointPath)
+      const endpoint = read.string(context.values, endpointPath)
       if (endpoint === '') return []
       if (!hasPrivateNodes(context))
         return [
@@ -195,7 +196,7 @@ export const privateNodeRules: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs deploy/worker-nodes/private-nodes'],
     check(context) {
       const { values } = context
-      const isClusterIp = (read.text(values, serviceTypePath) || 'ClusterIP') === 'ClusterIP'
+      const isClusterIp = (read.string(values, serviceTypePath) || 'ClusterIP') === 'ClusterIP'
       const otherAccessSwitches = [
         'controlPlane.ingress.enabled',
         'controlPlane.tlsRoute.enabled',
@@ -203,13 +204,13 @@ export const privateNodeRules: readonly Rule[] = [
         'privateNodes.vpn.enabled',
         'controlPlane.standalone.enabled',
       ]
-      if (!hasPrivateNodes(context) || !isClusterIp || read.text(values, endpointPath) !== '') return []
-      if (otherAccessSwitches.some((path) => read.flag(values, splitDottedPath(path)))) return []
+      if (!hasPrivateNodes(context) || !isClusterIp || read.string(values, endpointPath) !== '') return []
+      if (otherAccessSwitches.some((path) => read.isTrue(values, splitDottedPath(path)))) return []
       return [
         {
           paths: [serviceTypePath, privateNodesEnabledPath],
           message: t`The API has only a ClusterIP, which private nodes cannot reach.`,
-          fix: fix.confirm(t`Use a load balancer`, editValue.set(serviceTypePath, 'LoadBalancer')),
+          fix: fix.toConfirm(t`Use a load balancer`, editValue.set(serviceTypePath, 'LoadBalancer')),
         },
       ]
     },
@@ -235,18 +236,18 @@ const readPools = (values: JsonObject, parentPath: Path): readonly Pool[] =>
 
 /** Since 0.30, pools are grouped by provider. Before, each pool sets its provider. */
 function listPools({ values }: RuleContext): readonly Pool[] {
-  const providers = get(values, autoNodesPath)
+  const providers = getAtPath(values, autoNodesPath)
   if (isObject(providers)) return readPools(values, autoNodesPath)
   return read
     .list(values, autoNodesPath)
     .flatMap((_, index) => readPools(values, [...autoNodesPath, String(index)]))
 }
 
-function checkProviders({ values }: RuleContext): readonly Problem[] {
+function checkProviders({ values }: RuleContext): readonly RawFinding[] {
   const providers = read.list(values, autoNodesPath)
-  const repeatedIndexes = findDuplicateIndexes(providers, (item) => read.text(item, ['provider']))
+  const repeatedIndexes = findDuplicateIndexes(providers, (item) => read.string(item, ['provider']))
   return providers.flatMap((item, index) => {
-    const name = read.text(item, ['provider'])
+    const name = read.string(item, ['provider'])
     const providerPaths = [[...autoNodesPath, String(index), 'provider']]
     if (name === '') return [{ paths: providerPaths, message: t`Node pools need a provider.` }]
     return repeatedIndexes.has(index)
@@ -257,18 +258,18 @@ function checkProviders({ values }: RuleContext): readonly Problem[] {
 
 function describeSelectorFault(item: Json): string | null {
   for (const term of [...read.list(item, ['nodeTypeSelector']), ...read.list(item, ['requirements'])]) {
-    if (read.text(term, ['property']) === '') return t`a term of its selector has no property`
-    const operator = read.text(term, ['operator'])
+    if (read.string(term, ['property']) === '') return t`a term of its selector has no property`
+    const operator = read.string(term, ['operator'])
     if (!operators.includes(operator)) return t`"${operator}" is not a valid operator`
   }
   return null
 }
 
-function checkPools(context: RuleContext): readonly Problem[] {
+function checkPools(context: RuleContext): readonly RawFinding[] {
   const pools = listPools(context)
-  const repeatedIndexes = findDuplicateIndexes(pools, ({ item }) => read.text(item, ['name']))
-  return pools.flatMap(({ item, path }, index): readonly Problem[] => {
-    const name = read.text(item, ['name'])
+  const repeatedIndexes = findDuplicateIndexes(pools, ({ item }) => read.string(item, ['name']))
+  return pools.flatMap(({ item, path }, index): readonly RawFinding[] => {
+    const name = read.string(item, ['name'])
     if (name === '') return [{ paths: [[...path, 'name']], message: t`A node pool needs a name.` }]
     if (repeatedIndexes.has(index))
       return [{ paths: [[...path, 'name']], message: t`Two node pools are called ${name}.` }]
@@ -296,14 +297,14 @@ const samplePool = { name: 'small', quantity: 1 }
 
 export const autoNodesRule: Rule = {
   id: 'private-nodes-autonodes',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.28' },
   title: 'Invalid node pools',
   why: 'Each group needs a unique provider, and each pool a unique name. Otherwise the control plane exits at startup.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
   check: (context) =>
-    read.flag(context.values, privateNodesEnabledPath)
+    read.isTrue(context.values, privateNodesEnabledPath)
       ? [...checkProviders(context), ...checkPools(context)]
       : [],
   examples: {
@@ -345,15 +346,15 @@ const subnets = { vpc: 'team', loadBalancers: { externalSubnet: 'out' } }
 
 export const kubeOvnSetupRule: Rule = {
   id: 'kube-ovn-setup',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   versions: { from: '0.37' },
   title: 'Incomplete Kube-OVN settings',
   why: 'Kube-OVN needs private nodes, a VPC and subnets. Otherwise the control plane exits at startup.',
   docs: ['loft-sh/vcluster pkg/config/validation.go@v0.37.0-rc.1'],
   check({ values }) {
-    if (!read.flag(values, [...kubeOvnPath, 'enabled'])) return []
-    if (!read.flag(values, privateNodesEnabledPath))
+    if (!read.isTrue(values, [...kubeOvnPath, 'enabled'])) return []
+    if (!read.isTrue(values, privateNodesEnabledPath))
       return [
         {
           paths: [[...kubeOvnPath, 'enabled'], privateNodesEnabledPath],
@@ -361,7 +362,7 @@ export const kubeOvnSetupRule: Rule = {
         },
       ]
     return listRequiredKubeOvnSettings(values)
-      .filter((path) => read.text(values, splitDottedPath(path)) === '')
+      .filter((path) => read.string(values, splitDottedPath(path)) === '')
       .map((path) => ({ paths: [splitDottedPath(path)], message: t`Kube-OVN needs ${path}.` }))
   },
   examples: {

@@ -4,7 +4,7 @@ import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { parseDnsLabel } from '../../../text/formats/names.ts'
 import type { Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { isFeatureEnabled } from './host-sync.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
@@ -31,38 +31,38 @@ export function listServiceReplications(
 ): readonly Replication[] {
   const listPath = ['networking', 'replicateServices', direction]
   return read.list(values, listPath).map((item, index) => {
-    const from = read.scalar(item, ['from'])
+    const from = read.scalarAsString(item, ['from'])
     const source = from.includes('/') ? from : `${release.namespace}/${from}`
-    return { path: [...listPath, String(index)], from, to: read.scalar(item, ['to']), source }
+    return { path: [...listPath, String(index)], from, to: read.scalarAsString(item, ['to']), source }
   })
 }
 
 const freeNameSuffix = '-replicated'
 const maxServiceNameLength = 63
 
-function reportTakenTarget({ path, to }: Replication, message: string): Problem {
+function reportTakenTarget({ path, to }: Replication, message: string): RawFinding {
   const targetPath = [...path, 'to']
   const freeName = to.slice(0, maxServiceNameLength - freeNameSuffix.length) + freeNameSuffix
   return {
     paths: [targetPath],
     message,
-    fix: fix.confirm(t`Use ${freeName}`, editValue.set(targetPath, freeName)),
+    fix: fix.toConfirm(t`Use ${freeName}`, editValue.set(targetPath, freeName)),
   }
 }
 
 const describeDeletion = (name: string): string =>
   t`The Service ${name} already exists. vCluster does not replace it, and deletes it whenever the source is missing.`
 
-function checkTargetsInHostCluster(context: RuleContext): readonly Problem[] {
-  const { values, overrides, release, renderObjects } = context
+function checkTargetsInHostCluster(context: RuleContext): readonly RawFinding[] {
+  const { values, overrides, release, renderObjectsForOverrides } = context
   const entries = listServiceReplications(context, 'toHost')
   if (entries.length === 0) return []
-  const services = (renderObjects?.(overrides) ?? []).filter(({ kind }) => kind === 'Service')
+  const services = (renderObjectsForOverrides?.(overrides) ?? []).filter(({ kind }) => kind === 'Service')
   const takenNames = new Set([
     release.name,
-    ...services.map((service) => read.scalar(service, ['metadata', 'name'])),
+    ...services.map((service) => read.scalarAsString(service, ['metadata', 'name'])),
   ])
-  const ownsSyncedObjects = read.flag(values, splitDottedPath('experimental.syncSettings.setOwner'))
+  const ownsSyncedObjects = read.isTrue(values, splitDottedPath('experimental.syncSettings.setOwner'))
   return entries
     .filter(({ to }) => takenNames.has(to))
     .map((entry) =>
@@ -75,9 +75,9 @@ function checkTargetsInHostCluster(context: RuleContext): readonly Problem[] {
     )
 }
 
-function checkTargetsInVirtualCluster(context: RuleContext): readonly Problem[] {
+function checkTargetsInVirtualCluster(context: RuleContext): readonly RawFinding[] {
   const hasDns = isFeatureEnabled(context.values, 'controlPlane.coredns')
-  return listServiceReplications(context, 'fromHost').flatMap((entry): Problem[] => {
+  return listServiceReplications(context, 'fromHost').flatMap((entry): RawFinding[] => {
     if (entry.to === 'default/kubernetes')
       return [{ ...reportTakenTarget(entry, describeDeletion(entry.to)), severity: 'warning' }]
     if (entry.to !== 'kube-system/kube-dns' || !hasDns) return []
@@ -96,7 +96,11 @@ const partCounts = {
 
 const isValidReference = (text: string): boolean => text.split('/').every((part) => parseDnsLabel(part).ok)
 
-function checkReference(path: Path, text: string, allowedPartCounts: readonly number[]): readonly Problem[] {
+function checkReference(
+  path: Path,
+  text: string,
+  allowedPartCounts: readonly number[],
+): readonly RawFinding[] {
   const hasAllowedPartCount = (reference: string): boolean =>
     allowedPartCounts.includes(reference.split('/').length)
   if (!hasAllowedPartCount(text) || isValidReference(text)) return []
@@ -122,7 +126,7 @@ function checkReference(path: Path, text: string, allowedPartCounts: readonly nu
       message: t`"${text}" in "${path.at(-1) ?? ''}" is not a Service name, so nothing is replicated. Use ${form}, with only lowercase letters, digits and hyphens.`,
       ...(hasAllowedPartCount(repairedReference) &&
         isValidReference(repairedReference) && {
-          fix: fix.confirm(t`Use ${repairedReference}`, editValue.set(path, repairedReference)),
+          fix: fix.toConfirm(t`Use ${repairedReference}`, editValue.set(path, repairedReference)),
         }),
     },
   ]
@@ -132,7 +136,7 @@ function checkReference(path: Path, text: string, allowedPartCounts: readonly nu
 const leadingDigitPattern = /(?:^|\/)\d[^/]*$/
 
 /** Kubernetes accepts a digit at the start of a Service name from 1.36. */
-function checkLeadingDigit(context: RuleContext, direction: Direction): readonly Problem[] {
+function checkLeadingDigit(context: RuleContext, direction: Direction): readonly RawFinding[] {
   const entries = listServiceReplications(context, direction).filter(
     ({ to }) => isValidReference(to) && leadingDigitPattern.test(to),
   )
@@ -194,7 +198,7 @@ const rules: readonly Rule[] = [
           .map(({ path, from }) => ({
             paths: [path],
             message: t`This entry has no effect: only the last one for ${from} is used.`,
-            fix: fix.confirm(t`Remove this entry`, editList.remove(context, path)),
+            fix: fix.toConfirm(t`Remove this entry`, editList.remove(context, path)),
           }))
       }),
     examples: {

@@ -15,7 +15,7 @@ import { reportStartupRejections } from '../values/startup-rejected.ts'
 // rules check the mappings of Gateways, ConfigMaps, Secrets and namespaces.
 
 const gatewaySyncExample = (settings: JsonObject): RuleExample =>
-  ruleExample.fromHost({ gateways: { enabled: true, ...settings } })
+  ruleExample.syncFromHost({ gateways: { enabled: true, ...settings } })
 const buildMappings = (map: JsonObject): JsonObject => ({ mappings: { byName: map } })
 
 export const syncGatewaysRule: Rule = {
@@ -49,9 +49,9 @@ const mappedKinds = ['configMaps', 'secrets']
 const emptySource = ''
 
 const configMapsExample = (byName: JsonObject): RuleExample =>
-  ruleExample.fromHost({ configMaps: { enabled: true, mappings: { byName } } })
+  ruleExample.syncFromHost({ configMaps: { enabled: true, mappings: { byName } } })
 const namespacesExample = (byName: JsonObject): RuleExample =>
-  ruleExample.toHost({ namespaces: { enabled: true, mappings: { byName } } })
+  ruleExample.syncToHost({ namespaces: { enabled: true, mappings: { byName } } })
 
 export const syncMappingRules: readonly Rule[] = [
   {
@@ -63,10 +63,10 @@ export const syncMappingRules: readonly Rule[] = [
     check: ({ values }) =>
       mappedKinds.flatMap((kind) => {
         const mappingsPath = splitDottedPath(`sync.fromHost.${kind}.mappings.byName`)
-        const target = read.text(values, [...mappingsPath, emptySource])
+        const target = read.string(values, [...mappingsPath, emptySource])
         // Takes `my-cm` from `team/my-cm`, but nothing from `team/*`.
         const name = /^[^/]+\/([^/*]+)$/.exec(target)?.[1]
-        if (name === undefined || !read.flag(values, splitDottedPath(`sync.fromHost.${kind}.enabled`)))
+        if (name === undefined || !read.isTrue(values, splitDottedPath(`sync.fromHost.${kind}.enabled`)))
           return []
         const edits = [
           editValue.unset([...mappingsPath, emptySource]),
@@ -77,7 +77,7 @@ export const syncMappingRules: readonly Rule[] = [
           {
             paths: [[...mappingsPath, emptySource]],
             message,
-            fix: fix.confirm(t`Sync only ${name}`, ...edits),
+            fix: fix.toConfirm(t`Sync only ${name}`, ...edits),
           },
         ]
       }),

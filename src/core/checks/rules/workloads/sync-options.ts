@@ -1,11 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { parseDnsLabel, parseDnsSubdomain, parseLabelKey } from '../../../text/formats/names.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { formatPath, get, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { formatPath, getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { isToleration } from '../../startup-validation/index.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { isSyncedFromHost, isFeatureEnabled } from './host-sync.ts'
-import type { RuleExample, Problem, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
@@ -17,15 +17,15 @@ import { formatValueForMessage } from '../../engine/wording.ts'
 const enabled = { enabled: true }
 const disabled = { enabled: false }
 const buildEnableFix = (path: Path) =>
-  fix.confirm(t`Enable ${formatPath(path.slice(0, -1))}`, editValue.set(path, true))
+  fix.toConfirm(t`Enable ${formatPath(path.slice(0, -1))}`, editValue.set(path, true))
 
 const tolerationsPath = splitDottedPath('sync.toHost.pods.enforceTolerations')
 const taintEffects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute']
 const tolerationsExample = (...enforceTolerations: string[]): RuleExample =>
-  ruleExample.toHost({ pods: { enforceTolerations } })
+  ruleExample.syncToHost({ pods: { enforceTolerations } })
 
 /** Checks a toleration in vCluster's short form, `key=value:effect`. */
-function checkTolerationSyntax(context: RuleContext, text: string, path: Path): readonly Problem[] {
+function checkTolerationSyntax(context: RuleContext, text: string, path: Path): readonly RawFinding[] {
   // `*` tolerates all taints. Another rule reports the forms that the control plane rejects at startup.
   if (text === '*' || !isToleration(text)) return []
   const [taint = '', effect] = text.split(':')
@@ -36,7 +36,7 @@ function checkTolerationSyntax(context: RuleContext, text: string, path: Path): 
       {
         paths: [path],
         message: t`"${formatValueForMessage(text)}" has no key, so the host cluster will reject every pod. Use "*" to tolerate all taints.`,
-        fix: fix.confirm(t`Remove this entry`, editList.remove(context, path)),
+        fix: fix.toConfirm(t`Remove this entry`, editList.remove(context, path)),
       },
     ]
   if (taint !== '' && !parseLabelKey(key).ok)
@@ -106,9 +106,11 @@ const tolerationKeyOnlyRule: Rule = {
           {
             paths: [path],
             // The taint of a pool usually repeats its label.
-            ...(read.scalar(context.values, [...poolLabelsPath, key]) !== '' && { severity: 'warning' }),
+            ...(read.scalarAsString(context.values, [...poolLabelsPath, key]) !== '' && {
+              severity: 'warning',
+            }),
             message: t`"${key}" does not tolerate a taint such as ${key}=VALUE. Write "${key}:" for any value.`,
-            fix: fix.confirm(t`Tolerate any value`, editList.replace(context, path, `${key}:`)),
+            fix: fix.toConfirm(t`Tolerate any value`, editList.replace(context, path, `${key}:`)),
           },
         ]
       : [],
@@ -135,7 +137,7 @@ const basicSyncOffRule: Rule = {
   check: ({ values }) =>
     Object.entries(missingSyncMessages).flatMap(([kind, message]) => {
       const path = splitDottedPath(`sync.toHost.${kind}.enabled`)
-      if (!isFeatureEnabled(values, 'sync.toHost.pods') || get(values, path) !== false) return []
+      if (!isFeatureEnabled(values, 'sync.toHost.pods') || getAtPath(values, path) !== false) return []
       return [
         {
           paths: [path, splitDottedPath('sync.toHost.pods.enabled')],
@@ -145,8 +147,8 @@ const basicSyncOffRule: Rule = {
       ]
     }),
   examples: {
-    bad: Object.keys(missingSyncMessages).map((kind) => ruleExample.toHost({ [kind]: disabled })),
-    good: [ruleExample.toHost({ pods: disabled, services: disabled, configMaps: disabled }), {}],
+    bad: Object.keys(missingSyncMessages).map((kind) => ruleExample.syncToHost({ [kind]: disabled })),
+    good: [ruleExample.syncToHost({ pods: disabled, services: disabled, configMaps: disabled }), {}],
   },
 }
 
@@ -165,23 +167,23 @@ const workloadAccountUnusedRule: Rule = {
   check: ({ values }) =>
     ['imagePullSecrets', 'annotations'].flatMap((key) => {
       const path = [...workloadAccountPath, key]
-      const isSet = read.list(values, path).length + Object.keys(read.map(values, path)).length > 0
+      const isSet = read.list(values, path).length + Object.keys(read.object(values, path)).length > 0
       if (!isSet || !isFeatureEnabled(values, 'sync.toHost.serviceAccounts')) return []
       const message = t`These ${key} do not reach pods while service accounts are synced. Set them on the accounts in the virtual cluster.`
-      const removeFix = fix.confirm(t`Remove these ${key}`, editValue.unset(path))
+      const removeFix = fix.toConfirm(t`Remove these ${key}`, editValue.unset(path))
       return [
         { paths: [path, splitDottedPath('sync.toHost.serviceAccounts.enabled')], message, fix: removeFix },
       ]
     }),
   examples: {
     bad: [
-      ruleExample.toHost({ serviceAccounts: enabled }, pullSecrets),
-      ruleExample.toHost(
+      ruleExample.syncToHost({ serviceAccounts: enabled }, pullSecrets),
+      ruleExample.syncToHost(
         { serviceAccounts: enabled },
         buildAccountOverrides({ annotations: { 'example.com/role': 'reader' } }),
       ),
     ],
-    good: [ruleExample.toHost({ serviceAccounts: enabled }), { overrides: pullSecrets }],
+    good: [ruleExample.syncToHost({ serviceAccounts: enabled }), { overrides: pullSecrets }],
   },
 }
 
@@ -204,7 +206,7 @@ const routesWithoutGatewayRule: Rule = {
     const kind = ['gateways', 'httpRoutes', 'tlsRoutes'].find((candidate) =>
       isFeatureEnabled(values, `${gatewayApiSetting}.${candidate}`),
     )
-    if (kind === undefined || read.flag(values, gatewayApiPath) || read.flag(values, gatewayImportPath))
+    if (kind === undefined || read.isTrue(values, gatewayApiPath) || read.isTrue(values, gatewayImportPath))
       return []
     const paths = [splitDottedPath(`${gatewayApiSetting}.${kind}.enabled`), gatewayApiPath, gatewayImportPath]
     if (kind !== 'gateways') {
@@ -217,11 +219,11 @@ const routesWithoutGatewayRule: Rule = {
   },
   examples: {
     bad: [
-      ruleExample.toHost({ gatewayApi: { httpRoutes: enabled } }),
-      ruleExample.toHost({ gatewayApi: { gateways: enabled } }),
+      ruleExample.syncToHost({ gatewayApi: { httpRoutes: enabled } }),
+      ruleExample.syncToHost({ gatewayApi: { gateways: enabled } }),
     ],
     good: [
-      ruleExample.toHost({ gatewayApi: { ...enabled, tlsRoutes: enabled } }),
+      ruleExample.syncToHost({ gatewayApi: { ...enabled, tlsRoutes: enabled } }),
       {
         overrides: {
           sync: { toHost: { gatewayApi: { gateways: enabled } }, fromHost: { gatewayClasses: enabled } },
@@ -256,17 +258,17 @@ const gatewaysWithoutRoutesRule: Rule = {
       splitDottedPath(`${gatewayApiSetting}.tlsRoutes.enabled`),
     ]
     const hasRoutes =
-      switches.some((path) => read.flag(values, path)) ||
-      Object.entries(read.map(values, splitDottedPath('sync.toHost.customResources'))).some(
-        ([key, resource]) => key.includes('routes.gateway.networking.') && read.flag(resource, ['enabled']),
+      switches.some((path) => read.isTrue(values, path)) ||
+      Object.entries(read.object(values, splitDottedPath('sync.toHost.customResources'))).some(
+        ([key, resource]) => key.includes('routes.gateway.networking.') && read.isTrue(resource, ['enabled']),
       )
-    if (!read.flag(values, gatewayImportPath) || hasRoutes) return []
+    if (!read.isTrue(values, gatewayImportPath) || hasRoutes) return []
     const message = t`Gateways are imported, but no routes are synced, so the routes of tenants have no effect.`
     return [
       {
         paths: [gatewayImportPath, httpRoutesPath],
         message,
-        fix: fix.confirm(t`Sync HTTPRoutes`, editValue.set(httpRoutesPath, true)),
+        fix: fix.toConfirm(t`Sync HTTPRoutes`, editValue.set(httpRoutesPath, true)),
       },
     ]
   },
@@ -298,7 +300,7 @@ function isResourceKey(key: string, minor: number): boolean {
 }
 
 const customResourceExample = (key: string): RuleExample =>
-  ruleExample.toHost({ customResources: { [key]: enabled } })
+  ruleExample.syncToHost({ customResources: { [key]: enabled } })
 
 const customResourceKeyRule: Rule = {
   id: 'custom-resource-key',
@@ -307,25 +309,25 @@ const customResourceKeyRule: Rule = {
   title: 'Invalid custom resource name',
   why: 'The chart splits the key at its first dot into resource and API group. With any other form, it grants the wrong permissions and nothing is synced.',
   docs: ['loft-sh/vcluster chart/templates/_rbac.tpl@v0.36.1'],
-  check: ({ values, minor }) =>
+  check: ({ values, chartMinor }) =>
     ['toHost', 'fromHost'].flatMap((direction) => {
       const sectionPath = ['sync', direction, 'customResources']
-      return Object.entries(read.map(values, sectionPath)).flatMap(([key, resource]): Problem[] => {
-        if (!read.flag(resource, ['enabled']) || isResourceKey(key, minor)) return []
+      return Object.entries(read.object(values, sectionPath)).flatMap(([key, resource]): RawFinding[] => {
+        if (!read.isTrue(resource, ['enabled']) || isResourceKey(key, chartMinor)) return []
         const path = [...sectionPath, key]
         const [name = ''] = key.split('/')
-        if (minor >= 27 && subresourcePattern.test(key)) {
+        if (chartMinor >= 27 && subresourcePattern.test(key)) {
           const message = t`From 0.27, the chart reads everything after the slash in "${formatValueForMessage(key)}" as a version, and grants nothing in this API group. Grant the subresource in rbac.role.extraRules.`
           return [{ paths: [path], message }]
         }
-        if (minor >= 27 || !isResourceKey(name, minor)) {
+        if (chartMinor >= 27 || !isResourceKey(name, chartMinor)) {
           const message = t`"${formatValueForMessage(key)}" is not a resource name. Use plural.group in lower case, as kubectl get crd shows it.`
           return [{ paths: [path], message }]
         }
         const message = t`Charts before 0.27 take the version in "${formatValueForMessage(key)}" as part of the API group.`
-        if (get(values, [...sectionPath, name]) !== undefined) return [{ paths: [path], message }]
+        if (getAtPath(values, [...sectionPath, name]) !== undefined) return [{ paths: [path], message }]
         const edits = [editValue.unset(path), editValue.set([...sectionPath, name], resource)]
-        return [{ paths: [path], message, fix: fix.confirm(t`Use ${name}`, ...edits) }]
+        return [{ paths: [path], message, fix: fix.toConfirm(t`Use ${name}`, ...edits) }]
       })
     }),
   examples: {
@@ -341,7 +343,7 @@ const customResourceKeyRule: Rule = {
       customResourceExample('servicemonitors.monitoring.coreos.com'),
       { chart: '0.26', ...customResourceExample('virtualmachines/status.kubevirt.io') },
       { chart: '0.27', ...customResourceExample('servicemonitors.monitoring.coreos.com/v1') },
-      ruleExample.toHost({ customResources: { ServiceMonitor: disabled } }),
+      ruleExample.syncToHost({ customResources: { ServiceMonitor: disabled } }),
     ],
   },
 }

@@ -1,9 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { equals, formatPath, get, isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
+import {
+  isSameJson,
+  formatPath,
+  getAtPath,
+  isPathPrefix,
+  splitDottedPath,
+  read,
+} from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { isSyncedFromHost, isFeatureEnabled, hasVirtualScheduler } from './host-sync.ts'
-import type { RuleExample, Problem, Rule } from '../../engine/rule.ts'
+import type { RuleExample, RawFinding, Rule } from '../../engine/rule.ts'
 import { skipWithPrivateNodes } from './synced-only.ts'
 
 // These rules report settings that do not do what their names suggest when the virtual cluster shares the
@@ -24,13 +31,13 @@ const syncsClaims = (values: JsonObject): boolean =>
 function mayListClasses(values: JsonObject): boolean {
   const clusterRolePath = splitDottedPath('rbac.clusterRole')
   const grantedResources = ['extraRules', 'overwriteRules']
-    .flatMap((key) => read.maps(values, [...clusterRolePath, key]))
+    .flatMap((key) => read.objectList(values, [...clusterRolePath, key]))
     .flatMap((rule) => read.list(rule, ['resources']))
   return (
     isSyncedFromHost(values, 'storageClasses') ||
-    read.flag(values, classesToHostPath) ||
+    read.isTrue(values, classesToHostPath) ||
     hasVirtualScheduler(values) ||
-    read.word(values, [...clusterRolePath, 'enabled']) === 'false' ||
+    read.switchAsString(values, [...clusterRolePath, 'enabled']) === 'false' ||
     grantedResources.some((resource) => resource === 'storageclasses' || resource === '*')
   )
 }
@@ -58,12 +65,12 @@ const rules: readonly Rule[] = [
     why: 'With this sync, the control plane looks up the storage class of each PersistentVolumeClaim in the host cluster. The chart allows that only if classes are synced too.',
     docs: [claimSource, 'loft-sh/vcluster chart/templates/clusterrole.yaml@v0.36.1'],
     check: ({ values }) =>
-      read.flag(values, volumeSyncPath) && syncsClaims(values) && !mayListClasses(values)
+      read.isTrue(values, volumeSyncPath) && syncsClaims(values) && !mayListClasses(values)
         ? [
             {
               paths: [volumeSyncPath, classesFromHostPath],
               message: t`A volume claim that names a class will stay Pending without an event, because the control plane cannot list the classes of the host cluster.`,
-              fix: fix.confirm(
+              fix: fix.toConfirm(
                 t`Sync the storage classes of the host cluster`,
                 editValue.set(classesFromHostPath, true),
               ),
@@ -96,14 +103,14 @@ const rules: readonly Rule[] = [
     why: 'While storage classes are synced to the host cluster, vCluster rewrites the class name of every PersistentVolumeClaim.',
     docs: [claimSource],
     check: ({ values }) =>
-      read.flag(values, classesToHostPath) &&
+      read.isTrue(values, classesToHostPath) &&
       syncsClaims(values) &&
       !isSyncedFromHost(values, 'storageClasses')
         ? [
             {
               paths: [classesToHostPath, classesFromHostPath],
               message: t`A volume claim stays Pending if its class exists only in the host cluster.`,
-              fix: fix.confirm(
+              fix: fix.toConfirm(
                 t`Sync the storage classes of the host cluster`,
                 editValue.unset(classesToHostPath),
                 editValue.set(classesFromHostPath, true),
@@ -125,19 +132,19 @@ const rules: readonly Rule[] = [
     docs: ['loft-sh/vcluster-docs configure/vcluster-yaml/deploy.mdx'],
     check({ values, overrides, catalog, placeholderPaths }) {
       const mayBePrivate =
-        get(overrides, splitDottedPath('controlPlane.standalone')) !== undefined ||
+        getAtPath(overrides, splitDottedPath('controlPlane.standalone')) !== undefined ||
         placeholderPaths.some((path) => isPathPrefix(path, ['privateNodes', 'enabled']))
       if (mayBePrivate) return []
-      return nodeAddOns.flatMap((name): Problem[] => {
+      return nodeAddOns.flatMap((name): RawFinding[] => {
         const path = ['deploy', name]
-        if (equals(get(values, path), get(catalog.defaults, path))) return []
+        if (isSameJson(getAtPath(values, path), getAtPath(catalog.defaults, path))) return []
         return [
           {
             paths: [path],
             // The other add-ons are on by default, and nobody misses them on shared nodes.
             ...(name === 'metallb' && isFeatureEnabled(values, 'deploy.metallb') && { severity: 'warning' }),
             message: t`${formatPath(path)} has no effect on shared nodes, where vCluster does not install it.`,
-            fix: fix.confirm(t`Remove ${formatPath(path)}`, editValue.unset(path)),
+            fix: fix.toConfirm(t`Remove ${formatPath(path)}`, editValue.unset(path)),
           },
         ]
       })

@@ -11,9 +11,9 @@ import { reportStartupRejections } from '../values/startup-rejected.ts'
 // and classes that are synced both to and from the host cluster.
 
 const toHostExample = (resource: JsonObject, otherOverrides: JsonObject = {}): RuleExample =>
-  ruleExample.toHost({ customResources: { 'certificates.cert-manager.io': resource } }, otherOverrides)
+  ruleExample.syncToHost({ customResources: { 'certificates.cert-manager.io': resource } }, otherOverrides)
 const fromHostExample = (resource: JsonObject): RuleExample =>
-  ruleExample.fromHost({ customResources: { 'teams.example.com': resource } })
+  ruleExample.syncFromHost({ customResources: { 'teams.example.com': resource } })
 
 export const syncCustomResourcesRule: Rule = {
   id: 'sync-customresources',
@@ -64,14 +64,14 @@ function buildBothDirectionsRule(
     why: 'Sync them either from the host cluster or to it. With both, the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
     check: ({ values }) =>
-      read.flag(values, toHostPath) && read.word(values, fromHostPath) === 'true'
+      read.isTrue(values, toHostPath) && read.switchAsString(values, fromHostPath) === 'true'
         ? [
             {
               paths: [toHostPath, fromHostPath],
               message: describeClash(),
-              fix: fix.confirm(t`Sync them from the host cluster`, editValue.set(toHostPath, false)),
+              fix: fix.toConfirm(t`Sync them from the host cluster`, editValue.set(toHostPath, false)),
               alternatives: [
-                fix.confirm(t`Sync them to the host cluster`, editValue.set(fromHostPath, false)),
+                fix.toConfirm(t`Sync them to the host cluster`, editValue.set(fromHostPath, false)),
               ],
             },
           ]

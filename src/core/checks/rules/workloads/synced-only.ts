@@ -7,5 +7,5 @@ import type { Rule } from '../../engine/rule.ts'
  */
 export const skipWithPrivateNodes = (rule: Rule): Rule => ({
   ...rule,
-  check: (context) => (read.flag(context.values, ['privateNodes', 'enabled']) ? [] : rule.check(context)),
+  check: (context) => (read.isTrue(context.values, ['privateNodes', 'enabled']) ? [] : rule.check(context)),
 })

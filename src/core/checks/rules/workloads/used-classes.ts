@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { type ClaimClass, listDataStorageClasses } from '../../../cluster/topology/volumes.ts'
+import { type StorageClassSetting, listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
 import { cloudDiskDrivers, hyperdiskClassName } from '../../../chart/facts/disks.ts'
 import { getPlatformFacts } from '../../../chart/facts/platform.ts'
 import { classifyStorageClass, type StorageKind } from '../../../chart/facts/storage-classes.ts'
@@ -10,7 +10,7 @@ import {
   findHostStorageClass,
   findIncompatibleMachines,
 } from '../../../cluster/needs/fitting-class.ts'
-import type { Problem, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These helpers find out which storage class each volume claim of the chart gets, and suggest a better one,
@@ -22,7 +22,7 @@ interface UsedClass {
    * The class that the claim names. If it names none, this has the name of the default class, as far as that
    * is known.
    */
-  readonly claimClass: ClaimClass
+  readonly claimClass: StorageClassSetting
   readonly kind: StorageKind | null
   /** False if the kind is guessed from the name. */
   readonly isSure: boolean
@@ -41,13 +41,13 @@ export function resolveStorageClasses(context: RuleContext): readonly UsedClass[
     host?.storageClasses || cluster.platform === 'kind'
       ? null
       : getPlatformFacts(cluster.platform).defaultClass
-  return listDataStorageClasses(context).map((claim) => {
-    const hostClass = findHostStorageClass(claim.name, host)
-    const statedOrDefaultName = claim.name || (platformDefaultClass ?? '')
+  return listStorageClassSettings(context).map((claim) => {
+    const hostClass = findHostStorageClass(claim.className, host)
+    const statedOrDefaultName = claim.className || (platformDefaultClass ?? '')
     const name = hostClass?.name ?? statedOrDefaultName
     const guess = name === '' ? null : classifyStorageClass(name, cluster.platform)
     return {
-      claimClass: { ...claim, name },
+      claimClass: { ...claim, className: name },
       kind: hostClass?.disk ?? guess?.kind ?? null,
       isSure: Boolean(hostClass?.disk) || guess?.confidence !== 'low',
       hostClass,
@@ -59,11 +59,14 @@ export function resolveStorageClasses(context: RuleContext): readonly UsedClass[
  * Builds a fix that uses a better class of the host cluster or its platform. It needs confirmation, because
  * the class of an existing volume cannot be changed.
  */
-export function buildReplaceClassFix({ path, name }: ClaimClass, context: RuleContext): Pick<Problem, 'fix'> {
-  const recommendedClass = recommendStorageClass(context, name)
-  return recommendedClass === null || recommendedClass === name
+export function buildReplaceClassFix(
+  { path, className }: StorageClassSetting,
+  context: RuleContext,
+): Pick<RawFinding, 'fix'> {
+  const recommendedClass = recommendStorageClass(context, className)
+  return recommendedClass === null || recommendedClass === className
     ? {}
-    : { fix: fix.confirm(t`Use ${recommendedClass}`, editValue.set(path, recommendedClass)) }
+    : { fix: fix.toConfirm(t`Use ${recommendedClass}`, editValue.set(path, recommendedClass)) }
 }
 
 /**

@@ -1,11 +1,18 @@
 import { t } from '../../../../i18n/index.ts'
-import { type LegacyRow, legacyConversions, type TargetKey } from './row.ts'
+import { type LegacyRow, legacyConversions, type NewKey } from './row.ts'
 
 // Tables that convert values of the charts before 0.20: each row maps an old key (`from`) to its current path
 // (`to`, with alternatives from the newest to the oldest). A row with only a `dropReason` has no equivalent,
 // and an `oldDefault` is dropped without a note. `LegacyRow` in `row.ts` explains the other fields.
 
-const { deleteIfTrue, falseIfTrue, image, kubernetesVersion, positive, trueOnly } = legacyConversions
+const {
+  deletePolicyIfTrue: deleteIfTrue,
+  falseIfTrue,
+  splitImage: image,
+  extractKubernetesVersion: kubernetesVersion,
+  keepIfPositive: positive,
+  keepIfTrue: trueOnly,
+} = legacyConversions
 
 const service = 'controlPlane.service'
 const ingress = 'controlPlane.ingress'
@@ -115,7 +122,7 @@ const podSettings: Readonly<Record<string, string>> = {
 /** Builds the rows for a Kubernetes component, which had its own image up to 0.24. */
 const buildComponentRows = (oldKey: string, currentKey: string): readonly LegacyRow[] => {
   const componentPath = `controlPlane.distro.k8s.${currentKey}`
-  const version: TargetKey = ['controlPlane.distro.k8s.version', kubernetesVersion]
+  const version: NewKey = ['controlPlane.distro.k8s.version', kubernetesVersion]
   return [
     {
       from: `${oldKey}.image`,
@@ -217,7 +224,7 @@ const buildStorageRows = (from: string): readonly LegacyRow[] => [
 
 /** Settings that k8s had below `syncer`, and k3s and k0s at the top level. */
 const buildPodRows = (prefix: string): readonly LegacyRow[] => [
-  { from: `${prefix}volumes`, to: [`${persistence}.addVolumes`], append: true },
+  { from: `${prefix}volumes`, to: [`${persistence}.addVolumes`], appendsToList: true },
   { from: `${prefix}priorityClassName`, to: [`${statefulSet}.scheduling.priorityClassName`] },
   { from: `${prefix}nodeSelector`, to: [`${statefulSet}.scheduling.nodeSelector`] },
   { from: `${prefix}affinity`, to: [`${statefulSet}.scheduling.affinity`] },
@@ -273,7 +280,7 @@ export const workloadRows: readonly LegacyRow[] = [
   { from: 'syncer.imagePullPolicy', to: [`${statefulSet}.imagePullPolicy`] },
   { from: 'syncer.workingDir', to: [`${statefulSet}.workingDir`] },
   { from: 'syncer.command', to: [`${statefulSet}.command`] },
-  { from: 'syncer.env', to: [`${statefulSet}.env`], append: true },
+  { from: 'syncer.env', to: [`${statefulSet}.env`], appendsToList: true },
   { from: 'syncer.livenessProbe.enabled', to: [`${statefulSet}.probes.livenessProbe.enabled`] },
   { from: 'syncer.readinessProbe.enabled', to: [`${statefulSet}.probes.readinessProbe.enabled`] },
   { from: 'syncer.readinessProbe.enabled', to: [`${statefulSet}.probes.startupProbe.enabled`] },
@@ -285,8 +292,8 @@ export const workloadRows: readonly LegacyRow[] = [
   {
     from: 'syncer.extraVolumeMounts',
     to: [`${persistence}.addVolumeMounts`],
-    convert: legacyConversions.ownMounts,
-    append: true,
+    convert: legacyConversions.removeDataMount,
+    appendsToList: true,
   },
   { from: 'syncer.resources', to: [`${statefulSet}.resources`] },
   { from: 'syncer.kubeConfigContextName', to: ['exportKubeConfig.context'] },
@@ -318,14 +325,14 @@ export const workloadRows: readonly LegacyRow[] = [
   {
     from: 'vcluster.extraVolumeMounts',
     to: [`${persistence}.addVolumeMounts`],
-    convert: legacyConversions.ownMounts,
-    append: true,
+    convert: legacyConversions.removeDataMount,
+    appendsToList: true,
   },
   {
     from: 'vcluster.volumeMounts',
     to: [`${persistence}.addVolumeMounts`],
-    convert: legacyConversions.ownMounts,
-    append: true,
+    convert: legacyConversions.removeDataMount,
+    appendsToList: true,
   },
   {
     from: 'vcluster.command',

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { asList, type Json, type JsonObject, type Path } from '../../../text/json.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import type { ConversionDraft } from './draft.ts'
 import { flagRows, type FlagRow } from './flag-rows.ts'
 import { legacyConversions } from './row.ts'
@@ -20,7 +20,7 @@ const maxArguments = 500
 
 /** Converts the flags in the old values, and writes the settings and notes to the draft. */
 export function convertSyncerFlags(legacyValues: JsonObject, draft: ConversionDraft): void {
-  const args = asList(get(legacyValues, flagsPath)).slice(0, maxArguments)
+  const args = asList(getAtPath(legacyValues, flagsPath)).slice(0, maxArguments)
   const flags = parseFlags(args, draft)
   for (const flag of flags) {
     // The flags for the kubeconfig Secret become one setting together.
@@ -77,12 +77,12 @@ function parseFlagValue({ kind, to = [] }: FlagRow, value: string, draft: Conver
   if (kind === 'no') return isTrue ? false : undefined
   if (value === '') return undefined
   if (kind === 'list') return value.split(',')
-  if (kind === 'labels') return legacyConversions.labels(value)
+  if (kind === 'labels') return legacyConversions.parseLabels(value)
   if (kind === 'number') return /^\d{1,9}$/.test(value) ? Number(value) : undefined
   if (kind === 'image') {
     // Newer charts split an image into registry, repository and tag.
     const imageKey = to[0]?.[0]
-    if (draft.chartHasSetting(`${imageKey}.repository`)) return legacyConversions.image(value)
+    if (draft.chartHasSetting(`${imageKey}.repository`)) return legacyConversions.splitImage(value)
   }
   return value
 }

@@ -1,9 +1,9 @@
 import { describe, expect, it, test } from 'vitest'
 import { loadCatalog } from '../../../chart/catalog/catalog.ts'
-import { type Lifetimes, loadLifetimeTree } from '../../../chart/catalog/lifetimes.ts'
-import { findPatternChild } from '../../../text/values/pattern-tree.ts'
+import { type KnownSettingsTree, loadKnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
+import { findChildForSegment } from '../../../text/values/pattern-tree.ts'
 import type { Json, JsonObject, Path } from '../../../text/json.ts'
-import { equals, get, set } from '../../../text/values/tree.ts'
+import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import type { LegacyDistro } from '../result.ts'
 import { convertLegacyValues, type ConvertedValues } from './convert-legacy.ts'
 import { detectDistro } from './legacy-format.ts'
@@ -13,24 +13,24 @@ import { legacyConversions } from './row.ts'
 import { legacyRows } from './rows.ts'
 
 async function convert(old: JsonObject, distro: LegacyDistro, minor: string): Promise<ConvertedValues> {
-  const [catalog, tree] = await Promise.all([loadCatalog(minor), loadLifetimeTree()])
+  const [catalog, tree] = await Promise.all([loadCatalog(minor), loadKnownSettingsTree()])
   if (!catalog) throw new Error(`no chart ${minor}`)
   return convertLegacyValues(old, distro, catalog, tree)
 }
 
-const settingAt = (tree: Lifetimes, path: Path): Lifetimes | undefined =>
-  path.reduce<Lifetimes | undefined>((node, key) => node && findPatternChild(node, key), tree)
+const settingAt = (tree: KnownSettingsTree, path: Path): KnownSettingsTree | undefined =>
+  path.reduce<KnownSettingsTree | undefined>((node, key) => node && findChildForSegment(node, key), tree)
 
 /** Maps without defined settings allow any key. */
-const isSetting = (tree: Lifetimes, place: string): boolean => {
+const isSetting = (tree: KnownSettingsTree, place: string): boolean => {
   const path = place.replace('{distro}', 'k3s').split('.')
   const depth = path.findIndex((_, index) => settingAt(tree, path.slice(0, index + 1)) === undefined)
-  return depth < 0 || settingAt(tree, path.slice(0, depth))?.below.size === 0
+  return depth < 0 || settingAt(tree, path.slice(0, depth))?.children.size === 0
 }
 
 describe('the tables', () => {
   it('map to settings that a chart has', async () => {
-    const tree = await loadLifetimeTree()
+    const tree = await loadKnownSettingsTree()
     const places = [
       ...legacyRows.flatMap(({ to = [] }) =>
         to.map((place) => (typeof place === 'string' ? place : place[0])),
@@ -75,12 +75,16 @@ test.each(rows)('%s of %s is converted or reported', async (from, distro, row) =
     const turned = row.to?.map(
       (place) => (typeof place === 'string' ? row.convert : place[1])?.(sample) ?? sample,
     )
-    const isDefault = [get(defaults as Json, path)].flat().some((item) => equals(item, sample))
-    return turned?.every((item) => item !== null) && !equals(sample, row.oldDefault) && !isDefault
+    const isDefault = [getAtPath(defaults as Json, path)].flat().some((item) => isSameJson(item, sample))
+    return turned?.every((item) => item !== null) && !isSameJson(sample, row.oldDefault) && !isDefault
   })
-  const old = row.condition ? set({}, row.condition.path.split('.'), row.condition.requiredValue) : {}
-  const { notes } = await convert(set(old, path, value ?? null), distro, distro === 'k0s' ? '0.25' : '0.27')
-  const own = notes.find((note) => equals(note.path, path) || from.startsWith(`${note.path.join('.')}.`))
+  const old = row.condition ? setAtPath({}, row.condition.path.split('.'), row.condition.requiredValue) : {}
+  const { notes } = await convert(
+    setAtPath(old, path, value ?? null),
+    distro,
+    distro === 'k0s' ? '0.25' : '0.27',
+  )
+  const own = notes.find((note) => isSameJson(note.path, path) || from.startsWith(`${note.path.join('.')}.`))
   const staysPut = row.to?.includes(from)
   expect(own !== undefined || staysPut).toBe(true)
 })
@@ -194,7 +198,7 @@ describe('one setting', () => {
       { version: 'v1beta1', export: [] },
     ],
   ])('%s', async (_, old, distro, minor, path, expected) => {
-    expect(get((await convert(old, distro, minor)).values, path)).toEqual(expected)
+    expect(getAtPath((await convert(old, distro, minor)).values, path)).toEqual(expected)
   })
 
   test.each<[string, JsonObject, Path]>([
@@ -272,7 +276,7 @@ test.each<[string, JsonObject]>([
   ['localhost/a', { registry: 'localhost', repository: 'a' }],
   ['r.io:5000/a/b:c', { registry: 'r.io:5000', repository: 'a/b', tag: 'c' }],
   ['docker.io/library/a', { registry: 'docker.io', repository: 'a' }],
-])('image %s', (image, parts) => expect(legacyConversions.image(image)).toEqual(parts))
+])('image %s', (image, parts) => expect(legacyConversions.splitImage(image)).toEqual(parts))
 
 describe('defaults of the old charts are dropped', () => {
   /** A copy of an old chart's values file: the first or the last default of each setting. */
@@ -326,14 +330,14 @@ describe('types', () => {
     ['syncer.replicas', '3', 'controlPlane.statefulSet.highAvailability.replicas', 3],
     ['ingress.host', 1, 'controlPlane.ingress.host', '1'],
   ])('%s: %j', async (from, value, to, wanted) => {
-    const { values, notes } = await convert(set({}, from.split('.'), value), 'k3s', '0.20')
-    expect(get(values, to.split('.'))).toBe(wanted)
+    const { values, notes } = await convert(setAtPath({}, from.split('.'), value), 'k3s', '0.20')
+    expect(getAtPath(values, to.split('.'))).toBe(wanted)
     expect(notes.some(({ message }) => message.includes('in quotes'))).toBe(value === 'false')
   })
 
   it('leaves out and reports a value that cannot have the type', async () => {
     const { values, notes } = await convert({ syncer: { replicas: 'many' } }, 'k3s', '0.20')
-    expect(get(values, ['controlPlane', 'statefulSet', 'highAvailability'])).toBeUndefined()
+    expect(getAtPath(values, ['controlPlane', 'statefulSet', 'highAvailability'])).toBeUndefined()
     expect(notes).toContainEqual(
       expect.objectContaining({ kind: 'not-converted', path: ['syncer', 'replicas'] }),
     )

@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
-import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { isObject, type JsonObject, type Path } from '../../../text/json.ts'
-import { get, set } from '../../../text/values/tree.ts'
+import { getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { findSettingLifetimes } from '../minors.ts'
-import { type LegacyDistro, noteChanged } from '../result.ts'
+import { type LegacyDistro, createCautionNote } from '../result.ts'
 import { convertSyncerFlags } from './convert-flags.ts'
 import { convertLegacyRow, noteQuotedFalse } from './convert-row.ts'
 import { type ConversionDraft, type LegacyNote, startConversionDraft } from './draft.ts'
@@ -34,7 +34,7 @@ export function convertLegacyValues(
   writtenValues: JsonObject,
   distro: LegacyDistro,
   target: Catalog,
-  lifetimes: Lifetimes,
+  lifetimes: KnownSettingsTree,
 ): ConvertedValues {
   const draft = startConversionDraft(distro === 'eks' ? 'k8s' : distro, target, lifetimes)
   const legacyValues = removeLegacyDefaults(normalizeSwitches(writtenValues, draft), draft)
@@ -42,7 +42,8 @@ export function convertLegacyValues(
   keepPodManagementPolicy(draft)
   const rows = legacyRows.filter(({ distros }) => !distros || distros.includes(distro))
   convertMappedKeys(legacyValues, rows, draft)
-  const usedSeparateEtcd = draft.distro === 'k8s' && get(legacyValues, ['embeddedEtcd', 'enabled']) !== true
+  const usedSeparateEtcd =
+    draft.distro === 'k8s' && getAtPath(legacyValues, ['embeddedEtcd', 'enabled']) !== true
   if (usedSeparateEtcd) draft.write('controlPlane.backingStore.etcd.deploy.enabled', true)
   keepOrDropUnmappedKeys(legacyValues, rows, draft, lifetimes)
   return { values: draft.getValues(), notes: draft.notes }
@@ -55,7 +56,7 @@ export function convertLegacyValues(
 export function convertLegacySettings(
   legacyValues: JsonObject,
   target: Catalog,
-  lifetimes: Lifetimes,
+  lifetimes: KnownSettingsTree,
 ): ConvertedValues | null {
   const draft = startConversionDraft('k8s', target, lifetimes)
   const rowsForAllDistros = legacyRows.filter(({ distros }) => !distros)
@@ -64,7 +65,7 @@ export function convertLegacySettings(
   const { notes } = draft
   const values = draft.getValues()
   const isComplete = notes.length > 0 && notes.every(({ kind }) => kind === 'converted')
-  const dependsOnDistro = get(values, ['controlPlane', 'distro']) !== undefined
+  const dependsOnDistro = getAtPath(values, ['controlPlane', 'distro']) !== undefined
   return isComplete && !dependsOnDistro ? { values, notes } : null
 }
 
@@ -86,10 +87,10 @@ function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): Js
   let normalizedValues = legacyValues
   for (const key of switchKeys) {
     const path = key.split('.')
-    const value = get(normalizedValues, path)
+    const value = getAtPath(normalizedValues, path)
     if (value === undefined) continue
     if (value === 'false') draft.notes.push(noteQuotedFalse(path))
-    normalizedValues = set(normalizedValues, path, toLegacySwitch(value))
+    normalizedValues = setAtPath(normalizedValues, path, toLegacySwitch(value))
   }
   return normalizedValues
 }
@@ -97,7 +98,7 @@ function normalizeSwitches(legacyValues: JsonObject, draft: ConversionDraft): Js
 function keepPodManagementPolicy(draft: ConversionDraft): void {
   const path = draft.write('controlPlane.statefulSet.scheduling.podManagementPolicy', 'OrderedReady')
   const message = t`Added to match the old chart: Kubernetes does not allow this to change on an existing StatefulSet.`
-  draft.notes.push(noteChanged(message, path))
+  draft.notes.push(createCautionNote(message, path))
 }
 
 function convertMappedKeys(
@@ -117,8 +118,8 @@ function convertMappedKeys(
 function convertMetricsProxy(legacyValues: JsonObject, draft: ConversionDraft): void {
   const oldPath = ['proxy', 'metricsServer']
   const newPath = ['integrations', 'metricsServer']
-  const hasNodeMetrics = get(legacyValues, [...oldPath, 'nodes', 'enabled']) === true
-  const hasPodMetrics = get(legacyValues, [...oldPath, 'pods', 'enabled']) === true
+  const hasNodeMetrics = getAtPath(legacyValues, [...oldPath, 'nodes', 'enabled']) === true
+  const hasPodMetrics = getAtPath(legacyValues, [...oldPath, 'pods', 'enabled']) === true
   if (!hasNodeMetrics && !hasPodMetrics) return
   draft.write([...newPath, 'nodes'], hasNodeMetrics)
   draft.write([...newPath, 'pods'], hasPodMetrics)
@@ -131,7 +132,7 @@ function keepOrDropUnmappedKeys(
   legacyValues: JsonObject,
   rows: readonly LegacyRow[],
   draft: ConversionDraft,
-  lifetimes: Lifetimes,
+  lifetimes: KnownSettingsTree,
 ): void {
   const mappedKeys = new Set([...rows.map(({ from }) => from), ...otherLegacyPaths])
   const visitSection = (section: JsonObject, sectionPath: Path): void => {
@@ -144,7 +145,7 @@ function keepOrDropUnmappedKeys(
         visitSection(value, path)
       } else if (findSettingLifetimes(lifetimes, path)) {
         draft.write(path, value)
-        draft.notes.push(noteChanged(t`This already has the current format and is unchanged.`, path))
+        draft.notes.push(createCautionNote(t`This already has the current format and is unchanged.`, path))
       } else {
         draft.noteDropped(path, explainUnmappedKey(path))
       }

@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
-import { minorsWithCandidatesLast, loadCatalog } from '../../../chart/catalog/catalog.ts'
-import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
+import { chartMinorsNewestStableFirst, loadCatalog } from '../../../chart/catalog/catalog.ts'
+import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { minimiseOverrides } from '../../../text/values/coalesce.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import type { CurrentValues, ImportChartHints } from '../current-values.ts'
 import type { FoundRelease } from '../found-release.ts'
 import { existsInMinor, findSettingLifetimes } from '../minors.ts'
@@ -27,21 +27,28 @@ export async function convertLegacyRelease(
   const { values, notes } = convertLegacyValues(release.values, distro, catalog, tree)
   const overrides = minimiseOverrides(catalog.defaults, values)
   // A note about a moved setting (`to` is its new path) is dropped if the value is the default there.
-  const isRelevant = ({ to }: LegacyNote): boolean => to === undefined || get(overrides, to) !== undefined
+  const isRelevant = ({ to }: LegacyNote): boolean =>
+    to === undefined || getAtPath(overrides, to) !== undefined
   const relevantNotes = notes.filter(isRelevant).map(({ kind, path, message }) => ({ kind, path, message }))
-  return { ok: true, values: overrides, target, converted: distro, notes: relevantNotes }
+  return {
+    ok: true,
+    values: overrides,
+    targetMinor: target,
+    convertedFromDistro: distro,
+    notes: relevantNotes,
+  }
 }
 
 /**
  * Finds the newest chart version that supports a distribution. eks counts as k8s, from which it differs only
  * in its images.
  */
-function findNewestMinorWithDistro(distro: LegacyDistro, tree: Lifetimes): string {
+function findNewestMinorWithDistro(distro: LegacyDistro, tree: KnownSettingsTree): string {
   const key = distro === 'eks' ? 'k8s' : distro
   const lifetimes = findSettingLifetimes(tree, ['controlPlane', 'distro', key])
   return (
-    minorsWithCandidatesLast.find((minor) => existsInMinor(lifetimes, minor)) ??
-    minorsWithCandidatesLast[0] ??
+    chartMinorsNewestStableFirst.find((minor) => existsInMinor(lifetimes, minor)) ??
+    chartMinorsNewestStableFirst[0] ??
     ''
   )
 }

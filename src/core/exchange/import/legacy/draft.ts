@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
-import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { compareMinors } from '../../../text/formats/minor.ts'
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../../text/json.ts'
 import { coalesceValues } from '../../../text/values/coalesce.ts'
-import { equals, get, set } from '../../../text/values/tree.ts'
+import { isSameJson, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { existsInMinor, findSettingLifetimes } from '../minors.ts'
 import type { ImportNote, LegacyDistro } from '../result.ts'
 import { coerceToChartTypes } from './value-types.ts'
@@ -47,16 +47,17 @@ const maxNotes = 500
 export function startConversionDraft(
   distro: ConversionDraft['distro'],
   catalog: Catalog,
-  lifetimes: Lifetimes,
+  lifetimes: KnownSettingsTree,
 ): ConversionDraft {
   let values: JsonObject = {}
   const notes: LegacyNote[] = []
   const toPath = (key: string): Path => key.replace('{distro}', distro).split('.')
-  const findLifetime = (key: string): Lifetimes | undefined => findSettingLifetimes(lifetimes, toPath(key))
+  const findLifetime = (key: string): KnownSettingsTree | undefined =>
+    findSettingLifetimes(lifetimes, toPath(key))
   const chartHasSetting = (key: string): boolean =>
     existsInMinor(findLifetime(key), catalog.minor) && !catalog.rejected.includes(key)
   const isNewerThanChart = (key: string): boolean => {
-    const firstMinor = findLifetime(key)?.value?.first ?? '0.0'
+    const firstMinor = findLifetime(key)?.data?.first ?? '0.0'
     return compareMinors(firstMinor, catalog.minor) > 0
   }
   return {
@@ -71,12 +72,12 @@ export function startConversionDraft(
     coerceValue: (key, value) => coerceToChartTypes(value, toPath(key), catalog),
     write(key, value, { append = false } = {}) {
       const path = typeof key === 'string' ? toPath(key) : key
-      values = set(values, path, combineValues(get(values, path), value, append))
+      values = setAtPath(values, path, combineValues(getAtPath(values, path), value, append))
       return path
     },
     noteMoved(oldPath, newPath, hint) {
       // Some settings have the same path in both formats.
-      if (equals(oldPath, newPath)) return
+      if (isSameJson(oldPath, newPath)) return
       const message = t`Now ${newPath.join('.')}.`
       notes.push({
         kind: 'converted',
@@ -87,7 +88,7 @@ export function startConversionDraft(
     },
     noteDropped(oldPath, reason) {
       if (notes.length >= maxNotes) return
-      const isReported = notes.some((note) => note.kind === 'not-converted' && equals(note.path, oldPath))
+      const isReported = notes.some((note) => note.kind === 'not-converted' && isSameJson(note.path, oldPath))
       if (!isReported) notes.push({ kind: 'not-converted', path: oldPath, message: reason })
     },
   }

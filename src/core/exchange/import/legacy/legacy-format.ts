@@ -1,8 +1,8 @@
 import type { Path, JsonObject } from '../../../text/json.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import type { LegacyDistro } from '../result.ts'
-import { getTargetKeyPath } from './row.ts'
+import { getDottedNewKey } from './row.ts'
 import { legacyRows } from './rows.ts'
 
 // Recognises the keys of the charts before 0.20 ("legacy"), and detects the distribution (k3s, k8s, k0s or
@@ -34,7 +34,7 @@ export function isLegacyKey(path: Path): boolean {
 
 /** Pairs of a setting's dotted path before 0.20 (`from`) and now (`to`). */
 export const legacyKeyRenames = legacyRows.flatMap(({ from, to = [] }) =>
-  to.map((place) => ({ from, to: getTargetKeyPath(place) })),
+  to.map((place) => ({ from, to: getDottedNewKey(place) })),
 )
 
 const allDistros: readonly LegacyDistro[] = ['k3s', 'k8s', 'k0s', 'eks']
@@ -80,7 +80,7 @@ function detectDistroFromKeys(values: JsonObject): readonly LegacyDistro[] {
   if (readNonEmptyText(values, ['config'])?.includes('k0s.k0sproject.io')) return ['k0s']
   if (!Object.hasOwn(values, 'vcluster')) return allDistros
   const hints = ['image', 'command', 'baseArgs', 'env', 'extraArgs']
-    .map((key) => JSON.stringify(get(values, ['vcluster', key]) ?? ''))
+    .map((key) => JSON.stringify(getAtPath(values, ['vcluster', key]) ?? ''))
     .join(' ')
   if (/k3s/i.test(hints)) return ['k3s']
   return /k0s/i.test(hints) ? ['k0s'] : ['k3s', 'k0s']

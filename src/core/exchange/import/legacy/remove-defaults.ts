@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
-import { put, isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
-import { equals } from '../../../text/values/tree.ts'
-import { noteChanged } from '../result.ts'
+import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
+import { isSameJson } from '../../../text/values/tree.ts'
+import { createCautionNote } from '../result.ts'
 import legacyDefaults from './defaults.json' with { type: 'json' }
 import type { ConversionDraft } from './draft.ts'
 import { hasNoLegacyEffect } from './value-types.ts'
@@ -36,7 +36,7 @@ export function removeLegacyDefaults(legacyValues: JsonObject, draft: Conversion
     : stripDefaults(legacyValues, legacyDefaults, isObsoleteSetting)
   for (const path of removedPaths) if (path.at(-1) === 'image') draft.noteDropped(path, explainDroppedImage())
   const message = t`${removedPaths.length} values only repeat defaults of the old chart and were removed.`
-  if (removedPaths.length > 1) draft.notes.push(noteChanged(message))
+  if (removedPaths.length > 1) draft.notes.push(createCautionNote(message))
   return values
 }
 
@@ -50,7 +50,7 @@ function stripDefaults(
   parentPath: Path = [],
 ): { readonly values: JsonObject; readonly removedPaths: readonly Path[] } {
   // A feature that the user turned on keeps all of its values.
-  const isEnabledByUser = values['enabled'] === true && equals(defaults['enabled'], [false])
+  const isEnabledByUser = values['enabled'] === true && isSameJson(defaults['enabled'], [false])
   if (isEnabledByUser) return { values, removedPaths: [] }
   const remainingValues: Record<string, Json> = {}
   const removedPaths: Path[] = []
@@ -63,16 +63,16 @@ function stripDefaults(
     } else if (isObject(value) && isSubtree(keyDefaults)) {
       const section = stripDefaults(value, keyDefaults, mayRemove, path)
       removedPaths.push(...section.removedPaths)
-      if (!hasNoLegacyEffect(section.values)) put(remainingValues, key, section.values)
+      if (!hasNoLegacyEffect(section.values)) setOwnProperty(remainingValues, key, section.values)
     } else {
-      put(remainingValues, key, value)
+      setOwnProperty(remainingValues, key, value)
     }
   }
   return { values: remainingValues, removedPaths }
 }
 
 const isAmongDefaults = (value: Json, defaults: Defaults[string] | undefined): boolean =>
-  Array.isArray(defaults) && defaults.some((oldDefault) => equals(oldDefault as Json, value))
+  Array.isArray(defaults) && defaults.some((oldDefault) => isSameJson(oldDefault as Json, value))
 
 const hasContent = (value: Json): boolean =>
   isObject(value) ? Object.values(value).some(hasContent) : !hasNoLegacyEffect(value)

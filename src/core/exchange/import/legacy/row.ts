@@ -1,4 +1,4 @@
-import { put, type Json, isObject, type JsonObject } from '../../../text/json.ts'
+import { setOwnProperty, type Json, isObject, type JsonObject } from '../../../text/json.ts'
 import { parseYaml } from '../../../text/values/yaml.ts'
 import type { LegacyDistro } from '../result.ts'
 
@@ -15,17 +15,16 @@ type Conversion = (value: Json) => Json | undefined
  * A dotted key of the current format, with `{distro}` for the distribution. It may come with a conversion
  * that applies to this key only.
  */
-export type TargetKey = string | readonly [dottedKey: string, convert: Conversion]
+export type NewKey = string | readonly [dottedKey: string, convert: Conversion]
 
-export const getTargetKeyPath = (newKey: TargetKey): string =>
-  typeof newKey === 'string' ? newKey : newKey[0]
+export const getDottedNewKey = (newKey: NewKey): string => (typeof newKey === 'string' ? newKey : newKey[0])
 
 /** The conversion of one key of the charts before 0.20. */
 export interface LegacyRow {
   /** The old key, such as `syncer.replicas`. Dots always separate levels: no single key contains one. */
   readonly from: string
   /** The possible new keys, newest first. The first that exists in the chosen chart version is used. */
-  readonly to?: readonly TargetKey[]
+  readonly to?: readonly NewKey[]
   readonly convert?: Conversion
   /** The distributions to which the row applies; all if it is missing. */
   readonly distros?: readonly LegacyDistro[]
@@ -38,7 +37,7 @@ export interface LegacyRow {
     readonly reportedPath?: string
   }
   /** Items are added to the existing list. */
-  readonly append?: true
+  readonly appendsToList?: true
   /**
    * Why the value is dropped. A row without `to` always drops it. Other rows drop it if the chart has none of
    * the new keys, or cannot use the value.
@@ -74,7 +73,7 @@ function parseLabels(pairs: string): JsonObject | null {
   for (const pair of pairs.split(',')) {
     const equalsIndex = pair.indexOf('=')
     if (equalsIndex < 1) return null
-    put(map, pair.slice(0, equalsIndex).trim(), pair.slice(equalsIndex + 1).trim())
+    setOwnProperty(map, pair.slice(0, equalsIndex).trim(), pair.slice(equalsIndex + 1).trim())
   }
   return map
 }
@@ -94,33 +93,33 @@ const whenText =
 
 /** Conversions used by the tables. */
 export const legacyConversions = {
-  image: whenText(splitImage),
-  labels: whenText((value) => parseLabels(value)),
+  splitImage: whenText(splitImage),
+  parseLabels: whenText((value) => parseLabels(value)),
   /** `v1.29.0-eks-1` -> `v1.29.0`: the Kubernetes version in an image tag. */
-  kubernetesVersion: whenText((value) => /:(v1\.\d+\.\d+)/.exec(value)?.[1] ?? null),
-  trueOnly: whenTrue(true),
+  extractKubernetesVersion: whenText((value) => /:(v1\.\d+\.\d+)/.exec(value)?.[1] ?? null),
+  keepIfTrue: whenTrue(true),
   falseIfTrue: whenTrue(false),
-  deleteIfTrue: whenTrue('Delete'),
+  deletePolicyIfTrue: whenTrue('Delete'),
   baselineIfTrue: whenTrue('baseline'),
-  positive: (value) => {
+  keepIfPositive: (value) => {
     if (typeof value === 'object' || !/^-?\d+$/.test(String(value))) return null
     return Number(value) > 0 ? Number(value) : undefined
   },
-  withoutSlash: whenText((value) => value.replace(/\/$/, '')),
+  removeTrailingSlash: whenText((value) => value.replace(/\/$/, '')),
   /** A map that is written as a string. */
-  parsed: whenText((value) => {
+  parseYamlMap: whenText((value) => {
     const result = parseYaml(value.replace(/^---\s*$/m, ''))
     return result.ok && isObject(result.value) ? result.value : null
   }),
   /** The old charts listed the mount of their own volume in the values. Current ones add it themselves. */
-  ownMounts: (value) => {
+  removeDataMount: (value) => {
     if (!Array.isArray(value)) return value
     const mounts = (value as readonly Json[]).filter(
       (mount) => !isObject(mount) || mount['name'] !== 'data' || mount['mountPath'] !== '/data',
     )
     return mounts.length > 0 ? mounts : undefined
   },
-  secretName: whenText((value) => value.split('/').at(-1)),
-  secretNamespace: whenText((value) => (value.includes('/') ? value.split('/')[0] : undefined)),
+  extractSecretName: whenText((value) => value.split('/').at(-1)),
+  extractSecretNamespace: whenText((value) => (value.includes('/') ? value.split('/')[0] : undefined)),
   openShiftRule: whenTrue([{ apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] }]),
 } satisfies Record<string, Conversion>

@@ -6,7 +6,7 @@ import { type LegacyRow, legacyConversions } from './row.ts'
 // (`to`, with alternatives from the newest to the oldest). A row with only a `dropReason` has no equivalent,
 // and an `oldDefault` is dropped without a note. `LegacyRow` in `row.ts` explains the other fields.
 
-const { trueOnly, baselineIfTrue } = legacyConversions
+const { keepIfTrue: trueOnly, baselineIfTrue } = legacyConversions
 
 const policies = 'policies'
 const olderEgress = `${policies}.networkPolicy.outgoingConnections.ipBlock`
@@ -67,17 +67,17 @@ const policyRows: readonly LegacyRow[] = [
     from: 'openshift.enable',
     to: ['rbac.role.extraRules'],
     convert: legacyConversions.openShiftRule,
-    append: true,
+    appendsToList: true,
   },
   { from: 'rbac.role.create', to: ['rbac.role.enabled'] },
-  { from: 'rbac.role.extraRules', to: ['rbac.role.extraRules'], append: true },
+  { from: 'rbac.role.extraRules', to: ['rbac.role.extraRules'], appendsToList: true },
   {
     from: 'rbac.role.excludedApiResources',
     dropReason: () =>
       t`Permissions cannot be removed one by one; rbac.role.overwriteRules replaces all of them.`,
   },
   { from: 'rbac.clusterRole.create', to: ['rbac.clusterRole.enabled'], convert: trueOnly },
-  { from: 'rbac.clusterRole.extraRules', to: ['rbac.clusterRole.extraRules'], append: true },
+  { from: 'rbac.clusterRole.extraRules', to: ['rbac.clusterRole.extraRules'], appendsToList: true },
   { from: 'serviceAccount.create', to: ['controlPlane.advanced.serviceAccount.enabled'] },
   { from: 'serviceAccount.name', to: ['controlPlane.advanced.serviceAccount.name'] },
   {
@@ -101,18 +101,18 @@ const policyRows: readonly LegacyRow[] = [
   {
     from: 'defaultImageRegistry',
     to: ['controlPlane.advanced.defaultImageRegistry'],
-    convert: legacyConversions.withoutSlash,
+    convert: legacyConversions.removeTrailingSlash,
   },
   { from: 'pro', to: ['pro'], convert: trueOnly },
   {
     from: 'proLicenseSecret',
     to: [`${platform}.secretName`, `${external}.secretName`],
-    convert: legacyConversions.secretName,
+    convert: legacyConversions.extractSecretName,
   },
   {
     from: 'proLicenseSecret',
     to: [`${platform}.namespace`, `${external}.namespace`],
-    convert: legacyConversions.secretNamespace,
+    convert: legacyConversions.extractSecretNamespace,
   },
   { from: 'plugin', to: ['plugin'] },
   { from: 'monitoring.serviceMonitor.enabled', to: ['controlPlane.serviceMonitor.enabled'] },
@@ -173,7 +173,7 @@ const policyRows: readonly LegacyRow[] = [
   { from: 'fullnameOverride', dropReason: () => t`Objects are named after the virtual cluster.` },
 ]
 
-const { labels, parsed } = legacyConversions
+const { parseLabels: labels, parseYamlMap: parsed } = legacyConversions
 
 const toHostKeys: Readonly<Record<string, string>> = {
   services: 'services',

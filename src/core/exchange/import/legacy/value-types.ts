@@ -1,5 +1,5 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
-import { describeField } from '../../../chart/catalog/fields.ts'
+import { findChartSetting } from '../../../chart/catalog/fields.ts'
 import { isObject, type Json, type Path } from '../../../text/json.ts'
 
 // The charts before 0.20 had no schema and accepted `3` and `"3"` alike. Current charts are strict, so
@@ -17,7 +17,7 @@ export const toLegacySwitch = (value: Json): Json =>
  * for a list instead of a number.
  */
 export function coerceToChartTypes(value: Json, path: Path, catalog: Catalog): Json {
-  const type = describeField(catalog, path)?.type ?? 'any'
+  const type = findChartSetting(catalog, path)?.type ?? 'any'
   if (type === 'any' || value === null) return value
   const coerceChild = (item: Json, key: string): Json =>
     coerceToChartTypes(item, [...path, key], catalog) ?? item

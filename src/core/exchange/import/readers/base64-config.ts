@@ -9,17 +9,17 @@ import type { ImportReader } from './reader.ts'
  * Reads a text that is only base64: the value of `data["config.yaml"]`, copied from vCluster's config Secret.
  * Returns null for other texts.
  */
-export const base64ConfigReader: ImportReader = ({ source }) => {
-  const compact = source.replaceAll(/\s/g, '')
+export const base64ConfigReader: ImportReader = ({ wholeText }) => {
+  const compact = wholeText.replaceAll(/\s/g, '')
   // A short word can look like base64.
   if (compact.length < 64) return null
   const decoded = decodeBase64(compact)
   const parsed = decoded === null ? null : parseYaml(decoded)
   if (decoded === null || !parsed?.ok || !isObject(parsed.value)) return null
   return {
-    ...createValuesRelease({ text: decoded, line: 0 }, parsed.value),
+    ...createValuesRelease({ text: decoded, linesBefore: 0 }, parsed.value),
     kind: 'config-text',
     title: t`The config.yaml of a config Secret, in base64`,
-    hasDefaults: true,
+    includesChartDefaults: true,
   }
 }

@@ -1,4 +1,4 @@
-import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import { isObject } from '../../../text/json.ts'
 import { findReleaseInExcerpt } from '../excerpt.ts'
 import type { ParsedDocument } from '../read-documents.ts'
@@ -17,16 +17,22 @@ import { type ImportReader, type ReaderInput, type ReaderResult, normalizeLineEn
  * Tries, in this order: an object in an embedded file, the commands of a script, and the file of another
  * tool.
  */
-export const installerReader: ImportReader = ({ text, tree, options, yaml, readEmbedded }) => {
-  const { parsed } = yaml()
+export const installerReader: ImportReader = ({
+  text,
+  settingLifetimes,
+  options,
+  getParsedYaml,
+  importEmbeddedFiles,
+}) => {
+  const { parsedDocuments } = getParsedYaml()
   const normalizedText = normalizeLineEndings(text)
-  const embeddedResult = readEmbeddedObject(normalizedText, readEmbedded)
+  const embeddedResult = readEmbeddedObject(normalizedText, importEmbeddedFiles)
   // A command in one block can use the files and variables of others.
   if (embeddedResult && !(embeddedResult.ok && embeddedResult.kind === 'command')) return embeddedResult
-  const script = readScript(normalizedText, tree, looksLikeYaml(parsed))
+  const script = readScript(normalizedText, settingLifetimes, looksLikeYaml(parsedDocuments))
   if (!script.ok) return embeddedResult ?? script
-  if (script.releases.length > 0) return chooseRelease(script.releases, tree, options)
-  return embeddedResult ?? readGenericToolFile(parsed, tree, options)
+  if (script.releases.length > 0) return chooseRelease(script.releases, settingLifetimes, options)
+  return embeddedResult ?? readGenericToolFile(parsedDocuments, settingLifetimes, options)
 }
 
 /**
@@ -35,8 +41,9 @@ export const installerReader: ImportReader = ({ text, tree, options, yaml, readE
  */
 export const valuesLookalikeReader: ImportReader = (input) => {
   // `plain` is the text read as a values file, and `failure` its first YAML error.
-  const { plain, failure } = input.yaml()
-  if (!plain || (failure === null && hasMostlyKnownKeys(plain.values, input.tree))) return null
+  const { plain, firstFailure } = input.getParsedYaml()
+  if (!plain || (firstFailure === null && hasMostlyKnownKeys(plain.values, input.settingLifetimes)))
+    return null
   const result = installerReader(input)
   // The reason `several` means that releases were found, but the user must choose one.
   return result && (result.ok || result.reason === 'several') ? result : null
@@ -46,7 +53,10 @@ export const valuesLookalikeReader: ImportReader = (input) => {
  * Reads an object with vCluster values in the embedded files of a script or guide. Returns null if there is
  * none.
  */
-function readEmbeddedObject(text: string, readEmbedded: ReaderInput['readEmbedded']): ReaderResult | null {
+function readEmbeddedObject(
+  text: string,
+  readEmbedded: ReaderInput['importEmbeddedFiles'],
+): ReaderResult | null {
   const files = joinEmbeddedFiles(text)
   const result = files === null ? null : readEmbedded(files)
   if (!result?.ok) return result?.reason === 'several' ? result : null
@@ -56,11 +66,11 @@ function readEmbeddedObject(text: string, readEmbedded: ReaderInput['readEmbedde
 /** Reads a vCluster release in the file of an unknown tool. Returns null if there is none. */
 function readGenericToolFile(
   documents: readonly ParsedDocument[],
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   options: ImportOptions,
 ): ReaderResult | null {
   const objects = documents.flatMap(({ value }) => (isObject(value) ? [value] : []))
-  const allObjects = [...objects, ...(options.around ?? [])]
+  const allObjects = [...objects, ...(options.objectsFromOtherFiles ?? [])]
   const results = documents.flatMap((document) => {
     const releases = findReleasesInDocument(document, objects)
     // In an excerpt, the values are not next to the chart.

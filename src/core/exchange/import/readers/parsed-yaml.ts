@@ -1,5 +1,5 @@
-import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
-import { isObject, type JsonObject, wrapInList } from '../../../text/json.ts'
+import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
+import { isObject, type JsonObject, toListOfOneOrMany } from '../../../text/json.ts'
 import type { SourceDocument } from '../../../text/values/documents.ts'
 import { type FoundRelease, readNonEmptyText } from '../found-release.ts'
 import { findReleasesInObjects } from '../object-releases.ts'
@@ -30,22 +30,22 @@ export interface ParsedYaml extends ReturnType<typeof readDocuments> {
 const readCached = memoizeRecent(
   (documents: readonly SourceDocument[], otherObjects: readonly JsonObject[]) => {
     const result = readDocuments(documents)
-    return { ...result, objectReleases: findReleasesInObjects(result.objects, otherObjects) }
+    return { ...result, objectReleases: findReleasesInObjects(result.kubernetesObjects, otherObjects) }
   },
 )
 
 export function parseYamlReleases(
   text: string,
   documents: readonly SourceDocument[],
-  tree: Lifetimes,
+  tree: KnownSettingsTree,
   options: ImportOptions,
 ): ParsedYaml {
   // `around` has the objects of other files.
-  const result = readCached(documents, options.around ?? [])
-  const { objects, maps, failure, objectReleases } = result
+  const result = readCached(documents, options.objectsFromOtherFiles ?? [])
+  const { kubernetesObjects, plainMaps, firstFailure, objectReleases } = result
   // Helm merges all documents of a values file, also those without a known setting.
-  const isFile = objects.length === 0 && failure === null
-  const values = findValuesDocuments(text, { documents, maps, isFile }, tree)
+  const isFile = kubernetesObjects.length === 0 && firstFailure === null
+  const values = findValuesDocuments(text, { documents, maps: plainMaps, isFile }, tree)
   const candidates = [
     ...dropUsedTemplates(
       objectReleases.filter((outcome) => outcome.ok),
@@ -63,7 +63,7 @@ function dropUsedTemplates(
   { release }: ImportOptions,
 ): readonly FoundRelease[] {
   // The title of a template is its kind and name.
-  const usedObjects = releases.flatMap((candidate) => candidate.usedObjects ?? [])
+  const usedObjects = releases.flatMap((candidate) => candidate.valuesSourceObjects ?? [])
   const titles = new Set(
     usedObjects.map(
       (object) =>
@@ -79,5 +79,7 @@ function dropUsedTemplates(
  */
 export const looksLikeYaml = (parsed: readonly ParsedDocument[]): boolean =>
   parsed.some(({ value }) =>
-    wrapInList(value).some((item) => isObject(item) && Object.keys(item).some((key) => !key.includes(' '))),
+    toListOfOneOrMany(value).some(
+      (item) => isObject(item) && Object.keys(item).some((key) => !key.includes(' ')),
+    ),
   )

@@ -1,4 +1,4 @@
-import type { Lifetimes } from '../../../chart/catalog/lifetimes.ts'
+import type { KnownSettingsTree } from '../../../chart/catalog/lifetimes.ts'
 import type { SourceDocument } from '../../../text/values/documents.ts'
 import type { FoundRelease } from '../found-release.ts'
 import type { ImportFailure, ImportOptions } from '../result.ts'
@@ -15,17 +15,17 @@ export type ImportReader = (input: ReaderInput) => ReaderResult | null
 /** The input of all readers. `getDocuments` and `getParsedYaml` do their work on the first call only. */
 export interface ReaderInput {
   /** The whole text, without a byte order mark. */
-  readonly source: string
+  readonly wholeText: string
   /** The same, but only the manifests if it is the output of `helm install --dry-run`. */
   readonly text: string
   /** All settings of the chart, with the versions that have each. */
-  readonly tree: Lifetimes
+  readonly settingLifetimes: KnownSettingsTree
   readonly options: ImportOptions
   /** The YAML documents of `text`, not parsed. */
-  readonly documents: () => readonly SourceDocument[]
-  readonly yaml: () => ParsedYaml
+  readonly getDocuments: () => readonly SourceDocument[]
+  readonly getParsedYaml: () => ParsedYaml
   /** Runs the readers on files that are embedded in the text, which the caller has joined into one text. */
-  readonly readEmbedded: (joinedFiles: string) => ReaderResult
+  readonly importEmbeddedFiles: (joinedFiles: string) => ReaderResult
 }
 
 /**

@@ -6,8 +6,8 @@ import { type ImportReader, normalizeLineEndings } from './reader.ts'
  * Reads the vCluster release of a Terraform file. Returns null for other texts, so that the next reader is
  * tried.
  */
-export const terraformReader: ImportReader = ({ source, tree, options }) => {
-  const terraform = readTerraform(normalizeLineEndings(source), options)
+export const terraformReader: ImportReader = ({ wholeText, settingLifetimes, options }) => {
+  const terraform = readTerraform(normalizeLineEndings(wholeText), options)
   if (!terraform.ok) return terraform
-  return terraform.releases.length > 0 ? chooseRelease(terraform.releases, tree, options) : null
+  return terraform.releases.length > 0 ? chooseRelease(terraform.releases, settingLifetimes, options) : null
 }

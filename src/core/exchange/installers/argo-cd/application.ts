@@ -1,6 +1,6 @@
-import type { Config, Installer } from '../../../config.ts'
+import type { Config, InstallerDetails } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { type Command, command } from '../../../text/shell/command.ts'
+import { type PrintedCommand, buildShellCommand } from '../../../text/shell/command.ts'
 import { read } from '../../../text/values/tree.ts'
 import { type OwningObject, findOwningObject } from '../shared/owner.ts'
 
@@ -11,11 +11,11 @@ import { type OwningObject, findOwningObject } from '../shared/owner.ts'
  * `--app-namespace`.
  */
 export const buildArgoCommand = (
-  { name, namespace }: Pick<Installer, 'name' | 'namespace'>,
+  { name, namespace }: Pick<InstallerDetails, 'name' | 'namespace'>,
   verb: string,
   ...options: readonly (readonly [string] | readonly [string, string])[]
-): Command =>
-  command(
+): PrintedCommand =>
+  buildShellCommand(
     `argocd app ${verb}`,
     name,
     ...options,
@@ -33,8 +33,8 @@ export const getArgoApplication = (config: Pick<Config, 'cluster' | 'release'>):
  * @param name the release name, or an ApplicationSet template for it
  */
 export function buildIgnoreDifferences(name: string, values: JsonObject): JsonObject {
-  const service = read.map(values, ['controlPlane', 'service'])
-  const hasNodePorts = ['LoadBalancer', 'NodePort'].includes(read.text(service, ['spec', 'type']))
+  const service = read.object(values, ['controlPlane', 'service'])
+  const hasNodePorts = ['LoadBalancer', 'NodePort'].includes(read.string(service, ['spec', 'type']))
   // Only the ports without a number in the values get a free port.
   const nodePortPaths = ['https', 'kubelet']
     .filter((port) => hasNodePorts && !read.number(service, [`${port}NodePort`]))
@@ -45,7 +45,7 @@ export function buildIgnoreDifferences(name: string, values: JsonObject): JsonOb
   ]
   const ignoreDifferences = [
     ...(nodePortPaths.length > 0 ? [{ kind: 'Service', name, jqPathExpressions: nodePortPaths }] : []),
-    ...(read.flag(values, ['controlPlane', 'tlsRoute', 'enabled'])
+    ...(read.isTrue(values, ['controlPlane', 'tlsRoute', 'enabled'])
       ? [{ group: 'gateway.networking.k8s.io', kind: 'TLSRoute', name, jqPathExpressions: routePaths }]
       : []),
   ]

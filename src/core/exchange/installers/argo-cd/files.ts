@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { toObjectFileName } from '../../../tool-names.ts'
+import { toYamlFileName } from '../../../tool-names.ts'
 import { chartSource } from '../shared/commands.ts'
 import { findOfflineChartFolder } from '../shared/own-registry.ts'
-import { hasNull, type TargetInput, type TargetResult } from '../shared/target.ts'
+import { hasNull, type DownloadInput, type DownloadResult } from '../shared/target.ts'
 import { getArgoApplication, buildIgnoreDifferences } from './application.ts'
-import { listReleaseNotes } from '../shared/install-warnings.ts'
-import { buildTargetValues } from '../shared/download-values.ts'
+import { listInstallWarnings } from '../shared/install-warnings.ts'
+import { buildDownloadValues } from '../shared/download-values.ts'
 
 /**
  * Values with a null are passed as text, because Argo CD drops nulls in `valuesObject` (argoproj/argo-cd
@@ -22,10 +22,10 @@ function buildHelmValuesField(values: JsonObject): JsonObject {
  * Writes the Argo CD Application that installs a virtual cluster (argoproj.io/v1alpha1, argo-cd
  * manifests/crds/application-crd.yaml).
  */
-export function buildArgoFiles(input: TargetInput): TargetResult {
+export function buildArgoFiles(input: DownloadInput): DownloadResult {
   const { config, catalog } = input
   const { name, namespace } = config.release
-  const { whole: allValues } = buildTargetValues(input)
+  const { allValues } = buildDownloadValues(input)
   const owner = getArgoApplication(config)
   // Set only for an installation without internet access, from the user's own OCI registry.
   const registryFolder = findOfflineChartFolder(config)
@@ -44,14 +44,14 @@ export function buildArgoFiles(input: TargetInput): TargetResult {
       },
       destination: { server: 'https://kubernetes.default.svc', namespace },
       syncPolicy: { syncOptions: ['CreateNamespace=true'] },
-      ...buildIgnoreDifferences(name, input.view.minimal),
+      ...buildIgnoreDifferences(name, input.view.minimalOverrides),
     },
   }
   return {
     ok: true,
-    files: [{ name: toObjectFileName(owner), text: dumpYaml(application), language: 'yaml' }],
+    files: [{ name: toYamlFileName(owner), text: dumpYaml(application), language: 'yaml' }],
     notes: [
-      ...listReleaseNotes(input),
+      ...listInstallWarnings(input),
       t`The Application uses the namespace argocd and the project default, and installs into the cluster in which Argo CD runs. Adapt it to your setup.`,
       ...(registryFolder
         ? [t`Argo CD must know the registry ${registryFolder}: add it as a Helm repository with OCI enabled.`]

@@ -2,9 +2,9 @@ import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import { fleetFolder } from '../fleet/writer.ts'
 import { type ClusterAccess, kubeconfigTemplates } from '../shared/deploy-into.ts'
-import { createObjectInstall } from '../shared/install-files.ts'
+import { createKubectlApplyInstallCommands } from '../shared/install-files.ts'
 import { privateFolder } from '../shared/private-files.ts'
-import type { Tool } from '../tool.ts'
+import type { InstallerSupport } from '../tool.ts'
 import { getArgoApplication, buildArgoCommand } from './application.ts'
 import { buildArgoFiles } from './files.ts'
 import { argoOperations } from './operate.ts'
@@ -32,7 +32,7 @@ stringData:
       ${hasToken ? '' : `"certData": "${kubeconfigTemplates.certificate}",\n      "keyData": "${kubeconfigTemplates.key}",\n      `}${isInsecure ? '"insecure": true' : `"caData": "${kubeconfigTemplates.ca}"`}
     } }`
 
-export const argoTool: Tool = {
+export const argoTool: InstallerSupport = {
   names: {
     title: 'Argo CD',
     objectNamespace: 'argocd',
@@ -42,32 +42,35 @@ export const argoTool: Tool = {
     storedId: 'argocd',
   },
   description: () => t`An Application that installs the chart with inline values.`,
-  files: buildArgoFiles,
-  bundleFolder: 'argocd/',
-  hasOneFile: true,
+  buildFiles: buildArgoFiles,
+  folderInZip: 'argocd/',
+  keepsSecretsInMainFile: true,
   install: {
-    ...createObjectInstall(({ config }) => [buildArgoCommand(getArgoApplication(config), 'sync').text]),
-    note: () => t`If another Application creates this one, sync that one instead of applying the file.`,
+    ...createKubectlApplyInstallCommands(({ config }) => [
+      buildArgoCommand(getArgoApplication(config), 'sync').text,
+    ]),
+    describeExpectedResult: () =>
+      t`If another Application creates this one, sync that one instead of applying the file.`,
   },
   // A commit installs the release only if another Application syncs the file.
-  commit: 'may-install',
-  secrets: (defaultInstruction) => ({
+  commitEffect: 'may-install',
+  adaptSecretsInstruction: (defaultInstruction) => ({
     ...defaultInstruction,
     note: `${t`Argo CD cannot read Helm values from a Secret, so you apply this file yourself, and anyone who can view the Application sees them. For a variable, “From a Secret” avoids both.`} ${defaultInstruction.note}`,
   }),
   // The licence reaches the control plane in a Secret.
-  licence: 'secret',
-  deployInto: (access) => ({
+  licenceDelivery: 'secret',
+  writeWorkloadDeployment: (access) => ({
     title: t`Let Argo CD deploy into the virtual cluster`,
     note: t`In an Application, set spec.destination.name to ${access.id}.`,
     secret: formatClusterSecret(access),
   }),
-  fleet: {
-    several: writeArgoFleet,
-    pullRequests: writeArgoPullRequestFleet,
-    needsRepository: true,
+  fleetSupport: {
+    writeNamedFleet: writeArgoFleet,
+    writePullRequestFleet: writeArgoPullRequestFleet,
+    needsRepositoryUrl: true,
     // Names the Application and the file of one virtual cluster in the fleet.
-    member: ({ name, kind, secrets }) => ({
+    getClusterInstallerFields: ({ name, kind, secrets }) => ({
       name: toFleetNamespace(name),
       owners: [
         {

@@ -1,12 +1,17 @@
 import { t } from '../../../../i18n/index.ts'
-import type { Installer, ReleaseOwner } from '../../../config.ts'
-import { type Command, command, type CommandPart } from '../../../text/shell/command.ts'
-import { assignShellVariable, commandLines, chainCommands, shellCode } from '../../../text/shell/compose.ts'
+import type { InstallerDetails, ReleaseOwner } from '../../../config.ts'
+import { type PrintedCommand, buildShellCommand, type CommandPart } from '../../../text/shell/command.ts'
+import {
+  assignShellVariable,
+  joinCommandLines,
+  chainCommands,
+  shellCode,
+} from '../../../text/shell/compose.ts'
 import {
   buildApplyObjectFileCommand,
-  buildDeployAsUsualStep,
+  buildDeployItYourselfStep,
   type InstallerOperations,
-  type ToolStep,
+  type InstallerStep,
 } from '../shared/operations.ts'
 import type { OwningObject } from '../shared/owner.ts'
 import { buildArgoCommand } from './application.ts'
@@ -22,8 +27,8 @@ import { buildArgoPruneSteps } from './prune.ts'
 /** Returns a function that builds kubectl commands for one kind of Argo CD object. */
 const createKubectlBuilder =
   (kind: string) =>
-  ({ name, namespace }: OwningObject, verb: string, ...parts: readonly CommandPart[]): Command =>
-    command(`kubectl ${verb}`, `${kind}.argoproj.io/${name}`, ...parts, ['--namespace', namespace])
+  ({ name, namespace }: OwningObject, verb: string, ...parts: readonly CommandPart[]): PrintedCommand =>
+    buildShellCommand(`kubectl ${verb}`, `${kind}.argoproj.io/${name}`, ...parts, ['--namespace', namespace])
 const kubectlApplication = createKubectlBuilder('application')
 const kubectlApplicationSet = createKubectlBuilder('applicationset')
 
@@ -31,14 +36,14 @@ const kubectlApplicationSet = createKubectlBuilder('applicationset')
  * Returns the direct owner of the Application if that is an ApplicationSet. `owners` starts with the direct
  * owner.
  */
-const findOwningApplicationSet = ({ owners: [owner] = [] }: Installer): ReleaseOwner | null =>
+const findOwningApplicationSet = ({ owners: [owner] = [] }: InstallerDetails): ReleaseOwner | null =>
   owner?.kind === 'ApplicationSet' ? owner : null
 
 /**
  * Refreshes an ApplicationSet and waits up to 2 minutes. The controller removes the annotation after it has
  * updated all Applications (argoproj/argo-cd applicationset_controller.go).
  */
-function refreshApplicationSet(applicationSet: ReleaseOwner): readonly Command[] {
+function refreshApplicationSet(applicationSet: ReleaseOwner): readonly PrintedCommand[] {
   const request = String.raw`jsonpath={.metadata.annotations.argocd\.argoproj\.io/application-set-refresh}`
   const readRefreshRequest = assignShellVariable(
     'pending',
@@ -49,7 +54,7 @@ function refreshApplicationSet(applicationSet: ReleaseOwner): readonly Command[]
       '--overwrite',
     ]),
     shellCode`tries=0`,
-    commandLines(
+    joinCommandLines(
       shellCode`until ${readRefreshRequest} && test -z "$pending"; do`,
       shellCode`  test $((tries += 1)) -lt 60 || { echo timeout; break; }`,
       shellCode`  sleep 2`,
@@ -64,9 +69,9 @@ function refreshApplicationSet(applicationSet: ReleaseOwner): readonly Command[]
  * topmost first. A parent Application syncs only that one child (`--resource`), so that none of its other
  * pending changes is deployed.
  */
-function reconcileOwners(installer: Installer): readonly Command[] {
+function reconcileOwners(installer: InstallerDetails): readonly PrintedCommand[] {
   const { owners = [] } = installer
-  const commands: Command[] = []
+  const commands: PrintedCommand[] = []
   let child: { readonly kind: string; readonly name: string } = { kind: 'Application', name: installer.name }
   for (const owner of owners) {
     const isChildOfArgo = child.kind.startsWith('Application') // Application or ApplicationSet
@@ -76,7 +81,7 @@ function reconcileOwners(installer: Installer): readonly Command[] {
       )
     if (owner.kind === 'Kustomization' || owner.kind === 'HelmRelease')
       commands.push(
-        command(
+        buildShellCommand(
           `flux reconcile ${owner.kind.toLowerCase()}`,
           owner.name,
           ['--with-source'],
@@ -94,7 +99,11 @@ function reconcileOwners(installer: Installer): readonly Command[] {
  * the owners, or else uses `kubectl apply` if the file is known to be complete. Otherwise, the user deploys
  * the file first.
  */
-function buildUpdateStep(installer: Installer, text: string, ...laterCommands: readonly Command[]): ToolStep {
+function buildUpdateStep(
+  installer: InstallerDetails,
+  text: string,
+  ...laterCommands: readonly PrintedCommand[]
+): InstallerStep {
   const applicationSet = findOwningApplicationSet(installer)
   const ownerCommands = reconcileOwners(installer)
   const followUpCommands = [
@@ -110,7 +119,7 @@ function buildUpdateStep(installer: Installer, text: string, ...laterCommands: r
       title,
       commands: [chainCommands(buildApplyObjectFileCommand(installer), ...followUpCommands)],
     }
-  const { text: deploy } = buildDeployAsUsualStep(followUpCommands.length > 0 ? t`Then run:` : '')
+  const { text: deploy } = buildDeployItYourselfStep(followUpCommands.length > 0 ? t`Then run:` : '')
   return {
     text: `${text} ${deploy}`,
     title,
@@ -136,14 +145,14 @@ const ownerFields = [
  * everything that disproves the pause. AllAtOnce is left out: only RollingSync syncs Applications even
  * without automatic syncs.
  */
-function findRollingSync(applicationSet: ReleaseOwner): readonly Command[] {
+function findRollingSync(applicationSet: ReleaseOwner): readonly PrintedCommand[] {
   const readStrategy = kubectlApplicationSet(applicationSet, 'get', [
     '--output',
     'jsonpath={.spec.strategy.type}',
   ])
   return [
     assignShellVariable('strategy', readStrategy),
-    assignShellVariable('found', { shell: '"$found${strategy#AllAtOnce}"' }),
+    assignShellVariable('found', { shellText: '"$found${strategy#AllAtOnce}"' }),
   ]
 }
 
@@ -154,7 +163,7 @@ const explainRollingSync = (): string =>
  * Returns commands that print "paused", or fail if automatic syncs are on, a sync is running, or one of the
  * JSONPath `fields` is set.
  */
-function provePause(installer: Installer, fields: readonly string[] = []): readonly Command[] {
+function provePause(installer: InstallerDetails, fields: readonly string[] = []): readonly PrintedCommand[] {
   const applicationSet = findOwningApplicationSet(installer)
   const output = `jsonpath={.spec.syncPolicy.automated}{.operation}${fields.join('')}`
   return [
@@ -162,11 +171,11 @@ function provePause(installer: Installer, fields: readonly string[] = []): reado
     // Since Argo CD 3.1, {"enabled":false,"prune":true} is off as well.
     assignShellVariable('found', shellCode`echo "$found" | sed 's/^{[^{}]*"enabled":false[^{}]*}//'`),
     ...(applicationSet ? findRollingSync(applicationSet) : []),
-    shellCode`echo ${{ shell: '"${found:-paused}"' }} && test -z "$found"`,
+    shellCode`echo ${{ shellText: '"${found:-paused}"' }} && test -z "$found"`,
   ]
 }
 
-function buildPauseStep(installer: Installer, text: string): ToolStep {
+function buildPauseStep(installer: InstallerDetails, text: string): InstallerStep {
   const { name, owners: [owner] = [] } = installer
   const patch = '{"spec":{"syncPolicy":{"automated":null}}}'
   const disableAutoSync = kubectlApplication(installer, 'patch', ['--type', 'merge'], ['--patch', patch])
@@ -215,7 +224,7 @@ function buildPauseStep(installer: Installer, text: string): ToolStep {
  * A changed Application may start an automatic sync, which would reject ours with "another operation is
  * already in progress". It can also start just after our wait, so a rejected sync is tried once more.
  */
-function buildSyncCommand(installer: Installer): Command {
+function buildSyncCommand(installer: InstallerDetails): PrintedCommand {
   const sync = buildArgoCommand(installer, 'sync')
   if (!installer.isAutomatic) return sync
   const attempt = chainCommands(
@@ -224,28 +233,28 @@ function buildSyncCommand(installer: Installer): Command {
   )
   return chainCommands(
     buildArgoCommand(installer, 'get', ['--refresh']),
-    commandLines(shellCode`{ ${attempt} ||`, shellCode`{ ${attempt}; }; }`),
+    joinCommandLines(shellCode`{ ${attempt} ||`, shellCode`{ ${attempt}; }; }`),
   )
 }
 
-const describeUndoingPause = (installer: Installer): string =>
+const describeUndoingPause = (installer: InstallerDetails): string =>
   findOwningApplicationSet(installer)
     ? t`If you added an entry to spec.ignoreApplicationDifferences, remove it from all copies of the file, and commit that.`
     : t`If you removed spec.syncPolicy.automated, put it back, and commit that.`
 
-const buildResumeOwnerStep = (installer: Installer): ToolStep =>
+const buildResumeOwnerStep = (installer: InstallerDetails): InstallerStep =>
   buildUpdateStep(installer, describeUndoingPause(installer))
 
 export const argoOperations: InstallerOperations = {
   takesValuesFile: false,
-  ownFile: { usualName: 'application.yaml' },
-  show: (installer) => buildArgoCommand(installer, 'get'),
+  definitionFile: { usualName: 'application.yaml' },
+  buildStatusCommand: (installer) => buildArgoCommand(installer, 'get'),
   describeRenaming: () =>
     t`Argo CD treats this as another installation. If it prunes or deletes the old one, all workloads are deleted.`,
   upgradeTitle: () => t`Commit the new Application, then sync it`,
-  automation: {
+  automaticRollbackOrSync: {
     setting: 'spec.syncPolicy.automated',
-    off(installer) {
+    buildTurnOffStep(installer) {
       const step = buildPauseStep(
         installer,
         t`Argo CD would apply each commit at once, and undo manual steps. Remove spec.syncPolicy.automated from the Application, in Git and in your copy, then run:`,
@@ -254,8 +263,8 @@ export const argoOperations: InstallerOperations = {
       // The text introduces the commands, so it must end with exactly one colon.
       return { ...step, text: step.text.replace(/:?$/, ':'), note: `${step.note} ${keepPauseNote}` }
     },
-    on: buildResumeOwnerStep,
-    check: (installer) => ({
+    buildTurnOnStep: buildResumeOwnerStep,
+    buildVerifyOffStep: (installer) => ({
       text: t`Your file has no automatic syncs, but the Application in the cluster may differ.`,
       title: t`Ask whether automatic syncs are off`,
       commands: [chainCommands(...provePause(installer))],
@@ -264,7 +273,7 @@ export const argoOperations: InstallerOperations = {
         ...(findOwningApplicationSet(installer) ? [explainRollingSync()] : []),
       ].join(' '),
     }),
-    isPause: true,
+    turningOffPausesInstaller: true,
   },
   apply({ installer, isPaused }) {
     const step = buildUpdateStep(
@@ -282,7 +291,7 @@ export const argoOperations: InstallerOperations = {
     return [{ ...step, ...(notes.length > 0 && { note: notes.join(' ') }) }]
   },
   prune: buildArgoPruneSteps,
-  gitOps: {
+  pauseAndResume: {
     pause: (installer) => buildPauseStep(installer, t`Pause Argo CD, or it undoes the next steps`),
     // No sync: it would also deploy a commit that has been waiting for one, such as an upgrade.
     resume: (installer) =>

@@ -1,12 +1,12 @@
 import { t } from '../../../../i18n/index.ts'
 import { deletesClaimsWithStatefulSet } from '../../../cluster/topology/workloads.ts'
-import type { Installer } from '../../../config.ts'
+import type { InstallerDetails } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { command } from '../../../text/shell/command.ts'
+import { buildShellCommand } from '../../../text/shell/command.ts'
 import { chainCommands } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
 import { formatArgoResource } from '../shared/obsolete-objects.ts'
-import type { ToolStep } from '../shared/operations.ts'
+import type { InstallerStep } from '../shared/operations.ts'
 import { buildArgoCommand } from './application.ts'
 
 // Unlike Helm, a sync of Argo CD does not delete the objects that a chart no longer renders. This file writes
@@ -22,8 +22,8 @@ const singleResource = /^[\w.-]*:\w+:[\w.-]+$/
 
 const isPrunable = (object: JsonObject): boolean =>
   singleResource.test(formatArgoResource(object)) &&
-  !kindsWithData.test(read.text(object, ['kind'])) &&
-  read.text(object, ['metadata', 'annotations', 'helm.sh/resource-policy']) !== 'keep'
+  !kindsWithData.test(read.string(object, ['kind'])) &&
+  read.string(object, ['metadata', 'annotations', 'helm.sh/resource-policy']) !== 'keep'
 
 const listArgoResources = (objects: readonly JsonObject[]): readonly string[] => [
   ...new Set(objects.map(formatArgoResource)),
@@ -34,8 +34,8 @@ const listArgoResources = (objects: readonly JsonObject[]): readonly string[] =>
  * it merely leaves objects to prune, so the phase of the operation is checked instead (argoproj/argo-cd
  * cmd/argocd/commands/app.go).
  */
-function buildPruneStep(installer: Installer, objects: readonly JsonObject[]): ToolStep {
-  const waitForSync = command(
+function buildPruneStep(installer: InstallerDetails, objects: readonly JsonObject[]): InstallerStep {
+  const waitForSync = buildShellCommand(
     'kubectl wait',
     `application.argoproj.io/${installer.name}`,
     ['--for', 'jsonpath={.status.operationState.phase}=Succeeded'],
@@ -57,9 +57,9 @@ function buildPruneStep(installer: Installer, objects: readonly JsonObject[]): T
 
 /** Returns the steps that prune objects by name, and that list those on which the user must decide. */
 export function buildArgoPruneSteps(
-  installer: Installer,
+  installer: InstallerDetails,
   objects: readonly JsonObject[],
-): readonly ToolStep[] {
+): readonly InstallerStep[] {
   const prunableObjects = objects.filter(isPrunable)
   const remainingResources = listArgoResources(objects.filter((object) => !isPrunable(object)))
   const text = t`No longer rendered, but not pruned by this plan: ${remainingResources.join(', ')}. A sync that prunes everything deletes them with their data.`

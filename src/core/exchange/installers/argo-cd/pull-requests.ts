@@ -1,11 +1,11 @@
 import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { mergeValues } from '../../../text/values/coalesce.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { warnOfUnattendedEtcdStart } from '../fleet/cluster-files.ts'
-import { probe, replaceProbeName } from '../fleet/split.ts'
+import { placeholderRelease, replacePlaceholderReleaseName } from '../fleet/split.ts'
 import {
   createFleetFile,
   fleetFolder,
@@ -64,14 +64,17 @@ function buildGithubGenerator(url: string): JsonObject {
  * Application. Kustomize renames it.
  */
 export const writeArgoPullRequestFleet: FleetWriter = (input) => {
-  const { fleet, chartVersion, sharedText, getMemberOverrides, getSecretValues } = input
-  const values = mergeValues(getSecretValues?.(probe.name) ?? {}, getMemberOverrides(probe.name))
+  const { fleet, chartVersion, sharedValuesYaml, getClusterOverrides, getSecretValues } = input
+  const values = mergeValues(
+    getSecretValues?.(placeholderRelease.name) ?? {},
+    getClusterOverrides(placeholderRelease.name),
+  )
   const generator = buildGithubGenerator(getFleetRepositoryUrl(fleet))
   const template = buildApplicationTemplate(input, {
     name: nameTemplate,
     version: chartVersion,
     // Escapes `{{` in the user's values, which the ApplicationSet would evaluate as a Go template.
-    values: replaceProbeName(dumpYaml(values).replaceAll('{{', '{{ "{{" }}'), nameTemplate),
+    values: replacePlaceholderReleaseName(dumpYaml(values).replaceAll('{{', '{{ "{{" }}'), nameTemplate),
     syncPolicy: { automated: { prune: true } },
     objects: { path: `${fleetFolder}/namespace`, kustomize: { namespace: toFleetNamespace(nameTemplate) } },
   })
@@ -84,7 +87,7 @@ export const writeArgoPullRequestFleet: FleetWriter = (input) => {
   return {
     files: [
       applicationSet,
-      createFleetFile('values.yaml', sharedText),
+      createFleetFile('values.yaml', sharedValuesYaml),
       createFleetFile('namespace/kustomization.yaml', formatKustomization({ resources: ['namespace.yaml'] })),
       createFleetFile('namespace/namespace.yaml', dumpYaml(namespace)),
     ],
@@ -94,7 +97,7 @@ export const writeArgoPullRequestFleet: FleetWriter = (input) => {
         title: t`Let Argo CD list pull requests`,
         note: t`Replace TOKEN with a GitHub token that can read the pull requests of the repository.`,
         commands: [
-          formatCommand(
+          formatCommandText(
             'kubectl create secret generic',
             tokenRef.secretName,
             ['--namespace', 'argocd'],

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { prependFirstMemberNote } from '../fleet/cluster-files.ts'
 import {
@@ -10,7 +10,7 @@ import {
   type FleetInput,
   type FleetStep,
   type FleetWriter,
-  nameToken,
+  secretValuesNamePlaceholder,
   getFleetRepositoryUrl,
 } from '../fleet/writer.ts'
 import { chartSource } from '../shared/commands.ts'
@@ -44,7 +44,7 @@ interface TemplateParts {
  * manual, "Multiple Sources".
  */
 export const buildApplicationTemplate = (
-  { fleet, config, shared }: FleetInput,
+  { fleet, config, sharedValues }: FleetInput,
   { name, version, values, syncPolicy, objects }: TemplateParts,
 ): JsonObject => ({
   metadata: { name: toFleetNamespace(name) },
@@ -61,7 +61,7 @@ export const buildApplicationTemplate = (
     ],
     destination: { server: 'https://kubernetes.default.svc', namespace: toFleetNamespace(name) },
     syncPolicy,
-    ...buildIgnoreDifferences(name, shared),
+    ...buildIgnoreDifferences(name, sharedValues),
   },
 })
 
@@ -86,7 +86,7 @@ export const buildApplyApplicationSetStep = ({ name }: TargetFile, note: string)
   id: 'install',
   title: t`Apply the ApplicationSet`,
   note,
-  commands: [formatCommand('kubectl apply', ['--filename', name])],
+  commands: [formatCommandText('kubectl apply', ['--filename', name])],
 })
 
 /** The Go template expression for the name of a virtual cluster: `clusters/team-a.yaml` gives `team-a`. */
@@ -98,10 +98,10 @@ const nameExpression = '.path.filename | trimSuffix ".yaml"'
  */
 function formatValuesTemplate({ getSecretValues }: FleetInput): string {
   if (!getSecretValues) return '{{ toYaml .overrides }}'
-  // The first call makes JSON, and the second quotes it as a Go string. `nameToken` is a placeholder for the
-  // name.
-  const literal = JSON.stringify(JSON.stringify(getSecretValues(nameToken)))
-  return `{{- $secrets := ${literal} | replace "${nameToken}" (${nameExpression}) | mustFromJson }}
+  // The first call makes JSON, and the second quotes it as a Go string. `secretValuesNamePlaceholder` is a
+  // placeholder for the name.
+  const literal = JSON.stringify(JSON.stringify(getSecretValues(secretValuesNamePlaceholder)))
+  return `{{- $secrets := ${literal} | replace "${secretValuesNamePlaceholder}" (${nameExpression}) | mustFromJson }}
 {{- merge .overrides $secrets | toYaml }}`
 }
 
@@ -111,7 +111,7 @@ function formatValuesTemplate({ getSecretValues }: FleetInput): string {
  * applicationset/Generators-Git.md and Application-Deletion.md.
  */
 export const writeArgoFleet: FleetWriter = (input) => {
-  const { fleet, chartVersion, sharedText, getMemberOverrides } = input
+  const { fleet, chartVersion, sharedValuesYaml, getClusterOverrides } = input
   const git = {
     repoURL: getFleetRepositoryUrl(fleet),
     revision: 'HEAD',
@@ -124,7 +124,7 @@ export const writeArgoFleet: FleetWriter = (input) => {
     syncPolicy: { syncOptions: ['CreateNamespace=true'] },
   })
   const spec = { generators: [{ git }], syncPolicy: { preserveResourcesOnDeletion: true }, template }
-  const syncCommand = formatCommand('argocd app sync', ...fleet.names.map(toFleetNamespace))
+  const syncCommand = formatCommandText('argocd app sync', ...fleet.names.map(toFleetNamespace))
   const applicationSet = buildApplicationSetFile(input, formatApplicationSet('vclusters', spec))
   const applyStep = buildApplyApplicationSetStep(
     applicationSet,
@@ -137,11 +137,11 @@ export const writeArgoFleet: FleetWriter = (input) => {
   return {
     files: [
       applicationSet,
-      createFleetFile('values.yaml', sharedText),
+      createFleetFile('values.yaml', sharedValuesYaml),
       ...fleet.names.map((name) =>
         createFleetFile(
           `clusters/${name}.yaml`,
-          dumpYaml({ version: chartVersion, overrides: getMemberOverrides(name) }),
+          dumpYaml({ version: chartVersion, overrides: getClusterOverrides(name) }),
         ),
       ),
     ],

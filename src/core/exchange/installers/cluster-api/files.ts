@@ -1,18 +1,18 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { formatInlineCommand } from '../../../text/shell/command.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { toObjectFileName } from '../../../tool-names.ts'
+import { toYamlFileName } from '../../../tool-names.ts'
 import { chartSource } from '../shared/commands.ts'
 import {
   buildNamespaceObject,
-  type TargetInput,
-  type TargetResult,
+  type DownloadInput,
+  type DownloadResult,
   formatYamlDocuments,
 } from '../shared/target.ts'
-import { buildTargetValues, ensureNonEmptyValues } from '../shared/download-values.ts'
-import { listReleaseNotes } from '../shared/install-warnings.ts'
+import { buildDownloadValues, ensureNonEmptyValues } from '../shared/download-values.ts'
+import { listInstallWarnings } from '../shared/install-warnings.ts'
 
 // Writes the objects with which Cluster API installs a virtual cluster.
 
@@ -37,10 +37,10 @@ function buildCluster(name: string, namespace: string): JsonObject {
  * controller installs the chart as a release with the name and namespace of the VCluster; since provider
  * 0.2.0, it supports chart 0.20 and later. Values are text, which preserves nulls.
  */
-export function buildClusterApiFiles(input: TargetInput): TargetResult {
+export function buildClusterApiFiles(input: DownloadInput): DownloadResult {
   const { config, catalog, view } = input
   const { name, namespace } = config.release
-  const { whole: allValues } = buildTargetValues(input)
+  const { allValues } = buildDownloadValues(input)
   const vcluster: JsonObject = {
     apiVersion,
     kind,
@@ -57,14 +57,14 @@ export function buildClusterApiFiles(input: TargetInput): TargetResult {
     },
   }
   const objects = [buildNamespaceObject(config.release), buildCluster(name, namespace), vcluster]
-  const hasPrivateNodes = get(view.minimal, ['privateNodes', 'enabled']) === true
+  const hasPrivateNodes = getAtPath(view.minimalOverrides, ['privateNodes', 'enabled']) === true
   return {
     ok: true,
     files: [
-      { name: toObjectFileName(input.config.release), text: formatYamlDocuments(objects), language: 'yaml' },
+      { name: toYamlFileName(input.config.release), text: formatYamlDocuments(objects), language: 'yaml' },
     ],
     notes: [
-      ...listReleaseNotes(input),
+      ...listInstallWarnings(input),
       t`Requires version 0.2.0 or later of the provider: ${formatInlineCommand('clusterctl init', ['--infrastructure', 'vcluster'])}. It installs into the cluster in which it runs.`,
       t`kubectl warns that cluster.x-k8s.io/v1beta1 is deprecated, but provider 0.2 supports no other version. Cluster API may remove it in 2027: check for a new provider release before you upgrade Cluster API.`,
       ...(hasPrivateNodes

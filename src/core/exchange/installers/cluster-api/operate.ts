@@ -1,21 +1,21 @@
 import { t } from '../../../../i18n/index.ts'
-import { command } from '../../../text/shell/command.ts'
+import { buildShellCommand } from '../../../text/shell/command.ts'
 import {
   buildApplyObjectFileCommand,
-  buildDeployAsUsualStep,
+  buildDeployItYourselfStep,
   type InstallerOperations,
 } from '../shared/operations.ts'
 
 /** The commands that upgrade and remove a release which the vCluster provider of Cluster API manages. */
 export const clusterApiOperations: InstallerOperations = {
   takesValuesFile: false,
-  gitOps: null,
+  pauseAndResume: null,
   upgradeTitle: () => t`Apply the new VCluster`,
   upgradeNote: () => t`Do not use helm upgrade: the next change of the VCluster would undo it.`,
   // The provider upgrades the release when the VCluster changes (loft-sh/cluster-api-provider-vcluster
   // controllers/vcluster_controller.go).
   waitForUpgrade: ({ installer, release }) =>
-    command(
+    buildShellCommand(
       'kubectl wait',
       `vcluster.infrastructure.cluster.x-k8s.io/${installer.name}`,
       ['--for', 'condition=HelmChartDeployed'],
@@ -25,7 +25,7 @@ export const clusterApiOperations: InstallerOperations = {
   apply: ({ installer }) => [
     installer.areInputsKnown
       ? { text: t`Apply the changed VCluster.`, commands: [buildApplyObjectFileCommand(installer)] }
-      : buildDeployAsUsualStep(),
+      : buildDeployItYourselfStep(),
   ],
   // The Cluster owns the VCluster, and usually has its name. The provider deletes the first claim with the
   // VCluster (loft-sh/cluster-api-provider-vcluster templates/cluster-template.yaml,
@@ -33,7 +33,9 @@ export const clusterApiOperations: InstallerOperations = {
   remove: ({ installer: { name, namespace } }) => [
     {
       text: t`Delete the Cluster. This also deletes the volume claim ${getFirstClaimName(name)}, if there is one: back up its data first.`,
-      commands: [command('kubectl delete', `cluster.cluster.x-k8s.io/${name}`, ['--namespace', namespace])],
+      commands: [
+        buildShellCommand('kubectl delete', `cluster.cluster.x-k8s.io/${name}`, ['--namespace', namespace]),
+      ],
     },
   ],
   listRemainingClaims: (claims, { name }) => claims.filter((claim) => claim !== getFirstClaimName(name)),

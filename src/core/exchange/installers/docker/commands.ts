@@ -1,13 +1,13 @@
 import { t } from '../../../../i18n/index.ts'
 import {
-  type Command,
-  command,
+  type PrintedCommand,
+  buildShellCommand,
   type CommandPart,
-  type Option,
-  type Word,
+  type ShellOption,
+  type ShellWord,
 } from '../../../text/shell/command.ts'
 import { type InstalledChart, getInstalledChartVersion, buildValuesFileOptions } from '../shared/commands.ts'
-import { type HostlessSetup, type HostlessStep, buildNodeCheckStep } from '../shared/hostless-step.ts'
+import { type HostlessInstallInput, type HostlessStep, buildNodeCheckStep } from '../shared/hostless-step.ts'
 import type { InstallerOperations } from '../shared/operations.ts'
 
 // The commands that install, upgrade and remove a virtual cluster with the Docker driver, which runs it in
@@ -18,8 +18,8 @@ import type { InstallerOperations } from '../shared/operations.ts'
  * Builds a vCluster CLI command with an explicit `--driver docker`. Without it, the CLI would use the driver
  * that was chosen last.
  */
-export const buildDockerDriverCommand = (verb: string, ...parts: readonly CommandPart[]): Command =>
-  command(`vcluster ${verb}`, ...parts, ['--driver', 'docker'])
+export const buildDockerDriverCommand = (verb: string, ...parts: readonly CommandPart[]): PrintedCommand =>
+  buildShellCommand(`vcluster ${verb}`, ...parts, ['--driver', 'docker'])
 
 /**
  * Builds `vcluster create`. It always passes the values files: the CLI keeps no earlier values, and an
@@ -28,9 +28,9 @@ export const buildDockerDriverCommand = (verb: string, ...parts: readonly Comman
 const buildCreateCommand = (
   name: string,
   chart: InstalledChart,
-  files: readonly Word[],
-  ...options: readonly Option[]
-): Command =>
+  files: readonly ShellWord[],
+  ...options: readonly ShellOption[]
+): PrintedCommand =>
   buildDockerDriverCommand('create', name, ...buildValuesFileOptions(...files), ...options, [
     '--chart-version',
     getInstalledChartVersion(chart),
@@ -44,19 +44,19 @@ export const buildDockerInstallSteps = ({
   name,
   chart,
   machines,
-  file,
-}: HostlessSetup): readonly HostlessStep[] => [
+  valuesFileName,
+}: HostlessInstallInput): readonly HostlessStep[] => [
   {
     id: 'check',
     title: t`Check Docker`,
-    commands: command('docker info'),
+    commands: buildShellCommand('docker info'),
     result: t`you should see at least 2 CPUs and 4 GiB of memory`,
     note: '',
   },
   {
     id: 'install',
     title: t`Install`,
-    commands: buildCreateCommand(name, chart, [file ?? 'values.yaml']),
+    commands: buildCreateCommand(name, chart, [valuesFileName ?? 'values.yaml']),
     result: '',
     note: `${t`kubectl then uses the new cluster.`} ${formatKeepFileNote()}`,
   },
@@ -66,16 +66,16 @@ export const buildDockerInstallSteps = ({
 export const buildDockerUpgradeCommand = (
   name: string,
   chart: InstalledChart,
-  ...files: readonly Word[]
-): Command => buildCreateCommand(name, chart, files, ['--upgrade'])
+  ...files: readonly ShellWord[]
+): PrintedCommand => buildCreateCommand(name, chart, files, ['--upgrade'])
 
 export const dockerOperations: InstallerOperations = {
-  gitOps: null,
+  pauseAndResume: null,
   takesValuesFile: true,
-  apply: ({ release, chart, file, laterFiles = [] }) => [
+  apply: ({ release, chart, file, overridingValuesFiles = [] }) => [
     {
       text: t`Apply the changed values.`,
-      commands: [buildDockerUpgradeCommand(release.name, chart, file, ...laterFiles)],
+      commands: [buildDockerUpgradeCommand(release.name, chart, file, ...overridingValuesFiles)],
       note: t`Workers that are not in this file are deleted, with their volumes.`,
     },
   ],

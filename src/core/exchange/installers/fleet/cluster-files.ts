@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
 import { namePlaceholder, replaceName } from '../../../cluster/assumptions/fleet.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import type { Installer } from '../../../config.ts'
+import type { InstallerDetails } from '../../../config.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
-import { equals, get } from '../../../text/values/tree.ts'
+import { isSameJson, getAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { mustStartWithOneMember } from '../shared/first-member.ts'
 import { createPrivateFile, privateFolder, secretValuesFile } from '../shared/private-files.ts'
@@ -18,15 +18,15 @@ import { createFleetFile, fleetFolder, type FleetInput, type FleetMember } from 
  * Terraform read the same files.
  */
 export function buildFleetValuesFiles(input: FleetInput): readonly TargetFile[] {
-  const { fleet, chartVersion, sharedText, getMemberOverrides, getSecretValues } = input
+  const { fleet, chartVersion, sharedValuesYaml, getClusterOverrides, getSecretValues } = input
   // Keyed by file name, so that a file which all virtual clusters share is written once.
-  const secrets = new Map<string, ReturnType<typeof getMemberOverrides>>()
+  const secrets = new Map<string, ReturnType<typeof getClusterOverrides>>()
   if (getSecretValues)
     for (const name of fleet.names) secrets.set(getSecretFileName(input, name), getSecretValues(name))
   return [
-    createFleetFile('values.yaml', sharedText),
+    createFleetFile('values.yaml', sharedValuesYaml),
     ...fleet.names.map((name) => {
-      const memberOverrides = getMemberOverrides(name)
+      const memberOverrides = getClusterOverrides(name)
       const values = Object.keys(memberOverrides).length > 0 ? dumpYaml(memberOverrides) : ''
       return createFleetFile(
         `clusters/${name}.yaml`,
@@ -42,7 +42,7 @@ export function buildFleetValuesFiles(input: FleetInput): readonly TargetFile[] 
  * the name, as a connection string may. To find that out, it compares the secrets of two arbitrary names.
  */
 const getSecretFileName = ({ getSecretValues }: FleetInput, name: string): string =>
-  equals(getSecretValues?.('a'), getSecretValues?.('b'))
+  isSameJson(getSecretValues?.('a'), getSecretValues?.('b'))
     ? secretValuesFile
     : `${privateFolder}/${name}.values.yaml`
 
@@ -66,8 +66,11 @@ export function explainAddingToFleet(input: FleetInput): string {
  * must start with 1. Reads the values and not the manifests, because the files are also written for values
  * that do not render yet.
  */
-export const fleetHasSeveralEtcdMembers = ({ shared }: FleetInput): boolean =>
-  mustStartWithOneMember(get(shared, paths.embeddedEtcdEnabled) === true, Number(get(shared, paths.replicas)))
+export const fleetHasSeveralEtcdMembers = ({ sharedValues }: FleetInput): boolean =>
+  mustStartWithOneMember(
+    getAtPath(sharedValues, paths.embeddedEtcdEnabled) === true,
+    Number(getAtPath(sharedValues, paths.controlPlaneReplicas)),
+  )
 
 /**
  * Puts the advice to start with 1 etcd member before `note`, if it applies. For tools that install from Git.
@@ -75,7 +78,7 @@ export const fleetHasSeveralEtcdMembers = ({ shared }: FleetInput): boolean =>
  */
 export const prependFirstMemberNote = (input: FleetInput, key: string, note: string): string =>
   fleetHasSeveralEtcdMembers(input)
-    ? `${t`Several etcd members that start at the same time may form separate clusters. First set ${[key, ...paths.replicas].join('.')} to 1 for each new virtual cluster, and push. Remove that setting when its pod is ready.`} ${note}`
+    ? `${t`Several etcd members that start at the same time may form separate clusters. First set ${[key, ...paths.controlPlaneReplicas].join('.')} to 1 for each new virtual cluster, and push. Remove that setting when its pod is ready.`} ${note}`
     : note
 
 /**
@@ -90,7 +93,11 @@ export const warnOfUnattendedEtcdStart = (input: FleetInput): readonly string[] 
     : []
 
 /** Lists the values files of one virtual cluster, as seen from the root of the repository. */
-export function listFleetMemberFiles({ name, kind, secrets }: FleetMember): Pick<Installer, 'valuesFiles'> {
+export function listFleetMemberFiles({
+  name,
+  kind,
+  secrets,
+}: FleetMember): Pick<InstallerDetails, 'valuesFiles'> {
   const secretsJson = JSON.stringify(secrets)
   // A text contains a name if removing that name changes it.
   const secretsContain = (word: string): boolean => replaceName(secretsJson, word, '') !== secretsJson

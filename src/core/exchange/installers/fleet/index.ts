@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import type { Config, Fleet } from '../../../config.ts'
-import { reviseText } from '../../../revise-text.ts'
+import { writeOverridesIntoText } from '../../../revise-text.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { removeFileHeader } from '../../../text/values/file-header.ts'
 import { appendPrivateSettingsComment, splitSecrets } from '../../../text/values/split-secrets.ts'
@@ -10,7 +10,7 @@ import { addPrivateIgnoreFile } from '../shared/private-files.ts'
 import { buildFleetMemberValues, splitFleetValues } from './split.ts'
 import type { FleetOutput, FleetSupport } from './writer.ts'
 
-export { probe, insertProbeName } from './split.ts'
+export { placeholderRelease, insertPlaceholderReleaseName } from './split.ts'
 export { buildFleetInstallSteps } from './steps.ts'
 export type { FleetOutput } from './writer.ts'
 
@@ -40,7 +40,7 @@ export function writeFleet(
   support: FleetSupport | null,
   { fleet, config, catalog: { chartVersion }, text, probed, secretPaths = [] }: FleetRequest,
 ): FleetOutput | string {
-  const write = fleet.kind === 'several' ? support?.several : support?.pullRequests
+  const write = fleet.kind === 'several' ? support?.writeNamedFleet : support?.writePullRequestFleet
   if (!write)
     return t`The wizard has no files for pull requests with this tool. Choose Argo CD, Helm or the vCluster CLI.`
   if (fleet.kind === 'several' && fleet.names.length === 0) return t`Enter at least one name.`
@@ -48,10 +48,20 @@ export function writeFleet(
   const getSecretValues =
     secretPaths.length > 0 ? (name: string) => buildFleetMemberValues(secretValues, name) : null
   const split = splitFleetValues(publicValues)
-  // `reviseText` changes the user's text to the shared values, and keeps its comments.
-  const sharedYaml = Object.keys(split.shared).length > 0 ? reviseText(text, split.shared) : dumpYaml({})
+  // `writeOverridesIntoText` changes the user's text to the shared values, and keeps its comments.
+  const sharedYaml =
+    Object.keys(split.sharedValues).length > 0
+      ? writeOverridesIntoText(text, split.sharedValues)
+      : dumpYaml({})
   // The file header is removed, because it names a single release.
   const sharedText = appendPrivateSettingsComment(removeFileHeader(sharedYaml), probed, secretPaths)
-  const output = write({ ...split, getSecretValues, fleet, config, chartVersion, sharedText })
+  const output = write({
+    ...split,
+    getSecretValues,
+    fleet,
+    config,
+    chartVersion,
+    sharedValuesYaml: sharedText,
+  })
   return { ...output, files: addPrivateIgnoreFile(output.files) }
 }

@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import {
-  formatCommand,
-  interpolatedWord,
+  formatCommandText,
+  wordWithShellVariables,
   formatInlineCommand,
-  requiredVariable,
+  requiredShellVariable,
 } from '../../../text/shell/command.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
 import { buildValuesFileOptions } from '../shared/commands.ts'
@@ -20,25 +20,25 @@ import {
   fleetFolder,
   type FleetInput,
   type FleetOutput,
-  type ScriptedTool,
+  type InstallerScriptCommands,
 } from './writer.ts'
 
 // Writes the shell script with which Helm or the vCluster CLI installs a fleet: several virtual clusters that
 // share one values file.
 
 // These are references to variables of the script, which the shell expands.
-const name = interpolatedWord('$name')
-const namespace = interpolatedWord(toFleetNamespace('$name'))
+const name = wordWithShellVariables('$name')
+const namespace = wordWithShellVariables(toFleetNamespace('$name'))
 /**
  * Stops the script if the version is empty, because Helm and the vCluster CLI would then choose a version
  * themselves.
  */
-const version = requiredVariable('version')
+const version = requiredShellVariable('version')
 const buildValuesOptions = (input: FleetInput) =>
   buildValuesFileOptions(
     'values.yaml',
-    ...listFleetSecretFiles(input, '$name').map(interpolatedWord),
-    interpolatedWord('$file'),
+    ...listFleetSecretFiles(input, '$name').map(wordWithShellVariables),
+    wordWithShellVariables('$file'),
   )
 
 /** Indents each line that is not empty by two spaces. */
@@ -50,7 +50,7 @@ const indent = (text: string): string => text.replaceAll(/^(?=.)/gm, '  ')
  * the script stops: it must not mistake a running cluster for a new one, and reduce it to 1 member.
  */
 function startWithOneEtcdMember(install: string, { chartVersion }: FleetInput): string {
-  const ref = interpolatedWord('statefulset/$name')
+  const ref = wordWithShellVariables('statefulset/$name')
   const readReplicas = formatInlineCommand(
     'kubectl get',
     ref,
@@ -75,11 +75,11 @@ apply`
  * keep both in step.
  */
 export function writeFleetScript(
-  tool: ScriptedTool,
+  tool: InstallerScriptCommands,
   input: FleetInput,
   notes: readonly string[],
 ): FleetOutput {
-  const install = tool.installOrUpgrade({ name, namespace, version }, input, buildValuesOptions(input))
+  const install = tool.formatInstallOrUpgrade({ name, namespace, version }, input, buildValuesOptions(input))
   const script = `#!/bin/sh
 # Installs or upgrades a virtual cluster for each file in clusters/, in the
 # current kubectl context. It deletes none, and is safe to run again.
@@ -99,7 +99,7 @@ done
         id: 'install',
         title: t`Run the script`,
         note: explainAddingToFleet(input),
-        commands: [formatCommand('sh', `${fleetFolder}/apply.sh`)],
+        commands: [formatCommandText('sh', `${fleetFolder}/apply.sh`)],
       },
     ],
     notes: [t`To upgrade one virtual cluster, change the version in the first line of its file.`, ...notes],

@@ -1,32 +1,37 @@
 import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
-import { formatCommand, interpolatedWord, innerCommand, type Option } from '../../../text/shell/command.ts'
+import {
+  formatCommandText,
+  wordWithShellVariables,
+  commandAfterDoubleDash,
+  type ShellOption,
+} from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { helmDriverOption, buildValuesFileOptions } from '../shared/commands.ts'
 import { formatProgramInstallScript } from '../shared/get-programs.ts'
 import { actionsSecret, createPrivateFile, secretValuesFile } from '../shared/private-files.ts'
 import { warnOfUnattendedEtcdStart } from './cluster-files.ts'
-import { probe, replaceProbeName } from './split.ts'
+import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
 import {
   createFleetFile,
   fleetFolder,
   type FleetInput,
   type FleetWriter,
-  nameToken,
-  type ScriptedTool,
+  secretValuesNamePlaceholder,
+  type InstallerScriptCommands,
 } from './writer.ts'
 
 // Writes the GitHub Actions workflow that creates a virtual cluster for each pull request with Helm or the
-// vCluster CLI. In the values, `probe.name` and `nameToken` are placeholders for the name of the virtual
-// cluster.
+// vCluster CLI. In the values, `probe.name` and `secretValuesNamePlaceholder` are placeholders for the name
+// of the virtual cluster.
 
 /**
  * Only the number of a pull request is used in names and commands. Its author controls the other fields, such
  * as the branch name.
  */
 const nameExpression = 'pr-${{ github.event.pull_request.number }}'
-const release = interpolatedWord('$NAME')
-const namespace: Option = ['--namespace', interpolatedWord('$NAMESPACE')]
+const release = wordWithShellVariables('$NAME')
+const namespace: ShellOption = ['--namespace', wordWithShellVariables('$NAMESPACE')]
 
 /** The jobs skip pull requests from forks and from Dependabot, which have no access to the secrets. */
 const trustCondition = `github.event.pull_request.head.repo.full_name == github.repository &&
@@ -64,17 +69,17 @@ interface TemporaryValuesFile {
 /** GitHub passes an empty string for a secret that does not exist, so `:?` stops the job in that case. */
 const secretValues: TemporaryValuesFile = {
   env: `SECRET_VALUES: \${{ secrets.${actionsSecret} }}`,
-  print: `: "\${SECRET_VALUES:?}"\nprintf '%s\\n' "$SECRET_VALUES" | sed "s/${nameToken}/$NAME/g"`,
+  print: `: "\${SECRET_VALUES:?}"\nprintf '%s\\n' "$SECRET_VALUES" | sed "s/${secretValuesNamePlaceholder}/$NAME/g"`,
   file: '$RUNNER_TEMP/secrets.yaml',
 }
 
-function listNameDependentValues({ getMemberOverrides }: FleetInput): readonly TemporaryValuesFile[] {
-  const values = getMemberOverrides(probe.name)
+function listNameDependentValues({ getClusterOverrides }: FleetInput): readonly TemporaryValuesFile[] {
+  const values = getClusterOverrides(placeholderRelease.name)
   if (Object.keys(values).length === 0) return []
   // GitHub would evaluate `${{` in the user's values, so it is replaced with an expression that prints it.
   const text = dumpYaml(values).replaceAll('${{', () => "${{ '${{' }}")
   const envValueIndent = 12
-  const env = `OWN_VALUES: ${formatYamlBlock(replaceProbeName(text, nameExpression), envValueIndent)}`
+  const env = `OWN_VALUES: ${formatYamlBlock(replacePlaceholderReleaseName(text, nameExpression), envValueIndent)}`
   return [{ env, print: `printf '%s' "$OWN_VALUES"`, file: '$RUNNER_TEMP/own.yaml' }]
 }
 
@@ -82,16 +87,20 @@ function listNameDependentValues({ getMemberOverrides }: FleetInput): readonly T
  * Returns the YAML for `env` and `run` of the step that writes the temporary values files and installs the
  * release.
  */
-function formatCreateStepFields(tool: ScriptedTool, input: FleetInput): string {
+function formatCreateStepFields(tool: InstallerScriptCommands, input: FleetInput): string {
   const temporaryFiles = [...(input.getSecretValues ? [secretValues] : []), ...listNameDependentValues(input)]
   const values = buildValuesFileOptions(
     `${fleetFolder}/values.yaml`,
-    ...temporaryFiles.map(({ file }) => interpolatedWord(file)),
+    ...temporaryFiles.map(({ file }) => wordWithShellVariables(file)),
   )
-  const target = { name: release, namespace: interpolatedWord('$NAMESPACE'), version: input.chartVersion }
+  const target = {
+    name: release,
+    namespace: wordWithShellVariables('$NAMESPACE'),
+    version: input.chartVersion,
+  }
   const script = [
     ...temporaryFiles.map(({ print, file }) => `${print} > "${file}"`),
-    tool.installOrUpgrade(target, input, values),
+    tool.formatInstallOrUpgrade(target, input, values),
   ]
   const run = `run: ${formatYamlBlock(script.join('\n'))}`
   if (temporaryFiles.length === 0) return run
@@ -104,19 +113,21 @@ function formatCreateStepFields(tool: ScriptedTool, input: FleetInput): string {
  * Uninstalls the release first, because it has objects outside the namespace. Deleting the namespace then
  * deletes the volume claims.
  */
-const formatRemoveScript = (tool: ScriptedTool): string =>
+const formatRemoveScript = (tool: InstallerScriptCommands): string =>
   [
-    tool.uninstall(release, namespace),
-    formatCommand('kubectl delete', 'namespace', interpolatedWord('$NAMESPACE'), ['--ignore-not-found']),
+    tool.formatUninstall(release, namespace),
+    formatCommandText('kubectl delete', 'namespace', wordWithShellVariables('$NAMESPACE'), [
+      '--ignore-not-found',
+    ]),
   ].join('\n')
 
-function formatWorkflow(tool: ScriptedTool, input: FleetInput): string {
-  const connect = formatCommand(
+function formatWorkflow(tool: InstallerScriptCommands, input: FleetInput): string {
+  const connect = formatCommandText(
     'vcluster connect',
     release,
     namespace,
     helmDriverOption,
-    innerCommand('kubectl', 'get', 'namespaces'),
+    commandAfterDoubleDash('kubectl', 'get', 'namespaces'),
   )
   return `name: Virtual cluster
 on:
@@ -159,7 +170,7 @@ jobs:
       ${trustCondition}
     runs-on: ubuntu-24.04
     timeout-minutes: 20
-    steps:${!tool.isOnRunners ? `\n      ${formatCliInstallStep(input.chartVersion)}` : ''}
+    steps:${!tool.isPreinstalledOnGitHubRunners ? `\n      ${formatCliInstallStep(input.chartVersion)}` : ''}
       ${useHostStep}
       - name: Delete the virtual cluster and its volumes
         run: ${formatYamlBlock(formatRemoveScript(tool))}
@@ -171,13 +182,13 @@ jobs:
  * the end.
  */
 export const createPullRequestWorkflowWriter =
-  (tool: ScriptedTool): FleetWriter =>
+  (tool: InstallerScriptCommands): FleetWriter =>
   (input) => ({
     files: [
       { name: '.github/workflows/vcluster.yaml', text: formatWorkflow(tool, input), language: 'yaml' },
-      createFleetFile('values.yaml', input.sharedText),
+      createFleetFile('values.yaml', input.sharedValuesYaml),
       ...(input.getSecretValues
-        ? [createPrivateFile(secretValuesFile, dumpYaml(input.getSecretValues(nameToken)))]
+        ? [createPrivateFile(secretValuesFile, dumpYaml(input.getSecretValues(secretValuesNamePlaceholder)))]
         : []),
     ],
     steps: [
@@ -186,14 +197,14 @@ export const createPullRequestWorkflowWriter =
         title: t`Give the workflow access to the host cluster`,
         note: t`Save a kubeconfig as the Actions secret HOST_KUBECONFIG. Anyone who can push a branch can use it, so choose a host cluster for tests. With that kubeconfig, both commands must print “yes”.`,
         commands: ['namespaces', 'clusterroles'].map((kind) =>
-          formatCommand('kubectl auth can-i', 'create', kind),
+          formatCommandText('kubectl auth can-i', 'create', kind),
         ),
       },
       {
         id: 'see',
         title: t`Open a pull request`,
         note: t`Closing the pull request deletes its namespace and volumes. Pull requests from forks get no virtual cluster.`,
-        commands: [formatCommand('vcluster list', helmDriverOption)],
+        commands: [formatCommandText('vcluster list', helmDriverOption)],
       },
     ],
     notes: [

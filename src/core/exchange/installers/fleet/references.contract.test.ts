@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { getFleetSupport } from '../targets.ts'
-import { probe } from './index.ts'
+import { placeholderRelease } from './index.ts'
 import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
 const objectsIn = (text = '') => loadAll(text) as readonly JsonObject[]
 const textAt = (object: JsonObject | undefined, path: string): string =>
-  read.text(object ?? {}, splitDottedPath(path))
-const secrets = dataSource(probe.name)
+  read.string(object ?? {}, splitDottedPath(path))
+const secrets = dataSource(placeholderRelease.name)
 
 /** The APIs that serve each kind, from the manuals of Kubernetes, Kustomize, Flux and Argo CD. */
 const served = [
@@ -48,7 +48,7 @@ describe('Flux', () => {
   const [base] = objectsIn(texts['vclusters/base/kustomization.yaml'])
   const [, repository, release] = objectsIn(texts['vclusters/base/release.yaml'])
   const applied = objectsIn(texts['do-not-commit/secrets.yaml'])
-  const [generator] = read.maps(base ?? {}, ['configMapGenerator'])
+  const [generator] = read.objectList(base ?? {}, ['configMapGenerator'])
   const watched = { 'reconcile.fluxcd.io/watch': 'Enabled' }
 
   test('finds the chart and both sources of values, with the secret ones last', () => {
@@ -121,8 +121,12 @@ describe.each([twoTeams, previews])('Argo CD with $kind', (fleet) => {
   })
 
   test('has the ApplicationSet that plans and runbooks pause', () => {
-    const member = getFleetSupport('argo-cd')?.member({ name: 'blue', kind: fleet.kind, secrets: null })
-    expect(member?.owners).toMatchObject([read.map(set ?? {}, ['metadata'])])
+    const member = getFleetSupport('argo-cd')?.getClusterInstallerFields({
+      name: 'blue',
+      kind: fleet.kind,
+      secrets: null,
+    })
+    expect(member?.owners).toMatchObject([read.object(set ?? {}, ['metadata'])])
   })
 })
 

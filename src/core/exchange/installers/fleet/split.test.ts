@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { probe, splitFleetValues } from './split.ts'
+import { placeholderRelease, splitFleetValues } from './split.ts'
 
 const term = (name: string, more = {}) => ({
   labelSelector: { matchLabels: { app: 'etcd', release: name } },
@@ -8,13 +8,13 @@ const term = (name: string, more = {}) => ({
 
 test('a setting with the name belongs to each virtual cluster, and a list stays whole', () => {
   const values = {
-    a: { hosts: ['x', probe.name], size: 1, none: {} },
-    b: { [probe.name]: { on: true } },
+    a: { hosts: ['x', placeholderRelease.name], size: 1, none: {} },
+    b: { [placeholderRelease.name]: { on: true } },
     c: null,
   }
-  const { shared, getMemberOverrides } = splitFleetValues(values)
-  expect(shared).toEqual({ a: { size: 1, none: {} }, c: null })
-  expect(getMemberOverrides('$&')).toEqual({ a: { hosts: ['x', '$&'] }, b: { '$&': { on: true } } })
+  const { sharedValues, getClusterOverrides } = splitFleetValues(values)
+  expect(sharedValues).toEqual({ a: { size: 1, none: {} }, c: null })
+  expect(getClusterOverrides('$&')).toEqual({ a: { hosts: ['x', '$&'] }, b: { '$&': { on: true } } })
 })
 
 test('a selector loses the name only if it cannot match another release', () => {
@@ -23,23 +23,25 @@ test('a selector loses the name only if it cannot match another release', () => 
     all: [term(name, { namespaceSelector: {} })],
   })
   const others = [term('other'), { labelSelector: {} }]
-  const { shared, getMemberOverrides } = splitFleetValues({
-    own: [term(probe.name)],
+  const { sharedValues, getClusterOverrides } = splitFleetValues({
+    own: [term(placeholderRelease.name)],
     others,
-    ...wide(probe.name),
+    ...wide(placeholderRelease.name),
   })
   const labelSelector = {
     matchLabels: { app: 'etcd' },
     matchExpressions: [{ key: 'release', operator: 'Exists' }],
   }
-  expect(shared).toEqual({ own: [{ labelSelector }], others })
+  expect(sharedValues).toEqual({ own: [{ labelSelector }], others })
   const tier = { key: 'tier', operator: 'Exists' }
-  const narrow = { labelSelector: { ...term(probe.name).labelSelector, matchExpressions: [tier] } }
-  expect(splitFleetValues(narrow).shared).toHaveProperty('labelSelector.matchExpressions.0', tier)
-  expect(getMemberOverrides('blue')).toEqual(wide('blue'))
+  const narrow = {
+    labelSelector: { ...term(placeholderRelease.name).labelSelector, matchExpressions: [tier] },
+  }
+  expect(splitFleetValues(narrow).sharedValues).toHaveProperty('labelSelector.matchExpressions.0', tier)
+  expect(getClusterOverrides('blue')).toEqual(wide('blue'))
 })
 
 test('a section whose settings all have the name leaves no empty section in the shared values', () => {
-  const { shared } = splitFleetValues({ a: { b: { host: probe.name } }, c: 1 })
-  expect(shared).toEqual({ c: 1 })
+  const { sharedValues } = splitFleetValues({ a: { b: { host: placeholderRelease.name } }, c: 1 })
+  expect(sharedValues).toEqual({ c: 1 })
 })

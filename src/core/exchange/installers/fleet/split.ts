@@ -6,20 +6,20 @@ import { isObject, type Json, type JsonArray, type JsonObject, asList } from '..
 // release, `placeholderRelease`.
 
 /** A name that no setting contains by chance, so each setting that contains it depends on the name. */
-export const probe = { name: 'qzprobeqz', namespace: toFleetNamespace('qzprobeqz') } as const
+export const placeholderRelease = { name: 'qzprobeqz', namespace: toFleetNamespace('qzprobeqz') } as const
 
 /** The replacement is a function, so that a `$` in the name has no special meaning. */
-export const replaceProbeName = (text: string, name: string): string =>
-  text.replaceAll(probe.name, () => name)
+export const replacePlaceholderReleaseName = (text: string, name: string): string =>
+  text.replaceAll(placeholderRelease.name, () => name)
 
 /** The values of a fleet, in two parts that Helm merges. */
-export interface SplitValues {
-  readonly shared: JsonObject
+export interface SharedAndPerClusterValues {
+  readonly sharedValues: JsonObject
   /**
    * Returns the settings that one virtual cluster adds. The name may be an expression of the tool that fills
    * it in.
    */
-  readonly getMemberOverrides: (name: string) => JsonObject
+  readonly getClusterOverrides: (name: string) => JsonObject
 }
 
 const isList = (value: Json): value is JsonArray => Array.isArray(value)
@@ -46,7 +46,7 @@ function removeNameFromSelectors(value: Json): Json {
   const isForSameNamespace = !namespaces && !namespaceSelector
   if (isForSameNamespace && isObject(labelSelector) && isObject(labelSelector['matchLabels'])) {
     const { release, ...matchLabels } = labelSelector['matchLabels']
-    if (release === probe.name) {
+    if (release === placeholderRelease.name) {
       const matchExpressions = [
         ...asList(labelSelector['matchExpressions']),
         { key: 'release', operator: 'Exists' },
@@ -66,9 +66,9 @@ function removeNameFromSelectors(value: Json): Json {
 function pickSettings(values: JsonObject, group: 'with-name' | 'without-name'): JsonObject {
   const entries: (readonly [string, Json])[] = []
   for (const [key, value] of Object.entries(values)) {
-    const containsName = JSON.stringify([key, value]).includes(probe.name)
+    const containsName = JSON.stringify([key, value]).includes(placeholderRelease.name)
     const groupOfSetting = containsName ? 'with-name' : 'without-name'
-    if (containsName && isObject(value) && !key.includes(probe.name)) {
+    if (containsName && isObject(value) && !key.includes(placeholderRelease.name)) {
       // The name is somewhere inside this map, so the map is split as well.
       const child = pickSettings(value, group)
       if (Object.keys(child).length > 0) entries.push([key, child])
@@ -83,22 +83,22 @@ function pickSettings(values: JsonObject, group: 'with-name' | 'without-name'): 
  * Where the user has typed `namePlaceholder` by hand, puts the name of `placeholderRelease`, so that only one
  * stand-in remains. No other text of the user changes.
  */
-export const insertProbeName = (values: JsonObject): JsonObject =>
-  mapStrings(values, (text) => replaceName(text, namePlaceholder, probe.name)) as JsonObject
+export const insertPlaceholderReleaseName = (values: JsonObject): JsonObject =>
+  mapStrings(values, (text) => replaceName(text, namePlaceholder, placeholderRelease.name)) as JsonObject
 
 const fillInName = (values: Json, name: string): JsonObject =>
-  mapStrings(values, (text) => replaceProbeName(text, name)) as JsonObject
+  mapStrings(values, (text) => replacePlaceholderReleaseName(text, name)) as JsonObject
 
 /** Returns all values of one virtual cluster, as Helm merges its two files. */
 export const buildFleetMemberValues = (formValues: JsonObject, name: string): JsonObject =>
-  fillInName(removeNameFromSelectors(insertProbeName(formValues)), name)
+  fillInName(removeNameFromSelectors(insertPlaceholderReleaseName(formValues)), name)
 
 /** Splits the values that the form produces for `placeholderRelease`. */
-export function splitFleetValues(formValues: JsonObject): SplitValues {
-  const values = removeNameFromSelectors(insertProbeName(formValues)) as JsonObject
+export function splitFleetValues(formValues: JsonObject): SharedAndPerClusterValues {
+  const values = removeNameFromSelectors(insertPlaceholderReleaseName(formValues)) as JsonObject
   const nameDependentValues = pickSettings(values, 'with-name')
   return {
-    shared: pickSettings(values, 'without-name'),
-    getMemberOverrides: (name) => fillInName(nameDependentValues, name),
+    sharedValues: pickSettings(values, 'without-name'),
+    getClusterOverrides: (name) => fillInName(nameDependentValues, name),
   }
 }

@@ -2,13 +2,13 @@ import { expect, test } from 'vitest'
 import type { Fleet } from '../../../config.ts'
 import { buildShellScript, joinScriptParts } from '../../../text/shell/script.ts'
 import type { InstallStep } from '../shared/install-step.ts'
-import { buildFleetInstallSteps, probe } from './index.ts'
+import { buildFleetInstallSteps, placeholderRelease } from './index.ts'
 import { dataSource, previews, twoTeams, written } from './written.fixture.ts'
 
-const step = (id: string, commands = `${id} ${probe.name}`): InstallStep => ({
+const step = (id: string, commands = `${id} ${placeholderRelease.name}`): InstallStep => ({
   id,
   title: id,
-  note: `For ${probe.name}.`,
+  note: `For ${placeholderRelease.name}.`,
   result: 'ok',
   readsFiles: false,
   script: buildShellScript(commands, 'posix'),
@@ -41,13 +41,19 @@ test('each virtual cluster is checked and prepared, and the files replace the in
 })
 
 test('a command without the name runs once, and one of several lines stays whole, also in a remedy', () => {
-  const check = step('check', `once\nread |\nwrite \\\n${probe.name} &&\nend`)
-  const remedies = [{ title: probe.name, alternatives: [{ note: '', script: check.script }] }]
+  const check = step('check', `once\nread |\nwrite \\\n${placeholderRelease.name} &&\nend`)
+  const remedies = [{ title: placeholderRelease.name, alternatives: [{ note: '', script: check.script }] }]
   const script = buildShellScript(
     'once\nread |\nwrite \\\nblue &&\nend\nread |\nwrite \\\nred &&\nend',
     'posix',
   )
-  const own = { id: 'role', title: probe.name, expected: probe.name, script: check.script, remedies }
+  const own = {
+    id: 'role',
+    title: placeholderRelease.name,
+    expected: placeholderRelease.name,
+    script: check.script,
+    remedies,
+  }
   const shared = { ...own, title: 'Bucket', script: buildShellScript('once', 'posix') }
   expect(stepsFor(twoTeams, { ...check, checklist: [own, shared] }, step('install'))[0]).toMatchObject({
     script,
@@ -100,17 +106,19 @@ test('a step without a note or a result gets no stray words', () => {
 })
 
 test('a row is for each name if its title or its command has it, and a remedy with input stays as it is', () => {
-  const withInput = { ...buildShellScript(`apply ${probe.name}`, 'posix'), input: 'kind: Role' }
-  const remedies = [{ title: 'Create it', alternatives: [{ note: `In ${probe.name}.`, script: withInput }] }]
+  const withInput = { ...buildShellScript(`apply ${placeholderRelease.name}`, 'posix'), input: 'kind: Role' }
+  const remedies = [
+    { title: 'Create it', alternatives: [{ note: `In ${placeholderRelease.name}.`, script: withInput }] },
+  ]
   const row = {
-    id: `role/${probe.name}`,
+    id: `role/${placeholderRelease.name}`,
     title: 'Role',
     expected: '',
     script: buildShellScript('once', 'posix'),
     remedies,
   }
   const checklist = [
-    { ...row, title: probe.name },
+    { ...row, title: placeholderRelease.name },
     { ...row, script: step('get').script },
   ]
   const named = {
@@ -127,7 +135,7 @@ test('a row is for each name if its title or its command has it, and a remedy wi
 test.each(['`', '\\', '|', '&&'])(
   'a line that ends with %s continues its command, as an indented line does',
   (end) => {
-    const check = step('check', `first ${end}\n${probe.name}\n  last`)
+    const check = step('check', `first ${end}\n${placeholderRelease.name}\n  last`)
     expect(stepsFor(twoTeams, check, step('install'))[0]?.script.before).toBe(
       ['blue', 'red'].map((name) => `first ${end}\n${name}\n  last`).join('\n'),
     )

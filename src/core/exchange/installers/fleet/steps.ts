@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Fleet } from '../../../config.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { joinScriptParts, type Shell } from '../../../text/shell/script.ts'
 import { type ChecklistRow, type InstallStep, createInstallStep } from '../shared/install-step.ts'
 import { isPrivateFile } from '../shared/private-files.ts'
-import { probe, replaceProbeName } from './split.ts'
+import { placeholderRelease, replacePlaceholderReleaseName } from './split.ts'
 import type { FleetOutput, FleetStep } from './writer.ts'
 
 // Turns the install steps of one virtual cluster into those of a fleet (several with shared values). The
@@ -20,8 +20,8 @@ function repeatForNames(script: InstallStep['script'], names: readonly string[])
   const commands = joinScriptParts(script).split(/(?<![\\`|]|&&)\n(?=\S)/)
   const namedCommands = names.flatMap((name, index) =>
     commands
-      .filter((command) => index === 0 || command.includes(probe.name))
-      .map((command) => replaceProbeName(command, name)),
+      .filter((command) => index === 0 || command.includes(placeholderRelease.name))
+      .map((command) => replacePlaceholderReleaseName(command, name)),
   )
   // A script has three parts: commands, the text for their standard input, and later commands. All goes into
   // the first.
@@ -33,15 +33,15 @@ function repeatForNames(script: InstallStep['script'], names: readonly string[])
  * clusters have it.
  */
 const fillInRowNames = (row: ChecklistRow, names: readonly string[]): ChecklistRow => ({
-  id: replaceProbeName(row.id, 'NAME'),
-  title: replaceProbeName(row.title, 'NAME'),
+  id: replacePlaceholderReleaseName(row.id, 'NAME'),
+  title: replacePlaceholderReleaseName(row.title, 'NAME'),
   script: repeatForNames(row.script, names),
-  expected: replaceProbeName(row.expected, 'NAME'),
-  isForEach: [row.title, joinScriptParts(row.script)].some((text) => text.includes(probe.name)),
+  expected: replacePlaceholderReleaseName(row.expected, 'NAME'),
+  isForEach: [row.title, joinScriptParts(row.script)].some((text) => text.includes(placeholderRelease.name)),
   remedies: row.remedies.map(({ title, alternatives }) => ({
-    title: replaceProbeName(title, 'NAME'),
+    title: replacePlaceholderReleaseName(title, 'NAME'),
     alternatives: alternatives.map(({ note, script }) => ({
-      note: replaceProbeName(note, 'NAME'),
+      note: replacePlaceholderReleaseName(note, 'NAME'),
       // A script with text on its standard input is shown once, unchanged.
       script: script.input === '' ? repeatForNames(script, names) : script,
     })),
@@ -53,7 +53,7 @@ function fillInStepNames(step: InstallStep, names: readonly string[]): InstallSt
   const [firstName = ''] = names
   // The step `see` is the one that waits for the pods.
   const isForAll = ['check', 'prepare', 'licence', 'see', 'deploy'].includes(step.id)
-  const note = replaceProbeName(step.note, isForAll ? 'NAME' : firstName)
+  const note = replacePlaceholderReleaseName(step.note, isForAll ? 'NAME' : firstName)
   return {
     ...step,
     ...(step.id === 'see' && step.result !== '' && { result: t`${step.result}, in each namespace` }),
@@ -69,7 +69,7 @@ function fillInStepNames(step: InstallStep, names: readonly string[]): InstallSt
 /** Nobody is there to prepare the namespace of a pull request, so the user must automate it. */
 function adaptForPullRequests(step: InstallStep): InstallStep {
   const example = fillInStepNames(step, ['pr-1'])
-  if (step.id === 'check' || !joinScriptParts(step.script).includes(probe.name)) return example
+  if (step.id === 'check' || !joinScriptParts(step.script).includes(placeholderRelease.name)) return example
   const warning = t`Every pull request needs these objects in its own namespace, and the generated files do not create them. Automate these commands, shown for pull request 1, or turn off the settings that need them.`
   return { ...example, note: `${warning} ${example.note}`.trim() }
 }
@@ -96,9 +96,9 @@ export function buildFleetInstallSteps(
     title: t`Add these files to your repository`,
     note: '',
     commands: [
-      formatCommand('git add', ...new Set(committedPaths)),
-      formatCommand('git commit', ['--message', 'Add virtual clusters']),
-      formatCommand('git push'),
+      formatCommandText('git add', ...new Set(committedPaths)),
+      formatCommandText('git commit', ['--message', 'Add virtual clusters']),
+      formatCommandText('git push'),
     ],
   })
   const firstReplacedIndex = singleClusterSteps.findIndex(({ id }) => replacedStepIds.has(id))

@@ -1,9 +1,9 @@
-import type { Config, Fleet, Installer } from '../../../config.ts'
+import type { Config, Fleet, InstallerDetails } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import type { Option, Word } from '../../../text/shell/command.ts'
+import type { ShellOption, ShellWord } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import type { TargetFile } from '../shared/target.ts'
-import type { SplitValues } from './split.ts'
+import type { SharedAndPerClusterValues } from './split.ts'
 
 // The types and helpers with which each tool writes the files of a fleet. A fleet is a group of virtual
 // clusters with shared values: either a list of names, or one for each pull request.
@@ -11,12 +11,12 @@ import type { SplitValues } from './split.ts'
 /** All files of a fleet are in this folder of the user's repository. */
 export const fleetFolder = 'vclusters'
 
-export interface FleetInput extends SplitValues {
+export interface FleetInput extends SharedAndPerClusterValues {
   readonly fleet: Fleet
   readonly config: Config
   readonly chartVersion: string
   /** The shared values, with the comments of the user. */
-  readonly sharedText: string
+  readonly sharedValuesYaml: string
   /**
    * Returns the values of one virtual cluster that must stay out of Git. The field is null if there are none.
    */
@@ -27,7 +27,7 @@ export interface FleetInput extends SplitValues {
  * A placeholder for the name of the virtual cluster in secret values. The workflow or the ApplicationSet
  * replaces it.
  */
-export const nameToken = '__VCLUSTER_NAME__'
+export const secretValuesNamePlaceholder = '__VCLUSTER_NAME__'
 
 /** A step that the user follows once the files are in the repository. */
 export interface FleetStep {
@@ -57,30 +57,30 @@ export interface FleetMember {
 /** How a tool installs more than one virtual cluster. */
 export interface FleetSupport {
   /** Writes a fleet that has a list of names. */
-  readonly several: FleetWriter
+  readonly writeNamedFleet: FleetWriter
   /** Null if the tool cannot create a virtual cluster for each pull request. */
-  readonly pullRequests: FleetWriter | null
+  readonly writePullRequestFleet: FleetWriter | null
   /**
    * Returns the `Installer` fields that differ for a member of a fleet, such as the name of its Application
    * or its values files.
    */
-  readonly member: (member: FleetMember) => Partial<Installer>
+  readonly getClusterInstallerFields: (member: FleetMember) => Partial<InstallerDetails>
   /** The files contain the URL of the Git repository that they are committed to. */
-  readonly needsRepository?: true
+  readonly needsRepositoryUrl?: true
   /** The tool fails if a release with the name exists, whereas other tools would upgrade that release. */
-  readonly rejectsUsedNames?: true
+  readonly failsIfReleaseExists?: true
 }
 
 /** The commands of an installer that a shell script runs for each virtual cluster. */
-export interface ScriptedTool {
-  readonly installOrUpgrade: (
-    release: Readonly<Record<'name' | 'namespace' | 'version', Word>>,
+export interface InstallerScriptCommands {
+  readonly formatInstallOrUpgrade: (
+    release: Readonly<Record<'name' | 'namespace' | 'version', ShellWord>>,
     input: FleetInput,
-    valuesFileOptions: readonly Option[],
+    valuesFileOptions: readonly ShellOption[],
   ) => string
-  readonly uninstall: (name: Word, namespaceOption: Option) => string
+  readonly formatUninstall: (name: ShellWord, namespaceOption: ShellOption) => string
   /** False for the vCluster CLI, which the workflow must install. */
-  readonly isOnRunners: boolean
+  readonly isPreinstalledOnGitHubRunners: boolean
 }
 
 export const createFleetFile = (

@@ -1,26 +1,26 @@
 import { expect, test } from 'vitest'
 import { parse, parseAllDocuments } from 'yaml'
 import { apply } from '../../../apply.ts'
-import type { Installer } from '../../../config.ts'
+import type { InstallerDetails } from '../../../config.ts'
 import { madeFiles } from '../shared/made-files.fixture.ts'
 import { offlineValues, targetInput } from '../shared/target-input.fixture.ts'
-import type { TargetInput } from '../shared/target.ts'
+import type { DownloadInput } from '../shared/target.ts'
 import { buildFluxFiles } from './files.ts'
 
 const usual = await targetInput({ release: { name: 'shop', namespace: 'team' } })
-const inRegistry = (ociChart: string): TargetInput => ({ ...usual, options: { ociChart } })
+const inRegistry = (ociChart: string): DownloadInput => ({ ...usual, options: { ociChart } })
 
 type ParsedObject = { kind: string; metadata: { annotations?: Record<string, string> } }
 
 /** The objects of all files, by kind. */
-const objectsOf = (input: TargetInput) =>
+const objectsOf = (input: DownloadInput) =>
   Object.fromEntries(
-    Object.values(madeFiles({ files: buildFluxFiles }, input))
+    Object.values(madeFiles({ buildFiles: buildFluxFiles }, input))
       .flatMap((text) => parseAllDocuments(text).map((document) => document.toJS()))
       .map((object) => [object.kind, object]),
   )
 
-function notesOf(input: TargetInput): readonly string[] {
+function notesOf(input: DownloadInput): readonly string[] {
   const result = buildFluxFiles(input)
   return result.ok ? result.notes : []
 }
@@ -53,7 +53,7 @@ test('a new release gets its source and its HelmRelease in its own namespace', (
   })
 })
 
-function running(installer?: Installer): TargetInput {
+function running(installer?: InstallerDetails): DownloadInput {
   const previous = { chart: usual.config.chart, values: {}, installer }
   return { ...usual, config: apply(usual.config, { release: { isUpgrade: true }, cluster: { previous } }) }
 }

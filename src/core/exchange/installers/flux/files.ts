@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { set } from '../../../text/values/tree.ts'
+import { setAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
-import { toObjectFileName } from '../../../tool-names.ts'
+import { toYamlFileName } from '../../../tool-names.ts'
 import { chartSource } from '../shared/commands.ts'
 import { findOfflineChartFolder } from '../shared/own-registry.ts'
 import { type OwningObject, findOwningObject } from '../shared/owner.ts'
@@ -11,13 +11,13 @@ import type { TargetFile } from '../shared/target-file.ts'
 import {
   hasNull,
   buildNamespaceObject,
-  type TargetInput,
-  type TargetResult,
+  type DownloadInput,
+  type DownloadResult,
   formatYamlDocuments,
 } from '../shared/target.ts'
-import { listReleaseNotes } from '../shared/install-warnings.ts'
-import type { TargetValues } from '../shared/download-values.ts'
-import { buildTargetValues } from '../shared/download-values.ts'
+import { listInstallWarnings } from '../shared/install-warnings.ts'
+import type { DownloadValues } from '../shared/download-values.ts'
+import { buildDownloadValues } from '../shared/download-values.ts'
 
 // Writes the objects with which Flux installs one virtual cluster: a Namespace, a HelmRepository and a
 // HelmRelease.
@@ -71,7 +71,7 @@ const valuesKey = 'values.yaml'
  */
 function buildFluxValues(
   { name, namespace }: OwningObject,
-  { plain: publicValues, secret }: TargetValues,
+  { publicValues, secretValues }: DownloadValues,
 ): FluxValues {
   const buildValuesObject = (kind: string, suffix: string, content: JsonObject): JsonObject => ({
     apiVersion: 'v1',
@@ -82,7 +82,7 @@ function buildFluxValues(
   const needsConfigMap = hasNull(publicValues)
   const references = [
     ...(needsConfigMap ? [{ kind: 'ConfigMap', name: `${name}-values`, valuesKey }] : []),
-    ...(secret ? [{ kind: 'Secret', name: `${name}-secret-values`, valuesKey }] : []),
+    ...(secretValues ? [{ kind: 'Secret', name: `${name}-secret-values`, valuesKey }] : []),
   ]
   return {
     fields: {
@@ -92,8 +92,8 @@ function buildFluxValues(
     configMap: needsConfigMap
       ? buildValuesObject('ConfigMap', 'values', { data: { [valuesKey]: dumpYaml(publicValues) } })
       : null,
-    secret: secret
-      ? buildValuesObject('Secret', 'secret-values', { stringData: { [valuesKey]: dumpYaml(secret) } })
+    secret: secretValues
+      ? buildValuesObject('Secret', 'secret-values', { stringData: { [valuesKey]: dumpYaml(secretValues) } })
       : null,
   }
 }
@@ -102,7 +102,7 @@ function buildFluxValues(
  * Builds the HelmRelease. An existing one keeps its name and namespace; a new one is in the namespace of the
  * release, where Helm would store it too.
  */
-function buildHelmRelease({ config }: TargetInput, chart: JsonObject, values: JsonObject): JsonObject {
+function buildHelmRelease({ config }: DownloadInput, chart: JsonObject, values: JsonObject): JsonObject {
   const { name, namespace } = config.release
   const owner = findOwningObject(config, 'flux', config.release)
   // An existing release keeps its storageNamespace: with another one, Flux would uninstall it.
@@ -128,14 +128,14 @@ const hasVariable = (object: JsonObject): boolean => /\$[{$]/.test(JSON.stringif
  */
 const disableSubstitution = (object: JsonObject): JsonObject =>
   hasVariable(object)
-    ? set(object, ['metadata', 'annotations'], { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' })
+    ? setAtPath(object, ['metadata', 'annotations'], { 'kustomize.toolkit.fluxcd.io/substitute': 'disabled' })
     : object
 
 /**
  * Returns the files for Flux. Source: the CRDs of fluxcd/source-controller and fluxcd/helm-controller
  * (HelmRelease v2).
  */
-export function buildFluxFiles(input: TargetInput): TargetResult {
+export function buildFluxFiles(input: DownloadInput): DownloadResult {
   const { config, catalog, options } = input
   const folder = findOfflineChartFolder(config)
   const offlineChart = folder === null ? null : `${folder}/${chartSource.chart}`
@@ -147,7 +147,7 @@ export function buildFluxFiles(input: TargetInput): TargetResult {
       ok: false,
       message: t`The address of a chart in an OCI registry has the form oci://HOST/PATH/CHART.`,
     }
-  const values = buildFluxValues(owner, buildTargetValues(input))
+  const values = buildFluxValues(owner, buildDownloadValues(input))
   const objects = [
     buildNamespaceObject(config.release),
     source.object,
@@ -166,11 +166,11 @@ export function buildFluxFiles(input: TargetInput): TargetResult {
   return {
     ok: true,
     files: [
-      { name: toObjectFileName(owner), text: formatYamlDocuments(objects), language: 'yaml' },
+      { name: toYamlFileName(owner), text: formatYamlDocuments(objects), language: 'yaml' },
       ...secretFile,
     ],
     notes: [
-      ...listReleaseNotes(input),
+      ...listInstallWarnings(input),
       ...(hasVariables
         ? [
             t`Some values contain \${…} or $$, which Flux would replace if the Kustomization has postBuild. An annotation prevents that: remove it if these are your variables.`,

@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { type ClusterAccess, kubeconfigTemplates } from '../shared/deploy-into.ts'
-import { createObjectInstall } from '../shared/install-files.ts'
+import { createKubectlApplyInstallCommands } from '../shared/install-files.ts'
 import { secretObjectsFile } from '../shared/private-files.ts'
-import type { Tool } from '../tool.ts'
+import type { InstallerSupport } from '../tool.ts'
 import { buildFluxFiles } from './files.ts'
 import { fluxOperations } from './operate.ts'
 import { writeFluxFleet } from './several.ts'
@@ -45,7 +45,7 @@ function describeKubeconfigUse({ id, isInsecure }: ClusterAccess): string {
   return `${t`Flux cannot connect yet: exportKubeConfig.insecure removes the CA, and Flux ignores insecure-skip-tls-verify. Turn that setting off, or start the controllers of Flux with --insecure-kubeconfig-tls.`} ${usage}`
 }
 
-export const fluxTool: Tool = {
+export const fluxTool: InstallerSupport = {
   names: {
     title: 'Flux',
     defaultsToObjectNamespace: true,
@@ -54,28 +54,32 @@ export const fluxTool: Tool = {
     substitutesVariables: true,
   },
   description: () => t`A chart source and a HelmRelease with inline values.`,
-  files: buildFluxFiles,
-  bundleFolder: 'flux/',
+  buildFiles: buildFluxFiles,
+  folderInZip: 'flux/',
   hasOciOption: true,
   install: {
-    ...createObjectInstall(),
-    note: () => t`Flux installs it within minutes.`,
+    ...createKubectlApplyInstallCommands(),
+    describeExpectedResult: () => t`Flux installs it within minutes.`,
     createsObjectsLater: true,
   },
   // Committing the file is enough to install the release.
-  commit: 'installs',
-  secrets: () => ({
+  commitEffect: 'installs',
+  adaptSecretsInstruction: () => ({
     title: t`Create the Secrets`,
     note: t`Flux reads the secret values from a Secret in the namespace of each virtual cluster. To keep that file in Git, encrypt it with SOPS.`,
-    commands: formatCommand('kubectl apply', ['--filename', secretObjectsFile]),
+    commands: formatCommandText('kubectl apply', ['--filename', secretObjectsFile]),
   }),
-  licence: 'secret',
-  deployInto: (access) => ({
+  licenceDelivery: 'secret',
+  writeWorkloadDeployment: (access) => ({
     title: t`Let Flux deploy into the virtual cluster`,
     note: describeKubeconfigUse(access),
     secret: formatKubeconfigSecret(access),
   }),
   // In a fleet, each HelmRelease is called `vcluster`. There are no files for pull requests.
-  fleet: { several: writeFluxFleet, pullRequests: null, member: () => ({ name: 'vcluster' }) },
+  fleetSupport: {
+    writeNamedFleet: writeFluxFleet,
+    writePullRequestFleet: null,
+    getClusterInstallerFields: () => ({ name: 'vcluster' }),
+  },
   operations: fluxOperations,
 }

@@ -1,29 +1,35 @@
 import { t } from '../../../../i18n/index.ts'
-import type { Installer } from '../../../config.ts'
-import { type Command, command, formatInlineCommand, type Option } from '../../../text/shell/command.ts'
+import type { InstallerDetails } from '../../../config.ts'
+import {
+  type PrintedCommand,
+  buildShellCommand,
+  formatInlineCommand,
+  type ShellOption,
+} from '../../../text/shell/command.ts'
 import { chainCommands } from '../../../text/shell/compose.ts'
-import type { InstallerOperations, ToolStep } from '../shared/operations.ts'
+import type { InstallerOperations, InstallerStep } from '../shared/operations.ts'
 import { buildSuspendCheck } from './pause.ts'
 
 // The commands that upgrade, pause, resume and remove a release which Flux manages.
 
 const buildFluxCommand = (
-  { name, namespace }: Installer,
+  { name, namespace }: InstallerDetails,
   verb: string,
-  ...options: readonly Option[]
-): Command => command(`flux ${verb} helmrelease`, name, ...options, ['--namespace', namespace])
+  ...options: readonly ShellOption[]
+): PrintedCommand =>
+  buildShellCommand(`flux ${verb} helmrelease`, name, ...options, ['--namespace', namespace])
 
 /**
  * Returns the `--timeout` for the Flux CLI: 5 minutes more than the timeout of the HelmRelease, which starts
  * only when the chart has been fetched. By default, the CLI gives up after 5 minutes, although the upgrade
  * goes on (fluxcd/flux2 cmd/flux/main.go).
  */
-const buildTimeoutOption = ({ timeoutMinutes = 10 }: Installer): Option => [
+const buildTimeoutOption = ({ timeoutMinutes = 10 }: InstallerDetails): ShellOption => [
   '--timeout',
   `${timeoutMinutes + 5}m`,
 ]
 
-const buildResumeStep = (installer: Installer): ToolStep => ({
+const buildResumeStep = (installer: InstallerDetails): InstallerStep => ({
   text: t`Resume Flux.`,
   commands: [buildFluxCommand(installer, 'resume', buildTimeoutOption(installer))],
 })
@@ -34,9 +40,9 @@ const buildResumeStep = (installer: Installer): ToolStep => ({
  * stays behind while pods are not ready, as in a restore. Its MESSAGE shows whether the attempt has failed
  * for another reason (fluxcd/kustomize-controller internal/controller/kustomization_controller.go).
  */
-const showCommits = (): readonly Command[] => [
-  command('flux get kustomizations', ['--all-namespaces']),
-  command(
+const showCommits = (): readonly PrintedCommand[] => [
+  buildShellCommand('flux get kustomizations', ['--all-namespaces']),
+  buildShellCommand(
     'kubectl get',
     'kustomizations.kustomize.toolkit.fluxcd.io',
     ['--all-namespaces'],
@@ -49,10 +55,10 @@ const explainCommitCheck = (): string =>
 
 export const fluxOperations: InstallerOperations = {
   takesValuesFile: false,
-  ownFile: { usualName: 'helmrelease.yaml' },
+  definitionFile: { usualName: 'helmrelease.yaml' },
   // Flux stores Helm's record in the namespace of the HelmRelease, unless `storageNamespace` is set
   // (fluxcd/helm-controller docs/spec/v2).
-  recordsBesideObject: true,
+  storesHelmRecordInObjectNamespace: true,
   describeRenaming: () =>
     t`Flux uninstalls the release, which deletes all workloads, and installs a new one.`,
   upgradeTitle: (isPaused) =>
@@ -60,12 +66,12 @@ export const fluxOperations: InstallerOperations = {
   timeoutAdvice: () =>
     t`By default, Flux gives up after 5 minutes. Set spec.timeout of the HelmRelease to 10m or more.`,
   // Source: fluxcd/helm-controller docs/spec/v2, "Upgrade remediation".
-  automation: {
+  automaticRollbackOrSync: {
     setting: 'spec.upgrade.remediation',
-    off: ({ name, namespace }) => ({
+    buildTurnOffStep: ({ name, namespace }) => ({
       text: t`After a failed upgrade, Flux would roll back or uninstall. Remove spec.upgrade.remediation from the HelmRelease, and commit that.`,
       commands: [
-        command(
+        buildShellCommand(
           'kubectl get',
           `helmrelease.helm.toolkit.fluxcd.io/${name}`,
           ['--output', 'jsonpath={.spec.upgrade.remediation}'],
@@ -92,7 +98,7 @@ export const fluxOperations: InstallerOperations = {
           ],
         },
   ],
-  gitOps: {
+  pauseAndResume: {
     pause: (installer) => ({
       text: t`Pause Flux, or it undoes the next steps`,
       commands: [chainCommands(buildFluxCommand(installer, 'suspend'), buildSuspendCheck(installer))],

@@ -1,5 +1,9 @@
-import type { Installer } from '../../../config.ts'
-import { type Command, command, interpolatedWord } from '../../../text/shell/command.ts'
+import type { InstallerDetails } from '../../../config.ts'
+import {
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+} from '../../../text/shell/command.ts'
 import { assignShellVariable, chainCommands, shellCode } from '../../../text/shell/compose.ts'
 
 /**
@@ -11,32 +15,32 @@ import { assignShellVariable, chainCommands, shellCode } from '../../../text/she
  * Uses kubectl, because `flux reconcile` would fail on the health check of a broken release, and
  * `flux suspend` can exit with 0 after an error (fluxcd/flux2 cmd/flux/suspend.go).
  */
-export function buildSuspendCheck({ name, namespace }: Installer): Command {
+export function buildSuspendCheck({ name, namespace }: InstallerDetails): PrintedCommand {
   const helmRelease = [`helmrelease.helm.toolkit.fluxcd.io/${name}`, ['--namespace', namespace]] as const
-  const readLabel = (key: string): Command =>
-    command('kubectl get', ...helmRelease, [
+  const readLabel = (key: string): PrintedCommand =>
+    buildShellCommand('kubectl get', ...helmRelease, [
       '--output',
       String.raw`jsonpath={.metadata.labels.kustomize\.toolkit\.fluxcd\.io/${key}}`,
     ])
   // The shell variables `$owner` and `$place` hold the name and the namespace of the Kustomization.
   const kustomization = [
-    interpolatedWord('kustomization.kustomize.toolkit.fluxcd.io/$owner'),
-    ['--namespace', interpolatedWord('$place')],
+    wordWithShellVariables('kustomization.kustomize.toolkit.fluxcd.io/$owner'),
+    ['--namespace', wordWithShellVariables('$place')],
   ] as const
   const reconcileOwner = chainCommands(
     assignShellVariable('place', readLabel('namespace')),
-    assignShellVariable('now', command('date', '+%Y%m%d-%H%M%S')),
-    command(
+    assignShellVariable('now', buildShellCommand('date', '+%Y%m%d-%H%M%S')),
+    buildShellCommand(
       'kubectl annotate',
       ...kustomization,
-      interpolatedWord('reconcile.fluxcd.io/requestedAt=$now'),
+      wordWithShellVariables('reconcile.fluxcd.io/requestedAt=$now'),
       ['--overwrite'],
       ['--field-manager', 'flux-client-side-apply'],
     ),
-    command(
+    buildShellCommand(
       'kubectl wait',
       ...kustomization,
-      ['--for', interpolatedWord('jsonpath={.status.lastHandledReconcileAt}=$now')],
+      ['--for', wordWithShellVariables('jsonpath={.status.lastHandledReconcileAt}=$now')],
       ['--timeout', '10m'],
     ),
   )
@@ -45,7 +49,12 @@ export function buildSuspendCheck({ name, namespace }: Installer): Command {
   return chainCommands(
     assignShellVariable('owner', readLabel('name')),
     shellCode`if test -n "$owner"; then${indentedBody}fi`,
-    command('kubectl wait', ...helmRelease, ['--for', 'jsonpath={.spec.suspend}=true'], ['--timeout', '5s']),
+    buildShellCommand(
+      'kubectl wait',
+      ...helmRelease,
+      ['--for', 'jsonpath={.spec.suspend}=true'],
+      ['--timeout', '5s'],
+    ),
     shellCode`echo paused`,
   )
 }

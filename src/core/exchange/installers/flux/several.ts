@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { prependFirstMemberNote } from '../fleet/cluster-files.ts'
 import {
@@ -76,8 +76,8 @@ function buildBaseObjects({ config, getSecretValues }: FleetInput): readonly Jso
   ]
 }
 
-function formatOverlay({ chartVersion, getMemberOverrides }: FleetInput, name: string): string {
-  const values = getMemberOverrides(name)
+function formatOverlay({ chartVersion, getClusterOverrides }: FleetInput, name: string): string {
+  const values = getClusterOverrides(name)
   const spec = {
     releaseName: name,
     chart: { spec: { version: chartVersion } },
@@ -95,7 +95,7 @@ function formatOverlay({ chartVersion, getMemberOverrides }: FleetInput, name: s
  * discovers the overlays in it.
  */
 export const writeFluxFleet: FleetWriter = (input) => {
-  const { fleet, sharedText } = input
+  const { fleet, sharedValuesYaml } = input
   const base = formatKustomization({
     resources: ['release.yaml'],
     commonAnnotations: protectiveAnnotations,
@@ -122,7 +122,7 @@ export const writeFluxFleet: FleetWriter = (input) => {
   return {
     files: [
       createFleetFile('sync.yaml', syncKustomization),
-      createFleetFile('base/values.yaml', sharedText),
+      createFleetFile('base/values.yaml', sharedValuesYaml),
       createFleetFile('base/release.yaml', formatYamlDocuments(buildBaseObjects(input))),
       createFleetFile('base/kustomization.yaml', base),
       ...fleet.names.map((name) =>
@@ -139,7 +139,7 @@ export const writeFluxFleet: FleetWriter = (input) => {
           'spec.values',
           input.getSecretValues ? `${addLaterNote} ${t`Each also needs its own Secret.`}` : addLaterNote,
         ),
-        commands: [formatCommand('kubectl apply', ['--filename', `${fleetFolder}/sync.yaml`])],
+        commands: [formatCommandText('kubectl apply', ['--filename', `${fleetFolder}/sync.yaml`])],
       },
     ],
     notes: [

@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
-import { command } from '../../../text/shell/command.ts'
+import { buildShellCommand } from '../../../text/shell/command.ts'
 import { pipeCommands } from '../../../text/shell/compose.ts'
 import { buildHelmUpgradeCommand, buildValuesFileOptions } from '../shared/commands.ts'
 import {
-  buildDeployAsUsualStep,
+  buildDeployItYourselfStep,
   type InstallerOperations,
   createValuesFileOperations,
 } from '../shared/operations.ts'
@@ -11,10 +11,10 @@ import {
 /** The commands that upgrade and remove a release which the user manages with the Helm CLI. */
 export const helmOperations: InstallerOperations = {
   ...createValuesFileOperations(buildHelmUpgradeCommand),
-  isPlainHelm: true,
+  allowsHelmCommands: true,
   // Returns other operations if Kustomize only renders the chart, or if it is a dependency of the user's own
   // chart.
-  findVariant({ wrapper, isRendered }) {
+  findWrapperOperations({ wrapper, isRendered }) {
     if (isRendered) return renderedChartOperations
     return wrapper === undefined ? undefined : wrapperChartOperations
   },
@@ -25,7 +25,7 @@ export const helmOperations: InstallerOperations = {
   remove: ({ release: { name, namespace } }) => [
     {
       text: t`Uninstall the release with Helm, which keeps the volumes.`,
-      commands: [command('helm uninstall', name, ['--namespace', namespace])],
+      commands: [buildShellCommand('helm uninstall', name, ['--namespace', namespace])],
     },
   ],
 }
@@ -37,21 +37,21 @@ export const helmOperations: InstallerOperations = {
 const wrapperChartOperations: InstallerOperations = {
   ...helmOperations,
   takesValuesFile: false,
-  fileInFolder: 'values.yaml',
-  apply({ installer: { chartFolder, areInputsKnown }, release, file, laterFiles = [] }) {
-    if (chartFolder === undefined || areInputsKnown === false) return [buildDeployAsUsualStep()]
-    const upgrade = command(
+  valuesFileInSourceFolder: 'values.yaml',
+  apply({ installer: { chartFolder, areInputsKnown }, release, file, overridingValuesFiles = [] }) {
+    if (chartFolder === undefined || areInputsKnown === false) return [buildDeployItYourselfStep()]
+    const upgrade = buildShellCommand(
       'helm upgrade',
       release.name,
       chartFolder,
-      ...buildValuesFileOptions(file, ...laterFiles),
+      ...buildValuesFileOptions(file, ...overridingValuesFiles),
       ['--reset-values'],
       ['--namespace', release.namespace],
     )
     return [
       {
         text: t`Apply the changed values.`,
-        commands: [command('helm dependency update', chartFolder), upgrade],
+        commands: [buildShellCommand('helm dependency update', chartFolder), upgrade],
       },
     ]
   },
@@ -63,19 +63,19 @@ const wrapperChartOperations: InstallerOperations = {
  */
 const renderedChartOperations: InstallerOperations = {
   takesValuesFile: false,
-  fileInFolder: 'kustomization.yaml',
-  gitOps: null,
+  valuesFileInSourceFolder: 'kustomization.yaml',
+  pauseAndResume: null,
   // The kustomization may be the base of an overlay, which is the one to apply.
   apply: () => [
-    buildDeployAsUsualStep(t`kubectl apply does not delete objects that the chart no longer renders.`),
+    buildDeployItYourselfStep(t`kubectl apply does not delete objects that the chart no longer renders.`),
   ],
   remove: () => [
     {
       text: t`Delete all objects of the kustomization. First take out those that must stay, such as the namespace with the volumes.`,
       commands: [
         pipeCommands(
-          command('kubectl kustomize', 'KUSTOMIZATION_FOLDER', ['--enable-helm']),
-          command('kubectl delete', ['--filename', '-']),
+          buildShellCommand('kubectl kustomize', 'KUSTOMIZATION_FOLDER', ['--enable-helm']),
+          buildShellCommand('kubectl delete', ['--filename', '-']),
         ),
       ],
     },

@@ -1,17 +1,17 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Release } from '../../../config.ts'
-import { type Command, command, type Word } from '../../../text/shell/command.ts'
+import { type PrintedCommand, buildShellCommand, type ShellWord } from '../../../text/shell/command.ts'
 import {
   buildVclusterCreateCommand,
   type InstalledChart,
   noConnectOption,
   buildValuesFileOptions,
 } from '../shared/commands.ts'
-import { createValuesInstall, type InstallCommands } from '../shared/install-files.ts'
+import { createValuesFileInstallCommands, type InstallCommands } from '../shared/install-files.ts'
 import { type InstallerOperations, createValuesFileOperations } from '../shared/operations.ts'
 import { buildInstallScriptFiles } from '../shared/values-files.ts'
-import type { Tool } from '../tool.ts'
-import { listReleaseNotes } from '../shared/install-warnings.ts'
+import type { InstallerSupport } from '../tool.ts'
+import { listInstallWarnings } from '../shared/install-warnings.ts'
 
 // Describes vCluster Platform as an installer: the commands of the vCluster CLI that let it install, upgrade
 // and remove a virtual cluster.
@@ -20,7 +20,11 @@ import { listReleaseNotes } from '../shared/install-warnings.ts'
  * Upgrades a virtual cluster that vCluster Platform installs and manages (loft-sh/vcluster
  * pkg/cli/create_platform.go).
  */
-const buildUpgradeCommand = (release: Release, chart: InstalledChart, ...files: readonly Word[]): Command =>
+const buildUpgradeCommand = (
+  release: Release,
+  chart: InstalledChart,
+  ...files: readonly ShellWord[]
+): PrintedCommand =>
   buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...files), [
     ['--driver', 'platform'],
     noConnectOption,
@@ -34,7 +38,7 @@ const operations: InstallerOperations = {
   remove: ({ installer }) => [
     {
       text: t`Delete the virtual cluster with vCluster Platform, which may also delete its volumes: back up the data first.`,
-      commands: [command('vcluster delete', installer.name, ['--driver', 'platform'])],
+      commands: [buildShellCommand('vcluster delete', installer.name, ['--driver', 'platform'])],
     },
   ],
   // It is unknown which volume claims remain after the removal.
@@ -42,32 +46,32 @@ const operations: InstallerOperations = {
 }
 
 const install: InstallCommands = {
-  ...createValuesInstall(
+  ...createValuesFileInstallCommands(
     ({ config, chart }, values) =>
       buildVclusterCreateCommand(config.release, chart, values, [['--driver', 'platform']]).text,
   ),
-  note: () =>
+  describeExpectedResult: () =>
     t`vCluster Platform installs the virtual cluster. The CLI waits for it, and then points kubectl to it.`,
-  takesOver: () => false,
-  connects: true,
+  takesOverExistingRelease: () => false,
+  connectsAfterInstall: true,
 }
 
 /** vCluster Platform, which installs and manages the release. */
-export const platformTool: Tool = {
+export const platformTool: InstallerSupport = {
   names: { title: 'vCluster Platform', cliDriver: 'platform', managesMachines: true },
   description: () => t`One command of the vCluster CLI, which lets the platform install the release.`,
-  bundleFolder: null, // Not in the zip of all targets.
+  folderInZip: null, // Not in the zip of all targets.
   install,
-  commit: null, // The files are not meant for Git.
-  secrets: null, // Secrets need no special instruction.
-  licence: 'provided', // The platform provides the licence itself.
-  fleet: null, // It installs only one virtual cluster at a time.
+  commitEffect: null, // The files are not meant for Git.
+  adaptSecretsInstruction: null, // Secrets need no special instruction.
+  licenceDelivery: 'provided', // The platform provides the licence itself.
+  fleetSupport: null, // It installs only one virtual cluster at a time.
   operations,
-  files: (input) => ({
+  buildFiles: (input) => ({
     ok: true,
     files: buildInstallScriptFiles(install, 'platform-create.sh', input),
     notes: [
-      ...listReleaseNotes(input),
+      ...listInstallWarnings(input),
       t`Log in first, with vcluster platform login. If you have several projects, the CLI asks for one.`,
     ],
   }),

@@ -1,7 +1,7 @@
 import type { Release } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import type { formatCommand, Option } from '../../../text/shell/command.ts'
-import { get } from '../../../text/values/tree.ts'
+import type { formatCommandText, ShellOption } from '../../../text/shell/command.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 
 // The kubectl commands that install the rendered objects of the chart without Helm.
 
@@ -25,7 +25,7 @@ export function inspectNamespaces(objects: readonly JsonObject[], namespace: str
   let hasOtherNamespaces = false
   for (const object of objects) {
     const { kind } = object
-    const objectNamespace = get(object, ['metadata', 'namespace'])
+    const objectNamespace = getAtPath(object, ['metadata', 'namespace'])
     if (kind === 'Namespace') hasOtherNamespaces = true
     if (typeof objectNamespace === 'string' || typeof objectNamespace === 'number')
       hasOtherNamespaces ||= String(objectNamespace) !== namespace
@@ -44,11 +44,11 @@ export function inspectNamespaces(objects: readonly JsonObject[], namespace: str
 export function buildKubectlApplyCommands(
   { namespace, isUpgrade }: Release,
   objects: readonly JsonObject[],
-  files: readonly Option[],
-  formatLine: typeof formatCommand,
+  files: readonly ShellOption[],
+  formatLine: typeof formatCommandText,
 ): readonly string[] {
   const { kindsWithoutNamespace, hasOtherNamespaces } = inspectNamespaces(objects, namespace)
-  const namespaceOption: Option = ['--namespace', namespace]
+  const namespaceOption: ShellOption = ['--namespace', namespace]
   return [
     ...(isUpgrade ? [] : [formatLine('kubectl create namespace', namespace)]),
     ...(hasOtherNamespaces && kindsWithoutNamespace.length > 0
@@ -61,7 +61,7 @@ export function buildKubectlApplyCommands(
 /** Returns the commands that apply a kustomization, which sets the namespaces itself. */
 export const buildKustomizeCommands = (
   { namespace, isUpgrade }: Release,
-  formatLine: typeof formatCommand,
+  formatLine: typeof formatCommandText,
 ): readonly string[] => [
   ...(isUpgrade ? [] : [formatLine('kubectl create namespace', namespace)]),
   formatLine('kubectl apply', ['--kustomize', '.']),

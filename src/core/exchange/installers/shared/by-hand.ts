@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Release } from '../../../config.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
-import { toObjectFileName } from '../../../tool-names.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
+import { toYamlFileName } from '../../../tool-names.ts'
 import { buildKubectlApplyCommands, buildKustomizeCommands } from './apply.ts'
 import { formatPipeline, formatOneReplicaFilter } from './first-member.ts'
 import { applyStdinCommand, type InstallCommands, type InstallContext } from './install-files.ts'
@@ -15,9 +15,9 @@ const formatNoHelmNote = (): string => t`Helm does not manage objects that you a
  * The apply commands create the namespace except in an upgrade, so a release whose namespace exists is passed
  * to them as an upgrade.
  */
-const getReleaseForApply = ({ config, hasNamespace = false }: InstallContext): Release => ({
+const getReleaseForApply = ({ config, isNamespaceCreated = false }: InstallContext): Release => ({
   ...config.release,
-  isUpgrade: config.release.isUpgrade || hasNamespace,
+  isUpgrade: config.release.isUpgrade || isNamespaceCreated,
 })
 
 const applyObjects = (installation: InstallContext, files: readonly string[]): readonly string[] =>
@@ -25,7 +25,7 @@ const applyObjects = (installation: InstallContext, files: readonly string[]): r
     getReleaseForApply(installation),
     installation.manifests.flatMap(({ object }) => (object ? [object] : [])),
     files.map((file) => ['--filename', file]),
-    formatCommand,
+    formatCommandText,
   )
 
 /**
@@ -39,7 +39,7 @@ const createManualInstall = (
   printWithOneReplica: (files: readonly string[]) => readonly string[],
 ): InstallCommands => ({
   install: (installation) => applyObjects(installation, listFilenameArguments(installation.files)),
-  installFirstMember(installation) {
+  installFirstEtcdMember(installation) {
     // The last command is `kubectl apply`. Here it reads the changed objects from standard input (`-`).
     const commands = applyObjects(installation, ['-'])
     return [
@@ -47,9 +47,9 @@ const createManualInstall = (
       formatPipeline(...printWithOneReplica(installation.files), commands.at(-1) ?? ''),
     ]
   },
-  usualFiles: (installer) => [toObjectFileName(installer)],
-  note: formatNoHelmNote,
-  takesOver: () => true,
+  listDefaultFileNames: (installer) => [toYamlFileName(installer)],
+  describeExpectedResult: formatNoHelmNote,
+  takesOverExistingRelease: () => true,
 })
 
 /** The folder of the target with one file per object. */
@@ -64,19 +64,19 @@ export const folderInstallCommands = createManualInstall(
   () => [folder],
   () => [
     // Puts `---` before each file, or all objects would merge into one YAML document.
-    formatCommand('awk', 'FNR == 1 {print "---"} 1', { shell: `${folder}*.yaml` }),
+    formatCommandText('awk', 'FNR == 1 {print "---"} 1', { shellText: `${folder}*.yaml` }),
     formatOneReplicaFilter('manifests'),
   ],
 )
 
 export const kustomizeInstallCommands: InstallCommands = {
   ...singleFileInstallCommands,
-  install: (installation) => buildKustomizeCommands(getReleaseForApply(installation), formatCommand),
-  installFirstMember: (installation) => [
+  install: (installation) => buildKustomizeCommands(getReleaseForApply(installation), formatCommandText),
+  installFirstEtcdMember: (installation) => [
     // Keeps the command that creates the namespace, and replaces the last one, `kubectl apply --kustomize`.
-    ...buildKustomizeCommands(getReleaseForApply(installation), formatCommand).slice(0, -1),
+    ...buildKustomizeCommands(getReleaseForApply(installation), formatCommandText).slice(0, -1),
     formatPipeline(
-      formatCommand('kubectl kustomize', '.'),
+      formatCommandText('kubectl kustomize', '.'),
       formatOneReplicaFilter('manifests'),
       applyStdinCommand,
     ),
@@ -85,9 +85,9 @@ export const kustomizeInstallCommands: InstallCommands = {
 
 /** The fields that all targets with rendered objects have in common. */
 export const manualTargetDefaults = {
-  bundleFolder: null, // Not in the zip of all targets.
-  commit: null, // The files are not meant for Git.
-  secrets: null, // Secrets need no special instruction.
-  licence: 'secret',
+  folderInZip: null, // Not in the zip of all targets.
+  commitEffect: null, // The files are not meant for Git.
+  adaptSecretsInstruction: null, // Secrets need no special instruction.
+  licenceDelivery: 'secret',
   encodesValues: true,
 } as const

@@ -4,7 +4,7 @@ import type { Manifest } from '../../../chart/render/chart.ts'
 import { readPlacementRules } from '../../../cluster/topology/placement.ts'
 import { findControlPlaneWorkload, findEtcdWorkload } from '../../../cluster/topology/workloads.ts'
 import type { Platform } from '../../../config.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import {
   buildScriptWithInput,
   type Script,
@@ -37,8 +37,8 @@ const describeNodeCount = (nodes: number): string =>
  * Checks whether a check needs no row: its object is listed together with the nodes, and there is no remedy
  * to show.
  */
-export const isCoveredByOverview = ({ needs, help }: HostCheck): boolean =>
-  needs.kind === 'StorageClass' && !help
+export const isCoveredByOverview = ({ requiredObject, help }: HostCheck): boolean =>
+  requiredObject.kind === 'StorageClass' && !help
 
 /**
  * Returns two commands that show the context, the nodes and the storage classes, and what they must print.
@@ -56,23 +56,25 @@ export function buildHostOverview(
   const expectationList = t`${expectations.slice(0, -1).join(', ')} and ${expectations.at(-1) ?? ''}`
   return {
     commands: [
-      formatCommand('kubectl config current-context'),
-      formatCommand('kubectl get', storageClassChecks.length > 0 ? 'nodes,storageclasses' : 'nodes'),
+      formatCommandText('kubectl config current-context'),
+      formatCommandText('kubectl get', storageClassChecks.length > 0 ? 'nodes,storageclasses' : 'nodes'),
     ],
     expected: t`You should see ${expectationList}.`,
   }
 }
 
-function describeRequirement({ needs: { kind, name }, alternative }: HostCheck): string {
+function describeRequirement({ requiredObject: { kind, name }, autoModeDriverName }: HostCheck): string {
   if (kind === 'StorageClass')
     return name === '' ? t`a storage class marked “(default)”` : t`the storage class ${name}`
-  return alternative === undefined ? t`the driver ${name}` : t`the driver ${name} (Auto Mode: ${alternative})`
+  return autoModeDriverName === undefined
+    ? t`the driver ${name}`
+    : t`the driver ${name} (Auto Mode: ${autoModeDriverName})`
 }
 
 /** Says what the command of a check prints if the requirement is met. */
 function describeExpectedOutput(check: HostCheck): string {
-  const { kind, name, keys } = check.needs
-  if (check.expected) return check.expected
+  const { kind, name, keys } = check.requiredObject
+  if (check.expectedOutput) return check.expectedOutput
   if (kind === 'StorageClass' || kind === 'CSIDriver') return t`You should see ${describeRequirement(check)}.`
   if (keys) return t`You should see ${keys.join(', ')}.`
   if (kind === 'Node') return t`You should see nodes with these labels.`
@@ -95,7 +97,7 @@ function countNeededNodes(manifests: readonly Manifest[]): number {
   const nodeCounts = [findControlPlaneWorkload(manifests), findEtcdWorkload(manifests)].map((workload) => {
     if (!workload) return 1
     const needsNodePerReplica = readPlacementRules(workload).some(
-      ({ kind, by, isStrict }) => kind === 'apart' && by === 'node' && isStrict,
+      ({ kind, domainKind, isRequired }) => kind === 'apart' && domainKind === 'node' && isRequired,
     )
     return needsNodePerReplica ? workload.replicas : 1
   })
@@ -103,13 +105,15 @@ function countNeededNodes(manifests: readonly Manifest[]): number {
 }
 
 /** Lists the ways to create what a check asks for; empty if only the user knows how. */
-export function listHostRemedies({ needs, help }: HostCheck, shell: Shell): readonly Remedy[] {
+export function listHostRemedies({ requiredObject, help }: HostCheck, shell: Shell): readonly Remedy[] {
   if (help?.kind === 'commands') {
-    const alternatives = [help, ...(help.other ? [help.other] : [])].map(({ label, text }) => ({
-      note: label,
-      script: buildShellScript(text.trimEnd(), shell),
-    }))
-    return [{ title: help.title ?? needs.name, alternatives }]
+    const alternatives = [help, ...(help.otherHostVariant ? [help.otherHostVariant] : [])].map(
+      ({ label, text }) => ({
+        note: label,
+        script: buildShellScript(text.trimEnd(), shell),
+      }),
+    )
+    return [{ title: help.title ?? requiredObject.name, alternatives }]
   }
   if (help?.kind === 'preparation')
     return [{ title: help.label, alternatives: [{ note: '', script: buildShellScript(help.text, shell) }] }]
@@ -118,16 +122,16 @@ export function listHostRemedies({ needs, help }: HostCheck, shell: Shell): read
   // Unlike `kubectl apply`, `kubectl create` never changes a class that exists.
   const create = (manifest: string): Script =>
     buildScriptWithInput(
-      formatCommand('kubectl create', ['--filename', '-']),
+      formatCommandText('kubectl create', ['--filename', '-']),
       noLaterCommands,
       manifest,
       shell,
     )
-  const alternatives = help.other
+  const alternatives = help.otherHostVariant
     ? [
         { note: t`Without Auto Mode:`, script: create(help.text) },
-        { note: t`With Auto Mode:`, script: create(help.other.text) },
+        { note: t`With Auto Mode:`, script: create(help.otherHostVariant.text) },
       ]
     : [{ note: '', script: create(help.text) }]
-  return [{ title: t`Create ${needs.name}`, alternatives }]
+  return [{ title: t`Create ${requiredObject.name}`, alternatives }]
 }

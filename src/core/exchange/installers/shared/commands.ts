@@ -1,15 +1,15 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import type { Release } from '../../../config.ts'
 import {
-  type Command,
-  command,
+  type PrintedCommand,
+  buildShellCommand,
   type CommandPart,
-  inputFile,
-  type Option,
-  type Word,
+  markAsReadFile,
+  type ShellOption,
+  type ShellWord,
 } from '../../../text/shell/command.ts'
 import { resolveInstaller } from '../../../cluster/assumptions/assume.ts'
-import { toolNames } from '../../../tool-names.ts'
+import { installerTraitsById } from '../../../tool-names.ts'
 
 // Builds the commands of Helm and the vCluster CLI that several installers share.
 
@@ -17,16 +17,19 @@ import { toolNames } from '../../../tool-names.ts'
  * Without a driver, the CLI uses the one that was chosen last: after "vcluster use driver docker", it would
  * ignore the namespace and act on a Docker cluster (loft-sh/vcluster cmd/vclusterctl/cmd/create.go).
  */
-export const helmDriverOption: Option = ['--driver', 'helm']
+export const helmDriverOption: ShellOption = ['--driver', 'helm']
 
 /** Builds the command that points kubectl to a release's virtual cluster, or runs another command in it. */
 export function buildConnectCommand(
   config: Parameters<typeof resolveInstaller>[0],
   ...parts: readonly CommandPart[]
-): Command {
+): PrintedCommand {
   const { name, namespace } = config.release
-  const driver: Option = ['--driver', toolNames[resolveInstaller(config).tool].cliDriver ?? 'helm']
-  return command('vcluster connect', name, ['--namespace', namespace], driver, ...parts)
+  const driver: ShellOption = [
+    '--driver',
+    installerTraitsById[resolveInstaller(config).tool].cliDriver ?? 'helm',
+  ]
+  return buildShellCommand('vcluster connect', name, ['--namespace', namespace], driver, ...parts)
 }
 
 /** The public chart repository (vCluster documentation, "Deploy vCluster"). */
@@ -38,18 +41,18 @@ export const chartSource = { repository: 'https://charts.loft.sh', chart: 'vclus
  */
 export type InstalledChart =
   | string
-  | (Partial<Pick<Catalog, 'own'>> & {
-      readonly chartVersion: Word
+  | (Partial<Pick<Catalog, 'userChart'>> & {
+      readonly chartVersion: ShellWord
       /** Folder of the chart in an OCI registry; the public repository if missing. */
       readonly folder?: string | null
     })
 
-export const getInstalledChartVersion = (chart: InstalledChart): Word =>
+export const getInstalledChartVersion = (chart: InstalledChart): ShellWord =>
   typeof chart === 'string' ? chart : chart.chartVersion
 
 /** Returns the options that pass values files; later ones win. */
-export const buildValuesFileOptions = (...files: readonly Word[]): readonly Option[] =>
-  files.map((file) => ['--values', inputFile(file)] as const)
+export const buildValuesFileOptions = (...files: readonly ShellWord[]): readonly ShellOption[] =>
+  files.map((file) => ['--values', markAsReadFile(file)] as const)
 
 /**
  * Builds the command that installs or upgrades a release of a chart version, or of the user's own chart, with
@@ -58,8 +61,8 @@ export const buildValuesFileOptions = (...files: readonly Word[]): readonly Opti
 export const buildHelmCommand = (
   release: Release,
   chart: InstalledChart,
-  ...files: readonly Word[]
-): Command =>
+  ...files: readonly ShellWord[]
+): PrintedCommand =>
   buildHelmCommandWithOptions(
     release,
     chart,
@@ -76,11 +79,11 @@ export const buildHelmCommand = (
 export const buildHelmCommandWithOptions = (
   release: Release,
   chart: InstalledChart,
-  values: readonly Option[],
-): Command =>
+  values: readonly ShellOption[],
+): PrintedCommand =>
   release.isUpgrade
-    ? command('helm upgrade --install', ...buildUpgradeArguments(release, chart, values))
-    : command(
+    ? buildShellCommand('helm upgrade --install', ...buildUpgradeArguments(release, chart, values))
+    : buildShellCommand(
         'helm install',
         release.name,
         ...buildChartArguments(chart),
@@ -92,7 +95,7 @@ export const buildHelmCommandWithOptions = (
 const buildUpgradeArguments = (
   release: Release,
   chart: InstalledChart,
-  values: readonly Option[],
+  values: readonly ShellOption[],
 ): readonly CommandPart[] => [
   release.name,
   ...buildChartArguments(chart),
@@ -107,16 +110,19 @@ const buildUpgradeArguments = (
 export const buildHelmUpgradeCommand = (
   release: Release,
   chart: InstalledChart,
-  ...files: readonly Word[]
-): Command =>
-  command('helm upgrade', ...buildUpgradeArguments(release, chart, buildValuesFileOptions(...files)))
+  ...files: readonly ShellWord[]
+): PrintedCommand =>
+  buildShellCommand(
+    'helm upgrade',
+    ...buildUpgradeArguments(release, chart, buildValuesFileOptions(...files)),
+  )
 
 /** Returns the chart, its version and its repository, as Helm expects them. */
-export function buildChartArguments(chart: InstalledChart): readonly (string | Option)[] {
+export function buildChartArguments(chart: InstalledChart): readonly (string | ShellOption)[] {
   const details: Exclude<InstalledChart, string> = typeof chart === 'string' ? { chartVersion: chart } : chart
-  const { chartVersion, own: ownChart, folder } = details
+  const { chartVersion, userChart: ownChart, folder } = details
   if (ownChart) return [`./${ownChart.name}-${ownChart.version}.tgz`]
-  const version: Option = ['--version', chartVersion]
+  const version: ShellOption = ['--version', chartVersion]
   return folder
     ? [`${folder}/${chartSource.chart}`, version]
     : [chartSource.chart, version, ['--repo', chartSource.repository]]
@@ -127,16 +133,16 @@ export function buildChartArguments(chart: InstalledChart): readonly (string | O
  * cluster as if it had created it. After an upgrade, it would switch the kubectl context, and may never exit
  * (loft-sh/vcluster pkg/cli/create_helm.go@v0.20.0,v0.36.1).
  */
-export const noConnectOption: Option = ['--connect', 'false']
+export const noConnectOption: ShellOption = ['--connect', 'false']
 
 /** Builds `vcluster create` with any options for the values. */
 export const buildVclusterCreateCommand = (
   { name, namespace, isUpgrade }: Release,
   chart: InstalledChart,
-  values: readonly Option[],
-  options: readonly Option[],
-): Command =>
-  command(
+  values: readonly ShellOption[],
+  options: readonly ShellOption[],
+): PrintedCommand =>
+  buildShellCommand(
     'vcluster create',
     name,
     ['--namespace', namespace],
@@ -147,4 +153,5 @@ export const buildVclusterCreateCommand = (
     ...(options.some(([option]) => option === '--driver') ? [] : [helmDriverOption]),
   )
 
-export const buildWorkerTokenCommand = (): Command => command('vcluster token create', ['--expires', '1h'])
+export const buildWorkerTokenCommand = (): PrintedCommand =>
+  buildShellCommand('vcluster token create', ['--expires', '1h'])

@@ -1,17 +1,17 @@
 import { t, translate } from '../../../../i18n/index.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
-import type { Settings } from '../../../cluster/topology/topology.ts'
+import type { ValuesContext } from '../../../cluster/topology/topology.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { command, type Command } from '../../../text/shell/command.ts'
+import { buildShellCommand, type PrintedCommand } from '../../../text/shell/command.ts'
 import { read } from '../../../text/values/tree.ts'
-import type { Target } from './target.ts'
+import type { DownloadFormat } from './target.ts'
 
 /** How a virtual cluster gets its licence before the control plane starts with the features that need it. */
 export interface PlatformConnection {
   readonly title: string
   /** A sentence that lists the features which need the licence. */
   readonly reason: string
-  readonly commands: readonly Command[]
+  readonly commands: readonly PrintedCommand[]
   readonly note: string
   /** The Secret that the commands create; null if the tool does. */
   readonly secret: { readonly name: string; readonly namespace: string } | null
@@ -19,7 +19,8 @@ export interface PlatformConnection {
 
 /** Reads a field of `platform.apiKey`, or else of `external.platform.apiKey`; empty if neither is set. */
 const readApiKeySetting = (values: JsonObject, key: string): string =>
-  read.text(values, ['platform', 'apiKey', key]) || read.text(values, ['external', 'platform', 'apiKey', key])
+  read.string(values, ['platform', 'apiKey', key]) ||
+  read.string(values, ['external', 'platform', 'apiKey', key])
 
 /**
  * Returns the step that provides the Secret with the platform's access key. After a login, `vcluster create`
@@ -31,12 +32,12 @@ const readApiKeySetting = (values: JsonObject, key: string): string =>
  * @checked 2026-12-26
  */
 export function buildPlatformConnection(
-  { licence }: Pick<Target, 'licence'>,
-  settings: Pick<Settings, 'values' | 'minor' | 'release'>,
+  { licenceDelivery }: Pick<DownloadFormat, 'licenceDelivery'>,
+  settings: Pick<ValuesContext, 'values' | 'chartMinor' | 'release'>,
 ): PlatformConnection | null {
   const { values, release } = settings
   const featureNames = [...new Set(listEnabledProFeatures(settings).map(({ name }) => translate(name)))]
-  if (featureNames.length === 0 || licence === 'provided') return null
+  if (featureNames.length === 0 || licenceDelivery === 'provided') return null
   const texts = {
     title: t`Connect it to vCluster Platform`,
     reason: t`Needs a licence: ${featureNames.join(', ')}`,
@@ -44,16 +45,17 @@ export function buildPlatformConnection(
   const name = readApiKeySetting(values, 'secretName')
   const namespace = readApiKeySetting(values, 'namespace')
   const valuesNameSecret = name !== '' || namespace !== ''
-  const isLoginEnough = licence === 'login' || (licence === 'login-or-secret' && !valuesNameSecret)
+  const isLoginEnough =
+    licenceDelivery === 'login' || (licenceDelivery === 'login-or-secret' && !valuesNameSecret)
   if (isLoginEnough)
     return {
       ...texts,
-      commands: [command('vcluster platform login', 'PLATFORM_URL')],
+      commands: [buildShellCommand('vcluster platform login', 'PLATFORM_URL')],
       note: t`Replace PLATFORM_URL with an address that the control plane can reach, too. The CLI then registers the virtual cluster.`,
       secret: null,
     }
   const secret = { name: name || 'vcluster-platform-api-key', namespace: namespace || release.namespace }
-  const createSecret = command(
+  const createSecret = buildShellCommand(
     'kubectl create secret generic',
     secret.name,
     ['--from-literal', 'host=PLATFORM_HOST'],

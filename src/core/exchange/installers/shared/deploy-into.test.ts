@@ -1,7 +1,7 @@
 import { load } from 'js-yaml'
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
-import { buildFleetInstallSteps, probe } from '../fleet/index.ts'
+import { buildFleetInstallSteps, placeholderRelease } from '../fleet/index.ts'
 import { type TargetId, getTarget } from '../targets.ts'
 import { buildDeployIntoSteps } from './deploy-into.ts'
 import { targetInput } from './target-input.fixture.ts'
@@ -10,7 +10,11 @@ const { config } = await targetInput({ release: { name: 'dev', namespace: 'team'
 
 /** The data of the Secret, with the name of each exported key in place of its value. */
 function secretData(target: TargetId, effective: JsonObject): Record<string, string> {
-  const [step] = buildDeployIntoSteps(getTarget(target).deployInto, { config, effective }, 'posix')
+  const [step] = buildDeployIntoSteps(
+    getTarget(target).writeWorkloadDeployment,
+    { config, effective },
+    'posix',
+  )
   const [, template = ''] =
     /'go-template=([^']*)' \|\n {2}kubectl apply --server-side/.exec(step?.script.before ?? '') ?? []
   const text = template.replaceAll(/\{\{[^}]*?([-\w]+)"?\}\}/g, '$1')
@@ -53,15 +57,15 @@ test.each([
 
 test('Flux is said to need a CA only if the exported kubeconfig has none', () => {
   const noteFor = (effective: JsonObject) =>
-    buildDeployIntoSteps(getTarget('flux').deployInto, { config, effective }, 'posix')[0]?.note
+    buildDeployIntoSteps(getTarget('flux').writeWorkloadDeployment, { config, effective }, 'posix')[0]?.note
   expect(noteFor(withToken)).toContain('--insecure-kubeconfig-tls')
   expect(noteFor({})).not.toContain('insecure')
 })
 
 test('several virtual clusters each get a whole command', () => {
-  const probed = { ...config, release: { ...config.release, ...probe } }
+  const probed = { ...config, release: { ...config.release, ...placeholderRelease } }
   const single = buildDeployIntoSteps(
-    getTarget('argo-cd').deployInto,
+    getTarget('argo-cd').writeWorkloadDeployment,
     { config: probed, effective: {} },
     'posix',
   )

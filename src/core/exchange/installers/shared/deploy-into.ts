@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import type { Config } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { command, formatCommand } from '../../../text/shell/command.ts'
+import { buildShellCommand, formatCommandText } from '../../../text/shell/command.ts'
 import { pipeCommands } from '../../../text/shell/compose.ts'
 import type { Shell } from '../../../text/shell/script.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
@@ -47,8 +47,8 @@ const describeAccess = (name: string, namespace: string, values: JsonObject): Cl
   // The usual namespace, `vcluster-NAME`, already identifies the virtual cluster.
   id: namespace === toFleetNamespace(name) ? namespace : `vcluster-${namespace}-${name}`,
   server: `https://${name}.${namespace}`,
-  isInsecure: read.flag(values, splitDottedPath('exportKubeConfig.insecure')),
-  hasToken: read.text(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== '',
+  isInsecure: read.isTrue(values, splitDottedPath('exportKubeConfig.insecure')),
+  hasToken: read.string(values, splitDottedPath('exportKubeConfig.serviceAccount.name')) !== '',
 })
 
 /**
@@ -65,19 +65,19 @@ export function buildDeployIntoSteps(
   const { title, note, secret: body } = deployInto(describeAccess(name, namespace, effective))
   const secret = `\napiVersion: v1\nkind: Secret${body}`
   const copyCredentials = pipeCommands(
-    command(
+    buildShellCommand(
       'kubectl get',
       `secret/vc-${name}`,
       ['--namespace', namespace],
       ['--output', `go-template=${secret.replaceAll('\n', '\n    ')}`],
     ),
     // A client-side apply would copy the key into an annotation.
-    command('kubectl apply', ['--server-side'], ['--filename', '-']),
+    buildShellCommand('kubectl apply', ['--server-side'], ['--filename', '-']),
   )
   const notes = [
     note,
     t`These commands copy the credentials, so run them again after certificates are renewed.`,
   ]
-  const commands = [formatCommand('vcluster disconnect'), copyCredentials.text]
+  const commands = [formatCommandText('vcluster disconnect'), copyCredentials.text]
   return [createInstallStep({ id: 'deploy', title, note: notes.join(' ') }, commands, shell)]
 }

@@ -12,7 +12,7 @@ const formatCount = (number: number, noun: string): string => `${number} ${noun}
 
 /** Names the storage class of a workload's volumes, such as ` on gp3`; empty if it has none. */
 function describeStorageClass({ claimTemplates }: Workload): string {
-  const name = read.text(claimTemplates[0], ['spec', 'storageClassName'])
+  const name = read.string(claimTemplates[0], ['spec', 'storageClassName'])
   return name === '' ? '' : ` on ${name}`
 }
 

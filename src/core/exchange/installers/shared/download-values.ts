@@ -1,31 +1,31 @@
 import { t } from '../../../../i18n/index.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
-import { reviseText } from '../../../revise-text.ts'
+import { writeOverridesIntoText } from '../../../revise-text.ts'
 import { appendPrivateSettingsComment, splitSecrets } from '../../../text/values/split-secrets.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { readValues } from '../../../text/values/yaml.ts'
 import { createPrivateFile, secretValuesFile } from './private-files.ts'
-import type { TargetFile, TargetInput } from './target.ts'
+import type { TargetFile, DownloadInput } from './target.ts'
 
 // Prepares the user's values for the downloaded files: it moves secrets into a second file, and nests the
 // values if the user has a wrapper chart, which has vCluster as a dependency.
 
 /** The values as files and as trees. */
-export interface TargetValues {
+export interface DownloadValues {
   /** `values.yaml`, and `secrets.values.yaml` if secrets are separate. */
   readonly files: readonly [TargetFile, ...TargetFile[]]
   /** The content of `values.yaml`, in the order of its text. */
-  readonly plain: JsonObject
+  readonly publicValues: JsonObject
   /** The content of `secrets.values.yaml`; null if there is no such file. */
-  readonly secret: JsonObject | null
+  readonly secretValues: JsonObject | null
   /** All values in one tree, for installers without a second file. */
-  readonly whole: JsonObject
+  readonly allValues: JsonObject
 }
 
-export function buildTargetValues(input: TargetInput): TargetValues {
+export function buildDownloadValues(input: DownloadInput): DownloadValues {
   const values = separateSecrets(input)
-  const wrapperChart = input.catalog.own
-  const wrapperKeys = wrapperChart?.below ?? []
+  const wrapperChart = input.catalog.userChart
+  const wrapperKeys = wrapperChart?.valuesPrefix ?? []
   if (wrapperKeys.length === 0) return values
   const nestTree = (tree: JsonObject): JsonObject =>
     wrapperKeys.reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), tree)
@@ -36,9 +36,9 @@ export function buildTargetValues(input: TargetInput): TargetValues {
   const [mainFile, ...otherFiles] = values.files
   return {
     files: [nestFile(mainFile), ...otherFiles.map(nestFile)],
-    plain: nestTree(values.plain),
-    secret: values.secret && nestTree(values.secret),
-    whole: nestTree(values.whole),
+    publicValues: nestTree(values.publicValues),
+    secretValues: values.secretValues && nestTree(values.secretValues),
+    allValues: nestTree(values.allValues),
   }
 }
 
@@ -62,18 +62,23 @@ export function nestValuesText(text: string, wrapperKeys: Path): string {
 export const ensureNonEmptyValues = (values: JsonObject): JsonObject =>
   Object.keys(values).length > 0 ? values : { sync: {} }
 
-function separateSecrets({ secrets, view }: TargetInput): TargetValues {
+function separateSecrets({ secrets, view }: DownloadInput): DownloadValues {
   const parsed = readValues(view.valuesYaml)
   // Generated text is always readable; for an unreadable user's text, the view still has the values.
-  const allValues = parsed.ok ? parsed.values : view.minimal
-  const secretPaths = secrets?.omitted.map(({ path }) => path) ?? []
+  const allValues = parsed.ok ? parsed.values : view.minimalOverrides
+  const secretPaths = secrets?.redactedSecrets.map(({ path }) => path) ?? []
   if (secretPaths.length === 0)
-    return { files: [createValuesFile(view.valuesYaml)], plain: allValues, secret: null, whole: allValues }
+    return {
+      files: [createValuesFile(view.valuesYaml)],
+      publicValues: allValues,
+      secretValues: null,
+      allValues,
+    }
   const { plain: publicValues, secret: secretValues } = splitSecrets(allValues, secretPaths)
-  const publicText = reviseText(view.valuesYaml, publicValues)
+  const publicText = writeOverridesIntoText(view.valuesYaml, publicValues)
   const publicFile = createValuesFile(appendPrivateSettingsComment(publicText, allValues, secretPaths))
   const secretFile = createPrivateFile(secretValuesFile, dumpYaml(secretValues))
-  return { files: [publicFile, secretFile], plain: publicValues, secret: secretValues, whole: allValues }
+  return { files: [publicFile, secretFile], publicValues, secretValues, allValues }
 }
 
 function createValuesFile(text: string): TargetFile {

@@ -4,11 +4,11 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { joinScriptParts } from '../../../text/shell/script.ts'
 import { runCommands, runGroups } from '../../../text/shell/run-commands.setup.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { type TargetId, getTarget } from '../targets.ts'
 import { buildInstallSteps } from './install.ts'
 import { targetInput, targets } from './target-input.fixture.ts'
-import { getHostlessInstall } from './target.ts'
+import { findHostlessInstaller } from './target.ts'
 
 const overrides: JsonObject = {
   controlPlane: {
@@ -20,14 +20,16 @@ const overrides: JsonObject = {
 
 /** The replicas in the first installation of a target, as the API server or the tool reads them. */
 const replicasIn: Readonly<Record<string, (object: JsonObject) => unknown>> = {
-  manifests: (object) => (object['kind'] === 'StatefulSet' ? get(object, ['spec', 'replicas']) : undefined),
-  'argo-cd': (object) => get(object, ['spec', 'source', 'helm', 'valuesObject', ...paths.replicas]),
-  flux: (object) => get(object, ['spec', 'values', ...paths.replicas]),
+  manifests: (object) =>
+    object['kind'] === 'StatefulSet' ? getAtPath(object, ['spec', 'replicas']) : undefined,
+  'argo-cd': (object) =>
+    getAtPath(object, ['spec', 'source', 'helm', 'valuesObject', ...paths.controlPlaneReplicas]),
+  flux: (object) => getAtPath(object, ['spec', 'values', ...paths.controlPlaneReplicas]),
 }
 
 async function stepsFor(id: TargetId, isUpgrade = false) {
   const input = await targetInput({ overrides, release: { isUpgrade } })
-  const result = targets.find((target) => target.id === id)?.files(input)
+  const result = targets.find((target) => target.id === id)?.buildFiles(input)
   if (result?.ok !== true) throw new Error('no files')
   const files = result.files.filter(({ language }) => language !== 'shell')
   const { config, catalog: chart, view } = input
@@ -40,7 +42,7 @@ async function stepsFor(id: TargetId, isUpgrade = false) {
       config,
       chart,
       files: names,
-      checks: [],
+      manualHostChecks: [],
       hasSecrets: true,
     })
       .filter((step) => step.id !== 'check' && step.id !== 'licence')
@@ -61,7 +63,7 @@ test.each(Object.keys(replicasIn))('%s starts with one member', async (id) => {
 })
 
 test('every target installs one member first, and says so', async () => {
-  for (const { id } of targets.filter((target) => !getHostlessInstall(getTarget(target.id)))) {
+  for (const { id } of targets.filter((target) => !findHostlessInstaller(getTarget(target.id)))) {
     const { steps, result } = await stepsFor(id)
     expect(steps.map((step) => step.id).slice(0, 4)).toEqual(['install', 'join', 'see', 'connect'])
     expect(steps[0]?.commands).toMatch(/replicas(?:=|" = |: )1/)

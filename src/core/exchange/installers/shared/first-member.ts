@@ -3,7 +3,7 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { findControlPlaneWorkload } from '../../../cluster/topology/workloads.ts'
 import type { Release } from '../../../config.ts'
 import type { Path } from '../../../text/json.ts'
-import { formatCommand, type Option, type Word } from '../../../text/shell/command.ts'
+import { formatCommandText, type ShellOption, type ShellWord } from '../../../text/shell/command.ts'
 import { read } from '../../../text/values/tree.ts'
 import type { InstalledChart } from './commands.ts'
 
@@ -37,15 +37,15 @@ export function findNewEtcdMembers(
   const controlPlane = findControlPlaneWorkload(manifests)
   // The chart adds the port `peer` to the headless Service only for embedded etcd.
   const isEmbedded =
-    service !== null && read.maps(service, ['spec', 'ports']).some(({ name }) => name === 'peer')
+    service !== null && read.objectList(service, ['spec', 'ports']).some(({ name }) => name === 'peer')
   return !isUpgrade && controlPlane && mustStartWithOneMember(isEmbedded, controlPlane.replicas)
     ? { ref: `statefulset/${controlPlane.name}`, count: controlPlane.replicas }
     : null
 }
 
 /** Returns the command that waits until the StatefulSet `ref` has that many ready replicas. */
-export const formatWaitForMembers = (ref: Word, readyReplicas: number, namespace: Word): string =>
-  formatCommand(
+export const formatWaitForMembers = (ref: ShellWord, readyReplicas: number, namespace: ShellWord): string =>
+  formatCommandText(
     'kubectl wait',
     ref,
     ['--for', `jsonpath={.status.readyReplicas}=${readyReplicas}`],
@@ -64,12 +64,12 @@ const formatSetKey = (path: Path): string => path.map((key) => key.replaceAll('.
  * keys.
  */
 export function getChartReplicasPath(chart: InstalledChart): Path {
-  const wrapperKeys = typeof chart === 'string' ? [] : (chart.own?.below ?? [])
-  return [...wrapperKeys, ...paths.replicas]
+  const wrapperKeys = typeof chart === 'string' ? [] : (chart.userChart?.valuesPrefix ?? [])
+  return [...wrapperKeys, ...paths.controlPlaneReplicas]
 }
 
 /** Returns the `--set` option for the number of replicas, which overrides the values files. */
-export const buildReplicasOption = (chart: InstalledChart, count: number): Option => [
+export const buildReplicasOption = (chart: InstalledChart, count: number): ShellOption => [
   '--set',
   `${formatSetKey(getChartReplicasPath(chart))}=${count}`,
 ]
@@ -85,7 +85,7 @@ const oneReplicaScripts = {
 export const formatOneReplicaFilter = (
   content: keyof typeof oneReplicaScripts,
   ...files: readonly string[]
-): string => formatCommand('sed', oneReplicaScripts[content], ...files)
+): string => formatCommandText('sed', oneReplicaScripts[content], ...files)
 
 /** Joins commands so that each passes its output to the next one. */
 export const formatPipeline = (...commands: readonly string[]): string => commands.join(' |\n  ')

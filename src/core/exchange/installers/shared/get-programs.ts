@@ -1,6 +1,6 @@
-import { formatCommand, formatInlineCommand, redirectToFile } from '../../../text/shell/command.ts'
+import { formatCommandText, formatInlineCommand, redirectToFile } from '../../../text/shell/command.ts'
 import { buildScriptWithInput, type Script, buildShellScript } from '../../../text/shell/script.ts'
-import type { Target } from './target.ts'
+import type { DownloadFormat } from './target.ts'
 
 // The commands with which a user gets the programs that an installation needs (kubectl, Helm, the vCluster
 // CLI, kind), and a local host cluster.
@@ -18,8 +18,8 @@ interface Program {
 
 /** Returns commands that download a single binary and install it in /usr/local/bin. */
 const downloadBinary = (name: string, url: string): readonly string[] => [
-  formatInlineCommand('curl', { shell: `-fL "${url}"` }, redirectToFile(name)),
-  formatCommand('sudo install', name, '/usr/local/bin'),
+  formatInlineCommand('curl', { shellText: `-fL "${url}"` }, redirectToFile(name)),
+  formatCommandText('sudo install', name, '/usr/local/bin'),
 ]
 
 const github = 'https://github.com'
@@ -52,8 +52,8 @@ const programs = {
     brew: 'helm',
     winget: 'Helm.Helm',
     linux: () => [
-      formatCommand('curl', {
-        shell: '-fL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
+      formatCommandText('curl', {
+        shellText: '-fL https://raw.githubusercontent.com/helm/helm/main/scripts/get-helm-4 | bash',
       }),
     ],
   },
@@ -76,7 +76,7 @@ type ProgramId = keyof typeof programs
  * user's own computer.
  */
 export const listRequiredPrograms = (
-  { runsHelm }: Pick<Target, 'runsHelm'>,
+  { runsHelm }: Pick<DownloadFormat, 'runsHelm'>,
   isLocal: boolean,
 ): readonly ProgramId[] => [
   ...(isLocal ? (['kind'] as const) : []),
@@ -94,9 +94,10 @@ export function formatProgramInstallScript(
   chartVersion: string,
 ): string {
   const selectedPrograms: readonly Program[] = ids.map((id) => programs[id])
-  if (system === 'macos') return formatCommand('brew install', ...selectedPrograms.map(({ brew }) => brew))
+  if (system === 'macos')
+    return formatCommandText('brew install', ...selectedPrograms.map(({ brew }) => brew))
   if (system === 'windows')
-    return selectedPrograms.map(({ winget }) => formatCommand('winget install', winget)).join('\n')
+    return selectedPrograms.map(({ winget }) => formatCommandText('winget install', winget)).join('\n')
   return [
     "arch=$(uname -m | sed 's/x86_64/amd64/; s/aarch64/arm64/')",
     ...selectedPrograms.flatMap(({ linux }) => linux(chartVersion)),
@@ -111,12 +112,12 @@ const maxWorkers = 9
  * control-plane node, so each of the `nodes` is a worker.
  */
 export function createLocalCluster(nodes: number, system: OperatingSystem): Script {
-  if (nodes < 2) return buildShellScript(formatCommand('kind create cluster'), 'posix')
+  if (nodes < 2) return buildShellScript(formatCommandText('kind create cluster'), 'posix')
   const workers = '  - role: worker\n'.repeat(Math.min(nodes, maxWorkers))
   const config = `kind: Cluster\napiVersion: kind.x-k8s.io/v1alpha4\nnodes:\n  - role: control-plane\n${workers}`
   const noLaterCommands = ''
   return buildScriptWithInput(
-    formatCommand('kind create cluster', ['--config', '-']),
+    formatCommandText('kind create cluster', ['--config', '-']),
     noLaterCommands,
     config,
     system === 'windows' ? 'powershell' : 'posix',

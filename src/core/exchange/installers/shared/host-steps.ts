@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { Manifest } from '../../../chart/render/chart.ts'
 import type { HostCheck } from '../../../checks/host-checks.ts'
 import type { Config } from '../../../config.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { buildShellScript, type Shell } from '../../../text/shell/script.ts'
 import { buildHostOverview, isCoveredByOverview, buildChecklistRow } from './check-host.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
@@ -16,7 +16,7 @@ import { type InstallStep, createInstallStep } from './install-step.ts'
 interface HostRequirements {
   readonly config: Pick<Config, 'cluster' | 'release' | 'confirmedChecks'>
   readonly manifests: readonly Manifest[]
-  readonly checks: readonly HostCheck[]
+  readonly manualHostChecks: readonly HostCheck[]
   /** Whether the virtual cluster is one of a group that is installed together. */
   readonly isOneOfSeveral?: boolean
 }
@@ -25,13 +25,13 @@ interface HostRequirements {
  * Checks whether the user must create the namespace, because an object in it, such as a Secret, must exist
  * before the installation.
  */
-export const needsNamespace = ({ config, checks }: HostRequirements): boolean =>
-  checks.some(({ id }) => id === `namespace/${config.release.namespace}`)
+export const needsNamespace = ({ config, manualHostChecks }: HostRequirements): boolean =>
+  manualHostChecks.some(({ id }) => id === `namespace/${config.release.namespace}`)
 
 /** Returns true if a check can only pass after the step that prepares the installation. */
-const needsPreparation = ({ help, needs }: HostCheck, requirements: HostRequirements): boolean =>
+const needsPreparation = ({ help, requiredObject }: HostCheck, requirements: HostRequirements): boolean =>
   help?.kind === 'preparation' ||
-  (needsNamespace(requirements) && needs.namespace === requirements.config.release.namespace)
+  (needsNamespace(requirements) && requiredObject.namespace === requirements.config.release.namespace)
 
 /**
  * Returns the read-only step that checks the host cluster: one block of commands if all checks are simple,
@@ -44,7 +44,7 @@ export function buildHostCheckInstallStep(
   shell: Shell,
 ): InstallStep {
   const { cluster, release } = requirements.config
-  const checks = requirements.checks.filter((check) => !needsPreparation(check, requirements))
+  const checks = requirements.manualHostChecks.filter((check) => !needsPreparation(check, requirements))
   const nameChecks = mustBeFree && !release.isUpgrade ? [buildFreeNameCheck(requirements)] : []
   // Simple checks are storage classes that the overview of the cluster lists anyway. Other checks get a row
   // each.
@@ -58,7 +58,7 @@ export function buildHostCheckInstallStep(
   const rows = [...(isSimple ? [] : checks), ...nameChecks]
   const allCommands = [...commands, ...new Set(rows.map(({ command }) => command))]
   if (isSimple) {
-    const note = [expected, ...nameChecks.map((check) => check.expected)].join(' ')
+    const note = [expected, ...nameChecks.map((check) => check.expectedOutput)].join(' ')
     return createInstallStep({ ...step, note }, allCommands, shell)
   }
   const contextRow = {
@@ -80,16 +80,16 @@ function buildFreeNameCheck(requirements: HostRequirements): HostCheck {
   const { namespace } = requirements.config.release
   const [command, expectedOutput] = needsNamespace(requirements)
     ? [
-        formatCommand('kubectl get', 'statefulsets,deployments', ['--namespace', namespace]),
+        formatCommandText('kubectl get', 'statefulsets,deployments', ['--namespace', namespace]),
         'No resources found',
       ]
-    : [formatCommand('kubectl get', 'namespace', namespace), 'not found']
+    : [formatCommandText('kubectl get', 'namespace', namespace), 'not found']
   return {
     id: 'free-name',
-    needs: { kind: 'Namespace', namespace: null, name: namespace },
+    requiredObject: { kind: 'Namespace', namespace: null, name: namespace },
     title: t`Nothing is installed in ${namespace} yet`,
     command,
-    expected: requirements.isOneOfSeveral
+    expectedOutput: requirements.isOneOfSeveral
       ? t`For each name, the last command should print “${expectedOutput}”. If it does not, this tool would change the existing installation.`
       : t`The last command should print “${expectedOutput}”. If it does not, choose another name: this tool would change the existing installation.`,
   }
@@ -100,7 +100,7 @@ function buildFreeNameCheck(requirements: HostRequirements): HostCheck {
  * empty if nothing is needed.
  */
 export function buildPrepareSteps(requirements: HostRequirements, shell: Shell): readonly InstallStep[] {
-  const checks = requirements.checks.filter(
+  const checks = requirements.manualHostChecks.filter(
     (check) =>
       needsPreparation(check, requirements) && !requirements.config.confirmedChecks.includes(check.id),
   )

@@ -5,9 +5,9 @@ import { usesFips } from '../../../cluster/topology/fips.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { InstalledChart } from './commands.ts'
-import { type Target, type TargetInput } from './target.ts'
-import type { HostlessInstall, HostlessStep } from './hostless-step.ts'
-import { buildTargetValues } from './download-values.ts'
+import { type DownloadFormat, type DownloadInput } from './target.ts'
+import type { HostlessInstaller, HostlessStep } from './hostless-step.ts'
+import { buildDownloadValues } from './download-values.ts'
 
 // Installs a virtual cluster that has no host cluster ("hostless"): Standalone on Linux machines, or the
 // Docker driver.
@@ -17,7 +17,7 @@ import { buildTargetValues } from './download-values.ts'
  * another.
  */
 export function buildHostlessInstallSteps(
-  { deploymentMode, steps }: HostlessInstall,
+  { deploymentMode, buildSteps }: HostlessInstaller,
   config: Pick<Config, 'chart' | 'cluster' | 'release' | 'overrides'>,
   chart: InstalledChart,
   file: string | null,
@@ -28,9 +28,11 @@ export function buildHostlessInstallSteps(
     cluster: { ...config.cluster, previous: null, tool: deploymentMode },
   })
   const minor = parseMinorNumber(config.chart) ?? 0
-  const isLicensed = listEnabledProFeatures({ values: config.overrides, minor }).length > 0
+  const isLicensed = listEnabledProFeatures({ values: config.overrides, chartMinor: minor }).length > 0
   const isFips = usesFips(config.overrides)
-  return machines ? steps({ name: config.release.name, chart, machines, isLicensed, isFips, file }) : []
+  return machines
+    ? buildSteps({ name: config.release.name, chart, machines, isLicensed, isFips, valuesFileName: file })
+    : []
 }
 
 /**
@@ -38,18 +40,18 @@ export function buildHostlessInstallSteps(
  * read a single file.
  */
 export function buildHostlessFiles(
-  install: HostlessInstall,
+  install: HostlessInstaller,
   scriptName: string,
-  input: TargetInput,
+  input: DownloadInput,
   note: string,
-): ReturnType<Target['files']> {
+): ReturnType<DownloadFormat['buildFiles']> {
   const { config, catalog, view } = input
-  const [valuesFile] = buildTargetValues({ ...input, secrets: null }).files
+  const [valuesFile] = buildDownloadValues({ ...input, secrets: null }).files
   const commands = config.release.isUpgrade
-    ? install.upgrade(config.release.name, catalog, valuesFile.name, config.overrides)
+    ? install.buildUpgradeCommand(config.release.name, catalog, valuesFile.name, config.overrides)
     : buildHostlessInstallSteps(install, config, catalog, valuesFile.name).find(({ id }) => id === 'install')
         ?.commands
-  const [rejection] = view.rejections
+  const [rejection] = view.helmRejections
   return {
     ok: true,
     files: [{ name: scriptName, text: `${commands?.text ?? ''}\n`, language: 'shell' }, valuesFile],

@@ -1,23 +1,23 @@
 import { t } from '../../../../i18n/index.ts'
 import type { DeploymentMode } from '../../../cluster/topology/without-host.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { command, type Command, type Word } from '../../../text/shell/command.ts'
-import type { Machines } from '../../../cluster/assumptions/machines.ts'
+import { buildShellCommand, type PrintedCommand, type ShellWord } from '../../../text/shell/command.ts'
+import type { MachinePlan } from '../../../cluster/assumptions/machines.ts'
 import type { InstalledChart } from './commands.ts'
 
 // The types for installing a virtual cluster that has no host cluster ("hostless"): Standalone on Linux
 // machines, or the Docker driver. It also has the step that checks the nodes after the installation.
 
 /** A cluster to install without a host cluster. */
-export interface HostlessSetup {
+export interface HostlessInstallInput {
   readonly name: string
   readonly chart: InstalledChart
-  readonly machines: Machines
+  readonly machines: MachinePlan
   /** Whether any setting needs a licence. */
   readonly isLicensed: boolean
   readonly isFips: boolean
   /** The values file; null if an earlier command has saved the pasted values on the server. */
-  readonly file: string | null
+  readonly valuesFileName: string | null
 }
 
 /** A step of such an installation, with commands for a POSIX shell. */
@@ -28,38 +28,38 @@ export interface HostlessStep {
   readonly result: string
   readonly note: string
   /** One or more commands, joined into a block that is pasted at once. */
-  readonly commands: Command
+  readonly commands: PrintedCommand
 }
 
 /**
  * Returns the step that lists the nodes. Machines that run no workloads are not nodes, so they are not
  * counted.
  */
-export function buildNodeCheckStep({ all: machines }: Machines): HostlessStep {
+export function buildNodeCheckStep({ machines }: MachinePlan): HostlessStep {
   const count = machines.filter(({ runsWorkloads }) => runsWorkloads).length
   return {
     id: 'see',
     title: t`See that it worked`,
-    commands: command('kubectl get', 'nodes'),
+    commands: buildShellCommand('kubectl get', 'nodes'),
     result: count === 1 ? t`you should see 1 node, Ready` : t`you should see ${count} nodes, all Ready`,
     note: '',
   }
 }
 
 /** How a tool installs without a host cluster. */
-export interface HostlessInstall {
+export interface HostlessInstaller {
   readonly deploymentMode: DeploymentMode
-  readonly steps: (setup: HostlessSetup) => readonly HostlessStep[]
+  readonly buildSteps: (setup: HostlessInstallInput) => readonly HostlessStep[]
   /** Builds the command that installs another version. */
-  readonly upgrade: (
+  readonly buildUpgradeCommand: (
     name: string,
     chart: InstalledChart,
-    valuesFile: Word,
+    valuesFile: ShellWord,
     valuesInFile: JsonObject,
-  ) => Command
+  ) => PrintedCommand
   /**
    * Set if the commands run on a Linux server, and not on the user's computer: the command that saves pasted
    * values there.
    */
-  readonly saveOnServer?: string
+  readonly saveValuesOnServerCommand?: string
 }

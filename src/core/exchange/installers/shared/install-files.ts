@@ -1,8 +1,8 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Manifest } from '../../../chart/render/chart.ts'
-import type { Config, Installer, Release } from '../../../config.ts'
-import { formatCommand, type Option } from '../../../text/shell/command.ts'
-import { toObjectFileName } from '../../../tool-names.ts'
+import type { Config, InstallerDetails, Release } from '../../../config.ts'
+import { formatCommandText, type ShellOption } from '../../../text/shell/command.ts'
+import { toYamlFileName } from '../../../tool-names.ts'
 import { type InstalledChart, buildValuesFileOptions } from './commands.ts'
 import {
   findNewEtcdMembers,
@@ -24,11 +24,11 @@ export interface InstallContext {
   /** The names of the downloaded files, in order. */
   readonly files: readonly string[]
   /** Options that pass the values instead of the values files, such as `--values -`. */
-  readonly values?: readonly Option[]
+  readonly valuesOptions?: readonly ShellOption[]
   /**
    * An earlier step has created the namespace, because an object in it must exist before the installation.
    */
-  readonly hasNamespace?: boolean
+  readonly isNamespaceCreated?: boolean
   /** The objects to install, if they are rendered yet. */
   readonly manifests: readonly Manifest[]
 }
@@ -37,40 +37,40 @@ export interface InstallContext {
 export interface InstallCommands {
   readonly install: (context: InstallContext) => readonly string[]
   /** Like `install`, but with 1 replica of the control plane: the first stage for embedded etcd. */
-  readonly installFirstMember: (context: InstallContext) => readonly string[]
+  readonly installFirstEtcdMember: (context: InstallContext) => readonly string[]
   /** The second stage, which scales to `count` replicas. If unset, `install` runs again as an upgrade. */
-  readonly installAllMembers?: (context: InstallContext, count: number) => readonly string[]
+  readonly installAllEtcdMembers?: (context: InstallContext, count: number) => readonly string[]
   /** Lists the files that the commands use when no secrets are split off into another file. */
-  readonly usualFiles: (installer: Pick<Installer, 'name'>) => readonly string[]
-  readonly note: () => string
+  readonly listDefaultFileNames: (installer: Pick<InstallerDetails, 'name'>) => readonly string[]
+  readonly describeExpectedResult: () => string
   /** Whether the tool would take over an existing release of the same name, instead of rejecting the name. */
-  readonly takesOver: (release: Release) => boolean
+  readonly takesOverExistingRelease: (release: Release) => boolean
   /** The command waits for the pods, and then points kubectl to the virtual cluster. */
-  readonly connects?: true
+  readonly connectsAfterInstall?: true
   /** The tool may create the objects some time after its command. */
   readonly createsObjectsLater?: true
 }
 
 export const isValuesFile = (file: string): boolean => file.endsWith('values.yaml')
 
-const getValuesOptions = ({ values, files }: InstallContext): readonly Option[] =>
-  values ?? buildValuesFileOptions(...files.filter(isValuesFile))
+const getValuesOptions = ({ valuesOptions, files }: InstallContext): readonly ShellOption[] =>
+  valuesOptions ?? buildValuesFileOptions(...files.filter(isValuesFile))
 
 /**
  * Creates the install commands for tools that take values files and `--set`. `formatToolCommand` writes the
  * tool's command with the given values options.
  */
-export const createValuesInstall = (
-  formatToolCommand: (context: InstallContext, values: readonly Option[]) => string,
-): Pick<InstallCommands, 'install' | 'installFirstMember' | 'usualFiles'> => ({
-  usualFiles: () => ['values.yaml'],
+export const createValuesFileInstallCommands = (
+  formatToolCommand: (context: InstallContext, values: readonly ShellOption[]) => string,
+): Pick<InstallCommands, 'install' | 'installFirstEtcdMember' | 'listDefaultFileNames'> => ({
+  listDefaultFileNames: () => ['values.yaml'],
   install: (context) => [formatToolCommand(context, getValuesOptions(context))],
-  installFirstMember: (context) => [
+  installFirstEtcdMember: (context) => [
     formatToolCommand(context, [...getValuesOptions(context), buildReplicasOption(context.chart, 1)]),
   ],
 })
 
-export const applyStdinCommand = formatCommand('kubectl apply', ['--filename', '-'])
+export const applyStdinCommand = formatCommandText('kubectl apply', ['--filename', '-'])
 
 /** Lists the files to apply, without the file of Secrets, which an earlier step has applied. */
 const listObjectFiles = ({ files }: InstallContext): readonly string[] =>
@@ -80,16 +80,16 @@ const listObjectFiles = ({ files }: InstallContext): readonly string[] =>
  * Creates the install commands for tools whose values are in an object, such as a HelmRelease.
  * `listLaterCommands` returns commands that follow `kubectl apply`.
  */
-export const createObjectInstall = (
+export const createKubectlApplyInstallCommands = (
   listLaterCommands: (context: InstallContext) => readonly string[] = () => [],
-): Omit<InstallCommands, 'note'> => ({
-  usualFiles: (installer) => [toObjectFileName(installer)],
-  takesOver: () => true,
+): Omit<InstallCommands, 'describeExpectedResult'> => ({
+  listDefaultFileNames: (installer) => [toYamlFileName(installer)],
+  takesOverExistingRelease: () => true,
   install: (context) => [
-    ...listObjectFiles(context).map((file) => formatCommand('kubectl apply', ['--filename', file])),
+    ...listObjectFiles(context).map((file) => formatCommandText('kubectl apply', ['--filename', file])),
     ...listLaterCommands(context),
   ],
-  installFirstMember: (context) => [
+  installFirstEtcdMember: (context) => [
     formatPipeline(formatOneReplicaFilter('values', ...listObjectFiles(context)), applyStdinCommand),
     ...listLaterCommands(context),
   ],
@@ -115,7 +115,8 @@ export function buildInstallStages(
   followsGit = false,
 ): readonly InstallStage[] {
   const etcdMembers = findNewEtcdMembers(context.manifests, context.config.release)
-  if (!etcdMembers) return [{ commands: installer.install(context).join('\n'), note: installer.note() }]
+  if (!etcdMembers)
+    return [{ commands: installer.install(context).join('\n'), note: installer.describeExpectedResult() }]
   const { ref: statefulSet, count: memberCount } = etcdMembers
 
   const firstStage = {
@@ -135,10 +136,10 @@ function listFirstMemberCommands(
   statefulSet: string,
 ): readonly string[] {
   const { namespace } = context.config.release
-  const commands = [...installer.installFirstMember(context)]
+  const commands = [...installer.installFirstEtcdMember(context)]
   if (installer.createsObjectsLater) {
     commands.push(
-      formatCommand(
+      formatCommandText(
         'kubectl wait',
         statefulSet,
         ['--for', 'create'],
@@ -148,7 +149,7 @@ function listFirstMemberCommands(
     )
   }
   // A tool that connects has already waited for the pods.
-  if (!installer.connects) commands.push(formatWaitForMembers(statefulSet, 1, namespace))
+  if (!installer.connectsAfterInstall) commands.push(formatWaitForMembers(statefulSet, 1, namespace))
   return commands
 }
 
@@ -165,9 +166,9 @@ function listJoinCommands(
     config: { ...config, release: { ...config.release, isUpgrade: true } },
   }
   const scaleCommands =
-    installer.installAllMembers?.(context, memberCount) ?? installer.install(upgradeContext)
+    installer.installAllEtcdMembers?.(context, memberCount) ?? installer.install(upgradeContext)
   // The first stage has pointed kubectl to the virtual cluster, but these commands are for the host cluster.
-  if (installer.connects) return [formatCommand('vcluster disconnect'), ...scaleCommands]
+  if (installer.connectsAfterInstall) return [formatCommandText('vcluster disconnect'), ...scaleCommands]
   return [...scaleCommands, formatWaitForMembers(statefulSet, memberCount, config.release.namespace)]
 }
 

@@ -2,7 +2,7 @@ import { t } from '../../../../i18n/index.ts'
 import type { Release } from '../../../config.ts'
 import { readValues } from '../../../text/values/yaml.ts'
 import { findNewEtcdMembers } from './first-member.ts'
-import type { TargetInput } from './target.ts'
+import type { DownloadInput } from './target.ts'
 
 // The warnings that accompany the downloaded files of a virtual cluster, whichever installer they are for.
 
@@ -17,9 +17,9 @@ const maxNamespaceLength = 63
  * Warns of invalid names, the user's own chart, the start with 1 etcd member, and values that the chart
  * rejects.
  */
-export function listReleaseNotes({ config, catalog, view }: TargetInput): readonly string[] {
+export function listInstallWarnings({ config, catalog, view }: DownloadInput): readonly string[] {
   const warnings = listNameWarnings(config.release)
-  const { own: usersChart } = catalog
+  const { userChart: usersChart } = catalog
   if (usersChart)
     warnings.push(
       t`The chart is ${usersChart.name} ${usersChart.version}, from your package: set the location where your tools find it.`,
@@ -29,7 +29,7 @@ export function listReleaseNotes({ config, catalog, view }: TargetInput): readon
     warnings.push(
       t`Install with 1 replica first, and with ${members.count} when it is ready: etcd members that start at the same time may form separate clusters.`,
     )
-  const [rejection] = view.rejections
+  const [rejection] = view.helmRejections
   if (rejection)
     warnings.push(t`The chart rejects these values, so nothing will be installed: ${rejection.message}`)
   return warnings

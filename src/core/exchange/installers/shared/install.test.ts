@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { apply } from '../../../apply.ts'
-import { buildNodeAntiAffinityTerm } from '../../../cluster/topology/anti-affinity.ts'
+import { buildOnePodPerNodeTerm } from '../../../cluster/topology/anti-affinity.ts'
 import { type Config, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
 import { loadVersion } from '../../../chart/load-version.ts'
@@ -11,7 +11,7 @@ import { type TargetId, getTarget } from '../targets.ts'
 import { buildInstallSteps } from './install.ts'
 import { formatInstallScript } from './install-files.ts'
 import { targets } from './target-input.fixture.ts'
-import { getHostlessInstall } from './target.ts'
+import { findHostlessInstaller } from './target.ts'
 
 const etcd = { deploy: { enabled: true, statefulSet: { highAvailability: { replicas: 3 } } } }
 const available: Config = {
@@ -105,11 +105,15 @@ const installation = { config: available, chart: '0.36.1', manifests: [] }
 function commandsOf(target: TargetId, config = available): string {
   const { install } = getTarget(target)
   if ('deploymentMode' in install) return ''
-  return formatInstallScript(install, { ...installation, config, files: install.usualFiles(config.release) })
+  return formatInstallScript(install, {
+    ...installation,
+    config,
+    files: install.listDefaultFileNames(config.release),
+  })
 }
 
 test("every target's commands refer to a file that it creates", () => {
-  const commands = targets.filter((target) => !getHostlessInstall(target)).map(({ id }) => commandsOf(id))
+  const commands = targets.filter((target) => !findHostlessInstaller(target)).map(({ id }) => commandsOf(id))
   for (const text of commands) expect(text).toMatch(/^(helm|vcluster|kubectl|terraform) /)
   expect(commandsOf('flux')).toBe('kubectl apply --filename=dev.yaml')
 })
@@ -136,7 +140,7 @@ test('kubectl gets no --namespace that would reject an object', async () => {
 test('a missing node is added first, or its pod is expected to stay Pending', async () => {
   const path =
     'controlPlane.statefulSet.scheduling.affinity.podAntiAffinity.requiredDuringSchedulingIgnoredDuringExecution'
-  const value = [buildNodeAntiAffinityTerm({ app: 'vcluster', release: 'dev' })]
+  const value = [buildOnePodPerNodeTerm({ app: 'vcluster', release: 'dev' })]
   const two = apply(available, {
     cluster: { nodes: 2 },
     edits: [{ op: 'set', path: path.split('.'), value }],
@@ -147,7 +151,7 @@ test('a missing node is added first, or its pod is expected to stay Pending', as
   expect(accepted.map(({ id }) => id)).toEqual(['check', 'install', 'see', 'connect'])
   expect(accepted[2]?.result).toBe('after a few minutes, you should see 6 Running, 1 Pending')
   const etcdPath = path.replace('statefulSet', 'backingStore.etcd.deploy.statefulSet').split('.')
-  const apart = [buildNodeAntiAffinityTerm({ app: 'vcluster-etcd', release: 'dev' })]
+  const apart = [buildOnePodPerNodeTerm({ app: 'vcluster-etcd', release: 'dev' })]
   for (const [nodes, words] of [
     [2, 'may stop the API'],
     [1, 'the API will not start'],
@@ -164,7 +168,7 @@ const withValues = (overrides: JsonObject, cluster: Partial<Config['cluster']> =
 })
 
 test('the first step only reads, says what it must show, and has the manifest of a missing class', async () => {
-  const required = [buildNodeAntiAffinityTerm({ app: 'vcluster', release: 'dev' })]
+  const required = [buildOnePodPerNodeTerm({ app: 'vcluster', release: 'dev' })]
   const statefulSet = {
     highAvailability: { replicas: 3 },
     persistence: { volumeClaim: { storageClass: 'gp3' } },

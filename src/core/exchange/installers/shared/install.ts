@@ -6,16 +6,16 @@ import { computeFootprint } from '../../../cluster/footprint/footprint.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { buildScriptWithInput, buildShellScript, type Shell } from '../../../text/shell/script.ts'
 import { readPlannedNodeGrowth } from '../../../cluster/assumptions/node-plan.ts'
-import type { Prerequisites } from '../../../cluster/needs/prerequisites.ts'
+import type { InstallContributions } from '../../../cluster/needs/prerequisites.ts'
 import { buildConnectCommand, buildWorkerTokenCommand } from './commands.ts'
 import { type PlatformConnection, buildPlatformConnection } from './connect-platform.ts'
 import { buildDeployIntoSteps } from './deploy-into.ts'
 import { describeCommit } from './describe-commit.ts'
 import type { ValuesDelivery } from './values-delivery.ts'
-import type { HostlessInstall } from './hostless-step.ts'
+import type { HostlessInstaller } from './hostless-step.ts'
 import {
   type InstallCommands,
   type InstallContext,
@@ -26,21 +26,21 @@ import { buildHostCheckInstallStep, needsNamespace, buildPrepareSteps } from './
 import { type InstallStep, createInstallStep } from './install-step.ts'
 import { isPrivateFile } from './private-files.ts'
 import { buildHostlessInstallSteps } from './hostless-install.ts'
-import type { Target } from './target.ts'
+import type { DownloadFormat } from './target.ts'
 
 // Puts together the instructions for installing a virtual cluster with one target (a tool such as Helm or
 // Flux, or plain manifests).
 
 /** The virtual cluster to install. */
-export interface InstallRequest extends Omit<InstallContext, 'values' | 'hasNamespace'> {
+export interface InstallRequest extends Omit<InstallContext, 'valuesOptions' | 'isNamespaceCreated'> {
   readonly config: InstallContext['config'] & Pick<Config, 'chart' | 'confirmedChecks'>
   readonly effective: JsonObject
   /** What the host cluster must have. */
-  readonly checks: readonly HostCheck[]
+  readonly manualHostChecks: readonly HostCheck[]
   /** Features that take several settings, such as OIDC. Each may add install steps. */
-  readonly setUps?: readonly Prerequisites[]
+  readonly setUps?: readonly InstallContributions[]
   /** Pods that will wait for a node. */
-  readonly shortage?: Shortage | null
+  readonly nodeShortage?: Shortage | null
   /** How the command gets the values; unset if it reads the files. */
   readonly delivery?: ValuesDelivery
   /** Whether the files contain passwords, so that they must not be committed. */
@@ -60,14 +60,14 @@ const formatSecretsNote = (): string =>
  * record, connect.
  */
 export function buildInstallSteps(
-  target: Target,
+  target: DownloadFormat,
   request: InstallRequest,
   shell: Shell = 'posix',
 ): readonly InstallStep[] {
   const { config, files, delivery, effective: values } = request
   const platform = buildPlatformConnection(target, {
     values,
-    minor: parseMinorNumber(config.chart) ?? 0,
+    chartMinor: parseMinorNumber(config.chart) ?? 0,
     release: config.release,
   })
   // Standalone and Docker have steps of their own. The licence step goes before their installation.
@@ -83,22 +83,23 @@ export function buildInstallSteps(
   const hasNamespace = needsNamespace(request) || platform?.secret?.namespace === config.release.namespace
   // The licence step creates its Secret only after the host cluster is checked, so the check for that Secret
   // is left out.
-  const checks = request.checks.filter(
-    ({ needs }) => needs.kind !== 'Secret' || needs.name !== platform?.secret?.name,
+  const checks = request.manualHostChecks.filter(
+    ({ requiredObject }) =>
+      requiredObject.kind !== 'Secret' || requiredObject.name !== platform?.secret?.name,
   )
   const installation: InstallContext = {
     ...request,
-    hasNamespace,
-    ...(delivery && { values: delivery.options }),
+    isNamespaceCreated: hasNamespace,
+    ...(delivery && { valuesOptions: delivery.options }),
   }
   // Build the steps that install: one stage, or two if etcd members must join later.
   const [firstStage, joinStage] = buildInstallStages(target.install, installation, followsGit(target))
-  const commit = target.commit && !request.hasSecrets ? buildCommitStep(request, shell) : null
+  const commit = target.commitEffect && !request.hasSecrets ? buildCommitStep(request, shell) : null
   let note = firstStage?.note ?? ''
   // The tool's usual note is about the pods, which the next step shows anyway. With `delivery`, only the note
   // on etcd members is kept.
   if (delivery && !joinStage) note = ''
-  else if (target.commit && !commit) note = formatSecretsNote()
+  else if (target.commitEffect && !commit) note = formatSecretsNote()
   const stages = [
     ...(firstStage
       ? [buildStageStep('install', t`Install`, { ...firstStage, note }, delivery?.input ?? '', shell)]
@@ -108,19 +109,21 @@ export function buildInstallSteps(
   // The name must be unused if the tool would change an existing release of that name. That includes any
   // second stage, which is an upgrade.
   const mustBeFree =
-    request.isOneOfSeveral === true || target.install.takesOver(config.release) || joinStage !== undefined
+    request.isOneOfSeveral === true ||
+    target.install.takesOverExistingRelease(config.release) ||
+    joinStage !== undefined
   // Set-ups, such as OIDC, add steps that run either on the host cluster or inside the virtual cluster.
   const buildSetUpSteps = ({ isInside }: { readonly isInside: boolean }): readonly InstallStep[] =>
     (request.setUps ?? [])
-      .flatMap((setUp) => setUp.install?.(values, config) ?? [])
-      .filter((step) => step.isInside === isInside)
+      .flatMap((setUp) => setUp.listPostInstallSteps?.(values, config) ?? [])
+      .filter((step) => step.runsInVirtualCluster === isInside)
       .map(({ id, title, note: text, commands }) =>
         createInstallStep({ id, title, note: text }, commands, shell),
       )
   return [
-    buildHostCheckInstallStep(mustBeFree, { ...request, checks }, shell),
+    buildHostCheckInstallStep(mustBeFree, { ...request, manualHostChecks: checks }, shell),
     ...buildAddNodesSteps(request, shell),
-    ...buildPrepareSteps({ ...request, checks }, shell),
+    ...buildPrepareSteps({ ...request, manualHostChecks: checks }, shell),
     ...buildLicenceSteps(platform, request, shell),
     ...(commit ? orderCommitAndStages(target, commit, stages) : stages),
     buildWaitStep(target.install, request, shell),
@@ -128,11 +131,12 @@ export function buildInstallSteps(
     buildConnectStep(request, shell),
     ...buildJoinNodesSteps(request, shell),
     ...buildSetUpSteps({ isInside: true }),
-    ...buildDeployIntoSteps(target.deployInto, request, shell),
+    ...buildDeployIntoSteps(target.writeWorkloadDeployment, request, shell),
   ]
 }
 
-const followsGit = ({ commit }: Target): boolean => commit === 'installs' || commit === 'may-install'
+const followsGit = ({ commitEffect }: DownloadFormat): boolean =>
+  commitEffect === 'installs' || commitEffect === 'may-install'
 
 /**
  * Orders the commit and the install stages. If the tool installs from Git and there are two stages, the
@@ -140,12 +144,12 @@ const followsGit = ({ commit }: Target): boolean => commit === 'installs' || com
  * is left out.
  */
 function orderCommitAndStages(
-  target: Target,
+  target: DownloadFormat,
   commit: InstallStep,
   stages: readonly InstallStep[],
 ): readonly InstallStep[] {
   if (followsGit(target) && stages.length > 1) return [...stages, commit]
-  return target.commit === 'installs' ? [commit] : [commit, ...stages]
+  return target.commitEffect === 'installs' ? [commit] : [commit, ...stages]
 }
 
 /**
@@ -153,12 +157,12 @@ function orderCommitAndStages(
  * values. Docker always uses a file, because every upgrade needs it again.
  */
 function buildHostlessSteps(
-  install: HostlessInstall,
+  install: HostlessInstaller,
   { config, chart, delivery }: InstallRequest,
   shell: Shell,
 ): readonly InstallStep[] {
-  const { saveOnServer = '' } = install
-  const runsOnServer = saveOnServer !== ''
+  const { saveValuesOnServerCommand = '' } = install
+  const runsOnServer = saveValuesOnServerCommand !== ''
   const pastedValues = runsOnServer ? (delivery?.input ?? '') : ''
   const isPasted = pastedValues !== ''
   const valuesFile = isPasted ? null : 'values.yaml'
@@ -167,7 +171,7 @@ function buildHostlessSteps(
     readsFiles: step.id === 'install' && !isPasted,
     script:
       step.id === 'install' && isPasted
-        ? buildScriptWithInput(saveOnServer, commands.text, pastedValues, 'posix')
+        ? buildScriptWithInput(saveValuesOnServerCommand, commands.text, pastedValues, 'posix')
         : buildShellScript(commands.text, runsOnServer ? 'posix' : shell),
   }))
 }
@@ -182,7 +186,7 @@ function buildAddNodesSteps({ config }: InstallRequest, shell: Shell): readonly 
     title: missingCount === 1 ? t`Add a node` : t`Add ${missingCount} nodes`,
     result: t`you should see ${nodes.to} nodes, all Ready`,
   } as const
-  return [createInstallStep(step, [formatCommand('kubectl get', 'nodes')], shell)]
+  return [createInstallStep(step, [formatCommandText('kubectl get', 'nodes')], shell)]
 }
 
 function buildLicenceSteps(
@@ -194,7 +198,7 @@ function buildLicenceSteps(
   const { title, reason: result, note, commands, secret } = platform
   const { namespace, isUpgrade } = request.config.release
   const isFirstInNamespace = secret?.namespace === namespace && !isUpgrade && !needsNamespace(request)
-  const createNamespace = isFirstInNamespace ? [formatCommand('kubectl create namespace', namespace)] : []
+  const createNamespace = isFirstInNamespace ? [formatCommandText('kubectl create namespace', namespace)] : []
   return [
     createInstallStep(
       { id: 'licence', title, result, note },
@@ -216,9 +220,9 @@ function buildCommitStep(request: InstallRequest, shell: Shell): InstallStep {
           : t`Save the files in your repository, and commit them`,
     },
     [
-      formatCommand('git add', ...files),
-      formatCommand('git commit', ...describeCommit(request).map((text) => ['--message', text] as const)),
-      formatCommand('git push'),
+      formatCommandText('git add', ...files),
+      formatCommandText('git commit', ...describeCommit(request).map((text) => ['--message', text] as const)),
+      formatCommandText('git push'),
     ],
     shell,
   )
@@ -263,23 +267,27 @@ function describeRunningPods(count: number): string {
   return count === 2 ? t`2 pods, both Running` : t`${count} pods, all Running`
 }
 
-function buildWaitStep({ connects }: InstallCommands, request: InstallRequest, shell: Shell): InstallStep {
-  const { config, manifests, effective, shortage } = request
+function buildWaitStep(
+  { connectsAfterInstall }: InstallCommands,
+  request: InstallRequest,
+  shell: Shell,
+): InstallStep {
+  const { config, manifests, effective, nodeShortage } = request
   const { pods } = computeFootprint(manifests, effective)
-  const pendingCount = shortage?.pods.length ?? 0
+  const pendingCount = nodeShortage?.pods.length ?? 0
   // Without the API, other pods restart or are never created.
-  const podsWithShortage = shortage?.starts
+  const podsWithShortage = nodeShortage?.starts
     ? t`${pods - pendingCount} Running, ${pendingCount} Pending`
     : t`${pendingCount} Pending`
-  const expectedPods = shortage ? podsWithShortage : describeRunningPods(pods)
-  const note = shortage ? explainShortage(shortage) : ''
+  const expectedPods = nodeShortage ? podsWithShortage : describeRunningPods(pods)
+  const note = nodeShortage ? explainShortage(nodeShortage) : ''
   // Values that Helm rejects render nothing to count.
   const result = manifests.length === 0 ? '' : t`after a few minutes, you should see ${expectedPods}`
   return createInstallStep(
     { id: 'see', title: t`Wait until it runs`, result, note },
     [
-      ...(connects ? [formatCommand('vcluster disconnect')] : []),
-      formatCommand('kubectl get', 'pods', ['--namespace', config.release.namespace]),
+      ...(connectsAfterInstall ? [formatCommandText('vcluster disconnect')] : []),
+      formatCommandText('kubectl get', 'pods', ['--namespace', config.release.namespace]),
     ],
     shell,
   )
@@ -300,7 +308,7 @@ const buildConnectStep = ({ config }: InstallRequest, shell: Shell): InstallStep
 /** With private nodes, no workload runs until one has joined. Auto nodes join by themselves. */
 function buildJoinNodesSteps({ effective, config }: InstallRequest, shell: Shell): readonly InstallStep[] {
   const isManual =
-    read.flag(effective, ['privateNodes', 'enabled']) &&
+    read.isTrue(effective, ['privateNodes', 'enabled']) &&
     read.list(effective, ['privateNodes', 'autoNodes']).length === 0
   if (!isManual || config.release.isUpgrade) return []
   const note = t`Run the printed command as root on each node. Keep it secret: anyone who has it can add a node.`

@@ -1,11 +1,11 @@
-import type { Target, TargetInput } from './target.ts'
+import type { DownloadFormat, DownloadInput } from './target.ts'
 
 /** The files of a target by name; fails if the target creates none. */
 export function madeFiles(
-  target: Pick<Target, 'files'>,
-  input: TargetInput,
+  target: Pick<DownloadFormat, 'buildFiles'>,
+  input: DownloadInput,
 ): Readonly<Record<string, string>> {
-  const result = target.files(input)
+  const result = target.buildFiles(input)
   if (!result.ok) throw new Error(result.message)
   return Object.fromEntries(result.files.map(({ name, text }) => [name, text]))
 }

@@ -8,12 +8,12 @@ import { hostileText } from './hostile-text.arbitrary.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { kustomizeTarget, manifestFilesTarget, manifestsTarget } from './manifests.ts'
 import { targetInput } from './target-input.fixture.ts'
-import type { Target, TargetInput } from './target.ts'
+import type { DownloadFormat, DownloadInput } from './target.ts'
 
-const all: readonly Target[] = [manifestsTarget, manifestFilesTarget, kustomizeTarget]
+const all: readonly DownloadFormat[] = [manifestsTarget, manifestFilesTarget, kustomizeTarget]
 
-const notes = (target: Pick<Target, 'files'>, input: TargetInput): string => {
-  const result = target.files(input)
+const notes = (target: Pick<DownloadFormat, 'buildFiles'>, input: DownloadInput): string => {
+  const result = target.buildFiles(input)
   return result.ok ? result.notes.join('\n') : result.message
 }
 
@@ -49,14 +49,14 @@ test('separate files have the same objects in the same order', async () => {
 
 test.each(all)('$title: creates nothing if the chart rejects the values', async (target) => {
   const input = await targetInput({ overrides: { nonsense: true } })
-  const result = target.files(input)
+  const result = target.buildFiles(input)
   expect(result).toMatchObject({ ok: false })
   expect(notes(target, input)).toContain('nonsense')
 })
 
 test.each(all)('$title: creates nothing before rendering', async (target) => {
   const input = await targetInput()
-  expect(target.files({ ...input, view: { ...input.view, manifests: [] } })).toMatchObject({ ok: false })
+  expect(target.buildFiles({ ...input, view: { ...input.view, manifests: [] } })).toMatchObject({ ok: false })
 })
 
 test.each(all)('$title: mentions hooks', async (target) => {

@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
 import { formatInlineCommand } from '../../../text/shell/command.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { dumpYaml, formatSourceComment } from '../../../text/values/write-yaml.ts'
-import { toObjectFileName } from '../../../tool-names.ts'
+import { toYamlFileName } from '../../../tool-names.ts'
 import { buildKubectlApplyCommands, buildKustomizeCommands, inspectNamespaces } from './apply.ts'
 import {
   manualTargetDefaults,
@@ -11,8 +11,8 @@ import {
   folderInstallCommands,
   kustomizeInstallCommands,
 } from './by-hand.ts'
-import { type Target, type TargetFile, type TargetInput, type TargetResult } from './target.ts'
-import { listReleaseNotes } from './install-warnings.ts'
+import { type DownloadFormat, type TargetFile, type DownloadInput, type DownloadResult } from './target.ts'
+import { listInstallWarnings } from './install-warnings.ts'
 
 // The three downloads ("targets") that contain the rendered objects instead of a Helm release: one file, one
 // file per object, and a kustomization.
@@ -25,7 +25,7 @@ interface RenderedObject {
 
 /** Tells the user how to apply the files with kubectl. */
 function explainApply(
-  { config: { release } }: TargetInput,
+  { config: { release } }: DownloadInput,
   rendered: readonly RenderedObject[],
   path: string,
 ): readonly string[] {
@@ -43,14 +43,14 @@ function explainApply(
 }
 
 const hasHook = ({ object }: RenderedObject): boolean =>
-  get(object, ['metadata', 'annotations', 'helm.sh/hook']) !== undefined
+  getAtPath(object, ['metadata', 'annotations', 'helm.sh/hook']) !== undefined
 
 /** Lists what the user must consider if objects are applied without Helm. */
-function listManifestNotes(input: TargetInput, objects: readonly RenderedObject[]): readonly string[] {
+function listManifestNotes(input: DownloadInput, objects: readonly RenderedObject[]): readonly string[] {
   const { kubeVersion } = input.config.cluster
   const hookCount = objects.filter(hasHook).length
   return [
-    ...listReleaseNotes(input),
+    ...listInstallWarnings(input),
     kubeVersion === null
       ? t`No host version is set, so the objects are rendered for the version that the wizard assumes.`
       : t`Rendered for Kubernetes ${kubeVersion}; render again after an upgrade of the host cluster.`,
@@ -88,7 +88,7 @@ function buildObjectFiles(objects: readonly RenderedObject[]): readonly TargetFi
   const digits = Math.max(2, String(objects.length).length)
   return objects.map(({ source, object }, index) => {
     const number = String(index + 1).padStart(digits, '0')
-    const name = `${toFileNamePart(object['kind'], 'object')}-${toFileNamePart(get(object, ['metadata', 'name']), 'unnamed')}`
+    const name = `${toFileNamePart(object['kind'], 'object')}-${toFileNamePart(getAtPath(object, ['metadata', 'name']), 'unnamed')}`
     const text = `${formatSourceComment(source)}${dumpYaml(object)}`
     return { name: `manifests/${number}-${name}.yaml`, text, language: 'yaml' }
   })
@@ -99,9 +99,11 @@ function buildObjectFiles(objects: readonly RenderedObject[]): readonly TargetFi
  * returns the reason instead.
  */
 const createFilesWriter =
-  (write: (input: TargetInput, objects: readonly RenderedObject[]) => TargetResult): Target['files'] =>
+  (
+    write: (input: DownloadInput, objects: readonly RenderedObject[]) => DownloadResult,
+  ): DownloadFormat['buildFiles'] =>
   (input) => {
-    const [rejection] = input.view.rejections
+    const [rejection] = input.view.helmRejections
     if (rejection) return { ok: false, message: t`The chart rejects these values: ${rejection.message}` }
     const objects = input.view.manifests.flatMap(({ source, object }) => (object ? [{ source, object }] : []))
     return objects.length > 0 ? write(input, objects) : { ok: false, message: t`No object is rendered yet.` }
@@ -115,13 +117,13 @@ const explainRenderedKustomization = (): string =>
  * objects from other namespaces and renames Namespace objects (kustomize api/filters/namespace), so it is set
  * only if there are no such objects.
  */
-export const kustomizeTarget: Target = {
+export const kustomizeTarget: DownloadFormat = {
   ...manualTargetDefaults,
   install: kustomizeInstallCommands,
-  bundleFolder: 'kustomize/',
+  folderInZip: 'kustomize/',
   title: 'Kustomize',
   description: () => t`A kustomization with the rendered objects, to patch and extend.`,
-  files: createFilesWriter((input, objects) => {
+  buildFiles: createFilesWriter((input, objects) => {
     const { release } = input.config
     const plainObjects = objects.map(({ object }) => object)
     const { kindsWithoutNamespace, hasOtherNamespaces } = inspectNamespaces(plainObjects, release.namespace)
@@ -152,14 +154,14 @@ export const kustomizeTarget: Target = {
 }
 
 /** One file per object. */
-export const manifestFilesTarget: Target = {
+export const manifestFilesTarget: DownloadFormat = {
   ...manualTargetDefaults,
   install: folderInstallCommands,
   get title() {
     return t`Manifests, one file per object`
   },
   description: () => t`The same objects in numbered files, for review and version control.`,
-  files: createFilesWriter((input, objects) => ({
+  buildFiles: createFilesWriter((input, objects) => ({
     ok: true,
     files: buildObjectFiles(objects),
     notes: [...explainApply(input, objects, 'manifests/'), ...listManifestNotes(input, objects)],
@@ -167,22 +169,22 @@ export const manifestFilesTarget: Target = {
 }
 
 /** All objects in one file, as `helm template` prints them. */
-export const manifestsTarget: Target = {
+export const manifestsTarget: DownloadFormat = {
   ...manualTargetDefaults,
   install: singleFileInstallCommands,
   get title() {
     return t`Manifests, one file`
   },
   description: () => t`All objects as helm template prints them, for kubectl apply.`,
-  files: createFilesWriter((input, objects) => {
+  buildFiles: createFilesWriter((input, objects) => {
     const text = objects
       .map(({ source, object }) => `---\n${formatSourceComment(source)}${dumpYaml(object)}`)
       .join('')
     return {
       ok: true,
-      files: [{ name: toObjectFileName(input.config.release), text, language: 'yaml' }],
+      files: [{ name: toYamlFileName(input.config.release), text, language: 'yaml' }],
       notes: [
-        ...explainApply(input, objects, toObjectFileName(input.config.release)),
+        ...explainApply(input, objects, toYamlFileName(input.config.release)),
         ...listManifestNotes(input, objects),
       ],
     }

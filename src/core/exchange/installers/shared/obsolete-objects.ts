@@ -4,14 +4,14 @@ import { read } from '../../../text/values/tree.ts'
 
 /** Names an object as Argo CD does, GROUP:KIND:NAME, such as `apps:Deployment:a` or `:Service:a`. */
 export function formatArgoResource(object: JsonObject): string {
-  const apiVersionParts = read.text(object, ['apiVersion']).split('/')
+  const apiVersionParts = read.string(object, ['apiVersion']).split('/')
   // `apps/v1` has the group `apps`, and `v1` has none.
   const group = apiVersionParts.at(-2) ?? ''
-  return [group, read.text(object, ['kind']), read.scalar(object, ['metadata', 'name'])].join(':')
+  return [group, read.string(object, ['kind']), read.scalarAsString(object, ['metadata', 'name'])].join(':')
 }
 
 const getObjectId = (object: JsonObject): string =>
-  `${formatArgoResource(object)} ${read.scalar(object, ['metadata', 'namespace'])}`
+  `${formatArgoResource(object)} ${read.scalarAsString(object, ['metadata', 'namespace'])}`
 
 /**
  * Lists the objects that are no longer rendered after a change. Helm deletes them, but a sync of Argo CD does

@@ -1,23 +1,23 @@
 import { t } from '../../../../i18n/index.ts'
-import type { Installer, Release } from '../../../config.ts'
+import type { InstallerDetails, Release } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import {
-  type Command,
-  command,
-  inputFile,
+  type PrintedCommand,
+  buildShellCommand,
+  markAsReadFile,
   matchesProgramCall,
-  type Word,
+  type ShellWord,
 } from '../../../text/shell/command.ts'
-import { toObjectFileName } from '../../../tool-names.ts'
+import { toYamlFileName } from '../../../tool-names.ts'
 import { type InstalledChart, getInstalledChartVersion } from './commands.ts'
 
 // The interface through which upgrade plans and runbooks get the commands of an installer (Helm, Flux, Argo
 // CD, …) for a release that already runs.
 
 /** An instruction for the user, and the commands for it in order. */
-export interface ToolStep {
+export interface InstallerStep {
   readonly text: string
-  readonly commands: readonly Command[]
+  readonly commands: readonly PrintedCommand[]
   /** The name of the commands, if `text` does not say what they do. */
   readonly title?: string
   /** Advice to read before the next step. */
@@ -30,16 +30,16 @@ export interface ToolStep {
  */
 interface InstalledRelease {
   readonly release: Pick<Release, 'name' | 'namespace'>
-  readonly installer: Installer
+  readonly installer: InstallerDetails
 }
 
 /** A release with changed values. */
 interface ChangedRelease extends InstalledRelease {
   readonly chart: InstalledChart
   /** The values file, for tools without files of their own. */
-  readonly file: Word
+  readonly file: ShellWord
   /** Further values files, which override `file`. Leaving one out would reset its settings. */
-  readonly laterFiles?: readonly string[]
+  readonly overridingValuesFiles?: readonly string[]
   /** An earlier step has paused the tool. */
   readonly isPaused: boolean
 }
@@ -48,51 +48,51 @@ interface ChangedRelease extends InstalledRelease {
 interface AutomaticRollbackOrSync {
   /** The setting as the user's file has it, such as `atomic = true`. */
   readonly setting: string
-  readonly off: (installer: Installer) => ToolStep
+  readonly buildTurnOffStep: (installer: InstallerDetails) => InstallerStep
   /** The user has put the setting back into their file, and this step applies that file. */
-  readonly on?: (installer: Installer) => ToolStep
+  readonly buildTurnOnStep?: (installer: InstallerDetails) => InstallerStep
   /** If the user's file lacks the setting, this step verifies that it is also off in the cluster. */
-  readonly check?: (installer: Installer) => ToolStep
+  readonly buildVerifyOffStep?: (installer: InstallerDetails) => InstallerStep
   /** While the setting is off, the tool does not undo manual changes either. */
-  readonly isPause?: true
+  readonly turningOffPausesInstaller?: true
 }
 
 /** How a tool treats the releases that it has installed. */
 export interface InstallerOperations {
-  readonly automation?: AutomaticRollbackOrSync
+  readonly automaticRollbackOrSync?: AutomaticRollbackOrSync
   /**
    * The tool's command takes a values file and a version. Other tools read both from a file that the user
    * edits.
    */
   readonly takesValuesFile: boolean
   /** Set if a file defines the release, such as a HelmRelease or a Terraform file. */
-  readonly ownFile?: {
+  readonly definitionFile?: {
     /** The name that a plan uses if it does not know the real one, such as `helmrelease.yaml`. */
     readonly usualName: string
   }
   /** Set if the commands name the folder of a chart or kustomization: the file in it that has the values. */
-  readonly fileInFolder?: 'values.yaml' | 'kustomization.yaml'
+  readonly valuesFileInSourceFolder?: 'values.yaml' | 'kustomization.yaml'
   /**
    * Returns the operations to use instead of these if the release is part of the user's own chart or
    * kustomization.
    */
-  readonly findVariant?: (
-    installer: Pick<Installer, 'wrapper' | 'isRendered'>,
+  readonly findWrapperOperations?: (
+    installer: Pick<InstallerDetails, 'wrapper' | 'isRendered'>,
   ) => InstallerOperations | undefined
   /** Users run Helm's own commands on the release, such as `helm rollback`. */
-  readonly isPlainHelm?: true
+  readonly allowsHelmCommands?: true
   /**
    * Helm's release record is in the namespace of the tool's object, such as the HelmRelease, and not in the
    * namespace of the release.
    */
-  readonly recordsBesideObject?: true
+  readonly storesHelmRecordInObjectNamespace?: true
   /**
    * Says what the tool does to a release whose name or namespace changes. If unset, the tool installs a
    * second release and leaves the first one running.
    */
   readonly describeRenaming?: () => string
   /** Prints the version and state of a release that Helm has no record of. */
-  readonly show?: (installer: Installer) => Command
+  readonly buildStatusCommand?: (installer: InstallerDetails) => PrintedCommand
   /** Returns the title of an upgrade in a plan. */
   readonly upgradeTitle?: (isPaused: boolean) => string
   /** Returns a note on an upgrade in a plan. */
@@ -101,62 +101,70 @@ export interface InstallerOperations {
    * A command that waits after `apply` until the tool has upgraded the release. It runs before the wait for
    * the new pods.
    */
-  readonly waitForUpgrade?: (installed: InstalledRelease) => Command
-  readonly apply: (changed: ChangedRelease) => readonly ToolStep[]
+  readonly waitForUpgrade?: (installed: InstalledRelease) => PrintedCommand
+  readonly apply: (changed: ChangedRelease) => readonly InstallerStep[]
   /** Deletes the objects that are no longer rendered, if `apply` leaves them. */
-  readonly prune?: (installer: Installer, obsolete: readonly JsonObject[]) => readonly ToolStep[]
+  readonly prune?: (installer: InstallerDetails, obsolete: readonly JsonObject[]) => readonly InstallerStep[]
   /** Tells the user how to make the tool wait for the pods as long as our own commands do. */
   readonly timeoutAdvice?: () => string
   /**
    * Removes the release so that the tool does not install it again. Its pods are still terminating
    * afterwards.
    */
-  readonly remove: (installed: InstalledRelease) => readonly ToolStep[]
+  readonly remove: (installed: InstalledRelease) => readonly InstallerStep[]
   /** `remove` also deletes the namespaces that vCluster has synced to the host cluster. */
   readonly removesSyncedNamespaces?: true
   /**
    * Returns the volume claims that remain after `remove`, or null if that is unknown. If unset, all claims
    * remain.
    */
-  readonly listRemainingClaims?: (claims: readonly string[], installer: Installer) => readonly string[] | null
+  readonly listRemainingClaims?: (
+    claims: readonly string[],
+    installer: InstallerDetails,
+  ) => readonly string[] | null
   /**
    * The steps that pause and resume a tool which undoes manual changes; null for other tools.
    * `isUndoneByGitOps` tells when a pause is needed.
    */
-  readonly gitOps: Readonly<Record<'pause' | 'resume', (installer: Installer) => ToolStep>> | null
+  readonly pauseAndResume: Readonly<
+    Record<'pause' | 'resume', (installer: InstallerDetails) => InstallerStep>
+  > | null
 }
 
 /**
  * Returns the step that leaves the deployment to the user, because we do not know all inputs of the tool's
  * command.
  */
-export const buildDeployAsUsualStep = (advice = ''): ToolStep => ({
+export const buildDeployItYourselfStep = (advice = ''): InstallerStep => ({
   text: `${t`Deploy it as you usually do.`} ${advice}`.trim(),
   commands: [],
 })
 
 /** Applies the user's file with the object of a tool. Only for a file that is known to be complete. */
-export const buildApplyObjectFileCommand = (installer: Installer): Command =>
-  command('kubectl apply', ['--filename', inputFile(installer.fileName ?? toObjectFileName(installer))])
+export const buildApplyObjectFileCommand = (installer: InstallerDetails): PrintedCommand =>
+  buildShellCommand('kubectl apply', [
+    '--filename',
+    markAsReadFile(installer.fileName ?? toYamlFileName(installer)),
+  ])
 
 /** Creates the common operations of a tool whose command upgrades a release with values files. */
 export const createValuesFileOperations = (
-  upgrade: (release: Release, chart: InstalledChart, ...files: readonly Word[]) => Command,
-): Pick<InstallerOperations, 'takesValuesFile' | 'gitOps' | 'apply'> => ({
+  upgrade: (release: Release, chart: InstalledChart, ...files: readonly ShellWord[]) => PrintedCommand,
+): Pick<InstallerOperations, 'takesValuesFile' | 'pauseAndResume' | 'apply'> => ({
   takesValuesFile: true,
-  gitOps: null,
-  apply({ installer, release, chart, file, laterFiles = [] }) {
+  pauseAndResume: null,
+  apply({ installer, release, chart, file, overridingValuesFiles = [] }) {
     const version = getInstalledChartVersion(chart)
     const isVersionLiteral = typeof version === 'string'
     // `false` means that the user's command has inputs which we could not read. Unset counts as known.
     if (installer.areInputsKnown === false)
       return [
-        buildDeployAsUsualStep(
+        buildDeployItYourselfStep(
           isVersionLiteral ? t`It must upgrade the release, with chart ${version}.` : '',
         ),
       ]
     // A plan that was made from the user's files knows all of their values files, in Helm's order.
-    const files = installer.valuesFiles ?? [file, ...laterFiles]
+    const files = installer.valuesFiles ?? [file, ...overridingValuesFiles]
     return [
       {
         text: t`Apply the changed values.`,
@@ -173,8 +181,8 @@ const kindsThatGitOpsRestores = ['deployment', 'service', 'statefulset']
  * around them. Changes to volume claims and pods do not count: claims are not in Git, and pods are recreated
  * anyway.
  */
-export const isUndoneByGitOps = ({ calls }: Pick<Command, 'calls'>): boolean =>
-  calls.some((call) => {
+export const isUndoneByGitOps = ({ programCalls }: Pick<PrintedCommand, 'programCalls'>): boolean =>
+  programCalls.some((call) => {
     if (matchesProgramCall(call, 'kubectl scale', 'helm rollback', 'helm upgrade', 'vcluster restore'))
       return true
     if (!matchesProgramCall(call, 'kubectl delete', 'kubectl patch')) return false

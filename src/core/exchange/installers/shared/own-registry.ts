@@ -1,7 +1,7 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import type { MirroredImage } from '../../../cluster/topology/images.ts'
 import type { Config } from '../../../config.ts'
-import { formatCommand } from '../../../text/shell/command.ts'
+import { formatCommandText } from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { chartSource, type InstalledChart } from './commands.ts'
 
@@ -13,8 +13,8 @@ import { chartSource, type InstalledChart } from './commands.ts'
  * suggest an offline installation: they must set a registry for all images, and turn telemetry off.
  */
 export function findOfflineChartFolder({ overrides }: Pick<Config, 'overrides'>): string | null {
-  const registry = read.text(overrides, splitDottedPath('controlPlane.advanced.defaultImageRegistry'))
-  const isOffline = registry !== '' && read.map(overrides, ['telemetry'])['enabled'] === false
+  const registry = read.string(overrides, splitDottedPath('controlPlane.advanced.defaultImageRegistry'))
+  const isOffline = registry !== '' && read.object(overrides, ['telemetry'])['enabled'] === false
   return isOffline ? `oci://${registry.replace(/\/+$/, '')}/charts` : null
 }
 
@@ -33,7 +33,7 @@ export const addChartLocation = (
  */
 export function formatMirrorCommands(
   config: Pick<Config, 'overrides'>,
-  chart: Pick<Catalog, 'chartVersion' | 'own'>,
+  chart: Pick<Catalog, 'chartVersion' | 'userChart'>,
   images: readonly MirroredImage[],
 ): string {
   const folder = findOfflineChartFolder(config)
@@ -41,12 +41,14 @@ export function formatMirrorCommands(
   // `chart.own` is a chart package that the user has provided. It is not in the public repository, so it is
   // not copied.
   return [
-    ...images.map(({ from, to }) => formatCommand('docker buildx imagetools create', ['--tag', to], from)),
-    ...(folder === null || chart.own
+    ...images.map(({ from, to }) =>
+      formatCommandText('docker buildx imagetools create', ['--tag', to], from),
+    ),
+    ...(folder === null || chart.userChart
       ? []
       : [
-          formatCommand('helm pull', name, ['--version', chart.chartVersion], ['--repo', repository]),
-          formatCommand('helm push', `${name}-${chart.chartVersion}.tgz`, folder),
+          formatCommandText('helm pull', name, ['--version', chart.chartVersion], ['--repo', repository]),
+          formatCommandText('helm push', `${name}-${chart.chartVersion}.tgz`, folder),
         ]),
   ].join('\n')
 }

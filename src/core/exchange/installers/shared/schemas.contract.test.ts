@@ -3,7 +3,7 @@ import { loadAll } from 'js-yaml'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { minors } from '../../../chart/catalog/catalog.ts'
+import { chartMinorsNewestFirst } from '../../../chart/catalog/catalog.ts'
 import { helmYamlOptions } from '../../../text/go/read-yaml.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { argoTool } from '../argo-cd/index.ts'
@@ -56,7 +56,7 @@ const withSecret: JsonObject = {
   },
 }
 
-describe.each(endsOf(minors))('chart %s', (chart) => {
+describe.each(endsOf(chartMinorsNewestFirst))('chart %s', (chart) => {
   test.each([{}, overrides, withNull])('Argo CD', async (values) => {
     const files = madeFiles(argoTool, await targetInput({ chart, overrides: values }))
     expect(judge(files['my-vcluster.yaml'] ?? '')).toEqual([['Application', []]])

@@ -1,16 +1,16 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Fleet } from '../../../config.ts'
-import { formatCommand, redirectFromFile } from '../../../text/shell/command.ts'
+import { formatCommandText, redirectFromFile } from '../../../text/shell/command.ts'
 import type { Shell } from '../../../text/shell/script.ts'
 import { type InstallStep, createInstallStep } from './install-step.ts'
 import { actionsSecret, isPrivateFile, privateFolder, secretValuesFile } from './private-files.ts'
-import type { SecretsInstruction, Target, TargetFile } from './target.ts'
+import type { SecretsInstruction, DownloadFormat, TargetFile } from './target.ts'
 
 // The install steps for secret values. A "private" file contains secrets, and is in a folder that Git
 // ignores.
 
 interface Installation {
-  readonly target: Pick<Target, 'secrets'>
+  readonly target: Pick<DownloadFormat, 'adaptSecretsInstruction'>
   /** Whether there is one virtual cluster, several, or one for each pull request. */
   readonly kind: Fleet['kind']
   readonly files: readonly TargetFile[]
@@ -57,14 +57,14 @@ function chooseSecretsInstruction({ target, kind, files }: Installation): Secret
     title: t`Keep the secrets out of Git`,
     note: t`Git ignores ${privateFolder}. Keep a copy in a safe place: every upgrade needs it.`,
     // If all files are private, the later commands must run in their folder.
-    commands: files.every(({ name }) => isPrivateFile(name)) ? formatCommand('cd', privateFolder) : '',
+    commands: files.every(({ name }) => isPrivateFile(name)) ? formatCommandText('cd', privateFolder) : '',
   }
-  if (target.secrets) return target.secrets(defaultInstruction)
+  if (target.adaptSecretsInstruction) return target.adaptSecretsInstruction(defaultInstruction)
   if (kind === 'pull-requests')
     return {
       title: t`Save the secret values in GitHub`,
       note: t`The workflow reads them from this Actions secret. Anyone who can push a branch can use it.`,
-      commands: formatCommand('gh secret set', actionsSecret, redirectFromFile(secretValuesFile)),
+      commands: formatCommandText('gh secret set', actionsSecret, redirectFromFile(secretValuesFile)),
     }
   return defaultInstruction
 }

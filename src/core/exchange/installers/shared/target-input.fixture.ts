@@ -2,10 +2,10 @@ import { type Release, defaultConfig } from '../../../config.ts'
 import { derive } from '../../../derive.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { loadVersion } from '../../../chart/load-version.ts'
-import type { View } from '../../../derive-values.ts'
+import type { DerivedView } from '../../../derive-values.ts'
 import { redact } from '../../../cluster/secrets/redact.ts'
 import { targetIds, getTarget } from '../targets.ts'
-import type { TargetInput } from './target.ts'
+import type { DownloadInput } from './target.ts'
 
 interface Choices {
   readonly chart?: string
@@ -16,7 +16,9 @@ interface Choices {
 }
 
 /** The input that the page would pass to a target. */
-export async function targetInput(choices: Choices = {}): Promise<TargetInput & { readonly view: View }> {
+export async function targetInput(
+  choices: Choices = {},
+): Promise<DownloadInput & { readonly view: DerivedView }> {
   const {
     chart = defaultConfig.chart,
     release = {},
@@ -32,7 +34,7 @@ export async function targetInput(choices: Choices = {}): Promise<TargetInput & 
     config,
     catalog: version.catalog,
     view,
-    secrets: split ? redact(view.minimal) : null,
+    secrets: split ? redact(view.minimalOverrides) : null,
     options: { ociChart },
   }
 }

@@ -8,9 +8,9 @@ import { loadCatalog } from '../../../chart/catalog/catalog.ts'
 import { defaultConfig } from '../../../config.ts'
 import { helmYamlOptions } from '../../../text/go/read-yaml.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
-import { derivePartialView } from '../../../derive-values.ts'
+import { deriveValuesOnly } from '../../../derive-values.ts'
 import { anyTree } from '../../../text/values/tree.arbitrary.ts'
-import { get } from '../../../text/values/tree.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
 import { dumpValuesYaml } from '../../../text/values/write-yaml.ts'
 import { readValues } from '../../../text/values/yaml.ts'
 import { argoTool } from '../argo-cd/index.ts'
@@ -19,7 +19,7 @@ import { fluxTool } from '../flux/index.ts'
 import { getTarget } from '../targets.ts'
 import { madeFiles } from './made-files.fixture.ts'
 import { targetInput } from './target-input.fixture.ts'
-import type { TargetInput } from './target.ts'
+import type { DownloadInput } from './target.ts'
 import { endsOf, runsOf } from '../../../../testing/test-depth.setup.ts'
 
 const asHelm = (text: string | undefined): JsonObject => {
@@ -36,12 +36,12 @@ const ofKind = (text: string | undefined, kind: string): JsonObject | undefined 
   documents(text).find((object) => object['kind'] === kind)
 
 /** The values passed to Helm by Argo CD, Flux or Cluster API. */
-function delivered(input: TargetInput): Record<string, Json> {
+function delivered(input: DownloadInput): Record<string, Json> {
   const application = load(
     madeFiles(argoTool, input)['my-vcluster.yaml'] ?? '',
     helmYamlOptions,
   ) as JsonObject
-  const source = get(application, ['spec', 'source', 'helm'])
+  const source = getAtPath(application, ['spec', 'source', 'helm'])
   const text = (value: Json | undefined): JsonObject | null =>
     typeof value === 'string' ? asHelm(value) : null
   const release = madeFiles(fluxTool, input)['my-vcluster.yaml']
@@ -49,11 +49,11 @@ function delivered(input: TargetInput): Record<string, Json> {
   const vcluster = ofKind(madeFiles(clusterApiTool, input)['my-vcluster.yaml'], 'VCluster')
   return {
     file: asHelm(madeFiles(getTarget('values'), input)['values.yaml']),
-    argocd: get(source ?? {}, ['valuesObject']) ?? text(get(source ?? {}, ['values'])) ?? {},
+    argocd: getAtPath(source ?? {}, ['valuesObject']) ?? text(getAtPath(source ?? {}, ['values'])) ?? {},
     flux: configMap
-      ? text(get(configMap, ['data', 'values.yaml']))
-      : (get(ofKind(release, 'HelmRelease') ?? {}, ['spec', 'values']) ?? {}),
-    clusterApiTool: text(get(vcluster ?? {}, ['spec', 'helmRelease', 'values'])) ?? {},
+      ? text(getAtPath(configMap, ['data', 'values.yaml']))
+      : (getAtPath(ofKind(release, 'HelmRelease') ?? {}, ['spec', 'values']) ?? {}),
+    clusterApiTool: text(getAtPath(vcluster ?? {}, ['spec', 'helmRelease', 'values'])) ?? {},
   }
 }
 
@@ -81,10 +81,10 @@ describe.each(endsOf(readdirSync(folder)))('recorded cases of %s', async (file) 
     for (const read of all) {
       if (!read.ok) continue
       const config = { ...defaultConfig, chart, overrides: read.values }
-      const view = derivePartialView(config, catalog)
-      const shown = { ...view, valuesYaml: dumpValuesYaml(catalog, view.minimal) }
+      const view = deriveValuesOnly(config, catalog)
+      const shown = { ...view, valuesYaml: dumpValuesYaml(catalog, view.minimalOverrides) }
       const input = { config, catalog, view: shown, secrets: null, options: { ociChart: null } }
-      expect(delivered(input)).toEqual(same(view.minimal))
+      expect(delivered(input)).toEqual(same(view.minimalOverrides))
     }
   })
 })
@@ -93,7 +93,7 @@ test('any tree is passed unchanged, including nulls', async () => {
   const input = await targetInput()
   fc.assert(
     fc.property(anyTree, (tree) => {
-      const view = { ...input.view, minimal: tree, valuesYaml: dumpValuesYaml(input.catalog, tree) }
+      const view = { ...input.view, minimalOverrides: tree, valuesYaml: dumpValuesYaml(input.catalog, tree) }
       expect(delivered({ ...input, view })).toEqual(same(tree))
     }),
     { numRuns: runsOf(60) },
@@ -106,7 +106,7 @@ test('a null is never where Argo CD or Flux would drop it', async () => {
   })
   expect(madeFiles(argoTool, input)['my-vcluster.yaml']).not.toContain('valuesObject')
   const release = ofKind(madeFiles(fluxTool, input)['my-vcluster.yaml'], 'HelmRelease')
-  expect(get(release ?? {}, ['spec', 'values'])).toBeUndefined()
+  expect(getAtPath(release ?? {}, ['spec', 'values'])).toBeUndefined()
   const plain = await targetInput({ overrides: { logging: { encoding: 'json' } } })
   expect(madeFiles(argoTool, plain)['my-vcluster.yaml']).toContain('valuesObject')
 })

@@ -1,11 +1,11 @@
 import type { Catalog } from '../../../chart/catalog/catalog.ts'
 import type { Config, Release } from '../../../config.ts'
 import type { Json, JsonObject } from '../../../text/json.ts'
-import type { View } from '../../../derive-values.ts'
-import type { Redacted } from '../../../cluster/secrets/redact.ts'
+import type { DerivedView } from '../../../derive-values.ts'
+import type { RedactedValues } from '../../../cluster/secrets/redact.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import type { DeployIntoWriter } from './deploy-into.ts'
-import type { HostlessInstall } from './hostless-step.ts'
+import type { HostlessInstaller } from './hostless-step.ts'
 import type { InstallCommands } from './install-files.ts'
 import type { TargetFile } from './target-file.ts'
 
@@ -15,13 +15,13 @@ export type { TargetFile }
 // Helm or Flux, or plain manifests. This file has its interface, and small helpers that the formats share.
 
 /** What the files of a format are built from. */
-export interface TargetInput {
+export interface DownloadInput {
   readonly config: Config
   /** Facts for the config's chart minor version; `chartVersion` is the installed one. */
   readonly catalog: Catalog
-  readonly view: Pick<View, 'minimal' | 'valuesYaml' | 'manifests' | 'rejections'>
+  readonly view: Pick<DerivedView, 'minimalOverrides' | 'valuesYaml' | 'manifests' | 'helmRejections'>
   /** `omitted` lists the secret settings that move into private files. Null keeps them in place. */
-  readonly secrets: Pick<Redacted, 'omitted'> | null
+  readonly secrets: Pick<RedactedValues, 'redactedSecrets'> | null
   readonly options: {
     /**
      * The chart's address in an OCI registry (`oci://host/path/vcluster`); null uses the public chart
@@ -32,7 +32,7 @@ export interface TargetInput {
 }
 
 /** The files of a format, the main one first, and notes to read before use; or why there are none. */
-export type TargetResult =
+export type DownloadResult =
   | { readonly ok: true; readonly files: readonly TargetFile[]; readonly notes: readonly string[] }
   | { readonly ok: false; readonly message: string }
 
@@ -44,28 +44,28 @@ export interface SecretsInstruction {
 }
 
 /** The files for one virtual cluster, and how they are installed. */
-export interface Target {
+export interface DownloadFormat {
   readonly title: string
   readonly description: () => string
-  readonly files: (input: TargetInput) => TargetResult
+  readonly buildFiles: (input: DownloadInput) => DownloadResult
   /** Its folder in the zip of all formats (empty for the top level); null if it is not included. */
-  readonly bundleFolder: string | null
-  readonly install: InstallCommands | HostlessInstall
+  readonly folderInZip: string | null
+  readonly install: InstallCommands | HostlessInstaller
   /** What a commit of the files does; null if they are not meant for Git. */
-  readonly commit: 'nothing' | 'may-install' | 'installs' | null
+  readonly commitEffect: 'nothing' | 'may-install' | 'installs' | null
   /**
    * Adapts the usual instruction, which is to keep the private folder out of Git; null if that one is enough.
    */
-  readonly secrets: ((defaultInstruction: SecretsInstruction) => SecretsInstruction) | null
+  readonly adaptSecretsInstruction: ((defaultInstruction: SecretsInstruction) => SecretsInstruction) | null
   /** How the licence arrives. With `login-or-secret`, a login is enough unless the values name a Secret. */
-  readonly licence: 'secret' | 'login' | 'login-or-secret' | 'provided'
+  readonly licenceDelivery: 'secret' | 'login' | 'login-or-secret' | 'provided'
   /**
    * Where its install command reads the values: on standard input, or only in a file. Unset if its own files
    * contain them.
    */
   readonly valuesSource?: 'input' | 'file'
   /** Set if it can also deploy workloads into the virtual cluster. */
-  readonly deployInto?: DeployIntoWriter
+  readonly writeWorkloadDeployment?: DeployIntoWriter
   /** Its commands run the Helm CLI. */
   readonly runsHelm?: true
   /** Its files can name a chart in an OCI registry of the user's choice. */
@@ -75,7 +75,9 @@ export interface Target {
 }
 
 /** Returns how a format installs without a host cluster (Standalone, Docker); null for all other formats. */
-export const getHostlessInstall = ({ install }: Pick<Target, 'install'>): HostlessInstall | null =>
+export const findHostlessInstaller = ({
+  install,
+}: Pick<DownloadFormat, 'install'>): HostlessInstaller | null =>
   'deploymentMode' in install ? install : null
 
 /** Formats several objects as one file, each after a document marker. */

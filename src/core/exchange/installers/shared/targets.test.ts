@@ -4,7 +4,7 @@ import { defaultConfig, type Release } from '../../../config.ts'
 import { buildBundleFiles } from '../bundle.ts'
 import { buildTargetFiles, getTarget } from '../targets.ts'
 import { targetInput, targets } from './target-input.fixture.ts'
-import { getHostlessInstall } from './target.ts'
+import { findHostlessInstaller } from './target.ts'
 
 const secret = { platform: { token: 's3cret' } }
 
@@ -49,18 +49,18 @@ test('every target has its own ID and files', async () => {
   const input = await targetInput()
   expect(new Set(targets.map(({ id }) => id)).size).toBe(targets.length)
   for (const target of targets) {
-    const result = target.files(input)
+    const result = target.buildFiles(input)
     const names = result.ok ? result.files.map(({ name }) => name) : []
     expect(names.length).toBeGreaterThan(0)
     expect(new Set(names).size).toBe(names.length)
   }
 })
 
-test.each(targets.filter(({ id }) => !getHostlessInstall(getTarget(id))))(
+test.each(targets.filter(({ id }) => !findHostlessInstaller(getTarget(id))))(
   '$title warns about names that will be rejected',
   async (target) => {
     const notes = async (release: Partial<Release>): Promise<number> => {
-      const result = target.files(await targetInput({ release }))
+      const result = target.buildFiles(await targetInput({ release }))
       return result.ok ? result.notes.length : 0
     }
     expect(await notes({ name: 'No Name!', namespace: 'a.b' })).toBe((await notes({})) + 2)

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest'
 import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
-import type { Installer, Patch, Release } from '../../../config.ts'
-import { diagnoseInput, loadErrorFacts } from '../../../../diagnosis/index.ts'
+import type { InstallerDetails, ConfigPatch, Release } from '../../../config.ts'
+import { diagnoseInput, loadDiagnosisReferenceData } from '../../../../diagnosis/index.ts'
 import { planBetween } from '../../../operate/plan/plan-between.fixture.ts'
 import { runbookCase } from '../../../operate/runbook/runbook-case.fixture.ts'
 import { type RunbookBlock, type Runbook, buildRunbook } from '../../../operate/runbook/runbook.ts'
 import { callFaults } from '../../../text/shell/call-faults.fixture.ts'
 import { runCommands } from '../../../text/shell/run-commands.setup.ts'
-import type { ToolId } from '../../../tool-names.ts'
+import type { InstallerId } from '../../../tool-names.ts'
 
 const release: Release = { name: 'blue', namespace: 'tenants', isUpgrade: true }
-const installerFor = (tool: ToolId): Installer => ({
+const installerFor = (tool: InstallerId): InstallerDetails => ({
   tool,
   name: 'team-a',
   namespace: 'gitops',
@@ -29,7 +29,7 @@ const linesOf = (texts: readonly string[]): readonly string[] =>
 const commandsIn = (blocks: readonly RunbookBlock[]): readonly string[] =>
   linesOf(blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])))
 
-async function diagnosed(text: string, tool: ToolId, chartVersion?: string): Promise<readonly string[]> {
+async function diagnosed(text: string, tool: InstallerId, chartVersion?: string): Promise<readonly string[]> {
   const own = await runbookFor(tool)
   const question = {
     text,
@@ -40,20 +40,20 @@ async function diagnosed(text: string, tool: ToolId, chartVersion?: string): Pro
     installer: installerFor(tool),
     runbookFor: () => own,
   }
-  const diagnosis = diagnoseInput(question, await loadErrorFacts())
+  const diagnosis = diagnoseInput(question, await loadDiagnosisReferenceData())
   if (diagnosis.kind !== 'cause') throw new Error(`no cause: ${diagnosis.kind}`)
-  return linesOf(diagnosis.finding.answers[0].steps.flatMap(({ commands }) => commands))
+  return linesOf(diagnosis.recognizedMessage.answers[0].steps.flatMap(({ commands }) => commands))
 }
 
 /** The runbook of an existing release. */
-async function runbookFor(tool: ToolId): Promise<Runbook> {
+async function runbookFor(tool: InstallerId): Promise<Runbook> {
   const previous = { chart: '0.36', values: {}, installer: installerFor(tool) }
-  const patch: Patch = { release, cluster: { previous } }
+  const patch: ConfigPatch = { release, cluster: { previous } }
   return buildRunbook(await runbookCase('0.36', patch))
 }
 
 /** The commands of a section in the runbook. */
-async function sectionOf(id: string, tool: ToolId): Promise<readonly string[]> {
+async function sectionOf(id: string, tool: InstallerId): Promise<readonly string[]> {
   const { sections } = await runbookFor(tool)
   return commandsIn(sections.find((section) => section.id === id)?.blocks ?? [])
 }
@@ -61,7 +61,7 @@ async function sectionOf(id: string, tool: ToolId): Promise<readonly string[]> {
 const isOfTool = (text: string): boolean => /^(?:flux|argocd|kubectl patch application)/.test(text)
 
 describe('runbook and diagnosis use the same commands', () => {
-  test.each<[tool: ToolId, command: string]>([
+  test.each<[tool: InstallerId, command: string]>([
     [
       'helm',
       'helm upgrade blue vcluster --version=VERSION --repo=https://charts.loft.sh --values=values.yaml --reset-values --namespace=tenants',
@@ -90,7 +90,7 @@ describe('runbook and diagnosis use the same commands', () => {
 
   const patch = `kubectl patch application.argoproj.io/team-a --type=merge --patch='{"spec":{"syncPolicy":{"automated":null}}}' --namespace=gitops`
 
-  test.each<[tool: ToolId, pause: string | null, resume: string | null]>([
+  test.each<[tool: InstallerId, pause: string | null, resume: string | null]>([
     ['helm', null, null],
     ['vcluster', null, null],
     [
@@ -122,7 +122,7 @@ describe('runbook and diagnosis use the same commands', () => {
   })
 })
 
-test.each<[tool: ToolId, ...commands: string[]]>([
+test.each<[tool: InstallerId, ...commands: string[]]>([
   ['helm', 'helm uninstall blue --namespace=tenants'],
   [
     'vcluster',

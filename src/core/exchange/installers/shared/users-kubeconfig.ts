@@ -1,9 +1,9 @@
 import { t } from '../../../../i18n/index.ts'
-import type { FeatureItemLister, PostInstallStep } from '../../../cluster/needs/prerequisites.ts'
+import type { ListFromValues, PostInstallStep } from '../../../cluster/needs/prerequisites.ts'
 import { apiFiles, readApiServerFlag } from '../../../cluster/topology/api-flags.ts'
 import { findApiDnsName } from '../../../cluster/topology/api-name.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import { formatCommand, redirectToFile, type Option } from '../../../text/shell/command.ts'
+import { formatCommandText, redirectToFile, type ShellOption } from '../../../text/shell/command.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 
 // The install step for a virtual cluster with OIDC: it writes the kubeconfig that the administrator hands to
@@ -19,17 +19,14 @@ const scopes: ReadonlyMap<string, string> = new Map([
   ['preferred_username', 'profile'],
 ])
 
-const formatConfigCommand = (verb: string, entry: string, ...options: readonly Option[]): string =>
-  formatCommand(`kubectl config ${verb}`, entry, ['--kubeconfig', kubeconfigFile], ...options)
+const formatConfigCommand = (verb: string, entry: string, ...options: readonly ShellOption[]): string =>
+  formatCommandText(`kubectl config ${verb}`, entry, ['--kubeconfig', kubeconfigFile], ...options)
 
 /**
  * Returns the step that writes a kubeconfig without credentials, with which users sign in with OIDC. It is
  * empty if OIDC is not set up.
  */
-export const buildOidcKubeconfigSteps: FeatureItemLister<PostInstallStep> = (
-  values,
-  { release: { name } },
-) => {
+export const buildOidcKubeconfigSteps: ListFromValues<PostInstallStep> = (values, { release: { name } }) => {
   const loginArguments = buildLoginArguments(values)
   if (!loginArguments) return []
   const server = findServerUrl(values)
@@ -46,11 +43,11 @@ export const buildOidcKubeconfigSteps: FeatureItemLister<PostInstallStep> = (
   return [
     {
       id: 'users',
-      isInside: true,
+      runsInVirtualCluster: true,
       title: t`Create the kubeconfig for users`,
       note: notes.join(' '),
       commands: [
-        formatCommand(
+        formatCommandText(
           'kubectl get',
           'configmap/kube-root-ca.crt',
           ['--namespace', 'default'],
@@ -69,7 +66,7 @@ export const buildOidcKubeconfigSteps: FeatureItemLister<PostInstallStep> = (
           'oidc',
           ['--exec-api-version', 'client.authentication.k8s.io/v1beta1'],
           ['--exec-command', 'kubectl'],
-          ...loginArguments.map((arg): Option => ['--exec-arg', arg]),
+          ...loginArguments.map((arg): ShellOption => ['--exec-arg', arg]),
         ),
         formatConfigCommand('set-context', name, ['--cluster', name], ['--user', 'oidc']),
         formatConfigCommand('use-context', name),
@@ -98,5 +95,5 @@ function buildLoginArguments(values: JsonObject): readonly string[] | null {
 
 function findServerUrl(values: JsonObject): string {
   const api = findApiDnsName(values)
-  return read.text(values, splitDottedPath('exportKubeConfig.server')) || (api ? `https://${api.name}` : '')
+  return read.string(values, splitDottedPath('exportKubeConfig.server')) || (api ? `https://${api.name}` : '')
 }

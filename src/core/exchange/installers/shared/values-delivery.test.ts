@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../../../text/json.ts'
-import { inputFile } from '../../../text/shell/command.ts'
+import { markAsReadFile } from '../../../text/shell/command.ts'
 import { dumpYaml } from '../../../text/values/write-yaml.ts'
 import { chooseValuesDelivery } from './values-delivery.ts'
 
 const give = (target: 'helm' | 'vcluster', whole: JsonObject, hasSecrets = false) =>
   chooseValuesDelivery(
     target === 'helm' ? 'input' : 'file',
-    { whole, files: [{ name: 'values.yaml', text: dumpYaml(whole), language: 'yaml' }] },
+    { allValues: whole, files: [{ name: 'values.yaml', text: dumpYaml(whole), language: 'yaml' }] },
     hasSecrets,
   )
 
@@ -20,14 +20,14 @@ test('Helm reads them from its input', () =>
 
 test('secrets stay in a file', () =>
   expect(give('helm', { a: 'b' }, true)).toEqual({
-    options: [['--values', inputFile('values.yaml')]],
+    options: [['--values', markAsReadFile('values.yaml')]],
     input: '',
     inFile: 'secret',
   }))
 
 test.each([false, true])('the vCluster CLI always gets a file; with secrets: %s', (hasSecrets) =>
   expect(give('vcluster', { a: 1 }, hasSecrets)).toEqual({
-    options: [['--values', inputFile('values.yaml')]],
+    options: [['--values', markAsReadFile('values.yaml')]],
     input: '',
     inFile: 'always',
   }),

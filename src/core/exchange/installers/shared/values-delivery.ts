@@ -1,12 +1,12 @@
-import type { Option } from '../../../text/shell/command.ts'
+import type { ShellOption } from '../../../text/shell/command.ts'
 import { isPasteable } from '../../../text/shell/script.ts'
-import type { Target } from './target.ts'
+import type { DownloadFormat } from './target.ts'
 import { buildValuesFileOptions } from './commands.ts'
-import type { TargetValues } from './download-values.ts'
+import type { DownloadValues } from './download-values.ts'
 
 /** How an install command gets the values. */
 export interface ValuesDelivery {
-  readonly options: readonly Option[]
+  readonly options: readonly ShellOption[]
   /** The text that the command reads, with a newline at the end; empty if it reads none. */
   readonly input: string
   /**
@@ -32,8 +32,8 @@ const prepareForPasting = (text: string): string =>
  * in its history.
  */
 export function chooseValuesDelivery(
-  source: NonNullable<Target['valuesSource']>,
-  { files, whole: allValues }: Pick<TargetValues, 'files' | 'whole'>,
+  source: NonNullable<DownloadFormat['valuesSource']>,
+  { files, allValues }: Pick<DownloadValues, 'files' | 'allValues'>,
   hasSecrets: boolean,
 ): ValuesDelivery {
   const fileOptions = buildValuesFileOptions(...files.map(({ name }) => name))

@@ -32,7 +32,7 @@ test('plans do not show secret values', async () => {
     file("\${path.module}/values.yaml"),
     sensitive(file("\${path.module}/do-not-commit/secrets.values.yaml")),
 `)
-  expect(terraformTool.files(input)).toMatchObject({
+  expect(terraformTool.buildFiles(input)).toMatchObject({
     notes: expect.arrayContaining([expect.stringContaining('state contains the secret values')]),
   })
 })
@@ -42,7 +42,7 @@ test.each([
   [true, 'If Terraform does not manage the release yet'],
 ])('explains when to import the release (upgrade: %s)', async (isUpgrade, occasion) => {
   const input = await targetInput({ release: { name: 'shop', namespace: 'team', isUpgrade } })
-  expect(terraformTool.files(input)).toMatchObject({
+  expect(terraformTool.buildFiles(input)).toMatchObject({
     files: [{ language: 'hcl', text: expect.stringContaining(`create_namespace = ${!isUpgrade}`) }, {}],
     notes: [
       expect.stringContaining('Configure the provider'),

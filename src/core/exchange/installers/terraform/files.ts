@@ -3,10 +3,10 @@ import { formatInlineCommand } from '../../../text/shell/command.ts'
 import { chartSource } from '../shared/commands.ts'
 import { findOfflineChartFolder } from '../shared/own-registry.ts'
 import type { TargetFile } from '../shared/target-file.ts'
-import { type TargetInput, type TargetResult } from '../shared/target.ts'
+import { type DownloadInput, type DownloadResult } from '../shared/target.ts'
 import { quoteHcl, formatTerraformValuesItem } from './hcl-quote.ts'
-import { listReleaseNotes } from '../shared/install-warnings.ts'
-import { buildTargetValues } from '../shared/download-values.ts'
+import { listInstallWarnings } from '../shared/install-warnings.ts'
+import { buildDownloadValues } from '../shared/download-values.ts'
 
 // Writes the Terraform files that install one virtual cluster.
 
@@ -35,7 +35,7 @@ export const explainFailedTerraformInstall = (importCommand: string): string =>
 export const warnOfSecretsInTerraformState = (): string =>
   t`The Terraform state contains the secret values in plain text. Since provider 2.10, plans may also print them, under metadata: keep both private.`
 
-function formatMainFile({ config, catalog }: TargetInput, files: readonly TargetFile[]): string {
+function formatMainFile({ config, catalog }: DownloadInput, files: readonly TargetFile[]): string {
   const { name, namespace, isUpgrade } = config.release
   return `${terraformRequirements}
 
@@ -61,8 +61,8 @@ ${files.map((file) => formatTerraformValuesItem(file.name)).join('\n')}
  * and 3 (hashicorp/terraform-provider-helm docs/resources/release.md at v2.17.0 and v3.1.2); these differ in
  * `set` and in the provider's own configuration.
  */
-export function buildTerraformFiles(input: TargetInput): TargetResult {
-  const values = buildTargetValues(input)
+export function buildTerraformFiles(input: DownloadInput): DownloadResult {
+  const values = buildDownloadValues(input)
   const text = formatMainFile(input, values.files)
   const { name, namespace, isUpgrade } = input.config.release
   const importCommand = formatInlineCommand(
@@ -74,12 +74,12 @@ export function buildTerraformFiles(input: TargetInput): TargetResult {
     ok: true,
     files: [{ name: terraformFile, text, language: 'hcl' }, ...values.files],
     notes: [
-      ...listReleaseNotes(input),
+      ...listInstallWarnings(input),
       t`Configure the provider for your cluster: kubernetes { … } in provider 2, kubernetes = { … } in provider 3. It does not read KUBECONFIG by itself.`,
       isUpgrade
         ? t`If Terraform does not manage the release yet, import it first: ${importCommand}`
         : explainFailedTerraformInstall(importCommand),
-      ...(values.secret ? [warnOfSecretsInTerraformState()] : []),
+      ...(values.secretValues ? [warnOfSecretsInTerraformState()] : []),
     ],
   }
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import { fleetFolder } from '../fleet/writer.ts'
-import type { Tool } from '../tool.ts'
+import type { InstallerSupport } from '../tool.ts'
 import { terraformFile, buildTerraformFiles } from './files.ts'
 import { terraformInstall } from './install.ts'
 import { terraformOperations } from './operate.ts'
@@ -10,24 +10,24 @@ import { writeTerraformFleet } from './several.ts'
  * Describes Terraform as an installer: the files that we write for it, and how it installs one virtual
  * cluster or a fleet of several.
  */
-export const terraformTool: Tool = {
+export const terraformTool: InstallerSupport = {
   names: { title: 'Terraform', mainFile: terraformFile },
   description: () => t`A helm_release resource that reads the values file.`,
-  files: buildTerraformFiles,
-  bundleFolder: 'terraform/',
+  buildFiles: buildTerraformFiles,
+  folderInZip: 'terraform/',
   install: terraformInstall,
-  commit: 'nothing', // The files belong in Git, but a commit installs nothing.
-  secrets: (defaultInstruction) => ({
+  commitEffect: 'nothing', // The files belong in Git, but a commit installs nothing.
+  adaptSecretsInstruction: (defaultInstruction) => ({
     ...defaultInstruction,
     note: `${defaultInstruction.note} ${t`The Terraform state contains them too, and plans may print them: never commit or publish either.`}`,
   }),
-  licence: 'secret',
-  fleet: {
-    several: writeTerraformFleet,
-    pullRequests: null,
+  licenceDelivery: 'secret',
+  fleetSupport: {
+    writeNamedFleet: writeTerraformFleet,
+    writePullRequestFleet: null,
     // All virtual clusters of a fleet are in the same Terraform file.
-    member: () => ({ fileName: `${fleetFolder}/${terraformFile}` }),
-    rejectsUsedNames: true,
+    getClusterInstallerFields: () => ({ fileName: `${fleetFolder}/${terraformFile}` }),
+    failsIfReleaseExists: true,
   },
   operations: terraformOperations,
 }

@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { formatCommand, redirectToFile } from '../../../text/shell/command.ts'
+import { formatCommandText, redirectToFile } from '../../../text/shell/command.ts'
 import type { InstalledChart } from '../shared/commands.ts'
 import { getChartReplicasPath } from '../shared/first-member.ts'
 import { type InstallCommands, isValuesFile } from '../shared/install-files.ts'
@@ -24,7 +24,7 @@ export const terraformOverride = {
   write: (
     valuesFiles: readonly string[],
     chart: InstalledChart,
-  ): string => `${formatCommand('cat', redirectToFile(overrideFile))} <<'EOF'
+  ): string => `${formatCommandText('cat', redirectToFile(overrideFile))} <<'EOF'
 resource "helm_release" "vcluster" {
   values = [
 ${valuesFiles.map(formatTerraformValuesItem).join('\n')}
@@ -32,22 +32,22 @@ ${valuesFiles.map(formatTerraformValuesItem).join('\n')}
   ]
 }
 EOF`,
-  remove: (): string => formatCommand('rm', overrideFile),
+  remove: (): string => formatCommandText('rm', overrideFile),
 }
 
 const initAndApply = (): readonly string[] => [
-  formatCommand('terraform init'),
-  formatCommand('terraform apply'),
+  formatCommandText('terraform init'),
+  formatCommandText('terraform apply'),
 ]
 
 export const terraformInstall: InstallCommands = {
   install: initAndApply,
-  installFirstMember: ({ files, chart }) => [
+  installFirstEtcdMember: ({ files, chart }) => [
     terraformOverride.write(files.filter(isValuesFile), chart),
     ...initAndApply(),
     terraformOverride.remove(),
   ],
-  usualFiles: () => [terraformFile, 'values.yaml'],
-  note: () => t`Terraform shows a plan, asks for confirmation and waits for the pods.`,
-  takesOver: () => false,
+  listDefaultFileNames: () => [terraformFile, 'values.yaml'],
+  describeExpectedResult: () => t`Terraform shows a plan, asks for confirmation and waits for the pods.`,
+  takesOverExistingRelease: () => false,
 }

@@ -1,7 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { toFleetNamespace } from '../../../cluster/assumptions/fleet.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
-import { formatCommand, formatInlineCommand } from '../../../text/shell/command.ts'
+import { formatCommandText, formatInlineCommand } from '../../../text/shell/command.ts'
 import { chartVersionCommentPrefix } from '../../../text/values/file-header.ts'
 import {
   explainAddingToFleet,
@@ -79,9 +79,9 @@ export const writeTerraformFleet: FleetWriter = (input) => {
         id: 'install',
         title: t`Apply the Terraform configuration`,
         note: fleetHasSeveralEtcdMembers(input)
-          ? t`Several etcd members that start at the same time may form separate clusters. Set ${paths.replicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
+          ? t`Several etcd members that start at the same time may form separate clusters. Set ${paths.controlPlaneReplicas.join('.')} to 1 in the file of each new virtual cluster, apply, then remove that setting and apply again.`
           : explainAddingToFleet(input),
-        commands: [formatCommand(`${terraform} init`), formatCommand(`${terraform} apply`)],
+        commands: [formatCommandText(`${terraform} init`), formatCommandText(`${terraform} apply`)],
       },
     ],
     notes: [

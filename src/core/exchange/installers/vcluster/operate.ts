@@ -1,6 +1,6 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Release } from '../../../config.ts'
-import { type Command, command, type Word } from '../../../text/shell/command.ts'
+import { type PrintedCommand, buildShellCommand, type ShellWord } from '../../../text/shell/command.ts'
 import {
   buildVclusterCreateCommand,
   helmDriverOption,
@@ -20,12 +20,13 @@ import { type InstallerOperations, createValuesFileOperations } from '../shared/
 export const buildVclusterCliCommand = (
   release: Release,
   chart: InstalledChart,
-  ...files: readonly Word[]
-): Command => buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...files), [noConnectOption])
+  ...files: readonly ShellWord[]
+): PrintedCommand =>
+  buildVclusterCreateCommand(release, chart, buildValuesFileOptions(...files), [noConnectOption])
 
 export const cliOperations: InstallerOperations = {
   ...createValuesFileOperations(buildVclusterCliCommand),
-  isPlainHelm: true,
+  allowsHelmCommands: true,
   removesSyncedNamespaces: true,
   // By default, the CLI also deletes the first volume of each StatefulSet, and a namespace that it created,
   // with everything in it (loft-sh/vcluster pkg/cli/delete_helm.go@v0.20.0,v0.36.1).
@@ -33,7 +34,7 @@ export const cliOperations: InstallerOperations = {
     {
       text: t`Delete the virtual cluster with the vCluster CLI.`,
       commands: [
-        command(
+        buildShellCommand(
           'vcluster delete',
           name,
           ['--keep-pvc'],

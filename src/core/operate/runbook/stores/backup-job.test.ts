@@ -8,11 +8,11 @@ import {
 import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
 import { shellQuote } from '../../../text/shell/command.ts'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
-import { get, splitDottedPath, read } from '../../../text/values/tree.ts'
+import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { readObjectName } from '../runbook-context.ts'
 import { chaptersOf, data, storePrograms } from './stand-ins.fixture.ts'
 import { listImagePrograms } from '../../../chart/facts/image-programs.ts'
-import { minors } from '../../../index.ts'
+import { chartMinorsNewestFirst } from '../../../index.ts'
 
 /** etcd ends a snapshot with its SHA-256. */
 const sum = createHash('sha256').update('data').digest()
@@ -37,14 +37,17 @@ async function scheduled(job: Partial<BackupJob>, chart?: string) {
   const cronJob = chapters.view.manifests
     .map(({ object }) => object ?? {})
     .find((object) => readObjectName(object) === 'shop-backup')
-  const pod = read.map(cronJob, splitDottedPath('spec.jobTemplate.spec.template.spec'))
+  const pod = read.object(cronJob, splitDottedPath('spec.jobTemplate.spec.template.spec'))
   // The first container only provides the shell.
-  const containers = [...read.maps(pod, ['initContainers']).slice(1), ...read.maps(pod, ['containers'])]
+  const containers = [
+    ...read.objectList(pod, ['initContainers']).slice(1),
+    ...read.objectList(pod, ['containers']),
+  ]
   const steps = containers.map((container) => {
-    const variables = (get(container, ['env']) as { name: string; value: string }[]).map(
+    const variables = (getAtPath(container, ['env']) as { name: string; value: string }[]).map(
       ({ name, value }) => `export ${name}=${shellQuote(value)};`,
     )
-    return `(${variables.join(' ')} sh ${(get(container, ['command']) as string[]).slice(1).map(shellQuote).join(' ')})`
+    return `(${variables.join(' ')} sh ${(getAtPath(container, ['command']) as string[]).slice(1).map(shellQuote).join(' ')})`
   })
   return {
     ...chapters,
@@ -181,14 +184,14 @@ describe.each([
       .calls.filter((call) => call.startsWith('kubectl'))
     expect(calls.map((call) => call.split(' ')[1])).toEqual(['delete', 'run', 'wait', 'exec', 'delete'])
     const { metadata, spec } = JSON.parse(/(?<=--overrides=)\{.*\}/.exec(calls[1] ?? '')?.[0] ?? '')
-    const [store] = read.maps(pod, ['containers'])
+    const [store] = read.objectList(pod, ['containers'])
     expect(calls[0]).toContain('delete pod/shop-backup-reader --ignore-not-found')
-    expect(calls[1]).toContain(`run shop-backup-reader --image=${read.text(store, ['image'])} `)
+    expect(calls[1]).toContain(`run shop-backup-reader --image=${read.string(store, ['image'])} `)
     expect(restore.words.includes('a role that may read')).toBe(settings.storage === 's3')
     expect(spec.containers[0].image).toContain(settings.storage === 's3' ? 'rclone' : 'busybox')
     expect(restore.script).toMatch(/run shop-etcd-restore[^|]*--image=docker.io\/library\/busybox/)
-    expect(read.maps(store, ['volumeMounts']).map(({ name }) => name)).toEqual(
-      read.maps(spec, ['volumes']).map(({ name }) => name),
+    expect(read.objectList(store, ['volumeMounts']).map(({ name }) => name)).toEqual(
+      read.objectList(spec, ['volumes']).map(({ name }) => name),
     )
     expect(spec.securityContext.runAsUser).toBeGreaterThan(0)
     expect(metadata.labels.release).toBe('shop')
@@ -197,7 +200,7 @@ describe.each([
       initContainers: undefined,
       terminationGracePeriodSeconds: 1,
       containers: [{ ...store, command: ['sleep', expect.stringMatching(/^\d+$/)] }],
-      volumes: read.maps(pod, ['volumes']).filter(({ name }) => name !== 'pki'),
+      volumes: read.objectList(pod, ['volumes']).filter(({ name }) => name !== 'pki'),
     })
   })
 })
@@ -214,11 +217,11 @@ test('the trial replaces the last one, starts the CronJob, and waits for it', as
 
 test('on every chart, the job calls only the programs of its images', async () => {
   const programs = { etcdctl, rclone }
-  for (const [index, chart] of minors.entries()) {
+  for (const [index, chart] of chartMinorsNewestFirst.entries()) {
     const { job, pod } = await scheduled(index % 2 ? { storage: 's3', bucket: 's3://ab' } : {}, chart)
     const offered = ['initContainers', 'containers']
-      .flatMap((key) => read.maps(pod, [key]))
-      .flatMap((object) => listImagePrograms(read.text(object, ['image'])) ?? [])
+      .flatMap((key) => read.objectList(pod, [key]))
+      .flatMap((object) => listImagePrograms(read.string(object, ['image'])) ?? [])
     const standIns = Object.fromEntries(Object.entries(programs).filter(([name]) => offered.includes(name)))
     expect(scratchMachine({ 'backups/': '' }, standIns).run(job), `chart ${chart}`).toMatchObject({
       ok: true,

@@ -2,47 +2,52 @@ import { t } from '../../../../i18n/index.ts'
 import { backupAppLabel } from '../../../chart/generators/backup-job.ts'
 import { buildBackupTrialCommands } from '../../../cluster/needs/backup-job.ts'
 import { findBackupJob } from '../../../cluster/topology/host-manifests.ts'
-import { type Workload, toWorkload } from '../../../cluster/topology/workloads.ts'
+import { type Workload, readAsWorkload } from '../../../cluster/topology/workloads.ts'
 import {
-  type Command,
-  command,
-  interpolatedWord,
-  inputFile,
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+  markAsReadFile,
   redirectToFile,
   concatShellWords,
-  outputFile,
+  markAsWrittenFile,
 } from '../../../text/shell/command.ts'
-import { assertOrStop, procedure, shellCode } from '../../../text/shell/compose.ts'
+import { buildShellAssertion, buildFailFastSubshell, shellCode } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
-import type { RunbookFacts } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, write } from '../write.ts'
-import { askForBackupName, chosenBackup, runWithWorkFolder, formatWorkFile } from './procedure.ts'
+import type { RunbookContext } from '../runbook-context.ts'
+import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
+import {
+  buildBackupNamePrompt,
+  backupToRestoreVariable,
+  runWithWorkFolder,
+  getWorkFilePath,
+} from './procedure.ts'
 import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
 
 // The runbook's instructions for scheduled backups, which a CronJob in the values takes: how to check them,
 // and how to download one.
 
 /** Returns the rendered CronJob that backs up deployed etcd. */
-export const findBackupCronJob = ({ rendered }: RunbookFacts): Workload | undefined =>
+export const findBackupCronJob = ({ rendered }: RunbookContext): Workload | undefined =>
   rendered
     .ofKind('CronJob')
-    .map(toWorkload)
-    .find(({ labels }) => labels['app'] === backupAppLabel)
+    .map(readAsWorkload)
+    .find(({ podLabels }) => podLabels['app'] === backupAppLabel)
 
 /** Returns commands that show whether scheduled backups work; empty if there is no backup job. */
-export function buildScheduledBackupChecks(facts: RunbookFacts): readonly RunbookBlock[] {
+export function buildScheduledBackupChecks(facts: RunbookContext): readonly RunbookBlock[] {
   const job = findBackupCronJob(facts)
   if (!job) return []
   const columns = 'custom-columns=STARTED:.status.lastScheduleTime,SUCCEEDED:.status.lastSuccessfulTime'
   return [
-    write.lead(t`A CronJob takes backups by itself. To see whether the last one worked:`),
-    write.command(
+    runbookBlock.introduction(t`A CronJob takes backups by itself. To see whether the last one worked:`),
+    runbookBlock.command(
       kubectl(facts, 'get', `cronjob/${job.name}`, ['--output', columns]),
       t`SUCCEEDED should be later than STARTED. If it is not, look at the pods with the label app=${backupAppLabel}.`,
     ),
-    write.lead(t`To run it now:`),
-    write.command(buildBackupTrialCommands(facts.config.release)),
-    write.text(t`For a backup on your own machine, continue below.`),
+    runbookBlock.introduction(t`To run it now:`),
+    runbookBlock.command(buildBackupTrialCommands(facts.config.release)),
+    runbookBlock.text(t`For a backup on your own machine, continue below.`),
   ]
 }
 
@@ -50,20 +55,25 @@ export function buildScheduledBackupChecks(facts: RunbookFacts): readonly Runboo
  * Starts a temporary pod `name`, runs `commands`, and deletes the pod. It is a copy of the job's pod without
  * the init containers and Secret volumes, so it can read the backups even if etcd is down.
  */
-function runInReaderPod(facts: RunbookFacts, job: Workload, name: string, ...commands: readonly Command[]) {
-  const { initContainers: _, ...pod } = job.pod
+function runInReaderPod(
+  facts: RunbookContext,
+  job: Workload,
+  name: string,
+  ...commands: readonly PrintedCommand[]
+) {
+  const { initContainers: _, ...pod } = job.podSpec
   const [container = {}] = job.containers
   const spec = {
     ...pod,
     terminationGracePeriodSeconds: 1,
     containers: [{ ...container, command: ['sleep', '600'] }],
-    volumes: read.maps(pod, ['volumes']).filter((volume) => !('secret' in volume)),
+    volumes: read.objectList(pod, ['volumes']).filter((volume) => !('secret' in volume)),
   }
-  const overrides = JSON.stringify({ metadata: { labels: job.labels }, spec })
+  const overrides = JSON.stringify({ metadata: { labels: job.podLabels }, spec })
   const removePod = kubectl(facts, 'delete', `pod/${name}`, ['--ignore-not-found'])
   return [
     removePod,
-    kubectl(facts, 'run', name, ['--image', read.text(container, ['image'])], ['--overrides', overrides]),
+    kubectl(facts, 'run', name, ['--image', read.string(container, ['image'])], ['--overrides', overrides]),
     kubectl(facts, 'wait', `pod/${name}`, ['--for', 'condition=Ready'], ['--timeout', '5m']),
     ...commands,
     removePod,
@@ -74,7 +84,7 @@ function runInReaderPod(facts: RunbookFacts, job: Workload, name: string, ...com
  * Returns the instructions to list the scheduled backups, and to download one for the restore; empty without
  * them.
  */
-export function buildScheduledBackupDownload(facts: RunbookFacts): readonly RunbookBlock[] {
+export function buildScheduledBackupDownload(facts: RunbookContext): readonly RunbookBlock[] {
   const [job, settings] = [findBackupCronJob(facts), findBackupJob(facts.view.effective)]
   if (!job || !settings) return []
   const name = `${job.name}-reader`
@@ -82,21 +92,25 @@ export function buildScheduledBackupDownload(facts: RunbookFacts): readonly Runb
   // `:s3:BUCKET/PATH` is how rclone names a folder in S3. Otherwise, the backups are on a volume.
   const bucket = settings.bucket.replace(/^s3:\/\//, '').replace(/\/$/, '')
   const folder = isS3 ? `:s3:${bucket}/${facts.config.release.namespace}` : '/backups'
-  const file = concatShellWords(`${folder}/`, interpolatedWord('$BACKUP'))
+  const file = concatShellWords(`${folder}/`, wordWithShellVariables('$BACKUP'))
   const listBackups = isS3
     ? buildImageCommand('rclone', 'rclone', 'lsf', `${folder}/`)
     : buildImageCommand('busybox', 'ls', folder)
   const printFile = isS3
     ? buildImageCommand('rclone', 'rclone', 'cat', file)
     : buildImageCommand('busybox', 'cat', file)
-  const download = formatWorkFile('download')
+  const download = getWorkFilePath('download')
   return [
-    write.lead(t`To restore a scheduled backup, list them first. Their names have the time in UTC:`),
-    write.command(
-      procedure(...runInReaderPod(facts, job, name, kubectl(facts, 'exec', `pod/${name}`, listBackups))),
+    runbookBlock.introduction(
+      t`To restore a scheduled backup, list them first. Their names have the time in UTC:`,
     ),
-    askForBackupName(),
-    write.script(
+    runbookBlock.command(
+      buildFailFastSubshell(
+        ...runInReaderPod(facts, job, name, kubectl(facts, 'exec', `pod/${name}`, listBackups)),
+      ),
+    ),
+    buildBackupNamePrompt(),
+    runbookBlock.titledCommand(
       t`Download the scheduled backup`,
       runWithWorkFolder(
         ...runInReaderPod(
@@ -105,15 +119,18 @@ export function buildScheduledBackupDownload(facts: RunbookFacts): readonly Runb
           name,
           kubectl(facts, 'exec', `pod/${name}`, printFile, redirectToFile(download)),
         ),
-        assertOrStop(shellCode`test -s ${download}`, 'the download is empty. Check the name of the backup.'),
-        command('chmod', '600', download),
-        command('mv', inputFile(download), outputFile(chosenBackup)),
+        buildShellAssertion(
+          shellCode`test -s ${download}`,
+          'the download is empty. Check the name of the backup.',
+        ),
+        buildShellCommand('chmod', '600', download),
+        buildShellCommand('mv', markAsReadFile(download), markAsWrittenFile(backupToRestoreVariable)),
       ),
       t`The file is now in the current directory. The restore verifies it.`,
     ),
     ...(isS3
       ? [
-          write.text(
+          runbookBlock.text(
             t`If the job may only write to the bucket, download the file with a role that may read it.`,
           ),
         ]

@@ -1,33 +1,33 @@
 import { t } from '../../../../i18n/index.ts'
 import { type Database, parseDatabaseAddress } from '../../../cluster/topology/data-source.ts'
 import {
-  type Command,
-  command,
-  interpolatedWord,
-  inputFile,
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+  markAsReadFile,
   redirectToFile,
   redirectFromFile,
-  outputFile,
-  type Word,
-  type Option,
+  markAsWrittenFile,
+  type ShellWord,
+  type ShellOption,
 } from '../../../text/shell/command.ts'
-import { declareUserVariable, assertOrStop, pipeCommands } from '../../../text/shell/compose.ts'
-import { get } from '../../../text/values/tree.ts'
-import type { RunbookFacts } from '../runbook-context.ts'
-import { type RunbookBlock, write } from '../write.ts'
+import { declarePlaceholderVariable, buildShellAssertion, pipeCommands } from '../../../text/shell/compose.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
+import type { RunbookContext } from '../runbook-context.ts'
+import { type RunbookBlock, runbookBlock } from '../write.ts'
 import {
   type BackupProcedures,
-  askForBackupName,
-  chosenBackup,
-  finishBackupFile,
+  buildBackupNamePrompt,
+  backupToRestoreVariable,
+  buildRenameToBackupCommands,
   formatBackupSafetyNote,
   requireNonEmptyBackup,
   buildManualRestoreBlocks,
   formatRestoreRetryNote,
-  startAfterRestore,
-  stopForRestore,
+  buildStartControlPlaneAfterRestore,
+  buildStopControlPlaneForRestore,
   runWithWorkFolder,
-  formatWorkFile,
+  getWorkFilePath,
 } from './procedure.ts'
 
 // The runbook's commands to back up and restore a virtual cluster whose backing store is an external
@@ -39,30 +39,30 @@ interface Engine {
   /** The file extension of a backup. */
   readonly ending: string
   /** Writes the file `dump` in the work folder. */
-  readonly dump: (database: Database) => readonly Command[]
+  readonly dump: (database: Database) => readonly PrintedCommand[]
   /** Fails for a truncated or corrupted file. */
-  readonly verify: (file: Word) => readonly Command[]
+  readonly verify: (file: ShellWord) => readonly PrintedCommand[]
   /** The SQL of the chosen backup, after `verify`: a file, or a command that prints it. */
-  readonly content: Word | Command
-  readonly load: (database: Database) => Command
+  readonly content: ShellWord | PrintedCommand
+  readonly load: (database: Database) => PrintedCommand
 }
 
-const dumpFile = formatWorkFile('dump')
-const sqlFile = formatWorkFile('dump.sql')
-const user = interpolatedWord('$DB_USER')
+const dumpFile = getWorkFilePath('dump')
+const sqlFile = getWorkFilePath('dump.sql')
+const user = wordWithShellVariables('$DB_USER')
 
-const buildServerOptions = ({ host, port }: Database): readonly Option[] => [
+const buildServerOptions = ({ host, port }: Database): readonly ShellOption[] => [
   ['--host', host],
   ['--port', port],
 ]
 
-const buildPostgresOptions = (database: Database): readonly Option[] => [
+const buildPostgresOptions = (database: Database): readonly ShellOption[] => [
   ...buildServerOptions(database),
   ['--username', user],
   ['--dbname', database.name],
 ]
 
-const buildMysqlOptions = (database: Database): readonly Option[] => [
+const buildMysqlOptions = (database: Database): readonly ShellOption[] => [
   ...buildServerOptions(database),
   ['--user', user],
   ['--password'],
@@ -73,32 +73,32 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
   postgres: {
     ending: '.dump',
     dump: (database) => [
-      command(
+      buildShellCommand(
         'pg_dump',
         ...buildPostgresOptions(database),
         ['--format', 'custom'],
-        ['--file', outputFile(dumpFile)],
+        ['--file', markAsWrittenFile(dumpFile)],
       ),
     ],
     // Converts the whole dump and discards the output, because `--list` would read only the start of the
     // file.
-    verify: (file) => [command('pg_restore', ['--file', '/dev/null'], inputFile(file))],
-    content: command('pg_restore', ['--file', '-'], inputFile(chosenBackup)),
+    verify: (file) => [buildShellCommand('pg_restore', ['--file', '/dev/null'], markAsReadFile(file))],
+    content: buildShellCommand('pg_restore', ['--file', '-'], markAsReadFile(backupToRestoreVariable)),
     load: (database) =>
-      command(
+      buildShellCommand(
         'pg_restore',
         ['--single-transaction'],
         ['--clean'],
         ['--if-exists'],
         ...buildPostgresOptions(database),
-        inputFile(chosenBackup),
+        markAsReadFile(backupToRestoreVariable),
       ),
   },
   mysql: {
     ending: '.sql.gz',
     // The dump is compressed because gzip adds a checksum, which plain SQL lacks.
     dump: (database) => [
-      command(
+      buildShellCommand(
         'mysqldump',
         ...buildMysqlOptions(database),
         ['--single-transaction'],
@@ -106,35 +106,44 @@ const engines: Readonly<Record<Database['engine'], Engine>> = {
         database.name,
         redirectToFile(sqlFile),
       ),
-      command('gzip', redirectFromFile(sqlFile), redirectToFile(dumpFile)),
+      buildShellCommand('gzip', redirectFromFile(sqlFile), redirectToFile(dumpFile)),
     ],
     // With -f, gzip passes on a dump that is not compressed.
     verify: (file) => [
-      command('gzip -dcf', redirectFromFile(file), redirectToFile(sqlFile)),
-      assertOrStop(
-        pipeCommands(command('tail -n 1', inputFile(sqlFile)), command('grep', 'Dump completed')),
+      buildShellCommand('gzip -dcf', redirectFromFile(file), redirectToFile(sqlFile)),
+      buildShellAssertion(
+        pipeCommands(
+          buildShellCommand('tail -n 1', markAsReadFile(sqlFile)),
+          buildShellCommand('grep', 'Dump completed'),
+        ),
         'the dump is incomplete.',
       ),
     ],
     content: sqlFile,
     load: (database) =>
-      command('mysql', ...buildMysqlOptions(database), database.name, redirectFromFile(sqlFile)),
+      buildShellCommand('mysql', ...buildMysqlOptions(database), database.name, redirectFromFile(sqlFile)),
   },
 }
 
-function findDatabase({ view }: RunbookFacts): Database | null {
-  const value = get(view.effective, ['controlPlane', 'backingStore', 'database', 'external', 'dataSource'])
+function findDatabase({ view }: RunbookContext): Database | null {
+  const value = getAtPath(view.effective, [
+    'controlPlane',
+    'backingStore',
+    'database',
+    'external',
+    'dataSource',
+  ])
   return typeof value === 'string' ? parseDatabaseAddress(value) : null
 }
 
 const askForUser = (): RunbookBlock =>
-  write.command(
-    declareUserVariable('DB_USER', 'USER'),
+  runbookBlock.command(
+    declarePlaceholderVariable('DB_USER', 'USER'),
     t`Replace USER, and continue on a machine that can reach the database server. Its tools ask for the password.`,
   )
 
 const explainUnknownDatabase = (): RunbookBlock =>
-  write.text(
+  runbookBlock.text(
     t`The database cannot be determined from the values. Use the tools of the database server, and only for the database of this virtual cluster.`,
   )
 
@@ -147,11 +156,11 @@ export const databaseProcedures: BackupProcedures = {
     const commands = [
       ...engine.dump(database),
       ...engine.verify(dumpFile),
-      ...finishBackupFile(facts, dumpFile, engine.ending),
+      ...buildRenameToBackupCommands(facts, dumpFile, engine.ending),
     ]
     return [
       askForUser(),
-      write.script(
+      runbookBlock.titledCommand(
         t`Save and verify a dump of the database`,
         runWithWorkFolder(...commands, ...extraCommands),
         formatBackupSafetyNote(),
@@ -163,16 +172,16 @@ export const databaseProcedures: BackupProcedures = {
     if (!database) return buildManualRestoreBlocks(facts, explainUnknownDatabase())
     const { verify, content, load } = engines[database.engine]
     const commands = [
-      ...verify(chosenBackup),
+      ...verify(backupToRestoreVariable),
       requireNonEmptyBackup(content),
-      ...stopForRestore(facts),
+      ...buildStopControlPlaneForRestore(facts),
       load(database),
-      ...startAfterRestore(facts),
+      ...buildStartControlPlaneAfterRestore(facts),
     ]
     return [
       askForUser(),
-      askForBackupName(),
-      write.script(
+      buildBackupNamePrompt(),
+      runbookBlock.titledCommand(
         t`Replace the database with the dump`,
         runWithWorkFolder(...commands),
         `${t`This also replaces the tables of other virtual clusters in the same database.`} ${formatRestoreRetryNote()}`,

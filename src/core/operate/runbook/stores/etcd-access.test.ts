@@ -1,13 +1,14 @@
 import { expect, test } from 'vitest'
 import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
-import { type Command, changesCluster } from '../../../text/shell/command.ts'
+import { type PrintedCommand, changesCluster } from '../../../text/shell/command.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
-import { set } from '../../../text/values/tree.ts'
+import { setAtPath } from '../../../text/values/tree.ts'
 import { findEtcdAccess, etcdctl, getDefaultEtcdAccess } from './etcd-access.ts'
 import { factsOf, shop, storePrograms } from './stand-ins.fixture.ts'
 
 const [embedded, deployed] = [getDefaultEtcdAccess(shop, true), getDefaultEtcdAccess(shop, false)]
-const callsOf = ({ text }: Command): string => scratchMachine({}, storePrograms).run(text).calls.join('\n')
+const callsOf = ({ text }: PrintedCommand): string =>
+  scratchMachine({}, storePrograms).run(text).calls.join('\n')
 
 test('the usual access to deployed etcd is that of the chart', async () => {
   expect(findEtcdAccess(await factsOf('deployed etcd'))).toMatchObject({ ...deployed, hasOwnImage: false })
@@ -32,7 +33,7 @@ test.each(['caFile', 'certFile', 'keyFile'])(
   async (field) => {
     const facts = await factsOf('external etcd')
     const path = ['controlPlane', 'backingStore', 'etcd', 'external', 'tls', field]
-    const effective = set(facts.view.effective, path, '/elsewhere')
+    const effective = setAtPath(facts.view.effective, path, '/elsewhere')
     expect(findEtcdAccess({ ...facts, view: { ...facts.view, effective } })?.secrets).toBeNull()
   },
 )

@@ -1,24 +1,24 @@
 import { t } from '../../../../i18n/index.ts'
 import {
-  type Command,
-  command,
-  inputFile,
+  type PrintedCommand,
+  buildShellCommand,
+  markAsReadFile,
   redirectToFile,
-  type Word,
-  type Option,
+  type ShellWord,
+  type ShellOption,
 } from '../../../text/shell/command.ts'
-import { trapExit, procedure, shellCode } from '../../../text/shell/compose.ts'
+import { buildExitTrap, buildFailFastSubshell, shellCode } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
 import {
   readContainerArgument,
   findEtcdClientPort,
   type NamedWorkload,
-  type RunbookFacts,
+  type RunbookContext,
   type SecretKey,
   findSecretOfFile,
 } from '../runbook-context.ts'
-import { type CommandTarget, kubectl, type RunbookBlock, write } from '../write.ts'
-import { createWorkFolder, removeWorkFolder, runWithWorkFolder, formatWorkFile } from './procedure.ts'
+import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
+import { createWorkFolder, removeWorkFolder, runWithWorkFolder, getWorkFilePath } from './procedure.ts'
 import { buildImageCommand, listImagePrograms } from '../../../chart/facts/image-programs.ts'
 
 // Builds etcdctl commands for the etcd of a virtual cluster, whether it is embedded in the control plane,
@@ -79,33 +79,33 @@ function findCertificateSecrets(
 /**
  * Returns the access to the etcd of a configuration; null if there is no etcd, or no pod to reach it through.
  */
-export function findEtcdAccess(facts: RunbookFacts): EtcdAccess | null {
-  const { topology, controlPlane, etcd, config, context, view } = facts
+export function findEtcdAccess(facts: RunbookContext): EtcdAccess | null {
+  const { topology, controlPlane, deployedEtcd, config, context, view } = facts
   if (topology.store === 'embedded-etcd') {
     const isEmbedded = true
     return controlPlane.pods.length > 0 ? getDefaultEtcdAccess(facts, isEmbedded) : null
   }
   if (topology.store === 'external-etcd') {
-    const section = read.map(view.effective, ['controlPlane', 'backingStore', 'etcd', 'external'])
-    const file = (field: string): string => read.scalar(section, ['tls', field])
-    const endpoint = `https://${read.scalar(section, ['endpoint']).replace(/^https:\/\//, '')}`
+    const section = read.object(view.effective, ['controlPlane', 'backingStore', 'etcd', 'external'])
+    const file = (field: string): string => read.scalarAsString(section, ['tls', field])
+    const endpoint = `https://${read.scalarAsString(section, ['endpoint']).replace(/^https:\/\//, '')}`
     const secrets = findCertificateSecrets(controlPlane, [file('caFile'), file('certFile'), file('keyFile')])
     return { config, context, ref: null, endpoint, secrets }
   }
-  return etcd && etcd.pods.length > 0 ? getDeployedEtcdAccess(facts, etcd) : null
+  return deployedEtcd && deployedEtcd.pods.length > 0 ? getDeployedEtcdAccess(facts, deployedEtcd) : null
 }
 
-export function getDeployedEtcdAccess(facts: RunbookFacts, etcd: NamedWorkload): EtcdAccess {
+export function getDeployedEtcdAccess(facts: RunbookContext, etcd: NamedWorkload): EtcdAccess {
   const file = (flag: string): string => readContainerArgument(etcd.container, flag)
   const files = [file('trusted-ca-file'), file('cert-file'), file('key-file')] as const
   return {
     config: facts.config,
     context: facts.context,
-    ref: etcd.ref,
+    ref: etcd.kindAndName,
     endpoint: formatLoopbackUrl(findEtcdClientPort(facts)),
     secrets: findCertificateSecrets(etcd, files),
     container: { name: etcd.containerName, files },
-    hasOwnImage: !listImagePrograms(read.scalar(etcd.container, ['image']))?.includes('etcdctl'),
+    hasOwnImage: !listImagePrograms(read.scalarAsString(etcd.container, ['image']))?.includes('etcdctl'),
   }
 }
 
@@ -117,7 +117,7 @@ export const askForEtcdCertificates = ({ secrets }: EtcdAccess): readonly Runboo
   secrets
     ? []
     : [
-        write.text(
+        runbookBlock.text(
           t`Put the CA, the client certificate and its key into the current directory as ${certificateFiles.join(', ')}.`,
         ),
       ]
@@ -125,23 +125,30 @@ export const askForEtcdCertificates = ({ secrets }: EtcdAccess): readonly Runboo
 /** Returns the endpoint and TLS options of etcdctl. The endpoint is left out if `parts` already names one. */
 function buildConnectionOptions(
   { endpoint }: EtcdAccess,
-  parts: readonly (Word | Option)[],
-  files: readonly Word[],
+  parts: readonly (ShellWord | ShellOption)[],
+  files: readonly ShellWord[],
 ) {
   const hasEndpointsOption = parts.some((part) => Array.isArray(part) && part[0] === '--endpoints')
-  const options = ['--cacert', '--cert', '--key'].map((name, index): Option => [name, files[index] ?? ''])
+  const options = ['--cacert', '--cert', '--key'].map((name, index): ShellOption => [
+    name,
+    files[index] ?? '',
+  ])
   return hasEndpointsOption ? options : [['--endpoints', endpoint] as const, ...options]
 }
 
 /** Runs etcdctl on the reader's machine. Pass the command to `runWithEtcdConnection`. */
-export const localEtcdctl = (etcd: EtcdAccess, verb: string, ...parts: readonly (Word | Option)[]): Command =>
-  command(
+export const localEtcdctl = (
+  etcd: EtcdAccess,
+  verb: string,
+  ...parts: readonly (ShellWord | ShellOption)[]
+): PrintedCommand =>
+  buildShellCommand(
     `etcdctl ${verb}`,
     ...parts,
     ...buildConnectionOptions(
       etcd,
       parts,
-      etcd.secrets ? certificateFiles.map(formatWorkFile) : certificateFiles.map(inputFile),
+      etcd.secrets ? certificateFiles.map(getWorkFilePath) : certificateFiles.map(markAsReadFile),
     ),
   )
 
@@ -151,24 +158,24 @@ export const localEtcdctl = (etcd: EtcdAccess, verb: string, ...parts: readonly 
  */
 export function runWithEtcdConnection(
   etcd: EtcdAccess,
-  forwardTarget: Word | null,
-  ...commands: readonly Command[]
-): Command {
+  forwardTarget: ShellWord | null,
+  ...commands: readonly PrintedCommand[]
+): PrintedCommand {
   const fetchCertificates = (etcd.secrets ?? []).map(({ secret, key }, index) =>
     kubectl(
       etcd,
       'get',
       `secret/${secret}`,
       ['--output', `go-template={{index .data ${JSON.stringify(key)}|base64decode}}`],
-      redirectToFile(formatWorkFile(certificateFiles[index] ?? '')),
+      redirectToFile(getWorkFilePath(certificateFiles[index] ?? '')),
     ),
   )
   if (forwardTarget === null) return runWithWorkFolder(...fetchCertificates, ...commands)
   const port = etcd.endpoint.split(':').at(-1) ?? ''
-  return procedure(
+  return buildFailFastSubshell(
     createWorkFolder,
     shellCode`${kubectl(etcd, 'port-forward', forwardTarget, port, ['--address', '127.0.0.1'])} &`,
-    trapExit(removeWorkFolder, shellCode`kill $!`),
+    buildExitTrap(removeWorkFolder, shellCode`kill $!`),
     ...fetchCertificates,
     // `$!` is the port-forward, and `kill -0` fails if it has ended. If the port was taken, another etcd
     // might answer.
@@ -183,10 +190,10 @@ export function runWithEtcdConnection(
  */
 export function etcdctl(
   etcd: EtcdAccess,
-  member: Word | null,
+  member: ShellWord | null,
   verb: string,
-  ...parts: readonly (Word | Option)[]
-): Command {
+  ...parts: readonly (ShellWord | ShellOption)[]
+): PrintedCommand {
   const { container, ref } = etcd
   if (!container || etcd.hasOwnImage || ref === null)
     return runWithEtcdConnection(etcd, member ?? ref, localEtcdctl(etcd, verb, ...parts))

@@ -1,30 +1,36 @@
 import { t } from '../../../../i18n/index.ts'
 import {
-  type Command,
-  command,
-  interpolatedWord,
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
   concatShellWords,
-  type Word,
+  type ShellWord,
 } from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
-  declareUserVariable,
+  declarePlaceholderVariable,
   pipeCommands,
-  procedure,
+  buildFailFastSubshell,
   shellCode,
 } from '../../../text/shell/compose.ts'
-import { kubectl, type RunbookBlock, write } from '../write.ts'
+import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { type EtcdAccess, etcdctl } from './etcd-access.ts'
 import { buildEtcdBackupBlocks } from './etcd.ts'
-import { waitForRollout } from './procedure.ts'
+import { buildWaitForRolloutCommand } from './procedure.ts'
 
 // The commands that repair or back up a single etcd member. The shell variable `$member` has the name of its
 // pod.
 
-const pod = interpolatedWord('pod/$member')
+const pod = wordWithShellVariables('pod/$member')
 
-const deleteMemberData = (etcd: EtcdAccess): readonly Command[] => [
-  kubectl(etcd, 'delete', interpolatedWord('pvc/data-$member'), ['--ignore-not-found'], ['--wait', 'false']),
+const deleteMemberData = (etcd: EtcdAccess): readonly PrintedCommand[] => [
+  kubectl(
+    etcd,
+    'delete',
+    wordWithShellVariables('pvc/data-$member'),
+    ['--ignore-not-found'],
+    ['--wait', 'false'],
+  ),
   kubectl(etcd, 'delete', pod, ['--ignore-not-found']),
   kubectl(etcd, 'wait', pod, ['--for', 'create'], ['--timeout', '5m']),
   kubectl(etcd, 'wait', pod, ['--for', 'condition=Ready'], ['--timeout', '10m']),
@@ -36,7 +42,7 @@ const deleteMemberData = (etcd: EtcdAccess): readonly Command[] => [
  * joins. A later flag wins, and `OnDelete` keeps the healthy members from restarting. The chart sets neither
  * field, so Helm finds no conflict afterwards.
  */
-function patchJoinMode(etcd: EtcdAccess, container: string, mode: 'on' | 'off'): Command {
+function patchJoinMode(etcd: EtcdAccess, container: string, mode: 'on' | 'off'): PrintedCommand {
   const isOn = mode === 'on'
   const containers = [{ name: container, args: isOn ? ['--initial-cluster-state=existing'] : null }]
   const updateStrategy = isOn ? { type: 'OnDelete', rollingUpdate: null } : null
@@ -51,27 +57,27 @@ function patchJoinMode(etcd: EtcdAccess, container: string, mode: 'on' | 'off'):
 function buildRejoinCommands(
   etcd: EtcdAccess,
   container: string,
-  healthyPod: Word | null,
-): readonly Command[] {
+  healthyPod: ShellWord | null,
+): readonly PrintedCommand[] {
   const { name, namespace } = etcd.config.release
-  const member = interpolatedWord('$member')
+  const member = wordWithShellVariables('$member')
   const peerUrl = concatShellWords('https://', member, `.${name}-etcd-headless.${namespace}:2380`)
   // A line of `member list` has the form `ID, started, NAME, https://POD.…`. sed prints the ID in the line of
   // `$member`.
   const findId = pipeCommands(
     shellCode`echo "$members"`,
-    command('sed -n', interpolatedWord('s|,.*//$member[.].*||p')),
+    buildShellCommand('sed -n', wordWithShellVariables('s|,.*//$member[.].*||p')),
   )
   return [
     etcdctl(etcd, healthyPod, 'endpoint health'),
     assignShellVariable('members', etcdctl(etcd, healthyPod, 'member list')),
     assignShellVariable('id', findId),
-    shellCode`test -z "$id" || ${etcdctl(etcd, healthyPod, 'member remove', interpolatedWord('$id'))}`,
+    shellCode`test -z "$id" || ${etcdctl(etcd, healthyPod, 'member remove', wordWithShellVariables('$id'))}`,
     etcdctl(etcd, healthyPod, 'member add', member, ['--peer-urls', peerUrl]),
     patchJoinMode(etcd, container, 'on'),
     ...deleteMemberData(etcd),
     patchJoinMode(etcd, container, 'off'),
-    waitForRollout(etcd, { ref: etcd.ref ?? '' }),
+    buildWaitForRolloutCommand(etcd, { kindAndName: etcd.ref ?? '' }),
     etcdctl(etcd, healthyPod, 'endpoint health', ['--cluster']),
   ]
 }
@@ -95,16 +101,16 @@ export function buildReplaceMemberBlocks(
   return [
     ...(brokenPod === null
       ? [
-          write.command(
-            declareUserVariable('BROKEN', 'POD'),
+          runbookBlock.command(
+            declarePlaceholderVariable('BROKEN', 'POD'),
             t`Replace POD with the pod of the broken member.`,
           ),
         ]
       : []),
-    ...(container ? [] : [write.text(t`Wait until the member has been failing for 10 minutes.`)]),
-    write.command(
-      procedure(
-        assignShellVariable('member', brokenPod ?? interpolatedWord('$BROKEN')),
+    ...(container ? [] : [runbookBlock.text(t`Wait until the member has been failing for 10 minutes.`)]),
+    runbookBlock.command(
+      buildFailFastSubshell(
+        assignShellVariable('member', brokenPod ?? wordWithShellVariables('$BROKEN')),
         kubectl(etcd, 'get', pod),
         ...commands,
       ),
@@ -115,6 +121,9 @@ export function buildReplaceMemberBlocks(
 
 /** Backs up the member that the reader chooses, because the members have different data. */
 export const buildMemberBackupBlocks = (etcd: EtcdAccess): readonly RunbookBlock[] => [
-  write.command(declareUserVariable('MEMBER', 'POD'), t`Replace POD with the pod of that member.`),
-  ...buildEtcdBackupBlocks(etcd, interpolatedWord('pod/$MEMBER')),
+  runbookBlock.command(
+    declarePlaceholderVariable('MEMBER', 'POD'),
+    t`Replace POD with the pod of that member.`,
+  ),
+  ...buildEtcdBackupBlocks(etcd, wordWithShellVariables('pod/$MEMBER')),
 ]

@@ -1,19 +1,19 @@
 import { t } from '../../../../i18n/index.ts'
 import { findVolumeStorage } from '../../../cluster/topology/workloads.ts'
 import {
-  type Command,
-  command,
-  interpolatedWord,
-  inputFile,
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+  markAsReadFile,
   concatShellWords,
-  outputFile,
-  type Word,
-  type Option,
+  markAsWrittenFile,
+  type ShellWord,
+  type ShellOption,
 } from '../../../text/shell/command.ts'
-import { loopOverWords } from '../../../text/shell/compose.ts'
+import { buildLoopOverWords } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
-import { readContainerArgument, type NamedWorkload, type RunbookFacts } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, write } from '../write.ts'
+import { readContainerArgument, type NamedWorkload, type RunbookContext } from '../runbook-context.ts'
+import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import {
   runWithEtcdConnection,
   getDeployedEtcdAccess,
@@ -26,19 +26,19 @@ import {
 import { buildHelperPod } from './helper-pod.ts'
 import {
   type BackupProcedures,
-  askForBackupName,
-  chosenBackup,
-  finishBackupFile,
+  buildBackupNamePrompt,
+  backupToRestoreVariable,
+  buildRenameToBackupCommands,
   formatBackupSafetyNote,
   requireNonEmptyBackup,
   buildManualRestoreBlocks,
   formatRestoreRetryNote,
-  startAfterRestore,
-  startWorkload,
-  stopForRestore,
-  stopWorkload,
+  buildStartControlPlaneAfterRestore,
+  buildStartWorkloadCommands,
+  buildStopControlPlaneForRestore,
+  buildStopWorkloadCommands,
   runWithWorkFolder,
-  formatWorkFile,
+  getWorkFilePath,
 } from './procedure.ts'
 import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
 
@@ -47,10 +47,13 @@ import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
 /** Lets kubectl choose the etcd member. */
 const anyReadyMember = null
 
-const snapshotFile = formatWorkFile('snapshot')
+const snapshotFile = getWorkFilePath('snapshot')
 
-const buildTrialRestore = (file: Word): Command =>
-  command('etcdutl snapshot restore', inputFile(file), ['--data-dir', outputFile(formatWorkFile('trial'))])
+const buildTrialRestore = (file: ShellWord): PrintedCommand =>
+  buildShellCommand('etcdutl snapshot restore', markAsReadFile(file), [
+    '--data-dir',
+    markAsWrittenFile(getWorkFilePath('trial')),
+  ])
 
 /**
  * Saves a snapshot of one member, which also works without a quorum. A trial restore verifies its SHA-256,
@@ -59,21 +62,21 @@ const buildTrialRestore = (file: Word): Command =>
  */
 export const buildEtcdBackupBlocks = (
   etcd: EtcdAccess,
-  member: Word | null,
-  extraCommands: readonly Command[] = [],
+  member: ShellWord | null,
+  extraCommands: readonly PrintedCommand[] = [],
 ): readonly RunbookBlock[] => [
-  write.text(t`Use etcdctl and etcdutl of the same minor version as etcd.`),
+  runbookBlock.text(t`Use etcdctl and etcdutl of the same minor version as etcd.`),
   ...askForEtcdCertificates(etcd),
-  write.script(
+  runbookBlock.titledCommand(
     t`Save and verify a snapshot of etcd`,
     runWithEtcdConnection(
       etcd,
       member ?? etcd.ref,
       // Without a member that answers, `snapshot save` would wait for its whole timeout.
       localEtcdctl(etcd, 'endpoint status'),
-      localEtcdctl(etcd, 'snapshot save', outputFile(snapshotFile), ['--command-timeout', '5m']),
+      localEtcdctl(etcd, 'snapshot save', markAsWrittenFile(snapshotFile), ['--command-timeout', '5m']),
       buildTrialRestore(snapshotFile),
-      ...finishBackupFile(etcd, snapshotFile, '.db'),
+      ...buildRenameToBackupCommands(etcd, snapshotFile, '.db'),
       ...extraCommands,
     ),
     formatBackupSafetyNote(),
@@ -81,32 +84,32 @@ export const buildEtcdBackupBlocks = (
 ]
 
 /** The shell variable with the pod name in the loops of a restore. */
-const member = interpolatedWord('$member')
+const member = wordWithShellVariables('$member')
 
 /**
  * Returns the options that raise the revision in a restore. Without them, the revision decreases, which
  * confuses API servers and controllers that have seen later revisions. etcdutl has these options since 3.5.10
  * (etcd-io/etcd CHANGELOG-3.5.md).
  */
-function buildRevisionBumpOptions(etcd: NamedWorkload): readonly Option[] {
+function buildRevisionBumpOptions(etcd: NamedWorkload): readonly ShellOption[] {
   // Reads the version from an image such as `etcd:3.5.21-0`.
   const [, minor = 0, patch = 0] =
-    /:v?3\.(\d+)\.(\d+)/.exec(read.scalar(etcd.container, ['image']))?.map(Number) ?? []
+    /:v?3\.(\d+)\.(\d+)/.exec(read.scalarAsString(etcd.container, ['image']))?.map(Number) ?? []
   return minor > 5 || (minor === 5 && patch >= 10)
     ? [['--bump-revision', '1000000000'], ['--mark-compacted']]
     : []
 }
 
 /** Verifies the backup, and writes the data of one member into the work folder. */
-function unpackSnapshot(etcd: NamedWorkload): Command {
+function unpackSnapshot(etcd: NamedWorkload): PrintedCommand {
   const readArgument = (key: string): string => readContainerArgument(etcd.container, key)
   // The chart's URL has `$(NAME)` in place of the pod name, which `$member` replaces.
   const [urlStart = '', ...urlRest] = readArgument('initial-advertise-peer-urls').split('$(NAME)')
-  return command(
+  return buildShellCommand(
     'etcdutl snapshot restore',
-    inputFile(chosenBackup),
+    markAsReadFile(backupToRestoreVariable),
     ['--name', member],
-    ['--data-dir', outputFile(formatWorkFile('$member'))],
+    ['--data-dir', markAsWrittenFile(getWorkFilePath('$member'))],
     ['--initial-cluster', readArgument('initial-cluster')],
     ['--initial-cluster-token', readArgument('initial-cluster-token')],
     [
@@ -124,7 +127,7 @@ function unpackSnapshot(etcd: NamedWorkload): Command {
 const swapScript = 'cd "$0"; test ! -e member || mv member "member.before-$(date +%s)"; mv restored member'
 
 /** Copies the data of each member into its volume, and puts it in place only when the copy is complete. */
-function copyIntoVolumes(facts: RunbookFacts, etcd: NamedWorkload, template: string, folder: string) {
+function copyIntoVolumes(facts: RunbookContext, etcd: NamedWorkload, template: string, folder: string) {
   const {
     name: helper,
     ref,
@@ -132,12 +135,12 @@ function copyIntoVolumes(facts: RunbookFacts, etcd: NamedWorkload, template: str
     remove: removeHelper,
   } = buildHelperPod(facts, etcd, concatShellWords(`${template}-`, member), folder)
   return [
-    loopOverWords(
+    buildLoopOverWords(
       'member',
       etcd.pods,
       ...startHelper,
       kubectl(facts, 'exec', ref, buildImageCommand('busybox', 'rm', '-rf', `${folder}/restored`)),
-      kubectl(facts, 'cp', inputFile(formatWorkFile('$member/member')), `${helper}:${folder}/restored`),
+      kubectl(facts, 'cp', markAsReadFile(getWorkFilePath('$member/member')), `${helper}:${folder}/restored`),
       kubectl(facts, 'exec', ref, buildImageCommand('busybox', 'sh', '-ec', swapScript, folder)),
     ),
     removeHelper,
@@ -148,25 +151,27 @@ function copyIntoVolumes(facts: RunbookFacts, etcd: NamedWorkload, template: str
  * Restores all members of deployed etcd from one snapshot; empty if they have no claims. Source: etcd
  * documentation, "Disaster recovery" of 3.5 and 3.6. `npm run test:rehearsal` runs these commands.
  */
-function restoreMembers(facts: RunbookFacts, etcd: NamedWorkload): readonly RunbookBlock[] {
+function restoreMembers(facts: RunbookContext, etcd: NamedWorkload): readonly RunbookBlock[] {
   const folder = readContainerArgument(etcd.container, 'data-dir')
-  const mount = read.maps(etcd.container, ['volumeMounts']).find(({ mountPath }) => mountPath === folder)
-  const volume = findVolumeStorage(etcd, read.scalar(mount ?? {}, ['name']))
+  const mount = read
+    .objectList(etcd.container, ['volumeMounts'])
+    .find(({ mountPath }) => mountPath === folder)
+  const volume = findVolumeStorage(etcd, read.scalarAsString(mount ?? {}, ['name']))
   // `pods` is capped, so with too many replicas it would not name all members.
   if (volume?.kind !== 'claims' || etcd.pods.length === 0 || etcd.pods.length < etcd.replicas) return []
   return [
-    askForBackupName(),
-    write.script(
+    buildBackupNamePrompt(),
+    runbookBlock.titledCommand(
       t`Stop etcd, replace its data with the snapshot, and start it`,
       runWithWorkFolder(
-        loopOverWords('member', etcd.pods, unpackSnapshot(etcd)),
-        requireNonEmptyBackup(chosenBackup),
-        ...stopForRestore(facts),
-        ...stopWorkload(facts, etcd),
-        ...copyIntoVolumes(facts, etcd, volume.template, folder),
-        ...startWorkload(facts, etcd),
+        buildLoopOverWords('member', etcd.pods, unpackSnapshot(etcd)),
+        requireNonEmptyBackup(backupToRestoreVariable),
+        ...buildStopControlPlaneForRestore(facts),
+        ...buildStopWorkloadCommands(facts, etcd),
+        ...copyIntoVolumes(facts, etcd, volume.templateName, folder),
+        ...buildStartWorkloadCommands(facts, etcd),
         etcdctl(getDeployedEtcdAccess(facts, etcd), anyReadyMember, 'endpoint health', ['--cluster']),
-        ...startAfterRestore(facts),
+        ...buildStartControlPlaneAfterRestore(facts),
       ),
       `${t`A damaged file changes nothing. The previous data stays on each volume, which needs space for both.`} ${formatRestoreRetryNote()}`,
     ),
@@ -180,11 +185,12 @@ export const etcdProcedures: BackupProcedures = {
     return etcd ? buildEtcdBackupBlocks(etcd, anyReadyMember, extraCommands) : []
   },
   restore(facts) {
-    if (facts.topology.store === 'deployed-etcd') return facts.etcd ? restoreMembers(facts, facts.etcd) : []
+    if (facts.topology.store === 'deployed-etcd')
+      return facts.deployedEtcd ? restoreMembers(facts, facts.deployedEtcd) : []
     return buildManualRestoreBlocks(
       facts,
-      write.text(t`Restore your etcd cluster from the backup, with its own tools.`),
-      [buildTrialRestore(chosenBackup), requireNonEmptyBackup(chosenBackup)],
+      runbookBlock.text(t`Restore your etcd cluster from the backup, with its own tools.`),
+      [buildTrialRestore(backupToRestoreVariable), requireNonEmptyBackup(backupToRestoreVariable)],
     )
   },
 }

@@ -1,11 +1,11 @@
-import { findContainerImage } from '../../../cluster/topology/workloads.ts'
+import { findImageByContainerNames } from '../../../cluster/topology/workloads.ts'
 import type { JsonObject } from '../../../text/json.ts'
-import type { Command, Word } from '../../../text/shell/command.ts'
-import { get } from '../../../text/values/tree.ts'
-import type { NamedWorkload, RunbookFacts } from '../runbook-context.ts'
+import type { PrintedCommand, ShellWord } from '../../../text/shell/command.ts'
+import { getAtPath } from '../../../text/values/tree.ts'
+import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
 import { kubectl } from '../write.ts'
 import { findBackupCronJob } from './backup-job.ts'
-import { variablePlaceholder, toJsonShellWord } from './procedure.ts'
+import { jsonVariableSlot, toJsonWordWithVariables } from './procedure.ts'
 
 // A restore must change files on the volume of a stopped backing store. This file has the commands for the
 // temporary pod that mounts the volume.
@@ -14,14 +14,14 @@ import { variablePlaceholder, toJsonShellWord } from './procedure.ts'
  * Returns a BusyBox image, because `kubectl cp` needs a shell and tar, which the etcd images lack. The image
  * of the backup job is preferred, because a private registry has it already.
  */
-const chooseHelperImage = (facts: RunbookFacts): string =>
-  findContainerImage(findBackupCronJob(facts) ?? null, ['shell']) || 'busybox:stable'
+const chooseHelperImage = (facts: RunbookContext): string =>
+  findImageByContainerNames(findBackupCronJob(facts) ?? null, ['shell']) || 'busybox:stable'
 
 /** Copies the given settings from the pod or container of the store, if they are not empty. */
 const pickNonEmptyFields = (source: JsonObject, ...keys: readonly string[]): JsonObject =>
   Object.fromEntries(
     keys.flatMap((key) => {
-      const value = get(source, [key]) ?? ''
+      const value = getAtPath(source, [key]) ?? ''
       // `Object.keys` is empty for an empty string, list or map.
       return Object.keys(value).length === 0 ? [] : [[key, value]]
     }),
@@ -31,8 +31,8 @@ interface HelperPod {
   readonly name: string
   readonly ref: string
   /** Starts the pod, after deleting one that a failed run has left behind. */
-  readonly start: readonly Command[]
-  readonly remove: Command
+  readonly start: readonly PrintedCommand[]
+  readonly remove: PrintedCommand
 }
 
 /**
@@ -40,9 +40,9 @@ interface HelperPod {
  * `mountPath`.
  */
 export function buildHelperPod(
-  facts: RunbookFacts,
+  facts: RunbookContext,
   workload: NamedWorkload,
-  claim: Word,
+  claim: ShellWord,
   mountPath: string,
 ): HelperPod {
   const image = chooseHelperImage(facts)
@@ -50,7 +50,7 @@ export function buildHelperPod(
     automountServiceAccountToken: false,
     terminationGracePeriodSeconds: 1,
     ...pickNonEmptyFields(
-      workload.pod,
+      workload.podSpec,
       'serviceAccountName',
       'nodeSelector',
       'tolerations',
@@ -65,15 +65,22 @@ export function buildHelperPod(
         volumeMounts: [{ name: 'data', mountPath }],
       },
     ],
-    // `toJsonShellWord` puts the claim, which may contain a shell variable, in place of the placeholder.
-    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: variablePlaceholder } }],
+    // `toJsonWordWithVariables` puts the claim, which may contain a shell variable, in place of the
+    // placeholder.
+    volumes: [{ name: 'data', persistentVolumeClaim: { claimName: jsonVariableSlot } }],
   }
   const name = `${workload.name}-restore`
   const ref = `pod/${name}`
   const remove = kubectl(facts, 'delete', ref, ['--ignore-not-found'])
   const start = [
     remove,
-    kubectl(facts, 'run', name, ['--image', image], ['--overrides', toJsonShellWord({ spec }, claim)]),
+    kubectl(
+      facts,
+      'run',
+      name,
+      ['--image', image],
+      ['--overrides', toJsonWordWithVariables({ spec }, claim)],
+    ),
     kubectl(facts, 'wait', ref, ['--for', 'condition=Ready'], ['--timeout', '5m']),
   ]
   return { name, ref, start, remove }

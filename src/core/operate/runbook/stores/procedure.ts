@@ -1,27 +1,27 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Json } from '../../../text/json.ts'
 import {
-  type Command,
-  command,
-  interpolatedWord,
-  inputFile,
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+  markAsReadFile,
   redirectToFile,
   concatShellWords,
-  outputFile,
-  type Word,
+  markAsWrittenFile,
+  type ShellWord,
 } from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
-  declareUserVariable,
+  declarePlaceholderVariable,
   isCommand,
-  trapExit,
-  assertOrStop,
+  buildExitTrap,
+  buildShellAssertion,
   pipeCommands,
-  procedure,
+  buildFailFastSubshell,
   shellCode,
 } from '../../../text/shell/compose.ts'
-import type { NamedWorkload, RunbookFacts } from '../runbook-context.ts'
-import { type CommandTarget, kubectl, type RunbookBlock, write } from '../write.ts'
+import type { NamedWorkload, RunbookContext } from '../runbook-context.ts'
+import { type CommandTarget, kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { retainWorkloadVolumes } from './workload-volumes.ts'
 
 // The shell commands that the backup and restore procedures of all backing stores share. A `Word` is one
@@ -34,75 +34,97 @@ import { retainWorkloadVolumes } from './workload-volumes.ts'
  */
 export interface BackupProcedures {
   /** @param extraCommands commands that save more, after the data */
-  readonly backUp: (facts: RunbookFacts, extraCommands: readonly Command[]) => readonly RunbookBlock[]
+  readonly backUp: (
+    facts: RunbookContext,
+    extraCommands: readonly PrintedCommand[],
+  ) => readonly RunbookBlock[]
   /**
    * Checks the backup and retains the volumes of workloads before it stops anything. If the data is not
    * restored, the control plane ends up stopped.
    */
-  readonly restore: (facts: RunbookFacts) => readonly RunbookBlock[]
+  readonly restore: (facts: RunbookContext) => readonly RunbookBlock[]
 }
 
 /**
  * The backup that a restore reads. The user sets `$BACKUP`, whereas `$backup` in lowercase is set by a new
  * backup.
  */
-export const chosenBackup = interpolatedWord('$BACKUP')
+export const backupToRestoreVariable = wordWithShellVariables('$BACKUP')
 
-export const askForBackupName = (): RunbookBlock =>
-  write.command(declareUserVariable('BACKUP', 'NAME'), t`Replace NAME with the name that the backup printed.`)
-
-/** The name that a backup writes. It has the time in it, so it is never that of an earlier one. */
-export const newBackup = interpolatedWord('$backup')
-
-/** Sets `$backup` to a new name: the prefix, the current time, and the suffix. */
-export const nameBackup = (prefix: Word, suffix: Word = ''): Command =>
-  assignShellVariable(
-    'backup',
-    concatShellWords(prefix, interpolatedWord('$(date +%Y%m%d-%H%M%S)'), ...(suffix === '' ? [] : [suffix])),
+export const buildBackupNamePrompt = (): RunbookBlock =>
+  runbookBlock.command(
+    declarePlaceholderVariable('BACKUP', 'NAME'),
+    t`Replace NAME with the name that the backup printed.`,
   )
 
-export const printBackup = shellCode`echo "Backup: $backup"`
+/** The name that a backup writes. It has the time in it, so it is never that of an earlier one. */
+export const newBackupVariable = wordWithShellVariables('$backup')
+
+/** Sets `$backup` to a new name: the prefix, the current time, and the suffix. */
+export const buildSetBackupNameCommand = (prefix: ShellWord, suffix: ShellWord = ''): PrintedCommand =>
+  assignShellVariable(
+    'backup',
+    concatShellWords(
+      prefix,
+      wordWithShellVariables('$(date +%Y%m%d-%H%M%S)'),
+      ...(suffix === '' ? [] : [suffix]),
+    ),
+  )
+
+export const printBackupNameCommand = shellCode`echo "Backup: $backup"`
 
 /** Returns the path of a file in the work folder. */
-export const formatWorkFile = (name: string): Word => interpolatedWord(`$work/${name}`)
+export const getWorkFilePath = (name: string): ShellWord => wordWithShellVariables(`$work/${name}`)
 
 /** The folder is in the current directory, so that moving a file out of it cannot fail half-way. */
 export const createWorkFolder = shellCode`work=$(mktemp -d ./work.XXXXXX)`
 export const removeWorkFolder = shellCode`rm -rf "$work"`
 
 /** Runs commands with a private work folder, which is removed afterwards. */
-export const runWithWorkFolder = (...commands: readonly Command[]): Command =>
-  procedure(createWorkFolder, trapExit(removeWorkFolder), ...commands)
+export const runWithWorkFolder = (...commands: readonly PrintedCommand[]): PrintedCommand =>
+  buildFailFastSubshell(createWorkFolder, buildExitTrap(removeWorkFolder), ...commands)
 
 /** Gives a verified file of the work folder its final name. Until then, nothing looks like a backup. */
-export const finishBackupFile = (
+export const buildRenameToBackupCommands = (
   { config }: CommandTarget,
-  file: Word,
+  file: ShellWord,
   extension: string,
-): readonly Command[] => [
-  nameBackup(`${config.release.name}-`, extension),
+): readonly PrintedCommand[] => [
+  buildSetBackupNameCommand(`${config.release.name}-`, extension),
   // `mv -n` may succeed without moving, and the older file would be announced as this backup.
-  assertOrStop(shellCode`test ! -e ${newBackup}`, 'a backup of this name exists. Run the block again.'),
-  command('chmod', '600', file),
-  command('mv -n', inputFile(file), outputFile(newBackup)),
-  printBackup,
+  buildShellAssertion(
+    shellCode`test ! -e ${newBackupVariable}`,
+    'a backup of this name exists. Run the block again.',
+  ),
+  buildShellCommand('chmod', '600', file),
+  buildShellCommand('mv -n', markAsReadFile(file), markAsWrittenFile(newBackupVariable)),
+  printBackupNameCommand,
 ]
 
 /**
  * Saves the values of the release in a private file beside a backup, if the command that prints them
  * succeeds.
  */
-export const saveValuesBesideBackup = (
+export const buildSaveValuesCommands = (
   { config }: CommandTarget,
-  printValuesCommand: Command,
-): readonly Command[] => [
+  printValuesCommand: PrintedCommand,
+): readonly PrintedCommand[] => [
   assignShellVariable('values', printValuesCommand),
   assignShellVariable(
     'file',
-    concatShellWords(`${config.release.name}-`, interpolatedWord('$(date +%Y%m%d-%H%M%S)'), '.values.yaml'),
+    concatShellWords(
+      `${config.release.name}-`,
+      wordWithShellVariables('$(date +%Y%m%d-%H%M%S)'),
+      '.values.yaml',
+    ),
   ),
   shellCode`umask 077`,
-  command('printf', String.raw`%s\n`, interpolatedWord('$values'), redirectToFile(interpolatedWord('$file'))),
+  buildShellCommand(
+    'printf',
+    String.raw`%s\n`,
+    wordWithShellVariables('$values'),
+    redirectToFile(wordWithShellVariables('$file')),
+  ),
   shellCode`echo "Values: $file"`,
 ]
 
@@ -110,16 +132,16 @@ export const incompleteBackupMessage =
   'the backup is empty or incomplete. Restoring it would remove workloads.'
 
 /** The C locale lets grep read binary data on macOS. */
-const countSystemKeys = (...files: readonly Word[]): Command =>
-  shellCode`LC_ALL=C ${command('grep -c', '/namespaces/kube-system', ...files.map(inputFile))}`
+const countSystemKeys = (...files: readonly ShellWord[]): PrintedCommand =>
+  shellCode`LC_ALL=C ${buildShellCommand('grep -c', '/namespaces/kube-system', ...files.map(markAsReadFile))}`
 
 /**
  * Stops unless the backup has the key of the namespace kube-system, which every cluster has. A backup of an
  * empty store passes all checksums.
  * @param backup an uncompressed file, or a command that prints the content
  */
-export function requireNonEmptyBackup(backup: Word | Command): Command {
-  return assertOrStop(
+export function requireNonEmptyBackup(backup: ShellWord | PrintedCommand): PrintedCommand {
+  return buildShellAssertion(
     isCommand(backup) ? pipeCommands(backup, countSystemKeys()) : countSystemKeys(backup),
     incompleteBackupMessage,
   )
@@ -135,23 +157,37 @@ export const formatRestoreRetryNote = (): string =>
  * Waits until a workload has no pods left. Succeeds if there are none, measured with kubectl 1.23.6, 1.30.3
  * and 1.34.3.
  */
-export const waitForNoPods = (target: CommandTarget, { selector }: NamedWorkload): Command =>
+export const buildWaitForNoPodsCommand = (
+  target: CommandTarget,
+  { selector }: NamedWorkload,
+): PrintedCommand =>
   kubectl(target, 'wait', 'pod', ['--for', 'delete'], ['--selector', selector], ['--timeout', '5m'])
 
-export const scaleWorkload = (target: CommandTarget, { ref }: NamedWorkload, replicas: number): Command =>
-  kubectl(target, 'scale', ref, ['--replicas', String(replicas)])
+export const buildScaleWorkloadCommand = (
+  target: CommandTarget,
+  { kindAndName }: NamedWorkload,
+  replicas: number,
+): PrintedCommand => kubectl(target, 'scale', kindAndName, ['--replicas', String(replicas)])
 
-export const waitForRollout = (target: CommandTarget, { ref }: Pick<NamedWorkload, 'ref'>): Command =>
-  kubectl(target, 'rollout status', ref, ['--timeout', '10m'])
+export const buildWaitForRolloutCommand = (
+  target: CommandTarget,
+  { kindAndName }: Pick<NamedWorkload, 'kindAndName'>,
+): PrintedCommand => kubectl(target, 'rollout status', kindAndName, ['--timeout', '10m'])
 
-export const stopWorkload = (target: CommandTarget, workload: NamedWorkload): readonly Command[] => [
-  scaleWorkload(target, workload, 0),
-  waitForNoPods(target, workload),
+export const buildStopWorkloadCommands = (
+  target: CommandTarget,
+  workload: NamedWorkload,
+): readonly PrintedCommand[] => [
+  buildScaleWorkloadCommand(target, workload, 0),
+  buildWaitForNoPodsCommand(target, workload),
 ]
 
-export const startWorkload = (target: CommandTarget, workload: NamedWorkload): readonly Command[] => [
-  scaleWorkload(target, workload, workload.replicas),
-  waitForRollout(target, workload),
+export const buildStartWorkloadCommands = (
+  target: CommandTarget,
+  workload: NamedWorkload,
+): readonly PrintedCommand[] => [
+  buildScaleWorkloadCommand(target, workload, workload.replicas),
+  buildWaitForRolloutCommand(target, workload),
 ]
 
 /**
@@ -160,26 +196,26 @@ export const startWorkload = (target: CommandTarget, workload: NamedWorkload): r
  */
 export const restoringAnnotation = 'vcluster-wizard/restoring'
 
-export const stopForRestore = (facts: RunbookFacts): readonly Command[] => [
+export const buildStopControlPlaneForRestore = (facts: RunbookContext): readonly PrintedCommand[] => [
   ...retainWorkloadVolumes(facts),
-  kubectl(facts, 'annotate', facts.controlPlane.ref, `${restoringAnnotation}=true`, ['--overwrite']),
-  ...stopWorkload(facts, facts.controlPlane),
+  kubectl(facts, 'annotate', facts.controlPlane.kindAndName, `${restoringAnnotation}=true`, ['--overwrite']),
+  ...buildStopWorkloadCommands(facts, facts.controlPlane),
 ]
 
-export const startAfterRestore = (facts: RunbookFacts): readonly Command[] => [
+export const buildStartControlPlaneAfterRestore = (facts: RunbookContext): readonly PrintedCommand[] => [
   // A trailing hyphen makes kubectl remove the annotation.
-  kubectl(facts, 'annotate', facts.controlPlane.ref, `${restoringAnnotation}-`),
-  ...startWorkload(facts, facts.controlPlane),
+  kubectl(facts, 'annotate', facts.controlPlane.kindAndName, `${restoringAnnotation}-`),
+  ...buildStartWorkloadCommands(facts, facts.controlPlane),
 ]
 
 /** Marks where `toJsonWordWithVariables` inserts a shell variable. */
-export const variablePlaceholder = '\0'
+export const jsonVariableSlot = '\0'
 
 /**
  * Returns an object as JSON in one shell argument, with `variables` in place of its placeholders, in order.
  * Unlike a here-document, it can be pasted with any indentation.
  */
-export function toJsonShellWord(object: Json, ...variables: readonly Word[]): Word {
+export function toJsonWordWithVariables(object: Json, ...variables: readonly ShellWord[]): ShellWord {
   // JSON writes the placeholder as `\u0000`.
   const [first = '', ...others] = JSON.stringify(object).split(String.raw`\u0000`)
   return concatShellWords(first, ...others.flatMap((text, index) => [variables[index] ?? '', text]))
@@ -191,23 +227,23 @@ export function toJsonShellWord(object: Json, ...variables: readonly Word[]): Wo
  * @param checks commands that verify the chosen backup, which may use the work folder
  */
 export const buildManualRestoreBlocks = (
-  facts: RunbookFacts,
+  facts: RunbookContext,
   instructions: RunbookBlock,
-  checks: readonly Command[] = [],
+  checks: readonly PrintedCommand[] = [],
 ): readonly RunbookBlock[] => [
   ...(checks.length > 0
     ? [
-        askForBackupName(),
-        write.lead(t`Check the backup, and stop the control plane:`),
-        write.command(runWithWorkFolder(...checks, ...stopForRestore(facts))),
+        buildBackupNamePrompt(),
+        runbookBlock.introduction(t`Check the backup, and stop the control plane:`),
+        runbookBlock.command(runWithWorkFolder(...checks, ...buildStopControlPlaneForRestore(facts))),
       ]
     : [
-        write.lead(t`Make sure that the backup is complete, then stop the control plane:`),
-        write.command(procedure(...stopForRestore(facts))),
+        runbookBlock.introduction(t`Make sure that the backup is complete, then stop the control plane:`),
+        runbookBlock.command(buildFailFastSubshell(...buildStopControlPlaneForRestore(facts))),
       ]),
   instructions,
-  write.lead(
+  runbookBlock.introduction(
     t`Start the control plane only if the restore had no error. With an empty store, it deletes all workloads:`,
   ),
-  write.command(startAfterRestore(facts)),
+  runbookBlock.command(buildStartControlPlaneAfterRestore(facts)),
 ]

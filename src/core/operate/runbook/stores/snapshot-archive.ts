@@ -1,22 +1,35 @@
 import { t } from '../../../../i18n/index.ts'
-import { type Command, command, interpolatedWord, inputFile } from '../../../text/shell/command.ts'
-import { commandLines, declareUserVariable, assertOrStop, pipeCommands } from '../../../text/shell/compose.ts'
-import { type RunbookBlock, write } from '../write.ts'
+import {
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+  markAsReadFile,
+} from '../../../text/shell/command.ts'
+import {
+  joinCommandLines,
+  declarePlaceholderVariable,
+  buildShellAssertion,
+  pipeCommands,
+} from '../../../text/shell/compose.ts'
+import { type RunbookBlock, runbookBlock } from '../write.ts'
 import { incompleteBackupMessage, requireNonEmptyBackup } from './procedure.ts'
 
 // The commands that verify a snapshot of `vcluster snapshot`. The vCluster CLI never reads the content of a
 // snapshot before it restores it, so we check a downloaded copy. The "mappings" are keys in which vCluster's
 // syncer records the objects that it has synced.
 
-const archive = interpolatedWord('$ARCHIVE')
-const setArchiveVariable = declareUserVariable('ARCHIVE', 'FILE')
+const archive = wordWithShellVariables('$ARCHIVE')
+const setArchiveVariable = declarePlaceholderVariable('ARCHIVE', 'FILE')
 
 /**
  * With a damaged block in SQLite, vCluster uploads a valid archive that ends early. The syncer's mappings are
  * the last keys, so they prove that it is complete. Measured with 0.36.1.
  */
-const requireMappings = assertOrStop(
-  pipeCommands(command('tar -tzf', inputFile(archive)), command('grep -c', 'vcluster/mappings/')),
+const requireMappings = buildShellAssertion(
+  pipeCommands(
+    buildShellCommand('tar -tzf', markAsReadFile(archive)),
+    buildShellCommand('grep -c', 'vcluster/mappings/'),
+  ),
   incompleteBackupMessage,
 )
 
@@ -24,15 +37,19 @@ const requireMappings = assertOrStop(
  * Stops if the downloaded snapshot is damaged or empty. A snapshot that ends early is detected only if it
  * should have the syncer's mappings.
  */
-export const requireCompleteArchive = (hasMappings: boolean): readonly Command[] => [
-  command('gzip -t', inputFile(archive)),
-  hasMappings ? requireMappings : requireNonEmptyBackup(command('gzip -dc', inputFile(archive))),
+export const requireCompleteArchive = (hasMappings: boolean): readonly PrintedCommand[] => [
+  buildShellCommand('gzip -t', markAsReadFile(archive)),
+  hasMappings
+    ? requireMappings
+    : requireNonEmptyBackup(buildShellCommand('gzip -dc', markAsReadFile(archive))),
 ]
 
 /** Returns the instructions to run that check by itself, after a backup. */
 export const buildArchiveCheckBlocks = (hasMappings: boolean): readonly RunbookBlock[] => [
-  write.lead(t`To check the snapshot, download it from the bucket or registry, and replace FILE:`),
-  write.script(
+  runbookBlock.introduction(
+    t`To check the snapshot, download it from the bucket or registry, and replace FILE:`,
+  ),
+  runbookBlock.titledCommand(
     t`Check that the snapshot is complete`,
     [setArchiveVariable, ...requireCompleteArchive(hasMappings)],
     hasMappings
@@ -46,7 +63,7 @@ export const buildArchiveCheckBlocks = (hasMappings: boolean): readonly RunbookB
  * checked in place of this snapshot.
  */
 export const askForSnapshot = (): RunbookBlock =>
-  write.command(
-    commandLines(declareUserVariable('BACKUP', 'NAME'), setArchiveVariable),
+  runbookBlock.command(
+    joinCommandLines(declarePlaceholderVariable('BACKUP', 'NAME'), setArchiveVariable),
     t`Replace NAME with the address that the backup printed. Download that snapshot from the bucket or registry, and replace FILE.`,
   )

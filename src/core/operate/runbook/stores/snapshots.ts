@@ -2,36 +2,36 @@ import { t } from '../../../../i18n/index.ts'
 import { buildImageCommand } from '../../../chart/facts/image-programs.ts'
 import { helmDriverOption } from '../../../exchange/installers/shared/commands.ts'
 import {
-  type Command,
-  command,
-  interpolatedWord,
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
   concatShellWords,
-  type Option,
-  type Word,
+  type ShellOption,
+  type ShellWord,
 } from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
-  declareUserVariable,
-  trapExit,
-  assertOrStop,
+  declarePlaceholderVariable,
+  buildExitTrap,
+  buildShellAssertion,
   pipeCommands,
-  procedure,
+  buildFailFastSubshell,
   shellCode,
-  retryUntilSuccess,
+  buildRetryLoop,
 } from '../../../text/shell/compose.ts'
-import { isRunbookSettingEnabled, type RunbookFacts } from '../runbook-context.ts'
-import { kubectl, type RunbookBlock, write } from '../write.ts'
+import { isEffectiveSettingTrue, type RunbookContext } from '../runbook-context.ts'
+import { kubectl, type RunbookBlock, runbookBlock } from '../write.ts'
 import { buildHelperPod } from './helper-pod.ts'
 import {
   type BackupProcedures,
-  chosenBackup,
-  nameBackup,
-  newBackup,
-  printBackup,
-  scaleWorkload,
-  startAfterRestore,
-  stopForRestore,
-  waitForNoPods,
+  backupToRestoreVariable,
+  buildSetBackupNameCommand,
+  newBackupVariable,
+  printBackupNameCommand,
+  buildScaleWorkloadCommand,
+  buildStartControlPlaneAfterRestore,
+  buildStopControlPlaneForRestore,
+  buildWaitForNoPodsCommand,
 } from './procedure.ts'
 import { buildArchiveCheckBlocks, askForSnapshot, requireCompleteArchive } from './snapshot-archive.ts'
 import { listStoreClaims } from './volumes.ts'
@@ -44,9 +44,9 @@ import { retainWorkloadVolumes } from './workload-volumes.ts'
 /** Builds a command of the vCluster CLI for a snapshot. */
 type SnapshotCommand = (
   verb: 'snapshot' | 'snapshot create' | 'snapshot get' | 'restore',
-  url: Word,
-  ...options: readonly Option[]
-) => Command
+  url: ShellWord,
+  ...options: readonly ShellOption[]
+) => PrintedCommand
 
 /** The snapshot commands of one virtual cluster. */
 export interface SnapshotCommands {
@@ -58,32 +58,36 @@ export interface SnapshotCommands {
   readonly hasStatus: boolean
   readonly name: string
   /** Prints why a snapshot failed. */
-  readonly showFailure: Command
+  readonly showFailure: PrintedCommand
 }
 
 /**
  * `snapshot get` does not wait, and succeeds even if there is no snapshot (loft-sh/vcluster
  * pkg/snapshot/request.go@v0.36.1).
  */
-const checkCompleted = ({ run }: SnapshotCommands, url: Word): Command =>
-  pipeCommands(run('snapshot get', url), command('grep', 'Completed'))
+const checkCompleted = ({ run }: SnapshotCommands, url: ShellWord): PrintedCommand =>
+  pipeCommands(run('snapshot get', url), buildShellCommand('grep', 'Completed'))
 
 /**
  * Ends a restore whose snapshot cannot be found. Only `--debug` shows the reason, such as a denied access.
  */
-export const requireSnapshot = (snapshots: SnapshotCommands): Command =>
-  assertOrStop(
-    checkCompleted(snapshots, chosenBackup),
+export const requireSnapshot = (snapshots: SnapshotCommands): PrintedCommand =>
+  buildShellAssertion(
+    checkCompleted(snapshots, backupToRestoreVariable),
     'no completed snapshot was found. Check its address and your login.',
-    snapshots.run('snapshot get', chosenBackup, ['--debug']),
+    snapshots.run('snapshot get', backupToRestoreVariable, ['--debug']),
   )
 
 /** Waits until the snapshot has completed or failed. The CLI reports a failed one as "No snapshot found". */
-function waitForSnapshot(snapshots: SnapshotCommands): readonly Command[] {
-  const grepForEnd = command('grep -E', 'Completed|No snapshot found')
+function waitForSnapshot(snapshots: SnapshotCommands): readonly PrintedCommand[] {
+  const grepForEnd = buildShellCommand('grep -E', 'Completed|No snapshot found')
   return [
-    retryUntilSuccess(pipeCommands(snapshots.run('snapshot get', newBackup), grepForEnd)),
-    assertOrStop(checkCompleted(snapshots, newBackup), 'the snapshot has failed.', snapshots.showFailure),
+    buildRetryLoop(pipeCommands(snapshots.run('snapshot get', newBackupVariable), grepForEnd)),
+    buildShellAssertion(
+      checkCompleted(snapshots, newBackupVariable),
+      'the snapshot has failed.',
+      snapshots.showFailure,
+    ),
   ]
 }
 
@@ -91,28 +95,35 @@ function waitForSnapshot(snapshots: SnapshotCommands): readonly Command[] {
  * Builds the URL of a new snapshot from `$SNAPSHOTS`. The name goes before the query:
  * `s3://bucket/key:NAME-TIME?region=eu-west-1`.
  */
-const nameSnapshot = (name: string): readonly Command[] => [
+const nameSnapshot = (name: string): readonly PrintedCommand[] => [
   // `$base` is the address up to `?`, and the suffix is the rest: the query.
-  assignShellVariable('base', { shell: '${SNAPSHOTS%%[?]*}' }),
-  nameBackup(concatShellWords(interpolatedWord('$base'), `:${name}-`), { shell: '${SNAPSHOTS#"$base"}' }),
+  assignShellVariable('base', { shellText: '${SNAPSHOTS%%[?]*}' }),
+  buildSetBackupNameCommand(concatShellWords(wordWithShellVariables('$base'), `:${name}-`), {
+    shellText: '${SNAPSHOTS#"$base"}',
+  }),
 ]
 
 export function buildTakeSnapshotBlocks(
   snapshots: SnapshotCommands,
-  extraCommands: readonly Command[] = [],
+  extraCommands: readonly PrintedCommand[] = [],
 ): readonly RunbookBlock[] {
   const { run, hasStatus, name } = snapshots
   const snapshotCommands = hasStatus
-    ? [run('snapshot create', newBackup), ...waitForSnapshot(snapshots)]
-    : [run('snapshot', newBackup)]
+    ? [run('snapshot create', newBackupVariable), ...waitForSnapshot(snapshots)]
+    : [run('snapshot', newBackupVariable)]
   return [
-    write.command(
-      declareUserVariable('SNAPSHOTS', 'oci://REGISTRY/REPOSITORY'),
+    runbookBlock.command(
+      declarePlaceholderVariable('SNAPSHOTS', 'oci://REGISTRY/REPOSITORY'),
       t`Replace the address, and log in to it; s3://BUCKET/KEY works as well. Each backup adds its name after a colon.`,
     ),
-    write.script(
+    runbookBlock.titledCommand(
       t`Take a snapshot, and upload it`,
-      procedure(...nameSnapshot(name), ...snapshotCommands, printBackup, ...extraCommands),
+      buildFailFastSubshell(
+        ...nameSnapshot(name),
+        ...snapshotCommands,
+        printBackupNameCommand,
+        ...extraCommands,
+      ),
       t`If "Backup:" and its address appear, vCluster has uploaded a snapshot; its content was not checked. Otherwise, check the log of the control plane.`,
     ),
   ]
@@ -122,7 +133,7 @@ export function buildTakeSnapshotBlocks(
  * Since 0.34, all verbs except `snapshot get` need `--driver`, or they use the one that "vcluster use driver"
  * chose. Source: loft-sh/vcluster cmd/vclusterctl/cmd.
  */
-function createSnapshotCommands(facts: RunbookFacts): SnapshotCommands {
+function createSnapshotCommands(facts: RunbookContext): SnapshotCommands {
   const { config, minor, context } = facts
   const { name, namespace } = config.release
   return {
@@ -130,7 +141,7 @@ function createSnapshotCommands(facts: RunbookFacts): SnapshotCommands {
     hasStatus: minor >= 30,
     showFailure: kubectl(facts, 'get', 'events', ['--field-selector', 'reason=SnapshotRequestFailed']),
     run: (verb, url, ...options) =>
-      command(
+      buildShellCommand(
         `vcluster ${verb}`,
         name,
         url,
@@ -146,16 +157,16 @@ function createSnapshotCommands(facts: RunbookFacts): SnapshotCommands {
  * Checks whether a snapshot lists the keys of the syncer: embedded etcd is saved as one file, and private
  * nodes have no syncer.
  */
-const hasMappings = (facts: RunbookFacts): boolean =>
-  facts.topology.store === 'sqlite' && !isRunbookSettingEnabled(facts, ['privateNodes', 'enabled'])
+const hasMappings = (facts: RunbookContext): boolean =>
+  facts.topology.store === 'sqlite' && !isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])
 
 /**
  * Labels the first volume claim, if it exists. The CLI recreates a lost claim without the labels that it
  * later searches by, so each further restore would fail with "already exists".
  */
-function labelFirstClaim(facts: RunbookFacts): readonly Command[] {
-  const { claims, matchLabels: labels } = facts.controlPlane
-  const [claim] = claims.flat()
+function labelFirstClaim(facts: RunbookContext): readonly PrintedCommand[] {
+  const { claimNamesPerPod, matchLabels: labels } = facts.controlPlane
+  const [claim] = claimNamesPerPod.flat()
   if (claim === undefined) return []
   const addLabels = kubectl(facts, 'patch', `pvc/${claim}`, [
     '--patch',
@@ -176,23 +187,26 @@ function labelFirstClaim(facts: RunbookFacts): readonly Command[] {
  * pkg/lifecycle/lifecycle.go@v0.24.0,v0.33.0.
  */
 function buildPausedAnnotationCommands(
-  facts: RunbookFacts,
-): Record<'add' | 'addIfStopped' | 'remove', readonly Command[]> {
+  facts: RunbookContext,
+): Record<'add' | 'addIfStopped' | 'remove', readonly PrintedCommand[]> {
   if (facts.minor >= 34) return { add: [], addIfStopped: [], remove: [] }
-  const { ref } = facts.controlPlane
-  const add = kubectl(facts, 'annotate', ref, 'loft.sh/paused=true', ['--overwrite'])
+  const { kindAndName } = facts.controlPlane
+  const add = kubectl(facts, 'annotate', kindAndName, 'loft.sh/paused=true', ['--overwrite'])
   return {
     add: [add],
     addIfStopped: [
-      assignShellVariable('replicas', kubectl(facts, 'get', ref, ['--output', 'jsonpath={.spec.replicas}'])),
+      assignShellVariable(
+        'replicas',
+        kubectl(facts, 'get', kindAndName, ['--output', 'jsonpath={.spec.replicas}']),
+      ),
       shellCode`test "$replicas" != 0 || ${add}`,
     ],
-    remove: [kubectl(facts, 'annotate', ref, 'loft.sh/paused-')],
+    remove: [kubectl(facts, 'annotate', kindAndName, 'loft.sh/paused-')],
   }
 }
 
 /** The pod of an interrupted `vcluster restore` may still write to the volume. */
-const waitForEarlierRestore = (facts: RunbookFacts): Command =>
+const waitForEarlierRestore = (facts: RunbookContext): PrintedCommand =>
   kubectl(
     facts,
     'wait',
@@ -208,21 +222,21 @@ const waitForEarlierRestore = (facts: RunbookFacts): Command =>
  * restore, the CLI considers it paused, and restores beneath the running pod. The CLI also starts it after an
  * error, perhaps with an empty store, so an exit trap stops it again. Both were measured with 0.36.1.
  */
-function restoreSnapshot(facts: RunbookFacts): Command {
+function restoreSnapshot(facts: RunbookContext): PrintedCommand {
   const snapshots = createSnapshotCommands(facts)
   const pausedAnnotation = buildPausedAnnotationCommands(facts)
-  return procedure(
+  return buildFailFastSubshell(
     ...requireCompleteArchive(hasMappings(facts)),
     ...(snapshots.hasStatus ? [...pausedAnnotation.addIfStopped, requireSnapshot(snapshots)] : []),
     ...labelFirstClaim(facts),
-    ...stopForRestore(facts),
+    ...buildStopControlPlaneForRestore(facts),
     waitForEarlierRestore(facts),
-    trapExit(scaleWorkload(facts, facts.controlPlane, 0), ...pausedAnnotation.remove),
+    buildExitTrap(buildScaleWorkloadCommand(facts, facts.controlPlane, 0), ...pausedAnnotation.remove),
     ...pausedAnnotation.add,
-    snapshots.run('restore', chosenBackup),
+    snapshots.run('restore', backupToRestoreVariable),
     ...pausedAnnotation.remove,
     shellCode`trap - EXIT`,
-    ...startAfterRestore(facts),
+    ...buildStartControlPlaneAfterRestore(facts),
   )
 }
 
@@ -237,18 +251,24 @@ const moveFilesScript =
  * Moves the SQLite files into another folder of their volume. Fails unless the control plane is stopped. Null
  * for other stores or distributions.
  */
-export function moveDatabaseAside(facts: RunbookFacts): Command | null {
+export function moveDatabaseAside(facts: RunbookContext): PrintedCommand | null {
   const { controlPlane, topology, distro } = facts
   const [claim] = listStoreClaims(facts)
   if (topology.store !== 'sqlite' || distro !== 'k8s' || claim === undefined) return null
   const { ref, start, remove } = buildHelperPod(facts, controlPlane, claim, '/data')
-  return procedure(
-    assertOrStop(
-      kubectl(facts, 'wait', controlPlane.ref, ['--for', 'jsonpath={.spec.replicas}=0'], ['--timeout', '5s']),
+  return buildFailFastSubshell(
+    buildShellAssertion(
+      kubectl(
+        facts,
+        'wait',
+        controlPlane.kindAndName,
+        ['--for', 'jsonpath={.spec.replicas}=0'],
+        ['--timeout', '5s'],
+      ),
       'the control plane is running. Try the restore first.',
     ),
     ...retainWorkloadVolumes(facts),
-    waitForNoPods(facts, controlPlane),
+    buildWaitForNoPodsCommand(facts, controlPlane),
     ...start,
     kubectl(facts, 'exec', ref, buildImageCommand('busybox', 'sh', '-ec', moveFilesScript, '/data')),
     remove,
@@ -259,11 +279,11 @@ export function moveDatabaseAside(facts: RunbookFacts): Command | null {
  * Warns that the chart's NetworkPolicy limits the ports of a restore. Source: loft-sh/vcluster
  * chart/templates/networkpolicy.yaml@v0.31.0,v0.36.1.
  */
-function warnOfBlockedPorts(facts: RunbookFacts): readonly RunbookBlock[] {
-  if (!isRunbookSettingEnabled(facts, ['policies', 'networkPolicy', 'enabled'])) return []
+function warnOfBlockedPorts(facts: RunbookContext): readonly RunbookBlock[] {
+  if (!isEffectiveSettingTrue(facts, ['policies', 'networkPolicy', 'enabled'])) return []
   const policy = `vc-snapshot-${facts.config.release.name}`
   return [
-    write.warning(
+    runbookBlock.warning(
       t`From 0.31, the NetworkPolicy ${policy} allows the restore only the ports 443, 6443 and 8443. For another port, such as 9000 of MinIO, first add an egress policy for pods with the label app=vcluster-snapshot.`,
     ),
   ]
@@ -271,29 +291,29 @@ function warnOfBlockedPorts(facts: RunbookFacts): readonly RunbookBlock[] {
 
 export const snapshotProcedures: BackupProcedures = {
   backUp: (facts, extraCommands) => [
-    write.text(t`Use a vCluster CLI of the same minor version as the chart.`),
+    runbookBlock.text(t`Use a vCluster CLI of the same minor version as the chart.`),
     ...buildTakeSnapshotBlocks(createSnapshotCommands(facts), extraCommands),
     ...buildArchiveCheckBlocks(hasMappings(facts)),
   ],
   restore: (facts) => [
-    write.text(
+    runbookBlock.text(
       facts.topology.store === 'embedded-etcd' && facts.controlPlane.replicas > 1
         ? t`The block stops the control plane, restores the snapshot in a separate pod and starts the control plane again. It deletes the volumes of the etcd members: the first member gets the restored data, and the others join it with empty volumes. All workload pods are recreated.`
         : t`The block stops the control plane, restores the snapshot in a separate pod and starts the control plane again. All workload pods are recreated.`,
     ),
-    write.warning(
+    runbookBlock.warning(
       createSnapshotCommands(facts).hasStatus
         ? t`The block checks that the snapshot exists, and that your copy of it is not empty or truncated. It cannot detect a corrupt object.`
         : t`The block checks that your copy of the snapshot is not empty or truncated, but cannot detect a corrupt object. This version cannot verify the address: check it in the registry or bucket.`,
     ),
     ...warnOfBlockedPorts(facts),
     askForSnapshot(),
-    write.script(
+    runbookBlock.titledCommand(
       t`Replace all data with the snapshot`,
       restoreSnapshot(facts),
       t`You should see "Successfully restored snapshot". If the restore fails or is interrupted, the block stops the control plane. Do not start it, because an empty store deletes all workloads: remove the cause, and run the block again.`,
     ),
-    ...write.list([
+    ...runbookBlock.list([
       t`"unexpected EOF": the snapshot is truncated, so choose another one. vCluster has put the previous data back. Scale the control plane up again only if it worked before, and no restore was interrupted.`,
       ...(facts.topology.store === 'sqlite'
         ? [

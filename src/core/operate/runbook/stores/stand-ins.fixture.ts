@@ -1,7 +1,7 @@
-import type { Patch } from '../../../config.ts'
+import type { ConfigPatch } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { runbookCase } from '../runbook-case.fixture.ts'
-import { collectRunbookFacts } from '../runbook-context.ts'
+import { collectRunbookContext } from '../runbook-context.ts'
 import { buildRunbook } from '../runbook.ts'
 import { sampleValues } from '../sample-values.fixture.ts'
 import type { RunbookBlock } from '../write.ts'
@@ -74,20 +74,20 @@ export const wordsIn = (blocks: readonly RunbookBlock[]): string =>
 
 export const shop = { config: { release: { name: 'shop', namespace: 'team' } } }
 
-const shopCase = (values: string | JsonObject, chart: string, patch: Patch) => {
+const shopCase = (values: string | JsonObject, chart: string, patch: ConfigPatch) => {
   const overrides = typeof values === 'string' ? (sampleValues[values]?.[0] ?? {}) : values
   return runbookCase(chart, { overrides, ...shop.config }, patch)
 }
 
 /** The facts of the virtual cluster `shop`, with these values or a sample. */
-export async function factsOf(values: string | JsonObject, chart = '0.36', patch: Patch = {}) {
-  const facts = collectRunbookFacts(await shopCase(values, chart, patch))
+export async function factsOf(values: string | JsonObject, chart = '0.36', patch: ConfigPatch = {}) {
+  const facts = collectRunbookContext(await shopCase(values, chart, patch))
   if (!facts) throw new Error('no control plane')
   return facts
 }
 
 /** The chapters "Back up" and "Restore" of the virtual cluster `shop`, with these values or a sample. */
-export async function chaptersOf(values: string | JsonObject, chart = '0.36', patch: Patch = {}) {
+export async function chaptersOf(values: string | JsonObject, chart = '0.36', patch: ConfigPatch = {}) {
   const input = await shopCase(values, chart, patch)
   const { sections } = buildRunbook(input)
   const chapter = (name: string) => {

@@ -1,103 +1,113 @@
 import { t } from '../../../../i18n/index.ts'
-import { type Command, command, interpolatedWord, type Word } from '../../../text/shell/command.ts'
+import {
+  type PrintedCommand,
+  buildShellCommand,
+  wordWithShellVariables,
+  type ShellWord,
+} from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
-  loopOverWords,
-  trapExit,
-  assertOrStop,
+  buildLoopOverWords,
+  buildExitTrap,
+  buildShellAssertion,
   pipeCommands,
-  procedure,
+  buildFailFastSubshell,
   shellCode,
 } from '../../../text/shell/compose.ts'
 import { read } from '../../../text/values/tree.ts'
-import { readObjectName, type RunbookFacts } from '../runbook-context.ts'
-import { kubectl, write } from '../write.ts'
+import { readObjectName, type RunbookContext } from '../runbook-context.ts'
+import { kubectl, runbookBlock } from '../write.ts'
 import {
   type BackupProcedures,
-  askForBackupName,
-  variablePlaceholder,
-  toJsonShellWord,
-  nameBackup,
-  printBackup,
+  buildBackupNamePrompt,
+  jsonVariableSlot,
+  toJsonWordWithVariables,
+  buildSetBackupNameCommand,
+  printBackupNameCommand,
   buildManualRestoreBlocks,
   restoringAnnotation,
   formatRestoreRetryNote,
-  scaleWorkload,
-  startAfterRestore,
-  startWorkload,
-  stopForRestore,
-  stopWorkload,
+  buildScaleWorkloadCommand,
+  buildStartControlPlaneAfterRestore,
+  buildStartWorkloadCommands,
+  buildStopControlPlaneForRestore,
+  buildStopWorkloadCommands,
 } from './procedure.ts'
 
 // The runbook's commands to back up and restore with VolumeSnapshots. They are for a backing store on volume
 // claims that `vcluster snapshot` cannot save.
 
 const apiGroup = 'snapshot.storage.k8s.io'
-const claim = interpolatedWord('$claim')
+const claim = wordWithShellVariables('$claim')
 
 /** Lists the volume claims that have the files of the backing store. */
-export function listStoreClaims({ controlPlane, data }: RunbookFacts): readonly string[] {
+export function listStoreClaims({ controlPlane, dataVolume }: RunbookContext): readonly string[] {
   // `claim` is one claim that the user has created. `claims` means that the StatefulSet creates one for each
   // pod.
-  if (data?.kind === 'claim') return [data.name]
-  return data?.kind === 'claims' ? controlPlane.pods.map((pod) => `${data.template}-${pod}`) : []
+  if (dataVolume?.kind === 'claim') return [dataVolume.name]
+  return dataVolume?.kind === 'claims'
+    ? controlPlane.pods.map((pod) => `${dataVolume.templateName}-${pod}`)
+    : []
 }
 
-const createObject = (facts: RunbookFacts, object: Word): Command =>
-  pipeCommands(command('printf', '%s', object), kubectl(facts, 'create', ['--filename', '-']))
+const createObject = (facts: RunbookContext, object: ShellWord): PrintedCommand =>
+  pipeCommands(buildShellCommand('printf', '%s', object), kubectl(facts, 'create', ['--filename', '-']))
 
 /**
  * Waits for the snapshot of `$claim`. `backup` is `$backup` for a new backup, and `$BACKUP` for the one that
  * the user restores.
  */
-const waitUntilReady = (facts: RunbookFacts, backup: string): Command =>
+const waitUntilReady = (facts: RunbookContext, backup: string): PrintedCommand =>
   kubectl(
     facts,
     'wait',
-    interpolatedWord(`volumesnapshot/$claim-${backup}`),
+    wordWithShellVariables(`volumesnapshot/$claim-${backup}`),
     ['--for', 'jsonpath={.status.readyToUse}=true'],
     ['--timeout', '10m'],
   )
 
-const buildVolumeSnapshot = (): Word =>
-  toJsonShellWord(
+const buildVolumeSnapshot = (): ShellWord =>
+  toJsonWordWithVariables(
     {
       apiVersion: `${apiGroup}/v1`,
       kind: 'VolumeSnapshot',
-      metadata: { name: variablePlaceholder },
-      spec: { source: { persistentVolumeClaimName: variablePlaceholder } },
+      metadata: { name: jsonVariableSlot },
+      spec: { source: { persistentVolumeClaimName: jsonVariableSlot } },
     },
-    interpolatedWord('$claim-$backup'),
+    wordWithShellVariables('$claim-$backup'),
     claim,
   )
 
 /** Returns the claim that the StatefulSet would create, with its snapshot as the data source. */
-function buildRestoredClaim({ controlPlane }: RunbookFacts, template: string): Word {
+function buildRestoredClaim({ controlPlane }: RunbookContext, template: string): ShellWord {
   const claimTemplate = controlPlane.claimTemplates.find(
     (candidate) => readObjectName(candidate) === template,
   )
-  return toJsonShellWord(
+  return toJsonWordWithVariables(
     {
       apiVersion: 'v1',
       kind: 'PersistentVolumeClaim',
-      metadata: { name: variablePlaceholder, labels: controlPlane.matchLabels },
+      metadata: { name: jsonVariableSlot, labels: controlPlane.matchLabels },
       spec: {
-        ...read.map(claimTemplate ?? {}, ['spec']),
-        dataSource: { apiGroup, kind: 'VolumeSnapshot', name: variablePlaceholder },
+        ...read.object(claimTemplate ?? {}, ['spec']),
+        dataSource: { apiGroup, kind: 'VolumeSnapshot', name: jsonVariableSlot },
       },
     },
     claim,
-    interpolatedWord('$claim-$BACKUP'),
+    wordWithShellVariables('$claim-$BACKUP'),
   )
 }
 
 /** The backup always ends by starting the control plane, which must not happen on a half-restored volume. */
-function requireNoUnfinishedRestore(facts: RunbookFacts): readonly Command[] {
+function requireNoUnfinishedRestore(facts: RunbookContext): readonly PrintedCommand[] {
   const fields = `jsonpath={.spec.replicas},{.metadata.annotations.${restoringAnnotation}}`
   return [
     // `0,true` means that the control plane has no replicas, and is marked as being restored.
-    assignShellVariable('state', kubectl(facts, 'get', facts.controlPlane.ref, ['--output', fields])),
-    assertOrStop(shellCode`test "$state" != 0,true`, 'a restore has not finished. Run it again first.'),
+    assignShellVariable('state', kubectl(facts, 'get', facts.controlPlane.kindAndName, ['--output', fields])),
+    buildShellAssertion(
+      shellCode`test "$state" != 0,true`,
+      'a restore has not finished. Run it again first.',
+    ),
   ]
 }
 
@@ -111,25 +121,25 @@ export const volumeProcedures: BackupProcedures = {
     if (claims.length === 0) return []
     const { controlPlane } = facts
     return [
-      write.text(
+      runbookBlock.text(
         t`Take a snapshot of the volume while nothing writes to it. The storage driver must support VolumeSnapshots. The API is unavailable meanwhile; workloads keep running.`,
       ),
-      write.script(
+      runbookBlock.titledCommand(
         t`Stop the control plane, and take a snapshot of its volume`,
-        procedure(
+        buildFailFastSubshell(
           kubectl(facts, 'get', `volumesnapshots.${apiGroup}`),
           ...requireNoUnfinishedRestore(facts),
-          nameBackup('backup-'),
-          trapExit(scaleWorkload(facts, controlPlane, controlPlane.replicas)),
-          ...stopWorkload(facts, controlPlane),
-          loopOverWords(
+          buildSetBackupNameCommand('backup-'),
+          buildExitTrap(buildScaleWorkloadCommand(facts, controlPlane, controlPlane.replicas)),
+          ...buildStopWorkloadCommands(facts, controlPlane),
+          buildLoopOverWords(
             'claim',
             claims,
             createObject(facts, buildVolumeSnapshot()),
             waitUntilReady(facts, '$backup'),
           ),
-          printBackup,
-          ...startWorkload(facts, controlPlane),
+          printBackupNameCommand,
+          ...buildStartWorkloadCommands(facts, controlPlane),
           ...extraCommands,
         ),
         t`If "Backup:" and its name appear, the storage driver reports the snapshot as ready; its data was not read. If the cluster has no VolumeSnapshots, copy the volume with the tools of your storage.`,
@@ -137,34 +147,34 @@ export const volumeProcedures: BackupProcedures = {
     ]
   },
   restore(facts) {
-    const { data } = facts
+    const { dataVolume } = facts
     const claims = listStoreClaims(facts)
-    const requireSnapshots = loopOverWords('claim', claims, waitUntilReady(facts, '$BACKUP'))
+    const requireSnapshots = buildLoopOverWords('claim', claims, waitUntilReady(facts, '$BACKUP'))
     // The user created this claim, so its size and class are not known here.
-    if (data?.kind === 'claim')
+    if (dataVolume?.kind === 'claim')
       return buildManualRestoreBlocks(
         facts,
-        write.text(
-          t`Delete the PersistentVolumeClaim ${data.name}, and create one with the same name, size and class that has the VolumeSnapshot of the backup as its dataSource.`,
+        runbookBlock.text(
+          t`Delete the PersistentVolumeClaim ${dataVolume.name}, and create one with the same name, size and class that has the VolumeSnapshot of the backup as its dataSource.`,
         ),
         [requireSnapshots],
       )
-    if (data?.kind !== 'claims' || claims.length === 0) return []
+    if (dataVolume?.kind !== 'claims' || claims.length === 0) return []
     return [
-      write.warning(t`This deletes the volumes with the current data.`),
-      askForBackupName(),
-      write.script(
+      runbookBlock.warning(t`This deletes the volumes with the current data.`),
+      buildBackupNamePrompt(),
+      runbookBlock.titledCommand(
         t`Replace the volumes with their snapshots`,
-        procedure(
+        buildFailFastSubshell(
           requireSnapshots,
-          ...stopForRestore(facts),
-          loopOverWords(
+          ...buildStopControlPlaneForRestore(facts),
+          buildLoopOverWords(
             'claim',
             claims,
-            kubectl(facts, 'delete', interpolatedWord('pvc/$claim'), ['--ignore-not-found']),
-            createObject(facts, buildRestoredClaim(facts, data.template)),
+            kubectl(facts, 'delete', wordWithShellVariables('pvc/$claim'), ['--ignore-not-found']),
+            createObject(facts, buildRestoredClaim(facts, dataVolume.templateName)),
           ),
-          ...startAfterRestore(facts),
+          ...buildStartControlPlaneAfterRestore(facts),
         ),
         formatRestoreRetryNote(),
       ),

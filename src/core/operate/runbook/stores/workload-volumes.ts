@@ -1,22 +1,27 @@
 import { t } from '../../../../i18n/index.ts'
 import type { Json } from '../../../text/json.ts'
-import { type Command, interpolatedWord, type Option, type Word } from '../../../text/shell/command.ts'
+import {
+  type PrintedCommand,
+  wordWithShellVariables,
+  type ShellOption,
+  type ShellWord,
+} from '../../../text/shell/command.ts'
 import {
   assignShellVariable,
-  declareUserVariable,
-  loopOverVariable,
-  assertOrStop,
-  procedure,
+  declarePlaceholderVariable,
+  buildLoopOverVariable,
+  buildShellAssertion,
+  buildFailFastSubshell,
   shellCode,
 } from '../../../text/shell/compose.ts'
 import {
-  isRunbookSettingEnabled,
-  type RunbookFacts,
-  getRuntimeNames,
-  joinSafeName,
+  isEffectiveSettingTrue,
+  type RunbookContext,
+  getSecretAndLeaseNames,
+  joinAndShortenName,
   syncsNamespaces,
 } from '../runbook-context.ts'
-import { clusterKubectl, type RunbookBlock, write } from '../write.ts'
+import { kubectlWithoutNamespace, type RunbookBlock, runbookBlock } from '../write.ts'
 
 // The commands that protect the persistent volumes of workloads during a restore.
 //
@@ -30,18 +35,19 @@ import { clusterKubectl, type RunbookBlock, write } from '../write.ts'
 const retainedLabel = 'vcluster-wizard/kept-for'
 
 /** Returns NAMESPACE-x-NAME, with which vCluster labels the cluster-wide objects of a release. */
-const getOwnerName = ({ config: { release } }: RunbookFacts): string =>
-  joinSafeName(release.namespace, 'x', release.name)
+const getOwnerName = ({ config: { release } }: RunbookContext): string =>
+  joinAndShortenName(release.namespace, 'x', release.name)
 
-const selectByManager = (owner: string): Option => ['--selector', `vcluster.loft.sh/managed-by=${owner}`]
-const buildJsonPathOption = (path: string): Option => ['--output', `jsonpath={${path}}`]
+const selectByManager = (owner: string): ShellOption => ['--selector', `vcluster.loft.sh/managed-by=${owner}`]
+const buildJsonPathOption = (path: string): ShellOption => ['--output', `jsonpath={${path}}`]
 
 const patchVolume = (
-  facts: RunbookFacts,
-  volume: Word,
+  facts: RunbookContext,
+  volume: ShellWord,
   patch: Json,
-  ...options: readonly Option[]
-): Command => clusterKubectl(facts, 'patch', 'pv', volume, ...options, ['--patch', JSON.stringify(patch)])
+  ...options: readonly ShellOption[]
+): PrintedCommand =>
+  kubectlWithoutNamespace(facts, 'patch', 'pv', volume, ...options, ['--patch', JSON.stringify(patch)])
 
 /** Sets the reclaim policy of a volume, and our label on it. A null `owner` removes the label. */
 const buildPolicyPatch = (policy: 'Retain' | 'Delete', owner: string | null): Json => ({
@@ -49,17 +55,23 @@ const buildPolicyPatch = (policy: 'Retain' | 'Delete', owner: string | null): Js
   spec: { persistentVolumeReclaimPolicy: policy },
 })
 
-function retainClaimedVolumes(facts: RunbookFacts, ...claimOptions: readonly Option[]): readonly Command[] {
-  const volume = interpolatedWord('$volume')
+function retainClaimedVolumes(
+  facts: RunbookContext,
+  ...claimOptions: readonly ShellOption[]
+): readonly PrintedCommand[] {
+  const volume = wordWithShellVariables('$volume')
   const boundVolumeNames = buildJsonPathOption('.items[?(@.status.phase=="Bound")].spec.volumeName')
   const policyOutput = buildJsonPathOption('.spec.persistentVolumeReclaimPolicy')
   const retain = patchVolume(facts, volume, buildPolicyPatch('Retain', getOwnerName(facts)))
   return [
-    assignShellVariable('volumes', clusterKubectl(facts, 'get', 'pvc', ...claimOptions, boundVolumeNames)),
-    loopOverVariable(
+    assignShellVariable(
+      'volumes',
+      kubectlWithoutNamespace(facts, 'get', 'pvc', ...claimOptions, boundVolumeNames),
+    ),
+    buildLoopOverVariable(
       'volume',
       'volumes',
-      assignShellVariable('policy', clusterKubectl(facts, 'get', 'pv', volume, policyOutput)),
+      assignShellVariable('policy', kubectlWithoutNamespace(facts, 'get', 'pv', volume, policyOutput)),
       shellCode`test "$policy" = Retain || ${retain}`,
     ),
   ]
@@ -69,30 +81,29 @@ function retainClaimedVolumes(facts: RunbookFacts, ...claimOptions: readonly Opt
  * Sets the volumes of workloads to Retain, so that they outlive their claims. Must run within a `procedure`.
  * Empty with private nodes, whose volumes are not in the host cluster.
  */
-export function retainWorkloadVolumes(facts: RunbookFacts): readonly Command[] {
-  if (isRunbookSettingEnabled(facts, ['privateNodes', 'enabled'])) return []
+export function retainWorkloadVolumes(facts: RunbookContext): readonly PrintedCommand[] {
+  if (isEffectiveSettingTrue(facts, ['privateNodes', 'enabled'])) return []
   // `leaseNamespace` is also the namespace into which workloads are synced.
-  const namespace: Option = ['--namespace', getRuntimeNames(facts).leaseNamespace]
+  const namespace: ShellOption = ['--namespace', getSecretAndLeaseNames(facts).leaseNamespace]
   const mainNamespaceCommands = retainClaimedVolumes(
     facts,
     selectByManager(facts.config.release.name),
     namespace,
   )
   const hasMoreNamespaces =
-    syncsNamespaces(facts) ||
-    isRunbookSettingEnabled(facts, ['experimental', 'multiNamespaceMode', 'enabled'])
+    syncsNamespaces(facts) || isEffectiveSettingTrue(facts, ['experimental', 'multiNamespaceMode', 'enabled'])
   if (!hasMoreNamespaces) return mainNamespaceCommands
   const names = buildJsonPathOption('.items[*].metadata.name')
   return [
     ...mainNamespaceCommands,
     assignShellVariable(
       'namespaces',
-      clusterKubectl(facts, 'get', 'namespaces', selectByManager(getOwnerName(facts)), names),
+      kubectlWithoutNamespace(facts, 'get', 'namespaces', selectByManager(getOwnerName(facts)), names),
     ),
-    loopOverVariable(
+    buildLoopOverVariable(
       'namespace',
       'namespaces',
-      ...retainClaimedVolumes(facts, ['--namespace', interpolatedWord('$namespace')]),
+      ...retainClaimedVolumes(facts, ['--namespace', wordWithShellVariables('$namespace')]),
     ),
   ]
 }
@@ -106,32 +117,38 @@ const releaseForNewClaimPatch: Json = [
   { op: 'remove', path: '/spec/claimRef/uid' },
 ]
 
-const chosenVolume = interpolatedWord('$VOLUME')
+const chosenVolume = wordWithShellVariables('$VOLUME')
 
 /** Sets `variable` to a field of the claim that `$VOLUME` names. It is empty if that claim does not exist. */
-function readClaim(facts: RunbookFacts, variable: string, path: string): readonly Command[] {
-  const readClaimRef = (field: string): Command =>
+function readClaim(facts: RunbookContext, variable: string, path: string): readonly PrintedCommand[] {
+  const readClaimRef = (field: string): PrintedCommand =>
     assignShellVariable(
       `claim_${field}`,
-      clusterKubectl(facts, 'get', 'pv', chosenVolume, buildJsonPathOption(`.spec.claimRef.${field}`)),
+      kubectlWithoutNamespace(
+        facts,
+        'get',
+        'pv',
+        chosenVolume,
+        buildJsonPathOption(`.spec.claimRef.${field}`),
+      ),
     )
   const claim = [
     'pvc',
-    interpolatedWord('$claim_name'),
-    ['--namespace', interpolatedWord('$claim_namespace')],
+    wordWithShellVariables('$claim_name'),
+    ['--namespace', wordWithShellVariables('$claim_namespace')],
     ['--ignore-not-found'],
   ] as const
   return [
     readClaimRef('name'),
     readClaimRef('namespace'),
-    assignShellVariable(variable, clusterKubectl(facts, 'get', ...claim, buildJsonPathOption(path))),
+    assignShellVariable(variable, kubectlWithoutNamespace(facts, 'get', ...claim, buildJsonPathOption(path))),
   ]
 }
 
 /** Stops while a redeployed workload has a claim of the same name with a new volume, which it would keep. */
-const requireNoOtherVolume = (facts: RunbookFacts): readonly Command[] => [
+const requireNoOtherVolume = (facts: RunbookContext): readonly PrintedCommand[] => [
   ...readClaim(facts, 'bound', '.spec.volumeName'),
-  assertOrStop(
+  buildShellAssertion(
     shellCode`test -z "$bound" || test "$bound" = ${chosenVolume}`,
     'the claim has another volume. Scale its workload to 0, and delete the claim.',
   ),
@@ -141,50 +158,57 @@ const requireNoOtherVolume = (facts: RunbookFacts): readonly Command[] => [
  * Stops if the claim of `$VOLUME` is being deleted. Such a claim stays Bound while a pod uses it, and with
  * the policy Delete, the next restart of that pod would erase the volume.
  */
-const requireNoDeletedClaim = (facts: RunbookFacts): readonly Command[] => [
+const requireNoDeletedClaim = (facts: RunbookContext): readonly PrintedCommand[] => [
   ...readClaim(facts, 'deleted', '.metadata.deletionTimestamp'),
-  assertOrStop(shellCode`test -z "$deleted"`, 'the claim of this volume is being deleted. Keep Retain.'),
+  buildShellAssertion(
+    shellCode`test -z "$deleted"`,
+    'the claim of this volume is being deleted. Keep Retain.',
+  ),
 ]
 
 /**
  * Explains how to reuse or delete the retained volumes after a restore. The reader names each one, because
  * only they know which data is needed.
  */
-export function buildRetainedVolumeBlocks(facts: RunbookFacts): readonly RunbookBlock[] {
-  const setVolumeVariable = declareUserVariable('VOLUME', 'VOLUME')
+export function buildRetainedVolumeBlocks(facts: RunbookContext): readonly RunbookBlock[] {
+  const setVolumeVariable = declarePlaceholderVariable('VOLUME', 'VOLUME')
   return [
-    write.lead(t`Two minutes after a successful restore, list the volumes that were set to Retain:`),
-    write.command(
-      clusterKubectl(facts, 'get', 'pv', ['--selector', `${retainedLabel}=${getOwnerName(facts)}`]),
+    runbookBlock.introduction(
+      t`Two minutes after a successful restore, list the volumes that were set to Retain:`,
+    ),
+    runbookBlock.command(
+      kubectlWithoutNamespace(facts, 'get', 'pv', ['--selector', `${retainedLabel}=${getOwnerName(facts)}`]),
       t`Bound: still in use. Released: the claim is gone, but the data is there.`,
     ),
-    write.text(
+    runbookBlock.text(
       t`To reuse a Released volume, look at its claim in the virtual cluster. Keep a claim that names this volume. For any other, scale its workload to 0 there, delete the claim, and wait until it is gone.`,
     ),
-    write.warning(
+    runbookBlock.warning(
       t`A redeployed workload has a newer volume. Deleting its claim erases that volume, so first copy the data that you need from it.`,
     ),
-    write.lead(t`Then replace VOLUME:`),
-    write.script(
+    runbookBlock.introduction(t`Then replace VOLUME:`),
+    runbookBlock.titledCommand(
       t`Release the volume for a new claim`,
       [
         setVolumeVariable,
-        procedure(
+        buildFailFastSubshell(
           ...requireNoOtherVolume(facts),
           patchVolume(facts, chosenVolume, releaseForNewClaimPatch, ['--type', 'json']),
         ),
       ],
       t`If the claim is gone, recreate it now with the same name, class and size; a StatefulSet does that itself. Then scale the workload up again.`,
     ),
-    write.lead(t`Finally, set each volume back to Delete. For a Released one, this deletes its data:`),
-    write.script(t`Set the volume back to Delete`, [
+    runbookBlock.introduction(
+      t`Finally, set each volume back to Delete. For a Released one, this deletes its data:`,
+    ),
+    runbookBlock.titledCommand(t`Set the volume back to Delete`, [
       setVolumeVariable,
-      procedure(
+      buildFailFastSubshell(
         ...requireNoDeletedClaim(facts),
         patchVolume(facts, chosenVolume, buildPolicyPatch('Delete', null)),
       ),
     ]),
-    write.text(
+    runbookBlock.text(
       t`Claims that were deleted after the backup return as Pending, or not at all: delete and recreate them. Also recreate missing pods without a controller.`,
     ),
   ]

@@ -5,19 +5,26 @@ import {
   type GoValue,
   formatActionOutput,
   unwrapGoObject,
-  readGoMapEntry,
+  getMapEntryOrZeroValue,
   GoInt,
   GoObject,
   isGoList,
   isGoMap,
-  isGoValueTrue,
+  isGoValueNonEmpty,
   getGoType,
   type ParameterType,
-  type Engine,
+  type TemplateEngineServices,
   type GoFunction,
 } from './value.ts'
 import { WorkBudget } from './work-budget.ts'
-import type { WrittenText, Statement, Pipeline, Expression, PipelineStage, Branch } from './syntax-tree.ts'
+import type {
+  TextStatement,
+  Statement,
+  Pipeline,
+  Expression,
+  PipelineCommand,
+  BranchStatement,
+} from './syntax-tree.ts'
 
 // Executes a parsed Go template, like the Go package text/template. `dot` is the current value, which a
 // template writes as `.`. A pipeline's `targets` are the variables that receive its value, and `assigns` is
@@ -71,7 +78,7 @@ export class Scope {
 export type MissingKey = 'default' | 'zero' | 'error'
 
 /** What an evaluator needs from the rendering that it is part of. */
-export interface Environment extends Engine {
+export interface Environment extends TemplateEngineServices {
   readonly budget: WorkBudget
   /** Offset of the current statement, for messages. */
   at: number
@@ -124,7 +131,7 @@ export class Evaluator {
   }
 
   private write(text: string): void {
-    this.environment.budget.write(text.length)
+    this.environment.budget.chargeForOutput(text.length)
     this.output += text
   }
 
@@ -137,13 +144,13 @@ export class Evaluator {
   }
 
   private runStatement(dot: GoValue, statement: Statement): Signal {
-    this.environment.budget.spend(1)
+    this.environment.budget.chargeSteps(1)
     if (statement.type === 'text') {
       this.write(this.writtenText(statement))
       return 'done'
     }
     if (statement.type === 'break' || statement.type === 'continue') return statement.type
-    this.environment.at = statement.at
+    this.environment.at = statement.offset
     if (statement.type === 'action') {
       this.runAction(dot, statement.pipeline)
       return 'done'
@@ -159,12 +166,12 @@ export class Evaluator {
   private runAction(dot: GoValue, pipeline: Pipeline): void {
     const value = this.evaluatePipeline(dot, pipeline)
     // An assignment prints nothing. `budget` is charged for all work, to stop hostile templates.
-    if (pipeline.targets.length > 0) return
-    this.environment.budget.visit(value)
+    if (pipeline.variableNames.length > 0) return
+    this.environment.budget.chargeForValue(value)
     this.write(this.printed(value))
   }
 
-  protected writtenText({ text }: WrittenText): string {
+  protected writtenText({ text }: TextStatement): string {
     return text
   }
 
@@ -172,7 +179,7 @@ export class Evaluator {
     return formatActionOutput(value)
   }
 
-  private runBranch(dot: GoValue, branch: Branch): Signal {
+  private runBranch(dot: GoValue, branch: BranchStatement): Signal {
     const size = this.scope.size
     const value = this.evaluatePipeline(dot, branch.pipeline, branch.type === 'range')
     const signal =
@@ -181,17 +188,17 @@ export class Evaluator {
     return signal
   }
 
-  private runCondition(dot: GoValue, branch: Branch, value: GoValue): Signal {
-    if (!isGoValueTrue(value)) return this.runStatements(dot, branch.otherwise)
+  private runCondition(dot: GoValue, branch: BranchStatement, value: GoValue): Signal {
+    if (!isGoValueNonEmpty(value)) return this.runStatements(dot, branch.elseBody)
     return this.runStatements(branch.type === 'with' ? value : dot, branch.body)
   }
 
-  private runRange(dot: GoValue, branch: Branch, value: GoValue): Signal {
+  private runRange(dot: GoValue, branch: BranchStatement, value: GoValue): Signal {
     const items = this.entries(value)
-    if (items.length === 0) return this.runStatements(dot, branch.otherwise)
+    if (items.length === 0) return this.runStatements(dot, branch.elseBody)
     const size = this.scope.size
     for (const [key, item] of items) {
-      this.environment.budget.spend(1)
+      this.environment.budget.chargeSteps(1)
       this.setTargets(branch.pipeline, key, item)
       const signal = this.runStatements(item, branch.body)
       this.scope.shrink(size)
@@ -217,13 +224,13 @@ export class Evaluator {
     throw createGoError(`range can't iterate over ${getGoType(value)}`)
   }
 
-  private setTargets({ targets, assigns }: Pipeline, key: GoValue, item: GoValue): void {
-    const [first, second] = targets
+  private setTargets({ variableNames, isReassignment }: Pipeline, key: GoValue, item: GoValue): void {
+    const [first, second] = variableNames
     if (first === undefined) return
-    if (second === undefined) this.setTarget(first, item, assigns)
+    if (second === undefined) this.setTarget(first, item, isReassignment)
     else {
-      this.setTarget(first, key, assigns)
-      this.setTarget(second, item, assigns)
+      this.setTarget(first, key, isReassignment)
+      this.setTarget(second, item, isReassignment)
     }
   }
 
@@ -244,11 +251,12 @@ export class Evaluator {
       value = this.evaluateCommand(dot, command, piped, value) ?? undefined
       piped = true
     }
-    if (!isRange) for (const name of pipeline.targets) this.setTarget(name, value, pipeline.assigns)
+    if (!isRange)
+      for (const name of pipeline.variableNames) this.setTarget(name, value, pipeline.isReassignment)
     return value
   }
 
-  private evaluateCommand(dot: GoValue, command: PipelineStage, piped: boolean, last: GoValue): GoValue {
+  private evaluateCommand(dot: GoValue, command: PipelineCommand, piped: boolean, last: GoValue): GoValue {
     const [first] = command
     if (command.length === 1 && !piped) {
       if (first.type === 'nil') throw createGoError('nil is not a command')
@@ -273,7 +281,7 @@ export class Evaluator {
       case 'chain':
         return this.followPath(
           dot,
-          this.evaluateExpression(dot, expression.from) ?? undefined,
+          this.evaluateExpression(dot, expression.base) ?? undefined,
           expression.path,
         )
       case 'function':
@@ -284,7 +292,7 @@ export class Evaluator {
       case 'string':
         return expression.value
       case 'number':
-        return expression.isFloat ? expression.float : new GoInt(expression.int ?? 0n, 'int')
+        return expression.isWrittenAsFloat ? expression.float : new GoInt(expression.int ?? 0n, 'int')
       case 'nil':
         return null
       case 'dot':
@@ -324,7 +332,7 @@ export class Evaluator {
     if (isGoMap(value))
       return name === 'AsMap' && getGoType(value) === 'common.Values'
         ? { ...value }
-        : readGoMapEntry(value, name)
+        : getMapEntryOrZeroValue(value, name)
     if (isGoMap(fields) && Object.hasOwn(fields, name)) return fields[name]
     throw createGoError(`can't evaluate field ${name} in type ${getGoType(value)}`)
   }
@@ -343,19 +351,19 @@ export class Evaluator {
     { args, piped, last }: CallArguments,
   ): GoValue {
     // `rest` is the type of any further arguments, or null if the function takes none.
-    const { parameters, rest } = goFunction
+    const { parameters, restParameterType } = goFunction
     const count = args.length + (piped ? 1 : 0)
-    if (count < parameters.length || (count > parameters.length && rest === null))
+    if (count < parameters.length || (count > parameters.length && restParameterType === null))
       throw createGoError(`wrong number of args for ${name}: want ${parameters.length} got ${count}`)
     const values: unknown[] = []
     for (const arg of args)
-      values.push(this.evaluateArgument(dot, arg, parameters[values.length] ?? rest ?? 'any'))
-    if (piped) values.push(this.convert(last, parameters[args.length] ?? rest ?? 'any'))
+      values.push(this.evaluateArgument(dot, arg, parameters[values.length] ?? restParameterType ?? 'any'))
+    if (piped) values.push(this.convert(last, parameters[args.length] ?? restParameterType ?? 'any'))
     if (deeplyReadingFunctions.has(name))
-      for (const value of values) this.environment.budget.visit(value as GoValue)
+      for (const value of values) this.environment.budget.chargeForValue(value as GoValue)
     const result = this.result(name, goFunction, values)
-    if (typeof result === 'string') this.environment.budget.text(result.length)
-    else if (isGoList(result)) this.environment.budget.spend(result.length)
+    if (typeof result === 'string') this.environment.budget.chargeForString(result.length)
+    else if (isGoList(result)) this.environment.budget.chargeSteps(result.length)
     return result
   }
 
@@ -376,7 +384,7 @@ export class Evaluator {
     for (const arg of args) {
       value = this.evaluateArgument(dot, arg, 'any') as GoValue
       // `or` stops at a true value, and `and` at a false one.
-      if (isGoValueTrue(value) === (name === 'or')) return value
+      if (isGoValueNonEmpty(value) === (name === 'or')) return value
     }
     return piped ? last : value
   }

@@ -4,7 +4,7 @@ import {
   getGoKind,
   createGoError,
   getGoType,
-  type Engine,
+  type TemplateEngineServices,
   type GoFunction,
   type GoMap,
   type GoValue,
@@ -58,20 +58,23 @@ type Arguments<P extends readonly ParameterType[]> = { -readonly [K in keyof P]:
  */
 export const defineGoFunction = <const P extends readonly ParameterType[]>(
   parameters: P,
-  run: (args: Arguments<P>, engine: Engine) => GoValue,
-): GoFunction => ({ parameters, rest: null, call: run })
+  run: (args: Arguments<P>, engine: TemplateEngineServices) => GoValue,
+): GoFunction => ({ parameters, restParameterType: null, call: run })
 
 /**
  * Defines a function that takes any number of arguments of `restType` after its fixed parameters. For
  * example, `['string'], 'any'` is Go's `func(string, ...any)`.
  */
-export const defineVariadicGoFunction = <const P extends readonly ParameterType[], R extends ParameterType>(
+export const defineGoFunctionWithRestArgs = <
+  const P extends readonly ParameterType[],
+  R extends ParameterType,
+>(
   parameters: P,
   restType: R,
-  run: (args: Arguments<P>, restArgs: readonly ArgumentTypes[R][], engine: Engine) => GoValue,
+  run: (args: Arguments<P>, restArgs: readonly ArgumentTypes[R][], engine: TemplateEngineServices) => GoValue,
 ): GoFunction => ({
   parameters,
-  rest: restType,
+  restParameterType: restType,
   call(args, engine) {
     const fixedArgs = args.slice(0, parameters.length) as Arguments<P>
     const restArgs = args.slice(parameters.length) as ArgumentTypes[R][]
@@ -83,7 +86,10 @@ export const defineVariadicGoFunction = <const P extends readonly ParameterType[
  * Adds an alias such as `mustFirst` for each of the names, such as `first`. In sprig, the library of Helm's
  * template functions, these variants differ only in how they report errors.
  */
-export function addMustVariants(functions: GoFunctionTable, names: readonly string[]): GoFunctionTable {
+export function addMustPrefixedAliases(
+  functions: GoFunctionTable,
+  names: readonly string[],
+): GoFunctionTable {
   const functionsWithAliases = { ...functions }
   for (const name of names) {
     const alias = `must${name.charAt(0).toUpperCase()}${name.slice(1)}`

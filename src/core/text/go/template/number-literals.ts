@@ -17,13 +17,13 @@ export function parseNumberLiteral(text: string): NumberLiteral {
   const int = parseGoInt(text, /* allowsUnderscores */ true)
   if (int !== null) {
     if (!fitsInt64(int)) throw createGoError(`${text} overflows int`)
-    return { type: 'number', int, float: Number(int), isFloat: false }
+    return { type: 'number', int, float: Number(int), isWrittenAsFloat: false }
   }
   const float = parseFloatLiteral(text)
   const isValidFloat = Number.isFinite(float) && fractionOrExponentPattern.test(text)
   if (!isValidFloat) throw createGoError(`bad number syntax: ${text}`)
   const wholeValue = Number.isSafeInteger(float) ? BigInt(float) : null
-  return { type: 'number', int: wholeValue, float, isFloat: true }
+  return { type: 'number', int: wholeValue, float, isWrittenAsFloat: true }
 }
 
 function parseFloatLiteral(text: string): number {
@@ -37,5 +37,5 @@ export function parseCharacterLiteral(text: string): NumberLiteral {
   const codePoint = text.codePointAt(0)
   const isOneCharacter = codePoint !== undefined && String.fromCodePoint(codePoint) === text
   if (!isOneCharacter) throw createGoError('malformed character constant')
-  return { type: 'number', int: BigInt(codePoint), float: codePoint, isFloat: false }
+  return { type: 'number', int: BigInt(codePoint), float: codePoint, isWrittenAsFloat: false }
 }

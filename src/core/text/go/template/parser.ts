@@ -1,10 +1,10 @@
 import { tokenizeTemplate, type Token, type TokenKind } from './lexer.ts'
 import { parseCharacterLiteral, parseNumberLiteral } from './number-literals.ts'
 import type {
-  Branch,
+  BranchStatement,
   Expression,
   Pipeline,
-  PipelineStage,
+  PipelineCommand,
   Statement,
   TemplateProgram,
 } from './syntax-tree.ts'
@@ -63,7 +63,7 @@ class Parser {
   parseProgram(): TemplateProgram {
     const { body, closingKeyword } = this.parseStatements()
     if (closingKeyword !== null) throw createGoError(`unexpected {{${closingKeyword}}}`)
-    return { body, defined: this.definitions }
+    return { body, definedTemplates: this.definitions }
   }
 
   private peek(): Token {
@@ -114,7 +114,7 @@ class Parser {
     const body: Statement[] = []
     for (let token = this.take(); token.kind !== endOfTemplate; token = this.take()) {
       if (token.kind === 'text') {
-        body.push({ type: 'text', text: token.text, at: token.at ?? 0 })
+        body.push({ type: 'text', text: token.text, offset: token.at ?? 0 })
         continue
       }
       // Any other token is the `{{` of an action.
@@ -136,7 +136,7 @@ class Parser {
   private parseAction(keyword: string | null): Statement {
     switch (keyword) {
       case null:
-        return { type: 'action', at: this.actionOffset, pipeline: this.parsePipeline(actionEnd) }
+        return { type: 'action', offset: this.actionOffset, pipeline: this.parsePipeline(actionEnd) }
       case 'if':
       case 'with':
       case 'range':
@@ -154,7 +154,7 @@ class Parser {
     }
   }
 
-  private parseBranch(type: Branch['type']): Branch {
+  private parseBranch(type: BranchStatement['type']): BranchStatement {
     const { actionOffset } = this
     const isRange = type === 'range'
     const outerVariableCount = this.variablesInScope.length
@@ -168,11 +168,11 @@ class Parser {
     else this.expect(actionEnd)
     // Forget the variables that the branch declared.
     this.variablesInScope.length = outerVariableCount
-    return { type, at: actionOffset, pipeline, body, otherwise: elseBody }
+    return { type, offset: actionOffset, pipeline, body, elseBody }
   }
 
   /** Parses everything after the keyword `else`, including the final `{{ end }}`. */
-  private parseElse(type: Branch['type']): readonly Statement[] {
+  private parseElse(type: BranchStatement['type']): readonly Statement[] {
     this.skipSpace()
     const nextToken = this.peek()
     const isElseIfOrElseWith = type !== 'range' && nextToken.kind === 'keyword' && nextToken.text === type
@@ -225,7 +225,7 @@ class Parser {
     const { actionOffset } = this
     const name = this.expect('string').text
     const pipeline = this.skipOptional(actionEnd) ? null : this.parsePipeline(actionEnd)
-    return { type: 'template', at: actionOffset, name, pipeline }
+    return { type: 'template', offset: actionOffset, name, pipeline }
   }
 
   /** Parses `{{ block "name" pipeline }}…{{ end }}`, which defines a template and calls it. */
@@ -234,13 +234,13 @@ class Parser {
     const name = this.expect('string').text
     const pipeline = this.parsePipeline(actionEnd)
     this.addDefinition(name, this.parseDefinitionBody(name))
-    return { type: 'template', at: actionOffset, name, pipeline }
+    return { type: 'template', offset: actionOffset, name, pipeline }
   }
 
   private parsePipeline(closingToken: TokenKind, isRange = false): Pipeline {
     this.enterLevel()
     const assignment = this.parseAssignment(isRange)
-    const commands: PipelineStage[] = []
+    const commands: PipelineCommand[] = []
     let isCommandExpected = true
     while (!this.skipOptional(closingToken)) {
       if (!isCommandExpected) throw createUnexpectedTokenError(this.peek())
@@ -253,14 +253,14 @@ class Parser {
     }
     if (isCommandExpected) throw createGoError('missing value for command')
     this.leaveLevel()
-    return { targets: assignment.targets, assigns: assignment.assigns, commands }
+    return { variableNames: assignment.variableNames, isReassignment: assignment.isReassignment, commands }
   }
 
   /**
    * Parses the variables before a pipeline: `$x :=`, `$x =` or, in a range, `$i, $x :=`. If there is no
    * assignment, it goes back to the token at which it started.
    */
-  private parseAssignment(isRange: boolean): Pick<Pipeline, 'targets' | 'assigns'> {
+  private parseAssignment(isRange: boolean): Pick<Pipeline, 'variableNames' | 'isReassignment'> {
     const startIndex = this.tokenIndex
     const names: string[] = []
     for (let token = this.takeAfterSpace(); token.kind === 'variable'; token = this.takeAfterSpace()) {
@@ -268,25 +268,25 @@ class Parser {
       const separator = this.takeAfterSpace()
       if (separator.kind === 'declare') {
         this.variablesInScope.push(...names)
-        return { targets: names, assigns: false }
+        return { variableNames: names, isReassignment: false }
       }
       if (separator.kind === 'assign') {
         for (const name of names) this.requireVariable(name)
-        return { targets: names, assigns: true }
+        return { variableNames: names, isReassignment: true }
       }
       if (separator.kind !== 'comma') break
       if (!isRange || names.length > 1) throw createGoError('too many declarations')
     }
     if (names.length > 1) throw createGoError('range can only initialize variables')
     this.tokenIndex = startIndex
-    return { targets: [], assigns: false }
+    return { variableNames: [], isReassignment: false }
   }
 
   private requireVariable(name: string): void {
     if (!this.variablesInScope.includes(name)) throw createGoError(`undefined variable "${name}"`)
   }
 
-  private parseCommand(): PipelineStage {
+  private parseCommand(): PipelineCommand {
     const firstOperand = this.parseOperand()
     const args: Expression[] = []
     while (this.peek().kind === 'space') {
@@ -305,7 +305,7 @@ class Parser {
     while (this.peek().kind === 'field') path.push(this.take().text)
     if (path.length === 0) return term
     if (term.type === 'field' || term.type === 'variable') return { ...term, path: [...term.path, ...path] }
-    if (term.type === 'function' || term.type === 'pipeline') return { type: 'chain', from: term, path }
+    if (term.type === 'function' || term.type === 'pipeline') return { type: 'chain', base: term, path }
     throw createGoError('unexpected . after term')
   }
 

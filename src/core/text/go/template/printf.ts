@@ -1,5 +1,5 @@
 import { encodeUtf8 } from '../encodings.ts'
-import { formatFloat, compareText } from '../print.ts'
+import { formatGoFloat, compareUtf8Bytes } from '../print.ts'
 import {
   formatGoValue,
   GoInt,
@@ -101,12 +101,12 @@ function applyDirective(value: GoValue, directive: Directive): string {
   if (directive.verb === 'T') return padToWidth(getGoType(value), directive)
   if (directive.verb === 'v' && directive.flags.includes('#')) throw createUnsupportedError('format %#v')
   if (value instanceof GoObject)
-    return value.text === undefined
+    return value.printedText === undefined
       ? applyDirective(value.data, directive)
-      : applyDirective(value.text, directive)
+      : applyDirective(value.printedText, directive)
   if (isGoList(value)) return `[${value.map((item) => formatItem(item, directive)).join(' ')}]`
   if (isGoMap(value)) {
-    const keys = Object.keys(value).toSorted(compareText)
+    const keys = Object.keys(value).toSorted(compareUtf8Bytes)
     return `map[${keys.map((key) => `${applyDirective(key, directive)}:${formatItem(value[key], directive)}`).join(' ')}]`
   }
   const text = formatScalar(value, directive)
@@ -144,8 +144,8 @@ function formatInteger(value: bigint, { verb, precision = 0 }: Directive): strin
 }
 
 function formatFloatDirective(value: number, { verb, precision }: Directive): string | null {
-  if (!Number.isFinite(value)) return formatFloat(value)
-  if ((verb === 'v' || verb === 'g') && precision === undefined) return formatFloat(value)
+  if (!Number.isFinite(value)) return formatGoFloat(value)
+  if ((verb === 'v' || verb === 'g') && precision === undefined) return formatGoFloat(value)
   if (verb === 'f' || verb === 'F') {
     if (Math.abs(value) >= 1e21) throw createUnsupportedError('format %f of a huge number')
     return value.toFixed(precision ?? 6)

@@ -13,7 +13,7 @@ export type Expression =
   /** A variable, with or without fields: `$x.a.b`. */
   | { readonly type: 'variable'; readonly name: string; readonly path: readonly string[] }
   /** Fields of a result: `(first $list).a.b`. */
-  | { readonly type: 'chain'; readonly from: Expression; readonly path: readonly string[] }
+  | { readonly type: 'chain'; readonly base: Expression; readonly path: readonly string[] }
   | { readonly type: 'function'; readonly name: string }
   /** A pipeline in parentheses. */
   | { readonly type: 'pipeline'; readonly pipeline: Pipeline }
@@ -25,29 +25,29 @@ export interface NumberLiteral {
   readonly int: bigint | null
   readonly float: number
   /** True for `2.0` and `1e3`, which become floats unless a parameter requires an int. */
-  readonly isFloat: boolean
+  readonly isWrittenAsFloat: boolean
 }
 
 /** The part of a pipeline between two `|`: an operand, or a function with its arguments. */
-export type PipelineStage = readonly [Expression, ...Expression[]]
+export type PipelineCommand = readonly [Expression, ...Expression[]]
 
 /** Commands that pass their result to the next one, such as `$x := .name | quote`. */
 export interface Pipeline {
   /** The variables that receive the result, such as `['$x']`. */
-  readonly targets: readonly string[]
+  readonly variableNames: readonly string[]
   /** True for `$x = …`, and false for the declaration `$x := …`. */
-  readonly assigns: boolean
-  readonly commands: readonly PipelineStage[]
+  readonly isReassignment: boolean
+  readonly commands: readonly PipelineCommand[]
 }
 
 export type Statement =
-  | WrittenText
-  | { readonly type: 'action'; readonly at: number; readonly pipeline: Pipeline }
-  | Branch
+  | TextStatement
+  | { readonly type: 'action'; readonly offset: number; readonly pipeline: Pipeline }
+  | BranchStatement
   /** A call of another template, from `template` or `block`. */
   | {
       readonly type: 'template'
-      readonly at: number
+      readonly offset: number
       readonly name: string
       readonly pipeline: Pipeline | null
     }
@@ -55,22 +55,22 @@ export type Statement =
   | { readonly type: 'continue' }
 
 /** Text outside of actions. */
-export interface WrittenText {
+export interface TextStatement {
   readonly type: 'text'
   readonly text: string
-  readonly at: number
+  readonly offset: number
 }
 
-export interface Branch {
+export interface BranchStatement {
   readonly type: 'if' | 'with' | 'range'
-  readonly at: number
+  readonly offset: number
   readonly pipeline: Pipeline
   readonly body: readonly Statement[]
-  readonly otherwise: readonly Statement[]
+  readonly elseBody: readonly Statement[]
 }
 
 export interface TemplateProgram {
   readonly body: readonly Statement[]
   /** The body of each `define` and `block`, by its name. */
-  readonly defined: ReadonlyMap<string, readonly Statement[]>
+  readonly definedTemplates: ReadonlyMap<string, readonly Statement[]>
 }

@@ -1,4 +1,4 @@
-import { TemplateError } from '../template-error.ts'
+import { HelmError } from '../template-error.ts'
 import { Evaluator, type Environment, type MissingKey } from './evaluate.ts'
 import type { GoFunctionTable } from './function.ts'
 import { templateFunctions } from './functions/index.ts'
@@ -36,8 +36,8 @@ const parseText = (text: string, extraFunctions?: GoFunctionTable): TemplateProg
 export function parseTemplateFiles(files: readonly SourceFile[]): TemplateSet {
   const templates = new Map<string, Template>()
   for (const file of files) {
-    const { body, defined } = runWithErrorLocation(file, null, () => parseText(file.text))
-    for (const [name, templateBody] of [...defined, [file.name, body] as const])
+    const { body, definedTemplates } = runWithErrorLocation(file, null, () => parseText(file.text))
+    for (const [name, templateBody] of [...definedTemplates, [file.name, body] as const])
       addTemplate(templates, name, { body: templateBody, file })
   }
   return templates
@@ -48,7 +48,7 @@ function addTemplate(templates: Map<string, Template>, name: string, template: T
 }
 
 /** Errors that already contain their location. */
-const locatedErrors = new WeakSet<TemplateError>()
+const locatedErrors = new WeakSet<HelmError>()
 
 /**
  * Adds the file and line to an error; messages from the chart's `fail` stay unchanged. Without `getOffset`,
@@ -58,10 +58,10 @@ function runWithErrorLocation<T>(file: SourceFile | null, getOffset: (() => numb
   try {
     return run()
   } catch (error) {
-    if (!file || !(error instanceof TemplateError) || error.kind === 'fail' || locatedErrors.has(error))
+    if (!file || !(error instanceof HelmError) || error.kind === 'fail' || locatedErrors.has(error))
       throw error
     const line = getOffset ? `:${file.text.slice(0, getOffset()).split('\n').length}` : ''
-    const withLocation = new TemplateError(error.kind, `${file.name}${line}: ${error.message}`)
+    const withLocation = new HelmError(error.kind, `${file.name}${line}: ${error.message}`)
     locatedErrors.add(withLocation)
     throw withLocation
   }
@@ -116,7 +116,7 @@ export class TemplateRun implements Environment {
     return this.shared.budget
   }
 
-  get now(): number {
+  get nowMs(): number {
     const { now } = this.shared.context
     if (now === undefined) throw createUnsupportedError('use of the time')
     return now
@@ -139,19 +139,19 @@ export class TemplateRun implements Environment {
   }
 
   /** Helm's `tpl`: the string can use all templates; its own definitions are not visible to others. */
-  render(text: string, data: GoValue): string {
+  renderString(text: string, data: GoValue): string {
     return removeNoValueMarkers(this.renderPlain(text, data))
   }
 
   /** Go's own output of a string as a template, with `<no value>` for missing values. */
   renderPlain(text: string, data: GoValue): string {
     if (!text.includes('{{')) return text
-    const { body, defined } = this.parseCached(text)
-    const run = defined.size === 0 ? this : this.extendTemplates(defined)
+    const { body, definedTemplates } = this.parseCached(text)
+    const run = definedTemplates.size === 0 ? this : this.extendTemplates(definedTemplates)
     return run.execute({ body, file: null }, data)
   }
 
-  private extendTemplates(defined: TemplateProgram['defined']): TemplateRun {
+  private extendTemplates(defined: TemplateProgram['definedTemplates']): TemplateRun {
     const templates = new Map(this.templates)
     for (const [name, body] of defined) addTemplate(templates, name, { body, file: null })
     return new TemplateRun(templates, this.shared)
@@ -161,7 +161,7 @@ export class TemplateRun implements Environment {
     const { texts } = this.shared
     let program = texts.get(text)
     if (!program) {
-      this.budget.text(text.length)
+      this.budget.chargeForString(text.length)
       program = parseText(text, this.shared.context.functions)
       texts.set(text, program)
     }

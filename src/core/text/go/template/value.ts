@@ -1,6 +1,6 @@
-import { type Json, put } from '../../json.ts'
-import { coerceTextToInt64, toInt, formatFloat, compareText } from '../print.ts'
-import { TemplateError } from '../template-error.ts'
+import { type Json, setOwnProperty } from '../../json.ts'
+import { coerceTextToInt64, coerceToInt, formatGoFloat, compareUtf8Bytes } from '../print.ts'
+import { HelmError } from '../template-error.ts'
 
 // Models the values of Go templates in JavaScript, including the distinctions of Go that change a template's
 // output, such as int versus float. sprig is the library from which most of Helm's template functions come.
@@ -34,13 +34,13 @@ export class GoObject {
   readonly data: GoValue
   readonly methods: Readonly<Record<string, GoFunction>>
   /** What `{{ }}` prints for the object. If it is undefined, the data is printed. */
-  readonly text: string | undefined
+  readonly printedText: string | undefined
 
   constructor({ type, data, methods, printedText }: GoObjectDefinition) {
     this.type = type
     this.data = data
     this.methods = methods
-    this.text = printedText
+    this.printedText = printedText
   }
 }
 
@@ -71,34 +71,34 @@ export type ParameterType = 'any' | 'string' | 'int' | 'bool' | 'map'
 
 /** Lets a function report its work. Both methods throw if the rendering exceeds its limits. */
 export interface FunctionBudget {
-  spend(steps: number): void
+  chargeSteps(steps: number): void
   /** Charges for a string of this length. Call it before the string is created. */
-  text(length: number): void
+  chargeForString(length: number): void
 }
 
 /** The services that the running template engine offers to functions. */
-export interface Engine {
+export interface TemplateEngineServices {
   readonly budget: FunctionBudget
   /** The current time in milliseconds since 1970. */
-  readonly now: number
+  readonly nowMs: number
   include(name: string, data: GoValue): string
   /** Renders a string as a template. */
-  render(text: string, data: GoValue): string
+  renderString(text: string, data: GoValue): string
 }
 
 export interface GoFunction {
   readonly parameters: readonly ParameterType[]
   /** Type of additional arguments; null if there are none. */
-  readonly rest: ParameterType | null
-  call(args: readonly unknown[], engine: Engine): GoValue
+  readonly restParameterType: ParameterType | null
+  call(args: readonly unknown[], engine: TemplateEngineServices): GoValue
 }
 
 /** Creates the error for a Helm feature that this engine lacks. An error is better than wrong output. */
-export const createUnsupportedError = (feature: string): TemplateError =>
-  new TemplateError('render', `template ${feature} is not supported here`)
+export const createUnsupportedError = (feature: string): HelmError =>
+  new HelmError('render', `template ${feature} is not supported here`)
 
 /** Creates an error that Go itself reports. */
-export const createGoError = (message: string): TemplateError => new TemplateError('render', message)
+export const createGoError = (message: string): HelmError => new HelmError('render', message)
 
 /**
  * Go's nil slice. It works like any empty list, but is null in JSON. It is recognised by its identity, so do
@@ -139,7 +139,7 @@ export function getGoKind(value: GoValue): string {
 const typeNamesByValue = new WeakMap<object, string>()
 
 /** Records the Go type of a list or map, such as `[]string`, and returns the same list or map. */
-export function assignGoType<T extends GoMap | readonly GoValue[]>(type: string, value: T): T {
+export function registerGoTypeName<T extends GoMap | readonly GoValue[]>(type: string, value: T): T {
   typeNamesByValue.set(value, type)
   return value
 }
@@ -153,10 +153,10 @@ export function getGoType(value: GoValue): string {
 }
 
 /** Returns the truth value in `if` and `default`. */
-export function isGoValueTrue(value: GoValue): boolean {
+export function isGoValueNonEmpty(value: GoValue): boolean {
   if (value instanceof GoInt) return value.value !== 0n
   if (value instanceof GoObject)
-    return value.text === undefined ? isGoValueTrue(value.data) : value.text !== ''
+    return value.printedText === undefined ? isGoValueNonEmpty(value.data) : value.printedText !== ''
   if (isGoList(value)) return value.length > 0
   if (!isGoMap(value)) return Boolean(value)
   for (const key in value) if (Object.hasOwn(value, key)) return true
@@ -167,7 +167,8 @@ export function isGoValueTrue(value: GoValue): boolean {
 export function goValueToJson(value: GoValue): Json {
   if (value === undefined || value === null) return null
   if (typeof value !== 'object') return value
-  if (value instanceof GoObject) return value.data === null ? (value.text ?? null) : goValueToJson(value.data)
+  if (value instanceof GoObject)
+    return value.data === null ? (value.printedText ?? null) : goValueToJson(value.data)
   if (value instanceof GoInt) {
     const number = Number(value.value)
     if (!Number.isSafeInteger(number)) throw createUnsupportedError('use of integers beyond 53 bits')
@@ -177,7 +178,7 @@ export function goValueToJson(value: GoValue): Json {
   if (isGoList(value)) return isPlainJson(value) ? (value as Json) : value.map(goValueToJson)
   if (isPlainJson(value)) return value as Json
   const map: Record<string, Json> = {}
-  for (const key of Object.keys(value)) put(map, key, goValueToJson(value[key]))
+  for (const key of Object.keys(value)) setOwnProperty(map, key, goValueToJson(value[key]))
   return map
 }
 
@@ -194,22 +195,22 @@ export const createGoMap = (entries: Iterable<readonly [string, GoValue]>): GoMa
   Object.fromEntries(entries)
 
 /** Returns the entry of a map, or undefined if there is none. */
-export const getOwnEntry = (map: GoMap, key: string): GoValue =>
+export const getMapEntryOrUndefined = (map: GoMap, key: string): GoValue =>
   Object.hasOwn(map, key) ? map[key] : undefined
 
 /**
  * Reads a key as templates do. A missing key yields null, or an empty string if the map's Go type is
  * `map[string]string`.
  */
-export const readGoMapEntry = (map: GoMap, key: string): GoValue =>
-  getOwnEntry(map, key) ?? (getGoType(map) === 'map[string]string' ? '' : null)
+export const getMapEntryOrZeroValue = (map: GoMap, key: string): GoValue =>
+  getMapEntryOrUndefined(map, key) ?? (getGoType(map) === 'map[string]string' ? '' : null)
 
 /** Ports sprig's `deepCopy`. */
 export function deepCopyGoValue(value: GoValue): GoValue {
   if (isGoList(value)) return value.map(deepCopyGoValue)
   if (!isGoMap(value)) return value
   const copy: GoMap = {}
-  for (const key of Object.keys(value)) put(copy, key, deepCopyGoValue(value[key]))
+  for (const key of Object.keys(value)) setOwnProperty(copy, key, deepCopyGoValue(value[key]))
   return copy
 }
 
@@ -234,19 +235,19 @@ export function toInt64(value: GoValue): bigint {
   if (typeof value === 'number' && !Number.isSafeInteger(Math.trunc(value)))
     throw createUnsupportedError('conversion of a huge float')
   if (typeof value === 'string') return coerceTextToInt64(value)
-  return typeof value === 'number' || typeof value === 'boolean' ? BigInt(toInt(value)) : 0n
+  return typeof value === 'number' || typeof value === 'boolean' ? BigInt(coerceToInt(value)) : 0n
 }
 
 /** Go's `%v`. */
 export function formatGoValue(value: GoValue): string {
   if (typeof value === 'string') return value
   if (value === undefined || value === null) return '<nil>'
-  if (typeof value === 'number') return formatFloat(value)
+  if (typeof value === 'number') return formatGoFloat(value)
   if (typeof value === 'boolean') return value ? 'true' : 'false'
   if (value instanceof GoInt) return String(value.value)
-  if (value instanceof GoObject) return value.text ?? formatGoValue(value.data)
+  if (value instanceof GoObject) return value.printedText ?? formatGoValue(value.data)
   if (isGoList(value)) return `[${value.map(formatGoValue).join(' ')}]`
-  const keys = Object.keys(value).toSorted(compareText)
+  const keys = Object.keys(value).toSorted(compareUtf8Bytes)
   return `map[${keys.map((key) => `${key}:${formatGoValue(value[key])}`).join(' ')}]`
 }
 

@@ -15,16 +15,16 @@ export interface RenderLimits {
   /** A step is a statement, a call, or a fixed number of items or created characters. */
   readonly steps: number
   /** The characters in the output of all templates. Included templates count again wherever they are used. */
-  readonly written: number
+  readonly outputCharacters: number
   /** The characters of a single string. */
-  readonly text: number
+  readonly stringCharacters: number
 }
 
 /** 205 public charts took at most 27,000 steps and 4.5 MiB of output. */
 export const defaultRenderLimits: RenderLimits = {
   steps: 1_000_000,
-  written: 32 * 1024 ** 2,
-  text: 16 * 1024 ** 2,
+  outputCharacters: 32 * 1024 ** 2,
+  stringCharacters: 16 * 1024 ** 2,
 }
 
 const itemsPerStep = 8
@@ -42,7 +42,7 @@ export class WorkBudget implements FunctionBudget {
     this.limits = limits
   }
 
-  spend(steps: number): void {
+  chargeSteps(steps: number): void {
     this.usedSteps += steps
     if (this.usedSteps > this.limits.steps) throw createUnsupportedError('work beyond the limit')
   }
@@ -51,7 +51,7 @@ export class WorkBudget implements FunctionBudget {
    * Charges for all nested items of a value. Shared parts count each time, because they are also written each
    * time.
    */
-  visit(value: GoValue): void {
+  chargeForValue(value: GoValue): void {
     const content = unwrapGoObject(value)
     if (typeof content !== 'object' || content === null) return
     let items: readonly GoValue[] = []
@@ -59,20 +59,21 @@ export class WorkBudget implements FunctionBudget {
     else if (isGoMap(content)) items = Object.values(content)
     this.unchargedItemCount += items.length
     if (this.unchargedItemCount >= itemsPerStep) {
-      this.spend(Math.floor(this.unchargedItemCount / itemsPerStep))
+      this.chargeSteps(Math.floor(this.unchargedItemCount / itemsPerStep))
       this.unchargedItemCount %= itemsPerStep
     }
-    for (const item of items) this.visit(item)
+    for (const item of items) this.chargeForValue(item)
   }
 
-  write(length: number): void {
+  chargeForOutput(length: number): void {
     this.outputLength += length
-    if (this.outputLength > this.limits.written) throw createUnsupportedError('output beyond the limit')
+    if (this.outputLength > this.limits.outputCharacters)
+      throw createUnsupportedError('output beyond the limit')
   }
 
   /** Charges for a string of this length. Call it before the string is created. */
-  text(length: number): void {
-    if (length > this.limits.text) throw createUnsupportedError('text beyond the limit')
-    this.spend(Math.floor(length / charactersPerStep))
+  chargeForString(length: number): void {
+    if (length > this.limits.stringCharacters) throw createUnsupportedError('text beyond the limit')
+    this.chargeSteps(Math.floor(length / charactersPerStep))
   }
 }

@@ -1,5 +1,5 @@
 import { t } from '../../../../../i18n/index.ts'
-import { findNearestKey } from '../../../../chart/catalog/fields.ts'
+import { findSimilarName } from '../../../../chart/catalog/fields.ts'
 import type { Availability, Options } from '../../../../chart/facts/kubernetes-options.ts'
 
 // These helpers look up a flag or a feature gate in a table of the Kubernetes versions that have it. `minor`
@@ -31,7 +31,7 @@ export function guessIntendedOption({ byName }: Options, name: string, minor: nu
   const availableNames = [...byName]
     .filter(([, availability]) => isAvailable(availability, minor))
     .map(([other]) => other)
-  return findNearestKey(name, availableNames)
+  return findSimilarName(name, availableNames)
 }
 
 /**

@@ -14,7 +14,7 @@ import { ruleExample } from '../../../engine/example.ts'
 export const flagComponents = ['apiServer', 'controllerManager', 'scheduler'] as const
 export type Component = (typeof flagComponents)[number]
 
-export const buildExtraArgsPath = (component: Component): Path => [...paths.k8s, component, 'extraArgs']
+export const buildExtraArgsPath = (component: Component): Path => [...paths.k8sDistro, component, 'extraArgs']
 
 /** Returns `--v` for `--v=2`. */
 export const parseFlagName = (flag: Json): string =>
@@ -42,15 +42,18 @@ const schedulerSwitches = [
  * Lists the extra flags of a component. The list is empty if the component does not run, or if a custom
  * command may start a different program.
  */
-export function readComponentFlags({ values, minor }: RuleContext, component: Component): readonly Flag[] {
+export function readComponentFlags(
+  { values, chartMinor }: RuleContext,
+  component: Component,
+): readonly Flag[] {
   const listPath = buildExtraArgsPath(component)
   const flags = read.list(values, listPath)
-  if (flags.length === 0 || resolveDistro(values, minor) !== 'k8s') return []
+  if (flags.length === 0 || resolveDistro(values, chartMinor) !== 'k8s') return []
   const isRunning =
     component === 'scheduler'
-      ? schedulerSwitches.some((path) => read.flag(values, path))
-      : read.word(values, [...paths.k8s, component, 'enabled']) !== 'false'
-  const [program] = read.list(values, [...paths.k8s, component, 'command'])
+      ? schedulerSwitches.some((path) => read.isTrue(values, path))
+      : read.switchAsString(values, [...paths.k8sDistro, component, 'enabled']) !== 'false'
+  const [program] = read.list(values, [...paths.k8sDistro, component, 'command'])
   if (!isRunning || (typeof program === 'string' && !program.includes('kube-'))) return []
   return readArgs(flags).flatMap(({ flag: text, index }) => {
     if (typeof text !== 'string') return []

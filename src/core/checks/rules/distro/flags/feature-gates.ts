@@ -3,7 +3,7 @@ import { resolveTenantKubernetesVersion } from '../../../../cluster/topology/kub
 import type { Edit } from '../../../../config.ts'
 import { getFeatureGates } from '../../../../chart/facts/kubernetes-options.ts'
 import { parseMinorNumber } from '../../../../text/formats/minor.ts'
-import type { Problem, Rule, RuleContext } from '../../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { fix } from '../../../engine/fixes.ts'
 import {
   describeMissingOption,
@@ -67,7 +67,7 @@ function checkLockedGates(
   flag: Flag,
   minor: number,
   emulatedMinor: number,
-): readonly Problem[] {
+): readonly RawFinding[] {
   const gates = parseGates(flag)
   const isLocked = (gate: Gate): boolean =>
     !isOptionMissing(getFeatureGates(), gate.name, minor) && findLockVersion(gate, emulatedMinor) !== null
@@ -80,7 +80,7 @@ function checkLockedGates(
     {
       paths: [flag.path],
       message: t`${names} cannot be set to ${firstLocked.value} since Kubernetes 1.${findLockVersion(firstLocked, emulatedMinor) ?? minor}, so ${flag.component} will not start.`,
-      fix: fix.confirm(t`Remove ${names}`, buildReplaceGatesEdit(context, flag, remainingGates)),
+      fix: fix.toConfirm(t`Remove ${names}`, buildReplaceGatesEdit(context, flag, remainingGates)),
     },
   ]
 }
@@ -88,14 +88,14 @@ function checkLockedGates(
 /** A name can have any length, so messages shorten it. */
 const maxShownNameLength = 70
 
-function reportUnknownGate(context: RuleContext, flag: Flag, gate: Gate, minor: number | null): Problem {
+function reportUnknownGate(context: RuleContext, flag: Flag, gate: Gate, minor: number | null): RawFinding {
   const { name } = gate
   const table = getFeatureGates()
   const gates = parseGates(flag)
   const subject = { name, shown: name.slice(0, maxShownNameLength), component: flag.component }
   const message = describeMissingOption(table, subject, minor, coversKubernetesVersion(table, minor))
   const remainingGates = gates.filter((other) => other.name !== name).map(({ text }) => text)
-  const removeFix = fix.confirm(
+  const removeFix = fix.toConfirm(
     t`Remove ${subject.shown}`,
     buildReplaceGatesEdit(context, flag, remainingGates),
   )
@@ -111,7 +111,7 @@ function reportUnknownGate(context: RuleContext, flag: Flag, gate: Gate, minor: 
   const renamedGates = gates.map((other) =>
     other.name === name ? other.text.replace(name, intendedName) : other.text,
   )
-  const renameFix = fix.confirm(
+  const renameFix = fix.toConfirm(
     t`Rename to ${intendedName}`,
     buildReplaceGatesEdit(context, flag, renamedGates),
   )
@@ -124,9 +124,9 @@ const featureGateExample = (tag: string, gates: string) => apiFlagsExample(tag, 
 export const featureGateRules: readonly Rule[] = [
   {
     id: 'feature-gate-locked',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: 'error',
-    needs: 'distro',
+    skipIfAmbiguous: 'distro',
     title: 'Feature gate can no longer be changed',
     why: 'When a feature is stable, Kubernetes locks its gate, and later removes it. A component that gets the other value exits at startup.',
     docs: [featureGateDocs, 'loft-sh/vcluster issue 4091'],
@@ -157,12 +157,12 @@ export const featureGateRules: readonly Rule[] = [
   },
   {
     id: 'feature-gate-unknown',
-    alsoRunsIn: ['standalone', 'docker'],
+    alsoInDeploymentModes: ['standalone', 'docker'],
     severity: (context) =>
       coversKubernetesVersion(getFeatureGates(), resolveTenantKubernetesVersion(context).minor)
         ? 'error'
         : 'warning',
-    needs: 'distro',
+    skipIfAmbiguous: 'distro',
     title: 'Unknown feature gate',
     why: 'A component exits at startup if it gets a feature gate that it does not know. Kubernetes removes gates, so this often happens after an upgrade.',
     docs: [featureGateDocs],

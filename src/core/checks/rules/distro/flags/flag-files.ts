@@ -1,9 +1,9 @@
 import { t } from '../../../../../i18n/index.ts'
 import { paths } from '../../../../cluster/topology/paths.ts'
 import type { JsonArray, JsonObject } from '../../../../text/json.ts'
-import { get, read } from '../../../../text/values/tree.ts'
-import { editList, fix, toServiceName } from '../../../engine/fixes.ts'
-import type { RuleExample, Fix, Problem, Rule, RuleContext } from '../../../engine/rule.ts'
+import { getAtPath, read } from '../../../../text/values/tree.ts'
+import { editList, fix, toValidObjectName } from '../../../engine/fixes.ts'
+import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { listChartMountPaths } from '../../persistence/volume-mounts.ts'
 import {
   type Component,
@@ -36,7 +36,7 @@ const builtInFilePattern =
   /^\/(?:dev|proc|vault|(?:var\/)?run\/secrets|usr\/share\/ca-certificates)\/|^\/etc\/ssl[\d.]*\/(?:cert\.pem|certs\/ca-cert)/
 
 const isBelow = (file: string, folder: string): boolean => `${file}/`.startsWith(`${folder}/`)
-const readMountPath = (mount: JsonObject): string => read.text(mount, ['mountPath']).replace(/\/$/, '')
+const readMountPath = (mount: JsonObject): string => read.string(mount, ['mountPath']).replace(/\/$/, '')
 
 /**
  * Lists the absolute file paths in a flag. Paths with a variable or a template are skipped, because their
@@ -56,31 +56,36 @@ function parseFilePaths({ name, text }: Flag): readonly string[] {
 }
 
 /** Lists the files in a volume. Returns null if the values do not show them. */
-function listVolumeFiles({ values, rendering }: RuleContext, volume: JsonObject): readonly string[] | null {
+function listVolumeFiles(
+  { values, renderedChart }: RuleContext,
+  volume: JsonObject,
+): readonly string[] | null {
   if ('emptyDir' in volume) {
     // It starts empty, but another container may write files to it.
     const otherContainerPaths = ['initContainers', 'sidecarContainers'].map((key) => [
-      ...paths.controlPlane,
+      ...paths.controlPlaneStatefulSet,
       key,
     ])
     return otherContainerPaths.some((path) => read.list(values, path).length > 0) ? null : []
   }
-  const items = ['configMap', 'secret', 'downwardAPI'].flatMap((key) => read.maps(volume, [key, 'items']))
-  const annotations = read.map(values, [...paths.controlPlane, 'pods', 'annotations'])
+  const items = ['configMap', 'secret', 'downwardAPI'].flatMap((key) =>
+    read.objectList(volume, [key, 'items']),
+  )
+  const annotations = read.object(values, [...paths.controlPlaneStatefulSet, 'pods', 'annotations'])
   // An item of the downward API that refers to `metadata.annotations['key']` needs that annotation on the
   // pod.
   const hasSource = (item: JsonObject): boolean => {
     const [, key] =
-      /^metadata\.annotations\['([\w-]+)'\]$/.exec(read.text(item, ['fieldRef', 'fieldPath'])) ?? []
+      /^metadata\.annotations\['([\w-]+)'\]$/.exec(read.string(item, ['fieldRef', 'fieldPath'])) ?? []
     return key === undefined || key in annotations
   }
-  if (items.length > 0) return items.filter(hasSource).map((item) => read.text(item, ['path']))
-  const name = get(volume, ['configMap', 'name'])
-  const renderedConfigMap = rendering?.objects.find(
-    (object) => object['kind'] === 'ConfigMap' && read.text(object, ['metadata', 'name']) === name,
+  if (items.length > 0) return items.filter(hasSource).map((item) => read.string(item, ['path']))
+  const name = getAtPath(volume, ['configMap', 'name'])
+  const renderedConfigMap = renderedChart?.objects.find(
+    (object) => object['kind'] === 'ConfigMap' && read.string(object, ['metadata', 'name']) === name,
   )
   return renderedConfigMap
-    ? ['data', 'binaryData'].flatMap((key) => Object.keys(read.map(renderedConfigMap, [key])))
+    ? ['data', 'binaryData'].flatMap((key) => Object.keys(read.object(renderedConfigMap, [key])))
     : null
 }
 
@@ -93,7 +98,7 @@ function explainMissingFile(
   const { values } = context
   // Of the mounts that contain the file, the deepest one counts.
   const [mount] = read
-    .maps(values, paths.addVolumeMounts)
+    .objectList(values, paths.addVolumeMounts)
     .filter((candidate) => readMountPath(candidate) !== '' && isBelow(file, readMountPath(candidate)))
     .toSorted((a, b) => readMountPath(b).length - readMountPath(a).length)
   if (!mount) {
@@ -103,10 +108,10 @@ function explainMissingFile(
       ? null
       : { text: t`${flag} names ${file}, but no volume is mounted there.`, isMounted: false }
   }
-  const name = read.text(mount, ['name'])
-  const volume = read.maps(values, paths.addVolumes).find((candidate) => candidate['name'] === name)
+  const name = read.string(mount, ['name'])
+  const volume = read.objectList(values, paths.addVolumes).find((candidate) => candidate['name'] === name)
   const pathBelowMount = file.slice(readMountPath(mount).length)
-  const pathInVolume = (read.text(mount, ['subPath']) + pathBelowMount).replace(/^\//, '')
+  const pathInVolume = (read.string(mount, ['subPath']) + pathBelowMount).replace(/^\//, '')
   if (!volume || 'subPathExpr' in mount) return null
   if (pathInVolume === '' && ['configMap', 'secret', 'projected', 'downwardAPI'].some((key) => key in volume))
     return { text: t`${flag} names ${file}, which is the folder of the volume "${name}".`, isMounted: true }
@@ -122,13 +127,13 @@ function explainMissingFile(
  */
 function buildMountFix(context: RuleContext, flag: Flag, file: string): Fix {
   const key = getBaseName(file)
-  const volumeNames = read.maps(context.values, paths.addVolumes).map((volume) => volume['name'])
+  const volumeNames = read.objectList(context.values, paths.addVolumes).map((volume) => volume['name'])
   // A volume name may have 63 characters, and needs room for the suffix.
-  const preferredName = toServiceName(flag.name).slice(0, 55)
+  const preferredName = toValidObjectName(flag.name).slice(0, 55)
   const name = volumeNames.includes(preferredName) ? `${preferredName}-${volumeNames.length}` : preferredName
   const items = [{ key, path: key }]
   const isPublic = /^audit-policy|ca-?file$|authority$/.test(flag.name)
-  return fix.confirm(
+  return fix.toConfirm(
     isPublic ? t`Mount it from the ConfigMap ${name}` : t`Mount it from the Secret ${name}`,
     editList.append(context, paths.addVolumes, {
       name,
@@ -140,24 +145,24 @@ function buildMountFix(context: RuleContext, flag: Flag, file: string): Fix {
 
 /** A custom image or command may provide the file without a volume. */
 function hasCustomImageOrCommand({ values, catalog }: RuleContext): boolean {
-  if (read.list(values, [...paths.controlPlane, 'command']).length > 0) return true
-  const repositoryPath = [...paths.controlPlane, 'image', 'repository']
+  if (read.list(values, [...paths.controlPlaneStatefulSet, 'command']).length > 0) return true
+  const repositoryPath = [...paths.controlPlaneStatefulSet, 'image', 'repository']
   const repository =
-    read.text(values, repositoryPath) || read.text(catalog.defaults, repositoryPath) || 'vcluster'
+    read.string(values, repositoryPath) || read.string(catalog.defaults, repositoryPath) || 'vcluster'
   return !/(?:^|\/)vcluster(?:-pro|-oss)?(?:-fips)?$/.test(repository)
 }
 
-function checkComponentFiles(context: RuleContext, component: Component): readonly Problem[] {
+function checkComponentFiles(context: RuleContext, component: Component): readonly RawFinding[] {
   const flags = readComponentFlags(context, component)
   const lastFlagByName = new Map(flags.map((flag) => [flag.name, flag]))
   return flags
     .filter((flag) => lastFlagByName.get(flag.name) === flag || repeatableFlags.includes(flag.name))
     .flatMap((flag) => parseFilePaths(flag).map((file) => ({ flag, file })))
     .slice(0, maxFlagFindings)
-    .flatMap(({ flag, file }): readonly Problem[] => {
+    .flatMap(({ flag, file }): readonly RawFinding[] => {
       const missingFile = explainMissingFile(context, `--${flag.name}`, file)
       if (!missingFile) return []
-      const removeFix = fix.confirm(t`Remove ${`--${flag.name}`}`, replaceFlag(context, flag.path, null))
+      const removeFix = fix.toConfirm(t`Remove ${`--${flag.name}`}`, replaceFlag(context, flag.path, null))
       const problem = { paths: [flag.path], message: missingFile.text }
       if (missingFile.isMounted || file.endsWith('/')) return [{ ...problem, fix: removeFix }]
       const severity = hasCustomImageOrCommand(context) ? 'warning' : 'error'

@@ -4,7 +4,7 @@ import { type Config, defaultConfig } from '../../../../config.ts'
 import { derive } from '../../../../derive.ts'
 import type { JsonObject } from '../../../../text/json.ts'
 import { loadVersion } from '../../../../chart/load-version.ts'
-import { get } from '../../../../text/values/tree.ts'
+import { getAtPath } from '../../../../text/values/tree.ts'
 import { buildExtraArgsPath } from './extra-args.ts'
 
 const version = await loadVersion('0.36')
@@ -55,5 +55,5 @@ test.each([
 ])('fixes %s', (flag, flags) => {
   const config = configOf('v1.36.0', api(flag))
   const { overrides } = apply(config, found(config)[0]?.fix?.patch ?? {})
-  expect(get(overrides, buildExtraArgsPath('apiServer'))).toEqual(flags)
+  expect(getAtPath(overrides, buildExtraArgsPath('apiServer'))).toEqual(flags)
 })

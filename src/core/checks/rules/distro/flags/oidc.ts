@@ -2,7 +2,7 @@ import { t } from '../../../../../i18n/index.ts'
 import { readApiServerFlag } from '../../../../cluster/topology/api-flags.ts'
 import { findMissingOidcFlags } from '../../../../cluster/topology/missing-values.ts'
 import { fix } from '../../../engine/fixes.ts'
-import type { Problem, Rule, RuleContext } from '../../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { ruleExample } from '../../../engine/example.ts'
 import { type Flag, readComponentFlags, replaceFlag } from './extra-args.ts'
 
@@ -17,7 +17,7 @@ const validIssuerPattern = /^https:\/\/[^\s/?#@]+(?:\/[^\s?#]*)?$/i
 /** Matches `https://login.example.com/path`. The host must have a dot. */
 const plausibleUrlPattern = /^https:\/\/[\w-]+\.[\w.:-]+(?:\/[^\s?#]*)?$/
 
-function checkIssuerUrl(context: RuleContext, flag: Flag | undefined): readonly Problem[] {
+function checkIssuerUrl(context: RuleContext, flag: Flag | undefined): readonly RawFinding[] {
   const url = readApiServerFlag(context.values, '--oidc-issuer-url')
   const hasPlaceholder = url.includes('$') || url.includes('{')
   if (!flag || url === '' || hasPlaceholder || validIssuerPattern.test(url)) return []
@@ -30,7 +30,7 @@ function checkIssuerUrl(context: RuleContext, flag: Flag | undefined): readonly 
       paths: [flag.path, [...flag.path.slice(0, -1), '--oidc-issuer-url']],
       message: t`The issuer must be a URL with https://, without a user, query or fragment.`,
       ...(isValidWithHttps && {
-        fix: fix.confirm(
+        fix: fix.toConfirm(
           t`Use ${httpsUrl}`,
           replaceFlag(context, flag.path, `--oidc-issuer-url=${httpsUrl}`),
         ),
@@ -41,7 +41,7 @@ function checkIssuerUrl(context: RuleContext, flag: Flag | undefined): readonly 
 
 export const oidcFlagsRule: Rule = {
   id: 'flag-oidc',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: 'error',
   title: 'The API server rejects the OIDC flags',
   why: 'It needs an issuer with HTTPS and a client ID, and accepts either these flags or --authentication-config. Otherwise it exits.',
@@ -65,14 +65,18 @@ export const oidcFlagsRule: Rule = {
   },
   examples: {
     bad: [
-      ruleExample.apiArgs(issuerFlag),
-      ruleExample.apiArgs('--oidc-groups-claim=groups'),
-      ruleExample.apiArgs('--oidc-issuer-url=login.example.com', clientIdFlag),
-      ruleExample.apiArgs(issuerFlag, clientIdFlag, '--authentication-config=/data/authentication.yaml'),
+      ruleExample.apiServerArgs(issuerFlag),
+      ruleExample.apiServerArgs('--oidc-groups-claim=groups'),
+      ruleExample.apiServerArgs('--oidc-issuer-url=login.example.com', clientIdFlag),
+      ruleExample.apiServerArgs(
+        issuerFlag,
+        clientIdFlag,
+        '--authentication-config=/data/authentication.yaml',
+      ),
     ],
     good: [
-      ruleExample.apiArgs(issuerFlag, clientIdFlag),
-      ruleExample.apiArgs(issuerFlag, '--oidc-client-id', 'kubernetes'),
+      ruleExample.apiServerArgs(issuerFlag, clientIdFlag),
+      ruleExample.apiServerArgs(issuerFlag, '--oidc-client-id', 'kubernetes'),
       {},
     ],
   },

@@ -2,7 +2,7 @@ import { t } from '../../../../../i18n/index.ts'
 import { isCertainTypo } from '../../../../chart/catalog/fields.ts'
 import { resolveTenantKubernetesVersion } from '../../../../cluster/topology/kubernetes-version.ts'
 import { componentOptions } from '../../../../chart/facts/kubernetes-options.ts'
-import type { Problem, Rule, RuleContext } from '../../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
 import { fix } from '../../../engine/fixes.ts'
 import {
   describeMissingOption,
@@ -68,10 +68,10 @@ function findUnknownFlags(context: RuleContext): readonly UnknownFlag[] {
   return fatalFlags.length > 0 ? fatalFlags : unknownFlags
 }
 
-function reportUnknownFlag(context: RuleContext, flag: UnknownFlag): Problem {
+function reportUnknownFlag(context: RuleContext, flag: UnknownFlag): RawFinding {
   const { component, path, name, text, minor, otherComponent, intendedName, isFatal } = flag
   const writtenName = parseFlagName(text).slice(0, maxShownNameLength)
-  const removeFix = fix.confirm(t`Remove ${writtenName}`, replaceFlag(context, path, null))
+  const removeFix = fix.toConfirm(t`Remove ${writtenName}`, replaceFlag(context, path, null))
   const table = componentOptions[component]()
   if (otherComponent && !table.byName.has(name))
     return {
@@ -87,16 +87,16 @@ function reportUnknownFlag(context: RuleContext, flag: UnknownFlag): Problem {
   return {
     paths: [path],
     message: `${message} ${t`Did you mean "${correctedName}"?`}`,
-    fix: fix.confirm(t`Rename to ${correctedName}`, renameEdit),
+    fix: fix.toConfirm(t`Rename to ${correctedName}`, renameEdit),
     alternatives: [removeFix],
   }
 }
 
 export const unknownFlagRule: Rule = {
   id: 'flag-unknown',
-  alsoRunsIn: ['standalone', 'docker'],
+  alsoInDeploymentModes: ['standalone', 'docker'],
   severity: (context) => (findUnknownFlags(context).some(({ isFatal }) => isFatal) ? 'error' : 'warning'),
-  needs: 'distro',
+  skipIfAmbiguous: 'distro',
   title: 'Unknown flag',
   why: 'A component exits at startup if it gets a flag that it does not know.',
   docs: ['https://kubernetes.io/docs/reference/command-line-tools-reference/'],

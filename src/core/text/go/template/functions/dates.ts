@@ -1,5 +1,12 @@
 import { defineGoFunction, type GoFunctionTable } from '../function.ts'
-import { toInt64, GoInt, GoObject, createUnsupportedError, type GoValue, type Engine } from '../value.ts'
+import {
+  toInt64,
+  GoInt,
+  GoObject,
+  createUnsupportedError,
+  type GoValue,
+  type TemplateEngineServices,
+} from '../value.ts'
 
 // The date functions of Helm's templates. Go describes a date format by example, with the reference time
 // `Mon Jan 2 15:04:05 MST 2006`.
@@ -71,14 +78,14 @@ function createTimeObject(milliseconds: number): GoObject {
  * Converts a template value to a date. An integer is seconds since 1970, and anything else that is not a time
  * counts as now.
  */
-function toDate(value: GoValue, { now }: Engine): Date {
-  if (value instanceof GoObject) return new Date(millisecondsByObject.get(value) ?? now)
-  return new Date(value instanceof GoInt ? Number(toInt64(value)) * 1000 : now)
+function toDate(value: GoValue, { nowMs }: TemplateEngineServices): Date {
+  if (value instanceof GoObject) return new Date(millisecondsByObject.get(value) ?? nowMs)
+  return new Date(value instanceof GoInt ? Number(toInt64(value)) * 1000 : nowMs)
 }
 
 const millisecondsPerUnit: Readonly<Record<string, number>> = { ms: 1, s: 1000, m: 60_000, h: 3_600_000 }
 
-function addDuration(duration: string, value: GoValue, engine: Engine): GoObject {
+function addDuration(duration: string, value: GoValue, engine: TemplateEngineServices): GoObject {
   const start = toDate(value, engine).getTime()
   // An invalid duration leaves the time unchanged.
   if (!/^[-+]?(\d+(\.\d+)?(ms|s|m|h))+$/.test(duration)) return createTimeObject(start)
@@ -103,7 +110,7 @@ const dateModify = defineGoFunction(['string', 'any'], ([duration, value], engin
 
 /** Date functions, always in UTC. */
 export const dateFunctions: GoFunctionTable = {
-  now: defineGoFunction([], (_, { now }) => createTimeObject(now)),
+  now: defineGoFunction([], (_, { nowMs }) => createTimeObject(nowMs)),
   date,
   dateInZone,
   date_in_zone: dateInZone,

@@ -3,15 +3,15 @@ import { sha256, sha512 } from '@noble/hashes/sha2.js'
 import { bytesToHex } from '@noble/hashes/utils.js'
 import type { Json, JsonObject } from '../../../json.ts'
 import { encodeBase64Bytes, goStringToBytes, decodeBase64 } from '../../encodings.ts'
-import { sortGoKeys, toGoJsonString, toJson } from '../../print.ts'
+import { sortGoKeys, toGoJsonString, marshalGoJson } from '../../print.ts'
 import { fromYaml } from '../../read-yaml.ts'
-import { TemplateError } from '../../template-error.ts'
+import { HelmError } from '../../template-error.ts'
 import { toYaml } from '../../to-yaml.ts'
 import {
   defineGoFunction,
-  addMustVariants,
+  addMustPrefixedAliases,
   type GoFunctionTable,
-  defineVariadicGoFunction,
+  defineGoFunctionWithRestArgs,
 } from '../function.ts'
 import {
   deepCopyGoValue,
@@ -29,7 +29,7 @@ import {
 
 /** Go's indented JSON: 2 spaces, with empty lists and maps on one line. */
 function formatPrettyJson(value: Json, pad = ''): string {
-  if (typeof value !== 'object' || value === null) return toJson(value)
+  if (typeof value !== 'object' || value === null) return marshalGoJson(value)
   const childPad = `${pad}  `
   const isArray = Array.isArray(value)
   const lines = isArray
@@ -54,7 +54,7 @@ function parseOrHandleError(
   try {
     return deepCopyGoValue(parse(text))
   } catch (error) {
-    if (error instanceof TemplateError || error instanceof SyntaxError) return onError(error.message)
+    if (error instanceof HelmError || error instanceof SyntaxError) return onError(error.message)
     throw error
   }
 }
@@ -94,12 +94,12 @@ function adler32(text: string): string {
 }
 
 /** Functions for other formats. */
-export const encodingFunctions: GoFunctionTable = addMustVariants(
+export const encodingFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
     toYaml: defineGoFunction(['any'], ([value]) => toYaml(goValueToJson(value))),
-    toJson: defineGoFunction(['any'], ([value]) => toJson(goValueToJson(value))),
+    toJson: defineGoFunction(['any'], ([value]) => marshalGoJson(goValueToJson(value))),
     toPrettyJson: defineGoFunction(['any'], ([value]) => formatPrettyJson(goValueToJson(value))),
-    toRawJson: defineGoFunction(['any'], ([value]) => unescapeHtml(toJson(goValueToJson(value)))),
+    toRawJson: defineGoFunction(['any'], ([value]) => unescapeHtml(marshalGoJson(goValueToJson(value)))),
     fromYaml: defineGoFunction(['string'], ([text]) => parseAsMap(text, fromYaml)),
     fromYamlArray: defineGoFunction(['string'], ([text]) => parseAsList(text, fromYaml)),
     fromJson: defineGoFunction(['string'], ([text]) => parseAsMap(text, parseJson)),
@@ -169,7 +169,7 @@ export const pathFunctions: GoFunctionTable = Object.fromEntries(
 const defineRandomString = (alphabet: string): GoFunction =>
   defineGoFunction(['int'], ([count], { budget }) => {
     if (count < 0) throw createGoError('negative length')
-    budget.text(count)
+    budget.chargeForString(count)
     return alphabet.repeat(Math.ceil(count / alphabet.length)).slice(0, count)
   })
 
@@ -181,7 +181,7 @@ const createPlaceholderCertificate = (): GoValue => ({
   Cert: formatPlaceholderPem('CERTIFICATE'),
   Key: formatPlaceholderPem('RSA PRIVATE KEY'),
 })
-const generateCertificate = defineVariadicGoFunction([], 'any', createPlaceholderCertificate)
+const generateCertificate = defineGoFunctionWithRestArgs([], 'any', createPlaceholderCertificate)
 
 /** Random strings, keys and certificates: placeholders in the same format. */
 export const secretFunctions: GoFunctionTable = {
@@ -201,7 +201,7 @@ export const secretFunctions: GoFunctionTable = {
   genSignedCert: generateCertificate,
   genSignedCertWithKey: generateCertificate,
   buildCustomCert: defineGoFunction(['string', 'string'], () => createPlaceholderCertificate()),
-  derivePassword: defineVariadicGoFunction([], 'any', () => 'generated'),
+  derivePassword: defineGoFunctionWithRestArgs([], 'any', () => 'generated'),
   bcrypt: defineGoFunction(['string'], () => '$2a$10$generated'),
   htpasswd: defineGoFunction(['string', 'string'], ([user]) => `${user}:$2a$10$generated`),
   getHostByName: defineGoFunction(['string'], () => ''),

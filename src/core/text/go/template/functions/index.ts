@@ -1,13 +1,13 @@
-import { compareText } from '../../print.ts'
-import { TemplateError } from '../../template-error.ts'
-import { defineGoFunction, defineVariadicGoFunction, type GoFunctionTable } from '../function.ts'
+import { compareUtf8Bytes } from '../../print.ts'
+import { HelmError } from '../../template-error.ts'
+import { defineGoFunction, defineGoFunctionWithRestArgs, type GoFunctionTable } from '../function.ts'
 import {
   isSameGoValue,
   GoInt,
   GoObject,
   isGoList,
   isGoMap,
-  isGoValueTrue,
+  isGoValueNonEmpty,
   getGoKind,
   createGoError,
   getGoType,
@@ -50,32 +50,32 @@ function compareValues(a: GoValue, b: GoValue): number {
     if (!['int', 'float64', 'string'].includes(kind)) throw createGoError('invalid type for comparison')
   if (left !== right) throw createGoError('incompatible types for comparison')
   if (a instanceof GoInt && b instanceof GoInt) return Math.sign(Number(a.value - b.value))
-  return typeof a === 'string' && typeof b === 'string' ? compareText(a, b) : Number(a) - Number(b)
+  return typeof a === 'string' && typeof b === 'string' ? compareUtf8Bytes(a, b) : Number(a) - Number(b)
 }
 
 const defineComparison = (holds: (order: number) => boolean): GoFunction =>
   defineGoFunction(['any', 'any'], ([a, b]) => holds(compareValues(a, b)))
 
-const andOrPlaceholder = defineVariadicGoFunction(['any'], 'any', ([first]) => first)
+const andOrPlaceholder = defineGoFunctionWithRestArgs(['any'], 'any', ([first]) => first)
 
 /** Conditions, defaults and types. The engine evaluates `and` and `or`, because they may skip arguments. */
 const logicFunctions: GoFunctionTable = {
   and: andOrPlaceholder,
   or: andOrPlaceholder,
-  not: defineGoFunction(['any'], ([value]) => !isGoValueTrue(value)),
-  eq: defineVariadicGoFunction(['any'], 'any', ([first], others) => equalsAny(first, others)),
+  not: defineGoFunction(['any'], ([value]) => !isGoValueNonEmpty(value)),
+  eq: defineGoFunctionWithRestArgs(['any'], 'any', ([first], others) => equalsAny(first, others)),
   ne: defineGoFunction(['any', 'any'], ([a, b]) => !isEqual(a, b)),
   lt: defineComparison((sign) => sign < 0),
   le: defineComparison((sign) => sign <= 0),
   gt: defineComparison((sign) => sign > 0),
   ge: defineComparison((sign) => sign >= 0),
-  default: defineVariadicGoFunction(['any'], 'any', ([fallback], [value]) =>
-    isGoValueTrue(value) ? value : fallback,
+  default: defineGoFunctionWithRestArgs(['any'], 'any', ([fallback], [value]) =>
+    isGoValueNonEmpty(value) ? value : fallback,
   ),
-  empty: defineGoFunction(['any'], ([value]) => !isGoValueTrue(value)),
-  coalesce: defineVariadicGoFunction([], 'any', (_, values) => values.find(isGoValueTrue)),
-  all: defineVariadicGoFunction([], 'any', (_, values) => values.every(isGoValueTrue)),
-  any: defineVariadicGoFunction([], 'any', (_, values) => values.some(isGoValueTrue)),
+  empty: defineGoFunction(['any'], ([value]) => !isGoValueNonEmpty(value)),
+  coalesce: defineGoFunctionWithRestArgs([], 'any', (_, values) => values.find(isGoValueNonEmpty)),
+  all: defineGoFunctionWithRestArgs([], 'any', (_, values) => values.every(isGoValueNonEmpty)),
+  any: defineGoFunctionWithRestArgs([], 'any', (_, values) => values.some(isGoValueNonEmpty)),
   ternary: defineGoFunction(['any', 'any', 'bool'], ([yes, no, condition]) => (condition ? yes : no)),
   kindOf: defineGoFunction(['any'], ([value]) => getGoKind(value)),
   kindIs: defineGoFunction(['string', 'any'], ([kind, value]) => getGoKind(value) === kind),
@@ -86,17 +86,17 @@ const logicFunctions: GoFunctionTable = {
   ),
   deepEqual: defineGoFunction(['any', 'any'], ([a, b]) => isSameGoValue(a, b)),
   required: defineGoFunction(['string', 'any'], ([message, value]) => {
-    if (value === null || value === '') throw new TemplateError('fail', message)
+    if (value === null || value === '') throw new HelmError('fail', message)
     return value
   }),
   fail: defineGoFunction(['string'], ([message]) => {
-    throw new TemplateError('fail', message)
+    throw new HelmError('fail', message)
   }),
 }
 
 const engineFunctions: GoFunctionTable = {
   include: defineGoFunction(['string', 'any'], ([name, data], run) => run.include(name, data)),
-  tpl: defineGoFunction(['string', 'any'], ([text, data], run) => run.render(text, data)),
+  tpl: defineGoFunction(['string', 'any'], ([text, data], run) => run.renderString(text, data)),
   // There is no cluster to ask, so `lookup` finds nothing, as in `helm template`.
   lookup: defineGoFunction(['string', 'string', 'string', 'string'], () => ({})),
 }
@@ -108,7 +108,7 @@ const unsupportedFunctions = Object.fromEntries(
     .split(/\s+/)
     .map((name) => [
       name,
-      defineVariadicGoFunction([], 'any', () => {
+      defineGoFunctionWithRestArgs([], 'any', () => {
         throw createUnsupportedError(`function ${name}`)
       }),
     ]),

@@ -1,8 +1,8 @@
-import { sortGoKeys, compareText } from '../../print.ts'
+import { sortGoKeys, compareUtf8Bytes } from '../../print.ts'
 import {
   defineGoFunction,
-  defineVariadicGoFunction,
-  addMustVariants,
+  defineGoFunctionWithRestArgs,
+  addMustPrefixedAliases,
   type GoFunctionTable,
 } from '../function.ts'
 import {
@@ -10,12 +10,12 @@ import {
   toInt64,
   unwrapGoObject,
   deepCopyGoValue,
-  readGoMapEntry,
+  getMapEntryOrZeroValue,
   GoInt,
   isGoList,
   isGoMap,
-  isGoValueTrue,
-  getOwnEntry,
+  isGoValueNonEmpty,
+  getMapEntryOrUndefined,
   createGoError,
   getGoType,
   type GoMap,
@@ -24,10 +24,10 @@ import {
   getGoKind,
   nilList,
   type GoFunction,
-  type Engine,
+  type TemplateEngineServices,
   createGoMap,
 } from '../value.ts'
-import { put } from '../../../json.ts'
+import { setOwnProperty } from '../../../json.ts'
 import { createGoStringList, toStringList } from './strings.ts'
 
 // The map and list functions of Helm's templates, which come from the Go library sprig. Helpers such as
@@ -36,7 +36,7 @@ import { createGoStringList, toStringList } from './strings.ts'
 function dict(values: readonly GoValue[]): GoMap {
   const map: GoMap = {}
   for (let i = 0; i < values.length; i += 2)
-    put(map, formatGoValue(values[i]), i + 1 < values.length ? values[i + 1] : '')
+    setOwnProperty(map, formatGoValue(values[i]), i + 1 < values.length ? values[i + 1] : '')
   return map
 }
 
@@ -45,32 +45,37 @@ function dict(values: readonly GoValue[]): GoMap {
  * `overwrite`, the source always wins. Values are shared instead of copied, and nulls are only copied with
  * `overwrite`.
  */
-function mergeInto(target: GoMap, source: GoMap, overwrite: boolean, budget: Engine['budget']): GoMap {
+function mergeInto(
+  target: GoMap,
+  source: GoMap,
+  overwrite: boolean,
+  budget: TemplateEngineServices['budget'],
+): GoMap {
   for (const key of Object.keys(source)) {
-    budget.spend(1)
+    budget.chargeSteps(1)
     const value = source[key]
-    const current = getOwnEntry(target, key)
+    const current = getMapEntryOrUndefined(target, key)
     if (value === null || value === undefined) {
-      if (overwrite) put(target, key, null)
+      if (overwrite) setOwnProperty(target, key, null)
       continue
     }
     if (isGoMap(current) && isGoMap(value)) {
       mergeInto(current, value, overwrite, budget)
-      if (isGoValueTrue(current)) continue
+      if (isGoValueNonEmpty(current)) continue
     }
-    if (overwrite || !isGoValueTrue(current)) put(target, key, value)
+    if (overwrite || !isGoValueNonEmpty(current)) setOwnProperty(target, key, value)
   }
   return target
 }
 
 const defineMerge = (overwrite: boolean): GoFunction =>
-  defineVariadicGoFunction(['map'], 'map', ([first], rest, { budget }) => {
+  defineGoFunctionWithRestArgs(['map'], 'map', ([first], rest, { budget }) => {
     for (const source of rest) mergeInto(first, source, overwrite, budget)
     return first
   })
 
 function set(map: GoMap, key: string, value: GoValue): GoMap {
-  put(map, key, value)
+  setOwnProperty(map, key, value)
   return map
 }
 
@@ -100,7 +105,7 @@ function index(collection: GoValue, key: GoValue): GoValue {
   if (value === undefined || value === null) throw createGoError('index of untyped nil')
   if (isGoMap(value)) {
     if (typeof key !== 'string') throw createGoError('value has wrong type for a map key; should be string')
-    return readGoMapEntry(value, key)
+    return getMapEntryOrZeroValue(value, key)
   }
   if (!isGoList(value) && typeof value !== 'string')
     throw createGoError(`can't index item of type ${getGoType(value)}`)
@@ -114,32 +119,32 @@ const filterKeys = (map: GoMap, shouldKeep: (key: string) => boolean): GoMap =>
   createGoMap(Object.entries(map).filter(([key]) => shouldKeep(key)))
 
 /** sprig's map functions. `set`, `unset` and `merge` change their first argument, as in sprig. */
-export const mapFunctions: GoFunctionTable = addMustVariants(
+export const mapFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
-    dict: defineVariadicGoFunction([], 'any', (_, values) => dict(values)),
+    dict: defineGoFunctionWithRestArgs([], 'any', (_, values) => dict(values)),
     get: defineGoFunction(['map', 'string'], ([map, key]) => (Object.hasOwn(map, key) ? map[key] : '')),
     hasKey: defineGoFunction(['map', 'string'], ([map, key]) => Object.hasOwn(map, key)),
     // Go returns the keys and values of a map in random order.
-    keys: defineVariadicGoFunction([], 'map', (_, sources) =>
+    keys: defineGoFunctionWithRestArgs([], 'map', (_, sources) =>
       createGoStringList(sources.flatMap((map) => sortGoKeys(map as never))),
     ),
     values: defineGoFunction(['map'], ([map]) => sortGoKeys(map as never).map((key) => map[key])),
-    pluck: defineVariadicGoFunction(['string'], 'map', ([key], sources) =>
+    pluck: defineGoFunctionWithRestArgs(['string'], 'map', ([key], sources) =>
       sources.filter((map) => Object.hasOwn(map, key)).map((map) => map[key]),
     ),
-    pick: defineVariadicGoFunction(['map'], 'string', ([map], keys) =>
+    pick: defineGoFunctionWithRestArgs(['map'], 'string', ([map], keys) =>
       filterKeys(map, (key) => keys.includes(key)),
     ),
-    omit: defineVariadicGoFunction(['map'], 'string', ([map], keys) =>
+    omit: defineGoFunctionWithRestArgs(['map'], 'string', ([map], keys) =>
       filterKeys(map, (key) => !keys.includes(key)),
     ),
     merge: defineMerge(false),
     mergeOverwrite: defineMerge(true),
-    dig: defineVariadicGoFunction([], 'any', (_, values) => dig(values)),
+    dig: defineGoFunctionWithRestArgs([], 'any', (_, values) => dig(values)),
     deepCopy: defineGoFunction(['any'], ([value]) => deepCopyGoValue(value)),
     set: defineGoFunction(['map', 'string', 'any'], (args) => set(...args)),
     unset: defineGoFunction(['map', 'string'], (args) => unset(...args)),
-    index: defineVariadicGoFunction(['any'], 'any', ([value], keys) => keys.reduce(index, value)),
+    index: defineGoFunctionWithRestArgs(['any'], 'any', ([value], keys) => keys.reduce(index, value)),
   },
   ['merge', 'mergeOverwrite', 'deepCopy'],
 )
@@ -187,10 +192,10 @@ function concat(lists: readonly GoValue[]): GoValue {
 const append = defineGoFunction(['any', 'any'], ([list, value]) => [...requireList(list, 'push'), value])
 
 /** sprig's list functions. None changes its argument. */
-export const listFunctions: GoFunctionTable = addMustVariants(
+export const listFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
-    list: defineVariadicGoFunction([], 'any', (_, values) => values),
-    tuple: defineVariadicGoFunction([], 'any', (_, values) => values),
+    list: defineGoFunctionWithRestArgs([], 'any', (_, values) => values),
+    tuple: defineGoFunctionWithRestArgs([], 'any', (_, values) => values),
     first: defineGoFunction(['any'], ([list]) => requireList(list, 'find first')[0]),
     last: defineGoFunction(['any'], ([list]) => requireList(list, 'find last').at(-1)),
     rest: defineGoFunction(['any'], ([list]) => dropEnds(list, { fromStart: 1 }, 'find rest')),
@@ -198,25 +203,27 @@ export const listFunctions: GoFunctionTable = addMustVariants(
     append,
     push: append,
     prepend: defineGoFunction(['any', 'any'], ([list, value]) => [value, ...requireList(list, 'prepend')]),
-    concat: defineVariadicGoFunction([], 'any', (_, values) => concat(values)),
+    concat: defineGoFunctionWithRestArgs([], 'any', (_, values) => concat(values)),
     reverse: defineGoFunction(['any'], ([list]) => requireList(list, 'find reverse').toReversed()),
     uniq: defineGoFunction(['any'], ([list], { budget }) => {
       const allItems = requireList(list, 'find uniq')
-      budget.spend(allItems.length * allItems.length)
+      budget.chargeSteps(allItems.length * allItems.length)
       return removeDuplicates(allItems)
     }),
-    without: defineVariadicGoFunction(['any'], 'any', ([list], omitted) =>
+    without: defineGoFunctionWithRestArgs(['any'], 'any', ([list], omitted) =>
       requireList(list, 'find without').filter((item) => !includesValue(omitted, item)),
     ),
     has: defineGoFunction(['any', 'any'], ([value, list]) =>
       list === null ? false : includesValue(requireList(list, 'find has'), value),
     ),
-    compact: defineGoFunction(['any'], ([list]) => requireList(list, 'compact').filter(isGoValueTrue)),
-    slice: defineVariadicGoFunction(['any'], 'any', ([list], indices) => slice(list, indices)),
+    compact: defineGoFunction(['any'], ([list]) => requireList(list, 'compact').filter(isGoValueNonEmpty)),
+    slice: defineGoFunctionWithRestArgs(['any'], 'any', ([list], indices) => slice(list, indices)),
     chunk: defineGoFunction(['int', 'any'], ([size, list]) => chunk(size, requireList(list, 'chunk'))),
     sortAlpha: defineGoFunction(['any'], ([list]) =>
       createGoStringList(
-        isGoList(unwrapGoObject(list)) ? toStringList(list).toSorted(compareText) : [formatGoValue(list)],
+        isGoList(unwrapGoObject(list))
+          ? toStringList(list).toSorted(compareUtf8Bytes)
+          : [formatGoValue(list)],
       ),
     ),
   },

@@ -1,9 +1,9 @@
-import { defineGoFunction, defineVariadicGoFunction, type GoFunctionTable } from '../function.ts'
+import { defineGoFunction, defineGoFunctionWithRestArgs, type GoFunctionTable } from '../function.ts'
 import {
   createGoError,
   toInt64,
   GoInt,
-  assignGoType,
+  registerGoTypeName,
   createUnsupportedError,
   type GoValue,
 } from '../value.ts'
@@ -82,7 +82,7 @@ function listRange(start: number, stop: number, step: number): readonly number[]
 }
 
 const createIntList = (numbers: readonly number[]): GoValue =>
-  assignGoType(
+  registerGoTypeName(
     '[]int',
     numbers.map((number) => new GoInt(number, 'int')),
   )
@@ -113,7 +113,7 @@ function round(value: GoValue, places: number): number {
 
 const pickExtreme = (values: readonly GoValue[], wins: (a: bigint, b: bigint) => boolean): GoInt =>
   createInt64(values.map(toInt64).reduce((best, value) => (wins(value, best) ? value : best)))
-const max = defineVariadicGoFunction(['any'], 'any', (first, rest) =>
+const max = defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
   pickExtreme([...first, ...rest], (a, b) => a > b),
 )
 
@@ -130,12 +130,12 @@ export const numberFunctions: GoFunctionTable = {
   toDecimal: defineGoFunction(['any'], ([value]) =>
     createInt64(/^[0-7]{1,20}$/.test(String(toInt64(value))) ? BigInt(`0o${toInt64(value)}`) : 0n),
   ),
-  add: defineVariadicGoFunction([], 'any', (_, values) =>
+  add: defineGoFunctionWithRestArgs([], 'any', (_, values) =>
     createInt64(values.reduce<bigint>((sum, value) => sum + toInt64(value), 0n)),
   ),
   add1: defineGoFunction(['any'], ([value]) => createInt64(toInt64(value) + 1n)),
   sub: defineGoFunction(['any', 'any'], ([a, b]) => createInt64(toInt64(a) - toInt64(b))),
-  mul: defineVariadicGoFunction(['any'], 'any', ([first], rest) =>
+  mul: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
     createInt64(
       rest.reduce<bigint>((product, value) => BigInt.asIntN(64, product * toInt64(value)), toInt64(first)),
     ),
@@ -143,25 +143,25 @@ export const numberFunctions: GoFunctionTable = {
   div: defineGoFunction(['any', 'any'], ([a, b]) => createInt64(toInt64(a) / requireDivisor(b))),
   mod: defineGoFunction(['any', 'any'], ([a, b]) => createInt64(toInt64(a) % requireDivisor(b))),
   add1f: defineGoFunction(['any'], ([value]) => add(toFloat(value), 1)),
-  addf: defineVariadicGoFunction([], 'any', (_, values) => values.map(toFloat).reduce(add, 0)),
-  subf: defineVariadicGoFunction(['any'], 'any', ([first], rest) =>
+  addf: defineGoFunctionWithRestArgs([], 'any', (_, values) => values.map(toFloat).reduce(add, 0)),
+  subf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
     rest.map(toFloat).reduce(subtract, toFloat(first)),
   ),
-  mulf: defineVariadicGoFunction(['any'], 'any', ([first], rest) =>
+  mulf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
     rest.map(toFloat).reduce(multiply, toFloat(first)),
   ),
-  divf: defineVariadicGoFunction(['any'], 'any', ([first], rest) =>
+  divf: defineGoFunctionWithRestArgs(['any'], 'any', ([first], rest) =>
     rest.map(toFloat).reduce(divide, toFloat(first)),
   ),
   max,
   biggest: max,
-  min: defineVariadicGoFunction(['any'], 'any', (first, rest) =>
+  min: defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
     pickExtreme([...first, ...rest], (a, b) => a < b),
   ),
-  maxf: defineVariadicGoFunction(['any'], 'any', (first, rest) =>
+  maxf: defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
     Math.max(...[...first, ...rest].map(toFloat)),
   ),
-  minf: defineVariadicGoFunction(['any'], 'any', (first, rest) =>
+  minf: defineGoFunctionWithRestArgs(['any'], 'any', (first, rest) =>
     Math.min(...[...first, ...rest].map(toFloat)),
   ),
   floor: defineGoFunction(['any'], ([value]) => Math.floor(toFloat(value))),
@@ -169,5 +169,5 @@ export const numberFunctions: GoFunctionTable = {
   round: defineGoFunction(['any', 'int'], ([value, places]) => round(value, places)),
   until: defineGoFunction(['int'], ([count]) => createIntList(listRange(0, count, count < 0 ? -1 : 1))),
   untilStep: defineGoFunction(['int', 'int', 'int'], (args) => createIntList(listRange(...args))),
-  seq: defineVariadicGoFunction([], 'int', (_, bounds) => seq(bounds)),
+  seq: defineGoFunctionWithRestArgs([], 'int', (_, bounds) => seq(bounds)),
 }

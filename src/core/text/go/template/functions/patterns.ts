@@ -6,24 +6,24 @@ import {
   formatSemanticVersion,
   type SemanticVersion,
 } from '../../semver.ts'
-import { defineGoFunction, addMustVariants, type GoFunctionTable } from '../function.ts'
+import { defineGoFunction, addMustPrefixedAliases, type GoFunctionTable } from '../function.ts'
 import {
   GoInt,
   GoObject,
   nilList,
   createGoError,
   type GoValue,
-  type Engine,
+  type TemplateEngineServices,
   type GoFunction,
 } from '../value.ts'
 import { createGoStringList } from './strings.ts'
 
 // The functions of Helm's templates for regular expressions and semantic versions.
 
-const createRegex = (source: string, { budget }: Engine): Regex =>
-  new Regex(source, (steps) => budget.spend(steps))
+const createRegex = (source: string, { budget }: TemplateEngineServices): Regex =>
+  new Regex(source, (steps) => budget.chargeSteps(steps))
 
-function findAll(source: string, text: string, maxCount: number, engine: Engine): GoValue {
+function findAll(source: string, text: string, maxCount: number, engine: TemplateEngineServices): GoValue {
   const matches = createRegex(source, engine).all(text, maxCount)
   // `nilList` is Go's empty list that is null in JSON.
   return matches.length === 0
@@ -68,7 +68,7 @@ function createVersionObject(text: string): GoObject {
 }
 
 /** Regular expressions and versions. */
-export const patternFunctions: GoFunctionTable = addMustVariants(
+export const patternFunctions: GoFunctionTable = addMustPrefixedAliases(
   {
     regexMatch: defineGoFunction(['string', 'string'], ([source, text], engine) =>
       createRegex(source, engine).matches(text),

@@ -1,21 +1,21 @@
 import { hexToBytes } from '@noble/hashes/utils.js'
 import { decodeUtf8, encodeUtf8, bytesToGoString } from '../../encodings.ts'
-import { trunc } from '../../print.ts'
-import { defineGoFunction, defineVariadicGoFunction, type GoFunctionTable } from '../function.ts'
+import { truncateBytes } from '../../print.ts'
+import { defineGoFunction, defineGoFunctionWithRestArgs, type GoFunctionTable } from '../function.ts'
 import { quoteGoString, sprint, sprintf } from '../printf.ts'
 import {
   formatGoValue,
   unwrapGoObject,
   isGoList,
-  assignGoType,
+  registerGoTypeName,
   type GoValue,
   GoInt,
   isGoMap,
   createGoError,
   getGoType,
-  getOwnEntry,
+  getMapEntryOrUndefined,
   type GoMap,
-  type Engine,
+  type TemplateEngineServices,
   createGoMap,
 } from '../value.ts'
 
@@ -23,7 +23,7 @@ import {
 // create long strings charge `budget` first, which limits the work of a template.
 
 /** Creates a list of Go type `[]string`. */
-export const createGoStringList = (list: readonly string[]): GoValue => assignGoType('[]string', list)
+export const createGoStringList = (list: readonly string[]): GoValue => registerGoTypeName('[]string', list)
 
 const dropNulls = (values: readonly GoValue[]): readonly GoValue[] =>
   values.filter((value) => value !== null && value !== undefined)
@@ -35,24 +35,28 @@ export function toStringList(value: GoValue): string[] {
   return value === undefined || value === null ? [] : [formatGoValue(value)]
 }
 
-function repeatText(text: string, count: number, budget: Engine['budget']): string {
+function repeatText(text: string, count: number, budget: TemplateEngineServices['budget']): string {
   if (count < 0) throw createGoError('negative Repeat count')
-  budget.text(text.length * count)
+  budget.chargeForString(text.length * count)
   return text.repeat(count)
 }
 
-function joinParts(parts: readonly string[], separator: string, budget: Engine['budget']): string {
-  budget.text(parts.reduce((sum, part) => sum + part.length + separator.length, 0))
+function joinParts(
+  parts: readonly string[],
+  separator: string,
+  budget: TemplateEngineServices['budget'],
+): string {
+  budget.chargeForString(parts.reduce((sum, part) => sum + part.length + separator.length, 0))
   return parts.join(separator)
 }
 
-function indent(width: number, text: string, budget: Engine['budget']): string {
+function indent(width: number, text: string, budget: TemplateEngineServices['budget']): string {
   const pad = repeatText(' ', width, budget)
   return pad + joinParts(text.split('\n'), `\n${pad}`, budget)
 }
 
 /** In Go, an empty string matches before every character and at the end. */
-function replace(from: string, to: string, text: string, budget: Engine['budget']): string {
+function replace(from: string, to: string, text: string, budget: TemplateEngineServices['budget']): string {
   return joinParts(from === '' ? ['', ...Array.from(text), ''] : text.split(from), to, budget)
 }
 
@@ -79,7 +83,7 @@ function trimSpace(text: string): string {
 
 /** Numbered parts, as in the result of `split`. */
 const toNumberedMap = (parts: readonly string[]): GoValue =>
-  assignGoType('map[string]string', createGoMap(parts.map((part, i) => [`_${i}`, part])))
+  registerGoTypeName('map[string]string', createGoMap(parts.map((part, i) => [`_${i}`, part])))
 
 /** With an empty separator, Go splits between all characters. */
 const splitText = (separator: string, text: string): string[] =>
@@ -128,15 +132,15 @@ const trimAllFunction = defineGoFunction(['string', 'string'], ([cutset, text]) 
 
 /** sprig's string functions. */
 export const stringFunctions: GoFunctionTable = {
-  print: defineVariadicGoFunction([], 'any', (_, values) => sprint(values)),
-  println: defineVariadicGoFunction([], 'any', (_, values) => `${values.map(formatGoValue).join(' ')}\n`),
-  printf: defineVariadicGoFunction(['string'], 'any', ([format], values) => sprintf(format, values)),
-  quote: defineVariadicGoFunction([], 'any', (_, values) =>
+  print: defineGoFunctionWithRestArgs([], 'any', (_, values) => sprint(values)),
+  println: defineGoFunctionWithRestArgs([], 'any', (_, values) => `${values.map(formatGoValue).join(' ')}\n`),
+  printf: defineGoFunctionWithRestArgs(['string'], 'any', ([format], values) => sprintf(format, values)),
+  quote: defineGoFunctionWithRestArgs([], 'any', (_, values) =>
     dropNulls(values)
       .map((value) => quoteGoString(formatGoValue(value)))
       .join(' '),
   ),
-  squote: defineVariadicGoFunction([], 'any', (_, values) =>
+  squote: defineGoFunctionWithRestArgs([], 'any', (_, values) =>
     dropNulls(values)
       .map((value) => `'${formatGoValue(value)}'`)
       .join(' '),
@@ -156,7 +160,7 @@ export const stringFunctions: GoFunctionTable = {
   trimSuffix: defineGoFunction(['string', 'string'], ([suffix, text]) =>
     text.endsWith(suffix) ? text.slice(0, text.length - suffix.length) : text,
   ),
-  trunc: defineGoFunction(['int', 'string'], ([count, text]) => trunc(count, text)),
+  trunc: defineGoFunction(['int', 'string'], ([count, text]) => truncateBytes(count, text)),
   substr: defineGoFunction(['int', 'int', 'string'], (args) => substring(...args)),
   replace: defineGoFunction(['string', 'string', 'string'], (args, { budget }) => replace(...args, budget)),
   repeat: defineGoFunction(['int', 'string'], ([count, text], { budget }) => repeatText(text, count, budget)),
@@ -166,7 +170,7 @@ export const stringFunctions: GoFunctionTable = {
   hasSuffix: defineGoFunction(['string', 'string'], ([suffix, text]) => text.endsWith(suffix)),
   indent: defineGoFunction(['int', 'string'], (args, { budget }) => indent(...args, budget)),
   nindent: defineGoFunction(['int', 'string'], (args, { budget }) => `\n${indent(...args, budget)}`),
-  cat: defineVariadicGoFunction([], 'any', (_, values) => dropNulls(values).map(formatGoValue).join(' ')),
+  cat: defineGoFunctionWithRestArgs([], 'any', (_, values) => dropNulls(values).map(formatGoValue).join(' ')),
   plural: defineGoFunction(['string', 'string', 'int'], ([singular, plural, count]) =>
     count === 1 ? singular : plural,
   ),
@@ -283,7 +287,7 @@ function parseUrl(text: string): GoValue {
 
 function joinUrl(parts: GoMap): string {
   const getPart = (name: string): string => {
-    const value = getOwnEntry(parts, name) ?? ''
+    const value = getMapEntryOrUndefined(parts, name) ?? ''
     if (typeof value !== 'string') throw createGoError(`unable to parse ${name} key`)
     return value
   }
