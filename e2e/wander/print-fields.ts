@@ -1,5 +1,5 @@
 import { steps } from '../../src/wizard/steps/index.ts'
-import { getEntryElementId, listStepFields, valueEditingSteps } from '../../src/wizard/steps/pages.ts'
+import { getEntryElementId, listStepFields, valueEditingSteps } from '../../src/wizard/steps/field-index.ts'
 
 // A program of its own, because Playwright cannot load the JSON modules that the step tables import.
 const tables = valueEditingSteps.map((step) => ({

@@ -11,7 +11,7 @@ const form = {
   facts:
     /src\/(core\/\w+\/(formats\/quantity|values\/pattern-tree|facts\/(pro-features|restricted-contexts|storage-classes|disruption-budget)|rules\/questions|assumptions\/node-plan)|app\/base\/routing\/open-field|ui\/keep-indentation)\.ts$/,
   'first-steps': /src\/wizard\/steps\/(distro|backing-store|high-availability|scheduling)\/step\.ts$/,
-  steps: /src\/wizard\/steps\/pages\.ts$/,
+  steps: /src\/wizard\/steps\/field-index\.ts$/,
   choices: /src\/wizard\/actions\/perform\.ts$/,
   inputs: /src\/app\/base\/form\/(connect|field|form|text-fields|use-field)\.ts$/,
   form: /src\/app\/(form\/StepPage|start\/Problems)\.tsx$/,

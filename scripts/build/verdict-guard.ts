@@ -1,4 +1,4 @@
-import { nonCommentLinePattern } from '../../src/app/base/loading/first-verdict.ts'
+import { nonCommentLinePattern } from '../../src/app/base/loading/precomputed-results.ts'
 
 /** What is marked, the number of manifests, and the icon in the phone's bar. */
 const verdictParts = '[data-first-verdict], [data-prerendered] :is([role=tab] small, [href="#output"] svg)'

@@ -15,7 +15,7 @@ import {
 } from '../core/index.ts'
 import { printUnredacted } from './command.ts'
 import { UsageError } from './usage-error.ts'
-import { toPrintableLine } from './print.ts'
+import { toPrintableLine } from './safe-text.ts'
 import { loadChart, findNearestMinor } from './charts.ts'
 import type { OptionTable } from './options/table.ts'
 import { defineCommand } from './options/define-command.ts'

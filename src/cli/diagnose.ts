@@ -4,7 +4,7 @@ import { formatDiagnosis } from './diagnosis-text.ts'
 import { diagnoseOptions, runDiagnosis } from './operations/diagnose.ts'
 import { defineOutputOption, teamOptions } from './options/common.ts'
 import { defineCommand } from './options/define-command.ts'
-import { toLogSafeJson } from './print.ts'
+import { toLogSafeJson } from './safe-text.ts'
 import { printConfig, loadTeamFile } from './team-file.ts'
 import { UsageError } from './usage-error.ts'
 

@@ -8,7 +8,7 @@ import type {
 } from '../diagnosis/index.ts'
 import { formatPath } from '../core/index.ts'
 import type { DiagnosisReport } from './diagnosis-report.ts'
-import { toLogSafeText, toPrintableLine } from './print.ts'
+import { toLogSafeText, toPrintableLine } from './safe-text.ts'
 
 // Prints the result of `diagnose` for people. There are three kinds of result: healthy, a known cause with
 // steps, and an unknown cause.

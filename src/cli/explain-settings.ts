@@ -16,15 +16,15 @@ import { findTranslatedSettingTitle } from '../wizard/help/setting-title.ts'
 import { formatFullPath } from '../wizard/search/path-text.ts'
 import { isPathQuery } from '../wizard/search/query.ts'
 import { buildSearchIndex, type SearchIndex, searchSettings } from '../wizard/search/search.ts'
-import type { SearchEntry } from '../wizard/search/setting-docs.ts'
+import type { SearchEntry } from '../wizard/search/search-entries.ts'
 import {
   describeDefaultValue,
   describeSettingType,
   describeSettingVersions,
 } from '../wizard/help/setting-words.ts'
-import { lensFieldsByElementId } from '../wizard/steps/pages.ts'
+import { lensFieldsByElementId } from '../wizard/steps/field-index.ts'
 import { documentedRules } from './documented-rules.ts'
-import { formatColumns, toLogSafeText } from './print.ts'
+import { formatColumns, toLogSafeText } from './safe-text.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
 import { UsageError } from './usage-error.ts'
 import { loadBuiltInChartOrThrow } from './built-in-charts.ts'

@@ -7,7 +7,7 @@ import {
   parseJson,
 } from '../core/index.ts'
 import { type RequestSchema, parseWithSchema } from '../core/text/requests/fields.ts'
-import { toLogSafeJson } from './print.ts'
+import { toLogSafeJson } from './safe-text.ts'
 import { KnownSecrets } from './secrets/known-secrets.ts'
 
 // The part of `--batch` that all commands share: it parses and validates each line, and turns any problem

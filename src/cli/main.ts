@@ -1,7 +1,7 @@
 import { version } from '../../package.json'
 import type { ExitCode, Io } from './command.ts'
 import { commands } from './commands.ts'
-import { toLogSafeText } from './print.ts'
+import { toLogSafeText } from './safe-text.ts'
 import { UsageError } from './usage-error.ts'
 
 const help = `Renders and checks the Helm values of vCluster, without Helm and without a cluster.

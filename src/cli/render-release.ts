@@ -2,7 +2,7 @@ import type { ImportedRelease } from '../core/exchange/import/index.ts'
 import { explainTemplateError, removePlaceholders, type RenderedValues, renderValues } from '../core/index.ts'
 import type { ReadingIo } from './command.ts'
 import { describeRejection } from './describe-rejection.ts'
-import type { LoadedRelease } from './inputs.ts'
+import type { LoadedRelease } from './load-release.ts'
 import { reportAndUnwrapImport } from './print-remarks.ts'
 
 // Renders the manifests of the release that a command has loaded from its files and options.

@@ -1,5 +1,5 @@
 import { documentedRules } from './documented-rules.ts'
-import { formatColumns } from './print.ts'
+import { formatColumns } from './safe-text.ts'
 import { type RuleSummary, summariseRule } from './summarise-rule.ts'
 import { defineOutputOption, describeUnknownFormat } from './options/common.ts'
 import { defineCommand } from './options/define-command.ts'

@@ -5,7 +5,7 @@ import { type ReadingIo, type Io, createCliEnvironment } from './command.ts'
 import { type HostOptions, teamFileName } from './options/common.ts'
 import { toFlag, toOptionName } from './options/table.ts'
 import { UsageError } from './usage-error.ts'
-import { formatColumns, toLogSafeText } from './print.ts'
+import { formatColumns, toLogSafeText } from './safe-text.ts'
 import type { PathOrText } from './read-input.ts'
 import { readPathOrText, getInputName } from './read-input.ts'
 

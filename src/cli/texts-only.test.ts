@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { helmTemplateDefaults } from './command.ts'
-import { loadRelease } from './inputs.ts'
+import { loadRelease } from './load-release.ts'
 import { loadTeamFile } from './team-file.ts'
 
 const io = { err: () => {} }

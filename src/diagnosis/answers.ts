@@ -14,7 +14,7 @@ import {
   fillNamePlaceholders,
   fillPlaceholdersInPattern,
   resolvePlaceholderValues,
-} from './names.ts'
+} from './command-placeholders.ts'
 import { type FailedNode, findFailedNode, isMemberMissing, buildWhatIfStep } from './node-failure.ts'
 import { listAnswerNotes } from './notes.ts'
 import { buildSettingAtFault, type SettingAtFault } from './setting.ts'

@@ -1,5 +1,5 @@
 import type { ProblemDetails } from './causes/problem-details.ts'
-import type { DiagnosisReferenceData } from './error-facts.ts'
+import type { DiagnosisReferenceData } from './reference-data.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
 import type { DiagnosisInput } from './question.ts'
 import type { DiagnosedCluster } from './target-cluster.ts'

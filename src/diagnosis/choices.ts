@@ -1,7 +1,7 @@
 import { translate } from '../i18n/index.ts'
 import type { DeploymentMode } from '../core/cluster/topology/without-host.ts'
 import { fillCommandTemplate } from './command-context.ts'
-import { resolvePlaceholderValues } from './names.ts'
+import { resolvePlaceholderValues } from './command-placeholders.ts'
 import type { DiagnosisInput } from './question.ts'
 import { describeReleaseTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'

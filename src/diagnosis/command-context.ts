@@ -8,7 +8,7 @@ import {
   commandAfterDoubleDash,
   type ShellOption,
 } from '../core/text/shell/command.ts'
-import { fillNamePlaceholders, type PlaceholderValues } from './names.ts'
+import { fillNamePlaceholders, type PlaceholderValues } from './command-placeholders.ts'
 import { generalizeCommandTemplate } from './selectors.ts'
 import { formatHostlessLogCommand } from '../core/exchange/installers/shared/log-command.ts'
 import type { Change } from '../core/text/shell/changes.ts'

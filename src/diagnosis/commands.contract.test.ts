@@ -5,7 +5,7 @@ import { runCommands } from '../core/text/shell/run-commands.setup.ts'
 import tools from '../core/text/shell/tools.json' with { type: 'json' }
 import { symptomChoices } from './choices.ts'
 import { adaptCommand, classifyCommandTemplate } from './command-context.ts'
-import { resolvePlaceholderValues } from './names.ts'
+import { resolvePlaceholderValues } from './command-placeholders.ts'
 import { changingCommand } from './recorded-cases.setup.ts'
 
 const causes = symptoms.flatMap(({ causes: own = [] }) => own)

@@ -10,7 +10,7 @@ export type {
   SeenSymptom,
   InconclusiveDiagnosis,
 } from './diagnosis.ts'
-export { type DiagnosisReferenceData, loadDiagnosisReferenceData } from './error-facts.ts'
+export { type DiagnosisReferenceData, loadDiagnosisReferenceData } from './reference-data.ts'
 export { detectDeploymentMode } from '../core/cluster/topology/without-host.ts'
 export type { Excerpt } from './excerpt.ts'
 export type { DiagnosisInput } from './question.ts'

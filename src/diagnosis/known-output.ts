@@ -1,6 +1,6 @@
 import { toSingularKind } from '../core/text/tables/kinds.ts'
 import type { ParsedOutput, OutputSection } from './evidence/evidence.ts'
-import { parsePastedCommand, type PastedCommand } from './evidence/typed-command.ts'
+import { parsePastedCommand, type PastedCommand } from './evidence/pasted-command.ts'
 
 // A diagnosis must not ask for output that the user has already pasted. This file compares a command that we
 // would suggest with the commands that the user typed, and with the shape of output that has no command above

@@ -3,7 +3,7 @@ import { commandFaults } from '../core/text/shell/call-faults.fixture.ts'
 import { parsePastedOutput } from './evidence/evidence.ts'
 import { diagnoseInput, type DiagnosisInput, loadDiagnosisReferenceData } from './index.ts'
 import { containsCommandOutput } from './known-output.ts'
-import { resolvePlaceholderValues } from './names.ts'
+import { resolvePlaceholderValues } from './command-placeholders.ts'
 
 const facts = await loadDiagnosisReferenceData()
 const release = { name: 'shop', namespace: 'team' }

@@ -1,4 +1,4 @@
-import type { PlaceholderValues, FaultyComponent } from './names.ts'
+import type { PlaceholderValues, FaultyComponent } from './command-placeholders.ts'
 
 // Rewrites the command templates of the symptom tables to use label selectors where an object's name is
 // unknown. In a template, `$VC` is the release name, `$NS` its namespace, and `$POD` the pod with the fault.

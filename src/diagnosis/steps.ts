@@ -14,7 +14,7 @@ import {
 } from '../core/operate/runbook/stores/etcd-members.ts'
 import { buildEtcdBackupBlocks } from '../core/operate/runbook/stores/etcd.ts'
 import { adaptCommand, type CommandContext, getDiagnosedEtcdAccess } from './command-context.ts'
-import { fillNamePlaceholders } from './names.ts'
+import { fillNamePlaceholders } from './command-placeholders.ts'
 
 // Turns the repair steps of the symptom tables into instructions for the user's installation. In the tables,
 // the pseudo-command `apply` stands for "apply the values with your installer".

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { JsonObject } from '../core/text/json.ts'
 import { diagnoseInput } from './diagnose.ts'
-import { loadDiagnosisReferenceData } from './error-facts.ts'
+import { loadDiagnosisReferenceData } from './reference-data.ts'
 
 const facts = await loadDiagnosisReferenceData()
 const diagnose = (text: string, values: JsonObject | null = null) =>

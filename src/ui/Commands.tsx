@@ -1,7 +1,7 @@
 import { Fragment } from 'react'
 import styles from './Commands.module.css'
 import { t } from '../i18n/index.ts'
-import { CopyButton } from './CopyButton.tsx'
+import { CopyButton } from './ExportButtons.tsx'
 import { copyNames } from './messages.ts'
 
 // Shows shell commands with a copy button, alone or as the numbered steps of a procedure.

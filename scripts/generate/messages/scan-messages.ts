@@ -11,7 +11,7 @@ import { distros, intents, licences, platforms } from '../../../src/wizard/form/
 import { syncedTableTitles } from '../../../src/wizard/steps/workloads/synced-kinds.ts'
 import { helpTables } from '../../../src/wizard/help/index.ts'
 import { steps } from '../../../src/wizard/steps/index.ts'
-import { listStepFields, valueEditingSteps } from '../../../src/wizard/steps/pages.ts'
+import { listStepFields, valueEditingSteps } from '../../../src/wizard/steps/field-index.ts'
 import { allPresets, availablePresetOptions } from '../../../src/wizard/steps/start/presets.ts'
 import { backingStores } from '../../../src/wizard/steps/backing-store/stores.ts'
 import { isNode, type Node } from '../../build/syntax-tree.ts'

@@ -12,7 +12,7 @@ import {
   type EditedFilesResult,
 } from '../../repositories/index.ts'
 import { Button, ButtonLink } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
+import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { Icon, type IconName } from '../../ui/Icon.tsx'
 import { navigate } from '../base/routing/route.ts'
 import styles from './ClusterDetail.module.css'

@@ -7,7 +7,7 @@ import {
   type ImportProblem,
 } from '../../repositories/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { Kbd } from '../../ui/Text.tsx'

@@ -1,7 +1,7 @@
 import { useId, Suspense, useDeferredValue, useMemo } from 'react'
 import { chartMinorsNewestFirst } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { RichText, type WordsProps, EmptyState } from '../../ui/Text.tsx'
 import { loadFailure, reloadPage } from '../base/loading/load-failure.ts'

@@ -1,6 +1,6 @@
 import { useId, useState } from 'react'
-import { waitForRulesAndTemplates } from '../base/loading/first-paint.tsx'
-import { usePrecomputedResults } from '../base/loading/first-verdict.ts'
+import { waitForRulesAndTemplates } from '../base/loading/first-paint.ts'
+import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { useIsNarrowScreen } from '../base/state/output-view.ts'
 import styles from './LazyDiagram.module.css'
 import { createComponentLoadedAfterPaint } from '../base/loading/lazy-component.tsx'

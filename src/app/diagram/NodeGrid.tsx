@@ -1,7 +1,7 @@
 import type { SimulatedComponent } from '../../core/cluster/failures/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
-import { useLastFocusedField } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { messages } from './messages.ts'
 import styles from './NodeGrid.module.css'
 

@@ -16,7 +16,7 @@ import {
 import { type RunningOutcome, predictRunningOutcomes } from '../../core/cluster/host/index.ts'
 import { pickStatedReleaseFields } from '../../core/index.ts'
 import { Button, ButtonLink, classNames } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
+import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'

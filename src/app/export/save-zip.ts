@@ -1,5 +1,5 @@
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
-import { downloadFile } from '../../ui/CopyButton.tsx'
+import { downloadFile } from '../../ui/ExportButtons.tsx'
 
 /** Saves files as a zip. The zip library is loaded on first use. */
 export async function saveZip(

@@ -1,6 +1,6 @@
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
 import { getActiveFleet, assessReadiness } from '../../core/index.ts'
-import { downloadFile } from '../../ui/CopyButton.tsx'
+import { downloadFile } from '../../ui/ExportButtons.tsx'
 import type { DeliveryRequest, DeliveryKind } from '../../wizard/delivery/request.ts'
 import { collectValuesToCorrect } from '../base/form/form.ts'
 import { notify } from '../base/state/notices.ts'

@@ -15,12 +15,12 @@ import {
   gatewayInput,
   sourceRangesInput,
 } from '../../wizard/steps/access/set-up.ts'
-import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
+import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { buildInputProps } from '../base/components/LabelledInput.tsx'
 import { findTextField, type TextFieldName } from '../base/form/text-fields.ts'
 import { useTextField } from '../base/form/use-field.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
-import { setLastFocusedField } from '../base/state/field-in-use.ts'
+import { setLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 import { Entries } from './Entries.tsx'

@@ -3,9 +3,9 @@ import { useController } from 'react-hook-form'
 import * as z from 'zod/mini'
 import { create } from 'zustand'
 import { t } from '../../i18n/index.ts'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
+import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import {
   findHostServiceAccount,

@@ -16,7 +16,7 @@ import {
   isAnswerUnmet,
 } from '../../wizard/steps/high-availability/failures.ts'
 import { runsDnsPods } from '../../wizard/steps/high-availability/step.ts'
-import { AlsoChangedSettingsNote } from '../base/components/ChoiceNote.tsx'
+import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import {
   dispatchAnswer,
   loadedChartAccess,

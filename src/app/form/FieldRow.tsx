@@ -1,7 +1,7 @@
 import { lazy, memo, Suspense, useId, useMemo } from 'react'
 import { type ChartSetting, getAtPath } from '../../core/index.ts'
 import { buildFieldIds } from '../../ui/Field.tsx'
-import { getEntryElementId } from '../../wizard/steps/pages.ts'
+import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { lookUpDottedSetting } from '../base/text/setting-facts.ts'
 import { useWizard } from '../base/state/store.ts'

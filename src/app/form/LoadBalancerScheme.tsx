@@ -1,6 +1,6 @@
 import { useId } from 'react'
 import { t } from '../../i18n/index.ts'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { buildFieldIds } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { platforms } from '../../wizard/form/conditions.ts'
@@ -12,7 +12,7 @@ import {
   serviceAnnotationsPath,
 } from '../../wizard/steps/access/load-balancer.ts'
 import { dispatchAnswer, useQueuedAnswer } from '../base/state/dispatch.ts'
-import { setLastFocusedField } from '../base/state/field-in-use.ts'
+import { setLastFocusedField } from '../base/state/last-focused-field.ts'
 import { useWizard } from '../base/state/store.ts'
 import styles from './AccessMethods.module.css'
 import type { Platform } from '../../core/chart/facts/platform.ts'

@@ -9,7 +9,7 @@ import {
 import { IconButton } from '../../ui/Button.tsx'
 import { Tag } from '../../ui/Text.tsx'
 import { writeField } from '../../wizard/form/field-value.ts'
-import { getEntryElementId } from '../../wizard/steps/pages.ts'
+import { getEntryElementId } from '../../wizard/steps/field-index.ts'
 import type { FieldEntry } from '../../wizard/form/step.ts'
 import { runKeepingFocus } from '../base/components/keep-focus.ts'
 import { computeConfigAfterAction } from '../base/state/dispatch.ts'

@@ -1,6 +1,6 @@
 import { missingNodesRuleId, type Finding } from '../../core/index.ts'
 import { findVisibleFields, findStepForFinding } from '../base/routing/step-of-finding.ts'
-import { useLastFocusedField } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import type { WizardState } from '../base/state/store.ts'
 
 // Decides at which form field each finding is shown. An "anchor" is the ID of a field's row, usually the

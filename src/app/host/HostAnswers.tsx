@@ -21,7 +21,7 @@ import { dispatchEdit } from '../base/state/dispatch.ts'
 import { dispatchAnswer } from '../base/state/dispatch.ts'
 import { parseHostVersion } from './host-version.ts'
 import { setCheckConfirmed } from './HostNeeds.tsx'
-import { manualFactMessages as messages } from './reading-messages.ts'
+import { manualFactMessages as messages } from './host-messages.ts'
 import type { Licence, OptionalFactId } from '../../core/config.ts'
 
 // The fields in which the user states facts about the host cluster that rules need: its platform, nodes,

@@ -18,7 +18,7 @@ import styles from './HostDialog.module.css'
 import { HostNeeds } from './HostNeeds.tsx'
 import HostSummary from './HostSummary.tsx'
 import { parseHostOutput } from './read-output.ts'
-import { manualFactMessages, hostCheckMessages as messages } from './reading-messages.ts'
+import { manualFactMessages, hostCheckMessages as messages } from './host-messages.ts'
 import { buildStoreFactsPatch } from './take-facts.ts'
 
 // The dialog "Host cluster". It lists what the configuration needs from the host, reads facts from pasted

@@ -9,7 +9,7 @@ import { dispatchEdit } from '../base/state/dispatch.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
 import styles from './HostDialog.module.css'
 import { countRequiredNodes } from '../base/state/host-needs.ts'
-import { hostRequirementMessages as messages } from './reading-messages.ts'
+import { hostRequirementMessages as messages } from './host-messages.ts'
 
 // Lists what the host cluster must have for this configuration, and whether it is known to have it.
 

@@ -11,7 +11,7 @@ import {
   useAge,
 } from './describe-host.ts'
 import styles from './HostSummary.module.css'
-import { hostCheckMessages as messages } from './reading-messages.ts'
+import { hostCheckMessages as messages } from './host-messages.ts'
 import { buildForgetFactsPatch } from './take-facts.ts'
 
 /**

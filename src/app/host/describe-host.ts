@@ -2,7 +2,7 @@ import { useEffect, useState } from 'react'
 import { type HostFacts, summariseHostCluster } from '../../core/cluster/host/index.ts'
 import { getLanguageId, translate } from '../../i18n/index.ts'
 import { platforms } from '../../wizard/form/conditions.ts'
-import { hostCheckMessages as messages } from './reading-messages.ts'
+import { hostCheckMessages as messages } from './host-messages.ts'
 import type { StatedClusterFacts } from '../../core/config.ts'
 
 // Describes the facts that were read from the host cluster with kubectl, and how old they are.

@@ -1,6 +1,6 @@
 import { type HostFacts, readHost } from '../../core/cluster/host/index.ts'
 import type { Parsed } from '../../core/index.ts'
-import { hostCheckMessages as messages } from './reading-messages.ts'
+import { hostCheckMessages as messages } from './host-messages.ts'
 
 // Parses the kubectl output that the user pastes into the dialog "Host cluster".
 

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import { type Script, joinScriptParts } from '../../core/exchange/installers/index.ts'
-import { CopyButton } from '../../ui/CopyButton.tsx'
+import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { buildHangingIndentStyle } from '../../ui/hanging-indent.ts'
 import { Icon } from '../../ui/Icon.tsx'
 import styles from './InstallSteps.module.css'

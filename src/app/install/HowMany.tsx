@@ -1,7 +1,7 @@
 import { useId } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { buildFleetPatch } from '../base/form/text-fields.ts'
 import { TextRow } from '../base/form/TextRow.tsx'

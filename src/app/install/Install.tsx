@@ -15,7 +15,7 @@ import {
   getTarget,
 } from '../../core/exchange/installers/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { SelectInput } from '../../ui/Field.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { Panel, VerdictLine } from '../../ui/Panel.tsx'

@@ -1,7 +1,7 @@
 import { joinScriptParts } from '../../core/exchange/installers/index.ts'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
+import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { useReadiness } from '../base/state/readiness.ts'
 import { useWizard } from '../base/state/store.ts'
 import { useDelivery } from '../export/delivery.ts'

@@ -10,7 +10,7 @@ import {
   type TargetId,
   getTarget,
 } from '../../core/exchange/installers/index.ts'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { Fold } from '../../ui/Group.tsx'
 import { useWizard } from '../base/state/store.ts'
 import { detectOperatingSystem } from '../export/choices.ts'

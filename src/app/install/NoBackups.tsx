@@ -1,7 +1,7 @@
 import { useState } from 'react'
 import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { LabelledRow } from '../../ui/Group.tsx'
 import { findBackupQuestion, lacksBackups } from '../../wizard/steps/persistence/backups.ts'
 import { dispatch } from '../base/state/dispatch.ts'

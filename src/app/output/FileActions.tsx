@@ -1,7 +1,7 @@
 import { useEffect } from 'react'
 import { create } from 'zustand'
 import { Button } from '../../ui/Button.tsx'
-import { CopyButton } from '../../ui/CopyButton.tsx'
+import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { reportLoadFailure } from '../base/loading/load-failure.ts'
 import type { DeliveryKind } from '../../wizard/delivery/request.ts'
 import { actionMessages as messages } from './messages.ts'

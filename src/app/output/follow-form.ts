@@ -5,10 +5,10 @@ import { findBlocks, hidesLine } from '../../editor/blocks.ts'
 import type { LineRequest } from '../../editor/CodePane.tsx'
 import { toEditorText } from '../../editor/text.ts'
 import { steps } from '../../wizard/steps/index.ts'
-import { findFormLocations, listStepFields, valueEditingSteps } from '../../wizard/steps/pages.ts'
+import { findFormLocations, listStepFields, valueEditingSteps } from '../../wizard/steps/field-index.ts'
 import { useRevealRequest } from '../base/routing/place-finding.ts'
 import { readView, useView } from '../base/routing/route.ts'
-import { useLastFocusedField } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { notify } from '../base/state/notices.ts'
 import {
   getWizardState,

@@ -1,5 +1,5 @@
 import type { Path } from '../../core/index.ts'
-import { useLastFocusedField } from '../base/state/field-in-use.ts'
+import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { getWizardState, subscribeBeforePaint } from '../base/state/store.ts'
 
 const inputEvents = ['pointerdown', 'keydown']

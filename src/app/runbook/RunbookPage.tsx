@@ -7,7 +7,7 @@ import {
 } from '../../core/operate/runbook/runbook.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
-import { CopyButton, DownloadButton } from '../../ui/CopyButton.tsx'
+import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
 import { useDeferredOutput } from '../../ui/pending-loads.ts'
 import { copyNames } from '../../ui/messages.ts'
 import { DataTable } from '../../ui/DataTable.tsx'

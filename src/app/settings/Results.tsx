@@ -2,9 +2,9 @@ import { useMemo, useState } from 'react'
 import { formatPath, getAtPath, isObject, type Json, type JsonObject } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Breakable, EmptyState, Kbd } from '../../ui/Text.tsx'
-import { findQuestionByPath, lensFieldsByElementId } from '../../wizard/steps/pages.ts'
+import { findQuestionByPath, lensFieldsByElementId } from '../../wizard/steps/field-index.ts'
 import { describeSettingVersions } from '../../wizard/help/setting-words.ts'
-import type { SearchEntry } from '../../wizard/search/setting-docs.ts'
+import type { SearchEntry } from '../../wizard/search/search-entries.ts'
 import { splitQueryWords } from '../../wizard/search/query.ts'
 import {
   type FoundSetting,

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react'
 import type { Path } from '../../core/index.ts'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { EmptyState } from '../../ui/Text.tsx'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { StepContext } from '../form/FieldFindings.tsx'

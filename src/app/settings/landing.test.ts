@@ -7,7 +7,7 @@ import {
 } from '../../core/index.ts'
 import { clicked, firstVisit, viewOf } from '../../wizard/actions/wander.fixture.ts'
 import { buildSearchIndex, searchSettings } from '../../wizard/search/search.ts'
-import { getEntryElementId, valueEditingSteps, listFieldSets } from '../../wizard/steps/pages.ts'
+import { getEntryElementId, valueEditingSteps, listFieldSets } from '../../wizard/steps/field-index.ts'
 import { isEntryShown } from '../form/shown.ts'
 import { listSearchGuides } from './guides.ts'
 import { findSearchResultTarget } from './landing.ts'

@@ -1,13 +1,13 @@
 import { resolveDeploymentMode, type Path } from '../../core/index.ts'
 import type { FormState } from '../../wizard/form/step.ts'
-import type { SearchEntry } from '../../wizard/search/setting-docs.ts'
+import type { SearchEntry } from '../../wizard/search/search-entries.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import {
   listRelatedQuestionLocations,
   type FormLocation,
   findFormLocations,
   lensFieldsByElementId,
-} from '../../wizard/steps/pages.ts'
+} from '../../wizard/steps/field-index.ts'
 import { isPlaceShown } from '../form/shown.ts'
 
 /**

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest'
 import { type Catalog, loadSettingLifetimes, loadCatalog, chartMinorsNewestFirst } from '../../core/index.ts'
-import { type LoadedLifetimes } from '../../wizard/search/setting-docs.ts'
+import { type LoadedLifetimes } from '../../wizard/search/search-entries.ts'
 import { buildSearchIndex, buildUserPathIndex, searchSettings } from '../../wizard/search/search.ts'
 import { listSearchGuides } from './guides.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'

@@ -1,6 +1,6 @@
 import { use } from 'react'
 import { type Lifetime, loadSettingLifetimes, loadLifetimeLookup, type Path } from '../../core/index.ts'
-import type { LoadedLifetimes } from '../../wizard/search/setting-docs.ts'
+import type { LoadedLifetimes } from '../../wizard/search/search-entries.ts'
 
 // Loads the "lifetime" of every setting: the first and the last chart version that has it.
 

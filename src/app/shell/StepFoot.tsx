@@ -1,7 +1,7 @@
 import { ButtonLink } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
-import { usePrecomputedResults } from '../base/loading/first-verdict.ts'
+import { usePrecomputedResults } from '../base/loading/precomputed-results.ts'
 import { useReceivedLink } from '../base/routing/received-link.ts'
 import { useReadiness } from '../base/state/readiness.ts'
 import { messages } from './messages.ts'

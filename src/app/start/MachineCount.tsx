@@ -1,5 +1,5 @@
 import { planMachines } from '../../core/index.ts'
-import { SegmentedControl } from '../../ui/Choices.tsx'
+import { SegmentedControl } from '../../ui/SegmentedControl.tsx'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { messages } from './messages.ts'
 import styles from './StartStep.module.css'

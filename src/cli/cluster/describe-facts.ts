@@ -1,6 +1,6 @@
 import type { HostFacts, HostNode, RunningVirtualCluster } from '../../core/cluster/host/index.ts'
 import { listUsableHostNodes } from '../../core/cluster/host/index.ts'
-import { formatColumns, toPrintableLine } from '../print.ts'
+import { formatColumns, toPrintableLine } from '../safe-text.ts'
 import { pluralSuffix } from '../../i18n/index.ts'
 
 // The text that the command `cluster` prints: what we learned about the host cluster from the output of

@@ -27,7 +27,7 @@ import { applyTeamRules } from '../team-file.ts'
 import { type FixContext, type FixJson, toFixJson } from './fix-json.ts'
 import { type SurroundingFiles, describeSurroundings } from './surroundings.ts'
 import { deriveWithoutAssumedNames, type UnknownRelease } from './unknown-namespace.ts'
-import type { LoadedRelease } from '../inputs.ts'
+import type { LoadedRelease } from '../load-release.ts'
 import type { HostOptions } from '../options/common.ts'
 import type { ClusterPurpose, Config, StatedClusterFacts } from '../../core/config.ts'
 

@@ -14,7 +14,7 @@ import {
   type LoadedRelease,
   type ReleaseInput,
   emptyValuesFile,
-} from '../inputs.ts'
+} from '../load-release.ts'
 import type { LintInput } from './options.ts'
 import { printRemarks } from '../print-remarks.ts'
 

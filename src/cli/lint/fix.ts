@@ -1,6 +1,6 @@
 import type { NamedFile } from '../../repositories/index.ts'
 import { type ExitCode, type Io } from '../command.ts'
-import { emptyValuesFile } from '../inputs.ts'
+import { emptyValuesFile } from '../load-release.ts'
 import { findLintTargets, prepareLint, runLint } from '../operations/lint.ts'
 import { UsageError } from '../usage-error.ts'
 import { checkConfiguration, checkTarget, type LintRequest } from './check.ts'

@@ -8,7 +8,7 @@ import {
 } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import { fileRules } from '../documented-rules.ts'
-import { toLogSafeJson, toLogSafeText, toPrintableLine } from '../print.ts'
+import { toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { ValueLocator } from '../../core/exchange/import/index.ts'
 import { toFindingsJson, type LintVerdict } from './check-values.ts'
 import { type Coverage, describeCoverage, reportGaps } from './coverage.ts'

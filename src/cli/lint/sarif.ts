@@ -1,6 +1,6 @@
 import { version } from '../../../package.json'
 import type { Finding, Severity } from '../../core/index.ts'
-import { toLogSafeJson } from '../print.ts'
+import { toLogSafeJson } from '../safe-text.ts'
 import { describeRuleVersions, documentedRules, formatManualReference } from '../documented-rules.ts'
 import type { LocatedFinding } from './locate.ts'
 

@@ -16,7 +16,7 @@ import {
 import { buildRunbook } from '../../core/operate/runbook/runbook.ts'
 import { type ReadingIo, createCliEnvironment, type OptionsWithInlineFiles } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import { type LoadedRelease, loadRelease, chooseInstaller, getExplicitReleaseNames } from '../inputs.ts'
+import { type LoadedRelease, loadRelease, chooseInstaller, getExplicitReleaseNames } from '../load-release.ts'
 import { checkValues, readReleaseContext } from '../lint/check-values.ts'
 import { clusterOption, defineInstallerOption, valuesOptions } from '../options/common.ts'
 import type { OptionTable, OptionValues } from '../options/table.ts'

@@ -9,7 +9,7 @@ import {
 } from '../../core/index.ts'
 import type { ReadingIo } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import { loadRelease, getExplicitReleaseNames } from '../inputs.ts'
+import { loadRelease, getExplicitReleaseNames } from '../load-release.ts'
 import { readReleaseContext } from '../lint/check-values.ts'
 import { loadTeamFile, addTeamDefaults } from '../team-file.ts'
 import { UsageError } from '../usage-error.ts'

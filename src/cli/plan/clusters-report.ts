@@ -16,7 +16,7 @@ import {
 } from '../../repositories/index.ts'
 import { escapeMarkdownText, formatMarkdownTableRow } from '../../core/operate/runbook/runbook.ts'
 import { createCliEnvironment } from '../command.ts'
-import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../print.ts'
+import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { formatInstallerJson } from './json.ts'
 import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestedValues } from '../../core/cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../core/cluster/changes/rendered-release.fixture.ts'
 import {
   dataSource,
   previews,

@@ -16,7 +16,7 @@ import {
 import { renderReleaseWithExactChart } from '../../core/operate/plan/plan.ts'
 import { type ReadingIo, nodeJsEncodings, createCliEnvironment } from '../command.ts'
 import { openHostFacts } from '../host-files.ts'
-import { chooseInstaller } from '../inputs.ts'
+import { chooseInstaller } from '../load-release.ts'
 import { readReleaseContext } from '../lint/check-values.ts'
 import { applySetFlags } from '../set-values.ts'
 import { loadTeamFile, addTeamDefaults } from '../team-file.ts'

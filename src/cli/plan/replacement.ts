@@ -9,7 +9,7 @@ import {
   isLiveClusterOutput,
   describeReplacement,
 } from '../../repositories/index.ts'
-import { toPrintableLine } from '../print.ts'
+import { toPrintableLine } from '../safe-text.ts'
 import { toEffectJson, type PlanJson } from './json.ts'
 import type { LoadedChange } from './load-change.ts'
 import type { PlanSide } from './sides.ts'

@@ -18,7 +18,7 @@ import {
   formatChangeTitle,
 } from '../../repositories/index.ts'
 import type { PlanOutcome } from '../operations/plan.ts'
-import { formatColumns, toLogSafeText, toPrintableLine } from '../print.ts'
+import { formatColumns, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { ChangeDetails } from './change.ts'
 import { formatReplacement } from './replacement.ts'
 import { describeHeaderVersions } from './sides.ts'

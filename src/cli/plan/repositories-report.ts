@@ -9,7 +9,7 @@ import {
   getUncheckedFieldsTitle,
   type RepositoryDifference,
 } from '../../repositories/index.ts'
-import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../print.ts'
+import { formatColumns, toLogSafeJson, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import { toEffectJson, formatInstallerJson } from './json.ts'
 import { mergeClusterNotes } from './notes.ts'
 import type { planFormats } from './options.ts'

@@ -1,6 +1,6 @@
 import { type Json, parseJson } from '../../core/index.ts'
 import type { Io } from '../command.ts'
-import { toLogSafeJson } from '../print.ts'
+import { toLogSafeJson } from '../safe-text.ts'
 import { KnownSecrets } from './known-secrets.ts'
 
 /**

@@ -2,7 +2,7 @@ import { type FailureRow, formatMachineTitle } from '../../core/cluster/failures
 import type { Machine, MachinePlan } from '../../core/index.ts'
 import type * as Api from '../api.d.ts'
 import type { WhatifOutcome } from '../operations/whatif.ts'
-import { formatColumns, toLogSafeText, toPrintableLine } from '../print.ts'
+import { formatColumns, toLogSafeText, toPrintableLine } from '../safe-text.ts'
 import type { MachinesReport } from './machines.ts'
 import type { PodsReport } from './pods.ts'
 import type { RunningReport } from './running.ts'

@@ -1,7 +1,7 @@
 import { runBatch } from '../batch.ts'
 import { simulateFailure } from '../operations/whatif.ts'
 import { defineCommand } from '../options/define-command.ts'
-import { toLogSafeJson } from '../print.ts'
+import { toLogSafeJson } from '../safe-text.ts'
 import { printConfig, loadTeamFile } from '../team-file.ts'
 import { whatifOptions } from './options.ts'
 import { formatWhatif } from './report.ts'

@@ -1,4 +1,4 @@
-import type { RenderedRelease } from '../cluster/changes/state.ts'
+import type { RenderedRelease } from '../cluster/changes/rendered-release.ts'
 import type { Manifest, RenderResult } from '../chart/render/chart.ts'
 import { readPrivateSettingPaths } from '../text/values/split-secrets.ts'
 import { listHostChecks } from './host-checks.ts'

@@ -3,7 +3,7 @@ import { type ChangeAnalysis, listChangeEffects } from './changes/effects.ts'
 import type { ChangeEffect, WorstEffectTexts } from './changes/effect.ts'
 import { countUpgrades, buildChangeHeadline } from './changes/headline.ts'
 import { buildChangeRows } from './changes/rows.ts'
-import type { RenderedRelease } from './changes/state.ts'
+import type { RenderedRelease } from './changes/rendered-release.ts'
 import {
   sumEffectsOfUpgradePath,
   type UpgradeCharts,

@@ -1,5 +1,5 @@
 import type { JsonObject, Path } from '../../core/text/json.ts'
-import type { DiagnosisReferenceData } from '../error-facts.ts'
+import type { DiagnosisReferenceData } from '../reference-data.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
 import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObservedProblem, OutputWithClusters } from './problems.ts'

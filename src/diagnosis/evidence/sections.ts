@@ -12,7 +12,7 @@ import {
   readBareRow,
   getTypedKind,
 } from './table-rows.ts'
-import { parsePastedCommand, type PastedCommand } from './typed-command.ts'
+import { parsePastedCommand, type PastedCommand } from './pasted-command.ts'
 import { measureIndent } from '../../core/text/basics.ts'
 
 // Splits pasted terminal output into sections, and reads the Kubernetes objects and events in them. A

@@ -7,7 +7,7 @@ import {
   assessReplicaHealth,
   type PastedObject,
 } from './seen-object.ts'
-import type { PastedCommand } from './typed-command.ts'
+import type { PastedCommand } from './pasted-command.ts'
 
 // Reads Kubernetes objects and their health from the tables in pasted output, such as those of `kubectl get`,
 // `helm list` and `vcluster list`.

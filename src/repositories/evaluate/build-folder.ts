@@ -1,5 +1,5 @@
 import { t } from '../../i18n/index.ts'
-import { HelmError } from '../../core/text/go/template-error.ts'
+import { HelmError } from '../../core/text/go/helm-error.ts'
 import { requireKnownFields } from './kustomize/known-fields.ts'
 import { buildKustomization, findKustomizationFile, extendKustomization } from './kustomize/kustomize.ts'
 import { BuildError } from './kustomize/resource.ts'

@@ -1,4 +1,4 @@
-import { HelmError } from '../../core/text/go/template-error.ts'
+import { HelmError } from '../../core/text/go/helm-error.ts'
 import { stripYamlComments } from './about-vcluster.ts'
 import { listMatchingPaths } from './argo/path-pattern.ts'
 import { findKustomizationFile } from './kustomize/kustomize.ts'

@@ -1,5 +1,5 @@
 import type { NamedFile } from './identify.ts'
-import type { ImportProblem } from './faults.ts'
+import type { ImportProblem } from './import-problems.ts'
 import type { RepositorySnapshot } from './repository-state.ts'
 
 // A "gap" is a part of a repository that we cannot read or evaluate. When two versions of a repository are

@@ -1,5 +1,5 @@
 import { listClusterFilePaths } from '../evaluate/traced-cluster.ts'
-import type { ImportProblem } from './faults.ts'
+import type { ImportProblem } from './import-problems.ts'
 import type { NamedFile } from './identify.ts'
 import type { UnlabelledCluster } from './import-file.ts'
 

@@ -6,7 +6,7 @@ import {
   createFailureProblem,
   type ImportProblem,
   listGapProblems,
-} from './faults.ts'
+} from './import-problems.ts'
 import { type FileOutcome, listFileOutcomes } from './file-outcomes.ts'
 import type { NamedFile } from './identify.ts'
 import type { UnlabelledCluster } from './import-file.ts'

@@ -1,7 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { mayConcernVcluster } from '../evaluate/about-vcluster.ts'
 import type { RepositoryWithFiles } from './evaluate-files.ts'
-import { createGapProblem, type ImportProblem, findSkippedFileProblem } from './faults.ts'
+import { createGapProblem, type ImportProblem, findSkippedFileProblem } from './import-problems.ts'
 import { importIfAboutVcluster, type NamedFile } from './identify.ts'
 import { type FileImport, importRemainingReleases, importWholeFile } from './import-file.ts'
 import { isReadme } from './installer-files.ts'

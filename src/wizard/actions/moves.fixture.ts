@@ -23,7 +23,7 @@ import {
   viewOf,
 } from './wander.fixture.ts'
 import { setUps } from '../set-ups/index.ts'
-import { getEntryElementId } from '../steps/pages.ts'
+import { getEntryElementId } from '../steps/field-index.ts'
 import { listScalars } from '../../core/text/values/leaves.ts'
 
 const samples: Readonly<Record<string, Json>> = {

@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { stringify } from 'yaml'
-import { nestedValues } from '../../core/cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../core/cluster/changes/rendered-release.fixture.ts'
 import { redactText } from '../../core/cluster/secrets/redact.ts'
 import { redact, redactConfig } from '../../core/exchange/share/index.ts'
 import {

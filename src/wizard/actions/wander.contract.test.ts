@@ -14,7 +14,7 @@ import {
 } from '../../core/index.ts'
 import type { StepEntry } from '../form/step.ts'
 import { zoneSwitch } from '../steps/high-availability/zones.ts'
-import { allFieldSets } from '../steps/pages.ts'
+import { allFieldSets } from '../steps/field-index.ts'
 import { summariseConfig } from '../summary/summarise.ts'
 import {
   anyMove,

@@ -10,7 +10,7 @@ import {
   type DerivedView,
 } from '../../core/index.ts'
 import { buildSetOrUnsetEdit, getDottedValue } from '../form/conditions.ts'
-import { allFieldSets } from '../steps/pages.ts'
+import { allFieldSets } from '../steps/field-index.ts'
 import { writeStartingPoint } from '../steps/start/write.ts'
 import type { FormState, StepEntry, MultiSettingTextInput } from '../form/step.ts'
 import { questions } from '../questions/index.ts'

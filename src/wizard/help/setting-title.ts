@@ -1,6 +1,6 @@
 import type { Path } from '../../core/index.ts'
 import { translate } from '../../i18n/index.ts'
-import { fieldsWithoutLens } from '../steps/pages.ts'
+import { fieldsWithoutLens } from '../steps/field-index.ts'
 import { findHelpEntry } from './index.ts'
 
 /** The titles of the wizard's fields. If two fields have the same path, the first one wins. */

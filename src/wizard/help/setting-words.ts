@@ -12,7 +12,7 @@ import {
 import { pluralSuffix, t } from '../../i18n/index.ts'
 import { findHelpText } from './index.ts'
 import { findTranslatedSettingTitle } from './setting-title.ts'
-import { fieldsWithoutLens } from '../steps/pages.ts'
+import { fieldsWithoutLens } from '../steps/field-index.ts'
 import type { FormState, FieldEntry, FieldFormat } from '../form/step.ts'
 import { formatFullPath } from '../search/path-text.ts'
 

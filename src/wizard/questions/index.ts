@@ -1,6 +1,6 @@
 import type { Question } from '../actions/question-input.ts'
 import { distributionQuestion } from '../steps/distro/distribution.ts'
-import { allFieldSets } from '../steps/pages.ts'
+import { allFieldSets } from '../steps/field-index.ts'
 import { blockQuestions, loadBalancerSchemeQuestion } from './blocks.ts'
 import { defineEntryQuestion, type QuestionDisplay } from './question.ts'
 

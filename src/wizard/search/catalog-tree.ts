@@ -5,7 +5,7 @@ import {
   memoizePerObject,
   type Path,
 } from '../../core/index.ts'
-import { listStepFields, valueEditingSteps } from '../steps/pages.ts'
+import { listStepFields, valueEditingSteps } from '../steps/field-index.ts'
 
 // Arranges the settings of a chart version (its catalog) as a tree of sections, for browsing and searching.
 

@@ -1,7 +1,7 @@
 import MiniSearch, { type SearchOptions } from 'minisearch'
 import { legacyKeyRenames } from '../../core/exchange/import/index.ts'
 import { type Catalog, type JsonObject, memoizePerObject } from '../../core/index.ts'
-import { fieldsWithoutLens } from '../steps/pages.ts'
+import { fieldsWithoutLens } from '../steps/field-index.ts'
 import { formatFullPath } from './path-text.ts'
 import { matchNeeds } from './match-needs.ts'
 import { removeFillerWords, isPathQuery, maxQueryLength, toSingular, splitWords } from './query.ts'
@@ -11,7 +11,7 @@ import {
   type LoadedLifetimes,
   buildUserPathSearchEntries,
   type SearchEntry,
-} from './setting-docs.ts'
+} from './search-entries.ts'
 import { listUpstreamTerms, synonyms } from './synonyms.ts'
 
 // The full-text search for settings, built on MiniSearch. A `SearchEntry` is the searchable data of one

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { loadVersion } from '../../core/chart/load-version.ts'
-import { nestedValues } from '../../core/cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../core/cluster/changes/rendered-release.fixture.ts'
 import { derive } from '../../core/derive.ts'
 import { type TargetId, getTarget } from '../../core/exchange/installers/index.ts'
 import { buildInstallSteps } from '../../core/exchange/installers/shared/install.ts'

@@ -3,7 +3,7 @@ import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/ca
 import { findChartSetting } from '../../core/chart/catalog/fields.ts'
 import { type Config, defaultConfig } from '../../core/config.ts'
 import { type JsonObject, deriveValuesOnly } from '../../core/index.ts'
-import { valueEditingSteps } from './pages.ts'
+import { valueEditingSteps } from './field-index.ts'
 import type { ConfigCondition, FieldEntry, FieldGroup, Step, Suggestion } from '../form/step.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 

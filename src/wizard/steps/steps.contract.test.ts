@@ -4,7 +4,7 @@ import { type Catalog, loadCatalog, chartMinorsNewestFirst } from '../../core/ch
 import { findChartSetting, type ChartSetting } from '../../core/chart/catalog/fields.ts'
 import { findHelpText } from '../help/index.ts'
 import { steps } from './index.ts'
-import { getEntryElementId, listStepFields, valueEditingSteps, findFirstFormLocation } from './pages.ts'
+import { getEntryElementId, listStepFields, valueEditingSteps, findFirstFormLocation } from './field-index.ts'
 import type { FieldEntry, Step } from '../form/step.ts'
 import { backingStores } from './backing-store/stores.ts'
 import { listChartSettings } from '../../core/chart/catalog/list-settings.ts'

@@ -12,7 +12,7 @@ import { modelInstallation, packWorkloadTightly } from '../../core/cluster/failu
 import { t } from '../../i18n/index.ts'
 import { describeAccess } from './access/methods.ts'
 import { getDottedValue } from '../form/conditions.ts'
-import { listStepFields } from './pages.ts'
+import { listStepFields } from './field-index.ts'
 import { workloadPaths, describeNodeSpread } from '../form/components.ts'
 import { questions } from '../questions/index.ts'
 import { summariseIsolation } from './isolation/step.ts'

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { expect, test } from 'vitest'
 import { loadCatalog, chartMinorsNewestFirst } from '../../core/chart/catalog/catalog.ts'
-import { findFormLocations, valueEditingSteps } from './pages.ts'
+import { findFormLocations, valueEditingSteps } from './field-index.ts'
 import { listSyncedKinds } from './workloads/synced-kinds.ts'
 
 /** For each of 41 public values files, the dotted paths of what it changes. */

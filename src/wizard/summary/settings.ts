@@ -11,7 +11,7 @@ import {
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
 import { splitSettingIntoItems, joinItems } from '../set-ups/items.ts'
-import { findFormLocations } from '../steps/pages.ts'
+import { findFormLocations } from '../steps/field-index.ts'
 import type { SummaryRow } from './row.ts'
 
 // Builds the summary's rows for single settings that no answer of the wizard explains. A setting with several

@@ -1,5 +1,9 @@
 import type { Config } from '../../../core/config.ts'
-import { discardPrecomputedResults, type PrecomputedResults, setPrecomputedResults } from './first-verdict.ts'
+import {
+  discardPrecomputedResults,
+  type PrecomputedResults,
+  setPrecomputedResults,
+} from './precomputed-results.ts'
 import { initialConfig, setInitialConfig } from '../state/initial-config.ts'
 
 // Provides the configuration that a new visitor starts with. The build computes it and embeds it in the page,

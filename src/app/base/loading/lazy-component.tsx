@@ -1,6 +1,6 @@
 import { createElement, startTransition, useEffect, useState } from 'react'
 import { waitForLocale } from '../../../i18n/languages.ts'
-import { waitForFormChunks } from './first-paint.tsx'
+import { waitForFormChunks } from './first-paint.ts'
 
 // Creates React components whose code is loaded on demand. They do not use `Suspense`, which would show its
 // fallback for at least 300 ms, even if the script loads faster.

@@ -1,4 +1,4 @@
-import { nonCommentLinePattern } from './first-verdict.ts'
+import { nonCommentLinePattern } from './precomputed-results.ts'
 import { reportLoadFailure } from './load-failure.ts'
 import { getWizardState, subscribe } from '../state/store.ts'
 

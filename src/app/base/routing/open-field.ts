@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { type Path, findEnvVariableName } from '../../../core/index.ts'
-import type { FormLocation } from '../../../wizard/steps/pages.ts'
+import type { FormLocation } from '../../../wizard/steps/field-index.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import type { ValueToCorrect } from '../state/invalid-inputs.ts'
 import { getWizardState } from '../state/store.ts'
@@ -42,7 +42,7 @@ export function openField(path: Path): void {
   // For a new release, HTTP_PROXY and HTTPS_PROXY are edited in the proxy field of the Start step.
   if (isNewRelease && isProxyVariable) return openStartInput('start-proxy-url')
   // Loaded on demand, because the first page does not need the definitions of the steps.
-  void import('../../../wizard/steps/pages.ts').then(
+  void import('../../../wizard/steps/field-index.ts').then(
     ({ findFirstFormLocation }) => openFieldPlace(path, findFirstFormLocation(path)),
     reportLoadFailure,
   )

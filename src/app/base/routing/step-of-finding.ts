@@ -7,7 +7,7 @@ import {
   listStepFields,
   valueEditingSteps,
   lensFieldsByElementId,
-} from '../../../wizard/steps/pages.ts'
+} from '../../../wizard/steps/field-index.ts'
 import type { RecentAnswer } from '../state/recent-answers.ts'
 import { isPlaceShown } from '../state/visible-entries.ts'
 

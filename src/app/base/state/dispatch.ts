@@ -10,7 +10,7 @@ import { trackLoad } from '../../../ui/pending-loads.ts'
 import { type Action, type AnswerAction, getQuestionId } from '../../../wizard/actions/action.ts'
 import type { LoadedCharts } from '../../../wizard/actions/question-input.ts'
 import { loadAnyChart } from '../loading/chart-version.ts'
-import { discardPrecomputedResults } from '../loading/first-verdict.ts'
+import { discardPrecomputedResults } from '../loading/precomputed-results.ts'
 import { reportLoadFailure } from '../loading/load-failure.ts'
 import { rememberAnswer } from './recent-answers.ts'
 import {
@@ -20,7 +20,7 @@ import {
   showConfig,
   showValuesEarlyIfPossible,
   type UndoHistory,
-} from './writer.ts'
+} from './wizard-state.ts'
 import type { ConfigPatch, Config } from '../../../core/config.ts'
 
 // Applies the user's actions to the config, and implements undo and redo. The requests are queued, because

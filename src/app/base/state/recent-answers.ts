@@ -1,6 +1,6 @@
 import { create } from 'zustand'
 import { useWizard } from './store.ts'
-import type { WizardState } from './writer.ts'
+import type { WizardState } from './wizard-state.ts'
 
 // Remembers the options ("answers") that the user chose on the current step, so that a note below each
 // control can describe their side effects.

@@ -8,7 +8,7 @@ import {
   hydrationState,
   type WizardState,
   wizardStore,
-} from './writer.ts'
+} from './wizard-state.ts'
 
 // The hooks and subscriptions with which components read the state; they change it with `dispatch.ts`. There
 // are two stores. `wizardStore` changes at every keystroke. `settledStore` follows a frame later, once the
@@ -21,7 +21,7 @@ export {
   loadRulesAndTemplates,
   deriveConfigView,
   type WizardState,
-} from './writer.ts'
+} from './wizard-state.ts'
 
 /**
  * Subscribes a component to a primitive value, or to an object that the state already contains. For a

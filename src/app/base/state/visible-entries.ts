@@ -1,6 +1,6 @@
 import { getAtPath } from '../../../core/index.ts'
 import type { FormState, StepEntry } from '../../../wizard/form/step.ts'
-import type { FormLocation } from '../../../wizard/steps/pages.ts'
+import type { FormLocation } from '../../../wizard/steps/field-index.ts'
 import { lookUpDottedSetting } from '../text/setting-facts.ts'
 
 // Decides which entries of a step (fields and multiple-choice questions) are visible for the current

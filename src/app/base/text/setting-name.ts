@@ -1,7 +1,7 @@
 import { formatPath, type Path } from '../../../core/index.ts'
 import { t, translate } from '../../../i18n/index.ts'
 import { steps } from '../../../wizard/steps/index.ts'
-import { listStepFields, valueEditingSteps } from '../../../wizard/steps/pages.ts'
+import { listStepFields, valueEditingSteps } from '../../../wizard/steps/field-index.ts'
 import { backingStores } from '../../../wizard/steps/backing-store/stores.ts'
 
 const etcdPrefix = 'controlPlane.backingStore.etcd.deploy.'

@@ -1,7 +1,7 @@
 import { useLayoutEffect, useRef } from 'react'
 import { translate } from '../../../i18n/index.ts'
 import { steps } from '../../../wizard/steps/index.ts'
-import { setLastFocusedField } from '../state/field-in-use.ts'
+import { setLastFocusedField } from '../state/last-focused-field.ts'
 import { forgetAnswers } from '../state/recent-answers.ts'
 
 const productName = 'vCluster Wizard'

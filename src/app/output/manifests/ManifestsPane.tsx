@@ -8,7 +8,7 @@ import {
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
 import { Button, IconButton } from '../../../ui/Button.tsx'
-import { SegmentedControl } from '../../../ui/Choices.tsx'
+import { SegmentedControl } from '../../../ui/SegmentedControl.tsx'
 import { Combobox } from '../../../ui/Combobox.tsx'
 import { RichText } from '../../../ui/Text.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'

@@ -8,7 +8,7 @@ import {
   Validator,
 } from '@cfworker/json-schema'
 import { quoteMeta, Regex } from '../../text/go/regex/regex.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { defaultRenderLimits, WorkBudget } from '../../text/go/template/work-budget.ts'
 

@@ -1,7 +1,7 @@
 import type { OutputUnit } from '@cfworker/json-schema'
 import { t } from '../../../i18n/index.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { formatPath, getAtPath, read } from '../../text/values/tree.ts'
 import { memoizePerObject } from '../../text/once-for.ts'

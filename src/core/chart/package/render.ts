@@ -2,7 +2,7 @@ import type { Manifest, RenderInput, RenderResult } from '../render/chart.ts'
 import { sortManifests, splitManifests } from '../render/manifests.ts'
 import { parseKubeVersion } from '../render/render.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import {
   buildCapabilitiesObject,
   buildFilesObject,

@@ -5,7 +5,7 @@ import {
   getThoroughValidator,
 } from '../catalog/validate.ts'
 import { parseVersion, satisfiesVersionRange } from '../../text/go/semver.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
 import { ChartRejection } from './archive.ts'
 import type { PackedChart, Dependency } from './chart.ts'

@@ -1,7 +1,7 @@
 import type { HelmRejection } from '../catalog/validate.ts'
 import type { Release } from '../../config.ts'
 import type { FastEncodings } from '../../text/go/encodings.ts'
-import type { HelmErrorKind } from '../../text/go/template-error.ts'
+import type { HelmErrorKind } from '../../text/go/helm-error.ts'
 import type { JsonObject } from '../../text/json.ts'
 
 // The interface of a chart: how to merge, validate and render values as Helm would.

@@ -2,9 +2,9 @@ import type { DeploymentStrategy } from 'kubernetes-types/apps/v1'
 import type { ServicePort, Container, EnvVar, Probe, Volume, VolumeMount } from 'kubernetes-types/core/v1'
 import type { PolicyRule } from 'kubernetes-types/rbac/v1'
 import { builtInEncodings, type FastEncodings } from '../../text/go/encodings.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import type { JsonObject, Json } from '../../text/json.ts'
-export { HelmError, type HelmErrorKind } from '../../text/go/template-error.ts'
+export { HelmError, type HelmErrorKind } from '../../text/go/helm-error.ts'
 
 // The Helm templates of the vCluster chart are ported to TypeScript functions. This file defines the context
 // that those functions get, including the pieces of templates that differ between chart minor versions. Only

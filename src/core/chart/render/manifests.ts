@@ -1,5 +1,5 @@
 import { toGoString } from '../../text/go/print.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import type { Manifest } from './chart.ts'
 

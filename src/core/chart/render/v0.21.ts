@@ -1,5 +1,5 @@
 import { type NetworkParts, type RbacParts, type WorkloadParts, deriveOlderChart } from './context.ts'
-import { emulateToYamlItems } from './templates/raw.ts'
+import { emulateToYamlItems } from './templates/helm-idioms.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.22.ts'
 import { createCoreDnsTemplate } from './v0.25.ts'

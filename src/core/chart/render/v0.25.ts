@@ -10,7 +10,7 @@ import {
 } from './context.ts'
 import { buildCoreDnsConfigData, type CoreDnsShape, formatClusterZone } from './coredns-manifests.ts'
 import { k8sDistro } from './templates/container.ts'
-import { emulateToYamlIfSet, emulateUnquotedValue } from './templates/raw.ts'
+import { emulateToYamlIfSet, emulateUnquotedValue } from './templates/helm-idioms.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { buildSleepModeWakePorts } from './templates/services.ts'
 import { buildBaseVolumeMounts, buildBaseVolumes } from './templates/volumes.ts'

@@ -1,6 +1,6 @@
 import { isTruthyInGo, printAndParseInQuotes } from '../../text/go/print.ts'
 import { type NetworkParts, type RbacParts, type TemplateContext, deriveOlderChart } from './context.ts'
-import { emulateUnquotedValue } from './templates/raw.ts'
+import { emulateUnquotedValue } from './templates/helm-idioms.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.29.ts'
 import { whenTruthy, whenAny, alwaysTrue, whenAll } from './templates/conditions.ts'

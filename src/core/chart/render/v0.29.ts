@@ -1,5 +1,5 @@
 import { type RbacParts, type PolicyRulesBuilder, type WorkloadParts, deriveOlderChart } from './context.ts'
-import { emulateToYamlIfSet } from './templates/raw.ts'
+import { emulateToYamlIfSet } from './templates/helm-idioms.ts'
 import { buildPolicyRule, coreApiGroup, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.30.ts'
 import { whenTruthy } from './templates/conditions.ts'

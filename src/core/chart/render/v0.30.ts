@@ -17,7 +17,7 @@ import {
   deriveOlderChart,
 } from './context.ts'
 import { policyPeers } from './templates/policies.ts'
-import { emulateUnquotedValue, emulateToYamlItems } from './templates/raw.ts'
+import { emulateUnquotedValue, emulateToYamlItems } from './templates/helm-idioms.ts'
 import { buildSleepModeWakePorts } from './templates/services.ts'
 import { chart as newer } from './v0.31.ts'
 import { hasOldBehaviour } from '../facts/old-behaviours.ts'

@@ -17,7 +17,7 @@ import {
   k8sDistro,
   buildBinaryCopyContainer,
 } from './templates/container.ts'
-import { emulateUnquotedValue, emulateToYaml } from './templates/raw.ts'
+import { emulateUnquotedValue, emulateToYaml } from './templates/helm-idioms.ts'
 import { buildPolicyRule, rbacVerbs, grantRulesWhen } from './templates/rbac.ts'
 import { chart as newer } from './v0.33.ts'
 import { whenTruthy, whenAny, alwaysTrue, whenAll } from './templates/conditions.ts'

@@ -5,7 +5,7 @@ import { type ChangeEffect, getEffectGroup } from '../../cluster/changes/effect.
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
 import { listChangeEffects } from '../../cluster/changes/effects.ts'
 import { needsValueCorrection } from '../../cluster/changes/corrections.ts'
-import type { RenderedRelease } from '../../cluster/changes/state.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isSameJson } from '../../text/values/tree.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import { loadVersion } from '../../chart/load-version.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Json } from '../../text/json.ts'

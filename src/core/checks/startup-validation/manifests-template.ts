@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import { parseGoTemplate } from '../../text/go/template/parser.ts'
 
 // The control plane runs the `manifestsTemplate` for the virtual cluster as a plain Go template, without the

@@ -8,7 +8,7 @@ import {
   countWorkloadReplicas,
   type RenderedRelease,
   readReleaseValue,
-} from './state.ts'
+} from './rendered-release.ts'
 
 /**
  * A protection, such as a second replica or a network policy, that a running virtual cluster loses through an

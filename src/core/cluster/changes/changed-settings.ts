@@ -4,7 +4,7 @@ import { type Json, type Path, isObject } from '../../text/json.ts'
 import { redact } from '../secrets/redact.ts'
 import { diffValues, getAtPath, isPathPrefix, setAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import { type ChangeEffect, summariseEffect } from './effect.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
 // Finds the setting that causes an effect on a running virtual cluster, and formats its old and new value.

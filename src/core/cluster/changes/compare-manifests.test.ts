@@ -2,7 +2,7 @@ import { expect, it, test } from 'vitest'
 import type { Manifest } from '../../chart/render/chart.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { compareManifests, countObjectChanges } from './compare-manifests.ts'
-import { renderedState as stateOfConfig } from './state.fixture.ts'
+import { renderedState as stateOfConfig } from './rendered-release.fixture.ts'
 
 const manifest = (
   kind: string,

@@ -9,7 +9,7 @@ import type { ChangeEffect } from './effect.ts'
 import type { StepName } from './steps.ts'
 import { listChangeEffects } from './effects.ts'
 import { buildKubernetesVersionEdit, copyKubernetesTag } from './kubernetes-upgrade-path.ts'
-import { type RenderedRelease, readReleaseValue } from './state.ts'
+import { type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 import { getReleaseDistro, etcdMigrationFlag, getReleaseStore } from './stores.ts'
 import { readEtcdTagWithDigest, readKubernetesTag } from './versions.ts'
 

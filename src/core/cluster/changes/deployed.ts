@@ -2,7 +2,7 @@ import { fromYaml } from '../../text/go/read-yaml.ts'
 import type { Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 
 // With `experimental.deploy.vcluster`, vCluster installs manifests and Helm charts inside the virtual
 // cluster. This file detects when a change from the running release (`from`) to the new one (`to`) removes

@@ -9,7 +9,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { cases } from './cases.fixture.ts'
 import type { ChangeEffect } from './effect.ts'
 import { listChangeEffects } from './effects.ts'
-import { renderedState, nestedValues } from './state.fixture.ts'
+import { renderedState, nestedValues } from './rendered-release.fixture.ts'
 
 const letters = { error: 'E', warning: 'W', info: 'I' } as const
 const brief = ({ severity, name, remedySteps }: ChangeEffect): string =>

@@ -5,7 +5,7 @@ import { doPathsOverlap, isSameJson, splitDottedPath, read } from '../../text/va
 import { type ChangeEffect, createEffect, type WorstEffectTexts } from './effect.ts'
 import { listImmutableFieldEffects } from './fixed-fields.ts'
 import { listServiceChangeEffects } from './service.ts'
-import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './state.ts'
+import { findReleaseObjects, countWorkloadReplicas, type RenderedRelease } from './rendered-release.ts'
 import { listScalingEffects, listDistroChangeEffects, listStoreChangeEffects } from './stores.ts'
 import { listDnsChangeEffects, listVersionChangeEffects } from './versions.ts'
 import { listHostlessChangeEffects, listDeploymentModeEffects } from './without-host.ts'

@@ -5,7 +5,7 @@ import { parseSizeBytes, compareManifests, findImmutableStatefulSetChanges } fro
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { StepName } from './steps.ts'
 import { listRejectedServiceChanges } from './service.ts'
-import { findReleaseObjects, type RenderedRelease } from './state.ts'
+import { findReleaseObjects, type RenderedRelease } from './rendered-release.ts'
 
 // Finds the changes between the running release (`from`) and the new one (`to`) that touch immutable fields
 // of Kubernetes objects, such as the volume claim templates of a StatefulSet, and names the manual steps that

@@ -2,7 +2,7 @@ import { t } from '../../../i18n/index.ts'
 import { type ChangeEffect, getEffectGroup, summariseEffect, type WorstEffectTexts } from './effect.ts'
 import type { EffectGroup, EffectName } from './effect-kinds.ts'
 import { type ChangedValueRow, effectsOfNoSingleSetting } from './rows.ts'
-import { getChartMinorNumber, type RenderedRelease } from './state.ts'
+import { getChartMinorNumber, type RenderedRelease } from './rendered-release.ts'
 
 // Writes the headline of a change to a running virtual cluster, and the title and note of each group of
 // effects below it. The groups are `take-back` (accepted, but harmful), `refused`, `restarts` and `at-once`.

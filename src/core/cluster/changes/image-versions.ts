@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { hasSeenChart } from '../../chart/catalog/seen-releases.ts'
 import { parseMinorNumber } from '../../text/formats/minor.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 import {
   dependsOnGuessedHostVersion,
   followsGuessedHost,

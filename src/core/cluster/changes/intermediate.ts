@@ -11,7 +11,7 @@ import { type ChangeEffect, createEffect } from './effect.ts'
 import { type Upgrade, analyseUpgrade, sumEffects } from './upgrade.ts'
 import { type ValueCorrection, applyValueCorrections } from './corrections.ts'
 import { correctIntermediateKubernetes } from './kubernetes-upgrade-path.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 import { getFirstInstalledMinor, listDistroChangeEffects, getReleaseDistro } from './stores.ts'
 import { readEtcdTag, readEtcdTagWithDigest, isEtcdTooOld, readKubernetesTag } from './versions.ts'
 

@@ -4,7 +4,7 @@ import type { Edit } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read, unsetAtPath } from '../../text/values/tree.ts'
 import { findShippedImageTag } from '../../chart/catalog/validate.ts'
-import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './state.ts'
+import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 import { getReleaseDistro } from './stores.ts'
 import { dependsOnGuessedHostVersion, readKubernetesTag, readKubernetesTagWithDigest } from './versions.ts'
 

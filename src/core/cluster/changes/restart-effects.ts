@@ -14,7 +14,7 @@ import {
   findReleaseObjects,
   countWorkloadReplicas,
   type RenderedRelease,
-} from './state.ts'
+} from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
 // Predicts which pods restart when a running release (`from`) is replaced by a new one (`to`), and whether

@@ -3,7 +3,7 @@ import { splitDottedPath, read, setAtPath } from '../../text/values/tree.ts'
 import { computeQuotaUsage, normaliseQuotaKey } from '../topology/quota-share.ts'
 import type { Workload } from '../topology/workloads.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
-import { hasPodTemplateChanged, type RenderedRelease, findReleaseObjects } from './state.ts'
+import { hasPodTemplateChanged, type RenderedRelease, findReleaseObjects } from './rendered-release.ts'
 
 const quotaPath = splitDottedPath('policies.resourceQuota.quota')
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { listChangedDefaults } from './rows.ts'
-import { renderedState } from './state.fixture.ts'
+import { renderedState } from './rendered-release.fixture.ts'
 
 test('a default that is empty in both versions is not listed as changed', async () => {
   const [from, to] = await Promise.all([renderedState('0.28', {}), renderedState('0.36', {})])

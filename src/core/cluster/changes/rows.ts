@@ -34,7 +34,7 @@ import {
   describeUnseenCharts,
   isKubernetesUnchanged,
 } from './image-versions.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 import {
   formatRedactedSetting,
   formatOldAndNewValue,

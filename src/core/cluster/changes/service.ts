@@ -3,7 +3,7 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findImmutableServiceChanges, type ServiceField } from './compare-manifests.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import { findReleaseObjects, type RenderedRelease } from './state.ts'
+import { findReleaseObjects, type RenderedRelease } from './rendered-release.ts'
 
 // Lists the effects of changing the control plane's Service in a running virtual cluster.
 

@@ -4,7 +4,12 @@ import { getAtPath, isPathPrefix, splitDottedPath, read } from '../../text/value
 import { listDeletedDeployEffects } from './deployed.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import { type RenderedRelease, isSettingChanged, getChartMinorNumber, readReleaseValue } from './state.ts'
+import {
+  type RenderedRelease,
+  isSettingChanged,
+  getChartMinorNumber,
+  readReleaseValue,
+} from './rendered-release.ts'
 import { listTenantEffects } from './tenants.ts'
 
 // Lists what changed settings for nodes, networking and syncing do to a running virtual cluster. `from` is

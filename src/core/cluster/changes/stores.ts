@@ -16,7 +16,7 @@ import {
   readReleaseValue,
   findStoreWorkload,
   countWorkloadReplicas,
-} from './state.ts'
+} from './rendered-release.ts'
 
 // Lists what a change does to the data of a running virtual cluster: another backing store (SQLite, etcd or
 // an external database), another distribution, or another number of replicas. `from` is the running release,

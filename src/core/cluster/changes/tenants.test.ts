@@ -3,7 +3,7 @@ import type { JsonObject } from '../../text/json.ts'
 import { listChangeEffects } from './effects.ts'
 import { buildChangeHeadline } from './headline.ts'
 import { buildChangeRows } from './rows.ts'
-import { nestedValues, renderedState } from './state.fixture.ts'
+import { nestedValues, renderedState } from './rendered-release.fixture.ts'
 
 async function change(before: JsonObject, after: JsonObject, chart = '0.36') {
   const from = await renderedState(chart, nestedValues(before))

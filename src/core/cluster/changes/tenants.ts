@@ -4,7 +4,7 @@ import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/
 import { findSleepSection } from '../topology/sleep.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './state.ts'
+import { getChartMinorNumber, type RenderedRelease, readReleaseValue } from './rendered-release.ts'
 
 // Lists what a change of sync settings, policies or integrations does to the objects that tenants already
 // have in a running virtual cluster. `from` is the running release, and `to` the new one. A section is a

@@ -3,7 +3,7 @@ import type { Path } from '../../text/json.ts'
 import { type ChangeEffect, createEffect, getEffectGroup } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
 import { listChangeEffects, sortEffectsWorstFirst } from './effects.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 
 /** One upgrade of a plan: from one state of the release to the next. */
 export interface Upgrade {

@@ -7,7 +7,7 @@ import {
   findReleaseObjects,
   type RenderedRelease,
   readReleaseValue,
-} from './state.ts'
+} from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
 // Lists what happens to a running virtual cluster when the version of its chart, Kubernetes, etcd or CoreDNS

@@ -4,7 +4,7 @@ import { readDockerWorkers, joinNodeEnabledPath } from '../assumptions/machines.
 import { isSameJson, getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { type ChangeEffect, createEffect } from './effect.ts'
 import type { EffectName } from './effect-kinds.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 import { getReleaseStore } from './stores.ts'
 
 // Lists the effects of changing a running virtual cluster that has no host cluster: Standalone (a service on

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { fromYaml } from '../../text/go/read-yaml.ts'
-import { HelmError } from '../../text/go/template-error.ts'
+import { HelmError } from '../../text/go/helm-error.ts'
 import { isObject, type Json, type JsonObject, parseJson } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { hasColumns, hostColumns, hostKinds, runningColumns } from './columns.ts'

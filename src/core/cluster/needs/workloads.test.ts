@@ -6,7 +6,7 @@ import { emptyHostFacts } from '../../checks/engine/example-config.ts'
 import { defaultConfig } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
-import { nestedValues } from '../changes/state.fixture.ts'
+import { nestedValues } from '../changes/rendered-release.fixture.ts'
 import type { HostFacts } from '../host/host-facts.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { type Obstacle, findYamlObstacles } from '../../text/go/obstacles.ts'
-import type { PasteProblem } from '../../text/paste/step.ts'
+import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import { parseYamlEvents } from '../../text/values/yaml.ts'
 
 // Helm's YAML parser rejects some things that ours accepts, such as tabs in certain places. This file finds

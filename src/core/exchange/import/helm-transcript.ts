@@ -1,4 +1,4 @@
-import { isBlankLine } from '../../text/paste/step.ts'
+import { isBlankLine } from '../../text/paste/paste-repair.ts'
 import { startsWithPrompt } from '../../text/paste/terminal.ts'
 
 // Splits a pasted terminal session into sections, each of which is a command or one part of Helm's output.

@@ -13,7 +13,7 @@ export { wrapFileAsPseudoObject, normalizeFilePath } from './references.ts'
 export { readInput } from './read-input.ts'
 export { extendLocatorToFiles, importFilesAsRelease } from './read-files.ts'
 export { inputLimits } from '../../text/values/limits.ts'
-export type { PasteProblem } from '../../text/paste/step.ts'
+export type { PasteProblem } from '../../text/paste/paste-repair.ts'
 export { applySetAssignment, parseSetOption, type SetOptionKind } from './helm-set.ts'
 export { applySetOptions, sortSetOptions } from './set-options.ts'
 export {

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { chartMinorsNewestFirst } from '../../chart/catalog/catalog.ts'
-import type { PasteProblem } from '../../text/paste/step.ts'
+import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { FileEncoding } from '../../text/values/decode-file.ts'
 import { readFileHeader } from '../../text/values/file-header.ts'
 import { parseYaml, readValues } from '../../text/values/yaml.ts'

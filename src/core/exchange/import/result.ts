@@ -1,6 +1,6 @@
 import type { InstallerDetails } from '../../config.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
-import type { PasteProblem } from '../../text/paste/step.ts'
+import type { PasteProblem } from '../../text/paste/paste-repair.ts'
 import type { SourceDocument } from '../../text/values/documents.ts'
 import type { LocatedSpan } from '../../text/values/locate.ts'
 import type { WrittenScalar } from '../../text/values/written.ts'

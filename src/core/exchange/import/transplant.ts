@@ -1,4 +1,4 @@
-import { isBlankLine } from '../../text/paste/step.ts'
+import { isBlankLine } from '../../text/paste/paste-repair.ts'
 import type { TextOrigin } from './embedded-text.ts'
 
 // Values are often embedded in a larger text, such as a block of a HelmRelease. This file applies an edit of

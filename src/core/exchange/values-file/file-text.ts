@@ -23,7 +23,7 @@ import { type ValuesDocument, parseValuesDocumentCached } from '../../text/value
 import { writeOverridesIntoText } from '../../revise-text.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { unwrapComments, wrapComment } from '../../text/values/wrap-comment.ts'
-import type { TextReplacement } from '../../text/values/write-document.ts'
+import type { TextReplacement } from '../../text/values/edit-children.ts'
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 
 // Writes the text of the values file, and keeps its comments true while the user edits the form. A to-do

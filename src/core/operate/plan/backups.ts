@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { RenderedRelease } from '../../cluster/changes/state.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import {
   buildShellCommand,
   matchesProgramCall,

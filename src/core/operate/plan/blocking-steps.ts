@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
 import { type ChangeEffect, summariseEffect } from '../../cluster/changes/effect.ts'
-import type { RenderedRelease } from '../../cluster/changes/state.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { runbookBlock } from '../runbook/write.ts'
 import type { PlanStep } from './input.ts'
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createEffect } from '../../cluster/changes/effect.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
 import { commandsIn, factsOf, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { listProgramCalls } from '../runbook/write.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { summariseEffect, namespacePrunedEffect } from '../../cluster/changes/effect.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import type { InstallerId } from '../../tool-names.ts'
 import { commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { runbookBlock } from '../runbook/write.ts'

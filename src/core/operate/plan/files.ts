@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { RenderedRelease } from '../../cluster/changes/state.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'
 import { getBaseName, getFolderPath } from '../../text/basics.ts'
 import { isSameJson } from '../../text/values/tree.ts'

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { buildChangeHeadline, buildChangeRows } from '../../cluster/changes/index.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { blocksOfStep, inputBetween, planBetween } from './plan-between.fixture.ts'

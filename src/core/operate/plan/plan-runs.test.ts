@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { apply } from '../../apply.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
-import { renderedState, nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { renderedState, nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { defaultConfig } from '../../config.ts'
 import { getTarget } from '../../exchange/installers/targets.ts'
 import { findHostlessInstaller } from '../../exchange/installers/shared/target.ts'

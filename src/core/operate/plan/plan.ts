@@ -9,7 +9,7 @@ import {
   planKubernetesUpgrades,
   planUpgradesOfUntestedKubernetes,
 } from '../../cluster/changes/kubernetes-upgrade-path.ts'
-import type { RenderedRelease } from '../../cluster/changes/state.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { type IntermediateUpgrade, planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
 import { dependsOnGuessedHostVersion } from '../../cluster/changes/versions.ts'
 import { type AddedFindings, findAddedErrors, findNewFindings, findStateRepairs } from './findings.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { emptyHostFacts } from '../../checks/engine/example-config.ts'
 import { createEffect } from '../../cluster/changes/effect.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import type { HostCheck } from '../../cluster/needs/check.ts'
 import type { InstallerDetails } from '../../config.ts'
 import type { JsonObject } from '../../text/json.ts'

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 import { listHostChecks, filterUncoveredChecks } from '../../checks/host-checks.ts'
-import type { RenderedRelease } from '../../cluster/changes/state.ts'
+import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import type { HostCheck } from '../../cluster/needs/check.ts'
 import { lacksClusterRole } from '../../cluster/needs/permissions.ts'
 import { getInstallerOperations } from '../../exchange/installers/tools.ts'

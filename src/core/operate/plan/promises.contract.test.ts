@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { execFileSync } from '../../../testing/child-process.setup.ts'
 import { listChangeEffects, buildChangeHeadline } from '../../cluster/changes/index.ts'
-import { nestedValues, renderedState } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues, renderedState } from '../../cluster/changes/rendered-release.fixture.ts'
 import { predictFailureOutcome } from '../../cluster/failures/failure.ts'
 import { modelInstallation } from '../../cluster/failures/installation.ts'
 import { loadVersion } from '../../chart/load-version.ts'

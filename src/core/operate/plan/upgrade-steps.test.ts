@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { createEffect } from '../../cluster/changes/effect.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { readEtcdTag } from '../../cluster/changes/versions.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 import type { InstallerId } from '../../tool-names.ts'

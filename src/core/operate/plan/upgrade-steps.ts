@@ -6,7 +6,7 @@ import {
   describeUnseenCharts,
 } from '../../cluster/changes/image-versions.ts'
 import { describeRestartAfterOrphaning } from '../../cluster/changes/rows.ts'
-import { getChartMinorNumber } from '../../cluster/changes/state.ts'
+import { getChartMinorNumber } from '../../cluster/changes/rendered-release.ts'
 import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
 import { listEnabledProFeatures } from '../../cluster/topology/pro-features.ts'
 import { getInstallerOperations, tools } from '../../exchange/installers/tools.ts'

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { createEffect, summariseEffect } from '../../cluster/changes/effect.ts'
 import type { IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import type { Edit } from '../../config.ts'
 import { inputBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'

@@ -10,7 +10,7 @@ import {
   hasPodTemplateChanged,
   type RenderedRelease,
   findReleaseObjects,
-} from '../../cluster/changes/state.ts'
+} from '../../cluster/changes/rendered-release.ts'
 import { type Upgrade, analyseUpgrade, analyseRollback } from '../../cluster/changes/upgrade.ts'
 import { dependsOnGuessedHostVersion, readKubernetesTag } from '../../cluster/changes/versions.ts'
 import type { Edit } from '../../config.ts'

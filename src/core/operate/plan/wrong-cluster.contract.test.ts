@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { sampleOf } from '../../../testing/test-depth.setup.ts'
 import { cases } from '../../cluster/changes/cases.fixture.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { scratchMachine } from '../../text/shell/scratch-machine.setup.ts'
 import { runbookCase } from '../runbook/runbook-case.fixture.ts'
 import { buildRunbook } from '../runbook/runbook.ts'

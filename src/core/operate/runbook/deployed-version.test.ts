@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { spawnSync } from '../../../testing/child-process.setup.ts'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { blocksOfStep, type End, planBetween } from '../plan/plan-between.fixture.ts'
 import { commandsIn } from './stores/stand-ins.fixture.ts'
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestedValues } from '../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../cluster/changes/rendered-release.fixture.ts'
 import { type StatedClusterFacts, defaultConfig } from '../../config.ts'
 import { describeMachineFailure } from '../../cluster/failures/machines.ts'
 import type { JsonObject } from '../../text/json.ts'

@@ -1,5 +1,5 @@
 import { EVENT_ID, SCALAR_STYLE, CHOMPING_MODE, type Event, type ScalarEvent } from 'js-yaml'
-import { HelmError } from './template-error.ts'
+import { HelmError } from './helm-error.ts'
 
 // Go's YAML parser, which Helm uses, treats U+0085, U+2028 and U+2029 as line breaks, but js-yaml does not.
 // This file corrects js-yaml's results for such texts. "Folding" is how YAML joins the lines of a string.

@@ -1,6 +1,6 @@
 import { isObject, type Json, type JsonObject } from '../json.ts'
 import { isTruthyInGo } from './print.ts'
-import { HelmError } from './template-error.ts'
+import { HelmError } from './helm-error.ts'
 
 /**
  * sprig's `merge`: earlier maps win, but an empty value (null, false, 0, empty string, list or map) counts as

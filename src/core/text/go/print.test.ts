@@ -14,7 +14,7 @@ import {
   truncateBytes,
   isTruthyInGo,
 } from './print.ts'
-import { HelmError } from './template-error.ts'
+import { HelmError } from './helm-error.ts'
 
 describe('plain', () => {
   test.each<[Json | undefined, Json]>([

@@ -2,7 +2,7 @@ import { type JsonObject, type Json, isObject } from '../json.ts'
 import { decodeUtf8, encodeUtf8 } from './encodings.ts'
 import { foldQuotedLines } from './line-breaks.ts'
 import { fromYaml, resolveScalar, parseGoInt } from './read-yaml.ts'
-import { HelmError } from './template-error.ts'
+import { HelmError } from './helm-error.ts'
 
 // Converts values to text exactly as Go templates do, so that our renderer produces the same manifests as
 // Helm. Helm prints a value into a manifest and then parses that as YAML; the `printAndParse` functions do

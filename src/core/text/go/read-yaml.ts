@@ -20,7 +20,7 @@ import { type Json, setOwnProperty } from '../json.ts'
 import { decodeBase64 } from './encodings.ts'
 import { hasUnicodeBreaks, restoreUnicodeBreaks, replaceUnicodeBreaks } from './line-breaks.ts'
 import { reorderMergeKeys } from './merge-order.ts'
-import { HelmError } from './template-error.ts'
+import { HelmError } from './helm-error.ts'
 
 // Reads YAML exactly as Helm does (go-yaml v2, then JSON), on top of js-yaml. The file has three parts:
 // repairs for texts that only Go accepts, Go's rules for scalars and map keys, and the js-yaml schema that

@@ -1,6 +1,6 @@
 import type { Json } from '../json.ts'
 import { formatGoFloat, toGoJsonString } from './print.ts'
-import { HelmError } from './template-error.ts'
+import { HelmError } from './helm-error.ts'
 import { isPlainWord, writeScalar } from './write-scalar.ts'
 import { encodeUtf8 } from './encodings.ts'
 

@@ -1,7 +1,7 @@
 import * as fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../json.ts'
-import { HelmError } from './template-error.ts'
+import { HelmError } from './helm-error.ts'
 import { supportedFunctions } from './supported-functions.ts'
 import { tpl, type TplContext } from './tpl.ts'
 

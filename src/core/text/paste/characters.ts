@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
+import { isBlankLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
 
 // Repair steps for pasted text that replace the special characters of web pages and word processors. Each
 // step returns the repaired lines with a message, or null if there is nothing to repair.

@@ -1,7 +1,7 @@
 import { removeInvisibleCharacters } from './characters.ts'
 import { removeCodeFence } from './code-block.ts'
 import { removeLineNumbers } from './line-numbers.ts'
-import type { PasteRepair } from './step.ts'
+import type { PasteRepair } from './paste-repair.ts'
 import { removeColourCodes } from './terminal.ts'
 
 // Cleans the pasted output of a program, such as Helm or kubectl, of what was added on its way through

@@ -8,7 +8,7 @@ import { removeLineNumbers } from './line-numbers.ts'
 import { detectProgramSource } from './program.ts'
 import { removeMailQuoting } from './quoted-mail.ts'
 import { restoreIndentation } from './indent.ts'
-import { type PasteProblem, isBlankLine, type PasteRepair } from './step.ts'
+import { type PasteProblem, isBlankLine, type PasteRepair } from './paste-repair.ts'
 import { removeColourCodes, removeTerminalCommands, removePagerLines } from './terminal.ts'
 
 // Repairs a YAML text that was damaged by copy and paste. It runs a list of steps, each of which repairs one

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
 
 // Removes the fences of a code block that were pasted along with a text.
 

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import type { PasteRepairResult } from './step.ts'
+import type { PasteRepairResult } from './paste-repair.ts'
 
 /**
  * Checks for one of Git's conflict markers, such as `<<<<<<<`. They start a line, and no YAML can begin like

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteRepairResult } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult } from './paste-repair.ts'
 
 const diffHeader =
   /^(?:diff |index [\da-f]+\.\.|--- |\+\+\+ |(?:new|deleted) file mode |(?:old|new) mode |similarity index |rename |\\ No newline)/

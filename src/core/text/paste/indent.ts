@@ -4,7 +4,7 @@ import { findChildForSegment } from '../values/pattern-tree.ts'
 import { walkSettingKeys } from '../values/walk-keys.ts'
 import { readValues } from '../values/yaml.ts'
 import { kubernetesSchedulingShape } from './kubernetes-shape.ts'
-import { isBlankLine, isKeyLine, type PasteRepairResult } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult } from './paste-repair.ts'
 
 // Restores the indentation of a values file that lost it when it was copied, by looking up where each key
 // belongs in the chart. `Lifetimes` is the tree of all chart settings: `below` has a node's children, with

@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteRepairResult } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult } from './paste-repair.ts'
 
 // Removes line numbers that were pasted along with a text.
 

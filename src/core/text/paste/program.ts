@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, type PasteRepairResult } from './step.ts'
+import { isBlankLine, type PasteRepairResult } from './paste-repair.ts'
 
 // Recognises pasted source code, such as a Pulumi or CDK program, to tell the user that we cannot read its
 // values.

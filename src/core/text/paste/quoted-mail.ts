@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isKeyLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
+import { isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
 
 const quoteMark = /^> ?/
 

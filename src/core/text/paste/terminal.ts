@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './step.ts'
+import { isBlankLine, isKeyLine, type PasteRepairResult, repairMatchingLines } from './paste-repair.ts'
 
 // Repair steps for text that was copied from a terminal. Each returns the repaired lines with a message, or
 // null if there is nothing to repair.

@@ -3,7 +3,7 @@ import { createLineRemoval, spliceDocument } from './todo-comments.ts'
 import { findChildrenAlongPath, findSourceLine, findYamlNode } from './nodes.ts'
 import { type YamlComment, type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
 import { diffValues, isSameJson, formatPath, getAtPath, type PathChange } from './tree.ts'
-import type { TextReplacement } from './write-document.ts'
+import type { TextReplacement } from './edit-children.ts'
 
 // When an edit moves a value to another path, for example in an upgrade, its comments should move with it.
 // This file detects such moves by comparing the old and new values, and carries the comments over. A change

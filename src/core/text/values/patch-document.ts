@@ -12,7 +12,7 @@ import {
   insertFlowChildren,
   removeFlowChildren,
   type ValuePlace,
-} from './write-document.ts'
+} from './edit-children.ts'
 import { type BlockValueLines, formatBlockValue, formatFlowValue, detectFlowStyle } from './format-value.ts'
 
 // Walks the syntax tree of a YAML text, and collects the text replacements ("splices") that change its values

@@ -4,7 +4,7 @@ import { patchDocuments } from './patch-documents.ts'
 import { patchAndMoveComments } from './moved-values.ts'
 import { type ValuesDocument, parseValuesDocumentCached } from './read-document.ts'
 import { getAtPath, isSameJson } from './tree.ts'
-import { applyTextReplacements, type PatchState, rewriteWholeDocument } from './write-document.ts'
+import { applyTextReplacements, type PatchState, rewriteWholeDocument } from './edit-children.ts'
 import { splitDocuments } from './documents.ts'
 import { formatBlockValue } from './format-value.ts'
 

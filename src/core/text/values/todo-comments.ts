@@ -4,7 +4,7 @@ import { type ValuesDocument, parseValuesDocumentCached } from './read-document.
 import { type WrittenKey, walkYamlKeys } from './keys-in.ts'
 import { isSameJson } from './tree.ts'
 import { commentWidth, unwrapComments, wrapComment } from './wrap-comment.ts'
-import { applyTextReplacements, type TextReplacement } from './write-document.ts'
+import { applyTextReplacements, type TextReplacement } from './edit-children.ts'
 
 // A to-do comment marks a setting that the user still has to fill in. This file finds, adds and removes such
 // comments in a values text. A splice is the replacement of a range of text.

@@ -7,7 +7,7 @@ import {
 } from '../../../core/text/go/template/function.ts'
 import { TemplateRun, type RunContext } from '../../../core/text/go/template/template-set.ts'
 import { deepCopyGoValue, GoInt, type GoValue, createGoError } from '../../../core/text/go/template/value.ts'
-import { HelmError } from '../../../core/text/go/template-error.ts'
+import { HelmError } from '../../../core/text/go/helm-error.ts'
 import { memoizePerObject } from '../../../core/text/once-for.ts'
 import { findLineIndex, indexTextPositions } from '../../../core/text/values/positions.ts'
 import { toPlainJson, type TracedMap, type TracedScalar } from '../traced.ts'

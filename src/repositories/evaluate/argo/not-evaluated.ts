@@ -1,4 +1,4 @@
-import { HelmError } from '../../../core/text/go/template-error.ts'
+import { HelmError } from '../../../core/text/go/helm-error.ts'
 import type { FileLine } from '../traced.ts'
 
 /**

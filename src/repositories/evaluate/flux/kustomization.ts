@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { HelmError } from '../../../core/text/go/template-error.ts'
+import { HelmError } from '../../../core/text/go/helm-error.ts'
 import { buildFolder, listFilesToBuild } from '../build-folder.ts'
 import { BuildError } from '../kustomize/resource.ts'
 import {

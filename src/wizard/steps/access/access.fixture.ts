@@ -1,7 +1,7 @@
 import { findChartSetting } from '../../../core/index.ts'
 import { acted, inputOf } from '../../actions/wander.fixture.ts'
 import { writeField } from '../../form/field-value.ts'
-import { listStepFields } from '../pages.ts'
+import { listStepFields } from '../field-index.ts'
 import { accessStep } from './step.ts'
 import type { Config } from '../../../core/config.ts'
 

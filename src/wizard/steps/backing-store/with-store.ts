@@ -11,7 +11,7 @@ import {
 import { hasBudgets, withBudget, withoutBudgets } from '../high-availability/budgets.ts'
 import { getDottedValue, withDottedValue } from '../../form/conditions.ts'
 import { readStoreId, backingStores } from './stores.ts'
-import { buildDeployedEtcd, buildSsdPersistence, type PresetInput } from '../start/parts.ts'
+import { buildDeployedEtcd, buildSsdPersistence, type PresetInput } from '../start/preset-values.ts'
 import { buildExternalEtcdParts } from '../start/with-your-own.ts'
 
 // Rewrites the values when the user chooses another backing store. `withBackingStore` is the entry point. A

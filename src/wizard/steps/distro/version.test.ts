@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
 import { apply, defaultConfig, type JsonObject, emptyStartingPoint } from '../../../core/index.ts'
 import { listRequiredCharts } from '../../actions/perform.ts'
 import { charts, clicked, firstVisit, inputOf } from '../../actions/wander.fixture.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../../core/cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../core/cluster/changes/rendered-release.fixture.ts'
 import {
   apply,
   buildDisruptionBudgetManifest,

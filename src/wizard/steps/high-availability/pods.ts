@@ -32,7 +32,7 @@ import {
   buildSsdPersistence,
   buildProductionResources,
   buildSpreadScheduling,
-} from '../start/parts.ts'
+} from '../start/preset-values.ts'
 import { buildPresetInput } from '../start/write.ts'
 import { runsDnsPods } from './step.ts'
 import { computeAddedLimits } from '../isolation/policies.ts'

@@ -27,7 +27,7 @@ import { readStoreId } from '../backing-store/stores.ts'
 import { availablePresetOptions } from './presets.ts'
 import { dataClaimPaths, isClaimSetting, withBackingStore } from '../backing-store/with-store.ts'
 import { parseStartValues } from './origin.ts'
-import { normaliseOldPresetValues } from './parts.ts'
+import { normaliseOldPresetValues } from './preset-values.ts'
 import { buildPresetInput, type StartChoice, buildStartingValues, writeStartingPoint } from './write.ts'
 import type { ConfigPatch, Config } from '../../../core/config.ts'
 

@@ -10,7 +10,7 @@ import {
   buildProductionResources,
   replicaComments,
   buildSpreadScheduling,
-} from './parts.ts'
+} from './preset-values.ts'
 import type { PresetId } from './presets.ts'
 import {
   externalDatabaseLayer,

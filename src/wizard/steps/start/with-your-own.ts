@@ -11,7 +11,7 @@ import {
   buildProductionResources,
   replicaComments,
   buildSpreadScheduling,
-} from './parts.ts'
+} from './preset-values.ts'
 
 // The Helm values of the starting points (ready-made configurations) for which the user provides something:
 // private nodes, a database, an etcd cluster or a volume.

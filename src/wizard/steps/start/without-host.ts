@@ -1,5 +1,5 @@
 import { fileComments, type JsonObject } from '../../../core/index.ts'
-import type { PresetValuesLayer } from './parts.ts'
+import type { PresetValuesLayer } from './preset-values.ts'
 
 // The Helm values of the starting points (ready-made configurations) that need no host cluster: Standalone
 // and Docker. A layer has the values, the comments for the generated file, and in `asks` the settings that

@@ -19,7 +19,7 @@ import {
 import { readDistroId } from '../../form/conditions.ts'
 import { withDnsBudget } from '../high-availability/budgets.ts'
 import { openshiftLayer, presetOptionLayers } from './option-layers.ts'
-import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from './parts.ts'
+import { type PresetValuesLayer, embeddedEtcdComments, type PresetInput } from './preset-values.ts'
 import { allPresets, hostlessPresets, type PresetId, availablePresetOptions } from './presets.ts'
 import { presetLayers } from './starting-points.ts'
 import { withBackingStore } from '../backing-store/with-store.ts'

@@ -6,7 +6,7 @@ import {
   chartMinorsNewestFirst,
   setAtPath,
 } from '../../../core/index.ts'
-import { findFirstFormLocation, findFormLocations } from '../pages.ts'
+import { findFirstFormLocation, findFormLocations } from '../field-index.ts'
 import { listSyncedKinds, buildSyncedTable } from './synced-kinds.ts'
 import { endsOf } from '../../../testing/test-depth.setup.ts'
 

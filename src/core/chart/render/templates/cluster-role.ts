@@ -2,7 +2,7 @@ import type { ClusterRole, PolicyRule, ClusterRoleBinding } from 'kubernetes-typ
 import { compareUtf8Bytes, isTruthyInGo } from '../../../text/go/print.ts'
 import { isObject } from '../../../text/json.ts'
 import type { Template, PolicyRulesBuilder, TemplateCondition } from '../context.ts'
-import { emulateUnquotedValue } from './raw.ts'
+import { emulateUnquotedValue } from './helm-idioms.ts'
 import {
   createsClusterRole,
   buildRbacMetadata,

@@ -1,5 +1,5 @@
 import { toGoString, isTruthyInGo, coerceToInt } from '../../../text/go/print.ts'
-import { HelmError } from '../../../text/go/template-error.ts'
+import { HelmError } from '../../../text/go/helm-error.ts'
 import { type Json, isObject } from '../../../text/json.ts'
 import type { TemplateCondition } from '../context.ts'
 

@@ -10,7 +10,7 @@ import {
   emulateToYaml,
   emulateUnquotedIfSet,
   emulateToYamlItems,
-} from './raw.ts'
+} from './helm-idioms.ts'
 import { buildControlPlaneMounts, buildPluginInitContainers } from './volumes.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 

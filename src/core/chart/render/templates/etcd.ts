@@ -22,7 +22,7 @@ import {
   emulateQuotedMapValues,
   emulateUnquotedValue,
   emulateSingleQuotedValue,
-} from './raw.ts'
+} from './helm-idioms.ts'
 import { renderReleaseLabel, renderServiceAccountName } from './statefulset.ts'
 import { buildDataClaim } from './volumes.ts'
 

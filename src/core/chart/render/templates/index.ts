@@ -32,7 +32,7 @@ import {
   workloadServiceAccountTemplate,
 } from './objects.ts'
 import { networkPoliciesTemplate } from './policies.ts'
-import { emulateUnquotedValue } from './raw.ts'
+import { emulateUnquotedValue } from './helm-idioms.ts'
 import { readPlatformKeyLocation } from './rbac.ts'
 import {
   buildSleepModeWakePorts,

@@ -3,7 +3,7 @@ import { mergeLikeSprig } from '../../../text/go/merge.ts'
 import { printAndParseInQuotes } from '../../../text/go/print.ts'
 import { type JsonObject, type Json } from '../../../text/json.ts'
 import { type TemplateContext } from '../context.ts'
-import { emulateToYaml, emulateToYamlIfSet, emulateUnquotedValue } from './raw.ts'
+import { emulateToYaml, emulateToYamlIfSet, emulateUnquotedValue } from './helm-idioms.ts'
 
 // Builds the metadata that most of the chart's objects share: name, namespace, labels and annotations.
 

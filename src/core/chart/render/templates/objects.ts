@@ -2,7 +2,7 @@ import type { ResourceQuota } from 'kubernetes-types/core/v1'
 import type { PodDisruptionBudget } from 'kubernetes-types/policy/v1'
 import { isTruthyInGo, toGoStringOrEmpty } from '../../../text/go/print.ts'
 import { fromYaml } from '../../../text/go/read-yaml.ts'
-import { HelmError } from '../../../text/go/template-error.ts'
+import { HelmError } from '../../../text/go/helm-error.ts'
 import { tpl } from '../../../text/go/tpl.ts'
 import type { JsonArray } from '../../../text/json.ts'
 import type { Template, KubernetesObject, TemplateContext } from '../context.ts'
@@ -14,7 +14,7 @@ import {
   emulateUnquotedIfSet,
   emulateUnquotedValue,
   emulateToYamlIfSet,
-} from './raw.ts'
+} from './helm-idioms.ts'
 import { buildChartServiceAccount } from './rbac.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 

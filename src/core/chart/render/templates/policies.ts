@@ -8,7 +8,7 @@ import type {
 import { mergeLikeSprig } from '../../../text/go/merge.ts'
 import { toGoString, isTruthyInGo } from '../../../text/go/print.ts'
 import type { TemplateContext, KubernetesObject, Template } from '../context.ts'
-import { emulateToYaml, emulateUnquotedValue, emulateToYamlItems } from './raw.ts'
+import { emulateToYaml, emulateUnquotedValue, emulateToYamlItems } from './helm-idioms.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { mergeAnnotations } from './metadata.ts'
 

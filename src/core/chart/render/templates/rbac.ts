@@ -18,7 +18,7 @@ import type {
   PlatformKeyLocation,
   KubernetesObject,
 } from '../context.ts'
-import { emulateToYaml, emulateToYamlAtDocumentEnd, emulateUnquotedValue } from './raw.ts'
+import { emulateToYaml, emulateToYamlAtDocumentEnd, emulateUnquotedValue } from './helm-idioms.ts'
 import { renderServiceAccountName } from './statefulset.ts'
 import { digWithFallback } from './conditions.ts'
 

@@ -9,7 +9,7 @@ import { toYaml } from '../../../text/go/to-yaml.ts'
 import { tpl } from '../../../text/go/tpl.ts'
 import { type JsonObject, type Json, isObject } from '../../../text/json.ts'
 import { type Template, type TemplateContext } from '../context.ts'
-import { emulateToYamlIfSet, emulateUnquotedValue, indentTwoSpaces } from './raw.ts'
+import { emulateToYamlIfSet, emulateUnquotedValue, indentTwoSpaces } from './helm-idioms.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'
 
 // The chart's `templates/ingress.yaml` and `templates/tlsroute.yaml`, ported to TypeScript. Both make the

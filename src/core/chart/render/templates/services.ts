@@ -2,7 +2,7 @@ import type { Service, ServicePort, ServiceSpec } from 'kubernetes-types/core/v1
 import { isTruthyInGo, printAndParseInQuotes } from '../../../text/go/print.ts'
 import { type Template, type TemplateContext, HelmError } from '../context.ts'
 import { deploysEtcd, buildEtcdMetadata, buildEtcdPorts } from './etcd.ts'
-import { emulateToYaml, emulateUnquotedValue } from './raw.ts'
+import { emulateToYaml, emulateUnquotedValue } from './helm-idioms.ts'
 import { renderReleaseLabel } from './statefulset.ts'
 import { hasOldBehaviour } from '../../facts/old-behaviours.ts'
 import { buildChartMetadata, mergeAnnotations } from './metadata.ts'

@@ -2,7 +2,7 @@ import type { PolicyRule, ClusterRole, Role, ClusterRoleBinding, RoleBinding } f
 import { printAndParseInQuotes, sortGoKeys, isTruthyInGo, coerceToInt } from '../../../text/go/print.ts'
 import { isObject, type Json } from '../../../text/json.ts'
 import type { PolicyRulesBuilder, TemplateContext, Template } from '../context.ts'
-import { emulateUnquotedValue } from './raw.ts'
+import { emulateUnquotedValue } from './helm-idioms.ts'
 import {
   buildPolicyRule,
   coreApiGroup,

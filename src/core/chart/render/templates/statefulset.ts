@@ -14,7 +14,7 @@ import {
   emulateUnquotedValue,
   emulateToYamlItems,
   emulateToYaml,
-} from './raw.ts'
+} from './helm-idioms.ts'
 import {
   usesEmbeddedDatabase,
   buildPluginSidecars,

@@ -22,7 +22,7 @@ import {
   emulateUnquotedIfSet,
   emulateQuotedListIfSet,
   emulateUnquotedValue,
-} from './raw.ts'
+} from './helm-idioms.ts'
 
 // The plugins, volumes and mounts of the control-plane pod, ported from the chart's templates to TypeScript.
 // Names in parentheses, such as `vcluster.persistence`, are the chart's own template helpers. `context.parts`

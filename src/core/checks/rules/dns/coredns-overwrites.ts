@@ -12,7 +12,7 @@ import {
   type InitManifest,
   listInitManifests,
   parseManifestsText,
-} from '../manifests/embedded-manifests.ts'
+} from '../manifests/parse-init-manifests.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 
 // The user can replace the configuration file of CoreDNS (the Corefile) or all its manifests. These rules

@@ -7,7 +7,7 @@ import {
   listInitManifests,
   initManifestPaths,
   parseYamlWithPlaceholders,
-} from './embedded-manifests.ts'
+} from './parse-init-manifests.ts'
 import { isSyncedFromHost } from '../workloads/host-sync.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'

@@ -7,7 +7,7 @@ import {
   listInitManifests,
   initManifestPaths,
   parseManifestsText,
-} from './embedded-manifests.ts'
+} from './parse-init-manifests.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 

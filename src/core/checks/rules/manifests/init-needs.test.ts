@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { loadVersion } from '../../../chart/load-version.ts'
 import { buildRuleInput } from '../../rule-input.ts'
-import { buildInitManifestExample } from './embedded-manifests.ts'
+import { buildInitManifestExample } from './parse-init-manifests.ts'
 import { buildExampleConfig } from '../../engine/example-config.ts'
 import { runRules } from '../../engine/findings.ts'
 import { initNeedRules } from './init-needs.ts'

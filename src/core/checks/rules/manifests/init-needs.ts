@@ -11,7 +11,7 @@ import {
   listInitObjects,
   initManifestPaths,
   containsTextFilledLater,
-} from './embedded-manifests.ts'
+} from './parse-init-manifests.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { isFeatureEnabled } from '../workloads/host-sync.ts'
 import type { Rule, RuleContext } from '../../engine/rule.ts'

@@ -11,7 +11,7 @@ import {
   type InitObject,
   listInitObjects,
   containsTextFilledLater,
-} from './embedded-manifests.ts'
+} from './parse-init-manifests.ts'
 import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 

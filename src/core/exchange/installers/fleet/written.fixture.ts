@@ -1,4 +1,4 @@
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import { defaultConfig, type Fleet } from '../../../config.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { getFleetSupport, type TargetId } from '../targets.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import type { InstallerDetails, ConfigPatch, Release } from '../../../config.ts'
 import { diagnoseInput, loadDiagnosisReferenceData } from '../../../../diagnosis/index.ts'
 import { planBetween } from '../../../operate/plan/plan-between.fixture.ts'

@@ -5,7 +5,7 @@ import {
   buildBackupJobManifest,
   defaultBackupJob,
 } from '../../../chart/generators/backup-job.ts'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import { shellQuote } from '../../../text/shell/command.ts'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
 import { chaptersOf, storePrograms } from './stand-ins.fixture.ts'
 

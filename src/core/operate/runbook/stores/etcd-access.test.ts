@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import { type PrintedCommand, changesCluster } from '../../../text/shell/command.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
 import { setAtPath } from '../../../text/values/tree.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { listProgramCalls } from '../write.ts'
 import { getDefaultEtcdAccess } from './etcd-access.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import { scratchMachine } from '../../../text/shell/scratch-machine.setup.ts'
 import { archivePrograms, chaptersOf, data, storePrograms } from './stand-ins.fixture.ts'
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { scratchMachine, type Texts } from '../../../text/shell/scratch-machine.setup.ts'
 import { listProgramCalls, type RunbookBlock } from '../write.ts'

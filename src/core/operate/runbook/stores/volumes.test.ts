@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { nestedValues } from '../../../cluster/changes/state.fixture.ts'
+import { nestedValues } from '../../../cluster/changes/rendered-release.fixture.ts'
 import type { JsonObject } from '../../../text/json.ts'
 import { commandsIn, factsOf } from './stand-ins.fixture.ts'
 import { volumeProcedures } from './volumes.ts'

@@ -1,4 +1,4 @@
-import { HelmError } from '../template-error.ts'
+import { HelmError } from '../helm-error.ts'
 import { Evaluator, type Environment, type MissingKey } from './evaluate.ts'
 import type { GoFunctionTable } from './function.ts'
 import { templateFunctions } from './functions/index.ts'

@@ -1,6 +1,6 @@
 import { type Json, setOwnProperty } from '../../json.ts'
 import { coerceTextToInt64, coerceToInt, formatGoFloat, compareUtf8Bytes } from '../print.ts'
-import { HelmError } from '../template-error.ts'
+import { HelmError } from '../helm-error.ts'
 
 // Models the values of Go templates in JavaScript, including the distinctions of Go that change a template's
 // output, such as int versus float. sprig is the library from which most of Helm's template functions come.

@@ -5,7 +5,7 @@ import type { Json, JsonObject } from '../../../json.ts'
 import { encodeBase64Bytes, goStringToBytes, decodeBase64 } from '../../encodings.ts'
 import { sortGoKeys, toGoJsonString, marshalGoJson } from '../../print.ts'
 import { fromYaml } from '../../read-yaml.ts'
-import { HelmError } from '../../template-error.ts'
+import { HelmError } from '../../helm-error.ts'
 import { toYaml } from '../../to-yaml.ts'
 import {
   defineGoFunction,

@@ -1,5 +1,5 @@
 import { compareUtf8Bytes } from '../../print.ts'
-import { HelmError } from '../../template-error.ts'
+import { HelmError } from '../../helm-error.ts'
 import { defineGoFunction, defineGoFunctionWithRestArgs, type GoFunctionTable } from '../function.ts'
 import {
   isSameGoValue,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { HelmError } from '../context.ts'
-import { renderAccessModes, emulateLegacyPluginMergeBug, emulateSingleQuotedValue } from './raw.ts'
+import { renderAccessModes, emulateLegacyPluginMergeBug, emulateSingleQuotedValue } from './helm-idioms.ts'
 
 const mounts = (name: string) => ({ volumeMounts: [{ mountPath: '/plugins', name }] })
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { parseManifestsText } from './embedded-manifests.ts'
+import { parseManifestsText } from './parse-init-manifests.ts'
 
 const faultsIn = (text: string) =>
   parseManifestsText(text, []).flatMap(({ errorMessage }) => errorMessage ?? [])

@@ -13,7 +13,7 @@ import { buildCatalogTree, type TreeNode } from './catalog-tree.ts'
 import { findHelpText } from '../help/index.ts'
 import { findTranslatedSettingTitle } from '../help/setting-title.ts'
 import { steps } from '../steps/index.ts'
-import { findQuestionByPath, findFirstFormLocation, lensFieldsByElementId } from '../steps/pages.ts'
+import { findQuestionByPath, findFirstFormLocation, lensFieldsByElementId } from '../steps/field-index.ts'
 import { formatFullPath } from './path-text.ts'
 import { parseSyncedKind } from '../steps/workloads/synced-kinds.ts'
 

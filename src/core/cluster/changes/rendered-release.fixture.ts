@@ -3,7 +3,7 @@ import { renderReleaseForComparison } from '../../derive.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { loadVersion } from '../../chart/load-version.ts'
 import { setAtPath } from '../../text/values/tree.ts'
-import type { RenderedRelease } from './state.ts'
+import type { RenderedRelease } from './rendered-release.ts'
 
 /** Nested values from dotted paths. */
 export const nestedValues = (places: JsonObject): JsonObject =>
