@@ -11,7 +11,6 @@ import { preloadDiagram } from './diagram/LazyDiagram.tsx'
 import { preloadStepStatus } from './shell/Steps.tsx'
 import { App } from './shell/App.tsx'
 import { waitForFormChunks, waitForRulesAndTemplates } from './base/loading/first-paint.ts'
-import { loadFonts } from './base/loading/first-start.ts'
 import { loadRulesAndTemplates } from './base/state/store.ts'
 import { startTeam } from './base/loading/start-team.ts'
 import { loadActionsModule } from './base/state/dispatch.ts'
@@ -19,6 +18,11 @@ import { yieldToEventLoop } from './base/loading/scheduling.ts'
 
 // The entry point of the web page. It shows the first view as early as possible, and loads the form, the
 // rules and the chart templates afterwards.
+
+/** The element in index.html that appears after ten seconds and says that the page is slow to load. */
+const slowLoadNoticeId = 'late'
+
+const webFontNames = ['Inter', 'JetBrains Mono']
 
 /** Starts the page. No top-level `await`: with one, the bundler would no longer merge small files. */
 function startPage(): void {
@@ -29,18 +33,26 @@ function startPage(): void {
 
   // After the first paint, these phases begin in this order, each in its own task, and run concurrently.
   void waitForFormChunks().then(loadActionsModule).catch(reportLoadFailure)
-  void waitForFormChunks().then(startRules).catch(reportLoadFailure).then(loadFonts)
+  const checksStarted = waitForFormChunks().then(loadAndStartChecks).catch(reportLoadFailure)
   void waitForFormChunks().then(FormStep.preload).catch(reportLoadFailure)
   if (import.meta.env.PROD) void waitForFormChunks().then(enableOffline)
+
+  // The fonts come last, or they would compete with the rules for bandwidth and CPU.
+  void checksStarted.then(switchToWebFonts)
 }
 
 /** Loads the language and the session, then hydrates or renders the page. */
 async function showFirstView(root: HTMLElement): Promise<void> {
   await startLanguage()
-  // Any other view needs more than the first step: load its data and form right away.
-  const opensOtherView = location.hash !== ''
-  if (opensOtherView) await waitForLocale().catch(reportLoadFailure)
-  await Promise.all([startSession(), opensOtherView ? FormStep.preload() : null])
+  // Without a hash, the page opens at its first step. A deep link needs all translations and the form at
+  // once.
+  const hasDeepLink = location.hash !== ''
+  if (hasDeepLink) await waitForLocale().catch(reportLoadFailure)
+  await Promise.all([startSession(), hasDeepLink ? FormStep.preload() : null])
+  await renderApp(root)
+}
+
+async function renderApp(root: HTMLElement): Promise<void> {
   // React DOM is evaluated in a task of its own, because a slow phone needs a while for it.
   await yieldToEventLoop()
   const { createRoot, hydrateRoot } = await import('react-dom/client')
@@ -49,7 +61,7 @@ async function showFirstView(root: HTMLElement): Promise<void> {
   const isPrerendered = root.hasChildNodes()
   const onShown = (): void => {
     root.removeAttribute('data-prerendered')
-    document.getElementById('late')?.remove()
+    document.getElementById(slowLoadNoticeId)?.remove()
     if (isPrerendered) replayPrehydrationInput(root)
   }
   const page = (
@@ -57,7 +69,7 @@ async function showFirstView(root: HTMLElement): Promise<void> {
       <App onShown={onShown} />
     </StrictMode>
   )
-  // As a transition, so that a slow phone stays responsive. Hydration already works in slices.
+  // A transition keeps a slow phone responsive. Hydration already works in slices.
   startTransition(() => {
     if (isPrerendered) hydrateRoot(root, page)
     else createRoot(root).render(page)
@@ -65,14 +77,30 @@ async function showFirstView(root: HTMLElement): Promise<void> {
 }
 
 /**
- * Loads the translations, rules and templates. They occupy the main thread, so the form is shown first. The
- * team's rules and the components that show the check results load before the first `derive`, so that no
- * result changes afterwards or is missing for a moment.
+ * Loads everything that the checks need, and then starts them. The translations, the team's rules and the
+ * components that show the results load before the first check, so that no result changes afterwards or is
+ * missing for a moment. This occupies the main thread, so the form is shown first.
  */
-async function startRules(): Promise<void> {
-  const loaders = [waitForRulesAndTemplates, waitForLocale, startTeam, preloadDiagram, preloadStepStatus]
-  await Promise.all(loaders.map((load) => load().catch(reportLoadFailure)))
+async function loadAndStartChecks(): Promise<void> {
+  const prerequisites = [
+    waitForRulesAndTemplates,
+    waitForLocale,
+    startTeam,
+    preloadDiagram,
+    preloadStepStatus,
+  ]
+  await Promise.all(prerequisites.map((load) => load().catch(reportLoadFailure)))
   await loadRulesAndTemplates()
+}
+
+/**
+ * Switches to the web fonts in one go, when both have arrived or failed, because each switch lays out all
+ * text again.
+ */
+async function switchToWebFonts(): Promise<void> {
+  await Promise.allSettled(webFontNames.map((name) => document.fonts.load(`1em "${name}"`)))
+  // On a first visit, this attribute makes the style sheet use the fonts that are installed on the computer.
+  document.body.removeAttribute('data-installed-fonts')
 }
 
 async function enableOffline(): Promise<void> {
@@ -80,6 +108,7 @@ async function enableOffline(): Promise<void> {
   await startOffline()
 }
 
-// The loader in the head imports this module, which may run from the cache before the body is parsed.
+// A script in the head of index.html imports this module, so it may run from the cache before the body is
+// parsed.
 if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', startPage)
 else startPage()

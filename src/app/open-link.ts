@@ -15,75 +15,115 @@ import { beginDraft } from './drafts/keep-drafts.ts'
 import type { Config } from '../core/config.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
-// Opens a share link, which is a URL whose fragment contains an encoded configuration.
+// Opens a share link, which is a URL whose fragment contains an encoded configuration. The module is loaded
+// on demand, so that only visitors with a link download the decoder.
 
-/**
- * Returns the config unchanged if its chart is available. Otherwise switches it to a supported version, and
- * adds a notice that asks for the chart.
- */
-async function ensureChartAvailable(
-  config: Config,
-  notes: readonly string[],
-): Promise<{ readonly config: Config; readonly notice: Notice | null }> {
-  const notice: Notice | null = notes.length > 0 ? { tone: 'info', text: notes.join(' ') } : null
-  if (!isPackageId(config.chart) || (await loadAnyChart(config.chart))) return { config, notice }
-  const { chart } = initialConfig
-  // The ID of a chart package ends in `@` and its digest.
-  const [, digest = ''] = config.chart.split('@')
-  const text = messages.wanted(formatChartTitle(config.chart), digest, chart)
-  return { config: { ...config, chart }, notice: { tone: 'error', text: [text, ...notes].join(' ') } }
+/** The route of the view that summarises a received link. */
+const linkSummaryView = 'shared'
+
+interface ConfigWithNotice {
+  readonly config: Config
+  /** A banner with the problems of the link; null if there are none. */
+  readonly notice: Notice | null
 }
 
 /**
- * A link opens at its step. Without one, or if the sender added a note to read first, it opens the summary.
- */
-function chooseFirstView(place: RoutePlace, note: string): string {
-  const linkedView = note === '' ? resolveLinkView(place) : null
-  return linkedView ?? 'shared'
-}
-
-/**
- * Shows the configuration of a link. The user's work stays in its draft, and undo returns to it. A link that
- * cannot be opened is reported. A separate module, so that the decoder is loaded only for links.
+ * Shows the configuration of a link, or reports why it cannot be decoded. The user's work stays in its draft,
+ * and Undo returns to it.
  */
 export async function openLink(fragment: string): Promise<void> {
-  const decoded = decodeLink(fragment, defaultConfig)
-  if (!decoded.ok) {
-    replaceAddress('', { view: '', tab: 'values' })
-    notify({ tone: 'error', text: decoded.message })
+  const link = decodeLink(fragment, defaultConfig)
+  if (!link.ok) {
+    clearLinkFromAddress()
+    notify({ tone: 'error', text: link.message })
     return
   }
-  // `place` is the step and tab that the link names; `missing` describes the values that it left out.
-  const { place, senderNote = '', missingContent } = decoded
-  const linkConfig = recogniseStart(decoded.config)
-  const { config, notice } = await ensureChartAvailable(
-    missingContent ? markMissing(linkConfig, missingContent) : linkConfig,
-    decoded.warnings,
-  )
-  // Find the user's own work on the same release, so that the link can be compared with it.
+  const { senderNote = '', missingContent: omittedValues } = link
+  const configWithStartingPoint = recogniseStart(link.config)
+  const linkConfig = omittedValues
+    ? markMissing(configWithStartingPoint, omittedValues)
+    : configWithStartingPoint
+  const { config, notice } = await ensureChartAvailable(linkConfig, link.warnings)
+
   const { undoStack } = getWizardState()
-  const userConfig = getWizardState().config
-  const hasNoUserWork = isSameConfig(userConfig, initialConfig) || findUneditedLink(userConfig) !== null
-  const { name, namespace } = config.release
-  const sameReleaseConfig = [
-    ...(hasNoUserWork ? [] : [userConfig]),
-    ...listRecentDrafts().map((draft) => draft.config),
-  ].find(({ release }) => release.name === name && release.namespace === namespace)
-  // Show the link. `past` and `future` are the undo and redo history.
+  const userConfig = findUserConfig()
+  const draftOfSameRelease = findConfigOfSameRelease(config, userConfig)
   beginDraft()
   setReceivedLink({
     fragment,
     config,
-    yours: sameReleaseConfig ?? null,
+    yours: draftOfSameRelease,
     note: senderNote,
     notice,
-    isIncomplete: missingContent !== undefined,
+    isIncomplete: omittedValues !== undefined,
   })
   await initialiseState(config, {
-    undoStack: hasNoUserWork ? undoStack : [...undoStack, userConfig],
+    undoStack: userConfig ? [...undoStack, userConfig] : undoStack,
     redoStack: [],
   })
-  const entry = readHistoryEntry() ?? { view: chooseFirstView(place, senderNote), tab: place.tab ?? 'values' }
-  openOutputTab(entry.tab)
-  replaceAddress(fragment, entry)
+  showLinkedView(fragment, link.place, senderNote)
+}
+
+/** Removes the fragment from the URL, which leads to the first step. */
+function clearLinkFromAddress(): void {
+  replaceAddress('', { view: '', tab: 'values' })
+}
+
+/**
+ * Returns the config unchanged if its chart is built in, or is a chart package (.tgz) that can be loaded.
+ * Otherwise switches to the default chart, with a notice that asks for the package.
+ */
+async function ensureChartAvailable(config: Config, warnings: readonly string[]): Promise<ConfigWithNotice> {
+  const isChartAvailable = !isPackageId(config.chart) || (await loadAnyChart(config.chart)) !== null
+  if (isChartAvailable) {
+    const notice: Notice | null = warnings.length > 0 ? { tone: 'info', text: warnings.join(' ') } : null
+    return { config, notice }
+  }
+  const fallbackChart = initialConfig.chart
+  // The ID of a chart package ends in `@` and its digest.
+  const [, digest = ''] = config.chart.split('@')
+  const missingPackageText = messages.wanted(formatChartTitle(config.chart), digest, fallbackChart)
+  return {
+    config: { ...config, chart: fallbackChart },
+    notice: { tone: 'error', text: [missingPackageText, ...warnings].join(' ') },
+  }
+}
+
+/**
+ * Returns the config on screen if it is the user's own work; null if it is the default or an unedited link.
+ */
+function findUserConfig(): Config | null {
+  const { config } = getWizardState()
+  const isUnedited = isSameConfig(config, initialConfig) || findUneditedLink(config) !== null
+  return isUnedited ? null : config
+}
+
+/**
+ * Finds the user's own config, on screen or in a draft, for the release of the link, so that the two can be
+ * compared.
+ */
+function findConfigOfSameRelease(linkConfig: Config, userConfig: Config | null): Config | null {
+  const { name, namespace } = linkConfig.release
+  const draftConfigs = listRecentDrafts().map((draft) => draft.config)
+  const candidates = userConfig ? [userConfig, ...draftConfigs] : draftConfigs
+  return candidates.find(({ release }) => release.name === name && release.namespace === namespace) ?? null
+}
+
+/**
+ * Opens the view and the output tab that the link names. After a reload, those that the user last had open
+ * win.
+ */
+function showLinkedView(fragment: string, destination: RoutePlace, senderNote: string): void {
+  const route = readHistoryEntry() ?? {
+    view: chooseFirstView(destination, senderNote),
+    tab: destination.tab ?? 'values',
+  }
+  openOutputTab(route.tab)
+  replaceAddress(fragment, route)
+}
+
+function chooseFirstView(destination: RoutePlace, senderNote: string): string {
+  // The sender's message is in the summary, and is to be read first.
+  if (senderNote !== '') return linkSummaryView
+  return resolveLinkView(destination) ?? linkSummaryView
 }

@@ -1,7 +1,12 @@
 import { StrictMode } from 'react'
 import { renderToString } from 'react-dom/server'
 import { buildValuesFileText, loadCatalog, assessReadiness, getSupportStatus } from '../core/index.ts'
-import { computeFirstValues, firstStartId, applyFirstStart } from './base/loading/first-start.ts'
+import {
+  computeFirstValues,
+  type FirstStart,
+  firstStartId,
+  applyFirstStart,
+} from './base/loading/first-start.ts'
 import { type PrecomputedResults, setPrecomputedResults } from './base/loading/precomputed-results.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { getWizardState, loadRulesAndTemplates } from './base/state/store.ts'
@@ -11,62 +16,90 @@ import { App } from './shell/App.tsx'
 import { computeStepStatuses } from './shell/step-status.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
-// Runs at build time. It renders the first step to HTML, together with the "verdict": the results of checking
-// the values that a new visitor starts with.
+// Runs at build time. It renders the first step of the wizard to HTML, with the configuration that a new
+// visitor starts with and the results of checking it.
 
 /** The content that the build adds to `index.html`. */
 export interface PrerenderedPage {
   /**
-   * The first step, readable before any script loads. Hidden from visitors with a link, saved work, or their
-   * own theme or language.
+   * The first step, readable before any script loads. It is hidden from visitors with a link, saved work, or
+   * their own theme or language.
    */
   readonly html: string
-  /** The values that it shows, as data for the script that takes over. */
+  /** The ID and the content of a script element that passes the configuration and the results to the page. */
   readonly data: { readonly id: string; readonly json: string }
-  /** The first day on which its verdict is not shown. */
+  /** The first day on which the check results are no longer shown, such as `2027-01-01`. */
   readonly until: string
 }
 
-async function deriveVerdict(): Promise<PrecomputedResults> {
+/**
+ * The end of the opening tag of the empty element that `App` renders in place of the lazily loaded diagram.
+ */
+const diagramSlotTagEnd = 'data-first-verdict="picture">'
+
+/** How far ahead the expiry date is set if nothing is known that would outdate the results. */
+const distantExpiryYears = 2
+
+/** Puts the global store into the state that a new visitor gets, and renders the page from that store. */
+export async function prerender(): Promise<PrerenderedPage> {
+  const visitorDefaults = await computeVisitorDefaults()
+  // This sets `initialConfig`, so it must run before the store is filled.
+  await applyFirstStart(visitorDefaults)
+  await initialiseState(initialConfig)
+  const checkResults = await runChecks()
+  setPrecomputedResults(checkResults)
+
+  const json = toScriptSafeJson({ ...visitorDefaults, verdict: checkResults })
+  return {
+    html: renderPageWithDiagram(),
+    data: { id: firstStartId, json },
+    until: computeResultsExpiryDate(visitorDefaults.values.chart),
+  }
+}
+
+/** Computes the configuration of a new visitor, and the text of its values file. */
+async function computeVisitorDefaults(): Promise<FirstStart> {
+  const configFields = await computeFirstValues(initialConfig)
+  const catalog = await loadCatalog(configFields.chart)
+  if (!catalog) throw new Error(`Chart ${configFields.chart} is not offered`)
+  const valuesFileText = buildValuesFileText(
+    { ...initialConfig, ...configFields },
+    catalog,
+    configFields.overrides,
+  )
+  return { values: configFields, file: valuesFileText }
+}
+
+async function runChecks(): Promise<PrecomputedResults> {
   await loadRulesAndTemplates()
   const { view, config } = getWizardState()
   const { summaries } = computeStepStatuses(getWizardState())
-  return { status: assessReadiness(view, config), summaries, manifests: view.manifests.length }
+  const manifestCount = view.manifests.length
+  return { status: assessReadiness(view, config), summaries, manifests: manifestCount }
 }
 
-/**
- * Returns the day on which the verdict becomes outdated. Rules use the date only to check whether the chart
- * is still supported. Once support has ended, any later day will do.
- */
-function computeVerdictExpiry(chart: string): string {
-  const { until = '' } = getSupportStatus(chart, { today: getTodayIsoDate() }) ?? {}
-  const laterDay = `${new Date().getUTCFullYear() + 2}-01-01`
-  return until > getTodayIsoDate() ? until : laterDay
+/** Escapes `<`, so that the JSON cannot close the script element that contains it. */
+function toScriptSafeJson(data: FirstStart): string {
+  return JSON.stringify(data).replaceAll('<', String.raw`\u003c`)
 }
 
-export async function prerender(): Promise<PrerenderedPage> {
-  const values = await computeFirstValues(initialConfig)
-  const catalog = await loadCatalog(values.chart)
-  if (!catalog) throw new Error(`Chart ${values.chart} is not offered`)
-  const firstStart = {
-    values,
-    file: buildValuesFileText({ ...initialConfig, ...values }, catalog, values.overrides),
-  }
-  await applyFirstStart(firstStart)
-  await initialiseState(initialConfig)
-  const verdict = await deriveVerdict()
-  setPrecomputedResults(verdict)
-  // With `<` escaped, the JSON cannot close the script element that contains it.
-  const json = JSON.stringify({ ...firstStart, verdict }).replaceAll('<', String.raw`\u003c`)
-  const page = renderToString(
+function renderPageWithDiagram(): string {
+  const pageHtml = renderToString(
     <StrictMode>
       <App />
     </StrictMode>,
   )
-  return {
-    // The diagram loads lazily, so it is rendered separately and inserted into its empty slot.
-    html: page.replace('data-first-verdict="picture">', (slot) => slot + renderToString(<Diagram />)),
-    data: { id: firstStartId, json },
-    until: computeVerdictExpiry(values.chart),
-  }
+  // The diagram loads lazily, so it is rendered separately and inserted into its empty slot.
+  return pageHtml.replace(diagramSlotTagEnd, (tagEnd) => tagEnd + renderToString(<Diagram />))
+}
+
+/**
+ * Returns the day on which the check results become outdated. Rules use the date only to check whether the
+ * chart is still supported. Once support has ended, any later day will do.
+ */
+function computeResultsExpiryDate(chart: string): string {
+  const today = getTodayIsoDate()
+  const supportEndDate = getSupportStatus(chart, { today })?.until ?? ''
+  if (supportEndDate > today) return supportEndDate
+  return `${new Date().getUTCFullYear() + distantExpiryYears}-01-01`
 }

@@ -3,7 +3,7 @@ import { t } from '../i18n/index.ts'
 import { loadAnyChart } from './base/loading/chart-version.ts'
 import { applyFirstStart } from './base/loading/first-start.ts'
 import { isLinkFragment, parseReviewFragment } from './base/routing/link-fragment.ts'
-import { readHistoryEntry, navigate, replaceAddress } from './base/routing/route.ts'
+import { readFragment, readHistoryEntry, navigate, replaceAddress } from './base/routing/route.ts'
 import { reportLoadFailure } from './base/loading/load-failure.ts'
 import { initialiseState } from './base/state/dispatch.ts'
 import { notify } from './base/state/notices.ts'
@@ -24,152 +24,205 @@ import type { Config } from '../core/config.ts'
 import { yieldToEventLoop } from './base/loading/scheduling.ts'
 import { initialConfig } from './base/state/initial-config.ts'
 
-// Decides which configuration the page starts with: the state of this browser tab, a draft in local storage,
-// a share link in the address bar, or the defaults.
+// Decides which configuration the page starts with. In order of preference, it is the one that this browser
+// tab saved before a reload, a draft in local storage, a share link in the URL fragment, or the default.
+
+/** What the page starts with. */
+interface SessionStart {
+  /** The user's own configuration; null if there is none. */
+  readonly userConfig: Config | null
+  /** Where `userConfig` was found. It is unset in the cases that need no special handling. */
+  readonly source?: 'tab-state' | 'draft-of-link'
+  readonly undoStack?: readonly Config[]
+  /** The invalid text that form fields had before the reload, by field name. */
+  readonly invalidInputs?: JsonObject
+  /** The fragment of a share link to show instead of `userConfig`. */
+  readonly linkToShow: string | null
+}
+
+type TabState = NonNullable<ReturnType<typeof readTabState>>
 
 /** The code that reads drafts is loaded only if there is something to read. */
-const loadDrafts = () => import('./base/state/drafts.ts')
-
-/** Returns the configuration if its chart is available, and null otherwise. */
-async function keepIfChartAvailable(config: Config | null | undefined): Promise<Config | null> {
-  if (!config) return null
-  const { chart } = config
-  return chartMinorsNewestFirst.includes(chart) || (isPackageId(chart) && (await loadAnyChart(chart)))
-    ? config
-    : null
-}
-
-const openTabConfig = async (stored: Json): Promise<Config | null> =>
-  keepIfChartAvailable((await loadDrafts()).readTabConfig(stored))
-
-const openDraft = async (id: string): Promise<Config | null> =>
-  readLocalStorage(buildDraftKey(id)) === null
-    ? null
-    : keepIfChartAvailable((await loadDrafts()).loadDraft(id)?.config)
-
-/** Opens the latest draft for which this browser wrote the given URL fragment. */
-async function openDraftByAddress(fragment: string): Promise<Config | null> {
-  const hasAddress = (id: string): boolean => readLocalStorage(buildDraftAddressKey(id)) === fragment
-  if (!listLocalStorageKeys(draftPrefix).some((key) => hasAddress(key.slice(draftPrefix.length)))) return null
-  return keepIfChartAvailable(
-    (await loadDrafts()).listRecentDrafts().find(({ id }) => hasAddress(id))?.config,
-  )
-}
-
-/** Returns when the draft with the same release name was saved; null if there is none. */
-const findLastSavedTime = async ({ release }: Config): Promise<number | null> =>
-  (await loadDrafts()).listRecentDrafts().find(({ config }) => config.release.name === release.name)?.saved ??
-  null
-
-const showLink = (fragment: string): Promise<void> =>
-  import('./open-link.ts').then(({ openLink }) => openLink(fragment))
-
-/** Returns the share link in the address bar, unless this tab wrote it; null if there is none. */
-function readForeignLink(): string | null {
-  const reviewLink = parseReviewFragment(location.hash)
-  if (reviewLink !== null) history.replaceState(null, '', `#${reviewLink}`)
-  const fragment = location.hash.slice(1)
-  return isLinkFragment(fragment) && !readHistoryEntry() ? fragment : null
-}
-
-interface InitialState {
-  /** The user's own work; null if there is none. */
-  readonly work: Config | null
-  /** The undo history. */
-  readonly past?: readonly Config[]
-  readonly inputs?: JsonObject
-  /** A share link to show instead of the user's work. */
-  readonly link: string | null
-  /** Set if the work is the state of the tab, or the draft of another tab that the address led to. */
-  readonly source?: 'tab' | 'address'
-}
+const importDraftsModule = () => import('./base/state/drafts.ts')
 
 /**
- * Chooses the work and the link to start with. A link that this tab wrote contains only a part of the work,
- * so it is used only if the tab state and the draft are gone.
- */
-async function findInitialState(draftId: string): Promise<InitialState> {
-  const state = readTabState()
-  const foreignLink = readForeignLink()
-  const fragment = location.hash.slice(1)
-  // First choice: the state that this tab saved before a reload.
-  const tabConfig = state?.config === undefined ? null : await openTabConfig(state.config)
-  const isRestored = state !== null && (tabConfig !== null || state.config === undefined)
-  if (isRestored && foreignLink === null) {
-    const past = (await Promise.all(state.past.map(openTabConfig))).filter((config) => config !== null)
-    return {
-      work: tabConfig,
-      past,
-      inputs: state.inputs,
-      link: fragment === '' ? null : state.link,
-      source: 'tab',
-    }
-  }
-  // Second choice: the tab's work behind a link from somebody else, or the tab's draft.
-  const work = tabConfig ?? (foreignLink === null ? await openDraft(draftId) : null)
-  if (work || !isLinkFragment(fragment)) return { work, link: foreignLink }
-  // Last choice: the draft for which the address was written, or else the link itself.
-  const draftConfig = await openDraftByAddress(fragment)
-  return draftConfig ? { work: draftConfig, link: null, source: 'address' } : { work: null, link: fragment }
-}
-
-/**
- * Starts the page with the state of this tab, its draft or the defaults, and opens a link that somebody else
- * wrote. From then on, saves the work and keeps the configuration in the address. Returns a function to end
- * that.
+ * Fills the store with the configuration to start with. From then on, saves each change and mirrors it in the
+ * URL. Returns a function that stops this.
  */
 export async function startSession(): Promise<() => void> {
   const sessionEnd = new AbortController()
-  // `tab.from` is the ID that this tab had before; it differs from `tab.id` in a duplicated tab.
-  const tab = await identifyTab()
-  const { work, past = [], inputs = {}, link, source } = await findInitialState(tab.from)
-  await applyFirstStart()
-  setResumedWork(work && { saved: await findLastSavedTime(work) })
-  await initialiseState(work ?? initialConfig, { undoStack: past, redoStack: [] })
-  const isReloaded = source === 'tab' && tab.id === tab.from
-  startSavingDrafts(tab.id, isReloaded && work !== null && link === null, sessionEnd.signal)
-  // Open the link, or tell the user about drafts.
-  const fragment = location.hash.slice(1)
-  if (link !== null) {
-    await showLink(link)
-    // The user had moved on from the link to a view with an address of its own.
-    if (!isLinkFragment(fragment)) replaceAddress(fragment, { view: fragment, tab: 'values' })
-  } else if (source === 'address') adoptAddress(fragment)
-  else if (!work) offerDrafts()
-  // Restore the invalid text of form fields, then start saving and following the address.
-  if (Object.keys(inputs).length > 0)
-    await import('./form/restore-inputs.ts').then((form) => form.restoreInputs(inputs), reportLoadFailure)
+  // The two IDs differ in a duplicated browser tab.
+  const { id: tabId, from: previousTabId } = await identifyTab()
+  const start = await chooseSessionStart(previousTabId)
+  await fillStore(start)
+
+  const isReloaded = start.source === 'tab-state' && tabId === previousTabId
+  const isNewerThanDraft = isReloaded && start.userConfig !== null && start.linkToShow === null
+  startSavingDrafts(tabId, isNewerThanDraft, sessionEnd.signal)
+
+  if (start.linkToShow !== null) await openLinkAtCurrentView(start.linkToShow)
+  else if (start.source === 'draft-of-link') announceDraftOfLink()
+  else if (!start.userConfig) offerDrafts()
+
+  await restoreInvalidInputs(start.invalidInputs)
   startSavingTabState(sessionEnd.signal)
   openOutputTab(readHistoryEntry()?.tab ?? 'values')
-  window.addEventListener('hashchange', onHashChange, { signal: sessionEnd.signal })
-  void waitForState(({ areRulesLoaded }) => areRulesLoaded)
-    .then(yieldToEventLoop)
-    .then(() => import('./share/keep-address.ts'))
-    .then(({ startUpdatingAddress }) => startUpdatingAddress(sessionEnd.signal))
-    .catch(reportLoadFailure)
+  syncWithAddressBar(sessionEnd.signal)
   return () => sessionEnd.abort()
 }
 
-/** Records the address of a draft as written by this tab, and tells the user that the draft was opened. */
-function adoptAddress(fragment: string): void {
-  replaceAddress(fragment, readHistoryEntry() ?? { view: '', tab: 'values' })
+/**
+ * Chooses the configuration and the link to start with. A link that this tab wrote into the URL contains only
+ * a part of the configuration, so it is used only if the tab state and the draft are gone.
+ */
+async function chooseSessionStart(draftId: string): Promise<SessionStart> {
+  const tabState = readTabState()
+  rewriteLegacyLink()
+  const externalLink = findExternalLink()
+  const fragment = readFragment()
+  // A tab saves no config while the user has changed nothing.
+  const storedConfig = tabState?.config
+  const tabConfig = storedConfig === undefined ? null : await loadTabConfig(storedConfig)
+
+  const isTabConfigUnusable = storedConfig !== undefined && tabConfig === null
+  const shouldRestoreTab = tabState !== null && !isTabConfigUnusable && externalLink === null
+  if (shouldRestoreTab) return restoreTabState(tabState, tabConfig, fragment)
+  if (tabConfig) return { userConfig: tabConfig, linkToShow: externalLink }
+
+  const tabDraftConfig = externalLink === null ? await loadDraftConfig(draftId) : null
+  if (tabDraftConfig) return { userConfig: tabDraftConfig, linkToShow: null }
+  if (!isLinkFragment(fragment)) return { userConfig: null, linkToShow: null }
+
+  const linkDraftConfig = await loadDraftOfLink(fragment)
+  if (linkDraftConfig) return { userConfig: linkDraftConfig, linkToShow: null, source: 'draft-of-link' }
+  return { userConfig: null, linkToShow: fragment }
+}
+
+async function restoreTabState(
+  tabState: TabState,
+  userConfig: Config | null,
+  fragment: string,
+): Promise<SessionStart> {
+  const undoConfigs = await Promise.all(tabState.past.map(loadTabConfig))
+  return {
+    userConfig,
+    undoStack: undoConfigs.filter((config) => config !== null),
+    invalidInputs: tabState.inputs,
+    // The link that the tab showed is not opened again if the URL no longer has a fragment.
+    linkToShow: fragment === '' ? null : tabState.link,
+    source: 'tab-state',
+  }
+}
+
+async function loadTabConfig(storedConfig: Json): Promise<Config | null> {
+  const { readTabConfig } = await importDraftsModule()
+  return keepIfChartAvailable(readTabConfig(storedConfig))
+}
+
+async function loadDraftConfig(draftId: string): Promise<Config | null> {
+  if (readLocalStorage(buildDraftKey(draftId)) === null) return null
+  const { loadDraft } = await importDraftsModule()
+  return keepIfChartAvailable(loadDraft(draftId)?.config)
+}
+
+/** Loads the latest draft for which this browser wrote the given link into the URL. */
+async function loadDraftOfLink(fragment: string): Promise<Config | null> {
+  const isDraftOfLink = (id: string): boolean => readLocalStorage(buildDraftAddressKey(id)) === fragment
+  const draftIds = listLocalStorageKeys(draftPrefix).map((key) => key.slice(draftPrefix.length))
+  if (!draftIds.some(isDraftOfLink)) return null
+  const { listRecentDrafts } = await importDraftsModule()
+  const draft = listRecentDrafts().find(({ id }) => isDraftOfLink(id))
+  return keepIfChartAvailable(draft?.config)
+}
+
+/** Returns the configuration if its chart is built in, or is a package that can be loaded; otherwise null. */
+async function keepIfChartAvailable(config: Config | null | undefined): Promise<Config | null> {
+  if (!config) return null
+  if (chartMinorsNewestFirst.includes(config.chart)) return config
+  if (!isPackageId(config.chart)) return null
+  const loadedChart = await loadAnyChart(config.chart)
+  return loadedChart ? config : null
+}
+
+async function fillStore({ userConfig, undoStack = [] }: SessionStart): Promise<void> {
+  await applyFirstStart()
+  const resumedWork = userConfig ? { saved: await findLastSavedTime(userConfig) } : null
+  setResumedWork(resumedWork)
+  await initialiseState(userConfig ?? initialConfig, { undoStack, redoStack: [] })
+}
+
+/** Returns when the draft with the same release name was saved; null if there is none. */
+async function findLastSavedTime({ release }: Config): Promise<number | null> {
+  const { listRecentDrafts } = await importDraftsModule()
+  const draft = listRecentDrafts().find(({ config }) => config.release.name === release.name)
+  return draft?.saved ?? null
+}
+
+/** Opens a link. If the user had gone on from it to another view before the reload, returns to that view. */
+async function openLinkAtCurrentView(link: string): Promise<void> {
+  const fragment = readFragment()
+  await importAndOpenLink(link)
+  const isViewName = !isLinkFragment(fragment)
+  if (isViewName) replaceAddress(fragment, { view: fragment, tab: 'values' })
+}
+
+/**
+ * Records the link in the URL as written by this tab, and tells the user that its draft was opened instead.
+ */
+function announceDraftOfLink(): void {
+  replaceAddress(readFragment(), readHistoryEntry() ?? { view: '', tab: 'values' })
   notify({ tone: 'info', text: t`Opened your draft for this address. Drafts leave out detected secrets.` })
 }
 
-/** Offers drafts of other tabs and earlier visits in a new tab. */
+/** Tells the user in a new tab that there are drafts of other tabs or earlier visits. */
 function offerDrafts(): void {
   if (listLocalStorageKeys(draftPrefix).length === 0) return
   const action = { title: t`Show`, onClick: () => navigate('open') }
   notify({ tone: 'info', text: t`This browser has drafts of earlier work.`, action })
 }
 
-const onHashChange = (): void => void openPastedLink().catch(reportLoadFailure)
+async function restoreInvalidInputs(inputs: JsonObject = {}): Promise<void> {
+  if (Object.keys(inputs).length === 0) return
+  await import('./form/restore-inputs.ts').then((form) => form.restoreInputs(inputs), reportLoadFailure)
+}
 
-/** Opens a share link that was entered in the address bar of an open page. */
+/**
+ * Opens links that are entered in the address bar. Once the rules have loaded, also writes each change there.
+ */
+function syncWithAddressBar(signal: AbortSignal): void {
+  window.addEventListener('hashchange', () => void openPastedLink().catch(reportLoadFailure), { signal })
+  void waitForState(({ areRulesLoaded }) => areRulesLoaded)
+    .then(yieldToEventLoop)
+    .then(() => import('./share/keep-address.ts'))
+    .then(({ startUpdatingAddress }) => startUpdatingAddress(signal))
+    .catch(reportLoadFailure)
+}
+
 async function openPastedLink(): Promise<void> {
-  const fragment = readForeignLink()
-  if (fragment === null) return
-  await showLink(fragment)
+  rewriteLegacyLink()
+  const link = findExternalLink()
+  if (link === null) return
+  await importAndOpenLink(link)
+  // Opening the link has set the view without an event, so the router must be told.
   window.dispatchEvent(new Event('hashchange'))
   await loadRulesAndTemplates()
+}
+
+async function importAndOpenLink(link: string): Promise<void> {
+  const { openLink } = await import('./open-link.ts')
+  await openLink(link)
+}
+
+/** Changes a link of an earlier version in the URL, such as `#view=2.abc`, to the current form `#2.abc`. */
+function rewriteLegacyLink(): void {
+  const link = parseReviewFragment(location.hash)
+  if (link !== null) history.replaceState(null, '', `#${link}`)
+}
+
+/** Returns the share link in the URL; null if there is none, or if this tab wrote it. */
+function findExternalLink(): string | null {
+  const fragment = readFragment()
+  if (!isLinkFragment(fragment)) return null
+  const isWrittenByThisTab = readHistoryEntry() !== null
+  return isWrittenByThisTab ? null : fragment
 }

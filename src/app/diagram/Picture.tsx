@@ -1,12 +1,12 @@
 import { Button, classNames } from '../../ui/Button.tsx'
 import { VerdictLine } from '../../ui/Panel.tsx'
-import { revealLine } from '../base/routing/place-finding.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { editValues } from '../base/state/edit-values.ts'
 import { type FileProblem, useFileProblem } from './file-problem.ts'
 import type { PictureHeadline } from './headline.ts'
 import { messages } from './messages.ts'
 import styles from './Picture.module.css'
+import { revealLine } from '../base/routing/reveal-in-output.ts'
 
 // The frame of the diagram: a headline, the drawing and one line below it, at a fixed height. If the values
 // file has a problem, that replaces the headline.

@@ -13,7 +13,7 @@ import { openDialog } from '../base/state/open-dialog.ts'
 import { openFactInput } from '../base/routing/open-fact.ts'
 import { openField } from '../base/routing/open-field.ts'
 import { ValuesToCorrect } from '../base/components/ValuesToCorrect.tsx'
-import { locateFinding, revealLine } from '../base/routing/place-finding.ts'
+import { locateFinding } from '../base/routing/place-finding.ts'
 import { listActionableFindings, useReadiness } from '../base/state/readiness.ts'
 import { navigate } from '../base/routing/route.ts'
 import { findStepForFinding } from '../base/routing/step-of-finding.ts'
@@ -25,6 +25,7 @@ import styles from './Findings.module.css'
 import { combineSafeFixes } from './fix-several.ts'
 import { acceptMessages, panelMessages as messages } from './messages.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { revealLine } from '../base/routing/reveal-in-output.ts'
 
 // The Findings page. It lists all violated rules with their fixes, most severe first.
 

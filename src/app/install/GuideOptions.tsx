@@ -9,7 +9,7 @@ import {
 } from '../../core/exchange/installers/index.ts'
 import { getActiveFleet } from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
-import { LabelledText } from '../base/components/LabelledInput.tsx'
+import { LabelledText, type TextControl } from '../base/components/LabelledInput.tsx'
 import { createParserSchema } from '../base/form/field.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { getWizardState, useWizard } from '../base/state/store.ts'
@@ -91,7 +91,7 @@ function OciChart(): React.JSX.Element {
     // different chart source.
     setExportChoices({ ociChart: text.trim() })
   }
-  const input = {
+  const input: TextControl = {
     content: field.value,
     error: fieldState.error?.message ?? null,
     change,

@@ -7,7 +7,7 @@ import { toEditorText } from '../../editor/text.ts'
 import { t } from '../../i18n/index.ts'
 import { flushEditorText, startUndoStep } from '../base/state/edit-values.ts'
 import { needsPreview } from '../base/state/needs-preview.ts'
-import { findMarkers, revealInManifests } from '../base/routing/place-finding.ts'
+import { findMarkers } from '../base/routing/place-finding.ts'
 import { getWizardState, useStableValue, useWizard } from '../base/state/store.ts'
 import { dispatch } from '../base/state/dispatch.ts'
 import {
@@ -22,6 +22,7 @@ import {
 } from './known-problems.ts'
 import { askLanguage } from './ask-language.ts'
 import { createLazyComponent } from '../base/loading/lazy-component.tsx'
+import { revealInManifests } from '../base/routing/reveal-in-output.ts'
 
 // The code editor for the values file, with completion, help, underlines and quick fixes. It underlines
 // "problems", which a worker finds in the text, and "findings", which the rules find in the values.

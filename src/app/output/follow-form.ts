@@ -6,7 +6,6 @@ import type { LineRequest } from '../../editor/CodePane.tsx'
 import { toEditorText } from '../../editor/text.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import { findFormLocations, listStepFields, valueEditingSteps } from '../../wizard/steps/field-index.ts'
-import { useRevealRequest } from '../base/routing/place-finding.ts'
 import { readView, useView } from '../base/routing/route.ts'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { notify } from '../base/state/notices.ts'
@@ -22,6 +21,7 @@ import { generatedManifestPattern } from './long-blocks.ts'
 import { messages } from './messages.ts'
 import { subscribeToFieldChoice } from './on-field-chosen.ts'
 import type { Config } from '../../core/config.ts'
+import { useRevealRequest } from '../base/routing/reveal-in-output.ts'
 
 // Makes the values editor follow the form. It decides which lines to mark and scroll to, for the current
 // step, the field in use, or the last change.

@@ -4,13 +4,13 @@ import { Button } from '../../ui/Button.tsx'
 import { PathCode } from '../../ui/Text.tsx'
 import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
 import { openField } from '../base/routing/open-field.ts'
-import { revealLine } from '../base/routing/place-finding.ts'
 import { navigate } from '../base/routing/route.ts'
 import { findSettingTitle } from '../base/text/setting-name.ts'
 import { useDeepEqualSelector } from '../base/state/store.ts'
 import styles from './Troubleshoot.module.css'
 import { messages } from './messages.ts'
 import { hasOpenValuesFile } from './diagnosis-input.ts'
+import { revealLine } from '../base/routing/reveal-in-output.ts'
 
 interface FaultySettingProps {
   readonly setting: SettingAtFault

@@ -10,24 +10,29 @@ import { useDeepEqualSelector } from '../state/store.ts'
 
 const messages = {
   title: () => t`Virtual cluster shown`,
-  all: () => t`Template for all`,
+  sharedValues: () => t`Template for all`,
+}
+
+interface FleetMemberSelectProps {
+  /** What is shown until the user selects a virtual cluster. */
+  readonly until: DefaultFleetView
 }
 
 /**
- * A drop-down that selects which of several virtual clusters is shown. `until` says what is shown until the
- * user selects one: the `first` cluster, or the template that `all` share. In the second case, the template
- * is also an option, with the empty name as its value.
+ * A drop-down that selects which virtual cluster of a fleet is shown. If the default is the values that they
+ * all share, those are an option too, with the empty name as its value.
  */
-export function ClusterChoice({ until }: { readonly until: DefaultFleetView }): React.JSX.Element | null {
-  const names = useDeepEqualSelector(({ config }) => listFleetNames(config))
-  const shownName = useShownMemberName(until)
-  if (names.length === 0) return null
-  const allOption = until === 'shared-values' ? [{ value: '', label: messages.all() }] : []
+export function ClusterChoice({ until: defaultView }: FleetMemberSelectProps): React.JSX.Element | null {
+  const memberNames = useDeepEqualSelector(({ config }) => listFleetNames(config))
+  const shownMemberName = useShownMemberName(defaultView)
+  if (memberNames.length === 0) return null
+  const options = memberNames.map((name) => ({ value: name, label: name }))
+  if (defaultView === 'shared-values') options.unshift({ value: '', label: messages.sharedValues() })
   return (
     <SelectInput
       aria-label={messages.title()}
-      options={[...allOption, ...names.map((name) => ({ value: name, label: name }))]}
-      value={shownName}
+      options={options}
+      value={shownMemberName}
       onChange={({ target }) => showFleetMember(target.value)}
     />
   )

@@ -6,26 +6,13 @@ import styles from './FileDiffs.module.css'
 // Shows the changes that the wizard proposes for the user's files: as diffs, or as instructions for editing
 // them by hand.
 
-/**
- * Returns the lines of a hunk. The margin of a changed line is its sign; that of an unchanged line is its
- * number in the old file.
- */
-function addLineMargins({
-  oldStart,
-  lines,
-}: Hunk): readonly { readonly margin: string; readonly text: string }[] {
-  let oldLineNumber = oldStart - 1
-  // A line that starts with a backslash is the note "No newline at end of file".
-  return lines
-    .filter((line) => !line.startsWith('\\'))
-    .map((line) => {
-      if (!line.startsWith('+')) oldLineNumber++
-      return {
-        margin: line.startsWith(' ') ? String(oldLineNumber) : line.slice(0, 1),
-        text: line.slice(1).trimEnd(),
-      }
-    })
+interface DiffLine {
+  /** What stands before the text: `+` or `-` for a changed line, otherwise its number in the old file. */
+  readonly gutter: string
+  readonly text: string
 }
+
+const gapAfterGutter = '  '
 
 /** A diff of each file: the changed lines with their context. */
 export const FileDiffs = ({ files }: { readonly files: readonly ChangedFile[] }): React.JSX.Element => (
@@ -38,7 +25,7 @@ export const FileDiffs = ({ files }: { readonly files: readonly ChangedFile[] })
 
 function FileDiff({ name, before, after }: ChangedFile): React.JSX.Element {
   const hunks = computeHunks(before, after)
-  const countLines = (sign: string): number =>
+  const countLines = (sign: '+' | '-'): number =>
     hunks.flatMap(({ lines }) => lines).filter((line) => line.startsWith(sign)).length
   return (
     // Scrollable regions must be focusable with the keyboard.
@@ -50,18 +37,36 @@ function FileDiff({ name, before, after }: ChangedFile): React.JSX.Element {
       </p>
       {hunks.map((hunk) => (
         <pre key={hunk.oldStart}>
-          {addLineMargins(hunk).map(({ margin, text }, index) => (
+          {listDiffLines(hunk).map(({ gutter, text }, index) => (
             // The same line can appear several times.
             // oxlint-disable-next-line react/no-array-index-key
-            <span key={index} className={styles['line']} data-sign={margin}>
-              <span className={styles['margin']}>{margin}</span>
-              <ColouredCode text={`  ${text}\n`} />
+            <span key={index} className={styles['line']} data-sign={gutter}>
+              <span className={styles['margin']}>{gutter}</span>
+              <ColouredCode text={`${gapAfterGutter}${text}\n`} />
             </span>
           ))}
         </pre>
       ))}
     </section>
   )
+}
+
+/**
+ * Splits the lines of a hunk in a unified diff, which start with `+`, `-` or a space, into gutter and text.
+ */
+function listDiffLines({ oldStart, lines }: Hunk): readonly DiffLine[] {
+  const diffLines: DiffLine[] = []
+  let oldLineNumber = oldStart
+  for (const line of lines) {
+    const sign = line.slice(0, 1)
+    // A line that starts with a backslash is the remark "No newline at end of file".
+    if (sign === '\\') continue
+    const isUnchanged = sign === ' '
+    diffLines.push({ gutter: isUnchanged ? String(oldLineNumber) : sign, text: line.slice(1).trimEnd() })
+    const isInOldFile = sign !== '+'
+    if (isInOldFile) oldLineNumber++
+  }
+  return diffLines
 }
 
 /** One line with the colours that the editor gives to keys and comments. */

@@ -15,17 +15,18 @@ import { dispatch } from '../state/dispatch.ts'
 import styles from './FindingCard.module.css'
 import { createLazyComponent } from '../loading/lazy-component.tsx'
 
-// Displays a finding (a violated rule) with buttons for its fixes. `FindingNote` only displays; `FindingCard`
-// also applies the fixes.
+// Displays a finding (a violated rule) with buttons for its fixes. `FindingMessage` only displays;
+// `FindingCard` also applies the fixes.
 
-interface NoteAction {
+/** A button below a finding. */
+interface FindingAction {
   readonly title: string
   /** Shown instead of the title, which is then only the accessible name. */
-  readonly short?: string
+  readonly shortTitle?: string | undefined
   readonly onClick: () => void
 }
 
-interface FindingNoteProps {
+interface FindingMessageProps {
   readonly severity: Severity
   /** The fault in a few words. */
   readonly title?: string
@@ -34,16 +35,16 @@ interface FindingNoteProps {
   /** The name of the team, if the finding comes from one of its rules. */
   readonly team?: string | undefined
   /** Consequence and reason, shown on demand. */
-  readonly why?: string
-  /** URLs, or `repository path@tag`. */
-  readonly docs?: readonly string[]
+  readonly why?: string | undefined
+  /** The sources of the explanation: URLs, or `repository path@tag`. */
+  readonly docs?: readonly string[] | undefined
   /** The recommended fix first, then alternatives. */
-  readonly fixes?: readonly NoteAction[]
+  readonly fixes?: readonly FindingAction[]
   /** Other actions: go to the field or line, or mute the rule. */
-  readonly links?: readonly NoteAction[]
+  readonly links?: readonly FindingAction[]
 }
 
-/** Marks a finding of a team's own rule. */
+/** Marks a finding of a team's own rule. The tag has the same colour as that for vCluster Pro features. */
 const TeamTag = ({ team }: { readonly team: string }): React.JSX.Element => (
   <Tag tone="pro">
     <span className={styles['team']}>
@@ -53,21 +54,21 @@ const TeamTag = ({ team }: { readonly team: string }): React.JSX.Element => (
   </Tag>
 )
 
-const renderButtons = (actions: readonly NoteAction[], variant: 'plain' | 'quiet'): React.ReactNode =>
-  actions.map(({ title, short, onClick }) => (
+const renderButtons = (actions: readonly FindingAction[], variant: 'plain' | 'quiet'): React.ReactNode =>
+  actions.map(({ title, shortTitle, onClick }) => (
     <Button
       key={title}
       size="small"
       variant={variant}
-      aria-label={short ? title : undefined}
+      aria-label={shortTitle ? title : undefined}
       onClick={onClick}
     >
-      {short ?? title}
+      {shortTitle || title}
     </Button>
   ))
 
 /** A finding with its severity, reason and fixes. */
-export function FindingNote(props: FindingNoteProps): React.JSX.Element {
+export function FindingNote(props: FindingMessageProps): React.JSX.Element {
   const { severity, title, message, team, why, docs = [], fixes = [], links = [] } = props
   return (
     <div className={classNames(styles['note'], styles[severity])} data-severity={severity}>
@@ -100,13 +101,13 @@ const FixDialog = createLazyComponent(
 )
 
 /** Returns the label of the button that leads to the upgrade steps, or to the move to a new cluster. */
-export const formatWayForwardTitle = (forward: UpgradeWorkaround): string =>
-  forward === 'steps' ? t`Show the steps` : t`Move to a new cluster`
+export const formatWayForwardTitle = (workaround: UpgradeWorkaround): string =>
+  workaround === 'steps' ? t`Show the steps` : t`Move to a new cluster`
 
 interface FindingCardProps {
   readonly finding: Finding
   /** Additional actions next to the fixes. */
-  readonly links?: readonly NoteAction[]
+  readonly links?: readonly FindingAction[]
   /**
    * For display next to a field: uses short button labels, and leaves the explanation to the findings page.
    */
@@ -116,54 +117,73 @@ interface FindingCardProps {
 /** A finding with its fixes. A fix that removes or replaces settings shows a preview first. */
 export function FindingCard({ finding, links = [], isBrief = false }: FindingCardProps): React.JSX.Element {
   const [previewedFix, setPreviewedFix] = useState<Fix | null>(null)
-  // `forward` is set if a running cluster cannot simply take the change: it needs upgrade steps or a new
-  // cluster.
-  const { severity, title, message, teamName, why, docs, fix, alternatives = [], upgradeWorkaround } = finding
-  const apply = ({ patch }: Fix): void => {
+  const applyFix = ({ patch }: Fix): void => {
     runKeepingFocus(() => {
       setPreviewedFix(null)
       dispatch({ type: 'fix', patch })
     })
   }
-  const fixActions = [fix, ...alternatives]
-    .filter((candidate) => candidate !== undefined)
-    .map((offeredFix) => ({
-      title: offeredFix.title,
-      ...(isBrief && offeredFix.shortTitle && { short: offeredFix.shortTitle }),
-      onClick: () =>
-        needsPreview(offeredFix, getWizardState().config) ? setPreviewedFix(offeredFix) : apply(offeredFix),
-    }))
-  const forwardActions = upgradeWorkaround
-    ? [{ title: formatWayForwardTitle(upgradeWorkaround), onClick: () => navigate('install') }]
-    : []
-  const purposeActions = finding.dependsOnPurpose
-    ? [
-        {
-          title: t`This is not for production`,
-          onClick: () => runKeepingFocus(() => choosePurpose('development')),
-        },
-      ]
-    : []
-  // The first button is the recommended one. Upgrade steps come before the fixes, a new cluster after them.
-  const fixes =
-    upgradeWorkaround === 'steps'
-      ? [...forwardActions, ...fixActions]
-      : [...fixActions, ...forwardActions, ...purposeActions]
+  const previewOrApplyFix = (fix: Fix): void => {
+    if (needsPreview(fix, getWizardState().config)) setPreviewedFix(fix)
+    else applyFix(fix)
+  }
+  const fixActions = listFixes(finding).map((fix) => ({
+    title: fix.title,
+    shortTitle: isBrief ? fix.shortTitle : undefined,
+    onClick: () => previewOrApplyFix(fix),
+  }))
   return (
     <>
       <FindingNote
-        {...{ severity, title, message, team: teamName, fixes, links }}
-        {...(!isBrief && { why, docs })}
+        severity={finding.severity}
+        title={finding.title}
+        message={finding.message}
+        team={finding.teamName}
+        why={isBrief ? undefined : finding.why}
+        docs={isBrief ? undefined : finding.docs}
+        fixes={addOtherRemedies(fixActions, finding)}
+        links={links}
       />
       {previewedFix && (
         <FixDialog
           fix={previewedFix}
-          onApply={() => apply(previewedFix)}
+          onApply={() => applyFix(previewedFix)}
           onClose={() => setPreviewedFix(null)}
         />
       )}
     </>
   )
+}
+
+function listFixes({ fix, alternatives = [] }: Finding): readonly Fix[] {
+  return fix ? [fix, ...alternatives] : alternatives
+}
+
+/**
+ * Adds the buttons that resolve a finding without a fix. If a running cluster cannot simply take the change,
+ * one leads to the upgrade steps or to the move to a new cluster. Another changes the purpose to development.
+ */
+function addOtherRemedies(
+  fixActions: readonly FindingAction[],
+  { upgradeWorkaround, dependsOnPurpose }: Finding,
+): readonly FindingAction[] {
+  const actions = [...fixActions]
+  if (upgradeWorkaround) {
+    const workaroundAction = {
+      title: formatWayForwardTitle(upgradeWorkaround),
+      onClick: () => navigate('install'),
+    }
+    // The first button is the recommended one. Upgrade steps come before the fixes, a new cluster after them.
+    if (upgradeWorkaround === 'steps') return [workaroundAction, ...fixActions]
+    actions.push(workaroundAction)
+  }
+  if (dependsOnPurpose) {
+    actions.push({
+      title: t`This is not for production`,
+      onClick: () => runKeepingFocus(() => choosePurpose('development')),
+    })
+  }
+  return actions
 }
 
 type SeverityCounts = Readonly<Record<Severity, number>>

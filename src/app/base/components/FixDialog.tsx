@@ -16,13 +16,11 @@ interface FixDialogProps {
 
 /** Previews what a fix changes in the values file. */
 export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.Element {
-  const texts = useMemo(
-    () => ({
-      before: getWizardState().view.valuesYaml,
-      after: deriveConfigView(computeConfigAfterAction({ type: 'fix', patch: fix.patch })).valuesYaml,
-    }),
-    [fix],
-  )
+  const valuesYaml = useMemo(() => {
+    const before = getWizardState().view.valuesYaml
+    const fixedConfig = computeConfigAfterAction({ type: 'fix', patch: fix.patch })
+    return { before, after: deriveConfigView(fixedConfig).valuesYaml }
+  }, [fix])
   const actions = (
     <>
       <Button onClick={onClose}>{t`Cancel`}</Button>
@@ -36,7 +34,7 @@ export function FixDialog({ fix, onApply, onClose }: FixDialogProps): React.JSX.
       <p
         className={styles['lead']}
       >{t`Review the changes before you apply them. You can undo them later.`}</p>
-      <DiffLines label={t`Changes to the values file`} {...texts} />
+      <DiffLines label={t`Changes to the values file`} before={valuesYaml.before} after={valuesYaml.after} />
     </Dialog>
   )
 }

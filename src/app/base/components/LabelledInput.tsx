@@ -5,7 +5,7 @@ import styles from './LabelledInput.module.css'
 // Form rows with a label, a help text and an error message, for fields that are not settings of the chart,
 // such as the release name.
 
-interface LabelledInputProps {
+interface LabelledControlRowProps {
   readonly id: string
   readonly title: string
   readonly help?: string | undefined
@@ -16,19 +16,22 @@ interface LabelledInputProps {
   readonly children: React.ReactNode
 }
 
-export function LabelledInput(props: LabelledInputProps): React.JSX.Element {
-  const { id, help, error, below, ...row } = props
+/** A row around any control. The control is passed as `children`, and must have the given `id`. */
+export function LabelledInput(props: LabelledControlRowProps): React.JSX.Element {
+  const { id, help, error, below, ...rowProps } = props
   const ids = buildFieldIds(id)
-  const alert = error && (
+  const errorMessage = error && (
     <p id={ids.error} role="alert" className={styles['error']}>
       {error}
     </p>
   )
-  const note = help && <span id={ids.help}>{help}</span>
-  return <LabelledRow {...row} htmlFor={id} note={note} below={alert || below} />
+  const helpText = help && <span id={ids.help}>{help}</span>
+  return <LabelledRow {...rowProps} htmlFor={id} note={helpText} below={errorMessage || below} />
 }
 
+/** The text, the error and the event handlers of a text input. */
 export interface TextControl {
+  /** The text that the input shows. */
   readonly content: string
   readonly error: string | null
   readonly change: (text: string) => void
@@ -36,30 +39,35 @@ export interface TextControl {
 }
 
 /** Converts the result of `useTextField` to the props of an input element. */
-export const buildInputProps = (id: string, { content, error, change, onBlur }: TextControl) => ({
-  id,
-  value: content,
-  invalid: error !== null,
-  'aria-describedby': buildFieldIds(id).describedBy(error !== null),
-  onChange: (event: React.ChangeEvent<HTMLInputElement>) => change(event.target.value),
-  onBlur,
-})
+export const buildInputProps = (id: string, input: TextControl) => {
+  const hasError = input.error !== null
+  return {
+    id,
+    value: input.content,
+    invalid: hasError,
+    'aria-describedby': buildFieldIds(id).describedBy(hasError),
+    onChange: (event: React.ChangeEvent<HTMLInputElement>) => input.change(event.target.value),
+    onBlur: input.onBlur,
+  }
+}
 
-export interface TextFieldAppearance extends Pick<LabelledInputProps, 'help' | 'wide' | 'below'> {
+export interface TextFieldAppearance extends Pick<LabelledControlRowProps, 'help' | 'wide' | 'below'> {
   readonly placeholder?: string
   readonly isRequired?: boolean
   readonly disabled?: boolean
 }
 
+/** A row with a one-line text input. */
 export function LabelledText(
   props: TextFieldAppearance & { id: string; title: string; input: TextControl },
 ): React.JSX.Element {
-  const { input, placeholder, isRequired, disabled, ...row } = props
-  const appearance = { placeholder, disabled, className: row.wide ? styles['long'] : undefined }
-  const invalid = input.error !== null || (isRequired === true && input.content === '')
+  const { input, placeholder, isRequired, disabled, ...rowProps } = props
+  const appearance = { placeholder, disabled, className: rowProps.wide ? styles['long'] : undefined }
+  const isRequiredButEmpty = isRequired === true && input.content === ''
+  const isInvalid = input.error !== null || isRequiredButEmpty
   return (
-    <LabelledInput {...row} error={input.error}>
-      <TextInput mono {...buildInputProps(row.id, input)} {...appearance} invalid={invalid} />
+    <LabelledInput {...rowProps} error={input.error}>
+      <TextInput mono {...buildInputProps(rowProps.id, input)} {...appearance} invalid={isInvalid} />
     </LabelledInput>
   )
 }

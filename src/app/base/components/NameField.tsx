@@ -6,8 +6,8 @@ import { LabelledText, type TextControl } from './LabelledInput.tsx'
 import { LazyPart } from './LazyPart.tsx'
 import { createComponentLoadedAfterPaint } from '../loading/lazy-component.tsx'
 
-// The input for the name or namespace of the Helm release. It is painted before the form library loads;
-// `Connect` then attaches it to the form.
+// The input for the name or namespace of the Helm release. It is on screen before the form library has
+// loaded, so it handles typing itself until `TextFieldBridge` connects it to the form.
 
 const fieldTexts = {
   name: () => ({ title: t`Name`, help: t`Cannot be changed later.` }),
@@ -17,33 +17,51 @@ const fieldTexts = {
   }),
 }
 
-const loadForm = () => import('../form/connect.ts')
-const Connect = createComponentLoadedAfterPaint(loadForm)
+type ReleaseField = keyof typeof fieldTexts
 
-/** Writes the name or namespace as soon as the form has loaded. */
-export const writeReleaseField = (of: keyof typeof fieldTexts, text: string): void =>
-  void loadForm().then(({ enterEarlyText }) => enterEarlyText(`release-${of}`, text), reportLoadFailure)
+interface ReleaseTextFieldProps {
+  readonly of: ReleaseField
+}
 
-/** `of` selects the field: `name` or `namespace`. */
-export function NameField({ of }: { readonly of: keyof typeof fieldTexts }): React.JSX.Element {
-  const content = useWizard(({ config }) => config.release[of])
-  // The state of the input. It is undefined until the user types or `Connect` reports the form's state.
-  const [input, setInput] = useState<TextControl>()
-  // Handles typing until `Connect` has supplied the form's own handler.
-  function change(text: string): void {
-    setInput({ content: text, error: null, change, onBlur: () => writeReleaseField(of, text) })
-    writeReleaseField(of, text)
+const importFormBridge = () => import('../form/connect.ts')
+const TextFieldBridge = createComponentLoadedAfterPaint(importFormBridge)
+
+export function NameField({ of: field }: ReleaseTextFieldProps): React.JSX.Element {
+  const fieldName = `release-${field}` as const
+  const storedText = useWizard(({ config }) => config.release[field])
+  // This is undefined until the user types, or until the bridge supplies the state and handlers of the form.
+  const [inputState, setInputState] = useState<TextControl>()
+
+  function handleChangeBeforeFormLoads(text: string): void {
+    setInputState({
+      content: text,
+      error: null,
+      change: handleChangeBeforeFormLoads,
+      // An error shows only if the text is written while the input has no focus, so it is written again.
+      onBlur: () => writeReleaseField(field, text),
+    })
+    writeReleaseField(field, text)
+  }
+
+  const initialInputState: TextControl = {
+    content: storedText,
+    error: null,
+    change: handleChangeBeforeFormLoads,
   }
   return (
     <>
-      <LabelledText
-        id={`release-${of}`}
-        {...fieldTexts[of]()}
-        input={input ?? { content, error: null, change }}
-      />
+      <LabelledText id={fieldName} {...fieldTexts[field]()} input={inputState ?? initialInputState} />
       <LazyPart shouldHideInlineError>
-        <Connect name={`release-${of}`} onInput={setInput} />
+        <TextFieldBridge name={fieldName} onStateChange={setInputState} />
       </LazyPart>
     </>
+  )
+}
+
+/** Writes the name or namespace as soon as the form has loaded. */
+export function writeReleaseField(field: ReleaseField, text: string): void {
+  void importFormBridge().then(
+    ({ enterEarlyText }) => enterEarlyText(`release-${field}`, text),
+    reportLoadFailure,
   )
 }

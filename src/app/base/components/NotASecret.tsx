@@ -13,7 +13,10 @@ import type { Config } from '../../../core/config.ts'
 // "not a secret" mark. A mark has the path and value of a setting, and a `part` if it covers only a piece of
 // that value.
 
-/** Returns a function that lists the secrets in the value at a path of the overrides. */
+/**
+ * Returns a function that lists the secrets in the value at a path of the overrides. It is cached for each
+ * config.
+ */
 export const createSecretFinder = memoizePerObject(({ overrides, notSecret }: Config) =>
   createSecretsAtPathLookup(overrides, notSecret),
 )
@@ -26,26 +29,33 @@ export function NotASecret({ path }: { readonly path: Path }): React.JSX.Element
   const config = useWizard((state) => state.config)
   const wholeValueMark = createNotSecretMark(config.overrides, path)
   if (!wholeValueMark) return null
-  const marks = listCurrentMarks(config)
+  const savedMarks = listCurrentMarks(config)
   const text = String(wholeValueMark.value)
-  // The parts that are already marked and those that still count as secrets, in the order of the text.
-  const shownMarks = [
-    ...marks.filter((mark) => isSameJson(mark.path, path)),
-    ...createSecretFinder(config)(path).map((part) => ({ ...wholeValueMark, part })),
-  ].toSorted((a, b) => text.indexOf(a.part ?? '') - text.indexOf(b.part ?? ''))
+  const markedParts = savedMarks
+    .filter((mark) => isSameJson(mark.path, path))
+    .map((mark) => ({ mark, isMarked: true }))
+  const findSecrets = createSecretFinder(config)
+  // A part that still counts as a secret comes with the mark that its button would save.
+  const secretParts = findSecrets(path).map((part) => ({
+    mark: { ...wholeValueMark, part },
+    isMarked: false,
+  }))
+  const partsInTextOrder = [...markedParts, ...secretParts].toSorted(
+    (a, b) => text.indexOf(a.mark.part ?? '') - text.indexOf(b.mark.part ?? ''),
+  )
+  const hasSeveralParts = partsInTextOrder.length > 1
   return (
     <>
-      {shownMarks.map((mark) => {
-        const isMarked = marks.includes(mark)
+      {partsInTextOrder.map(({ mark, isMarked }) => {
         const label = isMarked ? t`Treat as a secret` : t`Not a secret`
-        const toggledMarks = isMarked ? marks.filter((other) => other !== mark) : [...marks, mark]
+        const toggledMarks = isMarked ? savedMarks.filter((other) => other !== mark) : [...savedMarks, mark]
         return (
           <div key={mark.part ?? text} className={styles['value']}>
             <samp>{mark.part ?? text}</samp>
             <Button
               variant="link"
               size="small"
-              aria-label={`${label}: ${shownMarks.length > 1 ? mark.part : formatPath(path)}`}
+              aria-label={`${label}: ${hasSeveralParts ? mark.part : formatPath(path)}`}
               onClick={() => dispatchEdit({ notSecret: toggledMarks })}
             >
               {label}

@@ -9,9 +9,12 @@ import { useWizard } from '../state/store.ts'
 // The purpose of a virtual cluster, such as development or production, decides how strict the warnings are.
 // The config stores it as `intent`.
 
-export function choosePurpose(value: string): void {
-  const intent = intents.find(({ id }) => id === value)?.id
-  if (intent) dispatchEdit((config) => confirmFacts(config, ['purpose'], { cluster: { intent } }))
+/** Stores the purpose, and records that the user has stated it. An unknown ID is ignored. */
+export function choosePurpose(purposeId: string): void {
+  const purpose = intents.find(({ id }) => id === purposeId)
+  if (!purpose) return
+  const patch = { cluster: { intent: purpose.id } }
+  dispatchEdit((config) => confirmFacts(config, ['purpose'], patch))
 }
 
 /**
@@ -19,12 +22,13 @@ export function choosePurpose(value: string): void {
  */
 export function Purpose(): React.JSX.Element {
   const id = 'release-purpose'
+  const purpose = useWizard(({ config }) => resolvePurpose(config))
   return (
     <LabelledInput id={id} title={t`Purpose`} help={t`Decides how strict the warnings are.`}>
       <SelectInput
         id={id}
         aria-describedby={buildFieldIds(id).help}
-        value={useWizard(({ config }) => resolvePurpose(config))}
+        value={purpose}
         options={intents.map(({ id: value, title }) => ({ value, label: translate(title) }))}
         onChange={({ target }) => choosePurpose(target.value)}
       />

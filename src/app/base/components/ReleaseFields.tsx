@@ -17,39 +17,41 @@ import { dispatchEdit } from '../state/dispatch.ts'
 // the tool that installs it.
 
 const messages = {
-  tool: () => t`Installed with`,
-  toolHelp: () => t`Decides which commands you get.`,
+  installer: () => t`Installed with`,
+  installerHelp: () => t`Decides which commands you get.`,
 }
 
-function ToolField(): React.JSX.Element {
-  const id = 'release-tool'
+/** The installer is shown only for a running release. For a new one, the Install step asks for it. */
+export function ReleaseFields(): React.JSX.Element {
+  const isReleaseRunning = useWizard(({ config }) => config.cluster.previous !== null)
+  const isStandaloneOrDocker = useDeploymentMode() !== null
   return (
-    <LabelledInput id={id} title={messages.tool()} help={messages.toolHelp()}>
+    <>
+      <NameField of="name" />
+      {!isStandaloneOrDocker && <NameField of="namespace" />}
+      <Purpose />
+      {isReleaseRunning && <InstallerField />}
+    </>
+  )
+}
+
+function InstallerField(): React.JSX.Element {
+  const id = 'release-tool'
+  const installerId = useWizard(({ config }) => resolveInstaller(config).tool)
+  return (
+    <LabelledInput id={id} title={messages.installer()} help={messages.installerHelp()}>
       <SelectInput
         id={id}
         aria-describedby={buildFieldIds(id).help}
-        value={useWizard(({ config }) => resolveInstaller(config).tool)}
+        value={installerId}
         options={installerIds.map((value) => ({ value, label: installerTraitsById[value].title }))}
-        onChange={({ target }) => {
-          const tool = installerIds.find((toolId) => toolId === target.value)
-          if (tool) dispatchEdit((config) => buildInstallerPatch(config, tool))
-        }}
+        onChange={({ target }) => chooseInstaller(target.value)}
       />
     </LabelledInput>
   )
 }
 
-/** The tool is shown only for a running release. For a new one, the Install step asks for it. */
-export function ReleaseFields(): React.JSX.Element {
-  const isRunning = useWizard(({ config }) => config.cluster.previous !== null)
-  // The mode is null unless vCluster runs without a host cluster (Standalone or Docker).
-  const hasHost = useDeploymentMode() === null
-  return (
-    <>
-      <NameField of="name" />
-      {hasHost && <NameField of="namespace" />}
-      <Purpose />
-      {isRunning && <ToolField />}
-    </>
-  )
+function chooseInstaller(selectedValue: string): void {
+  const installerId = installerIds.find((id) => id === selectedValue)
+  if (installerId) dispatchEdit((config) => buildInstallerPatch(config, installerId))
 }

@@ -5,25 +5,30 @@ import { useDeepEqualSelector, useWizard } from '../state/store.ts'
 import { FindingCard, buildFindingKey } from './FindingCard.tsx'
 import styles from './SideEffects.module.css'
 
-interface SideEffectsProps {
+interface AnswerConsequencesProps {
   readonly answer: RecentAnswer
   readonly step: string
 }
 
 /**
- * Shows the errors and warnings that the user's last choice in a control has caused on other steps, and
- * describes what else it changed.
+ * Shows the errors and warnings that the user's last answer in a control has caused on other steps, and
+ * describes which other settings it changed.
  */
-export default function SideEffects({ answer, step }: SideEffectsProps): React.JSX.Element {
-  const { control, before, after } = answer
-  const sentence = useWizard((state) => describeSideEffects(control, step, before, after, state))
-  const findings = useDeepEqualSelector((state) => findCausedFindings(answer, step, state))
+export default function AnswerConsequences({
+  answer,
+  step: stepId,
+}: AnswerConsequencesProps): React.JSX.Element {
+  const { control: controlId, before: stateBefore, after: stateAfter } = answer
+  const otherChangesText = useWizard((currentState) =>
+    describeSideEffects(controlId, stepId, stateBefore, stateAfter, currentState),
+  )
+  const findings = useDeepEqualSelector((state) => findCausedFindings(answer, stepId, state))
   return (
     <>
       {findings.map((finding) => (
         <FindingCard key={buildFindingKey(finding)} finding={finding} isBrief />
       ))}
-      {sentence !== '' && <output className={styles['note']}>{sentence}</output>}
+      {otherChangesText !== '' && <output className={styles['note']}>{otherChangesText}</output>}
     </>
   )
 }

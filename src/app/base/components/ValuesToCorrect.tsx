@@ -12,18 +12,22 @@ import styles from './ValuesToCorrect.module.css'
 // Invalid text in a form field is not written to the values file. These components remind the user of such
 // fields.
 
-function formatFieldTitle({ step, title }: ValueToCorrect): string {
-  const formStep = steps.find(({ id }) => id === step && id !== 'start')
-  return formStep ? `${translate(formStep.title)}: ${title}` : title
+/**
+ * Puts the title of the step before that of the field. Fields of the Start step, such as "Name", stand alone.
+ */
+function formatFieldTitle({ step: stepId, title }: ValueToCorrect): string {
+  if (stepId === 'start') return title
+  const step = steps.find(({ id }) => id === stepId)
+  return step ? `${translate(step.title)}: ${title}` : title
 }
 
 function listFixes(input: ValueToCorrect, onLeave: (() => void) | undefined) {
   const { name, suggestion } = input
-  const open = (): void => {
+  const openFieldOfInput = (): void => {
     onLeave?.()
     openInput(input)
   }
-  const goToField = { title: t`Go to the field`, onClick: open }
+  const goToField = { title: t`Go to the field`, onClick: openFieldOfInput }
   if (suggestion === undefined) return [goToField]
   return [
     { title: t`Use ${suggestion}`, onClick: () => runKeepingFocus(() => applySuggestion(name)) },
@@ -31,15 +35,20 @@ function listFixes(input: ValueToCorrect, onLeave: (() => void) | undefined) {
   ]
 }
 
-interface InputNotesProps {
+interface InvalidInputWarningsProps {
   readonly inputs: readonly ValueToCorrect[]
-  /** Closes the dialog that shows the notes, before a field is opened. */
+  /** Closes the dialog that shows the warnings, before a field is opened. */
   readonly onLeave?: () => void
+  /** Makes the warnings say that the text is missing from the share link, instead of from the values file. */
   readonly isForLink?: boolean
 }
 
 /** Shows a warning for each field with invalid text, with a button that opens the field. */
-export const InputNotes = ({ inputs, onLeave, isForLink }: InputNotesProps): React.ReactNode =>
+export const InputNotes = ({
+  inputs,
+  onLeave,
+  isForLink: isInShareDialog,
+}: InvalidInputWarningsProps): React.ReactNode =>
   inputs.length > 0 && (
     <div className={styles['stack']}>
       {inputs.map((input) => (
@@ -48,7 +57,7 @@ export const InputNotes = ({ inputs, onLeave, isForLink }: InputNotesProps): Rea
           severity="warning"
           title={formatFieldTitle(input)}
           message={
-            isForLink
+            isInShareDialog
               ? t`Your input is not in the link. ${input.message}`
               : t`Your input is not in the file. ${input.message}`
           }
@@ -64,7 +73,8 @@ export const InputNotes = ({ inputs, onLeave, isForLink }: InputNotesProps): Rea
 /** Lists the fields with invalid text on steps other than the current one. */
 export function ValuesToCorrect(): React.JSX.Element | null {
   // A card above its own field would move that field while the user corrects it.
-  const inputs = useValuesToCorrect().filter(({ step }) => step !== readCurrentAddress())
+  const currentStepId = readCurrentAddress()
+  const inputs = useValuesToCorrect().filter(({ step }) => step !== currentStepId)
   const count = inputs.length
   if (count === 0) return null
   return (

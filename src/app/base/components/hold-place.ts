@@ -1,97 +1,154 @@
 import { runAfterMouseRelease } from '../loading/when-released.ts'
 
-// Keeps the focused form field at the same position on the screen while the content above it grows or
-// shrinks.
+// Keeps the form control that the user works with at the same position on the screen while findings appear or
+// vanish above it. The scroll anchoring of browsers is not enough: Safari has none, and the others stop at
+// the end of the page.
 
-function findScrollContainer(element: Element): HTMLElement | null {
-  let parent = element.parentElement
-  while (parent && !/auto|scroll/.test(getComputedStyle(parent).overflowY)) parent = parent.parentElement
-  return parent
-}
+/** Positions can be fractions of a pixel, so smaller differences are ignored. */
+const tolerancePx = 1
 
-let activeHold: { readonly field: Element; readonly end: () => void } | null = null
-
-/**
- * Scrolls the page so that a field stays at its place on the screen while findings appear or vanish above it,
- * until it loses the focus. The scroll anchoring of browsers is not enough: Safari has none, and the others
- * stop at the end of the page.
- */
-function holdPlace(field: HTMLElement): void {
-  if (activeHold?.field === field) return
-  // A long text area scrolls inside its frame.
-  const frame = field.localName === 'textarea' ? field.parentElement : null
-  const outline = frame ?? field
-  const scroller = findScrollContainer(outline)
-  const content = scroller?.firstElementChild
-  if (!scroller || !(content instanceof HTMLElement)) return
-  const measureTop = (): number => outline.getBoundingClientRect().top
-  let targetTop = measureTop()
-  let lastScrollTop = scroller.scrollTop
-  activeHold?.end()
-  let paddingBelowPx = 0
-
-  const restore = (): void => {
-    if (!field.isConnected) return end()
-    // The scroll event arrives a frame late, and the user's scrolling must not be undone meanwhile. A page
-    // that gets shorter scrolls up by itself.
-    const scrolledPx = scroller.scrollTop - lastScrollTop
-    const isAtEnd = scroller.scrollTop + scroller.clientHeight >= scroller.scrollHeight - 1
-    if (scrolledPx > 0 || !isAtEnd) targetTop -= scrolledPx
-    scrollToTarget()
-    lastScrollTop = scroller.scrollTop
-  }
-  // Differences of less than one pixel are ignored.
-  const scrollToTarget = (): void => {
-    if (Math.abs(measureTop() - targetTop) < 1) return
-    scroller.scrollTop += measureTop() - targetTop
-    if (measureTop() - targetTop < 1) return
-    // The page is too short to scroll that far, so it is extended at its end.
-    paddingBelowPx += scroller.clientHeight
-    content.style.marginBlockEnd = `${paddingBelowPx}px`
-    scroller.scrollTop += measureTop() - targetTop
-  }
-  // Watch the content and the user's scrolling until the field loses the focus.
-  const observer = new MutationObserver(restore)
-  const onScroll = (): void => {
-    targetTop = measureTop()
-    lastScrollTop = scroller.scrollTop
-  }
-  const onLeave = (): void => {
-    observer.disconnect()
-    runAfterMouseRelease(end)
-  }
-  const end = (): void => {
-    if (activeHold?.end !== end) return
-    observer.disconnect()
-    scroller.removeEventListener('scroll', onScroll)
-    field.removeEventListener('blur', onLeave)
-    content.style.marginBlockEnd = ''
-    scroller.style.overflowAnchor = ''
-    activeHold = null
-  }
-
-  activeHold = { field, end }
-  scroller.style.overflowAnchor = 'none'
-  observer.observe(scroller, { childList: true, characterData: true, subtree: true })
-  scroller.addEventListener('scroll', onScroll)
-  field.addEventListener('blur', onLeave)
-  // Ending the previous hold has removed its extra margin, which may have moved this field.
-  restore()
-}
-
-/** Returns an event handler that holds the event's control in place if it matches `selector`. */
-const createHoldHandler =
-  (selector: string) =>
-  ({ target }: React.SyntheticEvent): void => {
-    const control = target instanceof Element && target.closest<HTMLElement>(selector)
-    if (control) holdPlace(control)
-  }
+/** Matches the buttons inside the row of a setting, which has the path of that setting in `data-path`. */
+const settingButtonSelector = '[data-path] button'
 
 /**
- * Props for an element whose controls keep their place. A radio button changes the page at its click, before
- * its input event.
+ * Spread these props on an element to keep its controls from moving on the screen while they are in use.
+ * Clicks are handled too, because a radio button changes the page at its click, before its input event.
  */
 export const holdPlaceHandlers = {
-  onInputCapture: createHoldHandler('input, select, textarea'),
-  onClickCapture: createHoldHandler('input, textarea, [data-path] button'),
+  onInputCapture: (event: React.SyntheticEvent): void => anchorEventTarget(event, 'input, select, textarea'),
+  onClickCapture: (event: React.SyntheticEvent): void =>
+    anchorEventTarget(event, `input, textarea, ${settingButtonSelector}`),
+}
+
+interface AnchorElements {
+  readonly control: HTMLElement
+  /** The element whose position on the screen is kept: the control, or the wrapper of a text area. */
+  readonly measuredElement: HTMLElement
+  readonly scrollContainer: HTMLElement
+  /** The first child of the scroll container. It gets a bottom margin if the page is too short. */
+  readonly content: HTMLElement
+}
+
+/** Only one control is anchored at a time. */
+let activeAnchor: ScrollAnchor | null = null
+
+function anchorEventTarget({ target }: React.SyntheticEvent, controlSelector: string): void {
+  if (!(target instanceof Element)) return
+  const control = target.closest<HTMLElement>(controlSelector)
+  if (!control || activeAnchor?.elements.control === control) return
+  const elements = findAnchorElements(control)
+  if (!elements) return
+  // The new anchor measures first, because stopping the previous one removes its margin, which may move the
+  // control.
+  const anchor = new ScrollAnchor(elements)
+  activeAnchor?.stop()
+  activeAnchor = anchor
+  anchor.start()
+}
+
+/** Returns null if the control is not inside a scroll container. */
+function findAnchorElements(control: HTMLElement): AnchorElements | null {
+  // A long text area scrolls inside its wrapper.
+  const textAreaWrapper = control.localName === 'textarea' ? control.parentElement : null
+  const measuredElement = textAreaWrapper ?? control
+  const scrollContainer = findScrollContainer(measuredElement)
+  const content = scrollContainer?.firstElementChild
+  if (!scrollContainer || !(content instanceof HTMLElement)) return null
+  return { control, measuredElement, scrollContainer, content }
+}
+
+function findScrollContainer(element: Element): HTMLElement | null {
+  for (let ancestor = element.parentElement; ancestor; ancestor = ancestor.parentElement) {
+    const canScroll = /auto|scroll/.test(getComputedStyle(ancestor).overflowY)
+    if (canScroll) return ancestor
+  }
+  return null
+}
+
+/** Scrolls after each change of the page so that one control stays where it was, until it loses the focus. */
+class ScrollAnchor {
+  readonly elements: AnchorElements
+  readonly #contentObserver = new MutationObserver(() => this.#restorePosition())
+  /** Where the top of the control should be, measured from the top of the window. */
+  #targetTopPx = 0
+  #lastScrollTopPx = 0
+  #extraMarginPx = 0
+
+  constructor(elements: AnchorElements) {
+    this.elements = elements
+    this.#recordPosition()
+  }
+
+  start(): void {
+    const { control, scrollContainer } = this.elements
+    scrollContainer.style.overflowAnchor = 'none'
+    this.#contentObserver.observe(scrollContainer, { childList: true, characterData: true, subtree: true })
+    scrollContainer.addEventListener('scroll', this.#recordPosition)
+    control.addEventListener('blur', this.#handleBlur)
+    this.#restorePosition()
+  }
+
+  /** Undoes `start`. It does nothing if this anchor has already been stopped. */
+  stop(): void {
+    if (activeAnchor !== this) return
+    const { control, scrollContainer, content } = this.elements
+    this.#contentObserver.disconnect()
+    scrollContainer.removeEventListener('scroll', this.#recordPosition)
+    control.removeEventListener('blur', this.#handleBlur)
+    content.style.marginBlockEnd = ''
+    scrollContainer.style.overflowAnchor = ''
+    activeAnchor = null
+  }
+
+  /** Makes the current position of the control the one to keep. */
+  readonly #recordPosition = (): void => {
+    this.#targetTopPx = this.#measureTopPx()
+    this.#lastScrollTopPx = this.elements.scrollContainer.scrollTop
+  }
+
+  readonly #handleBlur = (): void => {
+    this.#contentObserver.disconnect()
+    // Removing the margin may move the page, which must not happen in the middle of a click.
+    runAfterMouseRelease(() => this.stop())
+  }
+
+  #restorePosition(): void {
+    const { control, scrollContainer } = this.elements
+    if (!control.isConnected) return this.stop()
+    // The scroll event arrives an animation frame late, and the user's scrolling must not be undone
+    // meanwhile.
+    this.#targetTopPx -= this.#measureUserScrollPx()
+    this.#scrollToTarget()
+    this.#lastScrollTopPx = scrollContainer.scrollTop
+  }
+
+  /** Returns how far the user has scrolled down since the position was last recorded or restored. */
+  #measureUserScrollPx(): number {
+    const { scrollTop, clientHeight, scrollHeight } = this.elements.scrollContainer
+    const scrolledDownPx = scrollTop - this.#lastScrollTopPx
+    const isAtPageEnd = scrollTop + clientHeight >= scrollHeight - tolerancePx
+    // A page that gets shorter scrolls up by itself, and is then at its end.
+    const isCausedByShorterPage = scrolledDownPx <= 0 && isAtPageEnd
+    return isCausedByShorterPage ? 0 : scrolledDownPx
+  }
+
+  #scrollToTarget(): void {
+    const { scrollContainer, content } = this.elements
+    if (Math.abs(this.#measureDriftPx()) < tolerancePx) return
+    scrollContainer.scrollTop += this.#measureDriftPx()
+    const isPageTooShort = this.#measureDriftPx() >= tolerancePx
+    if (!isPageTooShort) return
+    this.#extraMarginPx += scrollContainer.clientHeight
+    content.style.marginBlockEnd = `${this.#extraMarginPx}px`
+    scrollContainer.scrollTop += this.#measureDriftPx()
+  }
+
+  /** Returns how far the control is below its target. The result is negative if it is above. */
+  #measureDriftPx(): number {
+    return this.#measureTopPx() - this.#targetTopPx
+  }
+
+  #measureTopPx(): number {
+    return this.elements.measuredElement.getBoundingClientRect().top
+  }
 }

@@ -1,9 +1,9 @@
-// Decides whether the global keyboard shortcuts (Ctrl+Z for undo, and the slash) apply, or whether the key
-// belongs to the focused text field.
+// Decides whether the global keyboard shortcuts (Ctrl+Z for undo, and the slash for search) apply, or whether
+// the key belongs to the focused text field.
 
 /**
- * Checks whether the user can type into an element. Radio buttons, which include cards and segmented
- * controls, do not count.
+ * Checks whether the user can type into an element. Checkboxes do not count, and neither do radio buttons,
+ * which include cards and segmented controls.
  */
 const isEditable = (target: EventTarget | null): boolean =>
   target instanceof HTMLElement &&
@@ -22,9 +22,11 @@ export function focusAfterAction(control: HTMLElement): void {
 export const hasOwnUndo = (target: EventTarget | null): boolean =>
   isEditable(target) && target !== autoFocusedControl
 
-/** Whether a slash was typed outside text fields, code panes and dialogs. */
-export const isSlashShortcut = ({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean =>
-  key === '/' &&
-  !(ctrlKey || metaKey || altKey) &&
-  !isEditable(target) &&
-  !(target instanceof HTMLElement && target.closest('dialog, [role="textbox"]'))
+/** Checks whether a slash was typed outside text fields, code panes and dialogs. */
+export function isSlashShortcut({ key, ctrlKey, metaKey, altKey, target }: KeyboardEvent): boolean {
+  const isPlainSlash = key === '/' && !ctrlKey && !metaKey && !altKey
+  if (!isPlainSlash || isEditable(target)) return false
+  const isInDialogOrCodePane =
+    target instanceof HTMLElement && target.closest('dialog, [role="textbox"]') !== null
+  return !isInDialogOrCodePane
+}

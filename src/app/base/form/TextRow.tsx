@@ -4,22 +4,18 @@ import { findTextField, type TextFieldName } from './text-fields.ts'
 import { useTextField } from './use-field.ts'
 
 /**
- * A form row for one of the text fields that `text-fields.ts` defines. It is disabled while the field's value
- * is null.
+ * A form row for one of the text fields that `text-fields.ts` defines. The definition that `name` selects
+ * reads the text from the config and writes it back.
  */
 export function TextRow({
   name,
   ...appearance
 }: TextFieldAppearance & { readonly name: TextFieldName }): React.JSX.Element {
   const field = findTextField(name)
-  const disabled = useWizard(field.read) === null
+  // A field reads null if its value comes from a reference, such as a Secret, and cannot be edited as text.
+  const isReference = useWizard(field.read) === null
+  const inputState = useTextField(field)
   return (
-    <LabelledText
-      id={name}
-      title={field.title()}
-      disabled={disabled}
-      input={useTextField(field)}
-      {...appearance}
-    />
+    <LabelledText id={name} title={field.title()} disabled={isReference} input={inputState} {...appearance} />
   )
 }

@@ -5,26 +5,42 @@ import { commitInput, pageForm, touchInput } from './form.ts'
 import { findTextField, type TextFieldName } from './text-fields.ts'
 import { useTextField } from './use-field.ts'
 
-// Attaches a text input that was painted before the form library loaded, such as the release name, to the
+// Connects a text input that was on screen before the form library loaded, such as the release name, to the
 // form of the page.
 
-/** Enters and validates text that was typed before the form had loaded. */
-export function enterEarlyText(name: TextFieldName, text: string): void {
-  pageForm.register(name, buildValidationRules(findTextField(name).schema))
-  pageForm.setValue(name, text, { shouldValidate: true })
-  commitInput(findTextField(name), text)
-  if (document.activeElement?.id !== name) touchInput(name)
+interface TextFieldBridgeProps {
+  readonly name: TextFieldName
+  /** Receives the text, the error and the event handlers that the existing input should use. */
+  readonly onStateChange: (inputState: TextControl) => void
 }
 
 /**
- * Renders nothing, and passes the field's state to the existing input through `onInput`. Replacing that input
- * would lose its focus.
+ * Renders nothing, and passes the state of a form field to its parent, which renders the input. Replacing
+ * that input with a connected one would lose its focus.
  */
-export default function Connect(props: { name: TextFieldName; onInput: (input: TextControl) => void }): null {
-  const { content, error, change, onBlur } = useTextField(findTextField(props.name))
-  const report = useEffectEvent((inputState: Omit<TextControl, 'change'>) =>
-    props.onInput({ ...inputState, change, onBlur }),
+export default function TextFieldBridge({ name, onStateChange }: TextFieldBridgeProps): null {
+  const inputState = useTextField(findTextField(name))
+  const { content, error } = inputState
+  const sendState = useEffectEvent((latestContent: string, latestError: string | null) =>
+    onStateChange({
+      content: latestContent,
+      error: latestError,
+      change: inputState.change,
+      onBlur: inputState.onBlur,
+    }),
   )
-  useLayoutEffect(() => report({ content, error }), [content, error])
+  // The handlers are new in each render. As dependencies, they would make this and its parent render for
+  // ever.
+  useLayoutEffect(() => sendState(content, error), [content, error])
   return null
+}
+
+/** Validates text that was typed before the form had loaded, and writes it to the config if it is valid. */
+export function enterEarlyText(name: TextFieldName, text: string): void {
+  const field = findTextField(name)
+  pageForm.register(name, buildValidationRules(field.schema))
+  pageForm.setValue(name, text, { shouldValidate: true })
+  commitInput(field, text)
+  const hasUserLeftField = document.activeElement?.id !== name
+  if (hasUserLeftField) touchInput(name)
 }

@@ -1,3 +1,4 @@
+// This import configures zod for the content security policy of the page.
 import '../loading/zod-config.ts'
 import * as z from 'zod/mini'
 import type { Json, Parsed, Path } from '../../../core/index.ts'
@@ -7,14 +8,14 @@ import type { WizardState } from '../state/store.ts'
 // Defines `FormField`, which links an input to a value in the config, and helpers that validate its text with
 // zod.
 
-/** `Content` is what the user enters, and `Value` is what is stored in the config. */
+/** `Content` is what the control holds, usually a text. `Value` is what the config stores for it. */
 export interface FormField<Content = string, Value extends Json | undefined = Json | undefined> {
-  /** Unique, and without dots. */
+  /** A unique name. It must have no dots, because react-hook-form reads those as a path. */
   readonly name: string
   readonly title: () => string
   /**
-   * The ID of the step that has the field. It is unset in a dialog, where invalid text does not count in the
-   * status.
+   * The ID of the step that has the field. It is unset in a dialog, whose invalid text is not listed among
+   * the page's "values to correct".
    */
   readonly step?: string
   readonly path?: Path
@@ -22,13 +23,15 @@ export interface FormField<Content = string, Value extends Json | undefined = Js
   readonly isShown?: (state: WizardState) => boolean
   /** Checks what is typed, and converts it to the value. */
   readonly schema: z.ZodMiniType<Value, Content>
+  /** Reads the current value from the config. */
   readonly read: (state: WizardState) => Json | undefined
+  /** Returns the action that stores a value in the config; null if there is nothing to do. */
   readonly write: (value: Value) => Action | null
-  /** Writes the text that an issue of the schema suggests. */
+  /** Returns the action that stores a suggested text, such as `50Gi` in place of the invalid `50 GB`. */
   readonly writeSuggestion?: (text: string) => Action
   /**
-   * When the text becomes invalid, returns the action that undoes what its valid beginning wrote during
-   * typing.
+   * Each valid keystroke is stored, so typing `50 GB` stores `50` on the way. Once the text is invalid, this
+   * returns the action that takes such a partial value back.
    */
   readonly revert?: () => Action | null
 }
@@ -37,10 +40,10 @@ export interface FormField<Content = string, Value extends Json | undefined = Js
 export const createParserSchema = <Value, Content = string>(
   parse: (content: Content) => Parsed<Value> & { readonly line?: number },
 ) =>
-  z.transform((input: Content, { issues }): Value => {
-    const parsed = parse(input)
+  z.transform((content: Content, { issues }): Value => {
+    const parsed = parse(content)
     if (parsed.ok) return parsed.value
-    issues.push({ code: 'custom', message: parsed.reason, input, params: { line: parsed.line } })
+    issues.push({ code: 'custom', message: parsed.reason, input: content, params: { line: parsed.line } })
     return z.NEVER
   })
 
@@ -54,9 +57,13 @@ export function readSuggestion(issue: z.core.$ZodIssue | undefined): string | un
 }
 
 /**
- * Returns the react-hook-form rules that validate with a schema. Null content is valid: the user has typed
- * nothing.
+ * Returns the react-hook-form rules that validate with a schema. For that library, a string is an error
+ * message, and both true and undefined mean valid.
  */
 export const buildValidationRules = (schema: z.ZodMiniType) => ({
-  validate: (content: unknown) => content === null || findFirstIssue(schema, content)?.message,
+  validate: (content: unknown): true | string | undefined => {
+    const isNothingTyped = content === null
+    if (isNothingTyped) return true
+    return findFirstIssue(schema, content)?.message
+  },
 })

@@ -5,69 +5,94 @@ import { useInvalidInputs, type ValueToCorrect } from '../state/invalid-inputs.t
 import { getWizardState, subscribeBeforePaint, type WizardState } from '../state/store.ts'
 import { type FormField, readSuggestion } from './field.ts'
 
-// Tracks what the user has typed into form fields. Valid text is written to the config at once. Invalid text
-// stays in the form, and is listed as a "value to correct".
+// Tracks the input in form fields: what the user has typed, usually a text. Valid input is written to the
+// config at once. Invalid input stays in the form, and the page lists it as a "value to correct".
 
 /**
- * The single form of the page, shared by all steps. It holds only typed text: a field whose form value is
- * null shows the value from the config.
+ * The single form of the page, shared by all steps. It holds only input: a field for which it has null shows
+ * the value from the config.
  */
 export const pageForm = createFormControl<Record<string, unknown>>({ mode: 'onChange' })
 
-/** Records the last text typed into a field, and whether it was written to the config. */
+/** Describes the last input in a field. The input itself is in `pageForm`. */
 interface FieldEdit {
   /**
-   * The parts of the field's definition that are needed here. After a reload, a setting has no schema until
-   * it is edited again.
+   * The parts of the field's definition that are needed here. `schema` is optional, because
+   * `restore-inputs.ts` has none for chart settings when it recreates their edits after a reload.
    */
   readonly field: Pick<FormField<unknown>, 'title' | 'step' | 'path' | 'read' | 'isShown'> &
     Partial<Pick<FormField<unknown>, 'schema' | 'writeSuggestion'>>
+  /** True if the input was valid. */
   readonly isWritten: boolean
+  /** A valid text that the user probably meant, such as `50Gi` for `50 GB`. */
   readonly suggestion?: string | undefined
   /**
-   * The field's value and the chart after the edit, used to notice later changes. It is unset while the
-   * action waits for a load.
+   * The field's value and the chart version right after the edit, used to notice later changes. It is unset
+   * until the store has processed the edit, which may first have to load code.
    */
   baseline?: { readonly value: Json | undefined; readonly chart: string }
 }
 
+/** A field with invalid input, in the format in which the browser tab saves it for a reload. */
+interface SavedInvalidInput {
+  readonly content: unknown
+  /** The value that the config had at the time. */
+  readonly value: Json | undefined
+  readonly reminder: ValueToCorrect
+}
+
 export const fieldEdits = new Map<string, FieldEdit>()
+
+/** The fields that are on screen. `useField` adds and removes them. */
 export const mountedFields = new Set<string>()
 
-/** Writes the value of a text to the config. Invalid text writes nothing. */
+subscribeBeforePaint(discardStaleInputs)
+pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publishInvalidInputs })
+
+/**
+ * Writes valid input to the config. Invalid input is only recorded, and the field may take back what earlier
+ * keystrokes wrote.
+ */
 export function commitInput<Content, Value extends Json | undefined>(
   field: FormField<Content, Value>,
   content: Content,
 ): void {
-  const result = field.schema.safeParse(content)
+  const parseResult = field.schema.safeParse(content)
   const edit: FieldEdit = {
     field,
-    isWritten: result.success,
-    suggestion: readSuggestion(result.error?.issues[0]),
+    isWritten: parseResult.success,
+    suggestion: readSuggestion(parseResult.error?.issues[0]),
   }
   fieldEdits.set(field.name, edit)
   const onDone = (): void => {
-    edit.baseline = { value: field.read(getWizardState()), chart: getWizardState().config.chart }
+    const state = getWizardState()
+    edit.baseline = { value: field.read(state), chart: state.config.chart }
     publishInvalidInputs()
   }
-  const action = result.success ? field.write(result.data) : field.revert?.()
+  const action = parseResult.success ? field.write(parseResult.data) : field.revert?.()
   // Without an action, an empty list is dispatched, so that `onDone` still runs after the queued actions.
   dispatch(action ?? [], { undoGroup: field.name, onDone })
 }
 
-/** Shows the error of a field from now on, and counts it in the status. */
+/** If a field has invalid input, shows its error from now on, and lists it among the values to correct. */
 export function touchInput(name: string): void {
-  if (fieldEdits.get(name)?.isWritten === false)
-    pageForm.setValue(name, pageForm.getValues(name), { shouldTouch: true })
+  const hasInvalidInput = fieldEdits.get(name)?.isWritten === false
+  if (!hasInvalidInput) return
+  // Only errors of "touched" fields are shown. Setting the same input again marks the field as touched.
+  pageForm.setValue(name, pageForm.getValues(name), { shouldTouch: true })
 }
 
-/** Lists the fields with invalid text, including one that the current click has just left. */
+/**
+ * Reveals the errors of all fields, and lists them. A field normally reveals its error only after the click
+ * that leaves it, which is too late for the handler of that click.
+ */
 export function collectValuesToCorrect(): readonly ValueToCorrect[] {
+  // Revealing an error makes the form call `publishInvalidInputs`, which updates the store.
   for (const name of fieldEdits.keys()) touchInput(name)
   return useInvalidInputs.getState().toCorrect
 }
 
-/** Replaces the invalid text of a field with its suggestion. The field need not be on screen. */
+/** Replaces the invalid input of a field with its suggestion. The field need not be on screen. */
 export function applySuggestion(name: string): void {
   const { field, suggestion } = fieldEdits.get(name) ?? {}
   if (!field?.writeSuggestion || suggestion === undefined) return
@@ -75,61 +100,80 @@ export function applySuggestion(name: string): void {
   discardInput(name)
 }
 
-/** Forgets the text of a field, which then shows the config again. */
+/** Forgets the input of a field, which then shows the value from the config again. */
 export function discardInput(name: string): void {
-  if (fieldEdits.delete(name)) pageForm.resetField(name, { defaultValue: null })
+  const hadInput = fieldEdits.delete(name)
+  if (hadInput) pageForm.resetField(name, { defaultValue: null })
 }
 
-export const discardInputs = (): void => [...fieldEdits.keys()].forEach(discardInput)
+export function discardInputs(): void {
+  const editedFieldNames = [...fieldEdits.keys()]
+  for (const name of editedFieldNames) discardInput(name)
+}
+
+/** Forgets input that no longer applies, for example because Undo has changed the value of its field. */
+export function discardStaleInputs(): void {
+  for (const [name, edit] of fieldEdits) {
+    if (isInputOutdated(name, edit, getWizardState())) discardInput(name)
+  }
+}
+
+function isInputOutdated(name: string, edit: FieldEdit, state: WizardState): boolean {
+  const configAfterEdit = edit.baseline
+  if (!configAfterEdit) return false
+  const hasValueChanged = !isSameJson(edit.field.read(state), configAfterEdit.value)
+  if (hasValueChanged) return true
+  if (!edit.isWritten) return isInvalidInputOutdated(name, edit, state)
+  const hasChartChanged = state.config.chart !== configAfterEdit.chart
+  return hasChartChanged || !mountedFields.has(name)
+}
+
+/** Invalid input is kept even when its field is off screen, as long as the user can return to that field. */
+function isInvalidInputOutdated(name: string, { field }: FieldEdit, state: WizardState): boolean {
+  // Another setting can make the input valid. It would then show no error, although it was never written.
+  const hasBecomeValid = field.schema?.safeParse(pageForm.getValues(name)).success
+  if (hasBecomeValid) return true
+  if (mountedFields.has(name)) return false
+  const isInClosedDialog = !field.step
+  if (isInClosedDialog) return true
+  const isRemovedFromStep = state.areRulesLoaded && field.isShown?.(state) === false
+  return isRemovedFromStep
+}
 
 /**
- * Checks whether typed text should be discarded, for example because Undo has changed the value. Only invalid
- * text is kept after its field is unmounted, and only while its step still has that field.
+ * Copies the form's errors to the store `useInvalidInputs`, which is available before the form has loaded.
  */
-function isStale(name: string, { field, isWritten, baseline }: FieldEdit, state: WizardState): boolean {
-  if (!baseline) return false
-  if (!isSameJson(field.read(state), baseline.value)) return true
-  if (isWritten) return !mountedFields.has(name) || state.config.chart !== baseline.chart
-  // Another setting has made the text valid, so it would look as if it were in the file.
-  if (field.schema?.safeParse(pageForm.getValues(name)).success) return true
-  if (mountedFields.has(name)) return false
-  // A field without a step belongs to a dialog, which is now closed.
-  if (!field.step) return true
-  return state.areRulesLoaded && field.isShown?.(state) === false
-}
-
-export function discardStaleInputs(): void {
-  for (const [name, edit] of fieldEdits) if (isStale(name, edit, getWizardState())) discardInput(name)
-}
-
-/** Copies the form's errors to `useInvalidInputs`. A "reminder" describes one invalid field to the user. */
 function publishInvalidInputs(): void {
-  const invalidInputs = [...fieldEdits].flatMap(([name, { field, baseline, suggestion }]) => {
-    const { title, step, path } = field
-    const message = pageForm.getFieldState(name).error?.message
-    if (!message || !step) return []
-    return {
-      content: pageForm.getValues(name),
-      value: baseline?.value,
-      reminder: { name, title: title(), message, suggestion, step, path },
-    }
-  })
-  const previousReminders = useInvalidInputs.getState().toCorrect
-  const touchedReminders = invalidInputs
-    .map(({ reminder }) => reminder)
-    .filter(({ name }) => pageForm.getFieldState(name).isTouched)
-  // Unchanged reminders keep their identity, so that their components do not render again.
+  const invalidInputs = listInvalidInputs()
+  const inputsByFieldName = Object.fromEntries(invalidInputs.map((input) => [input.reminder.name, input]))
   useInvalidInputs.setState({
-    toCorrect:
-      JSON.stringify(touchedReminders) === JSON.stringify(previousReminders)
-        ? previousReminders
-        : touchedReminders,
-    saved:
-      invalidInputs.length > 0
-        ? Object.fromEntries(invalidInputs.map((input) => [input.reminder.name, input]))
-        : undefined,
+    toCorrect: listRevealedErrors(invalidInputs),
+    saved: invalidInputs.length > 0 ? inputsByFieldName : undefined,
   })
 }
 
-subscribeBeforePaint(discardStaleInputs)
-pageForm.subscribe({ formState: { errors: true, touchedFields: true }, callback: publishInvalidInputs })
+/** Lists the fields with invalid input, except those in dialogs. */
+function listInvalidInputs(): readonly SavedInvalidInput[] {
+  const invalidInputs: SavedInvalidInput[] = []
+  for (const [name, edit] of fieldEdits) {
+    const { title, step, path } = edit.field
+    const message = pageForm.getFieldState(name).error?.message
+    if (!message || !step) continue
+    invalidInputs.push({
+      content: pageForm.getValues(name),
+      value: edit.baseline?.value,
+      reminder: { name, title: title(), message, suggestion: edit.suggestion, step, path },
+    })
+  }
+  return invalidInputs
+}
+
+function listRevealedErrors(invalidInputs: readonly SavedInvalidInput[]): readonly ValueToCorrect[] {
+  const previousErrors = useInvalidInputs.getState().toCorrect
+  const errors = invalidInputs
+    .map((input) => input.reminder)
+    .filter(({ name }) => pageForm.getFieldState(name).isTouched)
+  // An unchanged list keeps its identity, so that its components do not render again.
+  const isUnchanged = JSON.stringify(errors) === JSON.stringify(previousErrors)
+  return isUnchanged ? previousErrors : errors
+}

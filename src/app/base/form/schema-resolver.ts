@@ -1,3 +1,4 @@
+// This import configures zod for the content security policy of the page.
 import '../loading/zod-config.ts'
 import type { FieldErrors, FieldValues, Resolver } from 'react-hook-form'
 import type * as z from 'zod/mini'

@@ -31,29 +31,37 @@ import type { ConfigPatch, Fleet, Config } from '../../../core/config.ts'
 // the proxy address. A "set-up" is a feature that takes several settings; a "fleet" describes the virtual
 // clusters that are installed from one configuration.
 
-// The deployment mode is null in a host cluster, and `previous` is null unless the release is already
-// running.
-const hasHost = ({ config }: WizardState): boolean => resolveDeploymentMode(config) === null
-const isNewRelease = (state: WizardState): boolean => hasHost(state) && state.config.cluster.previous === null
+const hasHostCluster = ({ config }: WizardState): boolean => resolveDeploymentMode(config) === null
+const isReleaseRunning = ({ config }: WizardState): boolean => config.cluster.previous !== null
+const isNewReleaseOnHost = (state: WizardState): boolean => hasHostCluster(state) && !isReleaseRunning(state)
 const hasProxy = (state: WizardState): boolean =>
-  isNewRelease(state) && (proxyUrlInput.read(state) !== '' || proxyLoginInput.read(state) !== '')
+  proxyUrlInput.read(state) !== '' || proxyLoginInput.read(state) !== ''
+const shouldShowProxyDetails = (state: WizardState): boolean => isNewReleaseOnHost(state) && hasProxy(state)
 
-/** Defines a field from the `entry` of a set-up, which parses, reads and writes its text. */
+interface SetUpFieldOptions {
+  readonly step: string
+  readonly title: () => string
+  /** By default, the field is shown if there is a host cluster. */
+  readonly isShown?: (state: WizardState) => boolean
+}
+
+/** Defines a field for an input of a set-up, which parses the text and maps it to several settings. */
 const defineSetUpField = (
-  step: string,
-  entry: MultiSettingTextInput,
-  title: () => string,
-  isShown = hasHost,
+  input: MultiSettingTextInput,
+  { step, title, isShown = hasHostCluster }: SetUpFieldOptions,
 ): TextFieldDefinition => ({
   title,
   step,
-  isShown: (state) => isShown(state) && entry.when?.(state.config, state.view) !== false,
-  schema: createParserSchema((text) => entry.parse(text, getWizardState())),
-  read: entry.read,
-  write: (text) => ({ type: 'field', edits: (input) => entry.write(input, text) }),
+  isShown: (state) => isShown(state) && input.when?.(state.config, state.view) !== false,
+  schema: createParserSchema((text) => input.parse(text, getWizardState())),
+  read: input.read,
+  write: (text) => ({ type: 'field', edits: (state) => input.write(state, text) }),
 })
 
-/** Returns a patch that merges `changes` into the fleet. A fleet with only defaults is removed. */
+/**
+ * Returns a function that builds the patch which merges `changes` into the fleet of a config. A fleet with
+ * only defaults is removed.
+ */
 export const buildFleetPatch =
   (changes: Partial<Fleet>) =>
   ({ cluster }: Config): ConfigPatch => {
@@ -72,7 +80,11 @@ const describeInvalidRepository = () =>
 
 type TextFieldDefinition = Omit<FormField<string, string>, 'name'>
 
-/** Add a field here, and show it with `<TextRow name="…" help="…" />`. */
+/**
+ * Add a field here, and show it with `<ConfigBoundTextRow name="…" help="…" />`. Its `write` returns an
+ * action of the type `field` to change Helm values, `name` to rename the release, or `edit` for any other
+ * part of the config.
+ */
 export const textFields = {
   'release-name': {
     title: () => t`Name`,
@@ -84,7 +96,7 @@ export const textFields = {
   'release-namespace': {
     title: () => t`Namespace`,
     step: 'start',
-    isShown: hasHost,
+    isShown: hasHostCluster,
     schema: createParserSchema(parseDnsLabel),
     read: ({ config }) => config.release.namespace,
     write: (namespace) => ({ type: 'edit', patch: { release: { namespace } } }),
@@ -92,27 +104,34 @@ export const textFields = {
   'start-registry': {
     title: () => t`Your registry`,
     step: 'start',
-    isShown: (state) => isNewRelease(state) && state.config.start.presetOptions.includes('offline'),
+    isShown: (state) => isNewReleaseOnHost(state) && state.config.start.presetOptions.includes('offline'),
     schema: createParserSchema(formatValidators['image-registry']),
     read: ({ view }) => toTextOrFallback(getDottedValue(view.effective, defaultImageRegistryPath), ''),
     write: (text) => ({ type: 'field', edits: () => [buildSetOrUnsetEdit(defaultImageRegistryPath, text)] }),
   },
-  'start-proxy-url': defineSetUpField('start', proxyUrlInput, () => t`HTTP proxy`, isNewRelease),
-  'start-proxy-login': defineSetUpField(
-    'start',
-    proxyLoginInput,
-    () => t`Secret with the proxy login`,
-    hasProxy,
-  ),
-  'start-proxy-own': defineSetUpField('start', proxyExemptionsInput, () => t`No proxy for`, hasProxy),
-  'access-address': defineSetUpField('access', addressInput, () => t`Address of the API`),
-  'access-gateway': defineSetUpField('access', gatewayInput, () => t`Gateway`),
-  'access-networks': defineSetUpField('access', sourceRangesInput, () => t`Source ranges`),
-  'access-ip': defineSetUpField('access', fixedIpInput, () => t`Fixed IP address`),
+  'start-proxy-url': defineSetUpField(proxyUrlInput, {
+    step: 'start',
+    title: () => t`HTTP proxy`,
+    isShown: isNewReleaseOnHost,
+  }),
+  'start-proxy-login': defineSetUpField(proxyLoginInput, {
+    step: 'start',
+    title: () => t`Secret with the proxy login`,
+    isShown: shouldShowProxyDetails,
+  }),
+  'start-proxy-own': defineSetUpField(proxyExemptionsInput, {
+    step: 'start',
+    title: () => t`No proxy for`,
+    isShown: shouldShowProxyDetails,
+  }),
+  'access-address': defineSetUpField(addressInput, { step: 'access', title: () => t`Address of the API` }),
+  'access-gateway': defineSetUpField(gatewayInput, { step: 'access', title: () => t`Gateway` }),
+  'access-networks': defineSetUpField(sourceRangesInput, { step: 'access', title: () => t`Source ranges` }),
+  'access-ip': defineSetUpField(fixedIpInput, { step: 'access', title: () => t`Fixed IP address` }),
   'fleet-names': {
     title: () => t`Names`,
     step: 'install',
-    isShown: (state) => hasHost(state) && getActiveFleet(state.config.cluster)?.kind === 'several',
+    isShown: (state) => hasHostCluster(state) && getActiveFleet(state.config.cluster)?.kind === 'several',
     schema: z.string().check(
       z.refine((text) => findInvalidName(text) === undefined, { error: describeInvalidName }),
       z.refine((text) => splitNames(text).length <= maxFleetSize, {
@@ -126,7 +145,7 @@ export const textFields = {
     title: () => t`Git repository`,
     step: 'install',
     isShown: (state) =>
-      hasHost(state) &&
+      hasHostCluster(state) &&
       getActiveFleet(state.config.cluster) !== null &&
       installerTraitsById[resolveInstaller(state.config).tool].needsRepository === true,
     schema: z.string().check(z.trim(), z.regex(fleetRepositoryPattern, { error: describeInvalidRepository })),

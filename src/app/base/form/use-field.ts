@@ -7,65 +7,99 @@ import { useDeepEqualSelector } from '../state/store.ts'
 import { type FormField, buildValidationRules } from './field.ts'
 import { commitInput, discardInput, discardStaleInputs, mountedFields, pageForm, touchInput } from './form.ts'
 
+// Hooks that connect a control, such as a text input, to the form of the page and to its value in the config.
+
 /**
- * Connects a control to the form. Valid text goes to the config at once; an error appears when the field is
- * left.
+ * What a control needs to show and edit a field. `Content` is what it holds, such as a text or rows of cells.
+ */
+interface FieldControl<Content> {
+  /** What the user has typed or, if there is nothing, the value from the config. */
+  readonly content: Content
+  readonly isStored: boolean
+  /** Null while the content is valid, and until the user has left the field. */
+  readonly error: string | null
+  readonly change: (content: Content) => void
+  readonly onBlur: () => void
+}
+
+/**
+ * Connects a control to the form. Valid content goes to the config at once; an error appears when the field
+ * is left.
  */
 export function useField<Content, Value extends Json | undefined>(
   field: FormField<Content, Value>,
   toContent: (value: Json | undefined) => Content,
-) {
+): FieldControl<Content> {
   const { name, schema, read } = field
-  const { field: input, fieldState } = useController({
+  const { field: controller, fieldState } = useController({
     control: pageForm.control,
     name,
     // Null means that nothing is typed, so the control shows the value from the config.
     defaultValue: null,
     rules: buildValidationRules(schema),
   })
-  const value = useDeepEqualSelector(read)
-  const storedContent = useMemo(() => toContent(value), [toContent, value])
-  // The form may hold content of another type from another control, such as a YAML box that these rows have
-  // replaced.
-  const contentType = typeof storedContent
-  const isTyped = input.value !== null && typeof input.value === contentType
-  // On mount, drop earlier text that no longer fits or has become valid. On unmount, report invalid text.
+  const configValue = useDeepEqualSelector(read)
+  const configContent = useMemo(() => toContent(configValue), [toContent, configValue])
+  // A setting can switch between controls, such as a YAML box (a string) and a table (an array). What was
+  // typed in one does not fit the other.
+  const contentType = typeof configContent
+  const hasUserInput = controller.value !== null && typeof controller.value === contentType
   useEffect(() => {
-    mountedFields.add(name)
-    if (typeof pageForm.getValues(name) !== contentType) discardInput(name)
-    else if (pageForm.getFieldState(name).invalid)
-      void pageForm.trigger(name).then((isValid) => isValid && discardInput(name))
-    return () => {
-      mountedFields.delete(name)
-      discardStaleInputs()
-      touchInput(name)
-    }
+    handleMount(name, contentType)
+    return () => handleUnmount(name)
   }, [name, contentType])
-  const { isTouched, error } = fieldState
+
+  const { isTouched: wasLeft, error } = fieldState
+  const shouldShowError = hasUserInput && wasLeft
   return {
-    content: isTyped ? (input.value as Content) : storedContent,
-    isStored: !isTyped,
-    error: isTyped && isTouched ? (error?.message ?? null) : null,
-    change: (content: Content): void => {
-      input.onChange(content)
+    content: hasUserInput ? (controller.value as Content) : configContent,
+    isStored: !hasUserInput,
+    error: shouldShowError ? (error?.message ?? null) : null,
+    change: (content) => {
+      controller.onChange(content)
       commitInput(field, content)
     },
-    onBlur: (): void => runAfterMouseRelease(() => touchInput(name)),
+    // An error message moves the content below it, so it must not appear in the middle of a click.
+    onBlur: () => runAfterMouseRelease(() => touchInput(name)),
   }
 }
-
-/** Returns an empty text for null, lists and maps, which do not fit in one line. */
-const toText = (value: Json | undefined): string => (typeof value === 'object' ? '' : String(value ?? ''))
 
 /**
  * `useField` for one line of text. When the user leaves a valid field, it shows the value as the config
  * stores it.
  */
-export function useTextField<Value extends Json>(field: FormField<string, Value>) {
-  const input = useField(field, toText)
-  const onBlur = (): void =>
-    !hasPendingActions() && field.schema.safeParse(input.content).success
-      ? discardInput(field.name)
-      : input.onBlur()
-  return { ...input, onBlur }
+export function useTextField<Value extends Json>(field: FormField<string, Value>): FieldControl<string> {
+  const control = useField(field, toText)
+  const onBlur = (): void => {
+    // While actions are pending, the config may still have the old value.
+    const isTextInConfig = !hasPendingActions() && field.schema.safeParse(control.content).success
+    if (isTextInConfig) discardInput(field.name)
+    else control.onBlur()
+  }
+  return { ...control, onBlur }
+}
+
+/** Drops what was typed into the field earlier, if it does not fit this control or has become valid since. */
+function handleMount(name: string, contentType: string): void {
+  mountedFields.add(name)
+  const doesInputFitControl = typeof pageForm.getValues(name) === contentType
+  if (!doesInputFitControl) discardInput(name)
+  else if (pageForm.getFieldState(name).invalid) void discardInputIfNowValid(name)
+}
+
+async function discardInputIfNowValid(name: string): Promise<void> {
+  const isValid = await pageForm.trigger(name)
+  if (isValid) discardInput(name)
+}
+
+/** Forgets valid input, which is in the config. Invalid input is listed among the values to correct. */
+function handleUnmount(name: string): void {
+  mountedFields.delete(name)
+  discardStaleInputs()
+  touchInput(name)
+}
+
+/** Returns an empty text for null, lists and maps, which do not fit in one line. */
+function toText(value: Json | undefined): string {
+  return typeof value === 'object' ? '' : String(value ?? '')
 }

@@ -1,17 +1,20 @@
 import { isPackageId, type LoadedChart } from '../../../core/index.ts'
 
 /**
- * Loads the facts and templates of a built-in or user-supplied chart. Returns null if the chart is unknown.
- * For an upgrade, `running` is the installed chart, which is loaded too, with the versions in between.
+ * Loads the catalog and templates of a built-in chart version or of a chart package (.tgz). Returns null if
+ * the chart is unknown. For an upgrade, the installed chart is loaded too, with the versions in between.
  */
-export async function loadAnyChart(chart: string, running = chart): Promise<LoadedChart | null> {
+export async function loadAnyChart(chartId: string, runningChartId = chartId): Promise<LoadedChart | null> {
   const { loadIntermediateVersions, loadVersion } = await import('../../../core/chart/load-version.ts')
-  if (!isPackageId(chart)) return loadVersion(chart, running)
-  const version = await (await import('./packages.ts')).loadPackageVersion(chart)
-  if (!version || running === chart) return version
+  if (!isPackageId(chartId)) return loadVersion(chartId, runningChartId)
+
+  const { loadPackageVersion } = await import('./packages.ts')
+  const packagedChart = await loadPackageVersion(chartId)
+  const isUpgrade = runningChartId !== chartId
+  if (!packagedChart || !isUpgrade) return packagedChart
   return {
-    ...version,
-    runningChart: await loadAnyChart(running),
-    intermediateCharts: await loadIntermediateVersions(running, chart),
+    ...packagedChart,
+    runningChart: await loadAnyChart(runningChartId),
+    intermediateCharts: await loadIntermediateVersions(runningChartId, chartId),
   }
 }

@@ -5,17 +5,16 @@ import { saveTabState, describeUnsavedTab } from '../state/tab-state.ts'
 // Tells the user when a lazily loaded script fails to load, and offers to reload the page.
 
 /**
- * Reloads the page, after asking if that could lose work.
- * @param reload action that reloads the page
+ * Saves the state of the tab and reloads the page. If saving fails, the user is asked first.
+ * @param reload replaces the plain reload, for example to activate a new version before it
  */
 export function reloadPage(reload: () => void = () => location.reload()): void {
-  if (saveTabState()) reload()
-  else
-    notify({
-      tone: 'error',
-      text: describeUnsavedTab(),
-      action: { title: t`Reload anyway`, onClick: reload },
-    })
+  const isWorkSaved = saveTabState()
+  if (isWorkSaved) {
+    reload()
+    return
+  }
+  notify({ tone: 'error', text: describeUnsavedTab(), action: { title: t`Reload anyway`, onClick: reload } })
 }
 
 /**

@@ -1,14 +1,23 @@
 import { create } from 'zustand'
 import { t } from '../../../i18n/index.ts'
 
-// Holds the charts that the version list offers besides the built-in ones: packages (.tgz) that the user
-// opened or that are deployed with the site.
+// The part of the support for chart packages (.tgz) that the page needs before the code for packages has
+// loaded: their entries in the version list, the callback for finished renderings, and their messages.
+// Packages are opened by the user or deployed with the site.
 
 interface OfferedChart {
   readonly id: string
   readonly title: string
 }
 
+/** How the settings of a package differ from those of a built-in chart. */
+interface SettingChangeCounts {
+  readonly added: number
+  readonly removed: number
+  readonly changed: number
+}
+
+/** The charts that the version list offers besides the built-in ones. */
 export const useOfferedCharts = create<readonly OfferedChart[]>()(() => [])
 
 /** Adds charts to the top of the version list. */
@@ -29,14 +38,13 @@ export const setPackageRenderedHandler = (handler: () => void): void => {
 
 export const reportPackageRendered = (): void => renderedHandler()
 
-/** Messages about charts from packages. */
 export const messages = {
   choose: () => t`Open your own chart`,
   chooseLabel: () => t`Chart to open (.tgz)`,
   fromPackage: (title: string) => t`${title}, from your package`,
   tooLarge: (name: string) => t`${name} is larger than 20 MiB.`,
   opened: (title: string) => t`Opened ${title}.`,
-  summary: (title: string, baseTitle: string, added: number, removed: number, changed: number) =>
+  openedWithChanges: (title: string, baseTitle: string, { added, removed, changed }: SettingChangeCounts) =>
     added + removed + changed === 0
       ? t`Opened ${title}. It has the same settings as ${baseTitle}.`
       : t`Opened ${title}: ${added} settings added, ${removed} removed, ${changed} changed.`,
@@ -45,6 +53,6 @@ export const messages = {
   added: () => t`New settings`,
   gone: () => t`Removed settings`,
   changed: () => t`Changed settings`,
-  wanted: (title: string, digest: string, chart: string) =>
-    t`This configuration uses chart ${title} from a package (${digest}) that this browser does not have. Drop its .tgz file here. Until then, it is shown with ${chart}.`,
+  wanted: (title: string, digest: string, fallbackChart: string) =>
+    t`This configuration uses chart ${title} from a package (${digest}) that this browser does not have. Drop its .tgz file here. Until then, it is shown with ${fallbackChart}.`,
 }

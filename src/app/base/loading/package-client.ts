@@ -14,24 +14,28 @@ import { getLanguageId, t, type LanguageId } from '../../../i18n/index.ts'
 import { trackLoad } from '../../../ui/pending-loads.ts'
 import { type WorkerConnector, WorkerClient } from './worker-client.ts'
 
-// The main-thread side of `package.worker.ts`. A chart package that the user opens is rendered in a worker,
-// so that it can be stopped if it takes too long.
+// The main-thread side of `package.worker.ts`. A chart package is rendered in a worker, so that it can be
+// stopped if it takes too long. To the rest of the page, it looks like any other `Chart`.
 
+/** The bytes of a `.tgz` file, or the files of a chart's folder. */
 export type PackageSource = Uint8Array | readonly PackedFile[]
 
-/** A request to the worker. The reply repeats its `key`. */
 export type PackageRequest = OpenRequest | RenderRequest
 
-interface OpenRequest {
+export interface OpenRequest {
   readonly kind: 'open'
   readonly source: PackageSource
+  /** The current time for templates, in milliseconds since 1970. */
   readonly now: number
   readonly language: LanguageId
 }
 
-interface RenderRequest extends Omit<RenderInput, 'values'> {
-  /** `trace` requests the next step of the search for line origins that `key` identifies. */
+export interface RenderRequest extends Omit<RenderInput, 'values'> {
+  /**
+   * A trace finds the settings behind each line of the manifests. It advances by one step for each request.
+   */
   readonly kind: 'render' | 'trace'
+  /** Identifies the input of a rendering, or the trace to continue. */
   readonly key: string
   readonly overrides: JsonObject
 }
@@ -41,162 +45,211 @@ export type PackageReply =
   | { readonly kind: 'traced'; readonly progress: TraceProgress | undefined }
   | { readonly kind: 'opened'; readonly catalog: Catalog }
   | { readonly kind: 'refused'; readonly message: string }
-  | ({ readonly kind: 'rendered'; readonly key: string } & RenderAnswer)
+  | ({ readonly kind: 'rendered'; readonly key: string } & Rendering)
 
-/** The chart's result for some values: an error or its objects. */
-interface RenderAnswer {
+/** What the chart makes of some values. */
+interface Rendering {
+  /** The violations of the chart's schema. */
   readonly rejections: readonly HelmRejection[]
-  /** Null if the schema rejects the values. */
+  /** The manifests or a template error; null if the schema rejects the values. */
   readonly result: RenderResult | null
 }
 
-type StartPackageWorker = WorkerConnector<PackageRequest, PackageReply>
+type PackageWorkerConnector = WorkerConnector<PackageRequest, PackageReply>
 
 /**
- * Renders the chart, or only opens it if the request is null. The reply is null after a failure or timeout.
- * One request at a time.
+ * Talks to a worker that has one chart open, one request at a time. A reply is null after a failure or
+ * timeout.
  */
-type AskChart = (request: RenderRequest | null) => Promise<PackageReply | null>
-
-/** Time limit for one answer, in milliseconds. Public charts need less than a tenth of it. */
-const timeoutMs = 2000
-
-/** Enough to undo many steps quickly without rendering again. */
-const maxCachedAnswers = 30
-
-const describeTimeout = (): string => t`The chart took longer than 2 seconds, so it was stopped.`
-
-/**
- * A client for a worker that has one chart open. If the worker was terminated, the next request restarts it.
- */
-function createChartClient(start: StartPackageWorker, source: PackageSource): AskChart {
-  const now = Date.now()
-  /** The request that waits for the chart to open. */
-  let queuedRequest: RenderRequest | null = null
-  const send = (request: RenderRequest): void => {
-    worker.startFailureTimer(timeoutMs)
-    worker.post(request)
-  }
-  const onReply = (reply: PackageReply): void => {
-    if (reply.kind === 'started') return worker.startFailureTimer(timeoutMs)
-    worker.stopFailureTimer()
-    if (reply.kind === 'opened' && queuedRequest) send(queuedRequest)
-    else worker.resolvePendingRequests(reply)
-  }
-  const worker = new WorkerClient<PackageRequest, PackageReply, PackageReply>(start, { onReply })
-  return (request) =>
-    worker.sendAndAwaitResult(() => {
-      if (worker.isRunning && request) return send(request)
-      queuedRequest = request
-      worker.start()
-      worker.post({ kind: 'open', source, now, language: getLanguageId() })
-    })
-}
-
-/**
- * Opens the user's chart in a worker. The returned version answers synchronously from its latest results;
- * `onAnswer` is called when new ones are available.
- * @throws Error with a message for the user
- */
-export async function openInWorker(
-  source: PackageSource,
-  start: StartPackageWorker,
-  onAnswer: () => void,
-): Promise<LoadedChart> {
-  const askChart = createChartClient(start, source)
-  const openOnly = null
-  const reply = await askChart(openOnly)
-  if (reply?.kind !== 'opened') throw new Error(reply?.kind === 'refused' ? reply.message : describeTimeout())
-  const chart = createRemoteChart(reply.catalog, askChart, onAnswer)
-  remoteTracers.set(chart, createRemoteTracer(createChartClient(start, source)))
-  return { catalog: reply.catalog, chart }
+interface ChartClient {
+  readonly open: () => Promise<PackageReply | null>
+  readonly send: (request: RenderRequest) => Promise<PackageReply | null>
 }
 
 type Tracer = (input: TraceInput) => AsyncIterable<TraceProgress>
 
+/** The time limit for one reply. Public charts need less than a tenth of it. */
+const timeoutMs = 2000
+
+/** This is enough to undo many steps quickly without rendering again. */
+const maxCachedRenderings = 30
+
+const describeTimeout = (): string => t`The chart took longer than 2 seconds, so it was stopped.`
+
+/** The result that is shown until the chart has rendered once. */
+const emptyResult: RenderResult = { ok: true, manifests: [] }
+
 /**
- * Maps each chart that renders in a worker to its tracer, which finds the settings behind each line of the
- * manifests. Tracing takes seconds, so it has its own worker, started on demand.
+ * The tracer of each chart that renders in a worker. Tracing takes seconds, so it has its own worker, started
+ * on demand.
  */
 export const remoteTracers = new WeakMap<Chart, Tracer>()
 
-function createRemoteTracer(askChart: AskChart): Tracer {
-  let searchCount = 0
+/**
+ * Opens a chart package in a worker. The returned chart responds at once with what has been rendered so far;
+ * `onRendered` is called when there is a new result.
+ * @throws Error with a message for the user
+ */
+export async function openInWorker(
+  source: PackageSource,
+  connectWorker: PackageWorkerConnector,
+  onRendered: () => void,
+): Promise<LoadedChart> {
+  const renderClient = createChartClient(connectWorker, source)
+  const reply = await renderClient.open()
+  if (reply?.kind === 'refused') throw new Error(reply.message)
+  if (reply?.kind !== 'opened') throw new Error(describeTimeout())
+  const chart = createRemoteChart(reply.catalog, renderClient, onRendered)
+  const traceClient = createChartClient(connectWorker, source)
+  remoteTracers.set(chart, createRemoteTracer(traceClient))
+  return { catalog: reply.catalog, chart }
+}
+
+/**
+ * If its worker is not running, as after a timeout, the client starts it and opens the chart before it sends
+ * a request.
+ */
+function createChartClient(connectWorker: PackageWorkerConnector, source: PackageSource): ChartClient {
+  const worker = new WorkerClient<PackageRequest, PackageReply, PackageReply>(connectWorker, { onReply })
+  const now = Date.now()
+  let requestAfterOpening: RenderRequest | null = null
+
+  function startWorkerAndOpenChart(nextRequest: RenderRequest | null): void {
+    requestAfterOpening = nextRequest
+    worker.start()
+    worker.post({ kind: 'open', source, now, language: getLanguageId() })
+  }
+  function postWithTimeLimit(request: RenderRequest): void {
+    worker.startFailureTimer(timeoutMs)
+    worker.post(request)
+  }
+  function onReply(reply: PackageReply): void {
+    // The time limit for opening the chart begins when the worker has loaded its script.
+    if (reply.kind === 'started') return worker.startFailureTimer(timeoutMs)
+    worker.stopFailureTimer()
+    if (reply.kind === 'opened' && requestAfterOpening) postWithTimeLimit(requestAfterOpening)
+    else worker.resolvePendingRequests(reply)
+  }
+
+  return {
+    open: () => worker.sendAndAwaitResult(() => startWorkerAndOpenChart(null)),
+    send: (request) =>
+      worker.sendAndAwaitResult(() => {
+        if (worker.isRunning) postWithTimeLimit(request)
+        else startWorkerAndOpenChart(request)
+      }),
+  }
+}
+
+function createRemoteTracer(client: ChartClient): Tracer {
+  let traceCount = 0
   let latestReply: Promise<PackageReply | null> = Promise.resolve(null)
   return async function* (input) {
-    const request = { ...input, kind: 'trace', key: String(++searchCount) } as const
+    traceCount++
+    const nextStepRequest = { ...input, kind: 'trace', key: String(traceCount) } as const
     for (;;) {
-      // The worker takes one request at a time, and that of an abandoned search may still be running.
-      latestReply = latestReply.then(() => askChart(request))
+      // The worker takes one request at a time, and that of an abandoned trace may still be running.
+      latestReply = latestReply.then(() => client.send(nextStepRequest))
       const reply = await latestReply
       // Any other reply, such as null after a timeout, is reported as a chart that is too large to trace.
       const progress = reply?.kind === 'traced' ? reply.progress : 'too-large'
-      if (progress === undefined) return
-      // Undefined progress has ended the search above; `too-large` ends it after it was reported.
+      const isTraceComplete = progress === undefined
+      if (isTraceComplete) return
       yield progress
       if (progress === 'too-large') return
     }
   }
 }
 
-/** Result until the chart has rendered once. Later, the previous manifests are shown while it renders. */
-const emptyResult: RenderResult = { ok: true, manifests: [] }
-
 /**
- * Returns a `Chart` with synchronous methods for a chart in a worker. `render` returns the cached answer if
- * there is one. Otherwise it asks the worker, and returns the last good result in the meantime.
+ * Returns a `Chart` with synchronous methods for a chart in a worker. `render` returns the cached result if
+ * there is one. Otherwise it asks the worker, and returns the last successful result in the meantime.
  */
-function createRemoteChart(catalog: Catalog, askChart: AskChart, onAnswer: () => void): Chart {
-  const answers = new Map<string, RenderAnswer>()
-  const overridesByValues = new WeakMap<JsonObject, JsonObject>()
-  let lastGoodResult: RenderResult = emptyResult
-  let runningKey: string | null = null
-  let nextRequest: RenderRequest | null = null
-  const cacheAnswer = (key: string, answer: RenderAnswer): void => {
-    const [oldest] = answers.keys()
-    if (answers.size >= maxCachedAnswers && oldest !== undefined) answers.delete(oldest)
-    answers.set(key, answer)
-    if (answer.result?.ok) lastGoodResult = answer.result
-  }
-  /** Requests made while one is running are queued; only the latest is sent. */
-  const ask = (request: RenderRequest): void => {
-    if (runningKey !== null) {
-      nextRequest = request
-      return
-    }
-    runningKey = request.key
-    void trackLoad(askChart(request).then((reply) => receive(request, reply)))
-  }
-  const receive = (request: RenderRequest, reply: PackageReply | null): void => {
-    const timeoutResult: RenderResult = { ok: false, kind: 'render', message: describeTimeout() }
-    cacheAnswer(request.key, reply?.kind === 'rendered' ? reply : { rejections: [], result: timeoutResult })
-    runningKey = null
-    const next = nextRequest
-    nextRequest = null
-    if (next && !answers.has(next.key)) ask(next)
-    onAnswer()
-  }
+function createRemoteChart(catalog: Catalog, client: ChartClient, onRendered: () => void): Chart {
+  const cache = new RenderingCache()
+  const requestRendering = createRenderQueue(client, cache, onRendered)
   // Effective values are identified by the overrides that they were merged from, which are much shorter.
-  const buildValuesKey = (values: JsonObject): string =>
-    JSON.stringify(overridesByValues.get(values) ?? values)
+  const overridesByValues = new WeakMap<JsonObject, JsonObject>()
+  const findOverrides = (values: JsonObject): JsonObject => overridesByValues.get(values) ?? values
+  // A cache key consists of this prefix, the release and the Kubernetes version.
+  const buildKeyPrefix = (values: JsonObject): string => `${JSON.stringify(findOverrides(values))} `
   return {
     mergeWithDefaults(overrides) {
       const values = coalesceValues(catalog.defaults, overrides)
       overridesByValues.set(values, overrides)
       return values
     },
-    // The release does not affect schema errors.
     validate(values) {
-      const keyPrefix = `${buildValuesKey(values)} `
-      return [...answers].findLast(([key]) => key.startsWith(keyPrefix))?.[1].rejections ?? []
+      // The release does not affect schema errors, so any rendering of these values will do.
+      const rendering = cache.findLatestByKeyPrefix(buildKeyPrefix(values))
+      return rendering?.rejections ?? []
     },
     render({ values, release, kubeVersion }) {
-      const key = `${buildValuesKey(values)} ${JSON.stringify([release, kubeVersion])}`
-      const answer = answers.get(key)
-      const overrides = overridesByValues.get(values) ?? values
-      if (!answer && runningKey !== key) ask({ kind: 'render', key, overrides, release, kubeVersion })
-      return answer?.result ?? lastGoodResult
+      const key = buildKeyPrefix(values) + JSON.stringify([release, kubeVersion])
+      const rendering = cache.get(key)
+      if (!rendering)
+        requestRendering({ kind: 'render', key, overrides: findOverrides(values), release, kubeVersion })
+      return rendering?.result ?? cache.lastSuccessfulResult
     },
+    // The templates run in the worker, so there is nothing to prepare on the main thread.
     warmUpInSteps: () => [],
+  }
+}
+
+/**
+ * Returns a function that has the worker render a request, and caches the reply. Of the requests that arrive
+ * while the worker is busy, only the latest is sent afterwards.
+ */
+function createRenderQueue(
+  client: ChartClient,
+  cache: RenderingCache,
+  onRendered: () => void,
+): (request: RenderRequest) => void {
+  let runningKey: string | null = null
+  let waitingRequest: RenderRequest | null = null
+
+  function requestRendering(request: RenderRequest): void {
+    if (runningKey === null) {
+      runningKey = request.key
+      void trackLoad(client.send(request).then((reply) => handleReply(request, reply)))
+    } else if (runningKey !== request.key) {
+      waitingRequest = request
+    }
+  }
+  function handleReply(request: RenderRequest, reply: PackageReply | null): void {
+    cache.add(request.key, reply?.kind === 'rendered' ? reply : buildTimeoutRendering())
+    const nextRequest = waitingRequest
+    runningKey = null
+    waitingRequest = null
+    if (nextRequest && !cache.get(nextRequest.key)) requestRendering(nextRequest)
+    onRendered()
+  }
+  return requestRendering
+}
+
+function buildTimeoutRendering(): Rendering {
+  return { rejections: [], result: { ok: false, kind: 'render', message: describeTimeout() } }
+}
+
+/** Keeps the latest renderings of one chart. When it is full, the oldest is dropped. */
+class RenderingCache {
+  lastSuccessfulResult: RenderResult = emptyResult
+  readonly #renderingsByKey = new Map<string, Rendering>()
+
+  get(key: string): Rendering | undefined {
+    return this.#renderingsByKey.get(key)
+  }
+
+  findLatestByKeyPrefix(prefix: string): Rendering | undefined {
+    const latestKey = [...this.#renderingsByKey.keys()].findLast((key) => key.startsWith(prefix))
+    return latestKey === undefined ? undefined : this.get(latestKey)
+  }
+
+  add(key: string, rendering: Rendering): void {
+    const [oldestKey] = this.#renderingsByKey.keys()
+    const isFull = this.#renderingsByKey.size >= maxCachedRenderings
+    if (isFull && oldestKey !== undefined) this.#renderingsByKey.delete(oldestKey)
+    this.#renderingsByKey.set(key, rendering)
+    if (rendering.result?.ok) this.lastSuccessfulResult = rendering.result
   }
 }

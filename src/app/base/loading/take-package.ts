@@ -12,7 +12,7 @@ import { type Notice, notify } from '../state/notices.ts'
 import { openDialog } from '../state/open-dialog.ts'
 import { messages } from './offered-charts.ts'
 import type { PackageSource } from './package-client.ts'
-import { openPackageSource, formatPackageTitle } from './packages.ts'
+import { openPackageSource, formatPackageTitle, getPackageId } from './packages.ts'
 
 // Opens a Helm chart that the user has dropped or selected, either as a package (.tgz) or as a folder.
 
@@ -47,40 +47,43 @@ export const listFolderEntries = (folder: FileSystemDirectoryEntry): Promise<rea
   })
 }
 
-async function collectFiles(
+/**
+ * Adds all files below a folder to `collectedFiles`. All levels share that list, so that the limit counts the
+ * total.
+ */
+async function appendFolderFiles(
+  collectedFiles: PackedFile[],
   folder: FileSystemDirectoryEntry,
-  path: string,
-  files: PackedFile[],
+  filePathPrefix: string,
 ): Promise<void> {
   for (const entry of await listFolderEntries(folder)) {
-    const name = `${path}${entry.name}`
-    if (entry.isDirectory) await collectFiles(entry as FileSystemDirectoryEntry, `${name}/`, files)
-    else {
+    const filePath = `${filePathPrefix}${entry.name}`
+    if (entry.isDirectory) {
+      await appendFolderFiles(collectedFiles, entry as FileSystemDirectoryEntry, `${filePath}/`)
+    } else {
       const file = await new Promise<File>((resolve, reject) =>
         (entry as FileSystemFileEntry).file(resolve, reject),
       )
-      files.push({ name, data: await readBytes(file) })
+      collectedFiles.push({ name: filePath, data: await readBytes(file) })
     }
-    if (files.length > maxFiles) throw new Error(t`It has more than ${maxFiles} files.`)
+    if (collectedFiles.length > maxFiles) throw new Error(t`It has more than ${maxFiles} files.`)
   }
 }
 
 async function readChartFolder(folder: FileSystemDirectoryEntry): Promise<PackageSource> {
   const files: PackedFile[] = []
-  await collectFiles(folder, '', files)
+  await appendFolderFiles(files, folder, '')
   return files
 }
 
 /** Opens the user's chart, selects it and reports what is new in it. */
 export async function openUserChart(chart: File | FileSystemDirectoryEntry): Promise<void> {
   try {
-    const { catalog } = await openPackageSource(
-      await (chart instanceof File ? readBytes(chart) : readChartFolder(chart)),
-    )
+    const source = chart instanceof File ? await readBytes(chart) : await readChartFolder(chart)
+    const { catalog } = await openPackageSource(source)
     const summary = await describeOpenedChart(catalog)
-    // Every change dismisses the current notice, and this change waits for its chart to load. So notify when
-    // it is done.
-    dispatchEdit({ chart: catalog.minor }, { onDone: () => notify({ tone: 'info', ...summary }) })
+    // Each edit of the config dismisses the current notice, so this one is shown only after the edit is done.
+    dispatchEdit({ chart: getPackageId(catalog) }, { onDone: () => notify({ tone: 'info', ...summary }) })
   } catch (error) {
     notify({
       tone: 'error',
@@ -89,6 +92,7 @@ export async function openUserChart(chart: File | FileSystemDirectoryEntry): Pro
   }
 }
 
+/** Compares the settings of a package with those of the newest built-in chart. */
 async function describeOpenedChart(catalog: Catalog): Promise<Pick<Notice, 'text' | 'action'>> {
   const [newestMinor = ''] = chartMinorsNewestFirst
   const newestCatalog = await loadCatalog(newestMinor)
@@ -96,12 +100,15 @@ async function describeOpenedChart(catalog: Catalog): Promise<Pick<Notice, 'text
   if (!newestCatalog) return { text: messages.opened(title) }
   const changes = compareSettings(newestCatalog, catalog)
   const differences = { title, baseVersion: newestCatalog.chartVersion, changes }
-  const count = (test: (change: SettingChange) => boolean): number => changes.filter(test).length
-  const addedCount = count(({ before }) => before === null)
-  const removedCount = count(({ after }) => after === null)
-  const changedCount = count(({ before, after }) => before !== null && after !== null)
-  const text = messages.summary(title, newestCatalog.chartVersion, addedCount, removedCount, changedCount)
-  return changes.length === 0
-    ? { text }
-    : { text, action: { title: messages.show(), onClick: () => openDialog({ name: 'chart', differences }) } }
+  const countChanges = (matches: (change: SettingChange) => boolean): number => changes.filter(matches).length
+  const text = messages.openedWithChanges(title, newestCatalog.chartVersion, {
+    added: countChanges(({ before }) => before === null),
+    removed: countChanges(({ after }) => after === null),
+    changed: countChanges(({ before, after }) => before !== null && after !== null),
+  })
+  if (changes.length === 0) return { text }
+  return {
+    text,
+    action: { title: messages.show(), onClick: () => openDialog({ name: 'chart', differences }) },
+  }
 }

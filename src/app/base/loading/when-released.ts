@@ -1,28 +1,30 @@
-// Delays changes of the layout while the mouse button is down.
+// Delays changes of the layout while the mouse button is down. Otherwise, the target of a click could move
+// away from under the pointer. A tap causes the same events as a click.
 
-/** The actions that wait for the mouse button; null while it is up. A tap causes the same events. */
-let waitingActions: (() => void)[] | null = null
-
-function runWaitingActions(): void {
-  for (const action of waitingActions ?? []) setTimeout(action, 0)
-  waitingActions = null
-}
+let isMouseDown = false
+let waitingActions: (() => void)[] = []
 
 if (typeof document !== 'undefined') {
-  const startWaiting = (): void => {
-    waitingActions ??= []
-  }
   document.addEventListener('mousedown', startWaiting, { capture: true })
   // The open list of a <select> may swallow `mouseup`, so a key press also ends the wait.
-  for (const eventType of ['mouseup', 'keydown'])
+  for (const eventType of ['mouseup', 'keydown']) {
     document.addEventListener(eventType, runWaitingActions, { capture: true })
+  }
 }
 
-/**
- * Runs an action that moves fields, but not during a click: its target would move away from under the
- * pointer.
- */
+/** Runs an action that moves fields: at once, or after the click that is in progress. */
 export function runAfterMouseRelease(action: () => void): void {
-  if (waitingActions) waitingActions.push(action)
+  if (isMouseDown) waitingActions.push(action)
   else action()
+}
+
+function startWaiting(): void {
+  isMouseDown = true
+}
+
+function runWaitingActions(): void {
+  // The timeout lets the `click` event, which follows `mouseup`, fire first.
+  for (const action of waitingActions) setTimeout(action, 0)
+  waitingActions = []
+  isMouseDown = false
 }

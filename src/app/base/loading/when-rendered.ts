@@ -1,11 +1,12 @@
-let stopWaiting = (): void => {}
+/** Ends the retries of the latest call, because only one call waits at a time. */
+let cancelPreviousWait = (): void => {}
 
 /**
  * Calls `attempt` now and after each change of the document, until it returns true. Loading can take any
  * time, so there is no limit: only the user's next input, or a newer call, ends the wait.
  */
 export function retryUntilRendered(attempt: () => boolean): void {
-  stopWaiting()
+  cancelPreviousWait()
   if (attempt()) return
   const inputEvents = ['keydown', 'pointerdown']
   const observer = new MutationObserver(() => {
@@ -17,5 +18,5 @@ export function retryUntilRendered(attempt: () => boolean): void {
   }
   for (const type of inputEvents) addEventListener(type, stop, true)
   observer.observe(document.body, { childList: true, subtree: true, attributes: true })
-  stopWaiting = stop
+  cancelPreviousWait = stop
 }

@@ -3,25 +3,37 @@ import type { Finding } from '../../../core/index.ts'
 import { openDialog } from '../state/open-dialog.ts'
 import { navigate } from './route.ts'
 
-// Navigates to the input for a "fact": something that the user states about the release or the host cluster,
-// and that is not in the values file.
-
-export const useMoreSectionOpen = create<boolean>()(() => false)
-
-/** Opens or closes the section of the first step with names, conditions and more starting points. */
-export const setMoreSectionOpen = (isOpen: boolean): void => useMoreSectionOpen.setState(isOpen)
+// Navigates to the input for a part of the config that is not in the values file, such as the release name,
+// the chart version or what is known about the host cluster.
 
 /**
- * Opens the input for the fact that a finding is about. Returns false, and does nothing, if the finding is
- * about values, the platform or the licence, which have fields in the form.
+ * Whether the collapsible section of the Start step is open. For a running release, it has the name,
+ * namespace and purpose. For a new one, it has the less common starting points.
+ */
+export const useMoreSectionOpen = create<boolean>()(() => false)
+
+export const setMoreSectionOpen = (isOpen: boolean): void => useMoreSectionOpen.setState(isOpen)
+
+/** The step for the Kubernetes distribution also has the field for the chart version. */
+const chartVersionStepId = 'distro'
+
+/**
+ * Opens the input for the part of the config that a finding is about. Returns false, and does nothing, if the
+ * finding is about values, the platform or the licence, which have ordinary fields in the form.
  */
 export function openFactInput({ configField }: Finding): boolean {
-  if (configField === undefined || configField === 'cluster.platform' || configField === 'cluster.licence')
-    return false
-  if (configField === 'chart') navigate('distro')
-  else if (configField === 'cluster.intent' || configField.startsWith('release.')) {
+  if (configField === undefined) return false
+  const hasOrdinaryField = configField === 'cluster.platform' || configField === 'cluster.licence'
+  if (hasOrdinaryField) return false
+
+  const isInReleaseSection = configField === 'cluster.intent' || configField.startsWith('release.')
+  if (configField === 'chart') {
+    navigate(chartVersionStepId)
+  } else if (isInReleaseSection) {
     setMoreSectionOpen(true)
     navigate('start')
-  } else openDialog({ name: 'host' })
+  } else {
+    openDialog({ name: 'host' })
+  }
   return true
 }

@@ -8,94 +8,116 @@ import { navigate } from './route.ts'
 import { openSetting } from './setting-address.ts'
 import { retryUntilRendered } from '../loading/when-rendered.ts'
 
-// Navigates to a field of the form: it goes to the step, opens the tab or collapsed section ("fold") that
-// contains the field, and focuses it.
+// Navigates to a field of the form: it goes to the step, opens the tab or the collapsible section that
+// contains the field, and focuses it. It also remembers which tab and sections are open until the page is
+// closed.
 
-/**
- * The selected tab and the open sections, by the IDs of their field sets. They keep their state as long as
- * the page is open.
- */
-interface OpenSections {
+/** A tab or collapsible section has the ID of the set of fields that it shows. */
+interface OpenTabAndSections {
   readonly tab: string | null
   readonly folds: ReadonlySet<string>
 }
 
-export const useOpenFormSections = create<OpenSections>()(() => ({ tab: null, folds: new Set() }))
+export const useOpenFormSections = create<OpenTabAndSections>()(() => ({ tab: null, folds: new Set() }))
 
-/** Selects the tab of one component, such as etcd. */
-export const openPartTab = (tab: string): void => useOpenFormSections.setState({ tab })
+/** The collapsible section with the restrictions, such as the proxy, on the Start step. */
+export const restrictionsFold = 'start/restrictions'
 
-/** Opens or closes a collapsible section. */
-export function setFoldOpen(id: string, open: boolean): void {
-  const { folds } = useOpenFormSections.getState()
-  if (folds.has(id) === open) return
-  useOpenFormSections.setState({
-    folds: new Set(open ? [...folds, id] : [...folds].filter((foldId) => foldId !== id)),
-  })
-}
+/** The names of the text fields in that section start with this, as in `start-proxy-url`. */
+const restrictionFieldPrefix = 'start-'
 
-/** Opens and focuses the field of a value, or its entry under "All settings" if no step has it. */
+/** Matches the environment variables HTTP_PROXY and HTTPS_PROXY, in upper or lower case. */
+const proxyVariablePattern = /^https?_proxy$/i
+
+/** Matches the controls that hold a value. Of a group of radio buttons, it matches only the selected one. */
+const valueControlSelector = 'input:checked, input:not([type=radio]), select, textarea'
+
+/** Focuses the field that edits a setting. If no step has one, opens the setting under "All settings". */
 export function openField(path: Path): void {
   const { overrides, cluster } = getWizardState().config
   const isNewRelease = !cluster.previous
-  const isProxyVariable = /^https?_proxy$/i.test(findEnvVariableName(overrides, path) ?? '')
-  // For a new release, HTTP_PROXY and HTTPS_PROXY are edited in the proxy field of the Start step.
-  if (isNewRelease && isProxyVariable) return openStartInput('start-proxy-url')
-  // Loaded on demand, because the first page does not need the definitions of the steps.
+  const isProxyVariable = proxyVariablePattern.test(findEnvVariableName(overrides, path) ?? '')
+  // For a new release, the proxy variables are edited in the proxy field of the Start step.
+  if (isNewRelease && isProxyVariable) return goToRestrictionField('start-proxy-url')
+  // The index is loaded on demand, because the first page does not need the definitions of the steps.
   void import('../../../wizard/steps/field-index.ts').then(
     ({ findFirstFormLocation }) => openFieldPlace(path, findFirstFormLocation(path)),
     reportLoadFailure,
   )
 }
 
-function openStartInput(name: string): void {
-  navigate('start')
-  setFoldOpen(restrictionsFold, true)
-  requestAnimationFrame(() => document.getElementById(name)?.focus())
+/** Focuses the field in which the user has left invalid text. */
+export function openInput({ name: fieldName, path, step: stepId }: ValueToCorrect): void {
+  if (path) {
+    const isUnderAllSettings = stepId === 'settings'
+    if (isUnderAllSettings) openSetting(path, 'control')
+    else openField(path)
+  } else if (fieldName.startsWith(restrictionFieldPrefix)) {
+    goToRestrictionField(fieldName)
+  } else {
+    navigate(stepId)
+    focusTextFieldInNextFrame(fieldName)
+  }
 }
 
-/** Opens the field that has an invalid text. */
-export function openInput({ name, path, step }: ValueToCorrect): void {
-  if (path) return step === 'settings' ? openSetting(path, 'control') : openField(path)
-  if (name.startsWith('start-')) return openStartInput(name)
-  navigate(step)
-  requestAnimationFrame(() => document.getElementById(name)?.focus())
-}
-
-/** The ID of the collapsible section with the restrictions, such as the proxy, on the Start step. */
-export const restrictionsFold = 'start/restrictions'
-
-/** Goes to a step, opens a fold or tab there, and focuses the row with this `data-path`. */
-export function openRow(step: string, anchor: string, fold: string | null = null): void {
-  navigate(step)
-  if (fold !== null) setFoldOpen(fold, true)
-  // The tab that is being replaced may have a field with the same anchor.
-  requestAnimationFrame(() => retryUntilRendered(() => focusRow(anchor)))
-}
-
-/** Opens the control at `place`. If there is no such place, opens the path under "All settings". */
-export function openFieldPlace(path: Path, place: FormLocation | null): void {
-  if (!place) {
+/**
+ * Focuses the field at a location in the form. Without a location, opens the setting under "All settings".
+ */
+export function openFieldPlace(path: Path, location: FormLocation | null): void {
+  if (!location) {
     openSetting(path, 'control')
     return
   }
-  // A field set is shown either as a tab or as a fold, so its ID is used to open both.
-  if (place.fieldSetId !== null) openPartTab(place.fieldSetId)
-  openRow(place.stepId, place.anchor, place.fieldSetId)
+  const { stepId, anchor: rowId, fieldSetId } = location
+  // A set of fields is shown either as a tab or as a collapsible section, so its ID is used to open both.
+  if (fieldSetId !== null) openPartTab(fieldSetId)
+  openRow(stepId, rowId, fieldSetId)
 }
 
-/** Prefer inputs; use buttons only if there are no inputs. */
-const controlSelectors = ['input:checked, input:not([type=radio]), select, textarea', 'input, button']
+/**
+ * Goes to a step, opens a collapsible section there, and focuses the row that has `rowId` as its `data-path`.
+ */
+export function openRow(stepId: string, rowId: string, sectionId: string | null = null): void {
+  navigate(stepId)
+  if (sectionId !== null) setFoldOpen(sectionId, true)
+  // This waits for one frame, because the tab that is being replaced may have a row with the same ID.
+  requestAnimationFrame(() => retryUntilRendered(() => focusRow(rowId)))
+}
 
-function focusRow(anchor: string): boolean {
-  const row = document.querySelector<HTMLElement>(`[data-path="${CSS.escape(anchor)}"]`)
-  const target =
-    row &&
-    controlSelectors
-      .map((selector) => row.querySelector<HTMLElement>(selector))
-      .find((control) => control !== null)
-  if (!row || !target) return false
+/** Selects a tab within a step, such as the one for etcd. */
+export function openPartTab(tabId: string): void {
+  useOpenFormSections.setState({ tab: tabId })
+}
+
+export function setFoldOpen(sectionId: string, isOpen: boolean): void {
+  const previousIds = useOpenFormSections.getState().folds
+  if (previousIds.has(sectionId) === isOpen) return
+  const nextIds = new Set(previousIds)
+  if (isOpen) nextIds.add(sectionId)
+  else nextIds.delete(sectionId)
+  useOpenFormSections.setState({ folds: nextIds })
+}
+
+function goToRestrictionField(fieldName: string): void {
+  navigate('start')
+  setFoldOpen(restrictionsFold, true)
+  focusTextFieldInNextFrame(fieldName)
+}
+
+/** The input element of a text field has the name of that field as its ID. */
+function focusTextFieldInNextFrame(fieldName: string): void {
+  requestAnimationFrame(() => document.getElementById(fieldName)?.focus())
+}
+
+/** Returns false if the row has not been rendered yet. */
+function focusRow(rowId: string): boolean {
+  const row = document.querySelector<HTMLElement>(`[data-path="${CSS.escape(rowId)}"]`)
+  if (!row) return false
+  // A row may have only buttons, or radio buttons of which none is selected.
+  const control =
+    row.querySelector<HTMLElement>(valueControlSelector) ?? row.querySelector<HTMLElement>('input, button')
+  if (!control) return false
   row.scrollIntoView({ block: 'center' })
-  target.focus({ preventScroll: true })
+  control.focus({ preventScroll: true })
   return true
 }

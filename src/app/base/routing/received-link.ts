@@ -13,8 +13,8 @@ export interface ReceivedLink {
   /** Plain text from the sender; empty if there is none. */
   readonly note: string
   /**
-   * True if the link was copied from the address bar, which leaves some values out. It may be a bookmark of
-   * the user.
+   * True if the link was copied from the address bar, which leaves some values out. Such a link need not come
+   * from somebody else: it may be the user's own bookmark.
    */
   readonly isIncomplete: boolean
   /** A notice about the parts that could not be restored; null if there are none. */

@@ -4,13 +4,27 @@ import { steps } from '../../../wizard/steps/index.ts'
 import { isLinkFragment } from './link-fragment.ts'
 import { addressKey, parseStoredObject, readSessionStorage, writeSessionStorage } from '../state/storage.ts'
 
-// The router of the page. The URL fragment is either the name of a view (`#install`) or a share link that
-// contains the configuration. In the second case, the view is kept in the state of the browser's history
-// entry.
+// The router of the page. A view is a step of the wizard or another page, such as `findings`. A route is the
+// ID of a view, sometimes with a part after a slash, as in `settings/sync.toHost`.
+//
+// The URL fragment is either a route (`#install`) or a share link that contains the configuration. In the
+// second case, the route is kept in the state of the browser's history entry.
 
-/** Views other than steps that have an address. */
-const otherViews = [
-  'broken',
+/** What the browser keeps, also after a reload, with a URL that contains the configuration. */
+export interface HistoryEntry {
+  /** The route; empty for the first step. */
+  readonly view: string
+  /** The open tab of the output pane, such as `values`. */
+  readonly tab: string
+}
+
+/** The view (`step`) and the output tab that a share link names. The link may come from another version. */
+export type RoutePlace = Extract<DecodedLink, { readonly ok: true }>['place']
+
+const allStepIds = steps.map(({ id }) => id)
+
+const nonStepViews = [
+  'broken', // This is the troubleshooting view.
   'clusters',
   'findings',
   'open',
@@ -22,63 +36,78 @@ const otherViews = [
 ]
 
 /** Maps the IDs that views had in earlier versions to their current IDs. */
-const renamedViews: Readonly<Record<string, string>> = { review: 'install', 'runs-now': 'open' }
-const resolveRenamedView = (view: string): string =>
-  Object.hasOwn(renamedViews, view) ? (renamedViews[view] ?? view) : view
-
-/** The state that the browser keeps, also after a reload, with a URL that contains the configuration. */
-export interface HistoryEntry {
-  readonly view: string
-  readonly tab: string
-}
+const currentViewsByOldId = new Map([
+  ['review', 'install'],
+  ['runs-now', 'open'],
+])
 
 /**
- * Returns the entry of a URL that this page wrote; null for a link from elsewhere. Entering the same URL
- * again clears `history.state`, so session storage has a copy.
+ * Matches the routes of the views that parse the part after the slash themselves, such as
+ * `settings/sync.toHost`.
  */
+const nestedRoutePattern = /^(?<view>settings|broken)(?:\/|$)/
+
+const replacedFragmentListeners = new Set<(fragment: string) => void>()
+
+/** Opens a route with a new entry in the browser history. */
+export function navigate(route: string): void {
+  // A settings route is always set, so that `settings` leads from a single setting back to the list.
+  const isSettingsRoute = route.startsWith('settings')
+  if (isSettingsRoute || route !== readRequestedView()) location.hash = route
+}
+
+/** Returns the current view, and renders again when it changes. An unknown view gives the first step. */
+export function useView(stepIds: readonly string[]): string {
+  const requestedView = useSyncExternalStore(subscribeToNavigation, readRequestedView, () => '')
+  return readView(stepIds, requestedView)
+}
+
+/** Returns the view if it exists, and otherwise the first step. */
+export function readView(stepIds: readonly string[], view = readRequestedView()): string {
+  return isKnownView(view, stepIds) ? view : (stepIds[0] ?? '')
+}
+
+/** Returns the current route, even if the URL shows a share link. */
+export function readCurrentAddress(): string {
+  const fragment = readFragment()
+  if (!isLinkFragment(fragment)) return fragment
+  return readHistoryEntry()?.view ?? ''
+}
+
+/** Returns the part of the URL after the `#`. */
+export function readFragment(): string {
+  return location.hash.slice(1)
+}
+
+/** Returns the history entry if this browser tab wrote the current URL; null for a link from elsewhere. */
 export function readHistoryEntry(): HistoryEntry | null {
+  // Entering the same URL again clears `history.state`, so session storage has a copy.
   const state = (history.state ?? parseStoredObject(readSessionStorage(addressKey)) ?? {}) as JsonObject
   const { fragment, view, tab } = state
-  const isOurs = fragment === location.hash.slice(1)
-  return isOurs && typeof view === 'string' && typeof tab === 'string' ? { view, tab } : null
-}
-
-const addressListeners = new Set<(fragment: string) => void>()
-
-/** Calls back when the page has replaced its address. Returns a function to unsubscribe. */
-export function subscribeToAddress(listener: (fragment: string) => void): () => void {
-  addressListeners.add(listener)
-  return () => void addressListeners.delete(listener)
-}
-
-/** Replaces the address without a step in the browser history. An empty one names the first step. */
-export function replaceAddress(fragment: string, entry: HistoryEntry): void {
-  const state = { ...entry, fragment }
-  history.replaceState(state, '', fragment === '' ? location.pathname + location.search : `#${fragment}`)
-  writeSessionStorage(addressKey, JSON.stringify(state))
-  for (const listener of addressListeners) listener(fragment)
+  const isForCurrentUrl = fragment === readFragment()
+  if (!isForCurrentUrl) return null
+  return typeof view === 'string' && typeof tab === 'string' ? { view, tab } : null
 }
 
 /**
- * Returns the address of the step or view without the `#`, such as `settings/sync.toHost`, even if the
- * address bar shows a share link.
+ * Changes the URL without a new entry in the browser history. An empty fragment removes the `#`, which leads
+ * to the first step.
  */
-export function readCurrentAddress(): string {
-  const fragment = location.hash.slice(1)
-  return isLinkFragment(fragment) ? (readHistoryEntry()?.view ?? '') : fragment
+export function replaceAddress(fragment: string, entry: HistoryEntry): void {
+  const state = { ...entry, fragment }
+  const url = fragment === '' ? location.pathname + location.search : `#${fragment}`
+  history.replaceState(state, '', url)
+  writeSessionStorage(addressKey, JSON.stringify(state))
+  for (const listener of replacedFragmentListeners) listener(fragment)
 }
 
-/** The step or view in the address; empty if there is none. */
-function readCurrentView(): string {
-  const address = readCurrentAddress()
-  // `settings/…` and `broken/…` (troubleshooting) parse the part after the slash, which may be anything.
-  return /^(settings|broken)(?:\/|$)/.exec(address)?.[1] ?? resolveRenamedView(address)
-}
-
-/** Opens a step or view with a new browser history entry. */
-export function navigate(view: string): void {
-  // The address of the settings may change within that view, so it is always set.
-  if (view.startsWith('settings') || view !== readCurrentView()) location.hash = view
+/**
+ * Calls `listener` after each `replaceUrlFragment`, for which the browser fires no event. Returns a function
+ * to unsubscribe.
+ */
+export function subscribeToAddress(listener: (fragment: string) => void): () => void {
+  replacedFragmentListeners.add(listener)
+  return () => void replacedFragmentListeners.delete(listener)
 }
 
 /**
@@ -91,25 +120,23 @@ export function subscribeToNavigation(listener: () => void): () => void {
   return () => events.forEach((event) => window.removeEventListener(event, listener))
 }
 
-const isView = (view: string, stepIds: readonly string[]): boolean =>
-  stepIds.includes(view) || otherViews.includes(view)
-
-/** The current step or view. Falls back to the first step if the address has no valid one. */
-export function readView(stepIds: readonly string[], view = readCurrentView()): string {
-  return isView(view, stepIds) ? view : (stepIds[0] ?? '')
+/** Returns the view that a share link points to; null if it names none that this version has. */
+export function resolveLinkView({ step: linkedView }: RoutePlace): string | null {
+  if (linkedView === undefined) return null
+  const view = resolveRenamedView(linkedView)
+  return isKnownView(view, allStepIds) ? view : null
 }
 
-export const useView = (stepIds: readonly string[]): string =>
-  readView(
-    stepIds,
-    useSyncExternalStore(subscribeToNavigation, readCurrentView, () => ''),
-  )
+/** Returns the view that the current route names, which may not exist. It is empty if there is no route. */
+function readRequestedView(): string {
+  const route = readCurrentAddress()
+  return nestedRoutePattern.exec(route)?.groups?.['view'] ?? resolveRenamedView(route)
+}
 
-/** Step and tab of a link, which may come from another version. */
-export type RoutePlace = Extract<DecodedLink, { readonly ok: true }>['place']
+function resolveRenamedView(view: string): string {
+  return currentViewsByOldId.get(view) ?? view
+}
 
-const allStepIds = steps.map(({ id }) => id)
-
-/** The step or view that a link points to; null if it names none of this version. */
-export const resolveLinkView = ({ step }: RoutePlace): string | null =>
-  step !== undefined && isView(resolveRenamedView(step), allStepIds) ? resolveRenamedView(step) : null
+function isKnownView(view: string, stepIds: readonly string[]): boolean {
+  return stepIds.includes(view) || nonStepViews.includes(view)
+}

@@ -3,10 +3,13 @@ import type { Path } from '../../../core/index.ts'
 import { formatFullPath } from '../../../wizard/search/path-text.ts'
 import { readCurrentAddress, navigate } from './route.ts'
 
-// Navigation within the view "All settings": the address of a setting, the element to focus when it opens,
-// and the state of the search.
+// Navigation within the view "All settings": the route of a setting, the element to focus when it opens, and
+// the state of the search.
 
-/** Address of a setting or section without the `#`; of the list of all settings for the empty path. */
+/**
+ * Returns the route of a setting or section, such as `settings/sync.toHost`. The empty path gives `settings`,
+ * the list of all settings.
+ */
 export const formatSettingsAddress = (path: Path): string =>
   path.length === 0 ? 'settings' : `settings/${encodeURIComponent(formatFullPath(path))}`
 
@@ -18,28 +21,26 @@ export type FocusTarget = 'control' | 'heading'
 
 interface FocusRequest {
   readonly target: FocusTarget | null
-  /** Whether the view is already open. Otherwise, the browser fires an event once the address has changed. */
-  readonly isViewOpen: boolean
+  /** True if the setting was open before the request, so that no navigation follows. */
+  readonly isAlreadyOpen: boolean
 }
 
-const focusRequests = create<FocusRequest>()(() => ({ target: null, isViewOpen: false }))
-
-function navigateAndFocus(view: string, target: FocusTarget): void {
-  const isViewOpen = readCurrentAddress() === view
-  focusRequests.setState({ target, isViewOpen })
-  if (!isViewOpen) navigate(view)
-}
+const focusRequests = create<FocusRequest>()(() => ({ target: null, isAlreadyOpen: false }))
 
 /** Opens a setting and focuses its control or heading. */
-export const openSetting = (path: Path, focus: FocusTarget): void =>
-  navigateAndFocus(formatSettingsAddress(path), focus)
+export function openSetting(path: Path, focusTarget: FocusTarget): void {
+  const route = formatSettingsAddress(path)
+  const isAlreadyOpen = readCurrentAddress() === route
+  focusRequests.setState({ target: focusTarget, isAlreadyOpen })
+  if (!isAlreadyOpen) navigate(route)
+}
 
 /** Focuses the search field in the top bar. */
 export const openSearch = (): void => document.querySelector<HTMLInputElement>('#search')?.focus()
 
 /**
- * Returns the focus target of the last `openSetting` call, and clears it. Returns null if the user followed a
- * link or the browser history.
+ * Returns the focus target of the last `openSettingAndFocus` call, and clears it. Returns null if the user
+ * followed a link or the browser history.
  */
 export function takeFocusRequest(): FocusTarget | null {
   const { target } = focusRequests.getState()
@@ -47,17 +48,20 @@ export function takeFocusRequest(): FocusTarget | null {
   return target
 }
 
-/** Calls back when a setting is opened while the view is visible. Returns a function to unsubscribe. */
+/**
+ * Calls `listener` when the focus is requested for the setting that is already open. Other requests need no
+ * call, because they cause a navigation event. Returns a function to unsubscribe.
+ */
 export const subscribeToFocusRequests = (listener: () => void): (() => void) =>
-  focusRequests.subscribe(({ target, isViewOpen }) => {
-    if (target !== null && isViewOpen) listener()
+  focusRequests.subscribe(({ target, isAlreadyOpen }) => {
+    if (target !== null && isAlreadyOpen) listener()
   })
 
 /** The search text, and the position of the selected result. */
 interface SearchQuery {
   readonly text: string
   readonly selectedIndex: number
-  /** The view to return to with Escape. */
+  /** The route to return to with Escape; empty if no search has begun. */
   readonly returnView: string
 }
 
@@ -67,33 +71,37 @@ export const useSearchQuery = create<SearchQuery>()(() => emptyQuery)
 
 /** Searches settings and shows the results in place of the current view. An empty text lists all settings. */
 export function showSearchResults(text: string): void {
-  const { returnView, text: previousText } = useSearchQuery.getState()
-  const isShowingResults = returnView !== '' && readCurrentAddress() === 'settings'
-  // A search that is under way keeps the view from which it began.
-  const isSearchUnderWay = previousText !== '' || isShowingResults
-  useSearchQuery.setState({
-    text,
-    selectedIndex: 0,
-    returnView: isSearchUnderWay ? returnView : readCurrentAddress() || 'start',
-  })
+  useSearchQuery.setState({ text, selectedIndex: 0, returnView: chooseReturnRoute() })
+  // When the URL fragment changes, the browser moves the focus to an element with that ID, if there is one.
+  // The focus is put back, so that the user can go on typing.
   const focusedElement = document.activeElement
   navigate('settings')
-  // If an element has the id that is set as the address, the browser moves the focus.
   if (focusedElement instanceof HTMLElement) focusedElement.focus()
 }
 
-/** Moves the selection by `step` among `count` results. */
-export const moveSelection = (step: number, count: number): void =>
+/** A new search returns to the current route. One that is under way keeps the route from which it began. */
+function chooseReturnRoute(): string {
+  const previousQuery = useSearchQuery.getState()
+  const isSearchUnderWay = previousQuery.text !== '' || isShowingResults(previousQuery)
+  if (isSearchUnderWay) return previousQuery.returnView
+  return readCurrentAddress() || 'start'
+}
+
+function isShowingResults({ returnView }: SearchQuery): boolean {
+  return returnView !== '' && readCurrentAddress() === 'settings'
+}
+
+/** Selects the next (1) or previous (-1) search result, and wraps around at both ends. */
+export const moveSelection = (offset: number, resultCount: number): void =>
   useSearchQuery.setState(({ selectedIndex }) => ({
-    selectedIndex: count === 0 ? 0 : (selectedIndex + step + count) % count,
+    selectedIndex: resultCount === 0 ? 0 : (selectedIndex + offset + resultCount) % resultCount,
   }))
 
-/** Clears the search after a result was opened. */
 export const endSearch = (): void => useSearchQuery.setState(emptyQuery)
 
-/** Clears the search and returns to the previous view. */
+/** Clears the search and, if its results are on screen, returns to the view from which it began. */
 export function leaveSearch(): void {
-  const { returnView } = useSearchQuery.getState()
+  const query = useSearchQuery.getState()
   endSearch()
-  if (returnView !== '' && readCurrentAddress() === 'settings') navigate(returnView)
+  if (isShowingResults(query)) navigate(query.returnView)
 }

@@ -9,10 +9,10 @@ import { yieldToEventLoop } from '../loading/scheduling.ts'
 
 /** Several virtual clusters that are open at once. */
 interface OpenClusters {
-  /** Where they come from: the name of a folder or zip file; empty for several files. */
+  /** It is empty if the user dropped several single files. */
   readonly source: string
   readonly files: readonly NamedFile[]
-  /** The number of files that are read so far. */
+  /** The number of files that have been read so far. */
   readonly read: number
   /** The virtual clusters that were found so far, with the problems in their files. */
   readonly fleet: ClustersAssessment
@@ -25,21 +25,21 @@ const noClusters: OpenClusters = {
   fleet: { clusters: [], importProblems: [], unrelatedFileCount: 0, fileOutcomes: [], unrelatedGapCount: 0 },
 }
 
-/** Kept while the user works on one of them, but not over a reload. */
+/** The table is kept while the user works on one of its virtual clusters, but a reload clears it. */
 export const useClusters = create<OpenClusters>()(() => noClusters)
 
 /** Finds the virtual clusters in files. The table opens at once, and fills as they are read. */
-export async function showClusters(source: string, files: readonly NamedFile[]): Promise<void> {
-  useClusters.setState({ ...noClusters, source, files })
+export async function showClusters(folderOrZipName: string, files: readonly NamedFile[]): Promise<void> {
+  useClusters.setState({ ...noClusters, source: folderOrZipName, files })
   navigate('clusters')
   const { assessClusters } = await import('../../../repositories/upgrades/assess-clusters.ts')
   await assessClusters(files, {
     today: getTodayIsoDate(),
     // Returns whether to go on reading.
-    onProgress: async (fleet, read) => {
+    onProgress: async (assessment, readFileCount) => {
       // Other files may have been opened since.
       if (useClusters.getState().files !== files) return false
-      useClusters.setState({ fleet, read })
+      useClusters.setState({ fleet: assessment, read: readFileCount })
       await yieldToEventLoop()
       return true
     },

@@ -2,6 +2,9 @@ import { type DeploymentMode, resolveDeploymentMode } from '../../../core/index.
 import { steps } from '../../../wizard/steps/index.ts'
 import { useWizard } from './store.ts'
 
+// Hooks for what differs if vCluster runs without a host cluster: the mode itself, and the steps that the
+// form offers.
+
 /**
  * Returns how the virtual cluster runs without a host cluster (Standalone or Docker); null if it runs as pods
  * in a host cluster.
@@ -13,7 +16,8 @@ export const useDeploymentMode = (): DeploymentMode | null =>
  * Returns the steps of the form that apply in this mode. The current step is always included, because a
  * finding can lead to any field.
  */
-export function useSteps(view: string): typeof steps {
-  const deploymentMode = useDeploymentMode()
-  return deploymentMode ? steps.filter(({ id, needsHost }) => !needsHost || id === view) : steps
+export function useSteps(currentStepId: string): typeof steps {
+  const hasHostCluster = useDeploymentMode() === null
+  if (hasHostCluster) return steps
+  return steps.filter(({ id, needsHost }) => !needsHost || id === currentStepId)
 }

@@ -1,6 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest'
 import { apply, defaultConfig, type Json, toStoredConfig } from '../../../core/index.ts'
-import { loadDraft, maxDrafts, readTabConfig, listRecentDrafts, saveDraft } from './drafts.ts'
+import { type Draft, loadDraft, maxDrafts, readTabConfig, listRecentDrafts, saveDraft } from './drafts.ts'
 import { buildDraftKey } from './storage.ts'
 import type { Config } from '../../../core/config.ts'
 
@@ -105,9 +105,9 @@ const fourth = { ...third, host: null, start: { ...third.start, isGiven: true } 
 test.each([first, second, third, fourth])('opens the draft format of release %#', (config) => {
   localStorage.setItem('vcluster-wizard.draft.2.tab', JSON.stringify({ saved: 1_750_000_000_000, config }))
   const draft = loadDraft('tab')
+  const idAndTime: Omit<Draft, 'config'> = { id: 'tab', saved: 1_750_000_000_000 }
   expect(draft && { ...draft, config: toStoredConfig(draft.config) }).toEqual({
-    id: 'tab',
-    saved: 1_750_000_000_000,
+    ...idAndTime,
     config: { host: null, ticks: [], start: { card: null, boxes: [], text: '' }, aside: [], ...config },
   })
 })

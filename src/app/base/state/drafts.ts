@@ -9,6 +9,7 @@ import {
 } from '../../../core/index.ts'
 import { redactConfig } from '../../../core/exchange/share/index.ts'
 import { isSameConfig } from '../text/describe-config.ts'
+// This import configures zod for the content security policy of the page.
 import '../loading/zod-config.ts'
 import {
   buildDraftAddressKey,
@@ -28,21 +29,21 @@ import { initialConfig } from './initial-config.ts'
 /** The saved work of one tab. Secrets are replaced by placeholders before it is saved. */
 export interface Draft {
   readonly id: string
-  /** Time of the last change, in milliseconds since 1970; null if it is damaged. */
+  /** The time of the last change, in milliseconds since 1970; null if the stored time is not valid. */
   readonly saved: number | null
   readonly config: Config
 }
 
-const readTime = (value: Json | undefined): number | null =>
+const parseTimestamp = (value: Json | undefined): number | null =>
   typeof value === 'number' && !Number.isNaN(new Date(value).getTime()) ? value : null
 
 /** Parses a stored draft. The text may come from anywhere, so this returns null if it is not valid. */
-function readDraft(id: string, text: string): Draft | null {
+function parseDraft(id: string, text: string): Draft | null {
   try {
     const stored = JSON.parse(text) as Json
     if (!isObject(stored)) return null
     const config = readConfig(stored['config'])
-    return config && { id, saved: readTime(stored['saved']), config }
+    return config && { id, saved: parseTimestamp(stored['saved']), config }
   } catch {
     // Damaged JSON is treated like a missing draft.
     return null
@@ -50,23 +51,22 @@ function readDraft(id: string, text: string): Draft | null {
 }
 
 /**
- * Validates the configuration that a tab saved for itself. Its values and texts may be larger than external
- * input.
+ * Validates the configuration that a tab saved in session storage for a reload. Unlike a draft, it is not
+ * subject to the size limits for external input.
  */
 export function readTabConfig(stored: Json): Config | null {
   if (!isObject(stored)) return null
-  // `unread` is the stored name of `invalidText`: the editor's text while it cannot be parsed.
-  const { overrides, text, unread, ...rest } = stored
-  const config = readConfig({ ...rest, overrides: {} })
-  const hasTexts = typeof text === 'string' && (typeof unread === 'string' || unread === null)
-  return config && hasTexts && isObject(overrides)
-    ? restoreMarks({ ...config, overrides, text, invalidText: unread })
-    : null
+  const { overrides, text, unread: invalidText, ...otherFields } = stored
+  // The values and texts are kept out of this validation, which would limit their size.
+  const config = readConfig({ ...otherFields, overrides: {} })
+  const hasTexts = typeof text === 'string' && (typeof invalidText === 'string' || invalidText === null)
+  if (!config || !hasTexts || !isObject(overrides)) return null
+  return restoreMarks({ ...config, overrides, text, invalidText })
 }
 
 /** The draft of a tab; null if there is none that this version can read. */
 export const loadDraft = (id: string): Draft | null =>
-  readDraft(id, readLocalStorage(buildDraftKey(id)) ?? '')
+  parseDraft(id, readLocalStorage(buildDraftKey(id)) ?? '')
 
 /** Maximum number of drafts. The oldest are deleted first. */
 export const maxDrafts = 20
@@ -91,18 +91,28 @@ export function removeDraft(id: string): void {
  */
 export type DraftResult = WriteResult | 'unreadable'
 
-/** Saves the work of a tab without its secrets. If that fails, all drafts stay as they are. */
+/**
+ * Saves the work of a tab without its secrets. If that fails, all drafts stay as they are. The initial config
+ * needs no draft, so saving it removes the draft and counts as a success.
+ */
 export function saveDraft(id: string, config: Config): DraftResult {
   if (isSameConfig(config, initialConfig)) {
     removeDraft(id)
     return 'kept'
   }
   const text = JSON.stringify({ saved: Date.now(), config: toStoredConfig(redactConfig(config).config) })
-  if (!readDraft(id, text)) return 'unreadable'
+  const canBeReadBack = parseDraft(id, text) !== null
+  if (!canBeReadBack) return 'unreadable'
   const writeResult = writeLocalStorage(buildDraftKey(id), text)
-  if (writeResult === 'kept' && listLocalStorageKeys(draftPrefix).length > maxDrafts) {
-    const otherDrafts = listRecentDrafts().filter((draft) => draft.id !== id)
-    for (const oldDraft of otherDrafts.slice(maxDrafts - 1)) removeDraft(oldDraft.id)
-  }
+  const isSaved = writeResult === 'kept'
+  if (isSaved) removeOldestDrafts(id)
   return writeResult
+}
+
+/** Removes the drafts beyond `maxDrafts`, but never the one that was just saved. */
+function removeOldestDrafts(savedDraftId: string): void {
+  if (listLocalStorageKeys(draftPrefix).length <= maxDrafts) return
+  const otherDrafts = listRecentDrafts().filter((draft) => draft.id !== savedDraftId)
+  const maxOtherDrafts = maxDrafts - 1
+  for (const oldDraft of otherDrafts.slice(maxOtherDrafts)) removeDraft(oldDraft.id)
 }

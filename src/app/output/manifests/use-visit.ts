@@ -1,10 +1,10 @@
 import { useEffect, useEffectEvent, useMemo, useState } from 'react'
 import type { Path } from '../../../core/index.ts'
-import { useRevealedSetting } from '../../base/routing/place-finding.ts'
 import { subscribeToFieldChoice } from '../on-field-chosen.ts'
 import { type ManifestExplanation, findSettingLines } from './explain-lines.ts'
 import type { ManifestChange } from './manifest-changes.ts'
 import { findKindLine, isControlPlane, type ListedObject } from './manifest-objects.ts'
+import { useRevealedSetting } from '../../base/routing/reveal-in-output.ts'
 
 /**
  * The current position in the manifests: a change, the lines of a setting, or a line. The editor scrolls
