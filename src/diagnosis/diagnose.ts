@@ -21,11 +21,12 @@ import {
   type OutputWithClusters,
 } from './causes/problems.ts'
 import type { DiagnosisInput } from './question.ts'
-import { findSymptomMatches, type SymptomMatch } from './causes/symptom-matches.ts'
+import { findSymptomMatches } from './causes/symptom-matches.ts'
 import { describeUnknownFailure, type UnknownFailure, readFailure } from './unknown-failure.ts'
 import { diagnoseWithoutFailure } from './health.ts'
 import { isEarlierStage } from './symptoms/stages.ts'
 import { explainPolicyTimeouts } from './notes.ts'
+import type { SymptomMatch } from './causes/match-collector.ts'
 
 // The main flow of a diagnosis. It parses the output that a user has pasted, finds known symptoms (error
 // messages or states), ranks them, and explains the most important one. Each symptom has a stage, which

@@ -8,9 +8,9 @@ import { type OwnedObject, listObjectsWithOwners } from './evidence/owned-object
 import { type ObjectOfLine, findObjectOfLine } from './evidence/subject.ts'
 import { describeSymptom } from './findings.ts'
 import type { OutputWithClusters } from './causes/problems.ts'
-import type { SymptomMatch } from './causes/symptom-matches.ts'
 import { buildInconclusiveDiagnosis } from './unknown-failure.ts'
 import { replicaCountPaths } from './adapt-setting.ts'
+import type { SymptomMatch } from './causes/match-collector.ts'
 
 /**
  * Diagnoses pasted output that shows no failure. The result is "healthy" only if a control plane is ready and
@@ -22,7 +22,7 @@ export function diagnoseWithoutFailure(
 ): HealthyDiagnosis | InconclusiveDiagnosis {
   const { parsedOutput } = run
   const { evidence, knownClusters } = parsedOutput
-  const harmless = symptomMatches.map(({ symptom, last: lastLine }) =>
+  const harmless = symptomMatches.map(({ symptom, lastLineIndex: lastLine }) =>
     describeSymptom(symptom, lastLine, evidence, {
       kind: '',
       role: 'unknown',
@@ -114,7 +114,7 @@ function findStartInLog(
   if (line < 0) return []
   // A symptom with `after` is a message about waiting. "vCluster version" is the first line of a start.
   const isOutdated =
-    symptomMatches.some(({ symptom, last: lastLine }) => symptom.escalation && lastLine > line) ||
+    symptomMatches.some(({ symptom, lastLineIndex: lastLine }) => symptom.escalation && lastLine > line) ||
     evidence.faultCandidateLines.findLastIndex((text) => text.includes('\tvCluster version\t')) > line
   const { cluster } = findObjectOfLine(line, evidence, knownClusters)
   const isRightCluster = cluster

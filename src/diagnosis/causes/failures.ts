@@ -1,6 +1,7 @@
 import type { ParsedOutput } from '../evidence/evidence.ts'
 import { isFailureLine, isFatalLine } from '../evidence/failure-patterns.ts'
-import { isLineSettled, type SymptomMatch } from './symptom-matches.ts'
+import { isLineSettled } from './match-persistence.ts'
+import type { SymptomMatch } from './match-collector.ts'
 
 /** The indices of the lines in the pasted text that report a failure which no known symptom explains. */
 export interface UnexplainedFailures {

@@ -5,11 +5,11 @@ import type { Symptom } from '../symptoms/symptom.ts'
 import type { VirtualCluster, VirtualClusters } from '../evidence/clusters.ts'
 import type { ParsedOutput } from '../evidence/evidence.ts'
 import { listObjectsWithOwners } from '../evidence/owned-objects.ts'
-import type { SymptomMatch } from './symptom-matches.ts'
 import { type ObjectOfLine, findObjectOfLine } from '../evidence/subject.ts'
 import { getSymptomById } from './symptom-patterns.ts'
 import { compareStages, isEarlierStage } from '../symptoms/stages.ts'
 import type { PastedObject } from '../evidence/seen-object.ts'
+import type { SymptomMatch } from './match-collector.ts'
 
 // Turns the symptoms that were matched in the pasted text into problems (a symptom of one object), and sorts
 // them so that the most likely root cause comes first.
@@ -136,7 +136,7 @@ function compareDistances(a: Distance, b: Distance): number {
  * text.
  */
 function rankMatch(symptomMatch: SymptomMatch, output: OutputWithClusters): RankedProblem {
-  const { symptom, logSources, lineIndices, last, length } = symptomMatch
+  const { symptom, logSources, lineIndices, lastLineIndex, longestMatchLength } = symptomMatch
   const relevantNodes = symptom.id === 'node-not-ready' ? findRelevantNodes(output) : null
   const examineLine = (line: number): Occurrence => {
     const subject = findObjectOfLine(line, output.evidence, output.knownClusters)
@@ -149,8 +149,8 @@ function rankMatch(symptomMatch: SymptomMatch, output: OutputWithClusters): Rank
   const closestFirst = occurrences.toSorted(
     (a, b) => compareDistances(a.distance, b.distance) || b.lineIndex - a.lineIndex,
   )
-  const closest = closestFirst[0] ?? examineLine(last)
-  return { symptom, logSources, lastLineIndex: last, matchLength: length, ...closest }
+  const closest = closestFirst[0] ?? examineLine(lastLineIndex)
+  return { symptom, logSources, lastLineIndex, matchLength: longestMatchLength, ...closest }
 }
 
 function measureDistance(

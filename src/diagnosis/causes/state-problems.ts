@@ -3,7 +3,8 @@ import { type OutputWithClusters, type ObservedProblem, createProblem } from './
 import { type OwnedObject, listObjectsWithOwners } from '../evidence/owned-objects.ts'
 import { findClusterMembership } from '../evidence/owner.ts'
 import type { ObjectOfLine } from '../evidence/subject.ts'
-import { type SymptomMatch, parseLogTime } from './symptom-matches.ts'
+import type { SymptomMatch } from './match-collector.ts'
+import { parseLogTime } from './match-persistence.ts'
 
 // Finds problems in the pasted text that have no error message of their own: a control plane that is scaled
 // to zero, paused or missing, and a conflict that never ends.

@@ -1,75 +1,97 @@
-/** The search knows only ASCII. Other characters occur in no pattern that matters, and begin a new search. */
+/** The search knows only ASCII. At any other character of a text, it starts again. */
 const alphabetSize = 128
 
-/** Maps each ASCII code to that of its lowercase letter: A to Z are 65 to 90, and a is 32 after A. */
+/** For each ASCII code, the code of the same character in lowercase. */
 const lowercaseCodes = Uint8Array.from({ length: alphabetSize }, (_, code) =>
-  code >= 65 && code <= 90 ? code + 32 : code,
+  String.fromCharCode(code).toLowerCase().charCodeAt(0),
 )
 
-/**
- * Finds many fixed texts in one pass, however many they are (Aho-Corasick): each state is the longest part of
- * a word that the text ends with. Upper and lower case are the same.
- */
-export class WordSearch {
-  /** For each state and character, the next state. */
-  readonly #next: Int32Array
-  /** For each state, the positions of the words that end there. */
-  readonly #ends: readonly (readonly number[])[]
+/** The state in which no substring has begun. */
+const rootState = 0
 
-  constructor(words: readonly string[]) {
-    // Builds a tree of the words' characters. State 0 is the root, so a transition to 0 means that there is
-    // no child.
-    const size = words.reduce((sum, word) => sum + word.length, 1)
-    this.#next = new Int32Array(size * alphabetSize)
-    const ends: number[][] = [[]]
-    for (const [wordIndex, word] of words.entries()) {
-      let state = 0
-      for (const character of word) {
-        const edge = state * alphabetSize + (lowercaseCodes[character.charCodeAt(0)] ?? 0)
-        if (this.#next[edge] === 0) {
-          this.#next[edge] = ends.length
-          ends.push([])
-        }
-        state = this.#next[edge] ?? 0
-      }
-      ends[state]?.push(wordIndex)
+/**
+ * Finds any number of substrings in one pass over a text, ignoring case. This is the Aho-Corasick algorithm:
+ * a state machine with one state for each prefix of a substring. After each character, it is in the state of
+ * the longest prefix that the text so far ends with.
+ */
+export class SubstringSearch {
+  /** A table with a row for each state and a column for each character. A cell holds the next state. */
+  readonly #transitions: Int32Array
+  /** For each state, the indices of the substrings that have been found when it is reached. */
+  readonly #matchesByState: number[][] = [[]]
+
+  constructor(substrings: readonly string[]) {
+    const characterCount = substrings.reduce((sum, substring) => sum + substring.length, 0)
+    const maxStateCount = characterCount + 1
+    this.#transitions = new Int32Array(maxStateCount * alphabetSize)
+    for (const [substringIndex, substring] of substrings.entries()) {
+      this.#addToPrefixTree(substring, substringIndex)
     }
-    this.#ends = ends
-    this.#connect(ends)
+    this.#addFallbackTransitions()
+  }
+
+  /** Calls `onMatch` for each occurrence of a substring, with its index in the constructor's list. */
+  forEachMatch(text: string, onMatch: (substringIndex: number) => void): void {
+    let state = rootState
+    for (let offset = 0; offset < text.length; offset++) {
+      const code = text.charCodeAt(offset)
+      state = code < alphabetSize ? this.#getNextState(state, lowercaseCodes[code] ?? 0) : rootState
+      const matches = this.#matchesByState[state]
+      if (matches === undefined || matches.length === 0) continue
+      for (const substringIndex of matches) onMatch(substringIndex)
+    }
+  }
+
+  /** Creates a state for each prefix of the substring that has none yet. */
+  #addToPrefixTree(substring: string, substringIndex: number): void {
+    let state = rootState
+    for (const character of substring) {
+      const code = lowercaseCodes[character.charCodeAt(0)] ?? 0
+      // All cells start as the root state, which is no state's child.
+      const hasChild = this.#getNextState(state, code) !== rootState
+      if (!hasChild) this.#setNextState(state, code, this.#createState())
+      state = this.#getNextState(state, code)
+    }
+    this.#matchesByState[state]?.push(substringIndex)
   }
 
   /**
-   * Adds the fallback transitions: where a word does not go on, the search continues with its longest suffix
-   * that begins another word.
+   * Fills the cells in which no substring goes on. There, a state behaves like its fallback: the state of its
+   * longest suffix that begins a substring. With the substrings `abc` and `bd`, the fallback of `ab` is `b`,
+   * so the text `abd` finds `bd`.
    */
-  #connect(ends: readonly number[][]): void {
-    const fallbackStates = new Int32Array(ends.length)
-    // Visits the states breadth first. The loop also sees the states that it appends to the queue.
-    const queue = [0]
+  #addFallbackTransitions(): void {
+    const fallbackByState = new Int32Array(this.#matchesByState.length)
+    // The loop also visits the states that it appends to the queue, so shorter prefixes come first.
+    const queue = [rootState]
     for (const state of queue) {
-      const fallback = fallbackStates[state] ?? 0
-      if (state > 0) ends[state]?.push(...(ends[fallback] ?? []))
+      const isRoot = state === rootState
+      const fallback = fallbackByState[state] ?? rootState
+      if (!isRoot) this.#matchesByState[state]?.push(...(this.#matchesByState[fallback] ?? []))
       for (let code = 0; code < alphabetSize; code++) {
-        const edge = state * alphabetSize + code
-        const next = this.#next[edge] ?? 0
-        const fallbackNext = state === 0 ? 0 : (this.#next[fallback * alphabetSize + code] ?? 0)
-        if (next === 0) this.#next[edge] = fallbackNext
-        else {
-          fallbackStates[next] = fallbackNext
-          queue.push(next)
+        const child = this.#getNextState(state, code)
+        const stateAfterFallback = isRoot ? rootState : this.#getNextState(fallback, code)
+        if (child === rootState) {
+          this.#setNextState(state, code, stateAfterFallback)
+        } else {
+          fallbackByState[child] = stateAfterFallback
+          queue.push(child)
         }
       }
     }
   }
 
-  /** Calls `onMatch` for each occurrence of a word in the text, with the index of that word in the list. */
-  search(text: string, onMatch: (word: number) => void): void {
-    let state = 0
-    for (let index = 0; index < text.length; index++) {
-      const code = text.charCodeAt(index)
-      state = code < alphabetSize ? (this.#next[state * alphabetSize + (lowercaseCodes[code] ?? 0)] ?? 0) : 0
-      const ends = this.#ends[state]
-      if (ends !== undefined && ends.length > 0) for (const word of ends) onMatch(word)
-    }
+  #createState(): number {
+    const newState = this.#matchesByState.length
+    this.#matchesByState.push([])
+    return newState
+  }
+
+  #getNextState(state: number, characterCode: number): number {
+    return this.#transitions[state * alphabetSize + characterCode] ?? rootState
+  }
+
+  #setNextState(state: number, characterCode: number, nextState: number): void {
+    this.#transitions[state * alphabetSize + characterCode] = nextState
   }
 }

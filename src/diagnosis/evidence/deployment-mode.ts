@@ -1,51 +1,74 @@
 import { type DeploymentMode, detectDeploymentMode } from '../../core/cluster/topology/without-host.ts'
 import type { JsonObject } from '../../core/text/json.ts'
+import { combineAlternatives } from '../regexp-parts.ts'
 import type { VirtualClusters } from './clusters.ts'
-import type { ParsedOutput } from './evidence.ts'
+import type { ParsedOutput, PastedObject } from './evidence.ts'
 
 // Recognises from pasted output that a virtual cluster has no host cluster, because its deployment mode is
 // Standalone or the Docker driver.
 
-/** Names that only one deployment mode has. Docker is first, because its containers run Standalone. */
-const patterns: readonly (readonly [DeploymentMode, RegExp])[] = [
-  [
-    'docker',
-    /vcluster\.cp\.|vcluster-docker_|--driver[= ]docker|(?:failed to start|info Starting) vCluster standalone|\.vcluster\/docker\/|Created network vcluster\./,
-  ],
-  [
-    'standalone',
-    /vcluster\.service\b|install-standalone\.sh|\/etc\/vcluster\/vcluster\.yaml| --standalone\b/,
-  ],
-]
+const dockerDriverPattern = combineAlternatives([
+  /vcluster\.cp\./, // the container `vcluster.cp.dev`
+  /vcluster-docker_/, // the kubectl context `vcluster-docker_dev`
+  /--driver[= ]docker/,
+  // The Docker driver runs Standalone in its containers, and the CLI says so when it starts them.
+  /(?:failed to start|info Starting) vCluster standalone/,
+  /\.vcluster\/docker\//,
+  /Created network vcluster\./,
+])
+
+const standalonePattern = combineAlternatives([
+  /vcluster\.service\b/,
+  /install-standalone\.sh/,
+  /\/etc\/vcluster\/vcluster\.yaml/,
+  / --standalone\b/,
+])
+
+/** Matches what follows `dev` in the pod names `dev-0`, `dev-etcd-0` and `dev-5d9c6b7f4d-x2k4q`. */
+const podSuffixPattern = /(?:-etcd)?-\d+$|-\w+-\w{5}$/
+
+/** Matches the text in front of the name of a cluster in Docker. */
+const dockerNamePrefixPattern = combineAlternatives([
+  /vcluster\.cp\./,
+  /vcluster-docker_/,
+  /Starting vCluster standalone /,
+  /Created network vcluster\./,
+  /vCluster (?=\S+ already exists)/,
+])
+
+const dockerNamePattern = new RegExp(`(?:${dockerNamePrefixPattern.source})(?<name>[a-z0-9][a-z0-9-]{0,62})`)
 
 /**
  * Returns the deployment mode; null if there is a host cluster, or if neither the text nor the values tell.
  */
 export function findDeploymentMode(
   values: JsonObject | null,
-  evidence: ParsedOutput,
+  output: ParsedOutput,
   clustersInText: VirtualClusters,
 ): DeploymentMode | null {
-  // A Standalone cluster is often the host of others, which the text may be about. So the pod or workload of
-  // a control plane (`NAME-0`, `NAME-etcd-0`, `NAME-5d9c6b7f4d-x2k4q`) proves a host cluster.
-  const isHosted = ({ kind, name }: ParsedOutput['objects'][number]): boolean =>
-    /^(?:pod|statefulset|deployment)$/.test(kind) &&
-    clustersInText.has(name.replace(/(?:-etcd)?-\d+$|-\w+-\w{5}$/, ''))
-  if (evidence.objects.some(isHosted)) return null
-  const modeInText =
-    patterns.find(([, pattern]) => evidence.allLines.some((line) => pattern.test(line)))?.[0] ?? null
-  return modeInText === 'docker' ? modeInText : (detectDeploymentMode(values ?? {}) ?? modeInText)
+  // A Standalone cluster is often the host of other virtual clusters, which the text may be about.
+  const hasHostCluster = output.objects.some((object) => isControlPlaneOnHost(object, clustersInText))
+  if (hasHostCluster) return null
+
+  // Docker comes first, because its containers run Standalone, and so show the signs of both modes.
+  if (output.allLines.some((line) => dockerDriverPattern.test(line))) return 'docker'
+  const modeInValues = detectDeploymentMode(values ?? {})
+  if (modeInValues !== null) return modeInValues
+  return output.allLines.some((line) => standalonePattern.test(line)) ? 'standalone' : null
 }
 
-/**
- * Matches the name of a cluster in those of its container, kubectl context and network, and in messages of
- * the CLI.
- */
-const dockerNamePattern =
-  /(?:vcluster\.cp\.|vcluster-docker_|Starting vCluster standalone |Created network vcluster\.|vCluster (?=\S+ already exists))([a-z0-9][a-z0-9-]{0,62})/
+/** Checks whether an object is the pod or workload of a control plane. Only a host cluster has those. */
+function isControlPlaneOnHost({ kind, name }: PastedObject, clusters: VirtualClusters): boolean {
+  if (!['pod', 'statefulset', 'deployment'].includes(kind)) return false
+  const clusterName = name.replace(podSuffixPattern, '')
+  return clusters.has(clusterName)
+}
 
-/** Returns the name of the cluster in Docker that a text is about; null if it has none. */
+/** Returns the name of the first cluster in Docker that a text mentions, or null. */
 export function findDockerClusterName({ allLines }: ParsedOutput): string | null {
-  const line = allLines.find((text) => dockerNamePattern.test(text))
-  return dockerNamePattern.exec(line ?? '')?.[1] ?? null
+  for (const line of allLines) {
+    const name = dockerNamePattern.exec(line)?.groups?.['name']
+    if (name !== undefined) return name
+  }
+  return null
 }

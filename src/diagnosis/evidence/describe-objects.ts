@@ -1,229 +1,125 @@
 import { isObject, type JsonObject, parseJson } from '../../core/text/json.ts'
-import { getAtPath, read } from '../../core/text/values/tree.ts'
 import { parseYaml } from '../../core/text/values/yaml.ts'
+import { formatAsDescription } from './format-description.ts'
 
-/** The lines of a rewritten text, each with the number of the original line that it comes from. */
-export interface NumberedLines {
+// Finds manifests (Kubernetes objects in JSON or YAML) in pasted output, and rewrites them as
+// `kubectl describe` would show them, so that later code reads only one format.
+
+/** Two versions of the same pasted lines. */
+export interface PastedLines {
+  /** Without the quote marks of a mail, and with `\"` turned into `"`. */
+  readonly cleanLines: readonly string[]
+  /** With their backslash escapes intact, which JSON needs. */
+  readonly rawLines: readonly string[]
+}
+
+export interface RewrittenText {
   readonly lines: readonly string[]
-  /** For each of `lines`, its 0-based line number in the original text. */
-  readonly origins: readonly number[]
+  /** For each of `lines`, the index of the pasted line that it was made from. */
+  readonly originalLineIndexes: readonly number[]
+}
+
+/** The lines that look like one manifest. `end` is the index of the line after them. */
+interface ManifestSpan {
+  readonly format: 'yaml' | 'json'
+  readonly start: number
+  readonly end: number
 }
 
 /**
- * Rewrites Kubernetes objects in JSON or YAML as `kubectl describe` would show them, so that later code reads
- * only one format.
- * @param escaped the same lines with their backslash escapes intact
+ * On average, a line is parsed at most this often, so that many broken manifests cannot cause quadratic time.
  */
-export function describeObjects(lines: readonly string[], escaped: readonly string[]): NumberedLines {
-  const result: NumberedLines & { lines: string[]; origins: number[] } = { lines: [], origins: [] }
-  const add = (line: string, origin: number): void => {
-    result.lines.push(line)
-    result.origins.push(origin)
+const maxParsesPerLine = 3
+
+/** Matches a lone `{`, or one with the first key of a Kubernetes object. Logs in JSON do not match. */
+const jsonStartPattern = /^\s*\{\s*$|^\s*\{\s*"(?:apiVersion|kind|items|metadata)"/
+
+/** Matches a string in JSON, also if its closing quote is missing. */
+const jsonStringPattern = /"(?:[^"\\]|\\.)*"?/g
+
+const yamlStartPattern = /^(?:apiVersion|kind): /
+
+/**
+ * Matches a line that can continue a manifest in YAML: an empty or indented one, a list item, or a key.
+ * `error:` is not a key, but begins a message of kubectl.
+ */
+const yamlContinuationPattern = /^(?:$|\s|- |(?!error:)[a-z]\w*:(?: |$))/
+
+/** Replaces each manifest with its description. All other lines stay as they are. */
+export function rewriteManifestsAsDescriptions(pastedLines: PastedLines): RewrittenText {
+  const { cleanLines } = pastedLines
+  const lines: string[] = []
+  const originalLineIndexes: number[] = []
+  const addLine = (line: string, originalLineIndex: number): void => {
+    lines.push(line)
+    originalLineIndexes.push(originalLineIndex)
   }
-  // Limits the lines that are parsed in total, so that many broken objects cannot cause quadratic time.
-  let budget = 3 * lines.length
-  for (let index = 0; index < lines.length; index++) {
-    const line = lines[index] ?? ''
-    const end = budget > 0 ? findEndOfObject(lines, escaped, index) : null
-    const object =
-      end === null
-        ? null
-        : (parseObject(escaped.slice(index, end + 1), line) ?? parseObject(lines.slice(index, end + 1), line))
-    if (end !== null) budget -= end - index + 1
-    if (end === null || object === null) {
-      add(line, index)
-      continue
+  const readManifest = createManifestReader(pastedLines)
+  let lineIndex = 0
+  while (lineIndex < cleanLines.length) {
+    const manifest = readManifest(lineIndex)
+    if (manifest) {
+      for (const line of ['', ...formatAsDescription(manifest.object)]) addLine(line, lineIndex)
+      lineIndex = manifest.end
+    } else {
+      addLine(cleanLines[lineIndex] ?? '', lineIndex)
+      lineIndex++
     }
-    for (const describedLine of ['', ...describeAll(object)]) add(describedLine, index)
-    index = end
   }
-  return result
-}
-
-/** Matches a lone `{`, or one with the first key of a Kubernetes object. */
-const jsonStart = /^\s*\{\s*$|^\s*\{\s*"(?:apiVersion|kind|items|metadata)"/
-const yamlStart = /^(?:apiVersion|kind): /
-/**
- * Matches a line that can continue an object in YAML: an empty or indented one, a list item, or a key other
- * than `error:`.
- */
-const yamlLine = /^(?:$|\s|- |(?!error:)[a-z]\w*:(?: |$))/
-
-/**
- * Returns the last line of the Kubernetes object that begins at `start`; null if none begins there. JSON log
- * lines do not count.
- */
-function findEndOfObject(lines: readonly string[], escaped: readonly string[], start: number): number | null {
-  const firstLine = lines[start] ?? ''
-  let end = start
-  if (yamlStart.test(firstLine)) {
-    while (end + 1 < lines.length && yamlLine.test(lines[end + 1] ?? '')) end++
-    return end
-  }
-  if (!jsonStart.test(firstLine)) return null
-  for (let depth = 0; end < lines.length; end++) {
-    const lineWithoutStrings = (escaped[end] ?? '').replaceAll(/"(?:[^"\\]|\\.)*"?/g, '')
-    for (const [brace] of lineWithoutStrings.matchAll(/[{}]/g)) depth += brace === '{' ? 1 : -1
-    if (depth <= 0) return end
-  }
-  return lines.length - 1
-}
-
-function parseObject(lines: readonly string[], firstLine: string): JsonObject | null {
-  const source = lines.join('\n')
-  if (yamlStart.test(firstLine)) {
-    const parsed = parseYaml(source)
-    return parsed.ok && isObject(parsed.value) ? parsed.value : null
-  }
-  const value = parseJson(source)
-  return isObject(value) && ['kind', 'items', 'metadata'].some((key) => key in value) ? value : null
-}
-
-const formatField = (title: string, value: string): readonly string[] =>
-  value === '' ? [] : [`${title}:  ${value.replaceAll('\n', ' ')}`]
-
-const indent = (lines: readonly string[]): readonly string[] => lines.map((line) => `  ${line}`)
-
-const formatSection = (title: string, lines: readonly string[]): readonly string[] =>
-  lines.length === 0 ? [] : [`${title}:`, ...indent(lines)]
-
-/** Describes an object, or each item if it is a List. */
-const describeAll = (object: JsonObject): readonly string[] =>
-  Array.isArray(getAtPath(object, ['items']))
-    ? read.objectList(object, ['items']).flatMap((item) => describe(item))
-    : describe(object)
-
-function describe(object: JsonObject): readonly string[] {
-  const readText = (...path: string[]): string => read.scalarAsString(object, path)
-  if (readText('kind') === 'Event') return describeEvent(object)
-  // The API server answers with an object of the kind Status.
-  if (readText('metadata', 'name') === '') return formatField('Message', readText('message'))
-  const isDeleted = readText('metadata', 'deletionTimestamp') !== ''
-  const labels = Object.keys(read.object(object, ['metadata', 'labels']))
-  const taints = read.objectList(object, ['spec', 'taints'])
-  return [
-    ...formatField('Name', readText('metadata', 'name')),
-    ...formatField('Kind', readText('kind')),
-    ...formatField('Namespace', readText('metadata', 'namespace')),
-    ...formatField('Labels', labels.map((key) => `${key}=${readText('metadata', 'labels', key)}`).join(' ')),
-    ...formatField('Status', isDeleted ? 'Terminating' : readText('status', 'phase')),
-    ...formatField('Reason', readText('status', 'reason')),
-    ...formatField(
-      'Message',
-      readText('status', 'message') || readText('status', 'operationState', 'message'),
-    ),
-    ...formatField('Node', readText('spec', 'nodeName')),
-    ...formatField('StorageClass', readText('spec', 'storageClassName')),
-    ...formatField(
-      'Taints',
-      taints
-        .map((taint) => `${read.scalarAsString(taint, ['key'])}:${read.scalarAsString(taint, ['effect'])}`)
-        .join(' '),
-    ),
-    ...formatField('Unschedulable', readText('spec', 'unschedulable')),
-    ...formatField('Replicas', describeReplicas(object)),
-    ...formatSection(
-      'Pod Template',
-      [['spec'], ['spec', 'template', 'spec']].flatMap((path) =>
-        read
-          .objectList(object, [...path, 'containers'])
-          .flatMap((container) => formatField('Image', read.scalarAsString(container, ['image']))),
-      ),
-    ),
-    ...formatSection(
-      'Init Containers',
-      read.objectList(object, ['status', 'initContainerStatuses']).flatMap(describeContainer),
-    ),
-    ...formatSection(
-      'Containers',
-      read.objectList(object, ['status', 'containerStatuses']).flatMap(describeContainer),
-    ),
-    ...(readText('kind') === 'Application' ? describeApplication(object) : []),
-    ...formatSection(
-      'Conditions',
-      read.objectList(object, ['status', 'conditions']).flatMap(describeCondition),
-    ),
-    '',
-  ]
+  return { lines, originalLineIndexes }
 }
 
 /**
- * Describes the chart and destination of an Argo CD Application, and the errors of resources that were not
- * synced.
+ * Returns a function that parses the manifest which begins at a line. That function returns null if there is
+ * none, or if too many lines have been parsed.
  */
-function describeApplication(application: JsonObject): readonly string[] {
-  const sources = [
-    read.object(application, ['spec', 'source']),
-    ...read.objectList(application, ['spec', 'sources']),
-  ]
-  const results = read.objectList(application, ['status', 'operationState', 'syncResult', 'resources'])
-  return [
-    ...formatSection('Spec', [
-      ...formatSection(
-        'Destination',
-        formatField('Namespace', read.scalarAsString(application, ['spec', 'destination', 'namespace'])),
-      ),
-      ...sources.flatMap((source) => [
-        ...formatField('Chart', read.scalarAsString(source, ['chart'])),
-        ...formatField('Release Name', read.scalarAsString(source, ['helm', 'releaseName'])),
-      ]),
-    ]),
-    ...formatSection(
-      'Operation State',
-      results
-        .filter(({ status }) => status !== 'Synced')
-        .flatMap((result) => formatField('Message', read.scalarAsString(result, ['message']))),
-    ),
-    ...formatField('Sync Status', read.scalarAsString(application, ['status', 'sync', 'status'])),
-  ]
+function createManifestReader(pastedLines: PastedLines) {
+  const { cleanLines, rawLines } = pastedLines
+  let remainingLineBudget = maxParsesPerLine * cleanLines.length
+  return (start: number): { object: JsonObject; end: number } | null => {
+    if (remainingLineBudget <= 0) return null
+    const span = findManifestSpan(pastedLines, start)
+    if (!span) return null
+    remainingLineBudget -= span.end - span.start
+    // Cleaning breaks escaped quotes, but a manifest that was quoted in a mail parses only after it.
+    const object = parseManifest(rawLines, span) ?? parseManifest(cleanLines, span)
+    return object ? { object, end: span.end } : null
+  }
 }
 
-/** A manifest that was never applied has no status, and so no pods to count. */
-function describeReplicas(object: JsonObject): string {
-  const desired = read.scalarAsString(object, ['spec', 'replicas'])
-  const ready = read.scalarAsString(object, ['status', 'readyReplicas']) || '0'
-  const isApplied = Object.keys(read.object(object, ['status'])).length > 0
-  return desired !== '' && isApplied ? `${desired} desired | ${ready} available` : ''
+function findManifestSpan({ cleanLines, rawLines }: PastedLines, start: number): ManifestSpan | null {
+  const firstLine = cleanLines[start] ?? ''
+  if (yamlStartPattern.test(firstLine))
+    return { format: 'yaml', start, end: findEndOfYaml(cleanLines, start) }
+  if (jsonStartPattern.test(firstLine)) return { format: 'json', start, end: findEndOfJson(rawLines, start) }
+  return null
 }
 
-/**
- * Describes an Event as a table with one row, like `kubectl get events`. The API group events.k8s.io has
- * other names for the same fields.
- */
-function describeEvent(event: JsonObject): readonly string[] {
-  const readText = (...path: string[]): string => read.scalarAsString(event, path).replaceAll(/\s/g, ' ')
-  const readObjectField = (key: string): string =>
-    readText('involvedObject', key) || readText('regarding', key)
-  const cells = [
-    readObjectField('namespace') || readText('metadata', 'namespace'),
-    readText('series', 'lastObservedTime') || readText('lastTimestamp') || readText('eventTime'),
-    readText('type'),
-    readText('reason'),
-    `${readObjectField('kind').toLowerCase()}/${readObjectField('name')}`,
-    readText('message') || readText('note'),
-  ]
-  return ['NAMESPACE\tLAST SEEN\tTYPE\tREASON\tOBJECT\tMESSAGE', cells.join('\t'), '']
+function findEndOfYaml(lines: readonly string[], start: number): number {
+  let end = start + 1
+  while (end < lines.length && yamlContinuationPattern.test(lines[end] ?? '')) end++
+  return end
 }
 
-const describeContainer = (container: JsonObject): readonly string[] =>
-  formatSection(read.scalarAsString(container, ['name']), [
-    ...describeState('State', read.object(container, ['state'])),
-    ...describeState('Last State', read.object(container, ['lastState'])),
-    ...formatField('Ready', getAtPath(container, ['ready']) === true ? 'True' : 'False'),
-    ...formatField('Restart Count', read.scalarAsString(container, ['restartCount'])),
-  ])
+/** Returns the index of the line after the one in which all braces are closed. */
+function findEndOfJson(lines: readonly string[], start: number): number {
+  let openBraceCount = 0
+  for (let lineIndex = start; lineIndex < lines.length; lineIndex++) {
+    const lineWithoutStrings = (lines[lineIndex] ?? '').replaceAll(jsonStringPattern, '')
+    for (const [brace] of lineWithoutStrings.matchAll(/[{}]/g)) openBraceCount += brace === '{' ? 1 : -1
+    if (openBraceCount <= 0) return lineIndex + 1
+  }
+  return lines.length
+}
 
-const describeState = (title: string, states: JsonObject): readonly string[] =>
-  Object.keys(states).flatMap((name) => {
-    const readText = (field: string): string => read.scalarAsString(states, [name, field])
-    return [
-      ...formatField(title, `${name} ${readText('reason')} ${readText('message')}`.trim()),
-      ...indent(formatField('Exit Code', readText('exitCode'))),
-    ]
-  })
-
-function describeCondition(condition: JsonObject): readonly string[] {
-  const readText = (key: string): string => read.scalarAsString(condition, [key]).replaceAll('\n', ' ')
-  if (readText('reason') === 'PodCompleted') return []
-  return [['type', 'status', 'reason', 'message'].map(readText).join('  ')]
+function parseManifest(lines: readonly string[], { format, start, end }: ManifestSpan): JsonObject | null {
+  const text = lines.slice(start, end).join('\n')
+  if (format === 'yaml') {
+    const parseResult = parseYaml(text)
+    return parseResult.ok && isObject(parseResult.value) ? parseResult.value : null
+  }
+  const value = parseJson(text)
+  if (!isObject(value)) return null
+  const isKubernetesObject = ['kind', 'items', 'metadata'].some((key) => key in value)
+  return isKubernetesObject ? value : null
 }

@@ -1,63 +1,26 @@
-import { readDescribedEvent } from './events.ts'
 import {
-  createPastedObject,
-  type Health,
-  isGoodCondition,
-  assessReplicaHealth,
-  type PastedObject,
-} from './seen-object.ts'
-import { findEndOfField } from './specs.ts'
-import { measureIndent } from '../../core/text/basics.ts'
+  type DescribedFields,
+  type LineBlock,
+  parseDescribedFields,
+  parseNestedFields,
+} from './description-fields.ts'
+import { findIgnoredBlocks } from './description-ignored-lines.ts'
+import { assessReplicaHealth, createPastedObject, type Health, type PastedObject } from './seen-object.ts'
 
-// Parses the output of `kubectl describe` (a "description"). It finds the object's kind, name and health, and
-// the "silent" lines, which cannot report a fault.
+// Reads the kind, name and health of a Kubernetes object from the output of `kubectl describe` (a
+// "description").
 
-/** A field of a description with the lines that are nested in it. */
-interface Field {
-  readonly value: string
-  readonly start: number
-  readonly lines: readonly string[]
-}
-
-type Fields = ReadonlyMap<string, Field>
-
-/** An object as `kubectl describe` prints it. */
 export interface Description {
   readonly object: PastedObject
-  /**
-   * The indices of the lines that report no fault, such as specs and healthy conditions. Symptoms are not
-   * matched against them.
-   */
-  readonly silent: readonly number[]
-}
-
-/** Matches the start of a field, such as `Restart Count:  `. The group is its name. */
-const fieldLine = /^\s*([A-Z][\w -]{0,40}):(?:\s+|$)/
-
-/**
- * Returns the fields with the same indentation as the first line. If a name occurs twice, the first field
- * counts.
- */
-function parseFields(lines: readonly string[]): Fields {
-  const fields = new Map<string, Field>()
-  const indent = measureIndent(lines[0] ?? '')
-  for (const [start, line] of lines.entries()) {
-    const [head, key = ''] = (measureIndent(line) === indent ? fieldLine.exec(line) : null) ?? []
-    if (head === undefined || fields.has(key)) continue
-    fields.set(key, {
-      value: line.slice(head.length).trim(),
-      start,
-      lines: lines.slice(start, findEndOfField(lines, start)),
-    })
-  }
-  return fields
+  /** The lines that cannot report a fault, such as specs and healthy conditions. */
+  readonly ignoredBlocks: readonly LineBlock[]
 }
 
 /**
- * Infers an object's kind from a field of its description. The first match wins, so shared fields come after
- * the specific ones.
+ * The fields that give away an object's kind. The first match wins, so shared fields come after the specific
+ * ones.
  */
-const kindByField: readonly (readonly [field: string, kind: string])[] = [
+const kindsByFieldName = new Map([
   ['StrategyType', 'deployment'],
   ['NewReplicaSet', 'deployment'],
   ['Desired Number of Nodes Scheduled', 'daemonset'],
@@ -79,200 +42,161 @@ const kindByField: readonly (readonly [field: string, kind: string])[] = [
   ['Containers', 'pod'],
   ['Init Containers', 'pod'],
   ['QoS Class', 'pod'],
-]
+])
 
 /**
  * Fallback patterns for kinds without a distinctive field, and for descriptions that were pasted only in
  * part.
  */
-const kindByText: readonly (readonly [RegExp, string])[] = [
-  [/^Type: +(?:ClusterIP|NodePort|LoadBalancer|ExternalName)$/m, 'service'],
-  [/^Type: .*\n+Data\n====/m, 'secret'],
-  [/^Data\n====/m, 'configmap'],
-  [/^Status: +Active$|^No (?:resource quota|LimitRange resource)|^Resource Quotas$/m, 'namespace'],
-  [/^Resource +Used +Hard/m, 'resourcequota'],
-  [/^Type +Resource +Min/m, 'limitrange'],
-  [/^Status: +(?:Running|Pending|Failed|Succeeded)$| (?:kubelet|default-scheduler) /m, 'pod'],
+const kindPatterns = [
+  { kind: 'service', pattern: /^Type: +(?:ClusterIP|NodePort|LoadBalancer|ExternalName)$/m },
+  { kind: 'secret', pattern: /^Type: .*\n+Data\n====/m },
+  { kind: 'configmap', pattern: /^Data\n====/m },
+  {
+    kind: 'namespace',
+    pattern: /^Status: +Active$|^No (?:resource quota|LimitRange resource)|^Resource Quotas$/m,
+  },
+  { kind: 'resourcequota', pattern: /^Resource +Used +Hard/m },
+  { kind: 'limitrange', pattern: /^Type +Resource +Min/m },
+  {
+    kind: 'pod',
+    pattern: /^Status: +(?:Running|Pending|Failed|Succeeded)$| (?:kubelet|default-scheduler) /m,
+  },
 ]
 
-function inferKind(fields: Fields, lines: readonly string[], typedKind: string): string {
-  const statedKind = fields.get('Kind')?.value.toLowerCase()
-  const inferredKind = statedKind ?? kindByField.find(([field]) => fields.has(field))?.[1]
-  // `Replicas` alone suggests a ReplicaSet, but that starts with "N current". "N desired" is of another
-  // workload.
-  if (
-    inferredKind === 'replicaset' &&
-    /^\d+ desired/.test(fields.get('Replicas')?.value ?? '') &&
-    statedKind === undefined
-  )
-    return typedKind || 'statefulset'
-  if (inferredKind !== undefined || typedKind !== '') return inferredKind ?? typedKind
-  const text = lines.join('\n')
-  return kindByText.find(([pattern]) => pattern.test(text))?.[1] ?? ''
-}
+/** Matches `node-1` in `node-1/10.0.0.5`, but not `<none>`. */
+const nodeNamePattern = /^[a-z0-9][^/\s]*/
+const imageLinePattern = /^\s*Image:\s+(?<image>\S+)/
+const vclusterChartLinePattern = /^\s*Chart:\s+vcluster$/
+const containerReadyLinePattern = /^\s+Ready:\s+(?<status>\w+)/
 
-/** Matches a row of the Conditions table, such as `  Ready  True`. */
-const conditionRow = /^\s+([A-Za-z][\w./-]*)\s+(True|False|Unknown)\b/
+/** Matches the row `  Ready  True` of the Conditions table. */
+const readyRowPattern = /^ +Ready +(?<status>True|False|Unknown)\b/m
+/** Matches the Ready condition of a custom resource, which is printed as fields with `Type` last. */
+const readyFieldsPattern = /Status: +(?<status>True|False|Unknown)\n +Type: +Ready$/m
 
 /**
- * Returns whether the Ready condition is true; undefined if there is none. Custom resources print each
- * condition as fields, with `Type` last.
+ * Parses a description, from its "Name:" line on.
+ * @param kindInCommand the kind in the command above the output; empty if unknown
  */
-function readReadyCondition(fields: Fields): boolean | undefined {
-  const [, statusInTable] =
-    /^ +Ready +(True|False|Unknown)\b/m.exec(fields.get('Conditions')?.lines.join('\n') ?? '') ?? []
-  const [, statusInFields] =
-    /Status: +(True|False|Unknown)\n +Type: +Ready$/m.exec(fields.get('Status')?.lines.join('\n') ?? '') ?? []
-  const status = statusInTable ?? statusInFields
-  return status === undefined ? undefined : status === 'True'
-}
-
-function isPodReady(fields: Fields, status: string): boolean | undefined {
-  if (status === 'Succeeded') return true
-  // An empty status is one that was not pasted.
-  if (!/^(?:Running|)$/.test(status)) return false
-  const containers = (fields.get('Containers')?.lines ?? []).flatMap(
-    (line) => /^\s+Ready:\s+(\w+)/.exec(line)?.[1] ?? [],
-  )
-  return (
-    readReadyCondition(fields) ??
-    (containers.length > 0 ? containers.every((readiness) => readiness === 'True') : undefined)
-  )
-}
-
-function readWorkloadHealth(fields: Fields): Health {
-  const readCount = (key: string, pattern: RegExp): number =>
-    Number(pattern.exec(fields.get(key)?.value ?? '')?.[1])
-  const desired = readCount('Replicas', /\b(\d+) desired/)
-  const available = readCount('Replicas', /\b(\d+) available/)
-  const running = readCount('Pods Status', /^(\d+) Running/)
-  if (Number.isNaN(desired)) return {}
-  if (!Number.isNaN(available)) return assessReplicaHealth(desired, available)
-  if (Number.isNaN(running)) return {}
-  // A running pod may be crashing.
-  return { ...assessReplicaHealth(desired, running), isReady: running < desired ? false : undefined }
-}
-
-function readHealth(kind: string, fields: Fields): Health {
-  if (/^(?:statefulset|deployment|replicaset)$/.test(kind)) return readWorkloadHealth(fields)
-  const status = fields.get('Status')?.value.replace(/ .*/, '') ?? ''
-  if (kind === 'pod') return { status, isReady: isPodReady(fields, status) }
-  const isReady = readReadyCondition(fields)
-  if (kind === 'node' && isReady !== undefined) return { status: isReady ? 'Ready' : 'NotReady', isReady }
-  if (/^(?:Pending|Lost|Terminating|Failed)$/.test(status)) return { status, isReady: false }
-  if (status === 'Bound' || status === 'Active') return { status, isReady: true }
-  return { status, isReady }
-}
-
-/** Seconds after which a ready container's last crash no longer counts as a current fault. */
-const settledSeconds = 600
-
-/** Checks whether the events show a recent restart; undefined without events. */
-const hasRestarted = (fields: Fields, object: PastedObject): boolean | undefined =>
-  fields.get('Events')?.lines.some((line) => {
-    const event = readDescribedEvent(line, 0, object)
-    return event !== null && /^(?:Started|BackOff)$/.test(event.reason) && event.age < settledSeconds
-  })
-
-/** If there are no events to tell, this many restarts suggest that the container is still restarting. */
-const manyRestarts = 3
-
-const listIndices = (start: number, end: number): number[] =>
-  Array.from({ length: end - start }, (_, offset) => start + offset)
-
-/**
- * Returns the line indices to ignore in a Containers field: all fields of each container, except its state,
- * reason, message and exit code. "Last State" is ignored only if the container has recovered. Lines that are
- * not fields are kept, as they may be messages.
- */
-function findSilentContainerLines({ start, lines }: Field, isRestarting: boolean | undefined): number[] {
-  const silent = [[start]]
-  for (let containerStart = 1; containerStart < lines.length;) {
-    const container = lines.slice(containerStart, findEndOfField(lines, containerStart))
-    const fields = parseFields(container.slice(1))
-    const isRecent = isRestarting ?? Number(fields.get('Restart Count')?.value) >= manyRestarts
-    const isSettled = fields.get('Ready')?.value === 'True' && !isRecent
-    for (const [key, field] of fields) {
-      const fieldStart = start + containerStart + 1 + field.start
-      if (key === 'Last State' ? isSettled : !/^(?:State|Reason|Message|Exit Code)$/.test(key))
-        silent.push(listIndices(fieldStart, fieldStart + field.lines.length))
-    }
-    containerStart += container.length
+export function readDescription(description: LineBlock, kindInCommand: string): Description {
+  const { start, lines } = description
+  const fields = parseDescribedFields(description)
+  const kind = inferKind(fields, lines, kindInCommand)
+  const object: PastedObject = {
+    ...createPastedObject(kind, getValue(fields, 'Name'), start),
+    namespace: getValue(fields, 'Namespace') || undefined,
+    labelsText: readLabels(fields).join(' '),
+    images: collectGroup(lines, imageLinePattern, 'image'),
+    node: nodeNamePattern.exec(getValue(fields, 'Node'))?.[0],
   }
-  return silent.flat()
+  if (kind === 'application') object.installedRelease = findInstalledRelease(fields)
+  Object.assign(object, readHealth(kind, fields))
+  return { object, ignoredBlocks: findIgnoredBlocks(description, fields, object) }
 }
 
-/** Names of the fields that report events or state, and so can contain a symptom. */
-const reportingFields =
-  /^(?:Name|Events|Taints|Unschedulable|Warning)$|^(?!Pods ).*(?:Status|State|Phase|Reason|Message|Error)/
+/** Returns the kind in lowercase, or an empty string if nothing tells it. */
+function inferKind(fields: DescribedFields, lines: readonly string[], kindInCommand: string): string {
+  const kindField = fields.get('Kind')
+  if (kindField) return kindField.value.toLowerCase()
 
-function findSilentLines(fields: Fields, lines: readonly string[], object: PastedObject): readonly number[] {
-  const isRestarting = hasRestarted(fields, object)
-  const silent = [...fields].flatMap(([key, field]) => {
-    const { start, lines: fieldLines, value } = field
-    if (key.endsWith('Containers')) return findSilentContainerLines(field, isRestarting)
-    if (key === 'Conditions')
-      return fieldLines.flatMap((line, offset) => {
-        const [, type, status = ''] = conditionRow.exec(line) ?? []
-        return type !== undefined && isGoodCondition(type, status) ? [start + offset] : []
-      })
-    // kubectl pads its values. Other programs write "Failed: …" with one space.
-    const isPadded =
-      value === '' ||
-      /^[^:]*:\s\s/.test(fieldLines[0] ?? '') ||
-      /^(?:Namespace|Kind|Labels|Image|Node|Replicas)$/.test(key)
-    const isSilent = reportingFields.test(key)
-      ? key === 'Status' && value === '' && object.isReady === true
-      : isPadded
-    return isSilent ? listIndices(start, start + fieldLines.length) : []
-  })
-  // The data of a ConfigMap or Secret may contain any text.
-  const dataIndex = /^(?:configmap|secret)$/.test(object.kind) ? lines.indexOf('Data') : -1
-  const eventsIndex = lines.findLastIndex((line) => line.startsWith('Events:'))
-  return dataIndex < 0 || eventsIndex < dataIndex
-    ? silent
-    : [...silent, ...listIndices(dataIndex, eventsIndex)]
+  for (const [fieldName, kind] of kindsByFieldName) {
+    if (!fields.has(fieldName)) continue
+    // A ReplicaSet prints "Replicas: 1 current / 1 desired". Other workloads put the desired count first.
+    const isOtherWorkload = fieldName === 'Replicas' && /^\d+ desired/.test(getValue(fields, 'Replicas'))
+    if (isOtherWorkload) return kindInCommand || 'statefulset'
+    return kind
+  }
+  if (kindInCommand !== '') return kindInCommand
+  const text = lines.join('\n')
+  return kindPatterns.find(({ pattern }) => pattern.test(text))?.kind ?? ''
 }
 
-const findFieldValue = (lines: readonly string[], key: string): string | undefined =>
-  lines
-    .find((line) => line.trimStart().startsWith(`${key}:`))
-    ?.split(':')[1]
-    ?.trim()
+/** Returns labels such as `app=vcluster`. */
+function readLabels(fields: DescribedFields): readonly string[] {
+  const words = getLines(fields, 'Labels').flatMap((line) => line.split(/\s+/))
+  return words.filter((word) => word.includes('='))
+}
 
 /**
  * Returns the vCluster release that an Argo CD Application installs, if any. It is in the destination
  * namespace, not in the Application's own.
  */
-function findInstalledRelease(fields: Fields): PastedObject['installedRelease'] {
-  const spec = fields.get('Spec')?.lines ?? []
-  if (!spec.some((line) => /^\s*Chart:\s+vcluster$/.test(line))) return undefined
+function findInstalledRelease(fields: DescribedFields): PastedObject['installedRelease'] {
+  const spec = fields.get('Spec')
+  if (!spec?.lines.some((line) => vclusterChartLinePattern.test(line))) return undefined
+  const destinationLines = getLines(parseNestedFields(spec), 'Destination')
   return {
-    name: findFieldValue(spec, 'Release Name') ?? fields.get('Name')?.value ?? '',
-    namespace: findFieldValue(parseFields(spec.slice(1)).get('Destination')?.lines ?? [], 'Namespace'),
+    name: findValueAtAnyDepth(spec.lines, 'Release Name') ?? getValue(fields, 'Name'),
+    namespace: findValueAtAnyDepth(destinationLines, 'Namespace'),
   }
 }
 
-/**
- * Parses `kubectl describe` output, from its "Name:" line on.
- * @param line the number of that line in the whole text
- * @param typedKind the kind in the command above the output; empty if unknown
- */
-export function readDescription(lines: readonly string[], line: number, typedKind: string): Description {
-  const fields = parseFields(lines)
-  const kind = inferKind(fields, lines, typedKind)
-  const [node] = /^[a-z0-9][^/\s]*/.exec(fields.get('Node')?.value ?? '') ?? []
-  const object: PastedObject = {
-    ...createPastedObject(kind, fields.get('Name')?.value ?? '', line),
-    namespace: fields.get('Namespace')?.value || undefined,
-    labelsText: (fields.get('Labels')?.lines ?? [])
-      .flatMap((text) => text.split(/\s+/))
-      .filter((word) => word.includes('='))
-      .join(' '),
-    images: lines.flatMap((text) => /^\s*Image:\s+(\S+)/.exec(text)?.[1] ?? []),
-    node,
-    ...(kind === 'application' && { installedRelease: findInstalledRelease(fields) }),
-    ...readHealth(kind, fields),
-  }
-  return { object, silent: findSilentLines(fields, lines, object) }
+function findValueAtAnyDepth(lines: readonly string[], fieldName: string): string | undefined {
+  const fieldLine = lines.find((line) => line.trimStart().startsWith(`${fieldName}:`))
+  return fieldLine?.split(':')[1]?.trim()
+}
+
+function readHealth(kind: string, fields: DescribedFields): Health {
+  if (['statefulset', 'deployment', 'replicaset'].includes(kind)) return readWorkloadHealth(fields)
+  // Only the first word counts, as in "Terminating (lasts 5m)".
+  const status = getValue(fields, 'Status').replace(/ .*/, '')
+  if (kind === 'pod') return { status, isReady: isPodReady(fields, status) }
+  const isReady = isReadyConditionTrue(fields)
+  if (kind === 'node' && isReady !== undefined) return { status: isReady ? 'Ready' : 'NotReady', isReady }
+  if (['Pending', 'Lost', 'Terminating', 'Failed'].includes(status)) return { status, isReady: false }
+  if (status === 'Bound' || status === 'Active') return { status, isReady: true }
+  return { status, isReady }
+}
+
+/** Reads `Replicas: 3 desired | 2 available`, or, without the second count, `Pods Status: 2 Running`. */
+function readWorkloadHealth(fields: DescribedFields): Health {
+  const replicasText = getValue(fields, 'Replicas')
+  const desiredCount = readCount(replicasText, /\b(?<count>\d+) desired/)
+  if (desiredCount === undefined) return {}
+  const availableCount = readCount(replicasText, /\b(?<count>\d+) available/)
+  if (availableCount !== undefined) return assessReplicaHealth(desiredCount, availableCount)
+  const runningCount = readCount(getValue(fields, 'Pods Status'), /^(?<count>\d+) Running/)
+  if (runningCount === undefined) return {}
+  // A running pod may be crashing, so enough of them do not prove that the workload is ready.
+  const isReady = runningCount < desiredCount ? false : undefined
+  return { ...assessReplicaHealth(desiredCount, runningCount), isReady }
+}
+
+function readCount(text: string, pattern: RegExp): number | undefined {
+  const digits = pattern.exec(text)?.groups?.['count']
+  return digits === undefined ? undefined : Number(digits)
+}
+
+/** Returns undefined if the pasted part of the description does not tell. */
+function isPodReady(fields: DescribedFields, status: string): boolean | undefined {
+  if (status === 'Succeeded') return true
+  // An empty status is one that was not pasted.
+  if (status !== 'Running' && status !== '') return false
+  const isReady = isReadyConditionTrue(fields)
+  if (isReady !== undefined) return isReady
+  const containerStatuses = collectGroup(getLines(fields, 'Containers'), containerReadyLinePattern, 'status')
+  if (containerStatuses.length === 0) return undefined
+  return containerStatuses.every((containerStatus) => containerStatus === 'True')
+}
+
+/** Returns undefined if there is no Ready condition. */
+function isReadyConditionTrue(fields: DescribedFields): boolean | undefined {
+  const match =
+    readyRowPattern.exec(getLines(fields, 'Conditions').join('\n')) ??
+    readyFieldsPattern.exec(getLines(fields, 'Status').join('\n'))
+  return match ? match.groups?.['status'] === 'True' : undefined
+}
+
+/** Returns the text of a named group, from each line that matches the pattern. */
+function collectGroup(lines: readonly string[], pattern: RegExp, groupName: string): string[] {
+  return lines.map((line) => pattern.exec(line)?.groups?.[groupName]).filter((text) => text !== undefined)
+}
+
+function getValue(fields: DescribedFields, fieldName: string): string {
+  return fields.get(fieldName)?.value ?? ''
+}
+
+function getLines(fields: DescribedFields, fieldName: string): readonly string[] {
+  return fields.get(fieldName)?.lines ?? []
 }

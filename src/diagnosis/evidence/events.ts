@@ -1,56 +1,73 @@
 import type { PastedObject } from './seen-object.ts'
 
-/** A Kubernetes event in the pasted output of `kubectl get events` or `kubectl describe`. */
-export interface SeenEvent {
-  readonly line: number
-  /** The object that it is about. The name is empty if the events were copied without their object. */
-  readonly object: Pick<PastedObject, 'kind' | 'name' | 'namespace' | 'kubeContext'>
+// Reads Kubernetes events from the pasted output of `kubectl get events` and `kubectl describe`.
+
+/** What the line of an event says. */
+export interface EventDetails {
   readonly isWarning: boolean
   readonly reason: string
-  /** Seconds since it was last seen; NaN if unknown. */
-  readonly age: number
+  /**
+   * The seconds since the event last occurred; NaN if unknown. If the output has a date instead, this is the
+   * age as of 1970: it is negative, but later events still have smaller numbers.
+   */
+  readonly ageSeconds: number
+  /** For `kubectl describe`, this includes the columns Age and From in front of the message. */
   readonly message: string
 }
 
-const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, y: 31_536_000 }
-
-/**
- * Converts an age such as `3m20s (x4 over 9m)` to seconds. A date becomes negative, and keeps its order among
- * other dates.
- */
-function parseAgeSeconds(text: string): number {
-  if (/^\d{4}-\d\d-\d\dT/.test(text)) return -Date.parse(text) / 1000
-  // `3m20s` has the amount 3 with the unit m, and the small amount 20 with the unit s.
-  const [, amount, unit = '', smallAmount = 0, smallUnit = 's'] =
-    /^(\d+)([smhdy])(?:(\d+)([smhd]))?/.exec(text) ?? []
-  return Number(amount) * (secondsPerUnit[unit] ?? 0) + Number(smallAmount) * (secondsPerUnit[smallUnit] ?? 0)
+export interface PastedEvent extends EventDetails {
+  readonly lineIndex: number
+  /** The object that it is about. The name is empty if the events were copied without their object. */
+  readonly object: Pick<PastedObject, 'kind' | 'name' | 'namespace' | 'kubeContext'>
 }
 
+const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3600, d: 86_400, y: 31_536_000 }
+const millisecondsPerSecond = 1000
+
+/** Matches the first two columns of `  Warning  BackOff  3m  kubelet  Back-off …`. */
+const eventStartPattern = /^\s*(?<type>Warning|Normal)\s+(?<reason>[A-Z]\w+)\s+/
+
+/** Matches the start of `2026-12-22T09:00:00Z`. */
+const datePattern = /^\d{4}-\d\d-\d\dT/
+
+/** Matches `3m` and `3m20s`. */
+const agePattern = /^(?<amount>\d+)(?<unit>[smhdy])(?:(?<extraAmount>\d+)(?<extraUnit>[smhd]))?/
+
 /** Parses a line below "Events:" in the output of `kubectl describe`; returns null for any other line. */
-export function readDescribedEvent(
-  text: string,
-  line: number,
-  object: SeenEvent['object'],
-): SeenEvent | null {
-  const [head, type, reason = ''] = /^\s*(Warning|Normal)\s+([A-Z]\w+)\s+/.exec(text) ?? []
-  if (head === undefined) return null
-  const message = text.slice(head.length)
-  return { line, object, isWarning: type === 'Warning', reason, age: parseAgeSeconds(message), message }
+export function parseEventLine(line: string): EventDetails | null {
+  const { type, reason } = eventStartPattern.exec(line)?.groups ?? {}
+  if (reason === undefined) return null
+  const textFromAgeColumn = line.replace(eventStartPattern, '')
+  return {
+    isWarning: type === 'Warning',
+    reason,
+    ageSeconds: parseAgeSeconds(textFromAgeColumn),
+    message: textFromAgeColumn,
+  }
 }
 
 /** Converts a row of `kubectl get events` or `kubectl events`. */
-export const convertRowToEvent = ({
-  lineIndex,
-  cellsByColumn,
-  involvedKind = '',
-  name,
-  namespace,
-  kubeContext,
-}: PastedObject): SeenEvent => ({
-  line: lineIndex,
-  object: { kind: involvedKind, name, namespace, kubeContext },
-  isWarning: cellsByColumn['TYPE'] === 'Warning',
-  reason: cellsByColumn['REASON'] ?? '',
-  age: parseAgeSeconds(cellsByColumn['LAST SEEN'] ?? ''),
-  message: cellsByColumn['MESSAGE'] ?? '',
-})
+export function convertRowToEvent(row: PastedObject): PastedEvent {
+  const { lineIndex, cellsByColumn, involvedKind = '', name, namespace, kubeContext } = row
+  return {
+    lineIndex,
+    object: { kind: involvedKind, name, namespace, kubeContext },
+    isWarning: cellsByColumn['TYPE'] === 'Warning',
+    reason: cellsByColumn['REASON'] ?? '',
+    ageSeconds: parseAgeSeconds(cellsByColumn['LAST SEEN'] ?? ''),
+    message: cellsByColumn['MESSAGE'] ?? '',
+  }
+}
+
+/** Reads the age or date at the start of a text. `3m20s (x4 over 9m)` gives 200. */
+function parseAgeSeconds(text: string): number {
+  if (datePattern.test(text)) return -Date.parse(text) / millisecondsPerSecond
+  const { amount, unit = '', extraAmount, extraUnit = '' } = agePattern.exec(text)?.groups ?? {}
+  if (amount === undefined) return Number.NaN
+  const extraSeconds = extraAmount === undefined ? 0 : convertToSeconds(extraAmount, extraUnit)
+  return convertToSeconds(amount, unit) + extraSeconds
+}
+
+function convertToSeconds(amount: string, unit: string): number {
+  return Number(amount) * (secondsPerUnit[unit] ?? 0)
+}

@@ -1,12 +1,12 @@
 import { normalizeOutputLine } from '../../core/text/paste/clean-output.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { findLineIndex } from '../../core/text/values/positions.ts'
-import { describeObjects } from './describe-objects.ts'
+import { rewriteManifestsAsDescriptions } from './describe-objects.ts'
 import { convertRowToEvent } from './events.ts'
-import { findPastEvents } from './history.ts'
+import { findResolvedComplaints } from './history.ts'
 import { type OutputSection, readSections } from './sections.ts'
 import type { PastedObject } from './seen-object.ts'
-import { replaceColumnBars } from './table-rows.ts'
+import { convertColumnBarsToTabs } from './table-rows.ts'
 
 export type { OutputSection, PastedObject }
 
@@ -51,45 +51,45 @@ const maxObjectsPerName = 20
 
 /** Finds the commands and objects in the pasted lines, and which lines can report a current fault. */
 export function parsePastedOutput(pastedLines: readonly string[]): ParsedOutput {
-  const { allLines, origins } = convertToCommonFormat(pastedLines)
-  const { messages, sections, objects, rows, events } = readSections(allLines)
+  const { allLines, originalLineIndexes } = convertToCommonFormat(pastedLines)
+  const { faultCandidateLines, sections, objects, rowObjectsByLine, events } = readSections(allLines)
   const findSection = createSectionFinder(sections)
-  const findByName = createNameLookup(objects)
+  const findObjectsByName = createNameLookup(objects)
 
-  const eventRows = [...rows.values()].filter(({ kind }) => kind === 'event')
+  const eventRows = [...rowObjectsByLine.values()].filter(({ kind }) => kind === 'event')
   for (const object of [...objects, ...eventRows]) {
     const { command } = findSection(object.lineIndex)
     object.namespace ??= command?.namespace
     object.kubeContext = command?.kubeContext
   }
-  if (allLines.length <= maxSearchedLineCount) completeNamespacesFromKubelet(allLines, findByName)
+  if (allLines.length <= maxSearchedLineCount) completeNamespacesFromKubelet(allLines, findObjectsByName)
 
   // An event whose problem is over reports no fault, neither by its message nor as a row that is not ready.
   const allEvents = [...events, ...eventRows.map(convertRowToEvent)]
-  const listedNamespaces = findFullyListedNamespaces(sections)
-  for (const { line } of findPastEvents(allEvents, { findByName, listedNamespaces })) {
-    messages[line] = ''
-    const eventRow = rows.get(line)
+  const presentState = { findObjectsByName, namespacesWithAllPodsListed: findFullyListedNamespaces(sections) }
+  for (const { lineIndex } of findResolvedComplaints(allEvents, presentState)) {
+    faultCandidateLines[lineIndex] = ''
+    const eventRow = rowObjectsByLine.get(lineIndex)
     if (eventRow) eventRow.isReady = undefined
   }
   return {
-    faultCandidateLines: messages,
+    faultCandidateLines,
     allLines,
-    originalLineIndexes: origins,
+    originalLineIndexes,
     sections,
     objects,
-    rowObjectsByLine: rows,
+    rowObjectsByLine,
     findSection,
-    findObjectsByName: findByName,
+    findObjectsByName,
   }
 }
 
 /** Rewrites tables, JSON and YAML into the formats of `kubectl get` and `kubectl describe`. */
 function convertToCommonFormat(pastedLines: readonly string[]) {
-  const cleanLines = pastedLines.map((line) => (line === '' ? line : normalizeOutputLine(line)))
-  // Parsing JSON needs the pasted lines too, because their backslash escapes are intact.
-  const converted = describeObjects(replaceColumnBars(cleanLines), pastedLines)
-  return { allLines: converted.lines.map(truncateLine), origins: converted.origins }
+  const normalizedLines = pastedLines.map((line) => (line === '' ? line : normalizeOutputLine(line)))
+  const cleanLines = convertColumnBarsToTabs(normalizedLines)
+  const { lines, originalLineIndexes } = rewriteManifestsAsDescriptions({ cleanLines, rawLines: pastedLines })
+  return { allLines: lines.map(truncateLine), originalLineIndexes }
 }
 
 function truncateLine(line: string): string {

@@ -1,29 +1,29 @@
-import type { SeenEvent } from './events.ts'
+import type { PastedEvent } from './events.ts'
 import type { PastedObject } from './seen-object.ts'
 
-// Kubernetes keeps events after their problem is over. This file finds such events in pasted output, so that
-// a diagnosis does not report them. A "complaint" is an event that says that something waits or is wrong.
+// Kubernetes keeps events after their problem is resolved. This file finds such events in pasted output, so
+// that a diagnosis does not report them. A "complaint" is an event that says that something waits or is
+// wrong.
 
-/** The current objects that the text shows. */
+/** The current state of the cluster, as far as the pasted output shows it. */
 export interface PresentState {
-  readonly findByName: (name: string) => readonly PastedObject[]
-  /** The namespaces of which it lists all pods. */
-  readonly listedNamespaces: ReadonlySet<string>
+  readonly findObjectsByName: (name: string) => readonly PastedObject[]
+  readonly namespacesWithAllPodsListed: ReadonlySet<string>
 }
 
-/** The reasons of events of the type Normal that are complaints. */
-const complainingReasons =
+/** Every warning is a complaint, and so is an event of the type Normal with one of these reasons. */
+const complaintReasonPattern =
   /^(?:BackOff|FailedBinding|WaitFor\w+|ExternalProvisioning|Provisioning|NodeNotReady|NodeNotSchedulable|NodeHas(?:Disk|Insufficient)\w+|NotTriggerScaleUp)$/
 
-const containerSteps = ['Pulling', 'Pulled', 'Created', 'Started']
+const containerStartReasons = ['Pulling', 'Pulled', 'Created', 'Started']
 
-/** The reasons of the events that end a complaint about the same object. */
-const endingReasons = new Map<string, readonly string[]>([
-  ['FailedScheduling', containerSteps],
-  ['FailedMount', containerSteps],
-  ['FailedAttachVolume', ['SuccessfulAttachVolume', ...containerSteps]],
-  ['FailedCreatePodSandBox', containerSteps],
-  ['NetworkNotReady', containerSteps],
+/** For the reason of a complaint, the reasons of the later events about the same object that resolve it. */
+const resolvingReasonsByComplaint = new Map<string, readonly string[]>([
+  ['FailedScheduling', containerStartReasons],
+  ['FailedMount', containerStartReasons],
+  ['FailedAttachVolume', ['SuccessfulAttachVolume', ...containerStartReasons]],
+  ['FailedCreatePodSandBox', containerStartReasons],
+  ['NetworkNotReady', containerStartReasons],
   ['WaitForFirstConsumer', ['ExternalProvisioning', 'Provisioning', 'ProvisioningFailed']],
   ['NodeNotReady', ['NodeReady', 'Started']],
   ['NodeNotSchedulable', ['NodeSchedulable']],
@@ -32,113 +32,157 @@ const endingReasons = new Map<string, readonly string[]>([
   ['SyncLoadBalancerFailed', ['EnsuredLoadBalancer']],
 ])
 
-/** An event with one of these reasons ends all earlier complaints about its object. */
-const freshStarts = ['Scheduled', 'ProvisioningSucceeded', 'InstallSucceeded', 'UpgradeSucceeded', 'Deleted']
+const reasonsResolvingAllComplaints = [
+  'Scheduled',
+  'ProvisioningSucceeded',
+  'InstallSucceeded',
+  'UpgradeSucceeded',
+  'Deleted',
+]
+
+/** Matches the reasons of failures to sync or to grow, which also happen to an object that is ready. */
+const syncOrResizeReasonPattern = /^Sync(?:Error|Warning)|Resize|Expand/
+
+/** Matches `create Pod web-0` and `create Claim data-web-0`, as a StatefulSet reports them. */
+const creationPattern = /\b[Cc]reate (?<kindAndName>(?:Pod|Claim) \S+)/
+/** Matches `Deleted pod: web-5d9c-x2k4q` and `delete Pod web-0`. */
+const podDeletionPattern = /\b[Dd]eleted? [Pp]od:? (?<name>\S+)/
+/** Matches `Scaled down replica set web-5d9c from 1 to 0`. */
+const scaleToZeroPattern = /Scaled down replica set (?<name>\S+) (?:from \d+ )?to 0\b/
 
 /** The clocks of the components that report events differ by up to this much. */
 const clockSkewSeconds = 2
 
-/**
- * `age` is the number of seconds since an event, so a later event has a smaller one. It is NaN if unknown.
- */
-const isClearlyLater = (event: SeenEvent, other: SeenEvent): boolean =>
-  event.age < other.age - clockSkewSeconds
-
-/** Ages are rounded, so the order of the lines decides between equal ones. */
-const isLater = (event: SeenEvent, other: SeenEvent): boolean =>
-  isClearlyLater(event, other) ||
-  (event.line > other.line && (event.age <= other.age || Number.isNaN(event.age + other.age)))
-
-const buildEventKey = ({ kubeContext, namespace, kind, name }: SeenEvent['object'], reason: string): string =>
-  [kubeContext, namespace, kind, name, reason].join('/')
-
-/**
- * Returns the pod or claim that a StatefulSet creates; empty for the pods of other workloads, which replace
- * each other.
- */
-const findCreatedObject = ({ message }: SeenEvent): string =>
-  /\b[Cc]reate ((?:Pod|Claim) \S+)/.exec(message)?.[1] ?? ''
-
-/**
- * Returns the key of what an event reports as done. That may concern another object: "deleted pod" counts as
- * the event `Deleted` of that pod.
- */
-function buildOutcomeKey(event: SeenEvent): string {
-  const { object, reason, message } = event
-  if (reason === 'SuccessfulCreate') return buildEventKey(object, `${reason} ${findCreatedObject(event)}`)
-  const [, pod] = /\b[Dd]eleted? [Pp]od:? (\S+)/.exec(reason === 'SuccessfulDelete' ? message : '') ?? []
-  if (pod !== undefined) return buildEventKey({ ...object, kind: 'pod', name: pod }, 'Deleted')
-  const [, replicaSet] = /Scaled down replica set (\S+) (?:from \d+ )?to 0\b/.exec(message) ?? []
-  return replicaSet === undefined
-    ? buildEventKey(object, reason)
-    : buildEventKey({ ...object, kind: 'replicaset', name: replicaSet }, 'Deleted')
+/** Lists the complaints that are resolved, as a later event or the current state of their object shows. */
+export function findResolvedComplaints(
+  events: readonly PastedEvent[],
+  state: PresentState,
+): readonly PastedEvent[] {
+  const newestEventsByKey = indexNewestEvents(events)
+  return events
+    .filter(({ isWarning, reason }) => isWarning || complaintReasonPattern.test(reason))
+    .filter(
+      (complaint) =>
+        isResolvedByLaterEvent(complaint, newestEventsByKey) || isResolvedByState(complaint, state),
+    )
 }
 
-/** Checks whether a later event shows that a complaint is over. */
-function isEndedByLaterEvent(event: SeenEvent, newestByKey: ReadonlyMap<string, SeenEvent>): boolean {
-  const { object, reason, message } = event
-  const isFollowed = (laterReason: string, isAfter = isLater): boolean => {
-    const laterEvent = newestByKey.get(buildEventKey(object, laterReason))
-    return laterEvent !== undefined && isAfter(laterEvent, event)
+function indexNewestEvents(events: readonly PastedEvent[]): ReadonlyMap<string, PastedEvent> {
+  const newestEventsByKey = new Map<string, PastedEvent>()
+  for (const event of events) {
+    const key = chooseIndexKey(event)
+    const newestSoFar = newestEventsByKey.get(key)
+    if (!newestSoFar || isLater(event, newestSoFar)) newestEventsByKey.set(key, event)
   }
-  if ([...freshStarts, ...(endingReasons.get(reason) ?? [])].some((laterReason) => isFollowed(laterReason)))
-    return true
-  if (reason === 'FailedCreate') {
-    const created = findCreatedObject(event)
-    return isFollowed(`SuccessfulCreate ${created}`, created === '' ? isClearlyLater : isLater)
-  }
-  // Another container of the pod may start at the same moment.
-  const isBeforeStart = reason === 'Failed' || message.includes('Back-off pulling')
-  return isBeforeStart && isFollowed('Started', isClearlyLater)
+  return newestEventsByKey
 }
 
-const mayBeSame = (first: string | undefined, second: string | undefined): boolean =>
-  first === undefined || second === undefined || first === second
+/**
+ * Returns the key of an event's object and reason. But if a workload reports that it has removed a pod or
+ * ReplicaSet, this counts as the event `Deleted` of that object.
+ */
+function chooseIndexKey(event: PastedEvent): string {
+  const { object, reason, message } = event
+  if (reason === 'SuccessfulCreate') return buildCreationKey(event)
+  if (reason === 'SuccessfulDelete') {
+    const podName = podDeletionPattern.exec(message)?.groups?.['name']
+    if (podName !== undefined) return buildKey({ ...object, kind: 'pod', name: podName }, 'Deleted')
+  }
+  const replicaSetName = scaleToZeroPattern.exec(message)?.groups?.['name']
+  if (replicaSetName !== undefined)
+    return buildKey({ ...object, kind: 'replicaset', name: replicaSetName }, 'Deleted')
+  return buildKey(object, reason)
+}
 
-function hasPodRecovered(
-  { reason }: SeenEvent,
-  { isReady, node, status = 'Pending', cellsByColumn }: PastedObject,
+function buildKey({ kubeContext, namespace, kind, name }: PastedEvent['object'], reason: string): string {
+  return [kubeContext, namespace, kind, name, reason].join('/')
+}
+
+/**
+ * Returns the key of the successful creation of what an event mentions. Each pod and claim of a StatefulSet
+ * has its own key. The pods of another workload replace each other, so they share one.
+ */
+function buildCreationKey({ object, message }: PastedEvent): string {
+  const kindAndName = creationPattern.exec(message)?.groups?.['kindAndName'] ?? ''
+  return buildKey(object, `SuccessfulCreate ${kindAndName}`)
+}
+
+function isResolvedByLaterEvent(
+  complaint: PastedEvent,
+  newestEventsByKey: ReadonlyMap<string, PastedEvent>,
 ): boolean {
-  if (reason === 'FailedScheduling')
-    return node !== undefined || !/^(?:Pending|SchedulingGated)$/.test(status)
-  // A table still counts the containers on a silent node as ready.
-  return isReady === true && !(reason === 'NodeNotReady' && 'READY' in cellsByColumn)
+  const { object, reason, message } = complaint
+  const resolvingReasons = [
+    ...reasonsResolvingAllComplaints,
+    ...(resolvingReasonsByComplaint.get(reason) ?? []),
+  ]
+  for (const resolvingReason of resolvingReasons) {
+    const event = newestEventsByKey.get(buildKey(object, resolvingReason))
+    if (event && isLater(event, complaint)) return true
+  }
+
+  if (reason === 'FailedCreate') {
+    const creation = newestEventsByKey.get(buildCreationKey(complaint))
+    if (!creation) return false
+    // Without a name, a success at the same moment may be about another pod of the workload.
+    const hasObjectName = creationPattern.test(message)
+    return hasObjectName ? isLater(creation, complaint) : isClearlyLater(creation, complaint)
+  }
+
+  const isContainerStartFailure = reason === 'Failed' || message.includes('Back-off pulling')
+  if (!isContainerStartFailure) return false
+  const containerStart = newestEventsByKey.get(buildKey(object, 'Started'))
+  // A start at the same moment may be that of another container of the pod.
+  return containerStart !== undefined && isClearlyLater(containerStart, complaint)
 }
 
-/** Checks whether the current state of an object shows that a complaint about it is over. */
-function hasObjectRecovered(event: SeenEvent, object: PastedObject): boolean {
+/** Ages are rounded or may be unknown, so the order of the lines decides where they do not. */
+function isLater(event: PastedEvent, other: PastedEvent): boolean {
+  if (isClearlyLater(event, other)) return true
+  const isAgeUnknown = Number.isNaN(event.ageSeconds) || Number.isNaN(other.ageSeconds)
+  const mayBeLater = isAgeUnknown || event.ageSeconds <= other.ageSeconds
+  return mayBeLater && event.lineIndex > other.lineIndex
+}
+
+function isClearlyLater(event: PastedEvent, other: PastedEvent): boolean {
+  return event.ageSeconds < other.ageSeconds - clockSkewSeconds
+}
+
+function isResolvedByState(complaint: PastedEvent, state: PresentState): boolean {
+  const { kind, name, namespace, kubeContext } = complaint.object
+  const object = state
+    .findObjectsByName(name)
+    .findLast(
+      (candidate) =>
+        candidate.kind === kind &&
+        isEqualOrUnknown(candidate.namespace, namespace) &&
+        candidate.kubeContext === kubeContext,
+    )
+  if (object) return isResolvedByObjectHealth(complaint, object)
+  // A pod that is missing from a complete list no longer exists.
+  return kind === 'pod' && namespace !== undefined && state.namespacesWithAllPodsListed.has(namespace)
+}
+
+function isEqualOrUnknown(first: string | undefined, second: string | undefined): boolean {
+  return first === undefined || second === undefined || first === second
+}
+
+function isResolvedByObjectHealth(complaint: PastedEvent, object: PastedObject): boolean {
   const { kind, isReady, replicas } = object
-  // A running object can still fail to sync or to grow.
-  if (/^Sync(?:Error|Warning)|Resize|Expand/.test(event.reason)) return false
-  if (kind === 'pod') return hasPodRecovered(event, object)
-  if (kind === 'node') return isReady === true && event.reason === 'NodeNotReady'
+  if (syncOrResizeReasonPattern.test(complaint.reason)) return false
+  if (kind === 'pod') return isResolvedByPodHealth(complaint, object)
+  if (kind === 'node') return isReady === true && complaint.reason === 'NodeNotReady'
   return replicas ? replicas.ready >= replicas.desired : isReady === true
 }
 
-function isOutdatedByState(event: SeenEvent, { findByName, listedNamespaces }: PresentState): boolean {
-  const { kind, name, namespace, kubeContext } = event.object
-  const object = findByName(name).findLast(
-    (candidate) =>
-      candidate.kind === kind &&
-      mayBeSame(candidate.namespace, namespace) &&
-      candidate.kubeContext === kubeContext,
-  )
-  if (object) return hasObjectRecovered(event, object)
-  // A pod that is missing from a complete list no longer exists.
-  return kind === 'pod' && namespace !== undefined && listedNamespaces.has(namespace)
-}
-
-/** Lists the complaints that are over, as a later event or the current state of their object shows. */
-export function findPastEvents(events: readonly SeenEvent[], state: PresentState): readonly SeenEvent[] {
-  const newestByKey = new Map<string, SeenEvent>()
-  for (const event of events) {
-    const key = buildOutcomeKey(event)
-    const newestSoFar = newestByKey.get(key)
-    if (!newestSoFar || isLater(event, newestSoFar)) newestByKey.set(key, event)
+function isResolvedByPodHealth({ reason }: PastedEvent, pod: PastedObject): boolean {
+  const { isReady, node, status = 'Pending', cellsByColumn } = pod
+  if (reason === 'FailedScheduling') {
+    const isWaiting = status === 'Pending' || status === 'SchedulingGated'
+    return node !== undefined || !isWaiting
   }
-  return events.filter(
-    (event) =>
-      (event.isWarning || complainingReasons.test(event.reason)) &&
-      (isEndedByLaterEvent(event, newestByKey) || isOutdatedByState(event, state)),
-  )
+  // When a node stops responding, `kubectl get pods` still counts the containers on it as ready.
+  const isReadinessFromTable = 'READY' in cellsByColumn
+  if (reason === 'NodeNotReady' && isReadinessFromTable) return false
+  return isReady === true
 }

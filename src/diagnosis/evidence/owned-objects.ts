@@ -6,83 +6,110 @@ import {
 } from './clusters.ts'
 import type { ParsedOutput, PastedObject } from './evidence.ts'
 import { type ClusterMembership, findClusterMembership } from './owner.ts'
+import type { PastedCommand } from './pasted-command.ts'
 
-// Assigns the objects in pasted output to their virtual clusters, and removes those that have nothing to do
-// with the user's cluster.
+// Assigns the Kubernetes objects in pasted output to their virtual clusters, and removes those that are
+// unrelated to the cluster which the user asks about (the requested cluster).
 
-/** An object with its owner. */
+/** An object with the virtual cluster that it belongs to, if any, and its role there. */
 export interface OwnedObject extends ClusterMembership {
   readonly object: PastedObject
-  /** If the object was listed from inside a virtual cluster, the name of that cluster. */
+  /** The name of the virtual cluster whose API server listed the object. It is unset for the host cluster. */
   readonly inside?: string | undefined
 }
 
-function attachOwner(object: PastedObject, evidence: ParsedOutput, clusters: VirtualClusters): OwnedObject {
-  const { kind, name, namespace } = object
-  if (kind === 'node' || kind === 'namespace') return { object, role: 'unknown' }
-  const { command } = evidence.findSection(object.lineIndex)
-  // The object is inside a virtual cluster if it was listed with `vcluster connect NAME -- …`, or with the
-  // context of such a connection.
-  const isThroughCli = command?.tool === 'vcluster' && command.commandAfterDashes !== ''
-  const inside = isThroughCli
-    ? command.namedObject.name
-    : vclusterConnectContextPattern.exec(command?.kubeContext ?? '')?.[1]
-  return inside === undefined
-    ? { object, ...findClusterMembership(name, namespace, evidence, clusters) }
-    : {
-        object,
-        inside,
-        role: name.startsWith('coredns-') ? 'coredns' : 'workload',
-        cluster: clusters.get(inside),
-      }
+export function listObjectsWithOwners(
+  output: ParsedOutput,
+  clusters: VirtualClusters,
+): readonly OwnedObject[] {
+  return output.objects.map((object) => attachCluster(object, output, clusters))
 }
 
-export const listObjectsWithOwners = (
-  evidence: ParsedOutput,
-  clusters: VirtualClusters,
-): readonly OwnedObject[] => evidence.objects.map((object) => attachOwner(object, evidence, clusters))
+function attachCluster(object: PastedObject, output: ParsedOutput, clusters: VirtualClusters): OwnedObject {
+  const { kind, name, namespace, lineIndex } = object
+  if (kind === 'node' || kind === 'namespace') return { object, role: 'unknown' }
+  const connectedClusterName = findConnectedClusterName(output.findSection(lineIndex).command)
+  if (connectedClusterName === undefined) {
+    return { object, ...findClusterMembership(name, namespace, output, clusters) }
+  }
+  return {
+    object,
+    inside: connectedClusterName,
+    role: name.startsWith('coredns-') ? 'coredns' : 'workload',
+    cluster: clusters.get(connectedClusterName),
+  }
+}
 
 /**
- * Leaves out the neighbors of the requested cluster: other clusters, and the pods of other namespaces. A text
- * that is only about another cluster stays as it is, and its answer says so.
+ * Returns `dev` for `vcluster connect dev -- kubectl get pods`, and for a command with the kubectl context of
+ * such a connection.
+ */
+function findConnectedClusterName(command: PastedCommand | null): string | undefined {
+  const isVclusterConnect = command?.tool === 'vcluster' && command.commandAfterDashes !== ''
+  if (isVclusterConnect) return command.namedObject.name
+  return vclusterConnectContextPattern.exec(command?.kubeContext ?? '')?.groups?.['name']
+}
+
+/**
+ * Removes the objects of other virtual clusters, and the pods of other namespaces. A text without any object
+ * of the requested cluster stays as it is, and the diagnosis says that it is about another cluster.
  */
 export function removeOtherClusters(
-  evidence: ParsedOutput,
+  output: ParsedOutput,
   clusters: VirtualClusters,
   requestedCluster: VirtualCluster,
 ): ParsedOutput {
-  const objects = [...new Set([...evidence.objects, ...evidence.rowObjectsByLine.values()])].map((object) =>
-    attachOwner(object, evidence, clusters),
-  )
-  const getSectionStart = ({ object }: OwnedObject): number => evidence.findSection(object.lineIndex).start
-  const isRequested = ({ cluster, object }: OwnedObject): boolean =>
-    cluster?.name === requestedCluster.name &&
-    mayBeInNamespace(requestedCluster, object.namespace ?? cluster.namespace)
-  const requestedObjects = objects.filter(isRequested)
-  if (requestedObjects.length === 0) return evidence
-  const sharedSections = new Set(requestedObjects.map(getSectionStart))
-  const namespaces = new Set(requestedObjects.map(({ object }) => object.namespace))
-  // A pod without a cluster is a neighbor if it is in the same table as the requested cluster, but in another
-  // namespace.
-  const isNeighbor = (candidate: OwnedObject): boolean =>
-    candidate.cluster
-      ? !isRequested(candidate)
-      : candidate.object.kind === 'pod' &&
-        sharedSections.has(getSectionStart(candidate)) &&
-        !namespaces.has(candidate.object.namespace)
-  const neighbors = new Set(objects.filter(isNeighbor).map(({ object }) => object))
-  if (neighbors.size === 0) return evidence
-  const isLeftOut = (line: number): boolean => {
-    const object = evidence.rowObjectsByLine.get(line) ?? evidence.findSection(line).object
-    return object !== null && neighbors.has(object)
+  // Only the rows include events, and only the objects include those from `kubectl describe`.
+  const objectsAndEvents = new Set([...output.objects, ...output.rowObjectsByLine.values()])
+  const candidates = [...objectsAndEvents].map((object) => attachCluster(object, output, clusters))
+  const unrelatedObjects = findUnrelatedObjects(candidates, requestedCluster, output)
+  return unrelatedObjects.size === 0 ? output : removeObjects(output, unrelatedObjects)
+}
+
+function findUnrelatedObjects(
+  candidates: readonly OwnedObject[],
+  requestedCluster: VirtualCluster,
+  output: ParsedOutput,
+): ReadonlySet<PastedObject> {
+  const requestedObjects = candidates
+    .filter((candidate) => belongsToCluster(candidate, requestedCluster))
+    .map(({ object }) => object)
+  if (requestedObjects.length === 0) return new Set()
+  const getSectionStart = ({ lineIndex }: PastedObject): number => output.findSection(lineIndex).start
+  const requestedSectionStarts = new Set(requestedObjects.map(getSectionStart))
+  const requestedNamespaces = new Set(requestedObjects.map(({ namespace }) => namespace))
+
+  const unrelatedCandidates = candidates.filter((candidate) => {
+    if (candidate.cluster) return !belongsToCluster(candidate, requestedCluster)
+    // A pod without a cluster is unrelated if it shares a table with the requested cluster, but not a
+    // namespace.
+    const { object } = candidate
+    if (object.kind !== 'pod') return false
+    return requestedSectionStarts.has(getSectionStart(object)) && !requestedNamespaces.has(object.namespace)
+  })
+  return new Set(unrelatedCandidates.map(({ object }) => object))
+}
+
+/** Clusters in different namespaces can have the same name. An unknown namespace fits any other. */
+function belongsToCluster({ cluster, object }: OwnedObject, requestedCluster: VirtualCluster): boolean {
+  if (cluster?.name !== requestedCluster.name) return false
+  return mayBeInNamespace(requestedCluster, object.namespace ?? cluster.namespace)
+}
+
+/** Removes the objects, and replaces their lines with empty ones, so that all line indices stay valid. */
+function removeObjects(output: ParsedOutput, removedObjects: ReadonlySet<PastedObject>): ParsedOutput {
+  const isLineRemoved = (lineIndex: number): boolean => {
+    const object = output.rowObjectsByLine.get(lineIndex) ?? output.findSection(lineIndex).object
+    return object !== null && removedObjects.has(object)
   }
-  const blankNeighborLines = (lines: readonly string[]): readonly string[] =>
-    lines.map((text, line) => (isLeftOut(line) ? '' : text))
+  const clearRemovedLines = (lines: readonly string[]): readonly string[] =>
+    lines.map((line, lineIndex) => (isLineRemoved(lineIndex) ? '' : line))
+  const remainingRows = [...output.rowObjectsByLine].filter(([, object]) => !removedObjects.has(object))
   return {
-    ...evidence,
-    faultCandidateLines: blankNeighborLines(evidence.faultCandidateLines),
-    allLines: blankNeighborLines(evidence.allLines),
-    objects: evidence.objects.filter((object) => !neighbors.has(object)),
-    rowObjectsByLine: new Map([...evidence.rowObjectsByLine].filter(([, object]) => !neighbors.has(object))),
+    ...output,
+    faultCandidateLines: clearRemovedLines(output.faultCandidateLines),
+    allLines: clearRemovedLines(output.allLines),
+    objects: output.objects.filter((object) => !removedObjects.has(object)),
+    rowObjectsByLine: new Map(remainingRows),
   }
 }

@@ -1,70 +1,122 @@
 import { measureIndent } from '../../core/text/basics.ts'
+import { combineAlternatives } from '../regexp-parts.ts'
 
 // Pasted output often contains configuration, such as a toleration for `node.kubernetes.io/not-ready`, which
-// would look like a fault. This file blanks such lines before symptoms are searched.
+// would look like a fault. This file clears such lines before the text is searched for known error messages.
 
-/** Fields of `kubectl describe` that show the desired state, and not what happened. */
-const describedField =
-  /^\s*(?:Tolerations|Node-Selectors|Topology Spread Constraints|Annotations|Labels|Args|Command|Environment|Environment Variables from|Mounts|Volumes|Volume Claims|Limits|Requests|Liveness|Readiness|Startup|Pod Template|Spec):(?:\s\s|\s*$)/
+/** The fields of `kubectl describe` that show the desired state, and not what happened. */
+const describedFieldNames = [
+  'Tolerations',
+  'Node-Selectors',
+  'Topology Spread Constraints',
+  'Annotations',
+  'Labels',
+  'Args',
+  'Command',
+  'Environment',
+  'Environment Variables from',
+  'Mounts',
+  'Volumes',
+  'Volume Claims',
+  'Limits',
+  'Requests',
+  'Liveness',
+  'Readiness',
+  'Startup',
+  'Pod Template',
+  'Spec',
+]
 
-/** The same in YAML or JSON that is too incomplete to parse. */
-const manifestField =
-  /^\s*(?:- )?"?(?:spec|tolerations|affinity|annotations|managedFields|args|command|env|(?:liveness|readiness|startup)Probe)"?:\s*(?:[[{]\s*)?$/
-
-/** The sections of vcluster.yaml. */
-const valuesField =
-  /^(?:controlPlane|sync|policies|networking|exportKubeConfig|experimental|rbac|integrations|deploy|privateNodes|telemetry|plugins?|external|logging):\s*$/
-
-/** Lines that are configuration wherever they appear. */
-const settingLine =
-  /:No(?:Execute|Schedule) (?:op=Exists|for \d+s)|^\s*(?:- )?"?key"?: "?node\.kubernetes\.io\/|^\s*(?:Liveness|Readiness|Startup): +(?:http-get|exec|tcp-socket|grpc) /
-
-/** Lines with which another output begins. */
-const outputStart =
-  /^(?:Error|error|fatal|Name:\s|NAME\b|\S*[$❯➜] |(?:kubectl|helm) |\d{4}-\d\d-\d\d|\[?\d\d:\d\d:\d\d|[EWF]\d{4} )/
+/** Matches such a field. kubectl puts two or more spaces after the colon, or ends the line there. */
+const describedFieldPattern = new RegExp(String.raw`^\s*(?:${describedFieldNames.join('|')}):(?:\s\s|\s*$)`)
 
 /**
- * Returns the index of the line after a field and all that is nested in it. The items of a list in YAML may
- * begin in the column of their key.
+ * Matches a key that opens a block of configuration in a fragment of a manifest: `tolerations:` or `- args:`
+ * in YAML, and `"env": [` or `"spec": {` in JSON.
+ */
+const manifestKeyPattern =
+  /^\s*(?:- )?"?(?:spec|tolerations|affinity|annotations|managedFields|args|command|env|(?:liveness|readiness|startup)Probe)"?:\s*(?:[[{]\s*)?$/
+
+/** Matches a top-level key of vcluster.yaml, such as `controlPlane:`. */
+const valuesKeyPattern =
+  /^(?:controlPlane|sync|policies|networking|exportKubeConfig|experimental|rbac|integrations|deploy|privateNodes|telemetry|plugins?|external|logging):\s*$/
+
+/** Matches single lines that are configuration wherever they appear. */
+const configurationLinePattern = combineAlternatives([
+  // A toleration in `kubectl describe`: `node.kubernetes.io/not-ready:NoExecute op=Exists for 300s`.
+  /:No(?:Execute|Schedule) (?:op=Exists|for \d+s)/,
+  // A toleration in YAML or JSON: `- key: node.kubernetes.io/not-ready`.
+  /^\s*(?:- )?"?key"?: "?node\.kubernetes\.io\//,
+  // A probe: `Liveness: http-get https://:8443/healthz timeout=3s`.
+  /^\s*(?:Liveness|Readiness|Startup): +(?:http-get|exec|tcp-socket|grpc) /,
+])
+
+/** Matches a line that no longer belongs to the notes which Helm prints after an installation. */
+const afterHelmNotesPattern = combineAlternatives([
+  /^(?:Error|error|fatal)/,
+  /^(?:Name:\s|NAME\b)/, // the output of `kubectl describe`, or a table
+  /^\S*[$❯➜] /, // a shell prompt
+  /^(?:kubectl|helm) /, // a command without a prompt
+  /^(?:\d{4}-\d\d-\d\d|\[?\d\d:\d\d:\d\d)/, // a log line that starts with a date or time
+  /^[EWF]\d{4} /, // a log line of Kubernetes: `E1222 09:00:00 …`
+])
+
+/**
+ * Returns a copy of the lines in which configuration and Helm's notes are replaced by empty strings. This
+ * also works where only a part of an object was copied.
+ */
+export function clearConfigurationLines(lines: readonly string[]): string[] {
+  const clearedLines = [...lines]
+  let lineIndex = 0
+  while (lineIndex < lines.length) {
+    const end = findEndOfConfiguration(lines, lineIndex)
+    if (end === null) {
+      lineIndex++
+    } else {
+      clearedLines.fill('', lineIndex, end)
+      lineIndex = end
+    }
+  }
+  return clearedLines
+}
+
+/**
+ * Returns the index of the line after the configuration or notes that begin at `start`; null if none begin
+ * there.
+ */
+function findEndOfConfiguration(lines: readonly string[], start: number): number | null {
+  const line = lines[start] ?? ''
+  const isStartOfField =
+    describedFieldPattern.test(line) || manifestKeyPattern.test(line) || valuesKeyPattern.test(line)
+  if (isStartOfField) return findEndOfField(lines, start)
+  if (line === 'NOTES:') return findEndOfHelmNotes(lines, start)
+  return configurationLinePattern.test(line) ? start + 1 : null
+}
+
+/**
+ * Returns the index of the line after a field and all that is nested in it, in YAML or in the output of
+ * `kubectl describe`.
  */
 export function findEndOfField(lines: readonly string[], start: number): number {
   const firstLine = lines[start] ?? ''
-  // The column of the key, after spaces and a list dash. Keys of YAML start in lowercase, and those of
-  // `kubectl describe` in uppercase.
-  const indent = firstLine.search(/[^\s-]/)
-  const isYaml = /[a-z]/.test(firstLine.charAt(indent))
-  let end = start + 1
-  for (; end < lines.length; end++) {
-    const line = lines[end] ?? ''
-    if (line.trim() === '') break
-    const column = measureIndent(line)
-    const isListItem = isYaml && column === indent && line.startsWith('- ', column)
-    if (column <= indent && !isListItem) break
+  // The key begins after any spaces and the dash of a list item.
+  const keyIndent = firstLine.search(/[^\s-]/)
+  // Keys of YAML start in lowercase, and those of `kubectl describe` in uppercase.
+  const isYaml = /[a-z]/.test(firstLine.charAt(keyIndent))
+  for (let lineIndex = start + 1; lineIndex < lines.length; lineIndex++) {
+    const line = lines[lineIndex] ?? ''
+    if (line.trim() === '') return lineIndex
+    const lineIndent = measureIndent(line)
+    // The items of a list in YAML may have the same indentation as their key.
+    const isListItem = isYaml && lineIndent === keyIndent && line.startsWith('- ', lineIndent)
+    const isNested = lineIndent > keyIndent || isListItem
+    if (!isNested) return lineIndex
   }
-  return end
+  return lines.length
 }
 
-function findEndOfNotes(lines: readonly string[], start: number): number {
+function findEndOfHelmNotes(lines: readonly string[], start: number): number {
   let end = start + 1
-  while (end < lines.length && !outputStart.test(lines[end] ?? '')) end++
+  while (end < lines.length && !afterHelmNotesPattern.test(lines[end] ?? '')) end++
   return end
-}
-
-/**
- * Returns the lines with specs, values and the notes of a chart replaced by empty strings, also where only a
- * part of an object was copied.
- */
-export function blankSpecLines(lines: readonly string[]): string[] {
-  const messages = [...lines]
-  for (let index = 0; index < lines.length; index++) {
-    const line = lines[index] ?? ''
-    const isField = describedField.test(line) || manifestField.test(line) || valuesField.test(line)
-    if (!isField && line !== 'NOTES:' && !settingLine.test(line)) continue
-    let end = index + 1
-    if (isField) end = findEndOfField(lines, index)
-    else if (line === 'NOTES:') end = findEndOfNotes(lines, index)
-    messages.fill('', index, end)
-    index = end - 1
-  }
-  return messages
 }

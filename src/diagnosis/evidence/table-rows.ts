@@ -1,84 +1,94 @@
 import { identifyTableRow, toSingularKind } from '../../core/text/tables/kinds.ts'
 import { detectTableLayout, type Heading, readTableCells } from '../../core/text/tables/table.ts'
-import {
-  createPastedObject,
-  type Health,
-  type PrintedRow,
-  assessReplicaHealth,
-  type PastedObject,
-} from './seen-object.ts'
-import type { PastedCommand } from './pasted-command.ts'
+import { readRowHealth } from './row-health.ts'
+import { createPastedObject, type PastedObject, type PrintedRow } from './seen-object.ts'
 
-// Reads Kubernetes objects and their health from the tables in pasted output, such as those of `kubectl get`,
+// Parses Kubernetes objects and events from the tables in pasted output, such as those of `kubectl get`,
 // `helm list` and `vcluster list`.
 
+/** A line of a table, with what the text above it says about the table. */
+export interface TableLine {
+  readonly line: string
+  readonly lineIndex: number
+  readonly heading: Heading
+  /** The kind of object that the table should list; empty if unknown. */
+  readonly expectedKind: string
+}
+
 /** Matches two or more words in capitals, such as `NAME  READY  PORT(S)`. */
-const headingPattern = /^\s*[A-Z][A-Z0-9()/.-]*(?:\s+[A-Z][A-Z0-9()/.-]*)+\s*$/
+const capitalWordsPattern = /^\s*[A-Z][A-Z0-9()/.-]*(?:\s+[A-Z][A-Z0-9()/.-]*)+\s*$/
+const commonColumnPattern = /\b(?:NAME|NAMESPACE|LAST SEEN|STATUS|KIND|CONDITION|FILENAME)\b/
+
+/** Matches the heading of `vcluster list`: `NAME | NAMESPACE | STATUS`. */
+const headingWithBarsPattern = /^\s*NAME\s+\|\s+NAMESPACE\s+\|/
+/** Matches the line below that heading: `-----+-----`. */
+const horizontalRulePattern = /^[-+\s]+$/
+
+/** The headings of `kubectl get namespaces`, without and with `--show-labels`. */
+const namespaceHeadings = ['NAME STATUS AGE', 'NAME STATUS AGE LABELS']
+
+/** Matches the name of a Kubernetes object, as a part of the patterns below. */
+const objectName = '[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?'
+const objectNamePattern = new RegExp(`^${objectName}$`)
+
+/** Matches `shop web-0 0/1 Pending 3 (2m ago) …`, where the namespace and the parentheses are optional. */
+const podRowPattern = new RegExp(
+  String.raw`^(?:(?<namespace>${objectName})\s+)?(?<name>${objectName})\s+(?<ready>\d+/\d+)\s+(?<status>[A-Z]\S*)\s+(?:\d+(?: \([^)]*\))?)\s`,
+)
+/** Matches `node-1 NotReady <none> 5d v1.34.0`. */
+const nodeRowPattern = new RegExp(
+  String.raw`^(?<name>${objectName})\s+(?<status>(?:Not)?Ready\S*)\s+\S+\s+\d+\w*\s+v\d`,
+)
+/** Matches `data-web-0 Pending`. */
+const claimRowPattern = new RegExp(
+  String.raw`^(?<name>${objectName})\s+(?<status>Pending|Lost|Terminating)\s*$`,
+)
 
 /** Checks whether a line is the heading of a table, and not a message in capitals. */
-export const isTableHeading = (line: string): boolean =>
-  headingPattern.test(line) && /\b(?:NAME|NAMESPACE|LAST SEEN|STATUS|KIND|CONDITION|FILENAME)\b/.test(line)
-
-function readRow(line: string, table: Heading): PrintedRow {
-  const cells = readTableCells(line, table, detectTableLayout([line], table))
-  return Object.fromEntries(table.titles.map((title, index) => [title, (cells[index] ?? '').trim()]))
-}
-
-/** `vcluster list` puts lines between its columns: "dev | vcluster-dev | Running". They become tabs. */
-export function replaceColumnBars(lines: readonly string[]): readonly string[] {
-  let isTable = false
-  return lines.map((line) => {
-    if (/^\s*NAME\s+\|\s+NAMESPACE\s+\|/.test(line)) isTable = true
-    else if (!line.includes('|') && !/^[-+\s]+$/.test(line)) isTable = false
-    if (!isTable || !line.includes('|')) return line
-    return line
-      .split('|')
-      .map((cell) => cell.trim())
-      .join('\t')
-  })
-}
-
-/** Returns the kind that a command asks for; empty if it asks for several. */
-export function getTypedKind(command: PastedCommand | null): string {
-  const isOneKind = /^(?:get|describe)$/.test(command?.verb ?? '') && !/,|^all$/.test(command?.args[0] ?? '')
-  return command && isOneKind ? command.namedObject.kind : ''
+export function isTableHeading(line: string): boolean {
+  return capitalWordsPattern.test(line) && commonColumnPattern.test(line)
 }
 
 /**
- * Returns the object or event in a row; null if the line is not a row. A row of `helm history` gets the name
- * `hints.release`.
+ * In the tables of `vcluster list`, replaces the bars between the columns with tabs: "dev | vcluster-dev |
+ * Running". Bars in other lines stay.
  */
-export function parseRowObject(
-  line: string,
-  index: number,
-  table: Heading,
-  hints: { readonly kind: string; readonly release: string | undefined },
-): PastedObject | null {
-  const row = readRow(line, table)
-  const namespace = row['NAMESPACE'] || undefined
-  // Only a table of events has this column.
-  if ('LAST SEEN' in row) {
-    const [kind = '', name = ''] = (row['OBJECT'] ?? '').split('/')
-    const isReady = row['TYPE'] !== 'Warning'
-    return {
-      ...createPastedObject('event', name, index),
-      involvedKind: toSingularKind(kind),
-      cellsByColumn: row,
-      namespace,
-      isReady,
-    }
+export function convertColumnBarsToTabs(lines: readonly string[]): readonly string[] {
+  const convertedLines: string[] = []
+  let isInTable = false
+  for (const line of lines) {
+    const hasBars = line.includes('|')
+    if (headingWithBarsPattern.test(line)) isInTable = true
+    const isEndOfTable = !hasBars && !horizontalRulePattern.test(line)
+    if (isEndOfTable) isInTable = false
+    convertedLines.push(isInTable && hasBars ? joinCellsWithTabs(line) : line)
   }
-  const kindByColumns = /^NAME STATUS AGE(?: LABELS)?$/.test(table.titles.join(' ')) ? 'namespace' : ''
-  const { kind, name } = identifyTableRow(
-    row['NAME'] ?? hints.release ?? '',
-    table.titles,
-    hints.kind || kindByColumns,
-  )
-  if (!isName(name)) return null
+  return convertedLines
+}
+
+function joinCellsWithTabs(line: string): string {
+  const cells = line.split('|').map((cell) => cell.trim())
+  return cells.join('\t')
+}
+
+/**
+ * Returns the object or event in a line of a table; null if the line is not a row.
+ * @param fallbackName the object's name if the table has no column NAME, as in `helm history`
+ */
+export function parseTableRow(tableLine: TableLine, fallbackName = ''): PastedObject | null {
+  const { line, lineIndex, heading, expectedKind } = tableLine
+  const row = parseCells(line, heading)
+  const isEventTable = 'LAST SEEN' in row
+  if (isEventTable) return createEventObject(row, lineIndex)
+
+  const isNamespaceTable = namespaceHeadings.includes(heading.titles.join(' '))
+  const kindHint = expectedKind || (isNamespaceTable ? 'namespace' : '')
+  const { kind, name } = identifyTableRow(row['NAME'] ?? fallbackName, heading.titles, kindHint)
+  if (!objectNamePattern.test(name)) return null
   return {
-    ...createPastedObject(kind, name, index),
+    ...createPastedObject(kind, name, lineIndex),
     cellsByColumn: row,
-    namespace,
+    namespace: row['NAMESPACE'] || undefined,
     labelsText: row['LABELS'] ?? '',
     images: row['IMAGES']?.split(',') ?? [],
     node: row['NODE'] === '<none>' ? undefined : row['NODE'],
@@ -86,88 +96,48 @@ export function parseRowObject(
   }
 }
 
-/** Checks whether a line is a row of `helm history`. */
-export const isRevision = (line: string, { titles }: Heading): boolean =>
-  titles[0] === 'REVISION' && /^\s*\d+\s/.test(line)
-
-/** Reads the health of kinds that have no rules of their own. */
-function readGenericHealth(kind: string, row: PrintedRow): Health {
-  const { READY: count = '', DESIRED: desiredColumn, STATUS: status = '' } = row
-  // The count is either `1/3` in READY, or in the two columns READY and DESIRED.
-  const [, ready, desired] =
-    /^(\d+)\/(\d+)$/.exec(desiredColumn === undefined ? count : `${count}/${desiredColumn}`) ?? []
-  if (ready !== undefined)
-    return /^(?:statefulset|deployment|replicaset)$/.test(kind)
-      ? assessReplicaHealth(Number(desired), Number(ready))
-      : { isReady: ready === desired, status: count }
-  const state = /^(?:True|False)$/.test(count) ? count : status
-  if (/Pending|Lost|Terminating|Failed|False|Error|EXPIRED/.test(state)) return { isReady: false, status }
-  return { isReady: state === '' ? undefined : true, status }
+function parseCells(line: string, heading: Heading): PrintedRow {
+  const cells = readTableCells(line, heading, detectTableLayout([line], heading))
+  return Object.fromEntries(
+    heading.titles.map((title, columnIndex) => [title, (cells[columnIndex] ?? '').trim()]),
+  )
 }
 
-export function readRowHealth(kind: string, row: PrintedRow): Health {
-  const [, ready, total] = /^(\d+)\/(\d+)$/.exec(row['READY'] ?? '') ?? []
-  const status = row['STATUS'] ?? row['HEALTH STATUS'] ?? ''
-  switch (kind) {
-    case 'pod':
-      return {
-        isReady: /^(?:Completed|Succeeded)$/.test(status) || (ready === total && status === 'Running'),
-        status,
-      }
-    case 'node':
-      return { isReady: /^Ready\b/.test(status), status }
-    case 'vcluster':
-      return { isReady: /^(?:Running|Paused|Sleeping)/.test(status), status }
-    case 'release':
-      // A Release of Crossplane has the status of Helm in another column.
-      return { isReady: /^(?:deployed|superseded)$/.test(row['STATE'] ?? status), status }
-    case 'helmrelease':
-      return { isReady: row['READY'] === 'True', status: row['MESSAGE'] ?? status }
-    case 'application':
-      return {
-        isReady: row['SYNC STATUS'] === 'Synced' && status === 'Healthy',
-        status: `${row['SYNC STATUS']} ${status}`,
-      }
-    case 'service':
-      return readServiceHealth(row)
-    default:
-      return readGenericHealth(kind, row)
+/**
+ * An event gets the name of the object that it is about. A warning is marked like an object that is not
+ * ready, because both show a fault.
+ */
+function createEventObject(row: PrintedRow, lineIndex: number): PastedObject {
+  const [involvedKind = '', involvedName = ''] = (row['OBJECT'] ?? '').split('/')
+  return {
+    ...createPastedObject('event', involvedName, lineIndex),
+    involvedKind: toSingularKind(involvedKind),
+    cellsByColumn: row,
+    namespace: row['NAMESPACE'] || undefined,
+    isReady: row['TYPE'] !== 'Warning',
   }
 }
 
-/** Only a load balancer has something to wait for. */
-function readServiceHealth({ TYPE: type, 'EXTERNAL-IP': status = '' }: PrintedRow): Health {
-  if (status === '<pending>') return { isReady: false, status }
-  return { isReady: type === 'LoadBalancer' ? true : undefined, status }
+/** Recognises the row of a pod, a node or a volume claim by its shape. */
+export function parseRowWithoutHeading(line: string, lineIndex: number): PastedObject | null {
+  return parsePodRow(line, lineIndex) ?? parseNodeRow(line, lineIndex) ?? parseClaimRow(line, lineIndex)
 }
 
-const nameSource = '[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?'
-const wholeName = new RegExp(`^${nameSource}$`)
-const isName = (text: string): boolean => wholeName.test(text)
+function parsePodRow(line: string, lineIndex: number): PastedObject | null {
+  const { namespace, name, ready = '', status = '' } = podRowPattern.exec(line)?.groups ?? {}
+  if (name === undefined) return null
+  const health = readRowHealth('pod', { READY: ready, STATUS: status })
+  return { ...createPastedObject('pod', name, lineIndex), namespace, ...health }
+}
 
-/** Matches `[NAMESPACE] web-0 0/1 Pending 3 (2m ago) …`. */
-const barePod = new RegExp(
-  `^(?:(${nameSource})\\s+)?(${nameSource})\\s+(\\d+/\\d+)\\s+([A-Z]\\S*)\\s+(?:\\d+(?: \\([^)]*\\))?)\\s`,
-)
-/** Matches `node-1 NotReady <none> 5d v1.34.0`. */
-const bareNode = new RegExp(`^(${nameSource})\\s+((?:Not)?Ready\\S*)\\s+\\S+\\s+\\d+\\w*\\s+v\\d`)
-/** Matches `data-web-0 Pending`. */
-const bareClaim = new RegExp(`^(${nameSource})\\s+(Pending|Lost|Terminating)\\s*$`)
+function parseNodeRow(line: string, lineIndex: number): PastedObject | null {
+  const { name, status = '' } = nodeRowPattern.exec(line)?.groups ?? {}
+  if (name === undefined) return null
+  return { ...createPastedObject('node', name, lineIndex), ...readRowHealth('node', { STATUS: status }) }
+}
 
-/** Reads a row of a pod, a node or a volume claim that was pasted without its heading. */
-export function readBareRow(line: string, index: number): PastedObject | null {
-  const [, namespace, pod, ready = '', status = ''] = barePod.exec(line) ?? []
-  if (pod !== undefined)
-    return {
-      ...createPastedObject('pod', pod, index),
-      namespace,
-      ...readRowHealth('pod', { READY: ready, STATUS: status }),
-    }
-  const [, node, condition = ''] = bareNode.exec(line) ?? []
-  if (node !== undefined)
-    return { ...createPastedObject('node', node, index), ...readRowHealth('node', { STATUS: condition }) }
-  const [, claim, claimStatus = ''] = bareClaim.exec(line) ?? []
-  return claim === undefined
-    ? null
-    : { ...createPastedObject('persistentvolumeclaim', claim, index), status: claimStatus, isReady: false }
+function parseClaimRow(line: string, lineIndex: number): PastedObject | null {
+  const { name, status = '' } = claimRowPattern.exec(line)?.groups ?? {}
+  if (name === undefined) return null
+  return { ...createPastedObject('persistentvolumeclaim', name, lineIndex), status, isReady: false }
 }

@@ -1,12 +1,42 @@
+import { combineAlternatives } from '../regexp-parts.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when an API server rejects a pod or another object. A symptom is
-// recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps` to
-// repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts` explains
-// all fields.
+// The known messages that appear when an API server rejects a pod or another object, or a namespace is being
+// deleted, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
+// namespace of the virtual cluster. The user fills in other words in capitals, such as VOLUME.
+
+/** Matches a row of `kubectl get namespaces`: `shop  Terminating  5d`. */
+const terminatingNamespaceRowPattern = /^ *(?:namespace\/)?[a-z0-9-]+\s+Terminating\s+\d+\w*\s*$/m
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Matches the mention of a synced pod. vCluster names its copies of a tenant's pods like `web-x-shop-x-dev`.
+ */
+const syncedPodPattern = combineAlternatives(
+  [
+    /(?:pods?[ /]"?|^Name: +)\S*-x-/, // `pods "web-x-shop-x-dev"`, or the top of `kubectl describe`
+    /^ *\S*-x-\S* +0\//, // a row of `kubectl get pods`: `web-x-shop-x-dev  0/1`
+  ],
+  'm',
+)
+
+/**
+ * Matches `pods "dev-0" is forbidden: violates PodSecurity "baseline`, unless `-x-` in the name shows a
+ * synced pod.
+ */
+const unsyncedPodViolatesBaselinePattern =
+  /pods "(?![^"]{0,253}-x-)[^"]{1,253}" is forbidden: violates PodSecurity "baseline/
+
+/** Matches a message about the quota that the vCluster chart creates, which is called `vc-NAME`. */
+const chartQuotaExceededPattern = /exceeded quota: vc-/
+
+/**
+ * Matches `failed quota: team-quota: must specify`. The quotas `project-quota-…` and `user-quota-…` belong to
+ * vCluster Platform, and have the symptom `platform-quota`.
+ */
+const quotaNeedsLimitsPattern = /failed quota: (?!project-quota-|user-quota-)\S+: must specify/
+
+/**
+ * Source: the source code of Kubernetes, and the manuals of the platforms.
  * @checked 2026-12-23
  */
 export const admissionSymptoms: readonly Symptom[] = [
@@ -15,7 +45,7 @@ export const admissionSymptoms: readonly Symptom[] = [
     id: 'namespace-deleted',
     precedenceGroup: 'input',
     occursInAnyCluster: true,
-    patterns: [/^ *(?:namespace\/)?[a-z0-9-]+\s+Terminating\s+\d+\w*\s*$/m],
+    patterns: [terminatingNamespaceRowPattern],
     meaning: 'The namespace is being deleted, with everything in it, also its volume claims.',
     causes: [
       {
@@ -173,7 +203,7 @@ export const admissionSymptoms: readonly Symptom[] = [
       {
         title: 'A workload asks for more than the host cluster allows',
         appliesToRoles: ['workload', 'coredns', 'other'],
-        supportingPatterns: [/pod-syncer|SyncError/, /(?:pods?[ /]"?|^Name: +)\S*-x-|^ *\S*-x-\S* +0\//m],
+        supportingPatterns: [/pod-syncer|SyncError/, syncedPodPattern],
         checkCommand: 'kubectl get events --field-selector=reason=SyncError --namespace=$NS',
         outputIfConfirmed: 'The event names a synced pod.',
         steps: [
@@ -185,9 +215,7 @@ export const admissionSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane asks for more than "baseline" allows',
         appliesToRoles: ['control-plane', 'etcd'],
-        supportingPatterns: [
-          /pods "(?![^"]{0,253}-x-)[^"]{1,253}" is forbidden: violates PodSecurity "baseline/,
-        ],
+        supportingPatterns: [unsyncedPodViolatesBaselinePattern],
         extraScoreIfSupported: 1,
         lintRuleId: 'pod-security-baseline',
         checkCommand: 'kubectl get namespace $NS --show-labels',
@@ -211,7 +239,7 @@ export const admissionSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The quota of the virtual cluster is used up',
-        supportingPatterns: [/exceeded quota: vc-/],
+        supportingPatterns: [chartQuotaExceededPattern],
         requiredValues: [['policies.resourceQuota.enabled', 'is', true]],
         relatedSettings: ['policies.resourceQuota.quota'],
         lintRuleId: 'quota-default-size',
@@ -241,7 +269,7 @@ export const admissionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The quota of the administrator is used up',
-        excludingPatterns: [/exceeded quota: vc-/],
+        excludingPatterns: [chartQuotaExceededPattern],
         checkCommand: 'kubectl describe resourcequota --namespace=$NS',
         outputIfConfirmed: 'Hard leaves less room than the message requests.',
         steps: [{ text: 'Ask an administrator for a larger quota, or reduce requests and limits.' }],
@@ -254,7 +282,7 @@ export const admissionSymptoms: readonly Symptom[] = [
     precedenceGroup: 'admission',
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
-    patterns: [/failed quota: (?!project-quota-|user-quota-)\S+: must specify/],
+    patterns: [quotaNeedsLimitsPattern],
     meaning: 'A quota counts limits or requests that this pod does not set.',
     causes: [
       {

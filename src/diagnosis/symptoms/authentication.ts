@@ -1,18 +1,28 @@
 import { buildSyncerLogCommand } from './commands.ts'
-import type { RepairStep, Symptom } from './symptom.ts'
+import type { LogSource, RepairStep, Symptom } from './symptom.ts'
 
-// The known error messages that appear when a certificate, a credential or a kubeconfig does not work. A
-// symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a certificate, a credential or a kubeconfig does not work, each with
+// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
+// cluster.
+
+/** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
+const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
+
+const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
 
 const connectAgainStep: RepairStep = {
   text: 'Connect again, which creates a new kubeconfig.',
-  commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+  commands: [connectCommand],
 }
 
 /**
- * Source: the sources and issues of vCluster and kubectl.
+ * Matches what the API server logs when the certificate of a client has expired. The same x509 error in the
+ * output of a client is about the certificate of the server.
+ */
+const expiredClientCertificatePattern = /Unable to authenticate the request.*certificate has expired/
+
+/**
+ * Source: the source code and issues of vCluster and kubectl.
  * @checked 2026-12-23
  */
 export const authenticationSymptoms: readonly Symptom[] = [
@@ -40,14 +50,13 @@ export const authenticationSymptoms: readonly Symptom[] = [
           },
           {
             text: 'Connect again, because your kubeconfig has expired as well.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },
       {
         title: 'Only your kubeconfig has expired',
-        // A client complains about the certificate of the server. Only the server sees that of a client.
-        supportingPatterns: [/Unable to authenticate the request.*certificate has expired/],
+        supportingPatterns: [expiredClientCertificatePattern],
         checkCommand: 'vcluster certs check $VC --namespace=$NS',
         outputIfConfirmed: 'All certificates of the control plane are valid.',
         steps: [connectAgainStep],
@@ -64,7 +73,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
   {
     id: 'certificate-of-ingress',
     precedenceGroup: 'operation',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     patterns: [
       /x509: certificate is valid for ingress\.local, not/,
@@ -95,7 +104,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
   {
     id: 'anonymous',
     precedenceGroup: 'client',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     patterns: [/User "system:anonymous" cannot/],
     meaning: 'The server sees you as anonymous, because your client certificate did not arrive.',
@@ -119,7 +128,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
   {
     id: 'certificate-other-name',
     precedenceGroup: 'client',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     patterns: [/x509: (certificate is valid for|cannot validate certificate for) .+/],
     meaning: 'The certificate does not contain the address that you connect to.',
@@ -155,7 +164,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
   {
     id: 'certificate-unknown-authority',
     precedenceGroup: 'client',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     needsEvidenceToPickCause: true,
     patterns: [/x509: certificate signed by unknown authority/],
@@ -199,7 +208,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
           { text: 'Set KUBECONFIG to an existing kubeconfig, or select a context.' },
           {
             text: 'For a virtual cluster, connect from the context of its host cluster.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },
@@ -208,7 +217,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
   {
     id: 'unauthorized',
     precedenceGroup: 'client',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     needsEvidenceToPickCause: true,
     patterns: [
@@ -294,7 +303,7 @@ export const authenticationSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Connect again, which creates the context.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },

@@ -1,36 +1,81 @@
+import { combineAlternatives } from '../regexp-parts.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
-// The known error messages that appear when a snapshot or the backup job cannot use its storage, such as S3.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a snapshot of vCluster or the backup job cannot use its storage, such
+// as S3, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
+// namespace of the virtual cluster. The user fills in SNAPSHOT_URL.
 
 const readSnapshotCommand = 'vcluster snapshot get $VC SNAPSHOT_URL --debug --namespace=$NS'
 const showJobCommand = 'kubectl describe cronjob --namespace=$NS'
-const rcloneLine = /\d\d:\d\d:\d\d (?:ERROR |NOTICE): |\bcmp: /
 
-/** What S3, registries and Azure answer, whichever program asks. */
-const listStorageCauses = (check: string, logIn: string): readonly Cause[] => [
+/** Matches the errors of the programs with which the backup job copies and verifies a backup. */
+const copyOrCompareErrorPattern = combineAlternatives([
+  /\d\d:\d\d:\d\d (?:ERROR |NOTICE): /, // rclone: `2026/12/28 03:00:05 NOTICE: Failed to copyto: …`
+  /\bcmp: /, // cmp, which compares the copy with the snapshot
+])
+
+/** Matches a sign that the output comes from vCluster, and not from another backup tool. */
+const vclusterSnapshotContextPattern = combineAlternatives(
+  [
+    /vcluster/,
+    /snapshot (?:archive|object|request)/,
+    /(?:open|pull) snapshot/,
+    /^(?:[\d:]{5,8} )?fatal /, // the vCluster CLI: `09:00:00 fatal …`
+  ],
+  'i',
+)
+
+/**
+ * Matches a sign that rclone ran in the backup job. If its first request fails, the log has no file name, so
+ * the command `copyto` must be enough.
+ */
+const backupJobContextPattern = combineAlternatives([
+  /Failed to copyto\b/,
+  /ERROR : snapshot: /,
+  /-\d{8}-\d{6}\.db\b/, // the file of a backup: `dev-20261228-030000.db`
+  /vcluster-etcd-backup/,
+])
+
+/**
+ * Matches a failed request to S3 or Azure. Velero writes the same words about S3 after `desc = `, which does
+ * not count.
+ */
+const objectTransferErrorPattern = combineAlternatives([
+  /(?<!desc = )error (?:get|put)ting object \S+ operation error S3/,
+  /failed to (?:up|down)load blob /,
+])
+
+interface StorageCauseOptions {
+  readonly checkCommand: string
+  /** Tells the user where to put valid credentials. */
+  readonly credentialsAdvice: string
+}
+
+/**
+ * Lists the causes that are the same for snapshots and for the backup job. Their patterns are the error codes
+ * of S3, of registries and of Azure.
+ */
+const listStorageCauses = ({ checkCommand, credentialsAdvice }: StorageCauseOptions): readonly Cause[] => [
   {
     title: 'The credentials for the storage are missing, wrong or expired',
     supportingPatterns: [
       /ExpiredToken|Invalid(?:AccessKeyId|Token)|SignatureDoesNotMatch|(?:get|cached|azure) credentials/,
       /UNAUTHORIZED|\b401:? Unauthorized|AuthenticationFailed|az login/,
     ],
-    checkCommand: check,
-    steps: [{ text: logIn }],
+    checkCommand,
+    steps: [{ text: credentialsAdvice }],
   },
   {
     title: 'The KMS key of the bucket cannot be used',
     supportingPatterns: [/\bkms:(?:GenerateDataKey|Decrypt)|\bKMS\.\w+Exception/],
-    checkCommand: check,
+    checkCommand,
     steps: [{ text: 'Check that the key is enabled, and allow kms:GenerateDataKey and kms:Decrypt on it.' }],
   },
   {
-    // The answer to a HEAD request has no body, so a wrong key and a missing permission look the same.
+    // The response to a HEAD request has no body, so a wrong key and a missing permission look the same.
     title: 'The storage denies access: the credentials are wrong or lack a permission',
     supportingPatterns: [/AccessDenied|(?:[Cc]ode:?|RESPONSE) 403|DENIED|Authorization(?:Permission|Fail)/],
-    checkCommand: check,
+    checkCommand,
     steps: [{ text: 'Check the credentials, and that they may write, read and list at this address.' }],
   },
   {
@@ -38,27 +83,32 @@ const listStorageCauses = (check: string, logIn: string): readonly Cause[] => [
     supportingPatterns: [
       /PermanentRedirect|StatusCode: 301|region \S+ is wrong|IllegalLocationConstraint|region must be set|bucket's region/,
     ],
-    checkCommand: check,
+    checkCommand,
     steps: [{ text: 'Check the name of the bucket, and set its region.' }],
   },
   {
     title: 'The bucket, repository or backup does not exist',
     supportingPatterns: [
-      /NoSuch(?:Bucket|Key)|(?:MANIFEST|NAME)_UNKNOWN|(?:Blob|Container)NotFound|(?:snapshot|backup|object): .*no such file/,
+      combineAlternatives([
+        /NoSuch(?:Bucket|Key)/, // S3
+        /(?:MANIFEST|NAME)_UNKNOWN/, // a registry
+        /(?:Blob|Container)NotFound/, // Azure
+        /(?:snapshot|backup|object): .*no such file/, // a file system
+      ]),
     ],
-    checkCommand: check,
+    checkCommand,
     steps: [{ text: 'Correct the address. A bucket must exist before the first backup.' }],
   },
   {
     title: 'The connection to the storage fails',
     supportingPatterns: [/request send failed|"https?:\S+": (?:dial tcp|tls: |proxyconnect)/],
-    checkCommand: check,
+    checkCommand,
     steps: [{ text: 'Check the endpoint, its certificate, the proxy and the network policies.' }],
   },
 ]
 
 /**
- * The storage of vCluster's snapshots and of the backup job.
+ * The symptoms of the storage of vCluster's snapshots and of the backup job.
  * @checked 2026-12-28
  */
 export const backupStorageSymptoms: readonly Symptom[] = [
@@ -82,7 +132,7 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/cli/create_helm.go, pkg/snapshot and its stores. Velero has the same words behind "desc =".
+  // Source: pkg/cli/create_helm.go, pkg/snapshot and its stores.
   {
     id: 'snapshot-unreadable',
     precedenceGroup: 'backup',
@@ -91,17 +141,16 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       /snapshot archive is empty or truncated|read snapshot archive: |determine snapshot archive kind/,
       /get vCluster config from snapshot: |get snapshot object: |failed to (open|pull) snapshot/,
       /failed to get (?:backup|snapshot): (?:GET |Get "\S+\/v2\/|open )|to get saved snapshot request/,
-      /(?<!desc = )error (?:get|put)ting object \S+ operation error S3|failed to (?:up|down)load blob /,
+      objectTransferErrorPattern,
       /snapshot to object store: |push vCluster image: |failed to create store: |url and fill credentials: /,
     ],
-    requiredContextPattern:
-      /vcluster|snapshot (?:archive|object|request)|(?:open|pull) snapshot|^(?:[\d:]{5,8} )?fatal /i,
+    requiredContextPattern: vclusterSnapshotContextPattern,
     meaning: 'vCluster cannot read or write the snapshot.',
     causes: [
-      ...listStorageCauses(
-        readSnapshotCommand,
-        'Log in to the storage where the vCluster CLI runs, and repeat the command.',
-      ),
+      ...listStorageCauses({
+        checkCommand: readSnapshotCommand,
+        credentialsAdvice: 'Log in to the storage where the vCluster CLI runs, and repeat the command.',
+      }),
       {
         title: 'The snapshot is incomplete',
         supportingPatterns: [/empty or truncated|gzip: invalid|archive.*\bEOF/],
@@ -112,20 +161,21 @@ export const backupStorageSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: rclone 1.73, run. If its first request fails, the log has no file name.
+  // Source: the output of a test run of rclone 1.73.
   {
     id: 'backup-upload',
     precedenceGroup: 'backup',
     needsEvidenceToPickCause: true,
     occursInAnyCluster: true,
     patterns: [/ (?:ERROR |NOTICE): .*operation error S3|corrupted on transfer: md5/],
-    requiredContextPattern: /Failed to copyto\b|ERROR : snapshot: |-\d{8}-\d{6}\.db\b|vcluster-etcd-backup/,
+    requiredContextPattern: backupJobContextPattern,
     meaning: 'A request of rclone to the storage has failed.',
     causes: [
-      ...listStorageCauses(
-        showJobCommand,
-        'For the backup job, put valid AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY into its Secret, or give its service account a role.',
-      ),
+      ...listStorageCauses({
+        checkCommand: showJobCommand,
+        credentialsAdvice:
+          'For the backup job, put valid AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY into its Secret, or give its service account a role.',
+      }),
       {
         title: 'The checksums differ, usually because the bucket encrypts with KMS',
         supportingPatterns: [/corrupted on transfer: md5/],
@@ -143,7 +193,7 @@ export const backupStorageSymptoms: readonly Symptom[] = [
     id: 'backup-stored-with-warning',
     precedenceGroup: 'warning',
     patterns: [/the backup was stored, but (?:could not be read back|old backups were not deleted)/],
-    harmlessEarlierLinePattern: rcloneLine,
+    harmlessEarlierLinePattern: copyOrCompareErrorPattern,
     meaning: 'The backup was stored, but the job skipped a later step.',
     causes: [
       {
@@ -171,8 +221,9 @@ export const backupStorageSymptoms: readonly Symptom[] = [
   {
     id: 'harmless-backup-stored',
     precedenceGroup: 'harmless',
+    // The job ends with a line such as `Backup: dev-20261228-030000.db`.
     patterns: [/Backup: \S+-\d{8}-\d{6}\.db\s*$/],
-    harmlessEarlierLinePattern: rcloneLine,
+    harmlessEarlierLinePattern: copyOrCompareErrorPattern,
     meaning: 'The backup was stored.',
   },
 ]

@@ -1,12 +1,31 @@
+import { combineAlternatives } from '../regexp-parts.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when a program that takes, verifies or restores a backup fails. A
-// symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a program that takes, verifies or restores a backup fails, each with
+// its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual
+// cluster. The user fills in DIRECTORY and DUMP_FILE.
+
+const backupJobIntegrityErrorPattern = combineAlternatives([
+  /The snapshot is damaged\./,
+  /The stored backup differs from the snapshot/,
+  /\/scratch\/snapshot \S+ differ/,
+])
+
+const etcdIntegrityErrorPattern = combineAlternatives([
+  /expected sha256 \[/,
+  /snapshot missing hash but/,
+  /snapshot file integrity check failed/,
+  /sha256 checksum not found \[/,
+])
+
+const copyOrDumpOutOfSpacePattern = combineAlternatives([
+  /cp: (?:write error|.*\.partial'): No space left/,
+  /pg_dump: .*No space left/,
+  /mysqldump: Got errno 28/, // the error number for a full disk
+])
 
 /**
- * The programs that the runbook and the backup job use to take, verify and restore a backup.
+ * The symptoms of the programs that the runbook and the backup job use.
  * @checked 2026-12-28
  */
 export const backupToolSymptoms: readonly Symptom[] = [
@@ -33,8 +52,8 @@ export const backupToolSymptoms: readonly Symptom[] = [
     id: 'backup-damaged',
     precedenceGroup: 'backup',
     patterns: [
-      /The snapshot is damaged\.|The stored backup differs from the snapshot|\/scratch\/snapshot \S+ differ/,
-      /expected sha256 \[|snapshot missing hash but|snapshot file integrity check failed|sha256 checksum not found \[/,
+      backupJobIntegrityErrorPattern,
+      etcdIntegrityErrorPattern,
       /pg_restore: .*input file(?: is too short|: end of file| does not appear to be a valid)/,
     ],
     occursInAnyCluster: true,
@@ -137,7 +156,7 @@ export const backupToolSymptoms: readonly Symptom[] = [
     id: 'backup-disk-full',
     precedenceGroup: 'backup',
     patterns: [
-      /cp: (?:write error|.*\.partial'): No space left|pg_dump: .*No space left|mysqldump: Got errno 28/,
+      copyOrDumpOutOfSpacePattern,
       /(?:\/scratch\/|\.part\b|(?:failed to|could not) write snapshot).*no space left on device/,
     ],
     occursInAnyCluster: true,

@@ -1,12 +1,15 @@
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when the vCluster CLI or vCluster Platform fails before an
-// installation. A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check`
-// command and the `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual
-// cluster. `symptom.ts` explains all fields.
+// The known messages with which the vCluster CLI or vCluster Platform refuses a command, such as create,
+// connect, delete or snapshot, each with its possible causes and their repair. Most are in the precedence
+// group `input`, which ranks above all faults of a running cluster. `$VC` and `$NS` are replaced by the name
+// and namespace of the virtual cluster.
+
+/** Matches the name of a kubectl context that `vcluster connect` has created: `vcluster_dev_team_…`. */
+const virtualClusterContextPattern = /vcluster_/
 
 /**
- * Source: the sources and the manual of vCluster.
+ * Source: the source code and the manual of vCluster.
  * @checked 2026-12-23
  */
 export const cliSymptoms: readonly Symptom[] = [
@@ -64,7 +67,7 @@ export const cliSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'kubectl points to another cluster',
-        supportingPatterns: [/vcluster_/],
+        supportingPatterns: [virtualClusterContextPattern],
         checkCommand: 'kubectl config current-context',
         outputIfConfirmed: 'The context is not that of the host cluster.',
         steps: [
@@ -104,7 +107,7 @@ export const cliSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: vcluster pkg/cli.
+  // The step assumes that the command was meant to take a backup. Source: vcluster pkg/cli.
   {
     id: 'cli-command-too-new',
     precedenceGroup: 'input',

@@ -1,6 +1,15 @@
 // Shell commands that the diagnosis suggests for several symptoms. `$VC` and `$NS` stand for the name and
 // namespace of the virtual cluster.
 
+/**
+ * Stands for the command that shows the log of Standalone or of the Docker driver, which is filled in later.
+ */
+export const hostlessLogCommandMarker = 'log'
+
+/** Stands for the command that applies the values file, which is filled in later. */
+export const applyValuesCommandMarker = 'apply'
+
+/** Returns the command that shows the log of the control plane, whose main container is called `syncer`. */
 export const buildSyncerLogCommand = (options: string): string =>
   `kubectl logs --selector=app=vcluster,release=$VC --container=syncer ${options} --namespace=$NS`
 

@@ -1,12 +1,21 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
 import type { Cause, Symptom } from './symptom.ts'
 
-// The known error messages that appear when a Kubernetes component fails inside the control plane. A symptom
-// is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps`
-// to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a Kubernetes component, such as the API server, fails inside the
+// control plane, each with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
+// namespace of the virtual cluster.
 
-const wrongFlagCause: Omit<Cause, 'title'> = {
+/**
+ * Match the line with which a component exits, in plain text and as vCluster passes it on. An exceeded
+ * deadline is left out, because it is a timeout and not a wrong flag.
+ */
+const commandFailedPatterns = [
+  /"command failed" err="(?!context deadline)/,
+  /command failed.*"err": "(?!context deadline)/,
+]
+
+/** The fields that all causes in a flag of the API server share. */
+const apiServerFlagFields: Omit<Cause, 'title'> = {
   relatedSettings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
   checkCommand: 'helm get values $VC --namespace=$NS',
   outputIfConfirmed: 'extraArgs contains the flag in the message.',
@@ -19,14 +28,14 @@ const wrongFlagCause: Omit<Cause, 'title'> = {
 }
 
 /**
- * Source: the sources and issues of vCluster.
+ * Source: the source code and issues of vCluster.
  * @checked 2026-12-23
  */
 export const componentSymptoms: readonly Symptom[] = [
   // Source: vcluster pull request 3287.
   {
     id: 'controller-manager-flag',
-    precedenceGroup: 'flags',
+    precedenceGroup: 'flags', // This ranks above `component-flag`, which matches the same line.
     patterns: [/unknown flag: --kubelet-preferred-address-types/],
     meaning: 'vCluster starts kube-controller-manager with a flag that it does not have.',
     causes: [
@@ -74,25 +83,23 @@ export const componentSymptoms: readonly Symptom[] = [
     precedenceGroup: 'startup',
     onlyFromSources: ['control-plane', 'unknown'],
     occursInAnyCluster: true,
-    patterns: [/"command failed" err="(?!context deadline)/, /command failed.*"err": "(?!context deadline)/],
+    patterns: commandFailedPatterns,
     meaning: 'A component of Kubernetes rejects one of its flags, and exits.',
     causes: [
       {
         title: 'A feature gate is locked, removed or misspelled',
         supportingPatterns: [/unrecognized feature gate|cannot set feature gate|missing bool value for/],
-        ...wrongFlagCause,
+        ...apiServerFlagFields,
       },
       {
         title: 'An admission plugin has another name, or was removed',
         supportingPatterns: [/-admission-plugins plugin/],
-        ...wrongFlagCause,
+        ...apiServerFlagFields,
       },
       {
         title: 'A file that a flag names is not in the container',
         supportingPatterns: [/no such file or directory/],
-        relatedSettings: ['controlPlane.distro.k8s.apiServer.extraArgs'],
-        checkCommand: 'helm get values $VC --namespace=$NS',
-        outputIfConfirmed: 'extraArgs contains the flag in the message.',
+        ...apiServerFlagFields,
         steps: [
           {
             text: 'Mount the file with controlPlane.statefulSet.persistence.addVolumes and addVolumeMounts, or remove the flag.',
@@ -103,23 +110,24 @@ export const componentSymptoms: readonly Symptom[] = [
       {
         title: 'A configuration file has an unknown kind or version',
         supportingPatterns: [/no kind "[^"]*" is registered/],
-        ...wrongFlagCause,
+        ...apiServerFlagFields,
       },
       {
         title: 'The OIDC settings are incomplete, or the issuer does not use https',
         supportingPatterns: [
           /URL scheme must be https|must be specified together when any oidc|invalid authentication configuration/,
         ],
-        ...wrongFlagCause,
+        ...apiServerFlagFields,
       },
       {
         title: 'runtime-config names an API that this Kubernetes version does not have',
         supportingPatterns: [/unknown api groups|has not been registered/],
-        ...wrongFlagCause,
+        ...apiServerFlagFields,
       },
+      // This cause needs no pattern, so it remains if the message fits none of the others.
       {
         title: 'The value of a flag is not valid',
-        ...wrongFlagCause,
+        ...apiServerFlagFields,
       },
     ],
   },
@@ -201,7 +209,7 @@ export const componentSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/k8s/k8s.go.
+  // Its late precedence group lets an error of etcd or of a flag come first. Source: pkg/k8s/k8s.go.
   {
     id: 'apiserver-not-up',
     precedenceGroup: 'client',

@@ -1,13 +1,55 @@
-import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
-import type { Symptom } from './symptom.ts'
+import { wrapInVclusterConnect, buildSyncerLogCommand, hostlessLogCommandMarker } from './commands.ts'
+import type { LogSource, Symptom } from './symptom.ts'
 
-// The known error messages that appear when a client cannot reach the virtual cluster.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when a client cannot reach the virtual cluster, each with its possible
+// causes and their repair. `precedenceGroup` only ranks a symptom against others in the same text. `$VC` and
+// `$NS` are replaced by the name and namespace of the virtual cluster, `$POD` by the affected pod, and
+// `$HOST` by the hostname in the message.
+
+/** The programs with which people and pipelines connect to a cluster. `cli` is the vCluster CLI. */
+const clientPrograms: readonly LogSource[] = ['kubectl', 'cli', 'argo-cd', 'flux', 'helm']
+
+const connectCommand = 'vcluster connect $VC --driver=helm --namespace=$NS'
+
+/** Matches `09:00:00 fatal Get "https://10.0.0.1:6443/version": dial tcp 10.0.0.1:6443: i/o timeout`. */
+const cliRequestFailedPattern =
+  /^(?:\S+ )?fatal\s+Get "https:\/\/.*(?:i\/o timeout|no route to host|no such host)/
+
+/** Matches a row of `kubectl get services`: `dev  LoadBalancer  10.96.0.5  <pending>`. */
+const pendingLoadBalancerRowPattern = /^\S+(\s+\S+)?\s+LoadBalancer\s+\S+\s+<pending>/m
 
 /**
- * Source: the sources, issues and manual of vCluster.
+ * Matches a pod of a load balancer controller that was synced from the virtual cluster, as `-x-` in its name
+ * shows.
+ */
+const syncedLoadBalancerPodPattern = /(?:metallb|cloud-controller)\S*-x-/
+
+/**
+ * Match the messages of an API server that is not ready. The same words do not count if they are about a
+ * single API, such as that of the metrics server.
+ */
+const apiServerUnavailablePatterns = [
+  // This does not match after `example.io/v1beta1: `, nor before ` (get nodes.metrics.k8s.io)`.
+  /(?<!\/v\w{1,10}: )the server is currently unable to handle the request(?! \(\w+ \S*metrics\.k8s\.io)/,
+  // This does not match if the rest of the line mentions a target or the metrics API.
+  /Error from server \(ServiceUnavailable\)(?!.*(?:target|metrics\.k8s\.io))/,
+]
+
+/**
+ * Match a refused connection to a local port that `vcluster connect` had forwarded. Two ports mean something
+ * else: kubectl tries 8080 if it has no kubeconfig, and 6443 is that of a local cluster.
+ */
+const forwardEndedPatterns = [
+  /The connection to the server (localhost|127\.0\.0\.1):(?!8080|6443)\d+ was refused/,
+  /lost connection to pod/,
+  // Programs in a pod also call each other on localhost, so this needs a path of the Kubernetes API, as in
+  // `https://127.0.0.1:11443/api": dial tcp 127.0.0.1:11443: connect: …`. It also leaves out port 6444.
+  /:\/\/(localhost|127\.0\.0\.1):(?!8080|644[34])\d+\/(api|version|openapi).{0,300}dial tcp \S+ (connect|connectex): /,
+  /Unable to connect to the server: dial tcp (127\.0\.0\.1|\[::1\]):(?!8080|6443)\d+: (connect|connectex): /,
+]
+
+/**
+ * Source: the source code, issues and manual of vCluster.
  * @checked 2026-12-23
  */
 export const connectionSymptoms: readonly Symptom[] = [
@@ -16,7 +58,7 @@ export const connectionSymptoms: readonly Symptom[] = [
     id: 'context-unreachable',
     precedenceGroup: 'container',
     onlyFromSources: ['cli'],
-    patterns: [/^(?:\S+ )?fatal\s+Get "https:\/\/.*(?:i\/o timeout|no route to host|no such host)/],
+    patterns: [cliRequestFailedPattern],
     meaning: 'The vcluster CLI cannot reach the cluster of the active kubectl context.',
     causes: [
       {
@@ -97,7 +139,7 @@ export const connectionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Start it again, then connect.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },
@@ -107,7 +149,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   {
     id: 'address-unknown',
     precedenceGroup: 'client',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm', 'unknown'],
+    onlyFromSources: [...clientPrograms, 'unknown'],
     occursInAnyCluster: true,
     patterns: [/dial tcp: lookup \S+.*no such host/],
     meaning: 'The name of the server cannot be resolved.',
@@ -134,7 +176,7 @@ export const connectionSymptoms: readonly Symptom[] = [
           },
           {
             text: 'For a virtual cluster, connect through your computer, or set exportKubeConfig.server to such an address.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },
@@ -188,10 +230,7 @@ export const connectionSymptoms: readonly Symptom[] = [
     id: 'load-balancer-pending',
     precedenceGroup: 'client',
     occursInAnyCluster: true,
-    patterns: [
-      /^\S+(\s+\S+)?\s+LoadBalancer\s+\S+\s+<pending>/m,
-      /Waiting for vcluster LoadBalancer (?:ip|IP)/,
-    ],
+    patterns: [pendingLoadBalancerRowPattern, /Waiting for vcluster LoadBalancer (?:ip|IP)/],
     meaning: 'The load balancer has no address yet. The cluster assigns it.',
     causes: [
       {
@@ -215,7 +254,7 @@ export const connectionSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The load balancer controller runs inside the virtual cluster',
-        supportingPatterns: [/(?:metallb|cloud-controller)\S*-x-/],
+        supportingPatterns: [syncedLoadBalancerPodPattern],
         checkCommand: wrapInVclusterConnect('kubectl get pods --all-namespaces'),
         outputIfConfirmed: 'The list contains metallb or a cloud-controller.',
         steps: [{ text: 'Install it on the host cluster, which overwrites the status from inside.' }],
@@ -234,7 +273,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   {
     id: 'wrong-backend',
     precedenceGroup: 'client',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     needsEvidenceToPickCause: true,
     patterns: [
@@ -304,7 +343,7 @@ export const connectionSymptoms: readonly Symptom[] = [
   {
     id: 'connect-timeout',
     precedenceGroup: 'consequence',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     patterns: [
       /Unable to connect to the server: (EOF|dial tcp \S+: i\/o timeout|net\/http: (TLS handshake timeout|request canceled)|context deadline exceeded)/,
@@ -348,17 +387,14 @@ export const connectionSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: vcluster issue 1285.
+  // Despite its ID, this is about an API server that is not ready. Source: vcluster issue 1285.
   {
     id: 'connection-closed',
     precedenceGroup: 'consequence',
-    onlyFromSources: ['kubectl', 'cli', 'argo-cd', 'flux', 'helm'],
+    onlyFromSources: clientPrograms,
     occursInAnyCluster: true,
     mayComeFromEitherApiServer: true,
-    patterns: [
-      /(?<!\/v\w{1,10}: )the server is currently unable to handle the request(?! \(\w+ \S*metrics\.k8s\.io)/,
-      /Error from server \(ServiceUnavailable\)(?!.*(?:target|metrics\.k8s\.io))/,
-    ],
+    patterns: apiServerUnavailablePatterns,
     meaning: 'The API server answers, but is not ready. Its log shows why.',
     causes: [
       {
@@ -371,13 +407,7 @@ export const connectionSymptoms: readonly Symptom[] = [
     id: 'port-forward-ended',
     precedenceGroup: 'surprise',
     occursInAnyCluster: true,
-    patterns: [
-      /The connection to the server (localhost|127\.0\.0\.1):(?!8080|6443)\d+ was refused/,
-      /lost connection to pod/,
-      // Only a request to an API server. Programs in a pod call each other on these addresses too.
-      /:\/\/(localhost|127\.0\.0\.1):(?!8080|644[34])\d+\/(api|version|openapi).{0,300}dial tcp \S+ (connect|connectex): /,
-      /Unable to connect to the server: dial tcp (127\.0\.0\.1|\[::1\]):(?!8080|6443)\d+: (connect|connectex): /,
-    ],
+    patterns: forwardEndedPatterns,
     meaning: 'The connection through your computer has ended. The cluster itself may be fine.',
     causes: [
       {
@@ -387,7 +417,7 @@ export const connectionSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Connect again. For permanent access, use an Ingress or a load balancer.',
-            commands: ['vcluster connect $VC --driver=helm --namespace=$NS'],
+            commands: [connectCommand],
           },
         ],
       },
@@ -414,7 +444,7 @@ export const connectionSymptoms: readonly Symptom[] = [
       {
         title: 'The control plane does not run, or the kubeconfig has another address',
         onlyInDeploymentModes: ['standalone'],
-        checkCommand: 'log',
+        checkCommand: hostlessLogCommandMarker,
         steps: [
           {
             text: 'Use /var/lib/vcluster/kubeconfig.yaml. On another computer, set its server to https://MACHINE:8443.',

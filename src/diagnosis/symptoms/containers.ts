@@ -1,13 +1,48 @@
 import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
-import type { Symptom } from './symptom.ts'
+import type { Symptom, VclusterRole } from './symptom.ts'
 
-// The known error messages that appear when a container does not start, stops, or is not ready. A symptom is
-// recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps` to
-// repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts` explains
-// all fields.
+// The known messages and states that appear when a container does not start, stops, or is not ready, each
+// with its possible causes and their repair. `$VC` and `$NS` are replaced by the name and namespace of the
+// virtual cluster, and `$POD` and `$NODE` by the affected pod and its node.
+
+/** The roles that a pod can have. `other` is a pod that does not belong to vCluster. */
+const allPodRoles: readonly VclusterRole[] = ['control-plane', 'etcd', 'coredns', 'workload', 'other']
+
+/** Matches the start of a row of `kubectl get pods`: an optional namespace, and the name. */
+const podRowStartPattern = /^ *(?:\S+\s+)?\S+\s+/
+
+/** Patterns for rows of `kubectl get pods`, from the column READY on. RESTARTS and AGE follow the status. */
+const podRowPatterns = {
+  /** Matches `0/1  Error  3`. A pod with 0 restarts is not in a loop. */
+  errorAfterRestart: buildPodRowPattern(/\d+\/\d+\s+Error\b(?!\s+0\s)/),
+  runContainerError: buildPodRowPattern(/\d+\/\d+\s+RunContainerError\b/),
+  createContainerError: buildPodRowPattern(/\d+\/\d+\s+(?:Init:)?CreateContainerError\b/),
+  runningButNotReady: buildPodRowPattern(/0\/\d+\s+Running\b/),
+  /** Matches `0/1  ContainerCreating  0  5m`, but not an age in seconds. */
+  creatingForMinutes: buildPodRowPattern(/0\/\d+\s+ContainerCreating\s+\d+\s+\d+[mhd]/),
+}
 
 /**
- * Source: the sources of Kubernetes, and the manuals of the platforms.
+ * Matches `Reason: OOMKilled` among the first 40 or so indented lines below `Init Containers:` in
+ * `kubectl describe pod`.
+ */
+const describedInitOomPattern = /^Init Containers:\n(?: .*\n){1,40}? +Reason: +OOMKilled/m
+
+/**
+ * Matches `open /data/x: read-only file system`. A path below `/cgroup` does not count, because that is not a
+ * volume.
+ */
+const readOnlyPathPattern = /(?<!\/cgroup\S*: )read-only file system/
+
+/** Matches a probe that gets no response from port 8443, on which the control plane listens. */
+const unansweredProbePattern =
+  /(Startup|Readiness|Liveness) probe failed: Get "https:\/\/[^"]+:8443\/(readyz|healthz|livez)[^"]*": (dial tcp .*connection refused|net\/http|context deadline exceeded|EOF|remote error)/
+
+/** Matches `Init:0/1  0  12s`: a pod without restarts that is only seconds old. */
+const justStartedInitPattern = /Init:\d+\/\d+\s+0\s+\d+s/
+
+/**
+ * Source: the source code of Kubernetes, and the manuals of the platforms.
  * @checked 2026-12-23
  */
 export const containerSymptoms: readonly Symptom[] = [
@@ -36,7 +71,7 @@ export const containerSymptoms: readonly Symptom[] = [
       {
         title: 'The init container has too little memory',
         appliesToRoles: ['control-plane'],
-        supportingPatterns: [/Init:OOMKilled/, /^Init Containers:\n(?: .*\n){1,40}? +Reason: +OOMKilled/m],
+        supportingPatterns: [/Init:OOMKilled/, describedInitOomPattern],
         relatedSettings: ['controlPlane.distro.k8s.resources.limits.memory'],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
         outputIfConfirmed: 'Under "Init Containers", Reason is OOMKilled.',
@@ -138,7 +173,7 @@ export const containerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The container is not created',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: allPodRoles,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
       },
     ],
@@ -181,7 +216,7 @@ export const containerSymptoms: readonly Symptom[] = [
     onlyFromSources: ['control-plane', 'etcd'],
     occursInAnyCluster: true,
     needsEvidenceToPickCause: true,
-    patterns: [/(?<!\/cgroup\S*: )read-only file system/],
+    patterns: [readOnlyPathPattern],
     meaning: 'The container cannot write to this path.',
     causes: [
       {
@@ -237,8 +272,8 @@ export const containerSymptoms: readonly Symptom[] = [
     patterns: [
       /CrashLoopBackOff/,
       /Back-off restarting failed container/,
-      /^ *(?:\S+\s+)?\S+\s+\d+\/\d+\s+Error\b(?!\s+0\s)/m,
-      /^ *(?:\S+\s+)?\S+\s+\d+\/\d+\s+RunContainerError\b/m,
+      podRowPatterns.errorAfterRestart,
+      podRowPatterns.runContainerError,
     ],
     meaning: 'The container starts and stops again and again. The log of its last run shows why.',
     causes: [
@@ -260,12 +295,12 @@ export const containerSymptoms: readonly Symptom[] = [
     id: 'container-not-created',
     precedenceGroup: 'waiting',
     occursInAnyCluster: true,
-    patterns: [/^ *(?:\S+\s+)?\S+\s+\d+\/\d+\s+(?:Init:)?CreateContainerError\b/m],
+    patterns: [podRowPatterns.createContainerError],
     meaning: 'The node cannot create the container, so it has no new log. The events of the pod show why.',
     causes: [
       {
         title: 'A container of $POD is not created',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: allPodRoles,
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
       },
     ],
@@ -280,7 +315,7 @@ export const containerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The container was killed',
-        appliesToRoles: ['control-plane', 'etcd', 'coredns', 'workload', 'other'],
+        appliesToRoles: allPodRoles,
         checkCommand: 'kubectl get events --sort-by=.lastTimestamp --namespace=$NS',
       },
     ],
@@ -290,9 +325,8 @@ export const containerSymptoms: readonly Symptom[] = [
     id: 'probe-refused',
     precedenceGroup: 'waiting',
     occursInAnyCluster: true,
-    patterns: [
-      /(Startup|Readiness|Liveness) probe failed: Get "https:\/\/[^"]+:8443\/(readyz|healthz|livez)[^"]*": (dial tcp .*connection refused|net\/http|context deadline exceeded|EOF|remote error)/,
-    ],
+    patterns: [unansweredProbePattern],
+    // If the container crashes later, the unanswered probe no longer matters.
     resolvedPattern: /CrashLoopBackOff|Back-off restarting failed container/,
     meaning: 'The program does not answer yet. This is normal in the first minutes.',
     causes: [
@@ -323,7 +357,7 @@ export const containerSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The pod has just started',
-        supportingPatterns: [/Init:\d+\/\d+\s+0\s+\d+s/],
+        supportingPatterns: [justStartedInitPattern],
         checkCommand: 'kubectl describe pod/$POD --namespace=$NS',
       },
     ],
@@ -333,7 +367,7 @@ export const containerSymptoms: readonly Symptom[] = [
     id: 'not-ready-yet',
     precedenceGroup: 'waiting',
     occursInAnyCluster: true,
-    patterns: [/^ *(?:\S+\s+)?\S+\s+0\/\d+\s+Running\b/m],
+    patterns: [podRowPatterns.runningButNotReady],
     meaning: 'The container runs, but does not pass its readiness check.',
     causes: [
       {
@@ -361,10 +395,14 @@ export const containerSymptoms: readonly Symptom[] = [
     id: 'container-creating',
     precedenceGroup: 'waiting',
     occursInAnyCluster: true,
-    patterns: [/^ *(?:\S+\s+)?\S+\s+0\/\d+\s+ContainerCreating\s+\d+\s+\d+[mhd]/m],
+    patterns: [podRowPatterns.creatingForMinutes],
     meaning: 'The node has not created the container yet. The events of the pod show why.',
     causes: [
       { title: 'The container is not created', checkCommand: 'kubectl describe pod/$POD --namespace=$NS' },
     ],
   },
 ]
+
+function buildPodRowPattern(columnsAfterName: RegExp): RegExp {
+  return new RegExp(podRowStartPattern.source + columnsAfterName.source, 'm')
+}

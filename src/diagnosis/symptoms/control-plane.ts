@@ -1,21 +1,42 @@
+import { combineAlternatives } from '../regexp-parts.ts'
 import { restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when the control plane cannot start, or cannot reach the host cluster
-// or vCluster Platform. A symptom is recognised by its `patterns`, and each of its `causes` has a read-only
-// `check` command and the `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the
-// virtual cluster. `symptom.ts` explains all fields.
+// The known messages of vCluster's own process in the control plane, each with its possible causes and their
+// repair. Failures to start come first, then crashes and the failures of single features, such as snapshots
+// or the connection to vCluster Platform. `$VC` and `$NS` are replaced by the name and namespace of the
+// virtual cluster.
+
+/** Matches `ensure certs: … open /data/pki/ca.key: no such file`. */
+const missingCertificateFilePattern =
+  /ensure certs: .{0,100}open \S{0,40}\/pki\/[\w/-]{1,40}\.(?:crt|key): no such file/
+
+/** Matches `Get "https://10.96.0.1:443/api/v1/…": dial tcp 10.96.0.1:443: i/o timeout`. */
+const failedHostRequestPattern =
+  /(Get|Post|Patch|Put) "?https:\/\/\d+\.\d+\.\d+\.\d+:(443|6443)\/(api|apis)\/.*(i\/o timeout|no route to host|connection refused|connection lost|TLS handshake timeout)/
+
+/** Matches a sign that a request to S3 came from a snapshot of vCluster, and not from another backup tool. */
+const vclusterUploadContextPattern = combineAlternatives(
+  [
+    /vcluster/,
+    /snapshot(?!: Failed)/, // rclone writes `snapshot: Failed …` about a file with that name.
+    /(?<!desc = )error putting object/, // Velero writes the same words after `desc = `.
+    /x-amz-tagging/,
+  ],
+  'i',
+)
 
 /**
- * Source: the sources, issues and manual of vCluster.
+ * Source: the source code, issues and manual of vCluster.
  * @checked 2026-12-23
  */
 export const controlPlaneSymptoms: readonly Symptom[] = [
+  // The log names a missing file here, and the Secret itself in `certificate-secret-incomplete`.
   // Source: pkg/certs/ensure.go@v0.31.0.
   {
     id: 'certs-secret-incomplete',
     precedenceGroup: 'startup',
-    patterns: [/ensure certs: .{0,100}open \S{0,40}\/pki\/[\w/-]{1,40}\.(?:crt|key): no such file/],
+    patterns: [missingCertificateFilePattern],
     meaning: 'The control plane lacks a certificate or its key. It generates none if their Secret exists.',
     causes: [
       {
@@ -38,10 +59,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
     precedenceGroup: 'container',
     onlyFromSources: ['control-plane', 'syncer', 'etcd'],
     needsEvidenceToPickCause: true,
-    patterns: [
-      /(Get|Post|Patch|Put) "?https:\/\/\d+\.\d+\.\d+\.\d+:(443|6443)\/(api|apis)\/.*(i\/o timeout|no route to host|connection refused|connection lost|TLS handshake timeout)/,
-      /dial tcp \d+\.\d+\.\d+\.\d+:443: i\/o timeout/,
-    ],
+    patterns: [failedHostRequestPattern, /dial tcp \d+\.\d+\.\d+\.\d+:443: i\/o timeout/],
     meaning:
       'The control plane cannot reach the API server of the host cluster. Policies of Cilium or Calico can block it even without a NetworkPolicy.',
     causes: [
@@ -72,7 +90,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The network plugin of the node is broken',
-        supportingPatterns: [/(?:cilium|calico)\S* +0\/\d/],
+        supportingPatterns: [/(?:cilium|calico)\S* +0\/\d/], // a pod that is not ready: `cilium-x2k4q  0/1`
         patternRequiredForChanges: '(?:cilium|calico)\\S*\\s+0/\\d',
         checkCommand: 'kubectl get pods --namespace=kube-system --output=wide',
         outputIfConfirmed: 'The pod of the plugin on this node is not Running.',
@@ -192,7 +210,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // Source: pkg/certs/ensure.go.
+  // This is the same fault as `certs-secret-incomplete`, with another message. Source: pkg/certs/ensure.go.
   {
     id: 'certificate-secret-incomplete',
     precedenceGroup: 'startup',
@@ -272,7 +290,7 @@ export const controlPlaneSymptoms: readonly Symptom[] = [
   {
     id: 'snapshot-s3-tagging',
     precedenceGroup: 'backup',
-    requiredContextPattern: /vcluster|snapshot(?!: Failed)|(?<!desc = )error putting object|x-amz-tagging/i,
+    requiredContextPattern: vclusterUploadContextPattern,
     patterns: [
       /NotImplemented.*(?:x-amz-tagging|A header you provided)/,
       /A header you provided implies functionality that is not implemented/,

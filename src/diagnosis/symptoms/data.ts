@@ -1,19 +1,26 @@
 import type { RepairStep, Symptom } from './symptom.ts'
 
-// The known error messages that appear when the control plane cannot use its data, for example after a change
-// of the store or the distribution. A symptom is recognised by its `patterns`, and each of its `causes` has a
-// read-only `check` command and the `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of
-// the virtual cluster. `symptom.ts` explains all fields.
+// The known messages that appear when the control plane cannot use its stored data, for example after a
+// change of the backing store or the distribution, each with its possible causes and their repair. `$VC` and
+// `$NS` are replaced by the name and namespace of the virtual cluster.
+
+const stopControlPlaneCommand =
+  'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS'
 
 const stopEmptyClusterStep: RepairStep = {
   text: 'If tenants could write to the empty cluster, stop the control plane first.',
-  commands: [
-    'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS',
-  ],
+  commands: [stopControlPlaneCommand],
 }
 
+/** Match the words with which a user describes lost data, rather than the message of a program. */
+const lostDataComplaintPatterns = [
+  /(?:everything|all (?:our |my )?(?:namespaces|deployments|pods|objects|data)) (?:is|are|has|have)? ?(?:gone|disappeared|lost|vanished)/i,
+  /(?:suddenly|cluster is) empty/i,
+  /alles (?:ist )?(?:weg|verschwunden)/i, // German for "everything is gone"
+]
+
 /**
- * Source: the sources and issues of vCluster.
+ * Source: the source code and issues of vCluster.
  * @checked 2026-12-23
  */
 export const dataSymptoms: readonly Symptom[] = [
@@ -21,11 +28,7 @@ export const dataSymptoms: readonly Symptom[] = [
   {
     id: 'data-lost-with-pod',
     precedenceGroup: 'startup',
-    patterns: [
-      /(?:everything|all (?:our |my )?(?:namespaces|deployments|pods|objects|data)) (?:is|are|has|have)? ?(?:gone|disappeared|lost|vanished)/i,
-      /(?:suddenly|cluster is) empty/i,
-      /alles (?:ist )?(?:weg|verschwunden)/i,
-    ],
+    patterns: lostDataComplaintPatterns,
     meaning: 'The virtual cluster started without its old data.',
     causes: [
       {
@@ -145,9 +148,7 @@ export const dataSymptoms: readonly Symptom[] = [
         steps: [
           {
             text: 'Stop the control plane.',
-            commands: [
-              'kubectl scale statefulset,deployment --selector=app=vcluster,release=$VC --replicas=0 --namespace=$NS',
-            ],
+            commands: [stopControlPlaneCommand],
           },
           {
             text: 'From a temporary pod with this volume, move /data/state.db and its -wal and -shm files into another folder. A restore fails while they are in place.',

@@ -1,13 +1,18 @@
 import { buildSyncerLogCommand } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when kine or an external database fails.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when an SQL database fails, or kine, which lets the API server use it in
+// place of etcd. Each has its possible causes and their repair. `$VC` and `$NS` are replaced by the name and
+// namespace of the virtual cluster.
+
+/** Shows the log of the control plane before its last restart. */
+const crashLogCommand = buildSyncerLogCommand('--previous --tail=50')
+
+/** Matches a failed connection to the default port of MySQL (3306) or PostgreSQL (5432). */
+const databasePortUnreachablePattern = /dial tcp \S+:(3306|5432): (connect: connection refused|i\/o timeout)/
 
 /**
- * Source: the sources of kine, and the issues and manual of vCluster.
+ * Source: the source code of kine, and the issues and manual of vCluster.
  * @checked 2026-12-23
  */
 export const databaseSymptoms: readonly Symptom[] = [
@@ -49,7 +54,7 @@ export const databaseSymptoms: readonly Symptom[] = [
         title: 'The user, password or allowed addresses are wrong',
         relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
         lintRuleId: 'db-postgres-format',
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: crashLogCommand,
         outputIfConfirmed: 'The message names the user and the address that the database saw.',
         steps: [
           {
@@ -66,7 +71,7 @@ export const databaseSymptoms: readonly Symptom[] = [
     precedenceGroup: 'startup',
     patterns: [
       /building kine: dial tcp/,
-      /dial tcp \S+:(3306|5432): (connect: connection refused|i\/o timeout)/,
+      databasePortUnreachablePattern,
       /lookup \S+ on \S+: no such host.*kine/,
     ],
     meaning: 'The control plane cannot reach the external database.',
@@ -89,7 +94,7 @@ export const databaseSymptoms: readonly Symptom[] = [
       {
         title: 'The address is wrong, or the database is down',
         lintRuleId: 'db-localhost',
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: crashLogCommand,
         outputIfConfirmed:
           'The message names another address than that of the database, or shows that the connection failed.',
         warningText: 'Do not remove the external database from the values: the cluster would start empty.',
@@ -118,7 +123,7 @@ export const databaseSymptoms: readonly Symptom[] = [
         title: 'dataSource is not a valid address',
         relatedSettings: ['controlPlane.backingStore.database.external.dataSource'],
         lintRuleId: 'db-mysql-format',
-        checkCommand: buildSyncerLogCommand('--previous --tail=50'),
+        checkCommand: crashLogCommand,
         outputIfConfirmed: 'The message names the part that is wrong.',
         steps: [
           {

@@ -2,13 +2,32 @@ import { wrapInVclusterConnect, buildSyncerLogCommand } from './commands.ts'
 import { markLikelyAfterRestore, standaloneCauses } from './standalone.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when DNS fails within the virtual cluster.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when DNS fails within the virtual cluster, each with its possible causes and
+// their repair. `$VC` and `$NS` are replaced by the name and namespace of the virtual cluster.
 
 /**
- * Source: the sources, issues and manuals of vCluster and CoreDNS.
+ * On Standalone, a restore can invalidate the token of CoreDNS. For messages that do not mention a rejected
+ * token, this cause is likely only if the text mentions a restore.
+ */
+const oldTokensAfterRestoreCause = markLikelyAfterRestore(standaloneCauses.oldTokens)
+
+/**
+ * Matches `failed to list *v1.Service: Get "https://10.96.0.1:443/…": dial tcp 10.96.0.1:443: i/o timeout`.
+ */
+const failedApiRequestPattern =
+  /failed to list \*v1\.\w+: Get "https:\/\/\S+.*dial tcp \S+ (?:i\/o timeout|connect: (?:no route to host|connection refused))/
+
+/** A timeout points to dropped packets, because a Service without pods would refuse the query at once. */
+const timeoutPattern = /timed out|i\/o timeout/
+
+/** Matches a row of `kubectl get pods`: `coredns-5d9c-x2k4q  1/1  Running`. */
+const readyCorednsRowPattern = /^coredns-\S+ +1\/1 +Running/m
+
+/** Matches `plugin/errors: 2 example.com. A: read udp 10.0.0.5:4711->10.96.0.10:53: i/o timeout`. */
+const upstreamTimeoutPattern = /plugin\/errors: \d+ \S+ \w+: read udp \S+->\S+:53: i\/o timeout/
+
+/**
+ * Source: the code, issue trackers and manuals of vCluster and CoreDNS.
  * @checked 2026-12-23
  */
 export const dnsSymptoms: readonly Symptom[] = [
@@ -56,7 +75,7 @@ export const dnsSymptoms: readonly Symptom[] = [
       },
     ],
   },
-  // The answer to the check of `waiting-for-dns`.
+  // This is what the check command of `waiting-for-dns` prints if the Service is missing.
   {
     id: 'dns-service-missing',
     precedenceGroup: 'operation',
@@ -138,9 +157,7 @@ export const dnsSymptoms: readonly Symptom[] = [
     precedenceGroup: 'connection',
     onlyFromSources: ['coredns'],
     occursInAnyCluster: true,
-    patterns: [
-      /failed to list \*v1\.\w+: Get "https:\/\/\S+.*dial tcp \S+ (?:i\/o timeout|connect: (?:no route to host|connection refused))/,
-    ],
+    patterns: [failedApiRequestPattern],
     meaning: 'CoreDNS cannot reach the API server, so pods cannot resolve names.',
     causes: [
       {
@@ -154,7 +171,7 @@ export const dnsSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      markLikelyAfterRestore(standaloneCauses.oldTokens),
+      oldTokensAfterRestoreCause,
     ],
   },
   // Source: vcluster-docs restore.
@@ -187,6 +204,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'networking.advanced.clusterDomain is not the value of the first installation.',
         steps: [{ text: 'Restore the old value of networking.advanced.clusterDomain.', changesValues: true }],
       },
+      // This message shows a rejected token, so the text need not mention a restore.
       standaloneCauses.oldTokens,
     ],
   },
@@ -204,8 +222,7 @@ export const dnsSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A firewall blocks port 1053 between the nodes',
-        // A Service without pods refuses at once. Dropped packets time out.
-        supportingPatterns: [/timed out|i\/o timeout/, /^coredns-\S+ +1\/1 +Running/m],
+        supportingPatterns: [timeoutPattern, readyCorednsRowPattern],
         lintRuleId: 'tenant-dns-port',
         checkCommand: 'kubectl get pods --selector=k8s-app=vcluster-kube-dns --output=wide --namespace=$NS',
         outputIfConfirmed: 'DNS works only for pods on the NODE of this list.',
@@ -244,7 +261,7 @@ export const dnsSymptoms: readonly Symptom[] = [
           },
         ],
       },
-      markLikelyAfterRestore(standaloneCauses.oldTokens),
+      oldTokensAfterRestoreCause,
       {
         title: 'A firewall blocks flannel between the machines',
         onlyInDeploymentModes: ['standalone'],
@@ -263,7 +280,7 @@ export const dnsSymptoms: readonly Symptom[] = [
     onlyFromSources: ['coredns'],
     occursInAnyCluster: true,
     needsEvidenceToPickCause: true,
-    patterns: [/plugin\/errors: \d+ \S+ \w+: read udp \S+->\S+:53: i\/o timeout/],
+    patterns: [upstreamTimeoutPattern],
     meaning: 'CoreDNS runs, but gets no answer from the DNS server that it asks. Only external names fail.',
     causes: [
       {
@@ -340,7 +357,7 @@ export const dnsSymptoms: readonly Symptom[] = [
         outputIfConfirmed: 'A policy allows no traffic to port 8443.',
         steps: [{ text: 'Allow workloads to reach port 8443 of the control plane.' }],
       },
-      markLikelyAfterRestore(standaloneCauses.oldTokens),
+      oldTokensAfterRestoreCause,
     ],
   },
 ]

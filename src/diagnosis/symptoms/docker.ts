@@ -1,9 +1,8 @@
+import { hostlessLogCommandMarker } from './commands.ts'
 import type { Symptom } from './symptom.ts'
 
-// The known error messages that appear when the vCluster CLI fails with the Docker driver. A symptom is
-// recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the `steps` to
-// repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts` explains
-// all fields.
+// The known messages that appear when the vCluster CLI fails with the Docker driver, each with its possible
+// causes and their repair. `$VC` is replaced by the name of the virtual cluster.
 
 /**
  * Source: vcluster pkg/cli/create_docker.go; vcluster-docs 0.37, docker-container/air-gapped.mdx.
@@ -112,7 +111,7 @@ export const dockerSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'Kernel modules are missing, or Docker has too little memory',
-        checkCommand: 'log',
+        checkCommand: hostlessLogCommandMarker,
         outputIfConfirmed: 'The log names a kernel module or a lack of memory.',
         steps: [
           {

@@ -1,13 +1,16 @@
-import { restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
+import { combineAlternatives } from '../regexp-parts.ts'
+import { applyValuesCommandMarker, restartControlPlaneCommand, buildSyncerLogCommand } from './commands.ts'
 import { markLikelyAfterRestore, standaloneCauses } from './standalone.ts'
 import type { RepairStep, SettingCondition, Symptom } from './symptom.ts'
 
-// The known error messages that appear when etcd fails, or others cannot use it.
-// A symptom is recognised by its `patterns`, and each of its `causes` has a read-only `check` command and the
-// `steps` to repair it. `$VC` and `$NS` stand for the name and namespace of the virtual cluster. `symptom.ts`
-// explains all fields.
+// The known messages that appear when etcd fails or others cannot use it, each with its possible causes and
+// their repair.
+//
+// These placeholders are replaced: `$VC` and `$NS` by the name and namespace of the virtual cluster, `$ETCD`
+// by the StatefulSet that runs etcd, `$MEMBERS` by the URLs of its members, and `$POD`, `$PVC` and `$NODE` by
+// the affected pod, volume claim and node. The user fills in SIZE and REVISION.
 
-const startsInOrder: SettingCondition = [
+const membersStartInOrderCondition: SettingCondition = [
   'controlPlane.backingStore.etcd.deploy.statefulSet.scheduling.podManagementPolicy',
   'is',
   'OrderedReady',
@@ -22,7 +25,50 @@ const replaceMemberSteps: readonly RepairStep[] = [
 ]
 
 /**
- * Source: the sources and manual of etcd.
+ * Patterns for the output of check commands. A cause shows its destructive commands only after the user has
+ * pasted such output. They are strings, because placeholders in them are replaced.
+ */
+const checkOutputPatterns = {
+  /** `etcdctl endpoint health` reports a healthy member. */
+  healthyMember: '\\bis healthy\\b',
+  /** `etcdctl endpoint status` has printed its table or its fields. */
+  endpointStatus: 'IS LEADER|"ClusterID"',
+  /** `kubectl get statefulset` shows that the only member is not ready. */
+  onlyMemberDown: '$ETCD +0/1\\b',
+  /** `vcluster certs check` has `| OK` in its table. */
+  validCertificate: '\\|\\s*OK\\b',
+}
+
+const severalMembersPattern = combineAlternatives([
+  /-etcd-[1-9]\b/, // a pod other than the first: `dev-etcd-1`
+  /-etcd +\d\/[2-9]/, // a StatefulSet with several replicas: `dev-etcd  2/3`
+])
+
+/**
+ * Matches a text up to the first line in which etcd reports an unhealthy peer. Group 1 is all that text, and
+ * group 2 the ID of the peer.
+ */
+const untilFirstUnhealthyPeer = /([^]*?unhealthy status.*?"remote-peer-id":"(\w+)")/.source
+
+/**
+ * Matches a log that reports two different peers as unhealthy: after the first report, there is one whose ID
+ * is not `\2`.
+ *
+ * `(?=(…))\1` consumes the text up to the first report without backtracking. Otherwise, the search would
+ * start again from every later report, which takes quadratic time.
+ */
+const twoUnhealthyPeersPattern = new RegExp(
+  String.raw`^(?=${untilFirstUnhealthyPeer})\1[^]*unhealthy status.*"remote-peer-id":"(?!\2")`,
+)
+
+/**
+ * Matches a rejected certificate, except in a server's line `TLS handshake error from 10.0.0.5:4711: remote
+ * error: …`.
+ */
+const badCertificatePattern = /(?<!handshake error from \S{1,60} )remote error: tls: bad certificate/
+
+/**
+ * Source: the source code and manual of etcd.
  * @checked 2026-12-23
  */
 export const etcdSymptoms: readonly Symptom[] = [
@@ -75,7 +121,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The volume of this member was deleted or replaced',
-        patternRequiredForChanges: '\\bis healthy\\b',
+        patternRequiredForChanges: checkOutputPatterns.healthyMember,
         lintRuleId: 'embedded-no-persistence',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -96,7 +142,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'A member started with an empty volume and formed its own cluster',
-        patternRequiredForChanges: 'IS LEADER|"ClusterID"',
+        patternRequiredForChanges: checkOutputPatterns.endpointStatus,
         checkCommand: 'etcdctl endpoint status --write-out=fields --endpoints=$MEMBERS',
         outputIfConfirmed:
           'ClusterID differs between the members. Those with the data usually have the higher revision.',
@@ -157,7 +203,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The node lost power, or the disk failed',
-        patternRequiredForChanges: '\\bis healthy\\b',
+        patternRequiredForChanges: checkOutputPatterns.healthyMember,
         lintRuleId: 'storageclass-network-file',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed:
@@ -181,11 +227,11 @@ export const etcdSymptoms: readonly Symptom[] = [
       {
         title: 'The only etcd member is damaged, so it needs a restore',
         supportingPatterns: [/container not found \("etcd"\)|-etcd +0\/1\b/],
-        excludingPatterns: [/-etcd-[1-9]\b|-etcd +\d\/[2-9]/],
+        excludingPatterns: [severalMembersPattern],
         requiredValues: [
           ['controlPlane.backingStore.etcd.deploy.statefulSet.highAvailability.replicas', 'is', 1],
         ],
-        patternRequiredForChanges: '$ETCD +0/1\\b',
+        patternRequiredForChanges: checkOutputPatterns.onlyMemberDown,
         checkCommand: 'kubectl get statefulset/$ETCD --namespace=$NS',
         outputIfConfirmed: 'READY is 0/1.',
         warningText: 'Do not delete the volume while it may hold the last copy.',
@@ -298,7 +344,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The replicas were reduced and raised again',
-        patternRequiredForChanges: '\\bis healthy\\b',
+        patternRequiredForChanges: checkOutputPatterns.healthyMember,
         lintRuleId: 'etcd-replicas-changed',
         checkCommand: 'etcdctl endpoint health --cluster',
         outputIfConfirmed: 'A majority of the members is healthy.',
@@ -356,10 +402,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'More than half of the etcd members are down',
-        // A second peer does not answer. The lookahead fixes the first one, so that the text is read once.
-        supportingPatterns: [
-          /^(?=([^]*?unhealthy status.*?"remote-peer-id":"(\w+)"))\1[^]*unhealthy status.*"remote-peer-id":"(?!\2")/,
-        ],
+        supportingPatterns: [twoUnhealthyPeersPattern],
         checkCommand: 'kubectl get pods --output=wide --namespace=$NS',
         outputIfConfirmed: 'Of 3 members, fewer than 2 run.',
         warningText:
@@ -397,7 +440,7 @@ export const etcdSymptoms: readonly Symptom[] = [
     causes: [
       {
         title: 'The etcd database is full',
-        appliesToRoles: ['other'],
+        appliesToRoles: ['other'], // This is an etcd that does not belong to vCluster.
         checkCommand: 'etcdctl endpoint status --cluster --write-out=table',
         outputIfConfirmed: 'ERRORS shows NOSPACE.',
         warningText: 'Do not delete the volume or files of etcd.',
@@ -454,15 +497,12 @@ export const etcdSymptoms: readonly Symptom[] = [
     id: 'peer-certificate',
     precedenceGroup: 'store',
     occursInAnyCluster: true,
-    patterns: [
-      /(?<!handshake error from \S{1,60} )remote error: tls: bad certificate/,
-      /rejected connection on (peer|client) endpoint/,
-    ],
+    patterns: [badCertificatePattern, /rejected connection on (peer|client) endpoint/],
     meaning: 'etcd rejects a connection, because the certificates do not match.',
     causes: [
       {
         title: 'Only some pods use renewed certificates',
-        patternRequiredForChanges: '\\|\\s*OK\\b',
+        patternRequiredForChanges: checkOutputPatterns.validCertificate,
         checkCommand: 'vcluster certs check $VC --namespace=$NS',
         outputIfConfirmed: 'All certificates are valid.',
         warningText: 'Do not delete the Secret with the certificate authority.',
@@ -512,7 +552,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The missing members are started one after the other',
-        requiredValues: [startsInOrder],
+        requiredValues: [membersStartInOrderCondition],
         patternRequiredForChanges: 'OrderedReady',
         lintRuleId: 'etcd-ordered-ready',
         checkCommand:
@@ -526,7 +566,10 @@ export const etcdSymptoms: readonly Symptom[] = [
             text: 'Delete only the StatefulSet object. Its pods and volumes stay.',
             commands: ['kubectl delete statefulset/$ETCD --cascade=orphan --namespace=$NS'],
           },
-          { text: 'Upgrade with podManagementPolicy: Parallel as the only change.', commands: ['apply'] },
+          {
+            text: 'Upgrade with podManagementPolicy: Parallel as the only change.',
+            commands: [applyValuesCommandMarker],
+          },
         ],
       },
       {
@@ -607,7 +650,7 @@ export const etcdSymptoms: readonly Symptom[] = [
       },
       {
         title: 'The other members are never started',
-        requiredValues: [startsInOrder],
+        requiredValues: [membersStartInOrderCondition],
         lintRuleId: 'etcd-ordered-ready',
         checkCommand:
           'kubectl get statefulset --output=custom-columns=NAME:.metadata.name,POLICY:.spec.podManagementPolicy --namespace=$NS',

@@ -1,0 +1,119 @@
+import {
+  type DescribedField,
+  type DescribedFields,
+  type LineBlock,
+  listNestedBlocks,
+  parseNestedFields,
+} from './description-fields.ts'
+import { parseEventLine } from './events.ts'
+import { isGoodCondition, type PastedObject } from './seen-object.ts'
+
+// Finds the lines in the output of `kubectl describe` that cannot report a current fault, such as specs,
+// healthy conditions and old crashes. The search for known error messages ignores them.
+
+/** After this time without a restart, a ready container's last crash no longer counts as a current fault. */
+const recoverySeconds = 600
+
+/** If there are no events to tell, this many restarts suggest that the container is still restarting. */
+const minRestartsOfCrashLoop = 3
+
+/** The fields of a container that say what is happening to it now. */
+const containerStateFieldNames = new Set(['State', 'Reason', 'Message', 'Exit Code'])
+
+/** These fields can show a fault. So can those whose name matches `stateWordPattern`. */
+const reportingFieldNames = new Set(['Name', 'Events', 'Taints', 'Unschedulable', 'Warning'])
+const stateWordPattern = /Status|State|Phase|Reason|Message|Error/
+
+/** These fields count as those of kubectl even if only one space follows the colon. */
+const wellKnownFieldNames = new Set(['Namespace', 'Kind', 'Labels', 'Image', 'Node', 'Replicas'])
+
+/** Matches a field with at least two spaces after its colon, such as `Priority:  0`. */
+const paddedFieldPattern = /^[^:]*:\s\s/
+
+/** Matches a row of the Conditions table, such as `  Ready  True`. */
+const conditionRowPattern = /^\s+(?<type>[A-Za-z][\w./-]*)\s+(?<status>True|False|Unknown)\b/
+
+/** Returns the blocks of lines to ignore in the description of one object. They may overlap. */
+export function findIgnoredBlocks(
+  description: LineBlock,
+  fields: DescribedFields,
+  object: PastedObject,
+): readonly LineBlock[] {
+  const hasRestartEvent = fields.get('Events')?.lines.some(isRecentRestartEvent)
+  const ignoredBlocks = [...fields].flatMap(([name, field]) => {
+    if (name.endsWith('Containers')) return findIgnoredContainerBlocks(field, hasRestartEvent)
+    if (name === 'Conditions') return findHealthyConditions(field)
+    return canReportFault(name, field, object) ? [] : [field]
+  })
+  // The data of a ConfigMap or Secret may contain any text.
+  const hasFreeData = object.kind === 'configmap' || object.kind === 'secret'
+  const dataBlock = hasFreeData ? findDataBlock(description) : null
+  return dataBlock ? [...ignoredBlocks, dataBlock] : ignoredBlocks
+}
+
+function isRecentRestartEvent(line: string): boolean {
+  const event = parseEventLine(line)
+  if (!event) return false
+  return (event.reason === 'Started' || event.reason === 'BackOff') && event.ageSeconds < recoverySeconds
+}
+
+/**
+ * Returns the title of a Containers field, and the fields of each container that do not show its state. Lines
+ * that are not fields are never ignored, as they may be messages.
+ * @param hasRestartEvent undefined if the events were not pasted
+ */
+function findIgnoredContainerBlocks(
+  containers: DescribedField,
+  hasRestartEvent: boolean | undefined,
+): readonly LineBlock[] {
+  const title = { start: containers.start, lines: containers.lines.slice(0, 1) }
+  const ignoredBlocks: LineBlock[] = [title]
+  for (const container of listNestedBlocks(containers)) {
+    const fields = parseNestedFields(container)
+    const hasRecovered = hasContainerRecovered(fields, hasRestartEvent)
+    for (const [name, field] of fields) {
+      const isCurrentCrash = name === 'Last State' && !hasRecovered
+      if (!isCurrentCrash && !containerStateFieldNames.has(name)) ignoredBlocks.push(field)
+    }
+  }
+  return ignoredBlocks
+}
+
+function hasContainerRecovered(fields: DescribedFields, hasRestartEvent: boolean | undefined): boolean {
+  const restartCount = Number(fields.get('Restart Count')?.value)
+  const isRestarting = hasRestartEvent ?? restartCount >= minRestartsOfCrashLoop
+  return fields.get('Ready')?.value === 'True' && !isRestarting
+}
+
+function findHealthyConditions({ start, lines }: DescribedField): readonly LineBlock[] {
+  const healthyRows: LineBlock[] = []
+  for (const [offset, line] of lines.entries()) {
+    const { type, status = '' } = conditionRowPattern.exec(line)?.groups ?? {}
+    const isHealthy = type !== undefined && isGoodCondition(type, status)
+    if (isHealthy) healthyRows.push({ start: start + offset, lines: [line] })
+  }
+  return healthyRows
+}
+
+function canReportFault(name: string, field: DescribedField, object: PastedObject): boolean {
+  // A custom resource nests its whole status below this field. If it is ready, nothing there is a fault.
+  const isNestedStatus = name === 'Status' && field.value === ''
+  if (isNestedStatus) return object.isReady !== true
+
+  // `Pods Status` only counts pods, as in "1 Running / 0 Failed".
+  const isStateField = stateWordPattern.test(name) && !name.startsWith('Pods ')
+  if (isStateField || reportingFieldNames.has(name)) return true
+
+  // kubectl pads its values. A line with one space, such as "Failed: …", is a message of another program.
+  const isPadded = paddedFieldPattern.test(field.lines[0] ?? '')
+  const isFromKubectl = isPadded || field.value === '' || wellKnownFieldNames.has(name)
+  return !isFromKubectl
+}
+
+/** Returns the lines from the heading `Data` up to the events, or null if either is missing. */
+function findDataBlock({ start, lines }: LineBlock): LineBlock | null {
+  const dataOffset = lines.indexOf('Data')
+  const eventsOffset = lines.findLastIndex((line) => line.startsWith('Events:'))
+  if (dataOffset < 0 || eventsOffset < dataOffset) return null
+  return { start: start + dataOffset, lines: lines.slice(dataOffset, eventsOffset) }
+}
