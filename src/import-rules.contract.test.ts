@@ -449,6 +449,7 @@ const entryPoints = new Set([
   'repositories/edit/write-back.ts',
   'repositories/fields/check-running.ts',
   'repositories/fields/installer-report.ts',
+  'repositories/upgrades/diff-hunks.ts',
   'repositories/upgrades/markdown.ts',
   'repositories/upgrades/read-entries.ts',
   'repositories/upgrades/step-file.ts',

@@ -50,12 +50,8 @@ export {
   formatNextStep,
   formatSupportStatus,
 } from './upgrades/table-texts.ts'
-export {
-  type ChangedFile,
-  formatChangeMarkdown,
-  type Hunk,
-  truncateToCommentLimit,
-} from './upgrades/markdown.ts'
+export { type ChangedFile, formatChangeMarkdown, truncateToCommentLimit } from './upgrades/markdown.ts'
+export type { Hunk } from './upgrades/diff-hunks.ts'
 export {
   writeReadyUpgrades,
   writeNextUpgrade,

@@ -64,7 +64,7 @@ describe('dropOlder', () => {
   ])('with %i windows keeps %i caches', async (windows, left) => {
     const { site, caches } = makeSite('2', online())
     for (const name of [...names, own]) await caches.open(name)
-    await deleteOldCaches(site, windows)
+    await deleteOldCaches(site, { openWindowCount: windows })
     const remaining = await caches.keys()
     expect(remaining).toHaveLength(left)
     expect(remaining).toEqual(expect.arrayContaining([...names.slice(1), own]))

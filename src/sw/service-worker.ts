@@ -16,7 +16,7 @@ declare const self: ServiceWorkerGlobalScope
 /** Filled in by the build. */
 declare const builtPrecache: Precache
 
-const site: WorkerEnvironment = {
+const environment: WorkerEnvironment = {
   scope: self.registration.scope,
   precache: builtPrecache,
   caches: self.caches,
@@ -24,26 +24,27 @@ const site: WorkerEnvironment = {
 }
 
 async function install(): Promise<void> {
-  if (!(await fillCache(site, site.precache.shell))) throw new Error('The page could not be kept')
+  if (!(await fillCache(environment, environment.precache.shell)))
+    throw new Error('The page could not be kept')
 }
 
 async function cleanUpCaches(): Promise<void> {
   const { installing, waiting } = self.registration
-  // The other caches belong to a build that is being installed.
-  if (installing || waiting) return
+  // The cache of a newer build would be deleted with the old ones.
+  const isNewerBuildPending = Boolean(installing ?? waiting)
+  if (isNewerBuildPending) return
   const windows = await self.clients.matchAll({ type: 'window', includeUncontrolled: true })
-  await deleteOldCaches(site, windows.length)
+  await deleteOldCaches(environment, { openWindowCount: windows.length })
 }
 
 /** Number of files to cache before the page decides whether to continue. */
 const filesPerBatch = 12
 
 async function cacheNextBatch(startIndex: number, port: MessagePort | undefined): Promise<void> {
-  const { shell: firstScreenFiles, rest: otherFiles } = site.precache
-  const addresses = [...firstScreenFiles, ...otherFiles]
-  const end = startIndex + filesPerBatch
-  const isComplete = await fillCache(site, addresses.slice(startIndex, end))
-  const nextIndex = await findNextUncachedIndex(site, addresses, end)
+  const relativeUrls = [...environment.precache.shell, ...environment.precache.rest]
+  const endIndex = startIndex + filesPerBatch
+  const isComplete = await fillCache(environment, relativeUrls.slice(startIndex, endIndex))
+  const nextIndex = await findNextUncachedIndex(environment, relativeUrls, endIndex)
   if (nextIndex === null) await cleanUpCaches()
   port?.postMessage({ whole: isComplete, next: nextIndex } satisfies FillCacheReply)
 }
@@ -53,13 +54,16 @@ self.addEventListener('activate', (event) =>
   event.waitUntil(cleanUpCaches().then(() => self.clients.claim())),
 )
 self.addEventListener('fetch', (event) => {
-  const response = respondFromCache(site, event.request)
+  const response = respondFromCache(environment, event.request)
   if (response) event.respondWith(response)
 })
 self.addEventListener('message', (event) => {
   const message = event.data as Message
-  // The page asks either to activate this waiting worker, or to cache the batch that starts at the index
-  // `fill`.
-  if (message === 'take-over') event.waitUntil(self.skipWaiting())
-  else event.waitUntil(cacheNextBatch(message.fill, event.ports[0]))
+  if (message === 'take-over') {
+    event.waitUntil(self.skipWaiting())
+    return
+  }
+  const startIndex = message.fill
+  const [replyPort] = event.ports
+  event.waitUntil(cacheNextBatch(startIndex, replyPort))
 })

@@ -7,11 +7,12 @@ import { Icon, type IconName } from './Icon.tsx'
 export const classNames = (...names: readonly (string | false | null | undefined)[]): string =>
   names.filter(Boolean).join(' ')
 
+const iconPixelsByButtonSize = { medium: 16, small: 14 }
+
 export interface ButtonProps extends React.ComponentProps<'button'> {
   readonly variant?: 'plain' | 'primary' | 'quiet' | 'link'
   readonly size?: 'medium' | 'small'
   readonly icon?: IconName
-  /** Shown after the text. */
   readonly iconEnd?: IconName | undefined
 }
 
@@ -25,15 +26,16 @@ export function Button({
   children,
   ...rest
 }: ButtonProps): React.JSX.Element {
+  const iconSize = iconPixelsByButtonSize[size]
   return (
     <button
       type="button"
       {...rest}
       className={classNames(styles['button'], styles[variant], styles[size], className)}
     >
-      {icon && <Icon name={icon} size={size === 'small' ? 14 : 16} />}
+      {icon && <Icon name={icon} size={iconSize} />}
       {children}
-      {iconEnd && <Icon name={iconEnd} size={size === 'small' ? 14 : 16} />}
+      {iconEnd && <Icon name={iconEnd} size={iconSize} />}
     </button>
   )
 }

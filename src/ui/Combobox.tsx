@@ -14,7 +14,7 @@ export interface ComboboxOption {
   readonly id: string
   readonly content: React.ReactNode
   readonly isSelected: boolean
-  /** Consecutive options with the same group are shown below it as a heading. */
+  /** The heading that is shown once above consecutive options of the same group. */
   readonly group?: string
 }
 
@@ -35,40 +35,41 @@ const noIndex = -1
  * A text input with a list. Arrow keys open the list and move, Enter selects, Escape closes only the list.
  */
 export function Combobox(props: ComboboxProps): React.JSX.Element {
-  const { options, listLabel, onChange, onSelect, onBlur, isClosed: requiresOption, ...input } = props
+  const { options, listLabel, onChange, onSelect, onBlur, isClosed: requiresOption, ...inputProps } = props
   const listId = useId()
   const [isOpenRequested, setOpenRequested] = useState(false)
   const [keyboardIndex, setKeyboardIndex] = useState(noIndex)
-  const count = options.length
-  const isOpen = isOpenRequested && count > 0
+  const optionCount = options.length
+  const isOpen = isOpenRequested && optionCount > 0
   const defaultIndex = requiresOption ? 0 : noIndex
-  const activeIndex = keyboardIndex >= 0 && keyboardIndex < count ? keyboardIndex : defaultIndex
-  const [frame, list] = useTopLayer(isOpen, count)
-  const showList = (isShown: boolean): void => {
-    setOpenRequested(isShown)
+  const hasKeyboardOption = keyboardIndex >= 0 && keyboardIndex < optionCount
+  const activeIndex = hasKeyboardOption ? keyboardIndex : defaultIndex
+  const { anchorRef, listRef } = useTopLayer(isOpen, optionCount)
+  const closeList = (): void => {
+    setOpenRequested(false)
     setKeyboardIndex(noIndex)
   }
   const selectOption = (id: string): void => {
-    showList(false)
+    closeList()
     onSelect(id)
   }
-  const move = (step: number): void => {
+  const moveActiveOption = (step: number): void => {
     setOpenRequested(true)
-    if (count === 0) return
-    if (activeIndex >= 0) setKeyboardIndex((activeIndex + step + count) % count)
-    else setKeyboardIndex(step > 0 ? 0 : count - 1)
+    if (optionCount === 0) return
+    if (activeIndex >= 0) setKeyboardIndex((activeIndex + step + optionCount) % optionCount)
+    else setKeyboardIndex(step > 0 ? 0 : optionCount - 1)
   }
   const activeOption = isOpen ? options[activeIndex] : undefined
   const keyHandlers: Readonly<Record<string, (() => void) | undefined>> = {
-    ArrowDown: () => move(1),
-    ArrowUp: () => move(-1),
+    ArrowDown: () => moveActiveOption(1),
+    ArrowUp: () => moveActiveOption(-1),
     Enter: activeOption && (() => selectOption(activeOption.id)),
-    Escape: isOpen ? () => showList(false) : undefined,
+    Escape: isOpen ? closeList : undefined,
   }
   return (
-    <span ref={frame} className={styles['frame']}>
+    <span ref={anchorRef} className={styles['frame']}>
       <TextInput
-        {...input}
+        {...inputProps}
         role="combobox"
         aria-expanded={isOpen}
         aria-controls={listId}
@@ -77,11 +78,12 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
         className={styles['input'] ?? ''}
         onChange={({ target }) => {
           onChange(target.value)
-          showList(true)
+          setOpenRequested(true)
+          setKeyboardIndex(noIndex)
         }}
         onClick={(event) => {
           setOpenRequested(true)
-          input.onClick?.(event)
+          inputProps.onClick?.(event)
         }}
         onKeyDown={(event) => {
           const handleKey = Object.hasOwn(keyHandlers, event.key) ? keyHandlers[event.key] : undefined
@@ -91,13 +93,13 @@ export function Combobox(props: ComboboxProps): React.JSX.Element {
           handleKey()
         }}
         onBlur={(event) => {
-          showList(false)
+          closeList()
           onBlur?.(event)
         }}
       />
       <Icon name="chevron-down" size={14} />
       <div
-        ref={list}
+        ref={listRef}
         id={listId}
         role="listbox"
         popover="manual"
@@ -141,14 +143,15 @@ const gapPx = 6
  * Shows the list in the browser's top layer, where no panel cuts it off. It is positioned by script, because
  * older browsers lack CSS anchors.
  */
-function useTopLayer(isOpen: boolean, count: number) {
-  const frame = useRef<HTMLSpanElement>(null)
-  const list = useRef<HTMLDivElement>(null)
+function useTopLayer(isOpen: boolean, optionCount: number) {
+  const anchorRef = useRef<HTMLSpanElement>(null)
+  const listRef = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
-    const [anchor, popover] = [frame.current, list.current]
-    if (!isOpen || count === 0 || !anchor || !popover || !('showPopover' in popover)) return undefined
-    const reposition = (): void => positionList(anchor.getBoundingClientRect(), popover)
-    popover.showPopover()
+    const anchor = anchorRef.current
+    const list = listRef.current
+    if (!isOpen || optionCount === 0 || !anchor || !list || !('showPopover' in list)) return undefined
+    const reposition = (): void => positionList(anchor.getBoundingClientRect(), list)
+    list.showPopover()
     reposition()
     const listeners = new AbortController()
     for (const type of ['scroll', 'resize'])
@@ -158,16 +161,18 @@ function useTopLayer(isOpen: boolean, count: number) {
     return () => {
       listeners.abort()
       cancelAnimationFrame(frameRequest)
-      if (popover.isConnected) popover.hidePopover()
+      if (list.isConnected) list.hidePopover()
     }
-  }, [isOpen, count])
-  return [frame, list] as const
+  }, [isOpen, optionCount])
+  return { anchorRef, listRef }
 }
 
 function positionList({ top, bottom, left, width }: DOMRect, list: HTMLElement): void {
   const { clientWidth, clientHeight } = document.documentElement
-  const [spaceAbove, spaceBelow] = [top - 2 * gapPx, clientHeight - bottom - 2 * gapPx]
-  const isBelow = spaceBelow >= Math.min(list.scrollHeight, spaceAbove)
+  const spaceAbove = top - 2 * gapPx
+  const spaceBelow = clientHeight - bottom - 2 * gapPx
+  const hasRoomBelow = spaceBelow >= list.scrollHeight
+  const isBelow = hasRoomBelow || spaceBelow >= spaceAbove
   const { style } = list
   style.minWidth = `${width}px`
   style.maxHeight = `${isBelow ? spaceBelow : spaceAbove}px`

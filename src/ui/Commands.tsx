@@ -6,9 +6,10 @@ import { copyNames } from './messages.ts'
 
 // Shows shell commands with a copy button, alone or as the numbered steps of a procedure.
 
-/** Commands to run together, and the expected output. */
+/** Commands to run together. */
 export interface CommandBox {
   readonly text: string
+  /** Describes the expected output. */
   readonly note?: string | undefined
 }
 
@@ -39,8 +40,8 @@ const renderCode = (text: string): React.JSX.Element => (
   <pre>{text.split(flagPattern).map(renderTextOrFlag)}</pre>
 )
 
-const renderNote = (note: string | undefined): React.ReactNode =>
-  note && <p className={styles['note']}>{note}</p>
+const renderExpectedOutput = (expectedOutput: string | undefined): React.ReactNode =>
+  expectedOutput && <p className={styles['note']}>{expectedOutput}</p>
 
 /** Commands with a copy button and the expected output. */
 export const CommandBlock = ({ text, note }: CommandBox): React.JSX.Element => (
@@ -49,20 +50,20 @@ export const CommandBlock = ({ text, note }: CommandBox): React.JSX.Element => (
     <div className={styles['copy']}>
       <CopyButton getText={() => text} contentName={copyNames.command(getFirstLine(text))} />
     </div>
-    {renderNote(note)}
+    {renderExpectedOutput(note)}
   </div>
 )
 
 /** Commands that are folded under a name, so that they do not push the other steps out of view. */
-interface NamedScript extends CommandBox {
+interface FoldedScriptProps extends CommandBox {
   /** Says what the script does. */
   readonly title: string
-  /** The commands that change something. They stay visible while the script is folded. */
-  readonly changingLines: readonly string[]
+  /** These stay visible while the script is folded. */
+  readonly mutatingCommands: readonly string[]
 }
 
-/** Copy always gives the whole script. */
-const FoldedScript = ({ title, text, changingLines, note }: NamedScript): React.JSX.Element => (
+/** A folded script. Its copy button always copies the whole script. */
+const FoldedScript = ({ title, text, mutatingCommands, note }: FoldedScriptProps): React.JSX.Element => (
   <div className={`${styles['command']} ${styles['script']}`}>
     <details>
       <summary>
@@ -73,17 +74,17 @@ const FoldedScript = ({ title, text, changingLines, note }: NamedScript): React.
     <div className={styles['copy']}>
       <CopyButton getText={() => text} contentName={copyNames.command(title)} />
     </div>
-    {changingLines.length > 0 && (
+    {mutatingCommands.length > 0 && (
       <figure className={styles['excerpt']}>
         <figcaption>{t`Lines that change something`}</figcaption>
-        {changingLines.map((line, index) => (
+        {mutatingCommands.map((line, index) => (
           // A script may run the same command twice.
           // oxlint-disable-next-line react/no-array-index-key
           <Fragment key={index}>{renderCode(line)}</Fragment>
         ))}
       </figure>
     )}
-    {renderNote(note)}
+    {renderExpectedOutput(note)}
   </div>
 )
 
@@ -104,7 +105,7 @@ interface StepTable {
   readonly rows: readonly (readonly string[])[]
 }
 
-type StepPart = string | { readonly warning: string } | CommandBox | NamedScript | StepTable
+type StepPart = string | { readonly warning: string } | CommandBox | FoldedScriptProps | StepTable
 
 function TableView({ head, rows }: StepTable): React.JSX.Element {
   return (
@@ -135,7 +136,7 @@ function TableView({ head, rows }: StepTable): React.JSX.Element {
 function renderStepPart(part: StepPart, index: number): React.JSX.Element {
   if (typeof part === 'string') return <p key={index}>{part}</p>
   if ('rows' in part) return <TableView key={index} {...part} />
-  if ('changingLines' in part) return <FoldedScript key={index} {...part} />
+  if ('mutatingCommands' in part) return <FoldedScript key={index} {...part} />
   if (!('warning' in part)) return <CommandBlock key={index} {...part} />
   return (
     <p key={index} className={styles['warning']}>

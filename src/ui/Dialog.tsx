@@ -15,18 +15,18 @@ interface DialogProps {
 
 /** A native modal dialog that is open while mounted. Closing it restores the focus. */
 export function Dialog({ title, onClose, actions, wide, children }: DialogProps): React.JSX.Element {
-  const dialog = useRef<HTMLDialogElement>(null)
+  const dialogRef = useRef<HTMLDialogElement>(null)
   const titleId = useId()
   useEffect(() => {
     const previousFocus = document.activeElement
-    dialog.current?.showModal()
+    dialogRef.current?.showModal()
     return () => {
       if (previousFocus instanceof HTMLElement) previousFocus.focus()
     }
   }, [])
   return (
     <dialog
-      ref={dialog}
+      ref={dialogRef}
       aria-labelledby={titleId}
       className={styles['dialog']}
       data-wide={wide || undefined}
@@ -36,7 +36,7 @@ export function Dialog({ title, onClose, actions, wide, children }: DialogProps)
       }}
       onPointerDown={(event) => {
         // The content covers the dialog, so only a click on the backdrop has the dialog itself as its target.
-        if (event.target === dialog.current) onClose()
+        if (event.target === dialogRef.current) onClose()
       }}
     >
       <div className={styles['box']}>

@@ -11,21 +11,21 @@ interface DiffLinesProps {
 
 /** Line-by-line diff of two texts with a few lines of context. */
 export function DiffLines({ label, before, after }: DiffLinesProps): React.JSX.Element {
-  const parts = useMemo(() => diffLines(before, after), [before, after])
+  const hunks = useMemo(() => diffLines(before, after), [before, after])
   return (
     // Scrollable regions must be focusable with the keyboard.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section className={styles['diff']} aria-label={label} tabIndex={0}>
       <pre>
-        {parts.map((part, index) => (
-          // Diff parts have no other identity than their position.
+        {hunks.map((hunk, index) => (
+          // Hunks have no other identity than their position.
           // oxlint-disable-next-line react/no-array-index-key
-          <Part
+          <DiffHunk
             key={index}
-            sign={getSign(part)}
-            text={part.value}
+            sign={getSign(hunk)}
+            text={hunk.value}
             isFirst={index === 0}
-            isLast={index === parts.length - 1}
+            isLast={index === hunks.length - 1}
           />
         ))}
       </pre>
@@ -33,31 +33,33 @@ export function DiffLines({ label, before, after }: DiffLinesProps): React.JSX.E
   )
 }
 
-function getSign(part: { readonly added?: boolean; readonly removed?: boolean }): PartProps['sign'] {
-  if (part.added) return '+'
-  return part.removed ? '-' : ' '
+function getSign(hunk: { readonly added?: boolean; readonly removed?: boolean }): DiffHunkProps['sign'] {
+  if (hunk.added) return '+'
+  return hunk.removed ? '-' : ' '
 }
 
 const classBySign = { '+': 'added', '-': 'removed', ' ': 'same' } as const
 
-const contextLines = 3
+const contextLineCount = 3
 
-interface PartProps {
+interface DiffHunkProps {
   readonly sign: '+' | '-' | ' '
   readonly text: string
   readonly isFirst: boolean
   readonly isLast: boolean
 }
 
-function Part({ sign, text, isFirst, isLast }: PartProps): React.JSX.Element {
+/**
+ * Shows a run of added, removed or unchanged lines. Of unchanged lines, only those next to a change are
+ * shown.
+ */
+function DiffHunk({ sign, text, isFirst, isLast }: DiffHunkProps): React.JSX.Element {
   const lines = text.replace(/\n$/, '').split('\n')
-  // Only lines next to a change are context.
-  const context = [
-    ...(isFirst ? [] : lines.slice(0, contextLines)),
-    '…',
-    ...(isLast ? [] : lines.slice(-contextLines)),
-  ]
-  const visibleLines = sign === ' ' && lines.length > context.length ? context : lines
+  const linesAfterPreviousChange = isFirst ? [] : lines.slice(0, contextLineCount)
+  const linesBeforeNextChange = isLast ? [] : lines.slice(-contextLineCount)
+  const collapsedLines = [...linesAfterPreviousChange, '…', ...linesBeforeNextChange]
+  const shouldCollapse = sign === ' ' && lines.length > collapsedLines.length
+  const visibleLines = shouldCollapse ? collapsedLines : lines
   return (
     <span className={styles[classBySign[sign]]}>
       {visibleLines.map((line) => `${sign} ${line}\n`).join('')}

@@ -15,32 +15,30 @@ export interface FieldIds {
   readonly error: string
   /** Warnings about the field. */
   readonly findings: string
+  /** The tag that shows which licence the setting needs. */
   readonly licence: string
-  /** The text that says what the setting needs and allows. */
+  /** The text that says which other settings this one needs, and what it allows. */
   readonly consequences: string
-  /**
-   * Value for `aria-describedby`. Includes the error only if there is one. Ids that are not on the page have
-   * no effect.
-   */
-  readonly describedBy: (hasError: boolean) => string
+  /** Returns the value for `aria-describedby`. IDs that are not on the page have no effect. */
+  readonly describedBy: (state: { readonly hasError: boolean }) => string
 }
 
-export function buildFieldIds(control: string): FieldIds {
-  const help = `${control}-help`
-  const error = `${control}-error`
-  const findings = `${control}-findings`
-  const licence = `${control}-licence`
-  const consequences = `${control}-consequences`
+export function buildFieldIds(controlId: string): FieldIds {
+  const help = `${controlId}-help`
+  const error = `${controlId}-error`
+  const findings = `${controlId}-findings`
+  const licence = `${controlId}-licence`
+  const consequences = `${controlId}-consequences`
   const descriptionIds = `${findings} ${help} ${licence} ${consequences}`
   return {
-    control,
-    title: `${control}-title`,
+    control: controlId,
+    title: `${controlId}-title`,
     help,
     error,
     findings,
     licence,
     consequences,
-    describedBy: (hasError) => (hasError ? `${error} ${descriptionIds}` : descriptionIds),
+    describedBy: ({ hasError }) => (hasError ? `${error} ${descriptionIds}` : descriptionIds),
   }
 }
 

@@ -9,7 +9,7 @@ interface ChooserProps {
 
 /** A button that opens the browser's dialog for choosing files, or a folder. */
 export function FileChooser({ title, onChoose, isFolder }: ChooserProps): React.JSX.Element {
-  const input = useRef<HTMLInputElement>(null)
+  const inputRef = useRef<HTMLInputElement>(null)
   const handleChange = ({ target }: React.ChangeEvent<HTMLInputElement>): void => {
     const files = [...(target.files ?? [])]
     if (files.length > 0) void onChoose(files)
@@ -20,7 +20,7 @@ export function FileChooser({ title, onChoose, isFolder }: ChooserProps): React.
   return (
     <>
       <input
-        ref={input}
+        ref={inputRef}
         type="file"
         multiple
         hidden
@@ -28,7 +28,7 @@ export function FileChooser({ title, onChoose, isFolder }: ChooserProps): React.
         onChange={handleChange}
         {...folderProps}
       />
-      <Button size="small" onClick={() => input.current?.click()}>
+      <Button size="small" onClick={() => inputRef.current?.click()}>
         {title}
       </Button>
     </>

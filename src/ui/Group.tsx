@@ -88,15 +88,15 @@ interface FoldProps {
   readonly title: string
   /** A tag after the title. */
   readonly mark?: React.ReactNode
-  /** Summary of the current value. */
+  /** Sums up the content, in the title line. */
   readonly value: React.ReactNode
-  /** The value was set by the user and is not the default. */
+  /** Highlights the summary, because the user has changed the default. */
   readonly isSet?: boolean
   readonly open: boolean
   readonly onToggle: () => void
-  /** Shown instead of the content while the section is closed, such as warnings about its fields. */
+  /** Shown instead of the content while the row is closed, such as warnings about its fields. */
   readonly whileClosed?: React.ReactNode
-  /** Visible while the section is open. */
+  /** Visible while the row is open. */
   readonly children: React.ReactNode
 }
 

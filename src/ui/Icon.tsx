@@ -1,7 +1,7 @@
 import styles from './Icon.module.css'
 
 /** The SVG path of each icon. They are our own drawings on a 16-pixel grid. */
-const shapes = {
+const svgPathsByName = {
   check: 'M3.5 8.5l3 3 6-7',
   close: 'M4 4l8 8M12 4l-8 8',
   plus: 'M8 3.5v9M3.5 8h9',
@@ -14,13 +14,13 @@ const shapes = {
   'chevron-right': 'M6 4l4 4-4 4',
   'arrow-right': 'M3 8h10M9 4l4 4-4 4',
   'arrow-left': 'M13 8H3M7 4L3 8l4 4',
-  'to-fill-in': 'M2.5 6V3.5H5M11 3.5h2.5V6M13.5 10v2.5H11M5 12.5H2.5V10M5.5 8h5',
+  'to-fill-in': 'M2.5 6V3.5H5M11 3.5h2.5V6M13.5 10v2.5H11M5 12.5H2.5V10M5.5 8h5', // Four corners around a dash.
   undo: 'M3 6.5h6.2a3.6 3.6 0 0 1 0 7.2H6.5M6 3.3L2.8 6.5 6 9.7',
   redo: 'M13 6.5H6.8a3.6 3.6 0 0 0 0 7.2h2.7M10 3.3l3.2 3.2L10 9.7',
   download: 'M8 2.5v8M4.5 7.5L8 11l3.5-3.5M2.5 13.5h11',
-  open: 'M1.8 12.8V3.5h4.4l1.6 1.8h5.4v2M1.8 12.8l2-5.5h10.6l-2 5.5z',
+  open: 'M1.8 12.8V3.5h4.4l1.6 1.8h5.4v2M1.8 12.8l2-5.5h10.6l-2 5.5z', // An open folder.
   file: 'M4 1.8h5l3 3v9.4H4zM9 1.8v3h3',
-  off: 'M8 2v5.5M4.6 4.2a5.2 5.2 0 1 0 6.8 0',
+  off: 'M8 2v5.5M4.6 4.2a5.2 5.2 0 1 0 6.8 0', // The power symbol.
   restart: 'M13 8a5 5 0 1 1-1.6-3.7M13 2.5v2.8h-2.8',
   import: 'M8 2.5V10M5 7.5L8 10.5l3-3M2.5 9.5v4h11v-4',
   terminal: 'M2 3h12v10H2zM4.8 6l2 2-2 2M8.5 10.2h3',
@@ -36,7 +36,7 @@ const shapes = {
   keyboard: 'M1.5 4h13v8h-13zM4 6.7v.01M6.7 6.7v.01M9.3 6.7v.01M12 6.7v.01M4.8 9.5h6.4',
 } as const
 
-export type IconName = keyof typeof shapes
+export type IconName = keyof typeof svgPathsByName
 
 interface IconProps {
   readonly name: IconName
@@ -58,7 +58,7 @@ export function Icon({ name, size = 16 }: IconProps): React.JSX.Element {
       aria-hidden="true"
       focusable="false"
     >
-      <path d={shapes[name]} />
+      <path d={svgPathsByName[name]} />
     </svg>
   )
 }

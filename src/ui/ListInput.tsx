@@ -57,9 +57,9 @@ interface YamlInputProps extends Omit<React.ComponentProps<'textarea'>, 'value' 
 /** A small YAML field with line numbers that grows with its text. Tab leaves it, as in every other field. */
 export function YamlInput({ value, errorLine, className, ...rest }: YamlInputProps): React.JSX.Element {
   const rowCount = Math.max(2, (value || (rest.placeholder ?? '')).split('\n').length)
-  const invalid = errorLine !== undefined && errorLine !== null
+  const isInvalid = errorLine !== undefined && errorLine !== null
   return (
-    <div className={classNames(styles['frame'], invalid && styles['invalid'], className)}>
+    <div className={classNames(styles['frame'], isInvalid && styles['invalid'], className)}>
       <div className={styles['numbers']} aria-hidden="true">
         {Array.from({ length: rowCount }, (_, index) => (
           // eslint-disable-next-line react/no-array-index-key
@@ -76,7 +76,7 @@ export function YamlInput({ value, errorLine, className, ...rest }: YamlInputPro
         value={value}
         rows={rowCount}
         wrap="off"
-        aria-invalid={invalid || undefined}
+        aria-invalid={isInvalid || undefined}
         className={styles['yaml']}
       />
     </div>

@@ -16,31 +16,31 @@ export interface MenuItem {
 
 interface MenuProps extends Omit<ButtonProps, 'onClick' | 'children' | 'title'> {
   readonly label: string
-  /** Called when the menu opens. */
+  /** Called on each render while the menu is open, and never while it is closed. */
   readonly items: () => readonly MenuItem[]
 }
 
 /** A button that opens a menu. Arrow keys move the selection; Escape and Tab close the menu. */
-export function Menu({ label, items, ...button }: MenuProps): React.JSX.Element {
-  const [open, setOpen] = useState(false)
+export function Menu({ label, items, ...buttonProps }: MenuProps): React.JSX.Element {
+  const [isOpen, setOpen] = useState(false)
   const id = useId()
-  const root = useRef<HTMLSpanElement>(null)
+  const rootRef = useRef<HTMLSpanElement>(null)
   useEffect(() => {
-    if (!open) return undefined
-    root.current?.querySelector<HTMLElement>('[role^="menuitem"]')?.focus()
+    if (!isOpen) return undefined
+    rootRef.current?.querySelector<HTMLElement>('[role^="menuitem"]')?.focus()
     const closeOnOutsideClick = (event: PointerEvent): void => {
-      if (event.target instanceof Node && !root.current?.contains(event.target)) setOpen(false)
+      if (event.target instanceof Node && !rootRef.current?.contains(event.target)) setOpen(false)
     }
     document.addEventListener('pointerdown', closeOnOutsideClick)
     return () => document.removeEventListener('pointerdown', closeOnOutsideClick)
-  }, [open])
-  const close = (): void => {
+  }, [isOpen])
+  const closeAndRestoreFocus = (): void => {
     setOpen(false)
-    root.current?.querySelector('button')?.focus()
+    rootRef.current?.querySelector('button')?.focus()
   }
   const moveFocus = (step: number): void => {
     const enabledItems = [
-      ...(root.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]:not(:disabled)') ?? []),
+      ...(rootRef.current?.querySelectorAll<HTMLElement>('[role^="menuitem"]:not(:disabled)') ?? []),
     ]
     const focusedIndex = enabledItems.findIndex((item) => item === document.activeElement)
     enabledItems[(focusedIndex + step + enabledItems.length) % enabledItems.length]?.focus()
@@ -50,20 +50,20 @@ export function Menu({ label, items, ...button }: MenuProps): React.JSX.Element 
     if (!['Escape', 'ArrowDown', 'ArrowUp'].includes(event.key)) return
     event.preventDefault()
     event.stopPropagation()
-    if (event.key === 'Escape') close()
+    if (event.key === 'Escape') closeAndRestoreFocus()
     else moveFocus(event.key === 'ArrowDown' ? 1 : -1)
   }
   return (
-    <span ref={root} className={styles['root']}>
+    <span ref={rootRef} className={styles['root']}>
       <Button
-        {...button}
+        {...buttonProps}
         aria-haspopup="menu"
-        aria-expanded={open}
+        aria-expanded={isOpen}
         aria-controls={id}
         aria-label={label}
-        onClick={() => setOpen(!open)}
+        onClick={() => setOpen(!isOpen)}
       />
-      {open && (
+      {isOpen && (
         <div
           id={id}
           role="menu"
@@ -83,7 +83,7 @@ export function Menu({ label, items, ...button }: MenuProps): React.JSX.Element 
                 tabIndex={-1}
                 className={styles['item']}
                 onClick={() => {
-                  close()
+                  closeAndRestoreFocus()
                   item.onSelect()
                 }}
               >

@@ -59,8 +59,8 @@ function toCommandStep({ id, title, blocks, edits }: PlanStep): CommandStep {
     if (block.kind === 'list') return edits ? [] : block.items
     const box = { text: block.text, note: headNote === undefined ? block.note : undefined }
     const name = block.title ?? findNamingLead(blocks, index) ?? title
-    const changingLines = listChangingLines(block)
-    return isLongScript(block) ? [{ ...box, title: name, changingLines }] : [box]
+    const mutatingCommands = listChangingLines(block)
+    return isLongScript(block) ? [{ ...box, title: name, mutatingCommands }] : [box]
   })
   const [firstEdit] = edits ?? []
   return {

@@ -39,7 +39,7 @@ interface ClusterRowProps {
 /** The table row of a virtual cluster. It expands to show the details of the next upgrade step. */
 export function ClusterRow({ cluster, isOpen, onToggle }: ClusterRowProps): React.JSX.Element {
   const { uniqueLabel, installerTool, version, versionFromComment, support, blockers } = cluster
-  const [nextStep, nextStepDetail] = formatNextStep(cluster)
+  const { headline: nextStep, details: nextStepDetail } = formatNextStep(cluster)
   const blockerTitles = [...new Set(blockers.map(({ title }) => title))]
   const hasNoBlockers = blockerTitles.length === 0
   const runningLabel = describeRunningState(cluster)

@@ -33,7 +33,7 @@ function FootprintClaims({ footprint }: { readonly footprint: Footprint }): Reac
   if (rows.length === 0) return <p className={styles['lead']}>{messages.noClaims()}</p>
   const total = {
     id: 'total',
-    mark: 'chosen' as const,
+    isChosen: true,
     cells: [messages.together(), formatShortBytes(storage), ''],
   }
   return (
@@ -215,7 +215,7 @@ function WorkloadList({ footprint }: { readonly footprint: Footprint }): React.J
   })
   const total = {
     id: 'total',
-    mark: 'chosen' as const,
+    isChosen: true,
     cells: [
       messages.together(),
       pods,

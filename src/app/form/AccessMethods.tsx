@@ -170,7 +170,10 @@ function TextEntryField({ entry, name: id, help, below }: TextEntryFieldProps): 
         <TextInput
           {...buildInputProps(id, input)}
           mono
-          aria-describedby={[ids.describedBy(error !== null), ...(mustBeFilledIn ? [tagId] : [])].join(' ')}
+          aria-describedby={[
+            ids.describedBy({ hasError: error !== null }),
+            ...(mustBeFilledIn ? [tagId] : []),
+          ].join(' ')}
         />
       </ToFillIn>
     </FieldFrame>

@@ -57,7 +57,7 @@ function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.El
           checked={answer === 'on'}
           disabled={obstacle !== null}
           aria-labelledby={ids.title}
-          aria-describedby={ids.describedBy(false)}
+          aria-describedby={ids.describedBy({ hasError: false })}
           onChange={({ target }) => choose(target.checked ? 'on' : 'off')}
         />
       )
@@ -65,7 +65,7 @@ function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.El
       return (
         <SelectInput
           id={id}
-          aria-describedby={ids.describedBy(false)}
+          aria-describedby={ids.describedBy({ hasError: false })}
           options={options}
           value={answer ?? ''}
           onChange={({ target }) => choose(target.value)}
@@ -75,7 +75,7 @@ function ChoiceField({ entry }: { readonly entry: QuestionEntry }): React.JSX.El
       <SegmentedControl
         name={id}
         labelledBy={ids.title}
-        describedBy={ids.describedBy(false)}
+        describedBy={ids.describedBy({ hasError: false })}
         options={options}
         value={answer}
         isDefault={answer === chartDefaultAnswer}

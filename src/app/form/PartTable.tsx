@@ -1,6 +1,6 @@
 import { useMemo, useState } from 'react'
 import { translate } from '../../i18n/index.ts'
-import { PartsRow, PartsTable, type PartsColumn } from '../../ui/DataTable.tsx'
+import { PartsRow, PartsTable, type PartsColumn } from '../../ui/PartsTable.tsx'
 import type { FormTableRow, FormTable } from '../../wizard/form/step.ts'
 import { useDeepEqualSelector, type WizardState } from '../base/state/store.ts'
 import { Entries } from './Entries.tsx'

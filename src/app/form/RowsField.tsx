@@ -83,7 +83,7 @@ export function RowsField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
         isDefault={isSameJson(listCells(content), listCells(codec.write(undefined)))}
         invalid={error === null ? null : findInvalidCell(shape, content)}
         labelledBy={ids.title}
-        describedBy={ids.describedBy(error !== null)}
+        describedBy={ids.describedBy({ hasError: error !== null })}
         onChange={change}
         onFocus={onFocus}
         onBlur={handleBlur}

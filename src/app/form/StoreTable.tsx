@@ -7,7 +7,7 @@ import {
   deriveTopology,
 } from '../../core/index.ts'
 import { t, translate } from '../../i18n/index.ts'
-import { PartsRow, PartsTable } from '../../ui/DataTable.tsx'
+import { PartsRow, PartsTable } from '../../ui/PartsTable.tsx'
 import { backingStores, type StoreInfo } from '../../wizard/steps/backing-store/stores.ts'
 import { AlsoChangedSettingsNote } from '../base/components/AlsoChangedSettingsNote.tsx'
 import { setLastFocusedField } from '../base/state/last-focused-field.ts'

@@ -38,7 +38,7 @@ export function CheckField({ facts, entry, ids }: ControlProps): React.JSX.Eleme
         options={entry.options ?? []}
         values={content}
         labelledBy={ids.title}
-        describedBy={ids.describedBy(false)}
+        describedBy={ids.describedBy({ hasError: false })}
         // An empty selection unsets the value, so the default applies and is shown.
         onChange={(values) => (values.length > 0 ? change(values) : reset())}
       />
@@ -99,7 +99,7 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
           options={options}
           value={value}
           labelledBy={ids.title}
-          describedBy={ids.describedBy(false)}
+          describedBy={ids.describedBy({ hasError: false })}
           isDefault={content === fallback}
           onChange={change}
           onBlur={onBlur}
@@ -113,7 +113,7 @@ export function OptionField({ facts, entry, ids }: ControlProps): React.JSX.Elem
               ? { ...option, label: messages.byDefault(option.label) }
               : option,
           )}
-          aria-describedby={ids.describedBy(false)}
+          aria-describedby={ids.describedBy({ hasError: false })}
           onChange={(event) => change(event.target.value)}
           onBlur={onBlur}
         />
@@ -153,7 +153,7 @@ export function StepperField({ facts, entry, ids }: ControlProps): React.JSX.Ele
         fallback={isNull ? '' : codec.write(facts.default)}
         least={entry.format === 'positive' ? 1 : 0}
         invalid={error !== null}
-        describedBy={ids.describedBy(error !== null)}
+        describedBy={ids.describedBy({ hasError: error !== null })}
         onChange={change}
         onFocus={onFocus}
         onBlur={onBlur}
@@ -172,7 +172,7 @@ export function SwitchField({ facts, entry, ids }: ControlProps): React.JSX.Elem
         id={ids.control}
         checked={content}
         aria-labelledby={ids.title}
-        aria-describedby={ids.describedBy(false)}
+        aria-describedby={ids.describedBy({ hasError: false })}
         onChange={(event) => change(event.target.checked)}
         onBlur={onBlur}
       />
@@ -212,7 +212,7 @@ export function TextField({ facts, entry, ids }: ControlProps): React.JSX.Elemen
     placeholder: mustBeFilledIn || isNull ? formatExample(entry) : choosePlaceholder(facts, entry),
     mono: true,
     invalid: error !== null,
-    'aria-describedby': ids.describedBy(error !== null),
+    'aria-describedby': ids.describedBy({ hasError: error !== null }),
     onFocus: () => {
       setWidthAtFocus(isLong)
       onFocus()
@@ -278,7 +278,7 @@ export function BoxField({ facts, entry, ids, codec }: BoxFieldProps): React.JSX
         value={content}
         placeholder={fallback ? `${messages.defaultComment()}\n${fallback}` : t`not set`}
         errorLine={issue ? Number(issueLine || 1) : null}
-        aria-describedby={ids.describedBy(error !== null)}
+        aria-describedby={ids.describedBy({ hasError: error !== null })}
         onChange={(event) => change(event.target.value)}
         onKeyDown={keepIndentation}
         onFocus={onFocus}

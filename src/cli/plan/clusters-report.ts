@@ -41,13 +41,18 @@ function nameInstaller({ installerTool, importedRelease }: AssessedCluster): str
   return installerTool ? installerTraitsById[installerTool].title : emptyCell
 }
 
+function formatNextStepCell(cluster: AssessedCluster): string {
+  const { headline, details } = formatNextStep(cluster)
+  return `${headline} ${details}`.trim()
+}
+
 const formatCells = (cluster: AssessedCluster): readonly string[] => [
   cluster.uniqueLabel,
   nameInstaller(cluster),
   cluster.version ?? emptyCell,
   cluster.support ? formatSupportStatus(cluster.support, (date) => date) : emptyCell,
   [...new Set(cluster.blockers.map(({ title }) => title))].join(', ') || emptyCell,
-  formatNextStep(cluster).join(' ').trim(),
+  formatNextStepCell(cluster),
   cluster.file.name || emptyCell,
 ]
 

@@ -142,7 +142,11 @@ test('a step changes only the lines that must change', async () => {
   const { clusters } = await survey({ 'a.yaml': text })
   const next = clusters[0]?.nextUpgrade
   if (!next) throw new Error('no step')
-  const step = { release: 'a', catalog: next.to.catalog, values: next.values }
+  const step: Parameters<typeof createStepFile>[1] = {
+    release: 'a',
+    catalog: next.to.catalog,
+    values: next.values,
+  }
   expect(await createStepFile(text, step)).toEqual({
     text: text.replace('0.35.3', '0.36.1').replace(snapshots, ''),
     kind: 'file',

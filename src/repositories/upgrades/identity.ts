@@ -27,19 +27,19 @@ export interface ReleaseIdentity {
   readonly destination?: string | undefined
 }
 
-type Field = Exclude<keyof ReleaseIdentity, 'tool'>
+type IdentityField = Exclude<keyof ReleaseIdentity, 'tool'>
 
 /**
  * A field of the identity that differs. Null means that the file sets no namespace, so it is decided when the
  * file is applied.
  */
 export interface IdentityChange {
-  readonly field: Field
+  readonly field: IdentityField
   readonly before: string | null
   readonly after: string | null
 }
 
-export const identityTitles: Readonly<Record<Field, () => string>> = {
+export const identityTitles: Readonly<Record<IdentityField, () => string>> = {
   name: () => t`Release name`,
   namespace: () => t`Namespace`,
   objectName: () => t`Name of the HelmRelease or Application`,
@@ -48,39 +48,92 @@ export const identityTitles: Readonly<Record<Field, () => string>> = {
   destination: () => t`Destination cluster`,
 }
 
+/** The fields that are compared, in the order in which their changes are listed. */
+const comparedFields: readonly IdentityField[] = [
+  'name',
+  'namespace',
+  'objectName',
+  'objectNamespace',
+  'storageNamespace',
+  'destination',
+]
+
+/** Argo CD knows the cluster in which it runs under both of these. */
+const argoLocalCluster = { address: 'https://kubernetes.default.svc', name: 'in-cluster' }
+
 /** Checks whether an import is output from the running cluster, and not a file that a tool installs from. */
 export const isLiveClusterOutput = ({ kind }: Pick<ImportedRelease, 'kind'>): boolean =>
   kind === 'config-secret' || kind === 'helm-output'
 
-/** Returns the identity of an imported release. `texts` are the files that it was read from. */
-export function getReleaseIdentity(input: ImportedRelease, texts: readonly string[]): ReleaseIdentity {
-  const { release, installer } = input
-  if (!installer || isLiveClusterOutput(input)) return release
-  const { tool, name, namespace, storageNamespace } = installer
+/** Returns the identity of an imported release. `fileTexts` are the files that it was read from. */
+export function getReleaseIdentity(imported: ImportedRelease, fileTexts: readonly string[]): ReleaseIdentity {
+  const { release, installer } = imported
+  if (!installer || isLiveClusterOutput(imported)) return release
+  const { tool } = installer
   if (!installerTraitsById[tool].isGitOps) return { ...release, tool }
-  const application = (tool === 'argo-cd' ? texts : [])
+  return {
+    ...release,
+    tool,
+    objectName: installer.name,
+    objectNamespace: installer.namespace,
+    storageNamespace: installer.storageNamespace,
+    destination: tool === 'argo-cd' ? findArgoDestination(installer.name, fileTexts) : undefined,
+  }
+}
+
+/** Finds the address, or else the name, of the cluster to which an Application deploys. */
+function findArgoDestination(
+  applicationName: string | undefined,
+  fileTexts: readonly string[],
+): string | undefined {
+  const application = fileTexts
     .flatMap((text) => parseKubernetesObjects(text))
-    .find((object) => object['kind'] === 'Application' && read.string(object, ['metadata', 'name']) === name)
-  const destination = ['server', 'name']
-    .map((key) => read.string(application, ['spec', 'destination', key]))
-    .find(Boolean)
-  return { ...release, tool, objectName: name, objectNamespace: namespace, storageNamespace, destination }
+    .find(
+      (object) =>
+        object['kind'] === 'Application' && read.string(object, ['metadata', 'name']) === applicationName,
+    )
+  const serverAddress = read.string(application, ['spec', 'destination', 'server'])
+  if (serverAddress !== '') return serverAddress
+  const clusterName = read.string(application, ['spec', 'destination', 'name'])
+  return clusterName === '' ? undefined : clusterName
 }
 
 /**
- * Fills in the defaults of the tool, so that two identities can be compared. A HelmRelease without a
- * namespace gets one when it is applied, which is null here. Source: docs/spec/v2/helmreleases.md of
- * fluxcd/helm-controller.
+ * Lists the differences that make a tool install another release. A field that only one side knows does not
+ * count.
  */
-function applyToolDefaults(
-  identity: ReleaseIdentity,
-  otherIdentity: ReleaseIdentity,
-): { readonly [F in Field]?: string | null | undefined } {
-  const { name, namespace, objectNamespace, storageNamespace, destination } = identity
-  // The other fields belong to one tool, so they cannot be compared between two.
-  if (identity.tool !== otherIdentity.tool) return { name, namespace }
-  if (destination === 'https://kubernetes.default.svc') return { ...identity, destination: 'in-cluster' }
-  if (!identity.tool || !installerTraitsById[identity.tool].defaultsToObjectNamespace) return identity
+export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
+  const oldIdentity = toComparableIdentity(from, to)
+  const newIdentity = toComparableIdentity(to, from)
+  const changes: IdentityChange[] = []
+  for (const field of comparedFields) {
+    const before = oldIdentity[field]
+    const after = newIdentity[field]
+    const isKnownOnBothSides = before !== undefined && after !== undefined
+    if (isKnownOnBothSides && before !== after) changes.push({ field, before, after })
+  }
+  return changes
+}
+
+/**
+ * An undefined field is not compared. Null is compared: it is the namespace that a HelmRelease only gets when
+ * it is applied.
+ */
+type ComparableIdentity = { readonly [F in IdentityField]?: string | null | undefined }
+
+/**
+ * Normalises an identity for the comparison with another one, so that two spellings of the same thing are
+ * equal.
+ */
+function toComparableIdentity(identity: ReleaseIdentity, otherIdentity: ReleaseIdentity): ComparableIdentity {
+  const { tool, name, namespace, objectNamespace, storageNamespace, destination } = identity
+  // Two different tools have only these fields in common.
+  if (tool !== otherIdentity.tool) return { name, namespace }
+  if (destination === argoLocalCluster.address) return { ...identity, destination: argoLocalCluster.name }
+  if (!tool || !installerTraitsById[tool].defaultsToObjectNamespace) return identity
+
+  // Flux uses the namespace of the HelmRelease as the default. If only the other side states that namespace,
+  // we assume that both are applied there. Source: docs/spec/v2/helmreleases.md of fluxcd/helm-controller.
   const defaultNamespace = objectNamespace ?? otherIdentity.objectNamespace ?? null
   return {
     ...identity,
@@ -90,18 +143,20 @@ function applyToolDefaults(
 }
 
 /**
- * Lists the differences that make a tool install another release. A field that only one side knows does not
- * count.
+ * Explains what a change of identity does to the release and its data. `runningRelease` is null if it cannot
+ * be rendered.
  */
-export function compareIdentities(from: ReleaseIdentity, to: ReleaseIdentity): readonly IdentityChange[] {
-  const [oldIdentity, newIdentity] = [applyToolDefaults(from, to), applyToolDefaults(to, from)]
-  return (Object.keys(identityTitles) as Field[]).flatMap((field) => {
-    const [before, after] = [oldIdentity[field], newIdentity[field]]
-    return before === undefined || after === undefined || before === after ? [] : [{ field, before, after }]
-  })
+export function describeReplacement(
+  tool: ReleaseIdentity['tool'],
+  changes: readonly IdentityChange[],
+  runningRelease: RenderedRelease | null,
+): readonly string[] {
+  const sentences = [describeOldReleaseOutcome(tool)]
+  if (runningRelease) sentences.push(describeDataOutcome(runningRelease, changes))
+  return sentences
 }
 
-function describeRemoval(tool: ReleaseIdentity['tool']): string {
+function describeOldReleaseOutcome(tool: ReleaseIdentity['tool']): string {
   const toolDescription = tool && getInstallerOperations({ tool }).describeRenaming?.()
   return (
     toolDescription ??
@@ -109,36 +164,27 @@ function describeRemoval(tool: ReleaseIdentity['tool']): string {
   )
 }
 
-const retentionPath = ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']
-const locationFields: ReadonlySet<Field> = new Set(['name', 'namespace', 'destination'])
+const claimRetentionPath = ['spec', 'persistentVolumeClaimRetentionPolicy', 'whenDeleted']
 
 /**
- * The claims of a StatefulSet are named after the release, so only a release of the same name in the same
- * namespace finds them again.
+ * The claims of a StatefulSet are named after the release, so a new release only finds them again if these
+ * fields stay the same.
  */
-function describeDataOutcome(running: RenderedRelease, changes: readonly IdentityChange[]): string {
-  const store = getReleaseStore(running)
+const fieldsThatLocateClaims: ReadonlySet<IdentityField> = new Set(['name', 'namespace', 'destination'])
+
+/** Says whether the data of the running release is deleted, left behind or used again. */
+function describeDataOutcome(runningRelease: RenderedRelease, changes: readonly IdentityChange[]): string {
+  const store = getReleaseStore(runningRelease)
   if (store === 'external-etcd' || store === 'external-database')
     return t`The data stays in the external store. Two virtual clusters must never use it at the same time.`
-  const storeWorkload = findStoreWorkload(running)
+  const storeWorkload = findStoreWorkload(runningRelease)
   const dataLocation = findDataLocation(storeWorkload).kind
-  if (
-    dataLocation === 'emptyDir' ||
-    (dataLocation === 'claims' && read.string(storeWorkload?.object, retentionPath) === 'Delete')
-  )
+  const deletesClaims =
+    dataLocation === 'claims' && read.string(storeWorkload?.object, claimRetentionPath) === 'Delete'
+  if (dataLocation === 'emptyDir' || deletesClaims)
     return t`The data is deleted with the old release. The new virtual cluster starts empty.`
   if (dataLocation !== 'claims') return t`The data stays on your own volume, if that outlives the pod.`
-  return changes.some(({ field }) => locationFields.has(field))
+  return changes.some(({ field }) => fieldsThatLocateClaims.has(field))
     ? t`The new virtual cluster starts empty. The old data stays on its volume until the claim or the namespace is deleted.`
     : t`The volume with the data of the control plane is kept and used again. The volumes of workloads can be lost.`
 }
-
-/**
- * Explains what a change of identity does to the release and its data. `running` is null if the running
- * release cannot be rendered.
- */
-export const describeReplacement = (
-  tool: ReleaseIdentity['tool'],
-  changes: readonly IdentityChange[],
-  running: RenderedRelease | null,
-): readonly string[] => [describeRemoval(tool), ...(running ? [describeDataOutcome(running, changes)] : [])]

@@ -9,9 +9,11 @@ import { importIfAboutVcluster, type NamedFile } from './identify.ts'
 import type { ImportedCluster } from './imported-cluster.ts'
 import { describeUnknownManifest } from './unevaluated-installers.ts'
 
-// Imports the virtual clusters of one file that the evaluation of its repository has left out, wholly or in
-// part. Whatever cannot be imported becomes a "fault": a failure, or a "gap" that we do not evaluate.
+// Imports the virtual clusters of a single file. This is the fallback for releases that we did not find by
+// following the repository's Flux objects, Applications, scripts and modules, which is called evaluating it.
+// What cannot be imported is reported as a failure, or as a gap (a part that we do not check).
 
+/** An imported virtual cluster before it gets its unique label, which depends on all the others. */
 export type UnlabelledCluster = Omit<ImportedCluster, 'uniqueLabel'>
 
 export interface FileImport {
@@ -22,32 +24,50 @@ export interface FileImport {
 interface ImportContext {
   readonly repository: RepositoryWithFiles
   /** The objects of all files, such as ConfigMaps, from which a release may take values. */
-  readonly sourceObjects: readonly JsonObject[]
+  readonly objectsFromOtherFiles: readonly JsonObject[]
 }
 
-const nothingImported: FileImport = { clusters: [], faults: [] }
-const onlyCluster = (cluster: UnlabelledCluster): FileImport => ({ clusters: [cluster], faults: [] })
-const onlyFault = (fault: ImportProblem): FileImport => ({ clusters: [], faults: [fault] })
+/** The evaluation of a repository finds these kinds of release if anything installs them. */
+const evaluatedKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'config-text'])
 
-/** Imports a file of which the evaluation has used nothing. */
+const yamlFilePattern = /\.ya?ml$/
+/**
+ * Matches values for a vCluster dependency: an indented key `vcluster:`, or a parameter such as
+ * `name: vcluster.sync`.
+ */
+const vclusterValuesPattern = /^[ \t]+vcluster:|name: ["']?vcluster\./m
+/** Matches the folder that an Application installs, as in `path: charts/team`. */
+const sourceFolderPattern = /\bpath: ["']?(?<sourceFolder>[\w./-]+)/
+/** Matches `chart:` outside a comment, with which an Application names a chart of a Helm repository. */
+const remoteChartPattern = /^[^#\n]*\bchart:/m
+
+const nothingImported: FileImport = { clusters: [], faults: [] }
+const toClusterResult = (cluster: UnlabelledCluster): FileImport => ({ clusters: [cluster], faults: [] })
+const toProblemResult = (problem: ImportProblem): FileImport => ({ clusters: [], faults: [problem] })
+
+/** Imports all releases of a file. */
 export async function importWholeFile(file: NamedFile, context: ImportContext): Promise<FileImport> {
   const { repository } = context
   const result = await importText(file, file.text, context)
-  if (!result) {
-    // A chart's own files, such as its defaults and tests, install nothing.
-    const message = belongsToChart(file, repository) ? null : describeUnknownManifest(file)
-    return message === null ? nothingImported : onlyFault(createGapProblem(file, message))
+  if (!result) return reportUnknownManifest(file, repository)
+  if (isApplicationOfOtherChart(result, file, repository)) return nothingImported
+  if (result.ok)
+    return toClusterResult(
+      createCluster({ file, importedRelease: result, releaseIdInFile: null }, repository),
+    )
+  if (result.reason === 'several') {
+    const releaseIds = result.options
+    return importSeveralReleases(file, releaseIds, context)
   }
-  if (isForOtherChart(result, file, repository)) return nothingImported
-  if (result.ok) return onlyCluster(createCluster(file, result, null, repository))
-  if (result.reason === 'several') return importSeveralReleases(file, result.options, context)
   const isTooLong = file.text.length > inputLimits.textCharacters
-  return onlyFault(isTooLong ? createGapProblem(file, result.message) : createFailureProblem(file, result))
+  return toProblemResult(
+    isTooLong ? createGapProblem(file, result.message) : createFailureProblem(file, result),
+  )
 }
 
 /**
- * Imports the releases in `remainingText`, which is the text of a file without the releases that the
- * evaluation has used.
+ * Imports only some releases of a file. `remainingText` is the file without the releases that are already
+ * known.
  */
 export async function importRemainingReleases(
   file: NamedFile,
@@ -55,10 +75,21 @@ export async function importRemainingReleases(
   context: ImportContext,
 ): Promise<FileImport> {
   const result = await importText(file, remainingText, context)
-  if (!result || isForOtherChart(result, file, context.repository)) return nothingImported
+  if (!result || isApplicationOfOtherChart(result, file, context.repository)) return nothingImported
   if (result.ok) return reimportFromWholeFile(file, result, context)
-  if (result.reason === 'several') return importSeveralReleases(file, result.options, context)
-  return onlyFault({ ...createFailureProblem(file, result), isGap: true })
+  if (result.reason === 'several') {
+    const releaseIds = result.options
+    return importSeveralReleases(file, releaseIds, context)
+  }
+  return toProblemResult({ ...createFailureProblem(file, result), isGap: true })
+}
+
+/** Reports a gap if a file that no importer recognises installs vCluster all the same. */
+function reportUnknownManifest(file: NamedFile, repository: RepositoryWithFiles): FileImport {
+  // A chart's own files, such as its defaults and tests, install nothing.
+  if (belongsToChart(file, repository)) return nothingImported
+  const message = describeUnknownManifest(file)
+  return message === null ? nothingImported : toProblemResult(createGapProblem(file, message))
 }
 
 /** Imports the only remaining release again from the whole file, so that it can be edited there. */
@@ -67,11 +98,15 @@ async function reimportFromWholeFile(
   { title, release: { name, namespace } }: ImportedRelease,
   context: ImportContext,
 ): Promise<FileImport> {
-  const releaseId = name === undefined || namespace === undefined ? title : `${namespace}/${name}`
-  const result = await importRelease(file, releaseId, context)
+  const releaseIdInFile = name === undefined || namespace === undefined ? title : `${namespace}/${name}`
+  const result = await importReleaseById(file, releaseIdInFile, context)
   if (result.ok && result.title === title)
-    return onlyCluster(createCluster(file, result, releaseId, context.repository))
-  return onlyFault(createGapProblem(file, t`${title} is in a file with other releases, and is not checked.`))
+    return toClusterResult(
+      createCluster({ file, importedRelease: result, releaseIdInFile }, context.repository),
+    )
+  return toProblemResult(
+    createGapProblem(file, t`${title} is in a file with other releases, and is not checked.`),
+  )
 }
 
 async function importSeveralReleases(
@@ -80,94 +115,104 @@ async function importSeveralReleases(
   context: ImportContext,
 ): Promise<FileImport> {
   const clusters: UnlabelledCluster[] = []
-  const faults: ImportProblem[] = []
-  for (const releaseId of releaseIds.slice(0, inputLimits.releases)) {
-    const result = await importRelease(file, releaseId, context)
-    if (result.ok) clusters.push(createCluster(file, result, releaseId, context.repository))
-    else faults.push(createFailureProblem(file, result))
+  const problems: ImportProblem[] = []
+  for (const releaseIdInFile of releaseIds.slice(0, inputLimits.releases)) {
+    const result = await importReleaseById(file, releaseIdInFile, context)
+    if (result.ok) {
+      clusters.push(createCluster({ file, importedRelease: result, releaseIdInFile }, context.repository))
+    } else {
+      problems.push(createFailureProblem(file, result))
+    }
   }
   const omittedCount = releaseIds.length - inputLimits.releases
-  if (omittedCount > 0)
-    faults.push({
-      file,
-      line: 1,
-      column: 1,
-      message: t`${omittedCount} more virtual clusters are not listed.`,
-    })
-  return { clusters, faults }
+  if (omittedCount > 0) {
+    const message = t`${omittedCount} more virtual clusters are not listed.`
+    problems.push({ file, line: 1, column: 1, message })
+  }
+  return { clusters, faults: problems }
 }
 
 /** Imports `text` as the content of `file`. The result is null if it is not about vCluster. */
-const importText = (file: NamedFile, text: string, { repository, sourceObjects }: ImportContext) =>
-  importIfAboutVcluster(text === file.text ? file : { ...file, text }, {
+function importText(file: NamedFile, text: string, { repository, objectsFromOtherFiles }: ImportContext) {
+  const fileWithText = text === file.text ? file : { ...file, text }
+  return importIfAboutVcluster(fileWithText, {
     filePath: repository.getPath(file),
-    neighbourObjects: sourceObjects,
+    neighbourObjects: objectsFromOtherFiles,
     chartYamlText: findNeighbouringChartYaml(file, repository)?.text,
   })
+}
 
-const importRelease = (
+function importReleaseById(
   file: NamedFile,
   releaseId: string,
-  { sourceObjects }: ImportContext,
-): Promise<ImportResult> =>
-  readInput(file.text, { release: releaseId, objectsFromOtherFiles: sourceObjects, path: file.name })
+  { objectsFromOtherFiles }: ImportContext,
+): Promise<ImportResult> {
+  return readInput(file.text, { release: releaseId, objectsFromOtherFiles, path: file.name })
+}
 
 function findNeighbouringChartYaml(
   file: NamedFile,
   { getFile, getPath }: RepositoryWithFiles,
 ): NamedFile | null {
   const chartYaml = getFile(toNormalizedPath(getPath(file), '../Chart.yaml'))
-  const isReadable = chartYaml.encoding !== null
-  return isReadable ? chartYaml : null
+  // A file that is missing or unreadable is returned without an encoding.
+  return chartYaml.encoding === null ? null : chartYaml
 }
 
 /** Checks whether a file is at the top of any chart, or in a subfolder of a copy of the vCluster chart. */
-const belongsToChart = (file: NamedFile, repository: RepositoryWithFiles): boolean =>
-  findNeighbouringChartYaml(file, repository) !== null ||
-  repository.isChartYamlOfVcluster(toNormalizedPath(repository.getPath(file), '../../Chart.yaml'))
+function belongsToChart(file: NamedFile, repository: RepositoryWithFiles): boolean {
+  if (findNeighbouringChartYaml(file, repository)) return true
+  const parentChartYamlPath = toNormalizedPath(repository.getPath(file), '../../Chart.yaml')
+  return repository.isChartYamlOfVcluster(parentChartYamlPath)
+}
 
-const createCluster = (
-  file: NamedFile,
-  input: ImportedRelease,
-  releaseId: string | null,
+function createCluster(
+  release: Pick<ImportedCluster, 'file' | 'importedRelease' | 'releaseIdInFile'>,
   repository: RepositoryWithFiles,
-): UnlabelledCluster => ({
-  file,
-  importedRelease: input,
-  releaseIdInFile: releaseId,
-  tracedCluster: null,
-  isInstallerFound: guessIsInstalled(input, repository.getPath(file), repository),
-})
-
-/** The kinds of import that the evaluation of a repository finds by itself. */
-const evaluatedKinds = new Set<ImportedRelease['kind']>(['flux', 'argo-cd', 'config-text'])
-
-/** Guesses whether anything installs a release. Returns null if a gap may do so. */
-function guessIsInstalled(
-  input: ImportedRelease,
-  filePath: string,
-  repository: RepositoryWithFiles,
-): boolean | null {
-  if (!repository.definesWhatIsInstalled) return true
-  if (repository.isFileInRelevantGap(filePath)) return null
-  if (!/\.ya?ml$/.test(filePath)) return true
-  // The evaluation would have reached these two kinds of file if anything installed them.
-  if (evaluatedKinds.has(input.kind)) return false
-  const isSpareValuesFile = input.installer === null && repository.isLocatedLikeUsedFile(filePath)
-  return !isSpareValuesFile
+): UnlabelledCluster {
+  const filePath = repository.getPath(release.file)
+  return {
+    ...release,
+    // Only the evaluation of a repository traces values to the files that set them.
+    tracedCluster: null,
+    isInstallerFound: guessIsInstalled(release.importedRelease, filePath, repository),
+  }
 }
 
 /**
- * Checks whether an Application that could not be evaluated only passes values to a local chart, and none of
- * them are for vCluster.
+ * Guesses whether anything installs a release that the evaluation has not reached. Returns null if that is
+ * unknown.
  */
-function isForOtherChart(result: ImportResult, file: NamedFile, repository: RepositoryWithFiles): boolean {
-  if (!result.ok || result.kind !== 'argo-cd' || !repository.isFileInRelevantGap(repository.getPath(file)))
-    return false
-  const hasVclusterValues = /^[ \t]+vcluster:|name: ["']?vcluster\./m.test(file.text)
-  if (hasVclusterValues) return false
-  const sourcePath = /\bpath: ["']?(?<sourcePath>[\w./-]+)/.exec(file.text)?.groups?.['sourcePath'] ?? ''
-  const localChart = repository.getFile(toNormalizedPath(sourcePath, 'Chart.yaml'))
-  const namesRegistryChart = /^[^#\n]*\bchart:/m.test(file.text)
-  return localChart.text.includes('dependencies:') && !namesRegistryChart
+function guessIsInstalled(
+  { kind, installer }: ImportedRelease,
+  filePath: string,
+  repository: RepositoryWithFiles,
+): boolean | null {
+  // In a set of unrelated files, each file counts as installed.
+  if (!repository.definesWhatIsInstalled) return true
+  // A part that we could not evaluate uses this file, and may install it.
+  if (repository.isFileInRelevantGap(filePath)) return null
+  if (!yamlFilePattern.test(filePath)) return true
+  if (evaluatedKinds.has(kind)) return false
+  // For example, `teams/b/values.yaml` is unused if the evaluation has only reached `teams/a/values.yaml`.
+  const isUnusedValuesFile = installer === null && repository.isLocatedLikeUsedFile(filePath)
+  return !isUnusedValuesFile
+}
+
+/**
+ * Recognises an Application that we could not evaluate, and that installs a local chart with dependencies,
+ * but passes no values to vCluster. Its values must not be mistaken for those of a virtual cluster.
+ */
+function isApplicationOfOtherChart(
+  result: ImportResult,
+  file: NamedFile,
+  repository: RepositoryWithFiles,
+): boolean {
+  const isUnevaluatedApplication =
+    result.ok && result.kind === 'argo-cd' && repository.isFileInRelevantGap(repository.getPath(file))
+  if (!isUnevaluatedApplication || vclusterValuesPattern.test(file.text)) return false
+  const sourceFolder = sourceFolderPattern.exec(file.text)?.groups?.['sourceFolder'] ?? ''
+  const localChartYaml = repository.getFile(toNormalizedPath(sourceFolder, 'Chart.yaml'))
+  const hasDependencies = localChartYaml.text.includes('dependencies:')
+  return hasDependencies && !remoteChartPattern.test(file.text)
 }

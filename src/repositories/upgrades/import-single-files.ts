@@ -3,101 +3,135 @@ import { mayConcernVcluster } from '../evaluate/about-vcluster.ts'
 import type { RepositoryWithFiles } from './evaluate-files.ts'
 import { createGapProblem, type ImportProblem, findSkippedFileProblem } from './import-problems.ts'
 import { importIfAboutVcluster, type NamedFile } from './identify.ts'
-import { type FileImport, importRemainingReleases, importWholeFile } from './import-file.ts'
+import {
+  type FileImport,
+  importRemainingReleases,
+  importWholeFile,
+  type UnlabelledCluster,
+} from './import-file.ts'
 import { isReadme } from './installer-files.ts'
-import { extractUnusedReleases, indexUsedLines } from './other-releases.ts'
+import { extractRemainingReleases, indexEvaluatedLines } from './other-releases.ts'
 import { listValuesSources, listSourceFiles } from './values-sources.ts'
 
-// The evaluation of a repository "covers" the files that it has handled. This module imports the rest one by
-// one, such as a lone values file or saved output of Helm. A "gap" is a part that we report as not evaluated.
+// Evaluating a repository follows its Flux objects, Applications, scripts and modules to their virtual
+// clusters. This file imports the files that remain after that one by one, such as a lone values file or
+// saved output of Helm. It also reports gaps, which are parts that we cannot check.
 
 /** Matches the chart name in saved output of Helm or kubectl, such as `vcluster-0.36.1`. */
 const releaseChartPattern = /\bvcluster(?:-k8s|-k0s|-eks|-pro)?-\d+\.\d+\.\d/
-
-/** Checks whether we have read a file, and it is of a kind that could install vCluster or list releases. */
-export function isCandidateFile({ name, text, unreadReason }: NamedFile): boolean {
-  if (unreadReason) return false
-  const isYamlOrTerraform = /\.(?:ya?ml(?:\.example|\.sample)?|tf|tfvars|gotmpl)$/i.test(name)
-  const hasExtension = /\.\w+$/.test(name)
-  return isYamlOrTerraform || !hasExtension || (!isReadme(name) && releaseChartPattern.test(text))
-}
+/** Matches `values.yaml`, `values.yaml.example`, `main.tf` and `helmfile.gotmpl`. */
+const yamlOrTerraformPattern = /\.(?:ya?ml(?:\.example|\.sample)?|tf|tfvars|gotmpl)$/i
+const fileExtensionPattern = /\.\w+$/
 
 interface SingleFileImports extends FileImport {
   /** The other files from which these clusters take values, such as that of a ConfigMap. */
   readonly valuesSourceFiles: ReadonlySet<NamedFile>
 }
 
-/** Imports the virtual clusters that the evaluation of the repository has left out. */
+/** A file with releases that the evaluation has not reached. */
+interface RemainingFile {
+  readonly file: NamedFile
+  /** If the evaluation has reached some releases of the file, this text has only the others. */
+  readonly remainingText?: string
+}
+
+/** Imports the virtual clusters that the evaluation of the repository has not reached. */
 export async function importSingleFiles(
   files: readonly NamedFile[],
   repository: RepositoryWithFiles,
 ): Promise<SingleFileImports> {
   const candidateFiles = files.filter(isCandidateFile)
-  const usedLinesByPath = indexUsedLines([...repository.clusters, ...repository.unreferencedClusters])
-  const leftovers = candidateFiles.flatMap((file) => findLeftover(file, repository, usedLinesByPath) ?? [])
-  const valuesSources = leftovers.length > 0 ? listValuesSources(files) : []
-  const context = { repository, sourceObjects: valuesSources.map(({ object }) => object) }
+  const evaluatedLinesByPath = indexEvaluatedLines([
+    ...repository.clusters,
+    ...repository.unreferencedClusters,
+  ])
+  const remainingFiles = candidateFiles
+    .map((file) => findRemainingPart(file, repository, evaluatedLinesByPath))
+    .filter((remainingFile) => remainingFile !== null)
+  const imports = await importRemainingFiles(remainingFiles, files, repository)
 
+  const problems = [...imports.faults]
+  for (const file of candidateFiles) {
+    if (evaluatedLinesByPath.has(repository.getPath(file))) continue
+    const gap = (await findTemplateGap(file, repository)) ?? findChartCopyGap(file, repository)
+    if (gap) problems.push(gap)
+  }
+  for (const file of files) {
+    const problem = findSkippedFileProblem(file, repository)
+    if (problem) problems.push(problem)
+  }
+  return { ...imports, faults: problems }
+}
+
+/** Checks whether we have read a file, and it is of a kind that could install vCluster or list releases. */
+export function isCandidateFile({ name, text, unreadReason }: NamedFile): boolean {
+  if (unreadReason) return false
+  // Scripts and Makefiles often have no extension.
+  if (yamlOrTerraformPattern.test(name) || !fileExtensionPattern.test(name)) return true
+  return !isReadme(name) && releaseChartPattern.test(text)
+}
+
+/** Returns what is still to be imported of a file: all of it, some releases, or nothing (null). */
+function findRemainingPart(
+  file: NamedFile,
+  { isFileFullyEvaluated, getPath }: RepositoryWithFiles,
+  evaluatedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
+): RemainingFile | null {
+  const filePath = getPath(file)
+  if (!isFileFullyEvaluated(filePath))
+    return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
+  const evaluatedLines = evaluatedLinesByPath.get(filePath)
+  if (!evaluatedLines) return null
+  const remainingText = extractRemainingReleases(file.text, evaluatedLines)
+  return remainingText ? { file, remainingText } : null
+}
+
+/** Imports each remaining file. Its releases may take values from any of `allFiles`. */
+async function importRemainingFiles(
+  remainingFiles: readonly RemainingFile[],
+  allFiles: readonly NamedFile[],
+  repository: RepositoryWithFiles,
+): Promise<SingleFileImports> {
+  const valuesSources = remainingFiles.length > 0 ? listValuesSources(allFiles) : []
+  const context = { repository, objectsFromOtherFiles: valuesSources.map(({ object }) => object) }
   const imports: FileImport[] = []
-  for (const { file, remainingText } of leftovers) {
+  for (const { file, remainingText } of remainingFiles) {
     if (remainingText === undefined) imports.push(await importWholeFile(file, context))
     else imports.push(await importRemainingReleases(file, remainingText, context))
   }
 
-  const faults = imports.flatMap((fileImport) => fileImport.faults)
-  const unusedFiles = candidateFiles.filter((file) => !usedLinesByPath.has(repository.getPath(file)))
-  for (const file of unusedFiles) {
-    const gap = await findTemplateOrChartGap(file, repository)
-    if (gap) faults.push(gap)
-  }
-
   const clusters = imports.flatMap((fileImport) => fileImport.clusters)
-  const usedSourceObjects = clusters.flatMap(({ importedRelease }) => importedRelease.usedObjects)
-  const valuesSourceFiles = listSourceFiles(usedSourceObjects, valuesSources)
+  const usedObjects = clusters.flatMap(({ importedRelease }) => importedRelease.usedObjects)
+  const valuesSourceFiles = listSourceFiles(usedObjects, valuesSources)
+  // A values file that another file refers to is not a virtual cluster of its own.
+  const isReferencedValuesFile = ({ file, importedRelease }: UnlabelledCluster): boolean =>
+    importedRelease.installer === null && valuesSourceFiles.has(file)
   return {
-    // A values file that another file refers to is not a virtual cluster of its own.
-    clusters: clusters.filter(
-      ({ file, importedRelease }) => importedRelease.installer !== null || !valuesSourceFiles.has(file),
-    ),
-    faults: [...faults, ...files.flatMap((file) => findSkippedFileProblem(file, repository) ?? [])],
+    clusters: clusters.filter((cluster) => !isReferencedValuesFile(cluster)),
+    faults: imports.flatMap((fileImport) => fileImport.faults),
     valuesSourceFiles,
   }
 }
 
-/** A file that is still to be imported. */
-interface Leftover {
-  readonly file: NamedFile
-  /** If the evaluation has used some releases of the file, this text has only the others. */
-  readonly remainingText?: string
-}
-
-function findLeftover(
-  file: NamedFile,
-  { isFileFullyEvaluated, getPath }: RepositoryWithFiles,
-  usedLinesByPath: ReadonlyMap<string, ReadonlySet<number>>,
-): Leftover | null {
-  const filePath = getPath(file)
-  if (!isFileFullyEvaluated(filePath))
-    return mayConcernVcluster(`${file.name}\n${file.text}`) ? { file } : null
-  const usedLineNumbers = usedLinesByPath.get(filePath)
-  const remainingText = usedLineNumbers && extractUnusedReleases(file.text, usedLineNumbers)
-  return remainingText ? { file, remainingText } : null
-}
-
-/** Returns a gap for a template, such as `{{team}}/vcluster.yaml`, or for a copy of the vCluster chart. */
-async function findTemplateOrChartGap(
+/** Returns a gap for a file about vCluster whose path is a template, such as `{{team}}/vcluster.yaml`. */
+async function findTemplateGap(
   file: NamedFile,
   repository: RepositoryWithFiles,
 ): Promise<ImportProblem | null> {
-  const path = repository.getPath(file)
-  const isTemplate = path.includes('{{') && repository.isFileFullyEvaluated(path)
-  if (isTemplate && (await importIfAboutVcluster(file, { filePath: path })))
-    return createGapProblem(file, t`The path has a placeholder, so this template is not checked.`, {
-      hidesNoCluster: true,
-    })
+  const filePath = repository.getPath(file)
+  const isTemplate = filePath.includes('{{') && repository.isFileFullyEvaluated(filePath)
+  if (!isTemplate) return null
+  const isAboutVcluster = (await importIfAboutVcluster(file, { filePath })) !== null
+  if (!isAboutVcluster) return null
+  const message = t`The path has a placeholder, so this template is not checked.`
+  return createGapProblem(file, message, { hidesNoCluster: true })
+}
 
-  if (!repository.isChartYamlOfVcluster(path)) return null
+/** Returns a gap for the Chart.yaml of a copy of the vCluster chart. */
+function findChartCopyGap(file: NamedFile, repository: RepositoryWithFiles): ImportProblem | null {
+  if (!repository.isChartYamlOfVcluster(repository.getPath(file))) return null
   const message = t`This is a copy of the vCluster chart. Changes to its defaults are not checked.`
   // Without any other virtual cluster, the copy is probably installed as it is.
-  return createGapProblem(file, message, repository.clusters.length > 0 ? { hidesNoCluster: true } : {})
+  if (repository.clusters.length === 0) return createGapProblem(file, message)
+  return createGapProblem(file, message, { hidesNoCluster: true })
 }

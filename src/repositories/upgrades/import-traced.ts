@@ -4,6 +4,7 @@ import { parseVersion, satisfiesVersionRange } from '../../core/text/go/semver.t
 import { HelmError } from '../../core/text/go/helm-error.ts'
 import {
   acceptHeaderVersion,
+  type ImportNote,
   type ImportResult,
   readInput,
   type ValueLocator,
@@ -18,97 +19,135 @@ import {
 import { isPlaceholder } from '../../core/text/values/placeholders.ts'
 import type { NamedFile } from './identify.ts'
 
+// Converts a virtual cluster of an evaluated repository, whose values know their file and line, to the result
+// of importing a single file. All later code then works with both.
+
+type FileLookup = (filePath: string) => NamedFile
+
+/** A HelmRelease needs a name. The real one replaces this one after the import. */
+const standInReleaseName = 'found'
+
+/** Matches the patch numbers in a version range: 2 and 5 in `>=0.34.2 <0.35.5`. */
+const patchNumberPattern = /(?<=\d\.\d+\.)\d+/g
+/** This stands for the latest patch release of any minor version. */
+const veryHighPatch = '99'
+
+/** Matches the first visible character of a line, or its end if it is blank. */
+const contentStartPattern = /\S|$/
+
 /**
- * Converts a virtual cluster of an evaluated repository to the result of importing a single file, so that all
- * later code works with both. For that, it is wrapped in a made-up HelmRelease and passed to the normal
- * importer.
- * @param getFile returns the file at a path in the repository
+ * Wraps the values in a made-up HelmRelease, passes that to the normal importer, and restores the real
+ * details in the result.
  */
 export async function importTracedCluster(
   cluster: TracedCluster,
-  getFile: (path: string) => NamedFile,
+  getFile: FileLookup,
 ): Promise<ImportResult> {
-  const { tool, name, namespace, version, versionRange, values, unreadableValues, installerObject } = cluster
-  const chartVersion =
-    version?.value ?? (versionRange && (findNewestMinor(versionRange.value) ?? versionRange.value))
-  const release = {
-    apiVersion: 'helm.toolkit.fluxcd.io/v2',
-    kind: 'HelmRelease',
-    metadata: { name: 'found' },
-    spec: {
-      chart: { spec: { chart: 'vcluster', ...(chartVersion !== null && { version: chartVersion }) } },
-      values: toPlainJson(values),
-      // The importer only notes that there are post renderers, so their content does not matter.
-      ...(cluster.postRenderers && { postRenderers: [] }),
-    },
-  }
-  const result = await readInput(JSON.stringify(release), { isKnownToBeVcluster: true })
+  const { tool, name, namespace, installerObject } = cluster
+  const result = await readInput(formatAsHelmRelease(cluster), { isKnownToBeVcluster: true })
   if (!result.ok) return { ...result, line: name.location.line, column: 1 }
-  const input = cluster.isVersionFromHeader ? acceptHeaderVersion(result) : result
+  // A downloaded values file states its chart version only in the comment at its top.
+  const imported = cluster.isVersionFromHeader ? acceptHeaderVersion(result) : result
+  // Values that were converted from the format before 0.20 have other paths than those in the files.
+  const hasOriginalPaths = imported.convertedFromDistro === null
   return {
-    ...input,
+    ...imported,
     title: name.value,
     release: { ...toFieldIfKnown('name', name), ...toFieldIfKnown('namespace', namespace) },
     installer: { tool, ...installerObject },
     ...(cluster.hasUnknownInputs && { hasUnknownInputs: true }),
-    // These fields would describe the made-up HelmRelease, and not the user's files.
+    // These four fields would describe the made-up HelmRelease, and not the user's files.
     definition: undefined,
     file: null,
     valuesOrigin: null,
     valuesFileText: null,
     hasValuesFromSecret: cluster.hasValuesFromSecret === true,
-    // Values that were `converted` from the format before 0.20 have other paths than those in the files.
-    locateValue: input.convertedFromDistro === null ? createValueLocator(cluster, getFile) : () => null,
-    notes: [
-      ...input.notes,
-      ...(cluster.importNotes ?? []),
-      ...unreadableValues.map((source) => ({
-        kind: 'not-included' as const,
-        path: [],
-        message: t`The values in ${source.name} are encrypted or not in the repository.`,
-        mayHideAnySetting: true, // Any setting may be among them.
-      })),
-    ],
+    locateValue: hasOriginalPaths ? createValueLocator(cluster.values, getFile) : () => null,
+    notes: [...imported.notes, ...(cluster.importNotes ?? []), ...listUnreadableValuesNotes(cluster)],
   }
 }
 
-const toFieldIfKnown = (field: string, text: TracedString | null): object =>
-  text === null || isPlaceholder(text.value) ? {} : { [field]: text.value }
+/**
+ * Returns the JSON text of a HelmRelease with the chart version and values of a cluster. Undefined fields are
+ * left out.
+ */
+function formatAsHelmRelease(cluster: TracedCluster): string {
+  return JSON.stringify({
+    apiVersion: 'helm.toolkit.fluxcd.io/v2',
+    kind: 'HelmRelease',
+    metadata: { name: standInReleaseName },
+    spec: {
+      chart: { spec: { chart: 'vcluster', version: chooseChartVersion(cluster) } },
+      values: toPlainJson(cluster.values),
+      // The importer only notes that there are post renderers, so their content does not matter.
+      postRenderers: cluster.postRenderers ? [] : undefined,
+    },
+  })
+}
+
+function chooseChartVersion({ version, versionRange }: TracedCluster): string | undefined {
+  if (version) return version.value
+  if (!versionRange) return undefined
+  return findNewestMinor(versionRange.value) ?? versionRange.value
+}
 
 /** Finds the newest known minor version in a range, which is what the tools install. */
 function findNewestMinor(range: string): string | null {
-  // A minor version fits if one of these patch numbers does: a very high one, those that the range names, or
-  // the first.
-  const patches = ['99', ...(range.match(/(?<=\d\.\d+\.)\d+/g) ?? []), '0']
-  const fits = (minor: string): boolean =>
-    patches.some((patch) => satisfiesVersionRange(range, parseVersion(`${minor}.${patch}`)))
+  // A minor version is in the range if one of its patch releases is. It is enough to try the highest, those
+  // that the range names, and the first.
+  const patchesToTry = [veryHighPatch, ...(range.match(patchNumberPattern) ?? []), '0']
+  const isInRange = (minor: string): boolean =>
+    patchesToTry.some((patch) => satisfiesVersionRange(range, parseVersion(`${minor}.${patch}`)))
   try {
-    return chartMinorsNewestStableFirst.find(fits) ?? null
+    return chartMinorsNewestStableFirst.find(isInRange) ?? null
   } catch (error) {
-    if (error instanceof HelmError) return null
+    const isInvalidRange = error instanceof HelmError
+    if (isInvalidRange) return null
     throw error
   }
 }
 
+function toFieldIfKnown(field: string, text: TracedString | null): object {
+  return text === null || isPlaceholder(text.value) ? {} : { [field]: text.value }
+}
+
+function listUnreadableValuesNotes({ unreadableValues }: TracedCluster): readonly ImportNote[] {
+  return unreadableValues.map((source) => ({
+    kind: 'not-included',
+    path: [],
+    message: t`The values in ${source.name} are encrypted or not in the repository.`,
+    mayHideAnySetting: true,
+  }))
+}
+
 /** Returns a function that finds the key of a value, or of its nearest ancestor, in the file that sets it. */
-const createValueLocator =
-  ({ values }: TracedCluster, getFile: (path: string) => NamedFile): ValueLocator =>
-  (path) => {
-    let node: TracedValue = values
+function createValueLocator(values: TracedValue, getFile: FileLookup): ValueLocator {
+  return (path) => {
+    let deepestValue = values
+    let deepestKey = ''
     let depth = 0
     for (const key of path) {
-      const child = getTracedValue(node, [key])
+      const child = getTracedValue(deepestValue, [key])
       if (!child) break
-      node = child
+      deepestValue = child
+      deepestKey = key
       depth++
     }
     if (depth === 0) return null
-    const file = getFile(node.location.file)
-    const text = file.text.split('\n')[node.location.line - 1] ?? ''
-    const keyOffset = text.indexOf(path[depth - 1] ?? '')
-    // Columns start at 1. Without the key on that line, the span starts at its first visible character.
-    const start = (keyOffset < 0 ? text.search(/\S|$/) : keyOffset) + 1
-    const end = Math.max(start, text.trimEnd().length + 1)
-    const [startLine, endLine] = [node.location.line, node.location.line]
-    return { startLine, startColumn: start, endLine, endColumn: end, depth, file: file.name }
+    const { file: filePath, line } = deepestValue.location
+    const file = getFile(filePath)
+    const lineText = file.text.split('\n')[line - 1] ?? ''
+    const { startColumn, endColumn } = findKeyColumns(lineText, deepestKey)
+    return { startLine: line, startColumn, endLine: line, endColumn, depth, file: file.name }
   }
+}
+
+/**
+ * Returns the columns from a key to the end of its line, or of the whole content if the key is not on the
+ * line. The first column is 1.
+ */
+function findKeyColumns(lineText: string, key: string) {
+  const startOffset = lineText.includes(key) ? lineText.indexOf(key) : lineText.search(contentStartPattern)
+  const endOffset = Math.max(startOffset, lineText.trimEnd().length)
+  return { startColumn: startOffset + 1, endColumn: endOffset + 1 }
+}

@@ -265,8 +265,7 @@ function findCalledModule(
   filePath: string,
   modulesByFolder: ReadonlyMap<string, TerraformModule>,
 ): TerraformModule | undefined {
-  const isScript = false
-  return listCandidatePaths(source, { filePath, callerPath: filePath }, isScript)
+  return listCandidatePaths(source, { filePath, isScript: false })
     .map((folder) => modulesByFolder.get(folder))
     .find((module) => module !== undefined)
 }

@@ -6,46 +6,76 @@ import { getFolderPath } from '../../core/text/basics.ts'
 // Resolves a path in a script or Terraform module, such as `${SCRIPT_DIR}/values.yaml`, to paths in the
 // repository.
 
-/**
- * Matches a variable or command at the start of a path that stands for the folder of the script, or one above
- * it, such as `${SCRIPT_DIR}/`, `${path.root}/` or `${{ github.workspace }}/`.
- */
-const baseFolderPattern =
-  /^\$?\{+ ?(?:(?:cd|dirname|git rev-parse|realpath|shell) [^}]*|path\.(?:root|cwd)|get_repo_root\(\)|github\.workspace|justfile_directory\(\)|\.?(?:(?:script|repo|project|root|base|top|taskfile|makefile|git|this|current|work|ci_project|github)s?_?)?(?:dir|root|path|pwd|curdir|here|workspace)) ?\}+\//i
+/** Matches a command that prints a folder, such as `dirname "$0"`. */
+const folderCommandPattern = /(?:cd|dirname|git rev-parse|realpath|shell) [^}]*/
+/** Matches the names that Terraform, Terragrunt, GitHub Actions and just have for such a folder. */
+const builtInFolderPattern = /path\.(?:root|cwd)|get_repo_root\(\)|github\.workspace|justfile_directory\(\)/
+/** Matches the optional first word of a variable for a folder, such as `SCRIPT_` in `SCRIPT_DIR`. */
+const variablePrefixPattern =
+  /\.?(?:(?:script|repo|project|root|base|top|taskfile|makefile|git|this|current|work|ci_project|github)s?_?)?/
+/** Matches the last word of such a variable. */
+const variableSuffixPattern = /(?:dir|root|path|pwd|curdir|here|workspace)/
+
+const baseFolderAlternatives = [
+  folderCommandPattern.source,
+  builtInFolderPattern.source,
+  variablePrefixPattern.source + variableSuffixPattern.source,
+].join('|')
 
 /**
- * The file that names a path, and the file from whose folder it runs. They differ in a module of Terraform.
+ * Matches the start of a path that stands for the folder in which the file runs, or one above it:
+ * `${SCRIPT_DIR}/`, `${path.root}/` or `${{ github.workspace }}/`.
  */
+const baseFolderPattern = new RegExp(String.raw`^\$?\{+ ?(?:${baseFolderAlternatives}) ?\}+/`, 'i')
+
+/** Matches `/etc/values.yaml`, `~/values.yaml` and `https://example.com/values.yaml`. */
+const outsideRepositoryPattern = /^[/~]|:\/\//
+
+/** The place where a path is written. */
 export interface PathOrigin {
+  /** The file that contains the path. */
   readonly filePath: string
-  readonly callerPath: string
+  /**
+   * If that file is in a Terraform module, this is the file that calls the module. Terraform runs in its
+   * folder.
+   */
+  readonly moduleCallerPath?: string | undefined
+  /**
+   * A script can run in its own folder or in any above it, but Terraform and Helmfile run in that of their
+   * file.
+   */
+  readonly isScript: boolean
 }
 
 /**
- * Lists the paths in the repository that a written path can mean, the most likely first. Returns none if it
- * depends on a variable. A script can run in its own folder or in any above it, but Terraform and Helmfile
- * run in that of their file.
+ * Lists the paths in the repository that a written path can mean, the most likely first. For example,
+ * `values.yaml` in the script `ci/deploy.sh` gives `ci/values.yaml` and `values.yaml`. Returns none if the
+ * path depends on an unknown variable.
  */
 export function listCandidatePaths(
   writtenPath: string,
-  { filePath, callerPath }: PathOrigin,
-  isScript: boolean,
+  { filePath, moduleCallerPath = filePath, isScript }: PathOrigin,
 ): readonly string[] {
-  const pathWithoutOwnFolder = writtenPath.replace(currentFolderExpression, '.')
-  const path = pathWithoutOwnFolder.replace(baseFolderPattern, './')
-  const isOutsideRepository = /^[/~]|:\/\//.test(path)
-  if (isPlaceholder(path) || isOutsideRepository) return []
-  // A path such as `${path.module}/values.yaml` starts at the file that names it. Any other starts at the
-  // caller.
-  const startsAtOwnFolder = pathWithoutOwnFolder !== writtenPath
-  let currentFolder = getFolderPath(startsAtOwnFolder ? filePath : callerPath)
-  const folders = [currentFolder]
-  const mayRunInParent = isScript || writtenPath.includes('get_repo_root')
-  if (mayRunInParent) {
-    while (currentFolder !== '') {
-      currentFolder = getFolderPath(currentFolder)
-      folders.push(currentFolder)
-    }
+  // This turns `${path.module}/values.yaml` into `./values.yaml`.
+  const pathWithoutModuleFolder = writtenPath.replace(currentFolderExpression, '.')
+  const startsAtModuleFolder = pathWithoutModuleFolder !== writtenPath
+  const relativePath = pathWithoutModuleFolder.replace(baseFolderPattern, './')
+  if (isPlaceholder(relativePath) || outsideRepositoryPattern.test(relativePath)) return []
+
+  const startFolder = getFolderPath(startsAtModuleFolder ? filePath : moduleCallerPath)
+  // Terragrunt's `get_repo_root()` is a folder above the file, too.
+  const mayStartHigherUp = isScript || writtenPath.includes('get_repo_root')
+  const folders = mayStartHigherUp ? listFolderAndParents(startFolder) : [startFolder]
+  return folders.map((folder) => toNormalizedPath(folder, relativePath))
+}
+
+/** For `a/b`, returns `a/b`, `a` and the empty path of the root. */
+function listFolderAndParents(folder: string): readonly string[] {
+  const folders = [folder]
+  let parent = folder
+  while (parent !== '') {
+    parent = getFolderPath(parent)
+    folders.push(parent)
   }
-  return folders.map((folder) => toNormalizedPath(folder, path))
+  return folders
 }

@@ -9,63 +9,11 @@ import { memoize } from '../evaluate/memoize.ts'
 // Finds the lines on which a script or Terraform module sets the name, version and values of a release. Our
 // importer only returns the results, so their lines are found by searching.
 
-/** The lines of a command or block in a file. They start at 0. */
+/**
+ * The lines of a command or block in a file. They are counted from 0, while a `FileLine` is counted from 1.
+ */
 export interface FileSpan extends LineSpan {
   readonly filePath: string
-}
-
-export const getSpanStart = ({ filePath, firstLine }: FileSpan): FileLine => ({
-  file: filePath,
-  line: firstLine + 1,
-})
-
-/**
- * Maps each word of a text to its 1-based lines. Comments are skipped, except the one in which our generated
- * files state their version.
- */
-function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
-  const words = new Map<string, number[]>()
-  for (const [index, line] of text.split('\n').entries()) {
-    const [code] = line.replace(chartVersionCommentPrefix, '').split(/(?:^|\s)#/, 1)
-    // A word may be a name, a version or a range such as `~0.34.*`.
-    for (const word of new Set(code?.match(/[\w~^][\w.*+-]*/g))) {
-      const lines = words.get(word) ?? []
-      words.set(word, lines)
-      lines.push(index + 1)
-    }
-  }
-  return words
-}
-
-/**
- * Finds the line on which a name or version (`word`) is written: in one of `spans`, or else in `otherPaths`,
- * if exactly one of their lines has it.
- */
-export type WordFinder = (
-  word: string,
-  spans: readonly FileSpan[],
-  otherPaths: readonly string[],
-) => FileLine | null
-
-export function createWordFinder(texts: ReadonlyMap<string, string>): WordFinder {
-  const getWordIndex = memoize((filePath) => indexWords(texts.get(filePath) ?? ''))
-  const listWordLines = (filePath: string, word: string): readonly number[] =>
-    getWordIndex(filePath).get(word) ?? []
-  return (word, spans, otherPaths) => {
-    for (const { filePath, firstLine, lastLine } of spans) {
-      const line = listWordLines(filePath, word).find(
-        (candidate) => candidate > firstLine && candidate <= lastLine + 1,
-      )
-      if (line !== undefined) return { file: filePath, line }
-    }
-    // Two lines of a file are enough to know that the word is ambiguous.
-    const occurrences = otherPaths.flatMap((filePath) =>
-      listWordLines(filePath, word)
-        .slice(0, 2)
-        .map((line) => ({ file: filePath, line })),
-    )
-    return occurrences.length === 1 ? (occurrences[0] ?? null) : null
-  }
 }
 
 /** A values file that an installer names. */
@@ -76,38 +24,119 @@ export interface ReferencedValuesFile {
 }
 
 /**
- * Attaches a source line to each merged value: its line in the last of `files` that sets it, or else in the
- * installer's own file.
+ * Finds the line on which a name or version (`word`) is written: in one of `spans`, or else in the other
+ * files, if exactly one of their lines has it.
+ */
+export type WordFinder = (
+  word: string,
+  spans: readonly FileSpan[],
+  otherFilePaths: readonly string[],
+) => FileLine | null
+
+type ValueLineFinder = (value: Json, path: Path) => FileLine
+
+const commentStartPattern = /(?:^|\s)#/
+/** Matches a name, a version or a range such as `~0.34.*`. */
+const wordPattern = /[\w~^][\w.*+-]*/g
+
+export const getSpanStart = ({ filePath, firstLine }: FileSpan): FileLine => ({
+  file: filePath,
+  line: firstLine + 1,
+})
+
+export function createWordFinder(textsByFilePath: ReadonlyMap<string, string>): WordFinder {
+  const getWordIndex = memoize((filePath) => indexWords(textsByFilePath.get(filePath) ?? ''))
+  const listLineIndexes = (filePath: string, word: string): readonly number[] =>
+    getWordIndex(filePath).get(word) ?? []
+  return (word, spans, otherFilePaths) => {
+    for (const { filePath, firstLine, lastLine } of spans) {
+      const lineIndex = listLineIndexes(filePath, word).find(
+        (index) => index >= firstLine && index <= lastLine,
+      )
+      if (lineIndex !== undefined) return { file: filePath, line: lineIndex + 1 }
+    }
+    // Two lines of a file are enough to know that the word is ambiguous.
+    const occurrences = otherFilePaths.flatMap((filePath) =>
+      listLineIndexes(filePath, word)
+        .slice(0, 2)
+        .map((lineIndex) => ({ file: filePath, line: lineIndex + 1 })),
+    )
+    return occurrences.length === 1 ? (occurrences[0] ?? null) : null
+  }
+}
+
+/** Maps each word of a text to the indexes of its lines. */
+function indexWords(text: string): ReadonlyMap<string, readonly number[]> {
+  const lineIndexesByWord = new Map<string, number[]>()
+  for (const [lineIndex, line] of text.split('\n').entries()) {
+    for (const word of new Set(stripComment(line).match(wordPattern))) {
+      const lineIndexes = lineIndexesByWord.get(word) ?? []
+      lineIndexes.push(lineIndex)
+      lineIndexesByWord.set(word, lineIndexes)
+    }
+  }
+  return lineIndexesByWord
+}
+
+/**
+ * Removes the comment of a line, unless it is the one in which our generated files state their chart version.
+ */
+function stripComment(line: string): string {
+  const lineWithVersionAsCode = line.replace(chartVersionCommentPrefix, '')
+  const [code = ''] = lineWithVersionAsCode.split(commentStartPattern, 1)
+  return code
+}
+
+/**
+ * Attaches a source line to each merged value: its line in the last values file that sets it, or else in the
+ * installer's own file. If it is found in neither, it gets the line where the command or block starts.
  */
 export function traceValues(
-  values: JsonObject,
-  files: readonly ReferencedValuesFile[],
-  { valuesOrigin, locateNonYamlValue }: Installation,
-  start: FileLine,
+  mergedValues: JsonObject,
+  valuesFiles: readonly ReferencedValuesFile[],
+  installation: Installation,
+  installationStart: FileLine,
 ): TracedMap {
-  // `origin` is the place of values that are embedded in the installer's file. Without it, the importer's
-  // `find` is used.
-  const hasLegacyNames = false
-  const findInline = (valuesOrigin ? null : locateNonYamlValue) ?? locateValues(valuesOrigin, hasLegacyNames)
-  const findLine = (value: Json, path: Path): FileLine => {
-    const source = files.findLast((valuesFile) => {
-      const valueInFile = getAtPath(valuesFile.values, path)
-      return (
-        valueInFile !== undefined &&
-        (isObject(value) ? isObject(valueInFile) : isSameJson(valueInFile, value))
-      )
-    })
-    const position = (source?.find ?? findInline)(path)
-    return position ? { file: source?.filePath ?? start.file, line: position.startLine } : start
+  const locateInlineValue = createInlineValueLocator(installation)
+  const findLine: ValueLineFinder = (value, path) => {
+    const valuesFile = valuesFiles.findLast((candidate) => setsValue(candidate, value, path))
+    const position = valuesFile ? valuesFile.find(path) : locateInlineValue(path)
+    if (!position) return installationStart
+    return { file: valuesFile?.filePath ?? installationStart.file, line: position.startLine }
   }
-  const trace = (value: Json, path: Path): TracedValue => {
-    const at = findLine(value, path)
-    if (isObject(value)) return { kind: 'map', location: at, entries: traceEntries(value, path) }
-    if (!Array.isArray(value)) return traceJson(value, at)
-    const items = asList(value).map((item, index) => trace(item, [...path, String(index)]))
-    return { kind: 'list', location: at, items }
-  }
-  const traceEntries = (map: JsonObject, path: Path): TracedMap['entries'] =>
-    new Map(Object.entries(map).map(([key, value]) => [key, trace(value, [...path, key])]))
-  return { kind: 'map', location: start, entries: traceEntries(values, []) }
+  return { kind: 'map', location: installationStart, entries: traceEntries(mergedValues, [], findLine) }
+}
+
+/**
+ * Returns a function that finds a value in the installer's own file: in its embedded YAML if there is any, or
+ * else in its options.
+ */
+function createInlineValueLocator({ valuesOrigin: embeddedYaml, locateNonYamlValue }: Installation): Locator {
+  if (!embeddedYaml && locateNonYamlValue) return locateNonYamlValue
+  const usesLegacyNames = false
+  return locateValues(embeddedYaml, usesLegacyNames)
+}
+
+/**
+ * Checks whether a file has this value at the path. For a map, any map counts, because maps are merged from
+ * several files.
+ */
+function setsValue(valuesFile: ReferencedValuesFile, value: Json, path: Path): boolean {
+  const valueInFile = getAtPath(valuesFile.values, path)
+  if (valueInFile === undefined) return false
+  return isObject(value) ? isObject(valueInFile) : isSameJson(valueInFile, value)
+}
+
+function traceEntries(map: JsonObject, path: Path, findLine: ValueLineFinder): TracedMap['entries'] {
+  return new Map(
+    Object.entries(map).map(([key, value]) => [key, traceValue(value, [...path, key], findLine)]),
+  )
+}
+
+function traceValue(value: Json, path: Path, findLine: ValueLineFinder): TracedValue {
+  const location = findLine(value, path)
+  if (isObject(value)) return { kind: 'map', location, entries: traceEntries(value, path, findLine) }
+  if (!Array.isArray(value)) return traceJson(value, location)
+  const items = asList(value).map((item, index) => traceValue(item, [...path, String(index)], findLine))
+  return { kind: 'list', location, items }
 }

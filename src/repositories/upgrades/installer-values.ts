@@ -1,6 +1,7 @@
 import { t } from '../../i18n/index.ts'
 import { applySetOptions, type ImportNote, readTemplatedValues } from '../../core/exchange/import/index.ts'
 import { mergeValuesFiles } from '../../core/text/values/coalesce.ts'
+import type { JsonObject } from '../../core/text/json.ts'
 import { createYamlLocator } from '../../core/text/values/locate.ts'
 import { memoize } from '../evaluate/memoize.ts'
 import type { InstallationInFile } from './installer-files.ts'
@@ -12,91 +13,107 @@ import type { ValuesFileGuesser } from './likely-files.ts'
 // each is either the path of a values file or inline values, and overrides those before it.
 
 /** Returns null if the file does not exist or has no readable values. */
-type ValuesReader = (filePath: string) => ReferencedValuesFile | null
-
-export const createValuesReader = (texts: ReadonlyMap<string, string>): ValuesReader =>
-  memoize((filePath) => {
-    const text = texts.get(filePath)
-    const result = text === undefined ? null : readTemplatedValues(text)
-    return result?.ok ? { filePath, values: result.values, find: createYamlLocator(result.text) } : null
-  })
+export type ValuesFileReader = (filePath: string) => ReferencedValuesFile | null
 
 export interface MergedValues extends Pick<ReferencedValuesFile, 'values'> {
   readonly files: readonly ReferencedValuesFile[]
   readonly notes: readonly ImportNote[]
 }
 
-/**
- * Maps each values file path as the installer writes it to a file of the repository. `isGuessed`: nothing is
- * at that path, so a likely file was chosen.
- */
-type ResolvedPaths = ReadonlyMap<string, { readonly path: string; readonly isGuessed?: true }>
-
-/**
- * Resolves the values files of an installation. If a variable in a path matches several files, returns one
- * result for each of them.
- */
-export function resolveValuesPaths(
-  { parsedInstallation, span, moduleCallSpan }: InstallationInFile,
-  texts: ReadonlyMap<string, string>,
-  guessFiles: ValuesFileGuesser,
-): readonly ResolvedPaths[] {
-  const origin = { filePath: span.filePath, callerPath: (moduleCallSpan ?? span).filePath }
-  const isScript = parsedInstallation.kind === 'command'
-  let combinations: readonly ResolvedPaths[] = [new Map()]
-  for (const layer of parsedInstallation.unmergedInputs.layers) {
-    if ('values' in layer) continue
-    const { file: writtenPath } = layer
-    const path = listCandidatePaths(writtenPath, origin, isScript).find((candidate) => texts.has(candidate))
-    // Guessing stops once a path has several results, so that the combinations do not multiply.
-    const guesses =
-      path === undefined && isScript && combinations.length === 1
-        ? guessFiles(writtenPath, span.filePath)
-        : []
-    const resolutions =
-      path === undefined ? guesses.map((guess) => ({ path: guess, isGuessed: true as const })) : [{ path }]
-    if (resolutions.length > 0)
-      combinations = combinations.flatMap((paths) =>
-        resolutions.map((resolution) => new Map(paths).set(writtenPath, resolution)),
-      )
-  }
-  return combinations
+/** A file of the repository that a path in an installer may mean. */
+interface MatchedFile {
+  readonly filePath: string
+  /** No file has exactly the written path, so a likely one was chosen. */
+  readonly isGuessed: boolean
 }
 
+/** The values files of one release, by their paths as the installer writes them. */
+type FilesByWrittenPath = ReadonlyMap<string, MatchedFile>
+
 const maxShownPathLength = 120
+
+export function createValuesReader(textsByFilePath: ReadonlyMap<string, string>): ValuesFileReader {
+  return memoize((filePath) => {
+    const text = textsByFilePath.get(filePath)
+    if (text === undefined) return null
+    const result = readTemplatedValues(text)
+    return result?.ok ? { filePath, values: result.values, find: createYamlLocator(result.text) } : null
+  })
+}
+
+/**
+ * Finds the values files of each release that a command or block installs. That is usually one release. But
+ * `-f teams/${TEAM}.yaml` can match several files, and then each of them stands for a release of its own.
+ */
+export function findValuesFilesPerRelease(
+  { parsedInstallation, span, moduleCallSpan }: InstallationInFile,
+  textsByFilePath: ReadonlyMap<string, string>,
+  guessFiles: ValuesFileGuesser,
+): readonly FilesByWrittenPath[] {
+  const isScript = parsedInstallation.kind === 'command'
+  const origin = { filePath: span.filePath, moduleCallerPath: moduleCallSpan?.filePath, isScript }
+  let releases: readonly FilesByWrittenPath[] = [new Map()]
+  for (const layer of parsedInstallation.unmergedInputs.layers) {
+    if ('values' in layer) continue
+    const writtenPath = layer.file
+    const existingPath = listCandidatePaths(writtenPath, origin).find((path) => textsByFilePath.has(path))
+    // Guessing stops once there are several releases, so that their number does not multiply.
+    const canGuess = isScript && releases.length === 1
+    if (existingPath !== undefined) {
+      releases = addToEachRelease(releases, writtenPath, [{ filePath: existingPath, isGuessed: false }])
+    } else if (canGuess) {
+      const guessedFiles = guessFiles(writtenPath, span.filePath).map((filePath) => ({
+        filePath,
+        isGuessed: true,
+      }))
+      releases = addToEachRelease(releases, writtenPath, guessedFiles)
+    }
+  }
+  return releases
+}
+
+/** Returns a copy of each release for each alternative, in which `writtenPath` means that alternative. */
+function addToEachRelease(
+  releases: readonly FilesByWrittenPath[],
+  writtenPath: string,
+  alternatives: readonly MatchedFile[],
+): readonly FilesByWrittenPath[] {
+  if (alternatives.length === 0) return releases
+  return releases.flatMap((files) => alternatives.map((file) => new Map([...files, [writtenPath, file]])))
+}
 
 /** Merges the values files and inline values of a release in order, and then its `--set` options. */
 export function mergeValuesLayers(
   { parsedInstallation }: InstallationInFile,
-  paths: ResolvedPaths,
-  readValuesFile: ValuesReader,
+  filesByWrittenPath: FilesByWrittenPath,
+  readValuesFile: ValuesFileReader,
 ): MergedValues {
+  const { layers, setOptions } = parsedInstallation.unmergedInputs
+  const layerValues: JsonObject[] = []
   const files: ReferencedValuesFile[] = []
-  const guesses: ImportNote[] = []
-  const resolvedNotes = new Set<ImportNote>()
-  const layers = parsedInstallation.unmergedInputs.layers.map((layer) => {
-    if ('values' in layer) return layer.values
-    const { file: writtenPath } = layer
-    const resolution = paths.get(writtenPath)
-    const valuesFile = resolution && readValuesFile(resolution.path)
-    if (!valuesFile) return {}
-    if (resolution.isGuessed)
-      guesses.push({
-        kind: 'changed',
-        path: [],
-        message: t`${writtenPath.slice(0, maxShownPathLength)} is assumed to be ${valuesFile.filePath}.`,
-      })
+  let notes = [...parsedInstallation.notes]
+  for (const layer of layers) {
+    if ('values' in layer) {
+      layerValues.push(layer.values)
+      continue
+    }
+    const matchedFile = filesByWrittenPath.get(layer.file)
+    const valuesFile = matchedFile && readValuesFile(matchedFile.filePath)
+    layerValues.push(valuesFile?.values ?? {})
+    if (!valuesFile) continue
     files.push(valuesFile)
-    // The importer has noted that this file is missing, which no longer holds.
-    resolvedNotes.add(layer.missingFileNote)
-    return valuesFile.values
-  })
-  return {
-    values:
-      files.length === 0
-        ? parsedInstallation.values
-        : applySetOptions(mergeValuesFiles(layers), parsedInstallation.unmergedInputs.setOptions).values,
-    files,
-    notes: [...parsedInstallation.notes.filter((note) => !resolvedNotes.has(note)), ...guesses],
+    // The importer saw only the installer's file, and noted that this values file is missing.
+    notes = notes.filter((note) => note !== layer.missingFileNote)
+    if (matchedFile.isGuessed) notes.push(createGuessNote(layer.file, valuesFile.filePath))
   }
+  // Without any values file, the importer has already merged all that there is.
+  if (files.length === 0) return { values: parsedInstallation.values, files, notes }
+  const { values } = applySetOptions(mergeValuesFiles(layerValues), setOptions)
+  return { values, files, notes }
+}
+
+/** Tells the user that we have replaced a path. The note concerns no single setting, so its path is empty. */
+function createGuessNote(writtenPath: string, guessedFilePath: string): ImportNote {
+  const shownPath = writtenPath.slice(0, maxShownPathLength)
+  return { kind: 'changed', path: [], message: t`${shownPath} is assumed to be ${guessedFilePath}.` }
 }

@@ -1,13 +1,6 @@
-import {
-  type EvaluatedRepository,
-  type FileLine,
-  type TracedCluster,
-  toNormalizedPath,
-  type TracedString,
-  toVersionOrRangeFields,
-} from '../evaluate/index.ts'
-import { isPlaceholder, findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
+import { type EvaluatedRepository, type TracedCluster, toNormalizedPath } from '../evaluate/index.ts'
 import { memoize } from '../evaluate/memoize.ts'
+import { traceInstallation } from './installer-cluster.ts'
 import {
   findReadmeInstallations,
   findInstallations,
@@ -15,122 +8,126 @@ import {
   isReadme,
 } from './installer-files.ts'
 import { listCandidatePaths } from './installer-paths.ts'
-import {
-  type FileSpan,
-  getSpanStart,
-  traceValues,
-  createWordFinder,
-  type WordFinder,
-} from './installer-places.ts'
+import { createWordFinder } from './installer-places.ts'
 import {
   createValuesReader,
   type MergedValues,
   mergeValuesLayers,
-  resolveValuesPaths,
+  findValuesFilesPerRelease,
 } from './installer-values.ts'
 import { toNamePattern } from './labels.ts'
 import { createValuesFileGuesser } from './likely-files.ts'
-import { getBaseName } from '../../core/text/basics.ts'
 
-// Evaluates the installers other than Flux and Argo CD: scripts, workflows, Helmfiles and Terraform modules.
-// Each release is joined with the values files that it names. An installation has the lines of its command or
-// block (`span`), and those of the `call` of its Terraform module, if any.
+// Finds the virtual clusters that scripts, workflows, Helmfiles and Terraform modules install, each with the
+// values files that it names. An installation is one command or block, such as `helm install` or a
+// `helm_release` resource.
+
+/** The texts of the repository's files, by their path from its root. */
+type TextsByFilePath = ReadonlyMap<string, string>
+
+interface ReleaseWithValues {
+  readonly installation: InstallationInFile
+  readonly mergedValues: MergedValues
+}
 
 /**
- * Matches a version that a shell, a template or Terraform fills in, as in `--version "$VERSION"` or
- * `version = var.chart`.
- */
-const computedVersionPattern =
-  /(?:^\s*|--)(?:chart[-_])?version[\s:="']{1,40}(?:\$|\{\{|(?:local|var|each|include|dependency)\.)/
-
-/**
- * Adds the virtual clusters of these installers to an evaluated repository.
- * @param texts by path, from the root of the repository
+ * Adds the virtual clusters of scripts and modules to a repository in which Flux and Argo CD are already
+ * evaluated.
  */
 export function addScriptAndModuleClusters(
   repository: EvaluatedRepository,
-  texts: ReadonlyMap<string, string>,
+  textsByFilePath: TextsByFilePath,
 ): EvaluatedRepository {
-  const readValuesFile = createValuesReader(texts)
-  const guessFiles = createValuesFileGuesser(texts)
-  const findWord = createWordFinder(texts)
-  const getLines = memoize((filePath) => (texts.get(filePath) ?? '').split('\n'))
-  const coveredPaths = new Set<string>()
-  const covers = (path: string): boolean => coveredPaths.has(path) || repository.isFileFullyEvaluated(path)
+  const findWord = createWordFinder(textsByFilePath)
+  const getLines = memoize((filePath) => (textsByFilePath.get(filePath) ?? '').split('\n'))
+  const evaluatedFilePaths = new Set<string>()
+  const isFileFullyEvaluated = (filePath: string): boolean =>
+    evaluatedFilePaths.has(filePath) || repository.isFileFullyEvaluated(filePath)
 
-  const clustersByKey = new Map<string, readonly TracedCluster[]>()
-  for (const installation of [...findInstallations(texts), ...findReadmeInstallations(texts)]) {
-    const { parsedInstallation, span, moduleCallSpan } = installation
-    for (const resolvedPaths of resolveValuesPaths(installation, texts, guessFiles)) {
-      const merged = mergeValuesLayers(installation, resolvedPaths, readValuesFile)
-      if (isReadmeExample(installation, merged, covers)) continue
-      for (const { filePath } of [span, moduleCallSpan ?? span, ...merged.files]) coveredPaths.add(filePath)
+  const clusters = [...repository.clusters]
+  const seenKeys = new Set<string>()
+  for (const release of iterateReleases(textsByFilePath)) {
+    if (isReadmeExample(release, isFileFullyEvaluated)) continue
+    for (const filePath of listUsedFilePaths(release)) evaluatedFilePaths.add(filePath)
 
-      const key = formatDuplicateKey(installation, merged)
-      if (clustersByKey.has(key)) continue
-      const computedVersionAt = findComputedVersionLine(moduleCallSpan ?? span, getLines)
-      const cluster = {
-        ...createCluster(installation, merged, findWord),
-        ...(computedVersionAt && { computedVersionLocation: computedVersionAt }),
-        hasUnknownInputs:
-          parsedInstallation.kind !== 'terraform' &&
-          !isOrdinaryCommand(installation, merged, getLines(span.filePath)),
-      }
-      const chartFolder = listChartFolders(installation).find((folder) =>
-        texts.has(toNormalizedPath(folder, 'Chart.yaml')),
-      )
-      clustersByKey.set(
-        key,
-        chartFolder === undefined ? [cluster] : unwrapLocalChart(cluster, chartFolder, repository),
-      )
-    }
+    const key = formatDuplicateKey(release)
+    if (seenKeys.has(key)) continue
+    seenKeys.add(key)
+
+    const cluster = traceInstallation(release.installation, release.mergedValues, { findWord, getLines })
+    const chartFolder = findLocalChartFolder(release.installation, textsByFilePath)
+    if (chartFolder === undefined) clusters.push(cluster)
+    else clusters.push(...unwrapLocalChart(cluster, chartFolder, repository))
   }
-  return {
-    ...repository,
-    clusters: [repository.clusters, ...clustersByKey.values()].flat(),
-    isFileFullyEvaluated: covers,
+  return { ...repository, clusters, isFileFullyEvaluated }
+}
+
+/** Yields each release of the repository's commands and blocks. Those in README files come last. */
+function* iterateReleases(textsByFilePath: TextsByFilePath): Generator<ReleaseWithValues> {
+  const readValuesFile = createValuesReader(textsByFilePath)
+  const guessFiles = createValuesFileGuesser(textsByFilePath)
+  const installations = [...findInstallations(textsByFilePath), ...findReadmeInstallations(textsByFilePath)]
+  for (const installation of installations) {
+    for (const valuesFiles of findValuesFilesPerRelease(installation, textsByFilePath, guessFiles)) {
+      yield { installation, mergedValues: mergeValuesLayers(installation, valuesFiles, readValuesFile) }
+    }
   }
 }
 
 /** A command in a README is only an example, unless it names a values file that nothing else installs. */
 function isReadmeExample(
-  { span }: InstallationInFile,
-  { files }: MergedValues,
-  isInstalled: (filePath: string) => boolean,
+  { installation, mergedValues }: ReleaseWithValues,
+  isFileFullyEvaluated: (filePath: string) => boolean,
 ): boolean {
-  if (!isReadme(span.filePath)) return false
-  const lastValuesFile = files.at(-1)
-  return !lastValuesFile || isInstalled(lastValuesFile.filePath)
+  if (!isReadme(installation.span.filePath)) return false
+  const lastValuesFile = mergedValues.files.at(-1)
+  return !lastValuesFile || isFileFullyEvaluated(lastValuesFile.filePath)
+}
+
+function listUsedFilePaths({ installation, mergedValues }: ReleaseWithValues): readonly string[] {
+  const filePaths = [installation.span.filePath, ...mergedValues.files.map(({ filePath }) => filePath)]
+  if (installation.moduleCallSpan) filePaths.push(installation.moduleCallSpan.filePath)
+  return filePaths
 }
 
 /**
- * A Makefile or workflow often repeats a script's command, and then gets the same key. Each call of a module
- * has a key of its own.
+ * Returns a text that is equal for two releases if they are the same. This happens when a Makefile or
+ * workflow repeats a script's command.
  */
-const formatDuplicateKey = (
-  { parsedInstallation, span, moduleCallSpan }: InstallationInFile,
-  { files, values }: MergedValues,
-): string =>
-  JSON.stringify([
-    parsedInstallation.release,
-    parsedInstallation.release.name ?? toNamePattern(parsedInstallation.unmergedInputs.rawReleaseName ?? ''),
-    parsedInstallation.chart.version,
-    files.map(({ filePath }) => filePath),
-    values,
-    parsedInstallation.kind === 'command' ? null : (moduleCallSpan ?? span),
+function formatDuplicateKey({ installation, mergedValues }: ReleaseWithValues): string {
+  const { kind, release, chart, unmergedInputs } = installation.parsedInstallation
+  const nameOrWildcards = release.name ?? toNamePattern(unmergedInputs.rawReleaseName ?? '')
+  const valuesFilePaths = mergedValues.files.map(({ filePath }) => filePath)
+  // Only commands can be duplicates. Each block and each call of a module is a release of its own.
+  const blockLocation = kind === 'command' ? null : (installation.moduleCallSpan ?? installation.span)
+  return JSON.stringify([
+    release,
+    nameOrWildcards,
+    chart.version,
+    valuesFilePaths,
+    mergedValues.values,
+    blockLocation,
   ])
-
-function findComputedVersionLine(
-  { filePath, firstLine, lastLine }: FileSpan,
-  getLines: (filePath: string) => readonly string[],
-): FileLine | null {
-  const offset = getLines(filePath)
-    .slice(firstLine, lastLine + 1)
-    .findIndex((text) => computedVersionPattern.test(text))
-  return offset < 0 ? null : { file: filePath, line: firstLine + offset + 1 }
 }
 
-/** If a chart in the repository has vCluster as a dependency, those dependencies are the real clusters. */
+/** Finds the folder of the chart, if it is in the repository and does not come from a Helm repository. */
+function findLocalChartFolder(
+  { parsedInstallation: { chart, kind }, span, moduleCallSpan }: InstallationInFile,
+  textsByFilePath: TextsByFilePath,
+): string | undefined {
+  if (chart.repository || !chart.name?.includes('/')) return undefined
+  const candidateFolders = listCandidatePaths(chart.name, {
+    filePath: span.filePath,
+    moduleCallerPath: moduleCallSpan?.filePath,
+    isScript: kind === 'command',
+  })
+  return candidateFolders.find((folder) => textsByFilePath.has(toNormalizedPath(folder, 'Chart.yaml')))
+}
+
+/**
+ * If a chart in the repository has vCluster as a dependency, returns a cluster for each such dependency
+ * instead of `cluster`.
+ */
 function unwrapLocalChart(
   cluster: TracedCluster,
   chartFolder: string,
@@ -140,92 +137,11 @@ function unwrapLocalChart(
   if (dependencies.length === 0) return [cluster]
   return dependencies.map(({ version, versionRange, values, wrapperChart }) => ({
     ...cluster,
+    // Our own Helm command cannot replace one that installs a wrapper chart. Terraform needs no such command.
     hasUnknownInputs: cluster.tool !== 'terraform',
     version,
     versionRange,
     values,
     wrapperChart,
   }))
-}
-
-/** Lists the folders in which the chart may be, unless it comes from a Helm repository. */
-const listChartFolders = ({
-  parsedInstallation: { chart, kind },
-  span,
-  moduleCallSpan,
-}: InstallationInFile): readonly string[] =>
-  chart.name?.includes('/') && !chart.repository
-    ? listCandidatePaths(
-        chart.name,
-        { filePath: span.filePath, callerPath: (moduleCallSpan ?? span).filePath },
-        kind === 'command',
-      )
-    : []
-
-/**
- * Checks whether a command passes nothing but values files, which we have all read. If the rest of the script
- * mentions one of them, it may edit that file first.
- */
-function isOrdinaryCommand(
-  { parsedInstallation, span }: InstallationInFile,
-  { values, files, notes }: MergedValues,
-  script: readonly string[],
-): boolean {
-  const { kind, hasOtherOptions, unmergedInputs } = parsedInstallation
-  if (kind !== 'command' || hasOtherOptions || unmergedInputs.setOptions.length > 0 || notes.length > 0)
-    return false
-  const restOfScript = script.toSpliced(span.firstLine, span.lastLine - span.firstLine + 1).join('\n')
-  return (
-    files.length > 0 &&
-    unmergedInputs.layers.every((layer) => 'file' in layer || Object.keys(layer.values).length === 0) &&
-    files.every(({ filePath }) => !restOfScript.includes(getBaseName(filePath))) &&
-    findPlaceholderPaths(values).length === 0
-  )
-}
-
-function createCluster(
-  { parsedInstallation, span, moduleCallSpan, moduleArguments = {}, variableFilePaths }: InstallationInFile,
-  { values, files, notes }: MergedValues,
-  findWord: WordFinder,
-): TracedCluster {
-  const start = getSpanStart(moduleCallSpan ?? span)
-  const traceWord = (value: string | null | undefined): TracedString | null =>
-    value == null || value === '' || isPlaceholder(value)
-      ? null
-      : {
-          kind: 'scalar',
-          value,
-          location: findWord(value, [moduleCallSpan ?? span, span], variableFilePaths) ?? start,
-        }
-  const name = traceWord(parsedInstallation.release.name)
-  const { tool, rawReleaseName } = parsedInstallation.unmergedInputs
-  return {
-    tool,
-    ...(parsedInstallation.installer?.isProtected && { installerObject: { isProtected: true } }),
-    // An unknown name stays a placeholder.
-    name: name ?? {
-      kind: 'scalar',
-      value: isPlaceholder(rawReleaseName) && rawReleaseName ? rawReleaseName : '${name}',
-      location: start,
-    },
-    namespace: traceWord(parsedInstallation.release.namespace),
-    ...toVersionOrRangeFields(traceWord(parsedInstallation.chart.version)),
-    values: traceValues(values, files, parsedInstallation, getSpanStart(span)),
-    commandValuesFiles: files.map(({ filePath }) => filePath),
-    installingBlock: parsedInstallation.definition && {
-      definition: parsedInstallation.definition,
-      file: span.filePath,
-      call: moduleCallSpan && {
-        file: moduleCallSpan.filePath,
-        line: moduleCallSpan.firstLine,
-        inputs: moduleArguments,
-      },
-    },
-    unreadableValues: [],
-    importNotes: notes,
-    // A release without a name is named after its `file`, for which the last values file is the better
-    // choice.
-    file: name || moduleCallSpan ? start.file : (files.at(-1)?.filePath ?? start.file),
-    comparisonKey: start.file,
-  }
 }

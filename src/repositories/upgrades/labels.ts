@@ -8,9 +8,9 @@ export interface LabelParts {
   readonly namespace: string | null
   /** The host cluster, if the files name it. */
   readonly host?: string | null | undefined
-  /** The file that installs it. */
+  /** The file that defines it, such as that of its HelmRelease. */
   readonly path: string
-  /** The file where its installation starts. */
+  /** Tells apart clusters that share that file. It names the file that leads to it, such as an overlay. */
   readonly origin?: string | undefined
 }
 
@@ -19,54 +19,85 @@ export interface LabelParts {
  * as that takes, such as `shop (prod)`.
  */
 export function createUniqueLabels(clusters: readonly LabelParts[]): readonly string[] {
-  const drafts = clusters.map((parts) => ({ parts, details: [] as string[] }))
-  const formatLabel = ({ parts, details }: (typeof drafts)[number]): string =>
-    details.length === 0 ? parts.name : `${parts.name} (${details.join(', ')})`
-  for (const field of ['namespace', 'host', 'path', 'origin'] as const) {
-    for (const sameLabel of groupItems(drafts, formatLabel).values()) {
-      const fieldDiffers = new Set(sameLabel.map(({ parts }) => parts[field] ?? '')).size > 1
-      if (!fieldDiffers) continue
-      for (const { parts, details } of sameLabel) if (parts[field]) details.push(parts[field])
-    }
-  }
+  const drafts = clusters.map((parts): LabelDraft => ({ parts, details: [] }))
+  addDistinguishingDetail(drafts, (parts) => parts.namespace)
+  addDistinguishingDetail(drafts, (parts) => parts.host)
+  addDistinguishingDetail(drafts, (parts) => parts.path)
+  addDistinguishingDetail(drafts, (parts) => parts.origin)
   // Labels that are still equal are numbered.
-  for (const sameLabel of groupItems(drafts, formatLabel).values()) {
-    if (sameLabel.length === 1) continue
-    for (const [index, { details }] of sameLabel.entries()) details.push(String(index + 1))
+  for (const equalDrafts of groupItems(drafts, formatLabel).values()) {
+    if (equalDrafts.length === 1) continue
+    for (const [index, { details }] of equalDrafts.entries()) details.push(String(index + 1))
   }
   return drafts.map(formatLabel)
 }
 
-/** Matches the words in names of files and folders that say nothing about the cluster. */
-const genericWordPattern =
-  /^(?:|values|vcluster|helm(?:release|file)?|release|application|app|main|index|charts?|configs?|control|plane|controlplane|files|templates|tasks|create|install|deploy|setup|etc|bin|hack|scripts|github|workflows|composition|resources|manifests|(?:make|earth|just|task)file)$/i
+interface LabelDraft {
+  readonly parts: LabelParts
+  /** What the label shows in brackets so far. */
+  readonly details: string[]
+}
 
-const isGenericName = (part: string): boolean =>
-  part
-    .replace(/^\d+[-_]/, '') // A number for sorting, as in `10-apps`.
-    .split(/[-_.]/)
-    .every((word) => genericWordPattern.test(word))
+function formatLabel({ parts, details }: LabelDraft): string {
+  return details.length === 0 ? parts.name : `${parts.name} (${details.join(', ')})`
+}
+
+/** Adds a detail to each group of equal labels, unless it is the same for the whole group. */
+function addDistinguishingDetail(
+  drafts: readonly LabelDraft[],
+  getDetail: (parts: LabelParts) => string | null | undefined,
+): void {
+  for (const equalDrafts of groupItems(drafts, formatLabel).values()) {
+    const distinctDetails = new Set(equalDrafts.map(({ parts }) => getDetail(parts) ?? ''))
+    if (distinctDetails.size === 1) continue
+    for (const { parts, details } of equalDrafts) {
+      const detail = getDetail(parts)
+      if (detail) details.push(detail)
+    }
+  }
+}
+
+/** Matches `${PR}` and `{{ .name }}`. */
+const variablePattern = /\$?\{+[^{}]*\}+/g
 
 /**
  * Replaces the variables in a name by wildcards: `preview-${PR}` gives `preview-*`. Returns null if nothing
  * else is known of the name.
  */
 export function toNamePattern(name: string): string | null {
-  const pattern = name.replaceAll(/\$?\{+[^{}]*\}+/g, '*')
-  // The pattern must be a valid name apart from its wildcards, and have at least one letter.
-  return /^[a-z\d*-]+$/.test(pattern) && /[a-z]/.test(pattern) ? pattern : null
+  const nameWithWildcards = name.replaceAll(variablePattern, '*')
+  const hasOnlyValidCharacters = /^[a-z\d*-]+$/.test(nameWithWildcards)
+  const hasLetter = /[a-z]/.test(nameWithWildcards)
+  return hasOnlyValidCharacters && hasLetter ? nameWithWildcards : null
 }
+
+/** Matches `-values` at the end of a path, and `values-` at the start of its file name. */
+const valuesAffixPattern = /[-_.]values$|(?<=^|[/\\])values[-_.](?=[^/\\]+$)/
+/** Matches a number for sorting, as in `10-apps`. */
+const sortPrefixPattern = /^\d+[-_]/
+
+/** The words in names of files and folders that say nothing about the cluster. */
+const genericWords = new Set(
+  `values vcluster helm helmrelease helmfile release application app main index chart charts config configs
+  control plane controlplane files templates tasks create install deploy setup etc bin hack scripts github
+  workflows composition resources manifests makefile earthfile justfile taskfile`.split(/\s+/),
+)
 
 /**
  * Guesses a name from a path: `checkout` for `clusters/checkout/values.yaml` and for `values-checkout.yaml`.
  */
-export function guessClusterName(path: string): string {
-  const parts = path
-    // Remove the extension, a second one as in `.yaml.gotmpl`, and `-values` or `values-`.
-    .replace(/(?:\.\w+)$/, '')
-    .replace(/\.ya?ml$/, '')
-    .replace(/[-_.]values$|(?<=^|[/\\])values[-_.](?=[^/\\]+$)/, '')
-    .split(/[/\\]/)
-    .filter((part) => part !== '' && part !== '.' && part !== '..')
-  return parts.findLast((part) => !isGenericName(part)) ?? 'vcluster'
+export function guessClusterName(filePath: string): string {
+  // A template has two extensions, as in `.yaml.gotmpl`.
+  const pathWithoutExtensions = filePath.replace(/(?:\.\w+)$/, '').replace(/\.ya?ml$/, '')
+  const segments = pathWithoutExtensions.replace(valuesAffixPattern, '').split(/[/\\]/)
+  return segments.findLast((segment) => !isGenericName(segment)) ?? 'vcluster'
+}
+
+/**
+ * Checks whether the name of a file or folder has only generic words, like `10-helm-values`, or none, like
+ * `..`.
+ */
+function isGenericName(name: string): boolean {
+  const words = name.replace(sortPrefixPattern, '').split(/[-_.]/)
+  return words.every((word) => word === '' || genericWords.has(word.toLowerCase()))
 }

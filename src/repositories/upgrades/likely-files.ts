@@ -1,58 +1,81 @@
 import { looksLikeValuesFile } from './identify.ts'
 
-/** Guesses which values files a path in a script means, if no file has exactly that path. */
-export type ValuesFileGuesser = (writtenPath: string, script: string) => readonly string[]
+// Guesses which values files a script passes to Helm if no file has exactly the path in its command. That
+// happens when the script changes its folder, copies the file, or has a variable in the path.
+
+/** Returns the paths of the likely files. There can be several, because a variable matches any text. */
+export type ValuesFileGuesser = (writtenPath: string, scriptPath: string) => readonly string[]
 
 /** Each search looks at all values files, and a real repository needs few. */
 const maxSearches = 200
 
+/** Matches an absolute path, one that starts with `~`, a URL, and `-` for the standard input. */
+const outsideRepositoryPattern = /^[/~-]|:\/\//
+/** Matches `./` or `../../` at the start of a path. */
+const relativePrefixPattern = /^(?:\.\.?\/)+/
+/** Matches `${NAME}` and `{{ name }}`. */
+const variablePattern = /\$?\{+[^{}]*\}+/
 /**
- * The path may be inexact because the script changes its folder, copies the file, or has a variable in the
- * path. Variables match any text, so the result can be several files. If the path is too general for that,
- * only a file that the script mentions elsewhere counts.
+ * Matches what remains of a path such as `${DIR}/values.yaml` without its variables, which would fit almost
+ * any values file.
  */
-export function createValuesFileGuesser(texts: ReadonlyMap<string, string>): ValuesFileGuesser {
-  let valuesPaths: readonly string[] | undefined
+const unspecificPathPattern = /^[/.]*(?:values)?(?:\.?ya?ml)?$/
+
+export function createValuesFileGuesser(textsByFilePath: ReadonlyMap<string, string>): ValuesFileGuesser {
+  let valuesFilePaths: readonly string[] | undefined
   let searchCount = 0
-  return (writtenPath, script) => {
-    const isOutsideRepository = /^[/~-]|:\/\//.test(writtenPath)
-    if (isOutsideRepository) return []
+  return (writtenPath, scriptPath) => {
+    if (outsideRepositoryPattern.test(writtenPath)) return []
     searchCount++
     if (searchCount > maxSearches) return []
-    valuesPaths ??= [...texts]
+    valuesFilePaths ??= [...textsByFilePath]
       .filter(([name, text]) => looksLikeValuesFile({ name, text }))
       .map(([name]) => name)
-    // Drop a leading `./` or `../`, and split the path at its variables, such as `${NAME}` or `{{ name }}`.
-    const parts = writtenPath.replace(/^(?:\.\.?\/)+/, '/').split(/\$?\{+[^{}]*\}+/)
-    const matchingPaths = valuesPaths.filter((path) => matchesParts(`/${path}`, parts))
-    // A path such as `${DIR}/values.yaml` would match almost any values file.
-    const isGeneral = /^[/.]*(?:values)?(?:\.?ya?ml)?$/.test(parts.join(''))
-    if (!isGeneral && (parts.length > 1 || matchingPaths.length === 1)) return matchingPaths
-    const text = texts.get(script) ?? ''
-    const mentionedPaths = matchingPaths.filter((path) => mentionsPath(text, path))
-    return mentionedPaths.length === 1 ? mentionedPaths : []
+    return chooseLikelyFiles(writtenPath, valuesFilePaths, textsByFilePath.get(scriptPath) ?? '')
   }
+}
+
+function chooseLikelyFiles(
+  writtenPath: string,
+  valuesFilePaths: readonly string[],
+  scriptText: string,
+): readonly string[] {
+  // For example, `../teams/${TEAM}.yaml` gives `/teams/` and `.yaml`.
+  const literalParts = writtenPath.replace(relativePrefixPattern, '/').split(variablePattern)
+  const matchingPaths = valuesFilePaths.filter((filePath) => endsWithParts(`/${filePath}`, literalParts))
+  const isSpecific = !unspecificPathPattern.test(literalParts.join(''))
+  const hasVariable = literalParts.length > 1
+  const isAmbiguous = !hasVariable && matchingPaths.length !== 1
+  if (isSpecific && !isAmbiguous) return matchingPaths
+
+  // The path alone does not tell, so only a file that the script mentions elsewhere counts.
+  const mentionedPaths = matchingPaths.filter((filePath) => mentionsFile(scriptText, filePath))
+  return mentionedPaths.length === 1 ? mentionedPaths : []
 }
 
 /** Checks whether a path ends with these parts, with any text between them. */
-function matchesParts(path: string, [first = '', ...rest]: readonly string[]): boolean {
-  const start = first === '' || first.startsWith('/') ? first : `/${first}`
-  const last = rest.at(-1)
-  if (last === undefined) return path.endsWith(start)
+function endsWithParts(filePath: string, [firstPart = '', ...laterParts]: readonly string[]): boolean {
+  // The first part must begin where the name of a folder or file begins.
+  const anchoredFirstPart = firstPart === '' || firstPart.startsWith('/') ? firstPart : `/${firstPart}`
+  const lastPart = laterParts.at(-1)
+  if (lastPart === undefined) return filePath.endsWith(anchoredFirstPart)
+  const middleParts = laterParts.slice(0, -1)
   let offset = 0
-  for (const part of [start, ...rest.slice(0, -1)]) {
-    const partIndex = path.indexOf(part, offset)
-    if (partIndex < 0) return false
-    offset = partIndex + part.length + 1 // A variable has at least one character.
+  for (const part of [anchoredFirstPart, ...middleParts]) {
+    const partOffset = filePath.indexOf(part, offset)
+    if (partOffset < 0) return false
+    offset = partOffset + part.length + 1 // A variable has at least one character.
   }
-  return path.slice(offset).endsWith(last)
+  return filePath.slice(offset).endsWith(lastPart)
 }
 
-/** Checks whether a text has the name of a file with that of its folder, or changes to that folder. */
-function mentionsPath(text: string, path: string): boolean {
-  const [name = '', folder] = path.split('/').toReversed()
+/**
+ * Checks whether a script mentions a file such as `teams/a/values.yaml`: as `a/values.yaml`, or by changing
+ * to the folder `a`.
+ */
+function mentionsFile(scriptText: string, filePath: string): boolean {
+  const [name = '', folder] = filePath.split('/').toReversed()
   if (folder === undefined) return false
-  return [`${folder}/${name}`, `cd ${folder}\n`, `cd ${folder} `, `directory: ${folder}\n`].some((phrase) =>
-    text.includes(phrase),
-  )
+  const phrases = [`${folder}/${name}`, `cd ${folder}\n`, `cd ${folder} `, `directory: ${folder}\n`]
+  return phrases.some((phrase) => scriptText.includes(phrase))
 }

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest'
-import { computeHunks, truncateToCommentLimit } from './markdown.ts'
+import { computeHunks } from './diff-hunks.ts'
+import { truncateToCommentLimit } from './markdown.ts'
 
 const file = (letter: string): string =>
   `first\n${Array.from({ length: 10_000 }, (_, index) => `${letter}${index}\n`).join('')}last\n`

@@ -1,4 +1,3 @@
-import { structuredPatch, type StructuredPatchHunk } from 'diff'
 import { t } from '../../i18n/index.ts'
 import {
   type ChangedValueRow,
@@ -18,6 +17,7 @@ import {
   type PlannedChange,
   formatChangeTitle,
 } from './describe-change.ts'
+import { computeHunks } from './diff-hunks.ts'
 import {
   describeInstallerChange,
   describeUncheckedField,
@@ -42,90 +42,22 @@ const maxCommentLength = 65_536
 /** The room that the summary leaves for what follows it, and the room that each section leaves for a note. */
 const reservedLengths = { afterSummary: 1000, forNote: 200 }
 
-const planHeadingLevel = 3
-
 /**
- * Cuts Markdown at a line end so that it fits into a GitHub comment. `reserved` is the number of characters
- * to leave free for text that follows.
+ * Searching for secrets takes long. It is skipped for a diff so long that it would hardly fit even without
+ * them.
  */
-export function truncateToCommentLimit(text: string, reserved = 0): string {
-  const room = maxCommentLength - reserved
-  if (text.length <= room) return text
-  const note = `\n\n${t`The rest is too long for a comment. Run the same command with --output text.`}\n`
-  return text.slice(0, Math.max(0, text.lastIndexOf('\n', room - note.length))) + note
-}
+const maxUnredactedDiffLength = 2 * maxCommentLength
 
 /**
  * The most rows in the table of changed settings. The worst changes come first, and more rows would bury
  * them.
  */
-const maxRows = 100
+const maxTableRows = 100
 
-/** A run of changed lines with those around them. Each line begins with `+`, `-` or a space. */
-export type Hunk = Readonly<StructuredPatchHunk>
+const planHeadingLevel = 3
 
-/**
- * Finding the shortest diff takes quadratic time. Beyond this many edits, `createSingleHunk` is used instead.
- */
-const maxEdits = 1000
-
-/** Computes the changed lines of a file, each run with `context` lines around it. */
-export const computeHunks = (before: string, after: string, context = 3): readonly Hunk[] =>
-  // The empty texts are the names and headers of the files, which are not needed.
-  structuredPatch('', '', before, after, '', '', { context, maxEditLength: maxEdits })?.hunks ?? [
-    createSingleHunk(before, after, context),
-  ]
-
-/** Splits a text into lines, each with its line break. */
-const splitLines = (text: string): readonly string[] => text.match(/[^\n]*\n|[^\n]+/g) ?? []
-
-const prefixLines = (sign: string, lines: readonly string[]): string[] =>
-  lines.flatMap((line) =>
-    line.endsWith('\n') ? sign + line.slice(0, -1) : [sign + line, '\\ No newline at end of file'],
-  )
-
-/**
- * Replaces everything from the first changed line to the last. `git apply` rejects a hunk without the lines
- * around it.
- */
-function createSingleHunk(before: string, after: string, context: number): Hunk {
-  const [oldLines, newLines] = [splitLines(before), splitLines(after)]
-  const shortest = Math.min(oldLines.length, newLines.length)
-  let [commonStart, commonEnd] = [0, 0]
-  while (commonStart < shortest && oldLines[commonStart] === newLines[commonStart]) commonStart++
-  while (commonStart + commonEnd < shortest && oldLines.at(-1 - commonEnd) === newLines.at(-1 - commonEnd))
-    commonEnd++
-  const [removedLines, addedLines] = [
-    oldLines.slice(commonStart, oldLines.length - commonEnd),
-    newLines.slice(commonStart, newLines.length - commonEnd),
-  ]
-  const linesAbove = oldLines.slice(Math.max(0, commonStart - context), commonStart)
-  const linesBelow = oldLines.slice(oldLines.length - commonEnd).slice(0, context)
-  const [firstLine, contextCount] = [
-    commonStart - linesAbove.length + 1,
-    linesAbove.length + linesBelow.length,
-  ]
-  return {
-    oldStart: firstLine,
-    oldLines: removedLines.length + contextCount,
-    newStart: firstLine,
-    newLines: addedLines.length + contextCount,
-    lines: [
-      ...prefixLines(' ', linesAbove),
-      ...prefixLines('-', removedLines),
-      ...prefixLines('+', addedLines),
-      ...prefixLines(' ', linesBelow),
-    ],
-  }
-}
-
-const formatDiff = (before: string, after: string): string =>
-  computeHunks(before, after)
-    .map(({ oldStart, oldLines, newStart, newLines, lines }) =>
-      [`@@ -${oldStart},${oldLines} +${newStart},${newLines} @@`, ...lines].join('\n'),
-    )
-    .join('\n')
-
+/** Matches the special characters of HTML, and `@` or `#` before a word. */
+const unsafeCharacterPattern = /[&<>]|[@#](?=\w)/g
 const characterReferences: Readonly<Record<string, string>> = {
   '&': '&amp;',
   '<': '&lt;',
@@ -133,16 +65,6 @@ const characterReferences: Readonly<Record<string, string>> = {
   '@': '&commat;',
   '#': '&num;',
 }
-
-/**
- * Formats a diff as an HTML code block. GitHub and GitLab create no mentions or links inside it, but bots
- * that read comments line by line do, so `@` and `#` before a word are written as character references.
- */
-const formatDiffBlock = (diff: string): string =>
-  `<pre lang="diff">\n${diff.replaceAll(/[&<>]|[@#](?=\w)/g, (sign) => characterReferences[sign] ?? sign)}</pre>\n`
-
-const formatCollapsible = (title: string, text: string): string =>
-  `\n<details><summary>${title}</summary>\n\n${text}\n</details>\n`
 
 /**
  * Formats a change as Markdown. The result contains no secrets, and is never too long for a comment on
@@ -154,86 +76,125 @@ export function formatChangeMarkdown(
   files: readonly ChangedFile[],
   notes: readonly string[] = [],
 ): string {
-  const { from, to, effects, plan } = change
-  const isHidden = files.some(({ hasValuesFromSecret }) => hasValuesFromSecret)
-  const secretNotes = isHidden
-    ? [t`The changed lines are left out, because some values come from a Secret.`]
-    : []
-  const summary = truncateToCommentLimit(
-    formatSummary(change, buildChangeRows(from, to, effects), [...notes, ...secretNotes]),
-    reservedLengths.afterSummary,
-  )
-  // Searching for secrets takes long, and is not needed for lines that are left out.
-  const isTooLong =
-    !isHidden &&
-    files.map(({ before, after }) => formatDiff(before, after)).join('').length > 2 * maxCommentLength
-  const redactSecrets = (text: string): string => redactTextAndCopies(text, [from.overrides, to.overrides])
-  const diffs = (isHidden || isTooLong ? [] : files).map(({ name, before, after }) => {
-    const diff = formatDiff(redactSecrets(before), redactSecrets(after))
-    return diff === ''
-      ? ''
-      : formatCollapsible(t`Changes in ${escapeMarkdownText(name)}`, formatDiffBlock(diff))
-  })
-  const sections = plan.stepsForDisplay.map((step, index) => ({
-    ...step,
-    title: `${index + 1}. ${step.title}`,
-  }))
-  const diffSection = diffs.join('')
-  const planSection =
-    sections.length === 0
-      ? ''
-      : formatCollapsible(t`The plan`, formatRunbookMarkdown({ title: t`Plan`, sections }, planHeadingLevel))
+  const hasValuesFromSecret = files.some((file) => file.hasValuesFromSecret)
+  const allNotes = [...notes]
+  if (hasValuesFromSecret)
+    allNotes.push(t`The changed lines are left out, because some values come from a Secret.`)
+  let markdown = truncateToCommentLimit(formatSummary(change, allNotes), reservedLengths.afterSummary)
 
-  // A section that does not fit is replaced by a note, for which some room is reserved.
-  let markdown = summary
-  const fits = (section: string): boolean =>
-    markdown.length + section.length <= maxCommentLength - reservedLengths.forNote
-  markdown +=
-    !isTooLong && fits(diffSection) ? diffSection : `\n${t`The changed lines are too long for a comment.`}\n`
-  markdown += fits(planSection)
-    ? planSection
-    : `\n${t`The plan is too long for a comment. Run the same command with --output text.`}\n`
+  const diffSection = hasValuesFromSecret ? '' : formatDiffSection(change, files)
+  if (diffSection !== null && canAppend(markdown, diffSection)) markdown += diffSection
+  else markdown += `\n${t`The changed lines are too long for a comment.`}\n`
+
+  const planSection = formatPlanSection(change)
+  if (canAppend(markdown, planSection)) markdown += planSection
+  else markdown += `\n${t`The plan is too long for a comment. Run the same command with --output text.`}\n`
   return markdown
 }
 
-const formatSettingName = ({ path }: ChangedValueRow): string => (path ? formatPath(path) : 'vCluster')
+/**
+ * Cuts Markdown at a line end so that it fits into a GitHub comment, and leaves `reservedLength` characters
+ * free for text that follows.
+ */
+export function truncateToCommentLimit(text: string, reservedLength = 0): string {
+  const maxLength = maxCommentLength - reservedLength
+  if (text.length <= maxLength) return text
+  const note = `\n\n${t`The rest is too long for a comment. Run the same command with --output text.`}\n`
+  const lastLineEnd = text.lastIndexOf('\n', maxLength - note.length)
+  return text.slice(0, Math.max(0, lastLineEnd)) + note
+}
 
-const formatList = (items: readonly string[]): readonly string[] =>
-  items.length === 0 ? [] : [items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n')]
+function canAppend(markdown: string, section: string): boolean {
+  return markdown.length + section.length <= maxCommentLength - reservedLengths.forNote
+}
 
-function formatSummary(
-  change: PlannedChange,
-  rows: readonly ChangedValueRow[],
-  notes: readonly string[],
-): string {
-  const { missing, installer } = change
-  const lines = rows.slice(0, maxRows).map((row) => {
-    const explanation = [
-      row.explanation || formatGroupNote(row.group, change),
-      ...row.furtherExplanations,
-    ].join(' ')
-    return formatMarkdownTableRow([
-      formatEffectGroupTitle(row.group, change.effects),
-      formatSettingName(row),
-      row.before,
-      row.after,
-      explanation,
-    ])
-  })
+/** Formats the title, the changes to the installer, the table of changed settings, and the notes. */
+function formatSummary(change: PlannedChange, notes: readonly string[]): string {
+  const { from, to, effects, installer } = change
+  const rows = buildChangeRows(from, to, effects)
+  const paragraphs: string[] = []
+  if (change.missing.length > 0) {
+    paragraphs.push(`> **${t`Warning`}:** ${getIncompleteValuesWarning()}`, formatList(change.missing))
+  }
+  paragraphs.push(`### ${escapeMarkdownText(formatChangeTitle(change, rows))}`)
+  if (installer.changes.length > 0)
+    paragraphs.push(formatList(installer.changes.map(describeInstallerChange)))
+  if (rows.length > 0) paragraphs.push(formatSettingsTable(change, rows.slice(0, maxTableRows)))
+  const omittedCount = rows.length - maxTableRows
+  if (omittedCount > 0) paragraphs.push(t`${omittedCount} more settings change.`)
+  paragraphs.push(...notes)
+  if (installer.uncheckedFields.length > 0) {
+    paragraphs.push(
+      `#### ${getUncheckedFieldsTitle()}`,
+      formatList(installer.uncheckedFields.map(describeUncheckedField)),
+    )
+  }
+  return `${paragraphs.join('\n\n')}\n`
+}
+
+function formatList(items: readonly string[]): string {
+  return items.map((item) => `- ${escapeMarkdownText(item)}`).join('\n')
+}
+
+function formatSettingsTable(change: PlannedChange, rows: readonly ChangedValueRow[]): string {
   const tableHead = `| | ${[t`Setting`, t`Current`, t`New`, t`Effect`].join(' | ')} |`
-  const omittedCount = rows.length - lines.length
-  return [
-    ...(missing.length > 0
-      ? [`> **${t`Warning`}:** ${getIncompleteValuesWarning()}`, ...formatList(missing)]
-      : []),
-    `### ${escapeMarkdownText(formatChangeTitle(change, rows))}`,
-    ...formatList(installer.changes.map(describeInstallerChange)),
-    ...(lines.length > 0 ? [[tableHead, '|---|---|---|---|---|', ...lines].join('\n')] : []),
-    ...(omittedCount > 0 ? [t`${omittedCount} more settings change.`] : []),
-    ...notes,
-    ...(installer.uncheckedFields.length > 0 ? [`#### ${getUncheckedFieldsTitle()}`] : []),
-    ...formatList(installer.uncheckedFields.map(describeUncheckedField)),
-  ]
-    .join('\n\n')
-    .concat('\n')
+  const tableRows = rows.map((row) => {
+    const effectTitle = formatEffectGroupTitle(row.group, change.effects)
+    const settingName = row.path ? formatPath(row.path) : 'vCluster'
+    const mainExplanation = row.explanation || formatGroupNote(row.group, change)
+    const explanation = [mainExplanation, ...row.furtherExplanations].join(' ')
+    return formatMarkdownTableRow([effectTitle, settingName, row.before, row.after, explanation])
+  })
+  return [tableHead, '|---|---|---|---|---|', ...tableRows].join('\n')
+}
+
+/**
+ * Formats a collapsible diff, without secrets, for each changed file. Returns null if the diffs are far too
+ * long.
+ */
+function formatDiffSection({ from, to }: PlannedChange, files: readonly ChangedFile[]): string | null {
+  const unredactedDiffs = files.map(({ before, after }) => formatDiff(before, after)).join('')
+  if (unredactedDiffs.length > maxUnredactedDiffLength) return null
+  const redactSecrets = (text: string): string => redactTextAndCopies(text, [from.overrides, to.overrides])
+  let section = ''
+  for (const { name, before, after } of files) {
+    const diff = formatDiff(redactSecrets(before), redactSecrets(after))
+    if (diff !== '')
+      section += formatCollapsible(t`Changes in ${escapeMarkdownText(name)}`, formatDiffBlock(diff))
+  }
+  return section
+}
+
+function formatDiff(before: string, after: string): string {
+  return computeHunks(before, after)
+    .map(({ oldStart, oldLines, newStart, newLines, lines }) =>
+      [`@@ -${oldStart},${oldLines} +${newStart},${newLines} @@`, ...lines].join('\n'),
+    )
+    .join('\n')
+}
+
+/**
+ * Formats a diff as an HTML code block. GitHub and GitLab create no mentions or links inside it, but bots
+ * that read comments line by line do, so `@` and `#` before a word are written as character references.
+ */
+function formatDiffBlock(diff: string): string {
+  const escapedDiff = diff.replaceAll(
+    unsafeCharacterPattern,
+    (character) => characterReferences[character] ?? character,
+  )
+  return `<pre lang="diff">\n${escapedDiff}</pre>\n`
+}
+
+function formatPlanSection({ plan }: PlannedChange): string {
+  const numberedSteps = plan.stepsForDisplay.map((step, index) => ({
+    ...step,
+    title: `${index + 1}. ${step.title}`,
+  }))
+  if (numberedSteps.length === 0) return ''
+  const planMarkdown = formatRunbookMarkdown({ title: t`Plan`, sections: numberedSteps }, planHeadingLevel)
+  return formatCollapsible(t`The plan`, planMarkdown)
+}
+
+function formatCollapsible(title: string, text: string): string {
+  return `\n<details><summary>${title}</summary>\n\n${text}\n</details>\n`
 }

@@ -2,42 +2,60 @@ import { listClusterLeaves } from '../evaluate/traced-cluster.ts'
 import { type TracedCluster, singleFileKindsPattern } from '../evaluate/index.ts'
 import { splitDocuments } from '../../core/text/values/documents.ts'
 
-// A file can have several releases, of which the evaluation of the repository only reaches some. This module
-// extracts the others, so that they can be imported on their own.
+// A file can have several releases, of which the evaluation of the repository only reaches some. This file
+// extracts the remaining ones, so that they can be imported on their own.
 
-/** Maps each file to the lines, from 1, from which virtual clusters take their name, version or values. */
-export function indexUsedLines(clusters: readonly TracedCluster[]): ReadonlyMap<string, ReadonlySet<number>> {
-  const lines = new Map<string, Set<number>>()
-  for (const { location } of clusters.flatMap((cluster) => [cluster.values, ...listClusterLeaves(cluster)]))
-    lines.set(location.file, (lines.get(location.file) ?? new Set<number>()).add(location.line))
-  return lines
-}
-
-const isRelease = (text: string): boolean =>
-  /^kind:[ \t]*["']?(?:HelmRelease|Application)\b/m.test(text) || singleFileKindsPattern.test(text)
+const gitOpsReleaseKindPattern = /^kind:[ \t]*["']?(?:HelmRelease|Application)\b/m
 
 /**
- * Returns the text with only the releases that have none of the used lines, or null if there are none. Blank
- * lines replace the rest, so that line numbers stay valid.
+ * Maps each file path to the lines from which the virtual clusters take their name, version or values. The
+ * first line is 1.
  */
-export function extractUnusedReleases(text: string, usedLineNumbers: ReadonlySet<number>): string | null {
+export function indexEvaluatedLines(
+  clusters: readonly TracedCluster[],
+): ReadonlyMap<string, ReadonlySet<number>> {
+  const linesByFilePath = new Map<string, Set<number>>()
+  for (const cluster of clusters) {
+    // The map of all values is not a leaf, but has a line of its own.
+    for (const { location } of [cluster.values, ...listClusterLeaves(cluster)]) {
+      const lines = linesByFilePath.get(location.file) ?? new Set<number>()
+      lines.add(location.line)
+      linesByFilePath.set(location.file, lines)
+    }
+  }
+  return linesByFilePath
+}
+
+/**
+ * Returns a YAML text with only the releases that have none of the evaluated lines, or null if there are
+ * none. Blank lines replace the other documents, so that line numbers stay valid. `evaluatedLines` has at
+ * least one line of the text.
+ */
+export function extractRemainingReleases(text: string, evaluatedLines: ReadonlySet<number>): string | null {
   const documents = splitDocuments(text)
-  // The only document of a file is the one that was used.
+  // A single document must be the one with the evaluated lines.
   if (documents.length <= 1) return null
   let remainingText = ''
-  let lineCount = 0
-  // A document's `line` is the number of lines before it.
-  for (const document of documents) {
-    const lines = document.text.split('\n')
-    if (
-      !isRelease(document.text) ||
-      lines.some((_, index) => usedLineNumbers.has(document.linesBefore + index + 1))
-    )
-      continue
-    const blankLines = '\n'.repeat(document.linesBefore - lineCount)
-    const separator = document.linesBefore > 0 ? '---' : ''
-    remainingText += blankLines + separator + document.text
-    lineCount = document.linesBefore + lines.length - 1
+  let writtenLineBreakCount = 0
+  for (const { text: documentText, linesBefore } of documents) {
+    if (!isRelease(documentText)) continue
+    const lines = documentText.split('\n')
+    const isEvaluated = lines.some((_, index) => evaluatedLines.has(linesBefore + index + 1))
+    if (isEvaluated) continue
+    const blankLines = '\n'.repeat(linesBefore - writtenLineBreakCount)
+    // The text of a document starts right after its `---`, and so includes the line break of that line.
+    const separator = linesBefore > 0 ? '---' : ''
+    remainingText += blankLines + separator + documentText
+    const documentLineBreakCount = lines.length - 1
+    writtenLineBreakCount = linesBefore + documentLineBreakCount
   }
   return remainingText === '' ? null : remainingText
+}
+
+/**
+ * Recognises the objects of Flux and Argo CD, and those of other installers, such as a
+ * VirtualClusterInstance.
+ */
+function isRelease(documentText: string): boolean {
+  return gitOpsReleaseKindPattern.test(documentText) || singleFileKindsPattern.test(documentText)
 }

@@ -2,133 +2,162 @@ import { createJsonFields, parseKubernetesObjects } from '../../core/exchange/im
 import { read } from '../../core/text/values/tree.ts'
 import type { TracedCluster, GitOpsOwner } from '../evaluate/traced-cluster.ts'
 
-// Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. A `link` is one
-// object in the chain that installs a virtual cluster, and its `owner` is the object that applies it.
+// Decides whether Flux or Argo CD deletes ("prunes") an object that is removed from Git. The owner of an
+// object is the one that applies it, such as the Kustomization of a HelmRelease. Each `find…` function
+// returns null if nothing prevents the deletion.
+//
 // Sources: argoproj/argo-cd applicationset/utils (utils.go, policy.go) and docs/user-guide/sync-options.md;
 // fluxcd/kustomize-controller docs/spec/v1 ("Prune", "Deletion policy"); fluxcd/helm-controller,
 // `reconcileDelete`.
 
-/** What happens to a virtual cluster that leaves the repository, and the object that decides it. */
+/** What happens to a virtual cluster that leaves the repository. */
 export interface RemovalOutcome {
-  /**
-   * `by-hand`: deleted only after a manual sync or confirmation. `by-policy`: kept, unless the controller
-   * overrides the ApplicationSet's policy. `unowned`: no known object deletes it.
-   */
-  readonly kind: 'uninstalled' | 'kept' | 'by-hand' | 'by-policy' | 'unowned'
+  readonly kind:
+    | 'uninstalled'
+    | 'kept'
+    // It is deleted only after a manual sync or confirmation.
+    | 'by-hand'
+    // It is kept, unless the controller overrides the ApplicationSet's policy.
+    | 'by-policy'
+    // No known object deletes it.
+    | 'unowned'
   readonly by: GitOpsOwner
+  /** Tells the user what decides it in that object, such as `prune: false` or `no resources-finalizer`. */
   readonly setting?: string
 }
 
-const readField = ({ fields }: GitOpsOwner, ...path: readonly string[]): string =>
-  fields.text(...path)?.value ?? ''
-const readList = ({ fields }: GitOpsOwner, ...path: readonly string[]): readonly string[] =>
-  fields.items(...path).flatMap(({ text }) => text()?.value ?? [])
-const keptBecause = (by: GitOpsOwner, setting: string): RemovalOutcome => ({ kind: 'kept', by, setting })
-
-/** For each kind of owner, the annotations or labels that stop it from pruning an object. */
-const pruneGuards: Partial<Record<GitOpsOwner['kind'], readonly (readonly [key: string, value: string])[]>> =
-  {
-    Kustomization: [
-      ['kustomize.toolkit.fluxcd.io/prune', 'disabled'],
-      ['kustomize.toolkit.fluxcd.io/reconcile', 'disabled'],
-    ],
-    ResourceSet: [['fluxcd.controlplane.io/prune', 'disabled']],
-    HelmRelease: [['helm.sh/resource-policy', 'keep']],
-  }
-
 /**
- * Returns the outcome if an annotation or label on `link` stops `owner` from pruning or deleting it, and
- * otherwise null.
+ * Argo CD's words for the two ways to lose an object: it leaves the files of its owner (`Prune`), or its
+ * owner is deleted (`Delete`).
  */
-export function findPruneGuard(
-  link: GitOpsOwner,
+export type DeletionTrigger = 'Prune' | 'Delete'
+
+interface MetadataEntry {
+  readonly key: string
+  readonly value: string
+}
+
+/** For each kind of Flux owner, the annotations or labels that stop it from deleting an object. */
+const protectiveEntriesByOwnerKind: Partial<Record<GitOpsOwner['kind'], readonly MetadataEntry[]>> = {
+  Kustomization: [
+    { key: 'kustomize.toolkit.fluxcd.io/prune', value: 'disabled' },
+    { key: 'kustomize.toolkit.fluxcd.io/reconcile', value: 'disabled' },
+  ],
+  ResourceSet: [{ key: 'fluxcd.controlplane.io/prune', value: 'disabled' }],
+  HelmRelease: [{ key: 'helm.sh/resource-policy', value: 'keep' }],
+}
+
+/** Matches `kind: Namespace` in YAML or JSON, so that other files need not be parsed. */
+const namespaceKindPattern = /\bkind["']?:\s*["']?Namespace\b/
+
+/** Finds an annotation or label on an object that stops its owner from deleting it. */
+export function findProtectiveMetadata(
+  object: GitOpsOwner,
   owner: GitOpsOwner,
-  verb: 'Prune' | 'Delete',
+  trigger: DeletionTrigger,
 ): RemovalOutcome | null {
   if (owner.kind === 'Application') {
-    const options = readField(link, 'metadata', 'annotations', 'argocd.argoproj.io/sync-options').split(
-      /\s*,\s*/,
-    )
-    if (options.includes(`${verb}=confirm`)) return { kind: 'by-hand', by: owner }
-    return options.includes(`${verb}=false`) ? keptBecause(link, `${verb}=false`) : null
+    const annotation = readField(object, 'metadata', 'annotations', 'argocd.argoproj.io/sync-options')
+    const syncOptions = annotation.split(/\s*,\s*/)
+    if (syncOptions.includes(`${trigger}=confirm`)) return { kind: 'by-hand', by: owner }
+    return syncOptions.includes(`${trigger}=false`) ? createKeptOutcome(object, `${trigger}=false`) : null
   }
   const metadataFields = owner.kind === 'HelmRelease' ? ['annotations'] : ['annotations', 'labels']
-  const guard = pruneGuards[owner.kind]?.find(([key, value]) =>
-    metadataFields.some((field) => readField(link, 'metadata', field, key).toLowerCase() === value),
+  const entry = protectiveEntriesByOwnerKind[owner.kind]?.find(({ key, value }) =>
+    metadataFields.some((field) => readField(object, 'metadata', field, key).toLowerCase() === value),
   )
-  return guard ? keptBecause(link, guard.join(': ')) : null
+  return entry ? createKeptOutcome(object, `${entry.key}: ${entry.value}`) : null
 }
 
-/**
- * Returns the outcome if the objects that `link` installed survive when `link` itself is deleted. Returns
- * null if they are deleted with it.
- */
-export function findDeletionObstacle(
-  link: GitOpsOwner,
+/** Finds the reason why the things that an object has installed survive when the object itself is deleted. */
+export function findReasonToOrphan(
+  deletedObject: GitOpsOwner,
   owner: GitOpsOwner | undefined,
 ): RemovalOutcome | null {
-  if (link.kind === 'Application') {
-    const finalizers = readList(link, 'metadata', 'finalizers')
-    if (finalizers.some((finalizer) => finalizer.startsWith('resources-finalizer.argocd.argoproj.io')))
-      return null
-    // An ApplicationSet adds the finalizer only to a template without any.
-    if (owner?.kind !== 'ApplicationSet' || finalizers.length > 0)
-      return keptBecause(link, 'no resources-finalizer')
-    const setting = 'preserveResourcesOnDeletion'
-    return readField(owner, 'spec', 'syncPolicy', setting) === 'true' ? keptBecause(owner, setting) : null
-  }
-  if (readField(link, 'spec', 'suspend') === 'true') return keptBecause(link, 'suspend: true')
-  if (link.kind !== 'Kustomization') return null
+  if (deletedObject.kind === 'Application') return findMissingFinalizer(deletedObject, owner)
+  const isSuspended = readField(deletedObject, 'spec', 'suspend') === 'true'
+  if (isSuspended) return createKeptOutcome(deletedObject, 'suspend: true')
+  if (deletedObject.kind !== 'Kustomization') return null
   // With the default policy, deleting a Kustomization deletes its objects only if it prunes.
-  const policy = readField(link, 'spec', 'deletionPolicy') || 'MirrorPrune'
-  if (policy === 'Orphan') return keptBecause(link, 'deletionPolicy: Orphan')
-  return policy === 'MirrorPrune' ? findPruningObstacle(link) : null
+  const policy = readField(deletedObject, 'spec', 'deletionPolicy') || 'MirrorPrune'
+  if (policy === 'Orphan') return createKeptOutcome(deletedObject, 'deletionPolicy: Orphan')
+  return policy === 'MirrorPrune' ? findReasonNotToPrune(deletedObject) : null
+}
+
+/** Argo CD deletes the objects of an Application only if it has the resources finalizer. */
+function findMissingFinalizer(
+  application: GitOpsOwner,
+  owner: GitOpsOwner | undefined,
+): RemovalOutcome | null {
+  const finalizers = application.fields
+    .items('metadata', 'finalizers')
+    .map((item) => item.text()?.value)
+    .filter((finalizer) => finalizer !== undefined)
+  if (finalizers.some((finalizer) => finalizer.startsWith('resources-finalizer.argocd.argoproj.io')))
+    return null
+  // An ApplicationSet adds the finalizer, but only to a template without any.
+  const mayGetFinalizer = owner?.kind === 'ApplicationSet' && finalizers.length === 0
+  if (!mayGetFinalizer) return createKeptOutcome(application, 'no resources-finalizer')
+  const setting = 'preserveResourcesOnDeletion'
+  return readField(owner, 'spec', 'syncPolicy', setting) === 'true' ? createKeptOutcome(owner, setting) : null
 }
 
 /**
- * Returns the outcome if `owner` does not automatically prune an object that is removed from its files.
- * Returns null if it does.
+ * Finds the reason why an owner does not automatically delete the objects that are removed from its files.
  */
-export function findPruningObstacle(owner: GitOpsOwner): RemovalOutcome | null {
+export function findReasonNotToPrune(owner: GitOpsOwner): RemovalOutcome | null {
+  if (owner.kind === 'Kustomization')
+    return readField(owner, 'spec', 'prune') === 'true' ? null : createKeptOutcome(owner, 'prune: false')
+
   const readSyncPolicy = (...path: readonly string[]): string =>
     readField(owner, 'spec', 'syncPolicy', ...path)
-  if (owner.kind === 'Kustomization')
-    return readField(owner, 'spec', 'prune') === 'true' ? null : keptBecause(owner, 'prune: false')
-  if (owner.kind === 'Application')
-    return readSyncPolicy('automated', 'prune') === 'true' &&
-      readSyncPolicy('automated', 'enabled') !== 'false'
-      ? null
-      : { kind: 'by-hand', by: owner }
+  if (owner.kind === 'Application') {
+    const isPrunedAutomatically =
+      readSyncPolicy('automated', 'prune') === 'true' && readSyncPolicy('automated', 'enabled') !== 'false'
+    return isPrunedAutomatically ? null : { kind: 'by-hand', by: owner }
+  }
   // Of the other owners, only an ApplicationSet has such a policy.
-  const sync = readSyncPolicy('applicationsSync')
-  return ['create-only', 'create-update'].includes(sync)
-    ? { kind: 'by-policy', by: owner, setting: `applicationsSync: ${sync}` }
-    : null
+  const policy = readSyncPolicy('applicationsSync')
+  const isDeletionForbidden = policy === 'create-only' || policy === 'create-update'
+  return isDeletionForbidden ? { kind: 'by-policy', by: owner, setting: `applicationsSync: ${policy}` } : null
 }
 
 /**
  * Checks whether the owner of a Namespace would delete it if it were removed from Git, automatically or after
  * a manual sync.
  */
-export const isPrunable = ({ fields, owner }: NonNullable<TracedCluster['namespaceObject']>): boolean =>
-  [findPruneGuard({ ...owner, fields }, owner, 'Prune'), findPruningObstacle(owner)].every(
-    (outcome) => outcome?.kind !== 'kept',
-  )
+export function isPrunable({ fields, owner }: NonNullable<TracedCluster['namespaceObject']>): boolean {
+  // Only the fields of the Namespace are read. The rest is taken from the owner to fill the type.
+  const namespaceObject = { ...owner, fields }
+  const isProtected = findProtectiveMetadata(namespaceObject, owner, 'Prune')?.kind === 'kept'
+  const isPruningOff = findReasonNotToPrune(owner)?.kind === 'kept'
+  return !isProtected && !isPruningOff
+}
 
 /**
- * Maps the name of each Namespace in `texts` to whether it is prunable. Nothing shows what applies these
- * files, so we assume a Kustomization that prunes.
+ * Maps the name of each Namespace in some files to whether it would be deleted if it left Git. We do not know
+ * what applies these files, so we assume a Kustomization that prunes.
  */
-export function listPrunableNamespaces(texts: readonly string[]): ReadonlyMap<string, boolean> {
+export function listPrunableNamespaces(fileTexts: readonly string[]): ReadonlyMap<string, boolean> {
   const fields = createJsonFields({ spec: { prune: true } })
-  const owner = { kind: 'Kustomization', name: '', namespace: '', file: '', fields } as const
-  return new Map(
-    texts
-      .flatMap((text) => (/\bkind["']?:\s*["']?Namespace\b/.test(text) ? parseKubernetesObjects(text) : []))
-      .filter(({ kind }) => kind === 'Namespace')
-      .map((object) => [
-        read.scalarAsString(object, ['metadata', 'name']),
-        isPrunable({ fields: createJsonFields(object), owner }),
-      ]),
-  )
+  const owner: GitOpsOwner = { kind: 'Kustomization', name: '', namespace: '', file: '', fields }
+  const namespaceObjects = fileTexts
+    .filter((text) => namespaceKindPattern.test(text))
+    .flatMap((text) => parseKubernetesObjects(text))
+    .filter(({ kind }) => kind === 'Namespace')
+  const isPrunableByName = new Map<string, boolean>()
+  for (const object of namespaceObjects) {
+    const name = read.scalarAsString(object, ['metadata', 'name'])
+    isPrunableByName.set(name, isPrunable({ fields: createJsonFields(object), owner }))
+  }
+  return isPrunableByName
+}
+
+/** Returns a scalar field as text, which is empty if the field is missing. */
+function readField({ fields }: GitOpsOwner, ...path: readonly string[]): string {
+  return fields.text(...path)?.value ?? ''
+}
+
+function createKeptOutcome(decidingObject: GitOpsOwner, settingText: string): RemovalOutcome {
+  return { kind: 'kept', by: decidingObject, setting: settingText }
 }

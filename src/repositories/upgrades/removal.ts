@@ -3,113 +3,156 @@ import type { JsonObject } from '../../core/text/json.ts'
 import { isSameJson, read } from '../../core/text/values/tree.ts'
 import type { GitOpsOwner } from '../evaluate/traced-cluster.ts'
 import type { InstallerObject } from '../fields/installer-object.ts'
-import { findPruneGuard, type RemovalOutcome, findDeletionObstacle, findPruningObstacle } from './pruning.ts'
+import {
+  findProtectiveMetadata,
+  type RemovalOutcome,
+  findReasonToOrphan,
+  findReasonNotToPrune,
+} from './pruning.ts'
 import type { ReleaseSnapshot, RepositorySnapshot } from './repository-state.ts'
 
-// Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git. Its `chain` lists
-// the objects ("links") that install it, the nearest first: for example a HelmRelease, then the Kustomization
-// that applies it. That Kustomization is its "owner", and "prunes" if it deletes what is removed from Git.
-// The "successor" of a link is the same object in the new version.
+// Predicts whether Flux or Argo CD uninstalls a virtual cluster that is removed from Git. That depends on the
+// chain of objects that install it: for example, a HelmRelease, then the Kustomization that applies it, and
+// then the Kustomization that applies that one. Each object is the owner of the one before it.
 
-const findWrittenObject = (
-  { files }: RepositorySnapshot,
-  { file: filePath, kind, name }: GitOpsOwner,
-): JsonObject | undefined =>
-  parseKubernetesObjects(files.get(filePath)?.text ?? '').find(
-    (object) => object['kind'] === kind && read.string(object, ['metadata', 'name']) === name,
-  )
-
-/** Finds the same link in the new version of the repository. Returns null if it is removed as well. */
-function findSuccessor(
-  link: GitOpsOwner,
-  { origin }: ReleaseSnapshot,
-  oldState: RepositorySnapshot,
-  newState: RepositorySnapshot,
-): GitOpsOwner | null {
-  const findInChains = (clusters: readonly ReleaseSnapshot[]): GitOpsOwner | undefined =>
-    clusters
-      .flatMap(({ chain }) => chain)
-      .find(
-        ({ kind, name, namespace }) =>
-          kind === link.kind && name === link.name && namespace === link.namespace,
-      )
-  const installedLink = findInChains(
-    newState.clusters.filter((cluster) => cluster.isInstallerFound && cluster.origin === origin),
-  )
-  // The link no longer leads to an installed cluster. It remains only if its file still has it, and it is not
-  // known to be uninstalled.
-  if (installedLink) return installedLink
-  const writtenObject = findWrittenObject(newState, link)
-  if (
-    !writtenObject ||
-    findInChains(newState.clusters.filter(({ isInstallerFound }) => isInstallerFound === false))
-  )
-    return null
-  // If the file's object is unchanged, keep the evaluated one, which also has the patches of its overlays.
-  return isSameJson(writtenObject, findWrittenObject(oldState, link) ?? null)
-    ? link
-    : { ...link, fields: createJsonFields(writtenObject) }
+/** One object of the chain, before and after the change to the repository. */
+interface ObjectChange {
+  readonly before: GitOpsOwner
+  /** Null if the object is removed. */
+  readonly after: GitOpsOwner | null
 }
 
 /**
- * Predicts what happens to a removed virtual cluster, or returns null without Flux or Argo CD. It is
- * uninstalled only if the nearest remaining owner prunes, and each removed object below that owner passes the
- * deletion on.
+ * Predicts what happens to a removed virtual cluster. Returns null if neither Flux nor Argo CD installs it.
  */
 export function predictRemoval(
   cluster: ReleaseSnapshot,
-  oldState: RepositorySnapshot,
-  newState: RepositorySnapshot,
+  oldSnapshot: RepositorySnapshot,
+  newSnapshot: RepositorySnapshot,
 ): RemovalOutcome | null {
-  // The cluster's own HelmRelease is removed with it.
-  const successors = cluster.chain.map((link, index) =>
-    index === 0 && link.kind === 'HelmRelease' ? null : findSuccessor(link, cluster, oldState, newState),
-  )
-  return followDeletion(cluster.chain, successors)
+  const changes = cluster.chain.map((before, index): ObjectChange => {
+    const isClusterHelmRelease = index === 0 && before.kind === 'HelmRelease'
+    if (isClusterHelmRelease) return { before, after: null }
+    return { before, after: findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot) }
+  })
+  return decideOutcome(changes)
 }
 
 /**
- * Predicts what happens to a virtual cluster if `owner` no longer applies the object below it, because
- * another owner does.
+ * Predicts what happens to a virtual cluster if `formerOwner` no longer applies the object before it in the
+ * chain, because another owner does. Returns null if it is not in the chain.
  */
 export function findOutcomeOfMove(
   cluster: ReleaseSnapshot,
-  owner: Pick<InstallerObject, 'kind' | 'name'>,
-  oldState: RepositorySnapshot,
-  newState: RepositorySnapshot,
+  formerOwner: Pick<InstallerObject, 'kind' | 'name'>,
+  oldSnapshot: RepositorySnapshot,
+  newSnapshot: RepositorySnapshot,
 ): RemovalOutcome | null {
-  const position = cluster.chain.findIndex(({ kind, name }) => kind === owner.kind && name === owner.name)
-  const successors = cluster.chain.map((link, index) => {
-    const successor = index < position ? null : findSuccessor(link, cluster, oldState, newState)
-    // Flux may apply the commit before the owner gets its new spec, so pruning must be off already.
-    return successor && (findPruningObstacle(link) === null ? link : successor)
+  const ownerIndex = cluster.chain.findIndex(
+    ({ kind, name }) => kind === formerOwner.kind && name === formerOwner.name,
+  )
+  if (ownerIndex < 0) return null
+  const changes = cluster.chain.map((before, index): ObjectChange => {
+    // To the former owner, the objects that have moved look removed.
+    if (index < ownerIndex) return { before, after: null }
+    const after = findObjectAfterChange(before, cluster, oldSnapshot, newSnapshot)
+    if (!after) return { before, after: null }
+    // Flux may apply the commit before the owner gets its new spec. If the old spec prunes, it still counts.
+    const wasPruning = findReasonNotToPrune(before) === null
+    return { before, after: wasPruning ? before : after }
   })
-  return position < 0 ? null : followDeletion(cluster.chain, successors)
+  return decideOutcome(changes)
 }
 
-/** @param successors each link of the chain in the new version, or null if it is gone */
-function followDeletion(
+/**
+ * A virtual cluster is uninstalled only if the nearest remaining owner prunes, and each removed object passes
+ * the deletion on to the one that it has installed.
+ */
+function decideOutcome(changes: readonly ObjectChange[]): RemovalOutcome | null {
+  const chain = changes.map(({ before }) => before)
+  const [nearestObject] = chain
+  if (!nearestObject) return null
+  // Everything up to the outermost removed object counts as removed.
+  const removedCount = changes.findLastIndex(({ after }) => after === null) + 1
+  const outermostRemovedObject = chain.slice(0, removedCount).at(-1) ?? nearestObject
+  const remainingOwner = changes[removedCount]?.after
+  const ownerObstacle: RemovalOutcome | null = remainingOwner
+    ? findReasonNotToPrune(remainingOwner)
+    : { kind: 'unowned', by: outermostRemovedObject }
+
+  const obstacles = listObstaclesOfRemovedObjects(chain, removedCount)
+  if (ownerObstacle) obstacles.unshift(ownerObstacle)
+  // One obstacle that keeps the cluster for certain outweighs those that only may keep it.
+  const decisiveObstacle = obstacles.find(({ kind }) => kind === 'kept') ?? obstacles[0]
+  return decisiveObstacle ?? { kind: 'uninstalled', by: nearestObject }
+}
+
+/**
+ * Lists what stops the first `removedCount` objects of a chain from being deleted, or from passing the
+ * deletion on.
+ */
+function listObstaclesOfRemovedObjects(
   chain: readonly GitOpsOwner[],
-  successors: readonly (GitOpsOwner | null)[],
-): RemovalOutcome | null {
-  const [nearestLink] = chain
-  if (!nearestLink) return null
-  // Everything up to the outermost link that is gone counts as removed.
-  const removedLinks = chain.slice(0, successors.lastIndexOf(null) + 1)
-  const topRemovedLink = removedLinks.at(-1) ?? nearestLink
-  const remainingOwner = successors[removedLinks.length]
-  const obstacles = [
-    remainingOwner ? findPruningObstacle(remainingOwner) : { kind: 'unowned' as const, by: topRemovedLink },
-    ...removedLinks.flatMap((link, index) => {
-      const owner = chain[index + 1]
-      return [
-        owner && findPruneGuard(link, owner, link === topRemovedLink ? 'Prune' : 'Delete'),
-        findDeletionObstacle(link, owner),
-      ]
-    }),
-  ]
-  return (
-    obstacles.find((obstacle) => obstacle?.kind === 'kept') ??
-    obstacles.find(Boolean) ?? { kind: 'uninstalled', by: nearestLink }
+  removedCount: number,
+): RemovalOutcome[] {
+  const obstacles: RemovalOutcome[] = []
+  for (const [index, object] of chain.slice(0, removedCount).entries()) {
+    const ownerIndex = index + 1
+    const owner = chain[ownerIndex]
+    const isOwnerRemoved = ownerIndex < removedCount
+    const protection = owner && findProtectiveMetadata(object, owner, isOwnerRemoved ? 'Delete' : 'Prune')
+    if (protection) obstacles.push(protection)
+    const reasonToOrphan = findReasonToOrphan(object, owner)
+    if (reasonToOrphan) obstacles.push(reasonToOrphan)
+  }
+  return obstacles
+}
+
+/**
+ * Finds an object of a cluster's chain in the new version of the repository. Returns null if it is removed.
+ */
+function findObjectAfterChange(
+  object: GitOpsOwner,
+  cluster: ReleaseSnapshot,
+  oldSnapshot: RepositorySnapshot,
+  newSnapshot: RepositorySnapshot,
+): GitOpsOwner | null {
+  const installedClusters = newSnapshot.clusters.filter(
+    (other) => other.isInstallerFound && other.origin === cluster.origin,
+  )
+  const installedObject = findInChains(object, installedClusters)
+  if (installedObject) return installedObject
+
+  // The object no longer leads to an installed cluster. It remains only if its file still has it, and it does
+  // not lead to a cluster that nothing installs. (`isInstallerFound` is null if that is unknown.)
+  const newContent = findObjectInSourceFile(object, newSnapshot)
+  if (!newContent) return null
+  const uninstalledClusters = newSnapshot.clusters.filter(
+    ({ isInstallerFound }) => isInstallerFound === false,
+  )
+  if (findInChains(object, uninstalledClusters)) return null
+
+  // If the file's object is unchanged, keep the evaluated one, which also has the patches of its overlays.
+  const oldContent = findObjectInSourceFile(object, oldSnapshot) ?? null
+  return isSameJson(newContent, oldContent) ? object : { ...object, fields: createJsonFields(newContent) }
+}
+
+function findInChains(object: GitOpsOwner, clusters: readonly ReleaseSnapshot[]): GitOpsOwner | undefined {
+  return clusters
+    .flatMap((cluster) => cluster.chain)
+    .find(
+      ({ kind, name, namespace }) =>
+        kind === object.kind && name === object.name && namespace === object.namespace,
+    )
+}
+
+/** Finds an object as its file has it, before any overlay patches it. */
+function findObjectInSourceFile(
+  { file: filePath, kind, name }: GitOpsOwner,
+  snapshot: RepositorySnapshot,
+): JsonObject | undefined {
+  const objects = parseKubernetesObjects(snapshot.files.get(filePath)?.text ?? '')
+  return objects.find(
+    (object) => object['kind'] === kind && read.string(object, ['metadata', 'name']) === name,
   )
 }

@@ -12,7 +12,7 @@ import type { NamedFile } from './identify.ts'
 import { type ReleaseIdentity, getReleaseIdentity } from './identity.ts'
 import type { ImportProblem } from './import-problems.ts'
 import { importClustersInBatches } from './import-clusters.ts'
-import type { ImportedCluster } from './imported-cluster.ts'
+import type { ImportedCluster, TracedClusterWithFiles } from './imported-cluster.ts'
 import { type UnevaluatedInputs, listUnevaluatedInputs } from './unevaluated-inputs.ts'
 import { isPrunable, listPrunableNamespaces } from './pruning.ts'
 
@@ -42,22 +42,25 @@ export interface ReleaseSnapshot extends Pick<
   readonly chain: NonNullable<TracedCluster['gitOpsOwners']>
   /** The path of its file below the folder. */
   readonly path: string
-  /** Where its installation starts, which tells clusters of the same name on several host clusters apart. */
+  /**
+   * Tells apart clusters of the same name, such as those of two overlays. It is made of the first file that
+   * leads to the cluster, and its host cluster.
+   */
   readonly origin: string
-  /** Whether its file alone determines its name, version and values. */
+  /** Whether its file alone determines its name, chart version and values. */
   readonly isOneFile: boolean
   /** An exact version or a range. */
   readonly version: string | null
   readonly values: JsonObject
   /** The objects or blocks that install it; null for scripts and plain values files. */
   readonly definition: InstallerDefinition | null
-  /** Encrypted texts that it uses, by name. */
+  /** The encrypted texts that it uses, by name. */
   readonly encryptedTexts: ReadonlyMap<string, string>
-  /** Names of the values that it refers to, but that cannot be read. */
+  /** For example, `Secret audit, key values.yaml`. */
   readonly references: ReadonlySet<string>
-  /** The inputs of its installer that are not evaluated. */
+  /** The parts of its script or module that we could not evaluate. */
   readonly unevaluatedInputs: readonly UnevaluatedInputs[]
-  /** The paths of the files that its values are read from. */
+  /** The files that its values are read from. */
   readonly evaluatedPaths: readonly string[]
 }
 
@@ -72,46 +75,143 @@ export interface RepositorySnapshot {
   readonly getRelativePath: (file: NamedFile) => string
 }
 
+/** What the snapshots of all clusters need to know about their repository. */
+interface RepositoryContext {
+  readonly files: readonly NamedFile[]
+  readonly getRelativePath: (file: NamedFile) => string
+  readonly unevaluatedInputs: readonly UnevaluatedInputs[]
+  readonly isPrunableByNamespace: ReadonlyMap<string, boolean>
+}
+
+/**
+ * These facts are known in more detail if a cluster was traced through the repository, and not just read from
+ * a single file.
+ */
+type SourceDependentFacts = Omit<
+  ReleaseSnapshot,
+  | 'file'
+  | 'path'
+  | 'importedRelease'
+  | 'isInstallerFound'
+  | 'definition'
+  | 'isNamespacePrunable'
+  | 'unevaluatedInputs'
+>
+
+/** Matches the placeholder of an unreadable value, such as `${Secret in db.yaml}`. */
+const placeholderNamePattern = /\$\{(?<name>[^}]*)\}/
+
 export async function createRepositorySnapshot({
   folder,
   files,
 }: RepositoryVersion): Promise<RepositorySnapshot> {
   const folderPrefix = `${toNormalizedPath(folder)}/`
   const getRelativePath = ({ name }: NamedFile): string => {
-    const path = toNormalizedPath(name)
-    return path.startsWith(folderPrefix) ? path.slice(folderPrefix.length) : path
+    const filePath = toNormalizedPath(name)
+    return filePath.startsWith(folderPrefix) ? filePath.slice(folderPrefix.length) : filePath
   }
   const batches = []
   for await (const batch of importClustersInBatches(files)) batches.push(batch)
-  const allInputs = listUnevaluatedInputs(new Map(files.map((file) => [getRelativePath(file), file.text])))
-  const namespaces = listPrunableNamespaces(files.map(({ text }) => text))
-  const createSnapshot = (cluster: ImportedCluster): ReleaseSnapshot => {
-    const { tracedCluster, file, importedRelease } = cluster
-    const installerPath = getRelativePath(
-      tracedCluster?.getFile(tracedCluster.comparisonKey ?? tracedCluster.file) ?? file,
-    )
-    const inputsOfFile = allInputs.filter((inputs) => inputs.filePath === installerPath)
-    const inputsOfRelease = inputsOfFile.filter(({ name }) => name === importedRelease.release.name)
-    return {
-      ...describeRelease(cluster, getRelativePath),
-      definition: findDefinition(cluster, files),
-      isNamespacePrunable: isNamespacePrunable(cluster, namespaces),
-      unevaluatedInputs: inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile,
-      evaluatedPaths: tracedCluster
-        ? [...new Set(listClusterFilePaths(tracedCluster))].map((path) =>
-            getRelativePath(tracedCluster.getFile(path)),
-          )
-        : [],
-    }
+  const clusters = batches.flatMap((batch) => batch.clusters)
+  const importProblems = batches.flatMap((batch) => batch.importProblems)
+
+  const textsByFilePath = new Map(files.map((file) => [getRelativePath(file), file.text]))
+  const context: RepositoryContext = {
+    files,
+    getRelativePath,
+    unevaluatedInputs: listUnevaluatedInputs(textsByFilePath),
+    isPrunableByNamespace: listPrunableNamespaces(files.map(({ text }) => text)),
   }
   return {
-    clusters: batches.flatMap(({ clusters }) => clusters.map(createSnapshot)),
-    faults: batches.flatMap(({ importProblems }) =>
-      importProblems.filter(({ hidesNoCluster }) => !hidesNoCluster),
-    ),
+    clusters: clusters.map((cluster) => createClusterSnapshot(cluster, context)),
+    faults: importProblems.filter(({ hidesNoCluster }) => !hidesNoCluster),
     files: new Map(files.map((file) => [getRelativePath(file), file])),
     getRelativePath,
   }
+}
+
+function createClusterSnapshot(cluster: ImportedCluster, context: RepositoryContext): ReleaseSnapshot {
+  const { file, importedRelease, isInstallerFound, tracedCluster } = cluster
+  const filePath = context.getRelativePath(file)
+  const facts = tracedCluster ? getTracedFacts(tracedCluster, context) : getSingleFileFacts(cluster, filePath)
+  return {
+    ...facts,
+    file,
+    path: filePath,
+    importedRelease,
+    isInstallerFound,
+    definition: findDefinition(cluster, context.files),
+    isNamespacePrunable: isNamespacePrunable(cluster, context),
+    unevaluatedInputs: selectUnevaluatedInputs(cluster, context),
+  }
+}
+
+function getTracedFacts(
+  cluster: TracedClusterWithFiles,
+  { getRelativePath }: RepositoryContext,
+): SourceDependentFacts {
+  const { name, namespace, installerObject, unreadableValues, gitOpsOwners = [] } = cluster
+  const toRelativePath = (filePath: string): string => getRelativePath(cluster.getFile(filePath))
+  const sourceFilePaths = new Set(listClusterFilePaths(cluster))
+  return {
+    name: name.value,
+    namespace: namespace?.value ?? null,
+    origin: cluster.comparisonKey ?? cluster.file,
+    identity: {
+      tool: cluster.tool,
+      name: name.value,
+      namespace: namespace?.value,
+      objectName: installerObject?.name,
+      objectNamespace: installerObject?.namespace,
+      storageNamespace: installerObject?.storageNamespace,
+      destination: cluster.hostCluster,
+    },
+    chain: gitOpsOwners.map((owner) => ({ ...owner, file: toRelativePath(owner.file) })),
+    isOneFile: unreadableValues.length === 0 && sourceFilePaths.size === 1,
+    version: (cluster.version ?? cluster.versionRange)?.value ?? null,
+    values: toPlainJson(cluster.values),
+    encryptedTexts: collectEncryptedTexts(cluster),
+    references: new Set(unreadableValues.map((source) => source.name)),
+    evaluatedPaths: [...sourceFilePaths].map(toRelativePath),
+  }
+}
+
+function getSingleFileFacts(
+  { file, importedRelease, releaseIdInFile }: ImportedCluster,
+  filePath: string,
+): SourceDependentFacts {
+  const { release, installer } = importedRelease
+  const isOnlyReleaseInFile = releaseIdInFile === null
+  const usesOtherObjects = importedRelease.usedObjects.length > 0
+  return {
+    name: release.name ?? installer?.name ?? releaseIdInFile ?? filePath,
+    namespace: release.namespace ?? null,
+    origin: filePath,
+    identity: getReleaseIdentity(importedRelease, [file.text]),
+    chain: [],
+    isOneFile: isOnlyReleaseInFile && !usesOtherObjects,
+    version: importedRelease.exactChartVersion ?? importedRelease.declaredChart?.minor ?? null,
+    values: importedRelease.values,
+    encryptedTexts: new Map(),
+    references: new Set(),
+    evaluatedPaths: [],
+  }
+}
+
+/** Selects the unevaluated inputs that belong to the installer of one cluster. */
+function selectUnevaluatedInputs(
+  { file, importedRelease, tracedCluster }: ImportedCluster,
+  context: RepositoryContext,
+): readonly UnevaluatedInputs[] {
+  // For a script or module, the comparison key is the path of its file.
+  const installerFile = tracedCluster
+    ? tracedCluster.getFile(tracedCluster.comparisonKey ?? tracedCluster.file)
+    : file
+  const installerPath = context.getRelativePath(installerFile)
+  const inputsOfFile = context.unevaluatedInputs.filter((inputs) => inputs.filePath === installerPath)
+  const inputsOfRelease = inputsOfFile.filter((inputs) => inputs.name === importedRelease.release.name)
+  // If none has the name of the release, any of those in its file may affect it.
+  return inputsOfRelease.length > 0 ? inputsOfRelease : inputsOfFile
 }
 
 /**
@@ -120,76 +220,30 @@ export async function createRepositorySnapshot({
  */
 function isNamespacePrunable(
   { tracedCluster, importedRelease }: ImportedCluster,
-  prunableByNamespace: ReadonlyMap<string, boolean>,
+  { isPrunableByNamespace }: RepositoryContext,
 ): boolean | undefined {
   if (tracedCluster?.namespaceObject) return isPrunable(tracedCluster.namespaceObject)
-  // If only its HelmRelease installs it, nothing shows what applies the files, so any Namespace in them
-  // counts.
-  const isUnowned =
-    importedRelease.installer?.tool === 'flux' && (tracedCluster?.gitOpsOwners ?? []).length <= 1
-  return isUnowned ? prunableByNamespace.get(importedRelease.release.namespace ?? '') : undefined
-}
-
-function describeRelease(
-  { file, importedRelease, releaseIdInFile, tracedCluster, isInstallerFound }: ImportedCluster,
-  getRelativePath: RepositorySnapshot['getRelativePath'],
-): Omit<ReleaseSnapshot, 'definition' | 'unevaluatedInputs' | 'evaluatedPaths' | 'isNamespacePrunable'> {
-  const path = getRelativePath(file)
-  const chain =
-    tracedCluster?.gitOpsOwners?.map((link) => ({
-      ...link,
-      file: getRelativePath(tracedCluster.getFile(link.file)),
-    })) ?? []
-  const commonFields = { chain, file, path, importedRelease, isInstallerFound }
-  if (!tracedCluster)
-    return {
-      ...commonFields,
-      name: importedRelease.release.name ?? importedRelease.installer?.name ?? releaseIdInFile ?? path,
-      namespace: importedRelease.release.namespace ?? null,
-      origin: path,
-      identity: getReleaseIdentity(importedRelease, [file.text]),
-      // `release` is set if the file has several releases, and `taken` lists values from other files.
-      isOneFile: releaseIdInFile === null && importedRelease.usedObjects.length === 0,
-      version: importedRelease.exactChartVersion ?? importedRelease.declaredChart?.minor ?? null,
-      values: importedRelease.values,
-      encryptedTexts: new Map(),
-      references: new Set(),
-    }
-  return {
-    ...commonFields,
-    name: tracedCluster.name.value,
-    namespace: tracedCluster.namespace?.value ?? null,
-    origin: tracedCluster.comparisonKey ?? tracedCluster.file,
-    identity: {
-      tool: tracedCluster.tool,
-      name: tracedCluster.name.value,
-      namespace: tracedCluster.namespace?.value,
-      objectName: tracedCluster.installerObject?.name,
-      objectNamespace: tracedCluster.installerObject?.namespace,
-      storageNamespace: tracedCluster.installerObject?.storageNamespace,
-      destination: tracedCluster.hostCluster,
-    },
-    isOneFile:
-      tracedCluster.unreadableValues.length === 0 && new Set(listClusterFilePaths(tracedCluster)).size === 1,
-    version: (tracedCluster.version ?? tracedCluster.versionRange)?.value ?? null,
-    values: toPlainJson(tracedCluster.values),
-    encryptedTexts: collectEncryptedTexts(tracedCluster),
-    references: new Set(tracedCluster.unreadableValues.map(({ name }) => name)),
-  }
+  // Without a Kustomization that applies the HelmRelease, we do not know which files Flux applies. A
+  // Namespace in any file then counts.
+  const ownerCount = tracedCluster?.gitOpsOwners?.length ?? 0
+  const isBareHelmRelease = importedRelease.installer?.tool === 'flux' && ownerCount <= 1
+  return isBareHelmRelease ? isPrunableByNamespace.get(importedRelease.release.namespace ?? '') : undefined
 }
 
 /**
- * An unreadable value is a placeholder such as `${Secret in db.yaml}`, with its encrypted text in `sealed`.
- * Maps the name in the braces to that text.
+ * Collects the encrypted texts of whole values files and of single values. A single value is named by the
+ * text in its placeholder.
  */
 function collectEncryptedTexts({ values, unreadableValues }: TracedCluster): ReadonlyMap<string, string> {
-  const sealed = new Map(
-    unreadableValues.flatMap((source) =>
-      source.encryptedText === null ? [] : [[source.name, source.encryptedText] as const],
-    ),
-  )
-  for (const [, leaf] of walkTracedLeaves(values))
-    if (leaf.kind === 'scalar' && leaf.encryptedText)
-      sealed.set(/\$\{([^}]*)\}/.exec(String(leaf.value))?.[1] ?? String(leaf.value), leaf.encryptedText)
-  return sealed
+  const textsByName = new Map<string, string>()
+  for (const { name, encryptedText } of unreadableValues) {
+    if (encryptedText !== null) textsByName.set(name, encryptedText)
+  }
+  for (const [, leaf] of walkTracedLeaves(values)) {
+    if (leaf.kind !== 'scalar' || !leaf.encryptedText) continue
+    const placeholder = String(leaf.value)
+    const name = placeholderNamePattern.exec(placeholder)?.groups?.['name'] ?? placeholder
+    textsByName.set(name, leaf.encryptedText)
+  }
+  return textsByName
 }

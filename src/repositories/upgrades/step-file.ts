@@ -8,14 +8,14 @@ import { dumpYaml, dumpValuesYaml } from '../../core/text/values/write-yaml.ts'
 // Produces the file that the user commits for one step of an upgrade.
 
 /** The values and the chart that a release has after the step. */
-interface Step extends Pick<RenderedRelease, 'catalog'> {
-  /** The release to update, if the file installs several. */
+interface UpgradeStep extends Pick<RenderedRelease, 'catalog'> {
+  /** Selects the release to update if the file installs several. */
   readonly release: string
   readonly values: JsonObject
-  /** The key below which a wrapper chart has the values. */
+  /** If another chart has vCluster as a dependency, the values are below this key. */
   readonly wrapper?: string | undefined
-  /** Objects of other files, from which the file takes values. */
-  readonly around?: readonly JsonObject[]
+  /** The objects from which the file takes values, such as a ConfigMap. */
+  readonly objectsFromOtherFiles?: readonly JsonObject[]
 }
 
 /** The file to commit for a step of an upgrade. */
@@ -28,7 +28,7 @@ export interface StepFile {
   readonly kind: 'file' | 'values'
   /** Whether the text contains the new chart version; otherwise, it must be changed elsewhere. */
   readonly hasVersion: boolean
-  /** Such values can be secret under any name. */
+  /** Some values come from a Secret, so any setting may be secret, whatever its name. */
   readonly hasValuesFromSecret?: true
 }
 
@@ -36,28 +36,23 @@ export interface StepFile {
  * Returns the user's own file, in which only the lines of the version and of changed values differ. If it
  * cannot be rewritten, returns a plain values file.
  */
-export async function createStepFile(
-  fileText: string | null,
-  { release, catalog, values, wrapper, around = [] }: Step,
-): Promise<StepFile> {
+export async function createStepFile(fileText: string | null, step: UpgradeStep): Promise<StepFile> {
+  const { catalog, values, objectsFromOtherFiles = [] } = step
   const version = catalog.chartVersion
-  const rewritten =
+  const rewrittenFile =
     fileText === null
       ? null
-      : await rewriteFile(fileText, { release, values, version, objectsFromOtherFiles: around })
-  const minimalValues = minimiseOverrides(catalog.defaults, values)
-  // `open` lists the parts that could not be written.
-  if (rewritten && !rewritten.open.includes('values'))
-    return {
-      text: setHeaderVersion(rewritten.text, version),
-      kind: 'file',
-      hasVersion: !rewritten.open.includes('version'),
-    }
-  return {
-    text:
-      wrapper === undefined ? dumpValuesYaml(catalog, minimalValues) : dumpYaml({ [wrapper]: minimalValues }),
-    kind: 'values',
-    hasVersion: false,
-    ...(rewritten?.hasValuesFromSecret && { hasValuesFromSecret: true }),
+      : await rewriteFile(fileText, { release: step.release, values, version, objectsFromOtherFiles })
+  const unwrittenParts = rewrittenFile?.open ?? []
+  if (rewrittenFile && !unwrittenParts.includes('values')) {
+    const text = setHeaderVersion(rewrittenFile.text, version)
+    return { text, kind: 'file', hasVersion: !unwrittenParts.includes('version') }
   }
+  const valuesFile: StepFile = { text: formatValuesFile(step), kind: 'values', hasVersion: false }
+  return rewrittenFile?.hasValuesFromSecret ? { ...valuesFile, hasValuesFromSecret: true } : valuesFile
+}
+
+function formatValuesFile({ catalog, values, wrapper }: UpgradeStep): string {
+  const overrides = minimiseOverrides(catalog.defaults, values)
+  return wrapper === undefined ? dumpValuesYaml(catalog, overrides) : dumpYaml({ [wrapper]: overrides })
 }

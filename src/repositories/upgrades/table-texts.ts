@@ -13,8 +13,19 @@ import type { NamedFile } from './identify.ts'
 import type { TracedClusterWithFiles } from './imported-cluster.ts'
 import { isEmptyLoopNote } from './installer-files.ts'
 
-// Words the cells and notes of the upgrade table, which lists the virtual clusters of a repository on the
-// page and in the terminal.
+// Provides the texts for the upgrade table, which lists the virtual clusters of a repository on the page and
+// in the terminal.
+
+/** Matches a name with a template, such as `name: {{ .team }}`, and a Composition of Crossplane. */
+const computedNamePattern = /^[ \t-]*(?:name|releaseName|release_name):.*\{\{|^kind: Composition\b/m
+const chartYamlPathPattern = /(?:^|\/)Chart\.yaml$/
+
+interface NextStepTexts {
+  /** The version to upgrade to, or what to do instead. */
+  readonly headline: string
+  /** For example, `with 2 fixes, then 1 more`. It may be empty. */
+  readonly details: string
+}
 
 /** Says in a few words how long a version gets fixes. `formatDate` receives a date such as `2026-12-22`. */
 export function formatSupportStatus(
@@ -28,27 +39,24 @@ export function formatSupportStatus(
 
 /** Explains why upgrades end before the newest version, or returns null if they do not. */
 export function describeUpgradeLimit(supportContext: SupportContext): string | null {
-  const isNewCluster = false
-  const { minor } = adviseVersion(supportContext, { isNewCluster })
-  const newest = chartMinorsNewestStableFirst[0]
-  return newest !== undefined && newest !== minor && isOnlyForNewClusters(newest)
-    ? t`Upgrades end at ${minor}, because vCluster ${newest} is recommended for new virtual clusters only.`
-    : null
+  const advisedMinor = adviseVersion(supportContext, { isNewCluster: false }).minor
+  const [newestMinor] = chartMinorsNewestStableFirst
+  if (newestMinor === undefined || newestMinor === advisedMinor) return null
+  if (!isOnlyForNewClusters(newestMinor)) return null
+  return t`Upgrades end at ${advisedMinor}, because vCluster ${newestMinor} is recommended for new virtual clusters only.`
 }
 
-/** Describes the next step in a few words: what to do, and how. */
-export function formatNextStep({
-  nextUpgrade,
-  upgradeState,
-}: AssessedCluster): readonly [what: string, how: string] {
-  if (!nextUpgrade) return [upgradeState === 'latest' ? t`No upgrade yet` : t`Not known`, '']
+/** Describes the next upgrade of a virtual cluster in a few words. */
+export function formatNextStep({ nextUpgrade, upgradeState }: AssessedCluster): NextStepTexts {
+  if (!nextUpgrade)
+    return { headline: upgradeState === 'latest' ? t`No upgrade yet` : t`Not known`, details: '' }
   const { kind, version, fixCount, laterUpgradeCount } = nextUpgrade
-  if (kind === 'convert') return [t`Convert to k8s`, t`on ${version}`]
+  if (kind === 'convert') return { headline: t`Convert to k8s`, details: t`on ${version}` }
   const details: string[] = []
   if (kind === 'patch') details.push(t`patch release`)
   if (fixCount !== 0) details.push(fixCount === 1 ? t`with 1 fix` : t`with ${fixCount} fixes`)
   if (laterUpgradeCount !== 0) details.push(t`then ${laterUpgradeCount} more`)
-  return [version, details.join(', ')]
+  return { headline: version, details: details.join(', ') }
 }
 
 /**
@@ -57,12 +65,15 @@ export function formatNextStep({
  */
 export function formatFileCounts({ fileOutcomes }: Pick<ClustersAssessment, 'fileOutcomes'>): string | null {
   if (fileOutcomes.length === 0) return null
-  const { cluster, alone, unchecked, uninstalled } = countFileOutcomes(fileOutcomes)
-  return [
-    t`Files about vCluster: ${cluster + alone + uninstalled} checked, ${unchecked} not checked.`,
-    ...(uninstalled > 0 ? [t`We did not find what installs ${uninstalled} of them.`] : []),
-    ...(alone > 0 ? [t`Checked without the files around them: ${alone}.`] : []),
-  ].join(' ')
+  const counts = countFileOutcomes(fileOutcomes)
+  const withoutInstallerCount = counts.uninstalled
+  const checkedAloneCount = counts.alone
+  const checkedCount = counts.cluster + checkedAloneCount + withoutInstallerCount
+  const sentences = [t`Files about vCluster: ${checkedCount} checked, ${counts.unchecked} not checked.`]
+  if (withoutInstallerCount > 0)
+    sentences.push(t`We did not find what installs ${withoutInstallerCount} of them.`)
+  if (checkedAloneCount > 0) sentences.push(t`Checked without the files around them: ${checkedAloneCount}.`)
+  return sentences.join(' ')
 }
 
 /**
@@ -75,17 +86,19 @@ export function describeUncertainInstallation({
   importedRelease,
   file,
 }: AssessedCluster): string | null {
-  if (isInstallerFound === false)
-    return importedRelease.notes.find(isEmptyLoopNote)?.message ?? t`We did not find what installs it.`
-  // Without a traced form, the generators of an ApplicationSet were not evaluated.
-  if (
-    tracedCluster === null &&
-    importedRelease.kind === 'argo-cd' &&
-    importedRelease.title.includes('ApplicationSet')
-  )
+  if (isInstallerFound === false) {
+    // This note says that Terraform's `count` is 0 or its `for_each` is empty.
+    const emptyLoopNote = importedRelease.notes.find(isEmptyLoopNote)
+    return emptyLoopNote?.message ?? t`We did not find what installs it.`
+  }
+  // The generators of an ApplicationSet are not evaluated if it is read from a single file.
+  const isFromSingleFile = tracedCluster === null
+  const isApplicationSet =
+    importedRelease.kind === 'argo-cd' && importedRelease.title.includes('ApplicationSet')
+  if (isFromSingleFile && isApplicationSet)
     return t`It is the template of an ApplicationSet, and may stand for several virtual clusters.`
-  if (isInstallerFound === null)
-    return t`It is unknown whether the repository installs it, and with which changes.`
+  const isInstallerUnknown = isInstallerFound === null
+  if (isInstallerUnknown) return t`It is unknown whether the repository installs it, and with which changes.`
   return tracedCluster
     ? describeUncertainTracedName(tracedCluster)
     : describeUncertainImportedName(importedRelease, file)
@@ -93,13 +106,10 @@ export function describeUncertainInstallation({
 
 function describeUncertainTracedName({ name, getFile }: TracedClusterWithFiles): string | null {
   const { file: filePath } = name.location
-  if (/(?:^|\/)Chart\.yaml$/.test(filePath))
+  if (chartYamlPathPattern.test(filePath))
     return t`It is called after its chart, because the name of the release is not known.`
   return isPlaceholder(name.value) ? describeComputedName(getFile(filePath)) : null
 }
-
-/** Matches a name with a template, such as `name: {{ .team }}`, and a Composition of Crossplane. */
-const computedNamePattern = /^[ \t-]*(?:name|releaseName|release_name):.*\{\{|^kind: Composition\b/m
 
 function describeUncertainImportedName(
   { release, installer }: AssessedCluster['importedRelease'],

@@ -15,15 +15,31 @@ import type { InstallerDetails } from '../../core/config.ts'
 // `terraform apply`.
 // Source: developer.hashicorp.com/terraform/language/values/variables.
 
-const variableFile = /\.tfvars(?:\.json)?$/
-const automaticVariableFile = /(?:(?:^|\/)terraform|\.auto)\.tfvars$/
+/** Matches `prod.tfvars` and `prod.tfvars.json`. */
+const varFilePattern = /\.tfvars(?:\.json)?$/
+/**
+ * Matches `terraform.tfvars` and `prod.auto.tfvars`, which Terraform reads without `-var-file`. We do not
+ * read their JSON forms.
+ */
+const automaticVarFilePattern = /(?:(?:^|\/)terraform|\.auto)\.tfvars$/
+/** Matches `var.team_name`. */
+const variableReferencePattern = /\bvar\.[\w-]+/g
 
 /** Signs that a script or workflow gives Terraform more than the files of the module. */
-const otherInputPattern =
-  /\bTF_(?:VAR_|WORKSPACE|CLI_ARGS)|\s--?var[\s=]|\bworkspace select\b|\b(?:tofu|terragrunt)\b/
+const outsideInputPatterns = [
+  /\bTF_(?:VAR_|WORKSPACE|CLI_ARGS)/, // An environment variable, such as `TF_VAR_size`.
+  /\s--?var[\s=]/, // The option `-var`.
+  /\bworkspace select\b/,
+  /\b(?:tofu|terragrunt)\b/,
+]
 
-const isEmpty = (value: Json | undefined): boolean =>
-  value === undefined || value === '' || (typeof value === 'object' && Object.keys(value ?? {}).length === 0)
+/** Both maps have the names by which code refers to the variables, such as `var.size`. */
+interface ModuleVariables {
+  /** The values that need no `-var-file`. */
+  readonly defaults: ReadonlyMap<string, Json>
+  /** The values in the folder's `.tfvars` file. It is empty unless there is exactly one such file. */
+  readonly valuesFromFile: ReadonlyMap<string, Json>
+}
 
 /**
  * Returns the inputs of `terraform apply` in the folder of a file, or an empty object unless all are known. A
@@ -36,25 +52,48 @@ export function findTerraformInputs(
 ): Pick<InstallerDetails, 'areInputsKnown' | 'variableFile'> {
   const folder = getFolderPath(fileName)
   const moduleFiles = files.filter(({ name }) => getFolderPath(name) === folder)
-  const codeTexts = moduleFiles.filter(({ name }) => name.endsWith('.tf')).map(({ text }) => text)
-  if (!fileName.endsWith('.tf') || codeTexts.length === 0 || isRunByOthers(folder, files)) return {}
-  if (codeTexts.some((text) => text.includes('terraform.workspace'))) return {}
+  const codeTexts = moduleFiles.filter(({ name }) => isCodeFile(name)).map(({ text }) => text)
+  const isModule = isCodeFile(fileName) && codeTexts.length > 0
+  if (!isModule || mayGetOutsideInputs(folder, files)) return {}
+  const dependsOnWorkspace = codeTexts.some((text) => text.includes('terraform.workspace'))
+  if (dependsOnWorkspace) return {}
+
+  const variables = readModuleVariables(fileName, moduleFiles)
+  const explicitVarFiles = listExplicitVarFiles(folder, files)
+  const areInputsKnown =
+    isVarFileCertain(explicitVarFiles, variables) && hasAllUsedVariables(codeTexts, variables)
+  if (!areInputsKnown) return {}
+  const [varFile] = explicitVarFiles
+  return varFile ? { areInputsKnown, variableFile: getBaseName(varFile.name) } : { areInputsKnown }
+}
+
+/**
+ * Checks whether the repository uses Terragrunt anywhere, a script passes inputs to Terraform, or another
+ * module calls the one in this folder.
+ */
+function mayGetOutsideInputs(folder: string, files: readonly NamedFile[]): boolean {
+  return files.some((file) => {
+    const { name, text } = file
+    if (getBaseName(name) === 'terragrunt.hcl') return true
+    if (isCodeFile(name)) return callsModule(file, folder)
+    return isScriptOrModuleFile(name, text) && outsideInputPatterns.some((pattern) => pattern.test(text))
+  })
+}
+
+function callsModule({ name, text }: NamedFile, moduleFolder: string): boolean {
+  // Only the `source` of each call matters, so no other files are passed to fill in its variables.
+  const moduleCalls = findModuleCalls(text, name, [])
+  return moduleCalls.some(
+    ({ source }) => toNormalizedPath(getFolderPath(name), source) === toNormalizedPath(moduleFolder),
+  )
+}
+
+function readModuleVariables(fileName: string, moduleFiles: readonly NamedFile[]): ModuleVariables {
   const fileObjects = moduleFiles.map(({ name, text }) => wrapFileAsPseudoObject(name, text))
-  const releaseFileText = moduleFiles.find(({ name }) => name === fileName)?.text ?? ''
-  const defaults = collectVariablesAndLocals(releaseFileText, fileName, fileObjects)
-  // If the folder has only one `.tfvars` file, we take those variables from it that have no other value.
-  const variablesFromFile = readSoleTfvarsFile(fileName, fileObjects)
-  const optionalFiles = findOptionalFiles(folder, files)
-  if (optionalFiles.length > 0) {
-    // A file for `-var-file` is only certain if it is the one that we have read, and overrides no default.
-    const isRead = optionalFiles.length === 1 && variablesFromFile.size > 0
-    if (!isRead || [...variablesFromFile.keys()].some((name) => !isEmpty(defaults.get(name)))) return {}
-  }
-  const usedVariables = codeTexts.flatMap((text) => text.match(/\bvar\.[\w-]+/g) ?? [])
-  if (usedVariables.some((name) => isEmpty(defaults.get(name)) && !variablesFromFile.has(name))) return {}
+  const fileText = moduleFiles.find(({ name }) => name === fileName)?.text ?? ''
   return {
-    areInputsKnown: true,
-    ...(optionalFiles[0] && { variableFile: getBaseName(optionalFiles[0].name) }),
+    defaults: collectVariablesAndLocals(fileText, fileName, fileObjects),
+    valuesFromFile: readSoleTfvarsFile(fileName, fileObjects),
   }
 }
 
@@ -62,27 +101,45 @@ export function findTerraformInputs(
  * Lists the files with variables that need `-var-file`: those in the module, and those in folders without
  * Terraform code.
  */
-function findOptionalFiles(folder: string, files: readonly NamedFile[]): readonly NamedFile[] {
-  const modules = new Set(
-    files.filter(({ name }) => name.endsWith('.tf')).map(({ name }) => getFolderPath(name)),
+function listExplicitVarFiles(moduleFolder: string, files: readonly NamedFile[]): readonly NamedFile[] {
+  const foldersWithCode = new Set(
+    files.filter(({ name }) => isCodeFile(name)).map(({ name }) => getFolderPath(name)),
   )
   return files.filter(({ name }) => {
-    if (!variableFile.test(name)) return false
-    return getFolderPath(name) === folder
-      ? !automaticVariableFile.test(name)
-      : !modules.has(getFolderPath(name))
+    if (!varFilePattern.test(name)) return false
+    const folder = getFolderPath(name)
+    return folder === moduleFolder ? !automaticVarFilePattern.test(name) : !foldersWithCode.has(folder)
   })
 }
 
 /**
- * Checks whether another module or Terragrunt calls the module in a folder, or a script passes inputs to
- * Terraform.
+ * Checks whether we know what to pass as `-var-file`: nothing, or the only such file, if we have read it and
+ * it overrides no default.
  */
-const isRunByOthers = (folder: string, files: readonly NamedFile[]): boolean =>
-  files.some(({ name, text }) => {
-    if (getBaseName(name) === 'terragrunt.hcl') return true
-    if (!name.endsWith('.tf')) return isScriptOrModuleFile(name, text) && otherInputPattern.test(text)
-    return findModuleCalls(text, name, []).some(
-      ({ source }) => toNormalizedPath(getFolderPath(name), source) === toNormalizedPath(folder),
-    )
-  })
+function isVarFileCertain(
+  explicitVarFiles: readonly NamedFile[],
+  { defaults, valuesFromFile }: ModuleVariables,
+): boolean {
+  if (explicitVarFiles.length === 0) return true
+  if (explicitVarFiles.length > 1 || valuesFromFile.size === 0) return false
+  const overridesDefault = [...valuesFromFile.keys()].some((name) => hasContent(defaults.get(name)))
+  return !overridesDefault
+}
+
+function hasAllUsedVariables(
+  codeTexts: readonly string[],
+  { defaults, valuesFromFile }: ModuleVariables,
+): boolean {
+  const usedNames = codeTexts.flatMap((text) => text.match(variableReferencePattern) ?? [])
+  return usedNames.every((name) => hasContent(defaults.get(name)) || valuesFromFile.has(name))
+}
+
+function isCodeFile(fileName: string): boolean {
+  return fileName.endsWith('.tf')
+}
+
+/** Checks whether a value is set, and is not an empty string, list or map. */
+function hasContent(value: Json | undefined): boolean {
+  if (value === undefined || value === null || value === '') return false
+  return typeof value !== 'object' || Object.keys(value).length > 0
+}

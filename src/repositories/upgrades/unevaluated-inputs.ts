@@ -3,125 +3,180 @@ import { getBaseName } from '../../core/text/basics.ts'
 import { findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
 import { stripYamlComments } from '../evaluate/about-vcluster.ts'
 import { findInstallations, type InstallationInFile } from './installer-files.ts'
-import { describeModuleInputs, indexTerraform } from './unevaluated-terraform.ts'
+import {
+  fingerprintTerraformLoops,
+  fingerprintTerraformRelease,
+  indexTerraform,
+  type TerraformIndex,
+} from './unevaluated-terraform.ts'
 
 // We cannot run scripts or fully evaluate Terraform, so a change to them may affect a virtual cluster without
-// showing in its values. This module collects the text on which the unevaluated parts depend. If it differs
-// between two versions of a repository, the effect is reported as unknown.
-//
-// An installation has the lines of its command or block (`span`), and those of the `call` of its Terraform
-// module, if any. `sources.open` lists the expressions that we could not evaluate.
+// showing in its values. This file collects the source text on which the unevaluated parts depend into a
+// fingerprint. If that differs between two versions of a repository, the effect is reported as unknown.
 
-/** The inputs of one installation that we could not evaluate. */
+/** The inputs that we could not evaluate, for one command or block that installs vCluster. */
 export interface UnevaluatedInputs {
   readonly filePath: string
-  /** The name of the release, or undefined if it is computed. */
+  /** Undefined if the name is computed. */
   readonly name: string | undefined
-  /** The installation is in a loop with unknown items, so it can stand for any number of virtual clusters. */
+  /** A loop with unknown items can stand for any number of virtual clusters. */
   readonly isLoop: boolean
-  /** A text that is only used for comparison. It is empty if everything was evaluated. */
+  /** The rest of a script, or Terraform definitions as JSON. It is empty if everything was evaluated. */
   readonly text: string
-  /** The files that the text may refer to, with their content. */
-  readonly files: readonly (readonly [path: string, text: string])[]
+  /** The other files that the fingerprint may refer to. */
+  readonly files: readonly (readonly [filePath: string, text: string])[]
 }
 
-type Texts = ReadonlyMap<string, string>
+type TextsByFilePath = ReadonlyMap<string, string>
+
+/**
+ * Matches the Terraform resources that can create a virtual cluster without Helm. We never expand their
+ * loops.
+ */
+const manifestResourcePattern = /"(?:kubernetes_manifest|loft_virtual_cluster)/
+/**
+ * Matches the name under which the `for_each` or `count` of such a resource is listed, such as
+ * `loop.kubernetes_manifest.team`.
+ */
+const manifestLoopNamePattern = /^loop\.(?:kubernetes_manifest|loft_virtual_cluster)/
+
+/** Matches `--namespace "team-$ID"`. */
+const computedNamespacePattern = /(?:-n|namespace)[ =:"']+[\w-]*[${]/
+/** Matches `--version "$VERSION"`. */
+const computedVersionPattern = /version[ =:"']+[${]/
+/** Matches the start of `0.34.1` or `v0.34.1`. */
+const versionNumberPattern = /^v?\d/
+/** Matches `for team in a b; do`, up to the end of its line. */
+const loopHeadPattern = /\b(?:for|while) .*/
+
+/**
+ * Matches code that lists or calls a folder: `fileset(…`, `ls …`, `find …`, the `"source":…` of a module in
+ * JSON, and a folder before a wildcard or variable, as in `teams/$NAME`.
+ */
+const folderUsePattern = /\b(?:fileset\(|ls |find |source":)[^)\n]{1,100}|[\w.-]{1,100}"?\/[*$]/g
+/**
+ * Matches a wildcard without a folder: `for file in *.yaml`, or `fileset(path.module, \"*.yaml\")` as JSON
+ * escapes it.
+ */
+const wildcardPattern = /(?:path\.\w+, ?\\"| in )\*(?<ending>[\w.-]+)/g
 
 /** Lists the unevaluated inputs of all scripts and modules. */
-export function listUnevaluatedInputs(texts: Texts): readonly UnevaluatedInputs[] {
+export function listUnevaluatedInputs(textsByFilePath: TextsByFilePath): readonly UnevaluatedInputs[] {
+  // Files that need no other file to be imported can have unevaluated parts, too.
   const includeSelfContained = true
-  const installations = findInstallations(texts, includeSelfContained)
-  const filesWithObjects = [...texts].filter(
-    ([path, text]) => path.endsWith('.tf') && hasKubernetesObjects(text),
+  const installations = findInstallations(textsByFilePath, includeSelfContained)
+  const manifestResourceFiles = [...textsByFilePath].filter(
+    ([filePath, text]) => filePath.endsWith('.tf') && manifestResourcePattern.test(text),
   )
-  const terraform = indexTerraform(installations.length + filesWithObjects.length > 0 ? texts : new Map())
-  const createInputs = (
-    filePath: string,
-    text: string,
-    name?: string,
-    isLoop = false,
-  ): UnevaluatedInputs => ({
-    filePath,
-    name,
-    isLoop,
-    text,
-    files: listMentionedFiles(text, texts).filter(([path]) => path !== filePath),
-  })
+  // Returning here avoids parsing all Terraform files.
+  if (installations.length === 0 && manifestResourceFiles.length === 0) return []
+  const terraform = indexTerraform(textsByFilePath)
   return [
-    ...installations.map((installation) => {
-      const { unmergedInputs, release } = installation.parsedInstallation
-      const text =
-        unmergedInputs.tool === 'terraform'
-          ? describeModuleInputs(terraform, installation, unmergedInputs)
-          : describeScriptInputs(installation, texts)
-      return createInputs(
-        (installation.moduleCallSpan ?? installation.span).filePath,
-        text,
-        release.name,
-        unmergedInputs.loopState === 'unknown',
-      )
-    }),
-    ...filesWithObjects.map(([filePath, text]) => {
-      const unexpandedLoops = listTerraformDefinitions(text)
-        .filter(([name]) => /^loop\.(?:kubernetes_manifest|loft_virtual_cluster)/.test(name))
-        .flatMap(([name, loop]) => (loop === null ? [] : [name]))
-      return createInputs(
-        filePath,
-        describeModuleInputs(
-          terraform,
-          // No release has a block here, so the span is empty.
-          { span: { filePath, firstLine: 0, lastLine: -1 }, moduleCallSpan: null },
-          { unevaluatedExpressions: unexpandedLoops },
-        ),
-      )
-    }),
+    ...installations.map((installation) => getInstallationInputs(installation, terraform, textsByFilePath)),
+    ...manifestResourceFiles.map(([filePath]) => getManifestLoopInputs(filePath, terraform, textsByFilePath)),
   ]
 }
 
-/** The loops of these resources are never expanded. */
-const hasKubernetesObjects = (text: string): boolean =>
-  /"(?:kubernetes_manifest|loft_virtual_cluster)/.test(text)
+function getInstallationInputs(
+  installation: InstallationInFile,
+  terraform: TerraformIndex,
+  textsByFilePath: TextsByFilePath,
+): UnevaluatedInputs {
+  const { unmergedInputs, release } = installation.parsedInstallation
+  // The installation of a Terraform module belongs to the file that calls the module.
+  const { filePath } = installation.moduleCallSpan ?? installation.span
+  const fingerprint =
+    unmergedInputs.tool === 'terraform'
+      ? fingerprintTerraformRelease(terraform, installation)
+      : fingerprintScript(installation, textsByFilePath)
+  return {
+    filePath,
+    name: release.name,
+    isLoop: unmergedInputs.loopState === 'unknown',
+    text: fingerprint,
+    files: listMentionedFiles(fingerprint, filePath, textsByFilePath),
+  }
+}
+
+/**
+ * Returns the inputs on which the loops of a file's `kubernetes_manifest` and `loft_virtual_cluster`
+ * resources depend.
+ */
+function getManifestLoopInputs(
+  filePath: string,
+  terraform: TerraformIndex,
+  textsByFilePath: TextsByFilePath,
+): UnevaluatedInputs {
+  const loopNames: string[] = []
+  for (const [name, loopExpression] of listTerraformDefinitions(textsByFilePath.get(filePath) ?? '')) {
+    const hasLoop = loopExpression !== null
+    if (hasLoop && manifestLoopNamePattern.test(name)) loopNames.push(name)
+  }
+  const fingerprint = fingerprintTerraformLoops(terraform, filePath, loopNames)
+  return {
+    filePath,
+    name: undefined,
+    isLoop: false,
+    text: fingerprint,
+    files: listMentionedFiles(fingerprint, filePath, textsByFilePath),
+  }
+}
 
 /**
  * Returns the rest of a script if its command has a part that we could not determine, because any line may
  * decide that part.
  */
-function describeScriptInputs({ parsedInstallation, span }: InstallationInFile, texts: Texts): string {
-  const lines = (texts.get(span.filePath) ?? '').split('\n')
-  const command = lines.splice(span.firstLine, span.lastLine - span.firstLine + 1).join('\n')
-  const { name, namespace } = parsedInstallation.release
-  const chartVersion = parsedInstallation.chart.version ?? ''
-  // As in `--namespace "team-$ID"` and `--version "$VERSION"`.
-  const hasComputedNamespace = namespace === undefined && /(?:-n|namespace)[ =:"']+[\w-]*[${]/.test(command)
-  const hasComputedVersion = !/^v?\d/.test(chartVersion) && /version[ =:"']+[${]/.test(command)
-  const hasComputedValues = findPlaceholderPaths(parsedInstallation.values).length > 0
-  const hasUnknownParts =
-    name === undefined || hasComputedValues || hasComputedNamespace || hasComputedVersion
-  if (!hasUnknownParts) return ''
-  const loopHead = /\b(?:for|while) .*/.exec(command)?.[0]
-  // A known version is compared elsewhere, and comments and spacing do not matter.
-  return stripYamlComments([...lines, loopHead].join('\n'))
-    .replaceAll(chartVersion, '')
-    .replaceAll(/\s+/g, ' ')
-    .trim()
+function fingerprintScript(
+  { parsedInstallation, span }: InstallationInFile,
+  textsByFilePath: TextsByFilePath,
+): string {
+  const scriptLines = (textsByFilePath.get(span.filePath) ?? '').split('\n')
+  const commandLines = scriptLines.slice(span.firstLine, span.lastLine + 1)
+  const command = commandLines.join('\n')
+  if (!hasUnknownParts(parsedInstallation, command)) return ''
+
+  const otherLines = scriptLines.toSpliced(span.firstLine, commandLines.length)
+  // A loop that begins on a line of the command is an input too.
+  const loopHead = loopHeadPattern.exec(command)?.[0] ?? ''
+  // Shell comments start with `#`, like those of YAML.
+  const code = stripYamlComments([...otherLines, loopHead].join('\n'))
+  // A known version is compared elsewhere, and spacing does not matter.
+  const codeWithoutVersion = code.replaceAll(parsedInstallation.chart.version ?? '', '')
+  return codeWithoutVersion.replaceAll(/\s+/g, ' ').trim()
 }
 
-/** Lists the files that a text names, and those in the folders that it lists or calls. */
-function listMentionedFiles(text: string, texts: Texts): UnevaluatedInputs['files'] {
-  const words = new Set(text.split(/[^\w.*-]+/))
-  // The arguments of `fileset(`, `ls`, `find` and a module's `source`, and folders before a wildcard or
-  // variable.
-  const listings = text.match(/\b(?:fileset\(|ls |find |source":)[^)\n]{1,100}|[\w.-]{1,100}"?\/[*$]/g) ?? []
-  const folders = new Set(listings.flatMap((listing) => listing.split(/[^\w.-]+/)))
-  // The ends of patterns without a folder, such as `.yaml` in `for file in *.yaml`.
-  const endings = [...text.matchAll(/(?:path\.\w+, ?\\"| in )\*([\w.-]+)/g)].map(([, end = '']) => end)
-  return [...texts].filter(
-    ([path]) =>
-      words.has(getBaseName(path)) ||
-      endings.some((end) => path.endsWith(end)) ||
-      path
-        .split('/')
-        .slice(0, -1)
-        .some((part) => folders.has(part)),
+function hasUnknownParts(
+  { release, chart, values }: InstallationInFile['parsedInstallation'],
+  command: string,
+): boolean {
+  const hasComputedName = release.name === undefined
+  const hasComputedNamespace = release.namespace === undefined && computedNamespacePattern.test(command)
+  const hasComputedVersion =
+    !versionNumberPattern.test(chart.version ?? '') && computedVersionPattern.test(command)
+  const hasComputedValues = findPlaceholderPaths(values).length > 0
+  return hasComputedName || hasComputedNamespace || hasComputedVersion || hasComputedValues
+}
+
+/**
+ * Lists the files that a fingerprint names or matches with a wildcard, and those in the folders that it lists
+ * or calls. The installer's own file is left out.
+ */
+function listMentionedFiles(
+  fingerprint: string,
+  installerPath: string,
+  textsByFilePath: TextsByFilePath,
+): UnevaluatedInputs['files'] {
+  const words = new Set(fingerprint.split(/[^\w.*-]+/))
+  const folderUses = fingerprint.match(folderUsePattern) ?? []
+  const folderNames = new Set(folderUses.flatMap((code) => code.split(/[^\w.-]+/)))
+  const fileEndings = [...fingerprint.matchAll(wildcardPattern)].map(
+    (match) => match.groups?.['ending'] ?? '',
   )
+  return [...textsByFilePath].filter(([filePath]) => {
+    if (filePath === installerPath) return false
+    if (words.has(getBaseName(filePath))) return true
+    if (fileEndings.some((ending) => filePath.endsWith(ending))) return true
+    const parentFolderNames = filePath.split('/').slice(0, -1)
+    return parentFolderNames.some((name) => folderNames.has(name))
+  })
 }

@@ -4,69 +4,99 @@ import type { NamedFile } from './identify.ts'
 import { isScriptOrModuleFile } from './installer-files.ts'
 
 // Recognises files that install vCluster in a way that we cannot evaluate, such as a Pulumi program or a
-// Jinja template, so that reports can name them.
+// Jinja template, so that reports can name them. It also finds the lines that show that a YAML file is a
+// template.
 
+/** Matches `values.yaml.j2`. */
+const templateFilePattern = /\.(?:j2|jinja2?|tmpl)$/i
 const programFilePattern = /\.(?:jsonnet|libsonnet|cue|nix|ts|js|py|go|cs)$|(?:^|[/\\])Tiltfile$/
 
 /** Matches an assignment such as `chart: "vcluster"` or `chartName = "loft/vcluster"`. */
-const chartInCode =
+const chartAssignmentPattern =
   /\bchart\w{0,4}["']?\s*[:=]\s*(?:pulumi\.String\()?["'](?:[\w./:-]{1,200}\/)?vcluster(?:-(?:k8s|k0s|eks))?["']/i
+/** Matches an image such as `loft-sh/vcluster-pro:0.34.1`. */
 const imagePattern = /\b(?:loftsh|loft-sh)\/(?:vcluster(?:-pro|-oss)?|virtual-cluster):(?:v?\d|latest)/
 
-const installsInCode = (text: string): boolean =>
-  chartInCode.test(text) ||
-  imagePattern.test(text) ||
-  (text.includes('charts.loft.sh') && /["']vcluster["']/.test(text)) ||
-  // A call of the CLI with a list of arguments, such as `["vcluster", "create", …]`.
-  (/[([]["']vcluster["'],/.test(text) && /["']create["'],/.test(text))
-
-/** Commands and actions of other tools that create a virtual cluster. */
-const otherCommandPattern =
+/**
+ * Matches the line on which another tool's command names vCluster, such as `--helm-chart vcluster` or
+ * `loft create vcluster`.
+ */
+const vclusterArgumentPattern =
   /(?:--infrastructure|-i|--helm-chart|--chart)[ =]["']?vcluster(?![\w/-])|\b(?:loft|devspace) create (?:vcluster|virtualcluster)\b|\bloft-sh\/create-vcluster@/
+/**
+ * Matches the start of a command that creates something, such as `clusterctl generate cluster`,
+ * `argocd app create` or `flux create helmrelease`.
+ */
+const createCommandPattern =
+  /\b(?:generate cluster|app create|create (?:hr|helmrelease|vcluster|virtualcluster))\b|create-vcluster@/
+const commentOrEchoPattern = /^\s*(?:#|echo\b)/
+/** Matches `> clusters/team.yaml`. */
+const outputRedirectionPattern = /> *(?<outputPath>[\w./-]+\.ya?ml)/
 
 /**
- * A command may span lines. We look this far for its start above a match, and for its output file from the
- * match on.
+ * A command may span lines. We look this many lines up for its start, and this many down for its output file.
  */
-const commandLines = { above: 10, below: 5 }
+const commandSearchRange = { linesAbove: 10, linesBelow: 5 }
+
+const workloadKindPattern = /^kind: (?:StatefulSet|Deployment)\b/m
+/** Since 0.20, the chart renders a Secret with the values, whose name starts with this. */
+const valuesSecretPrefix = 'vc-config-'
+/**
+ * Matches kinds that can name the chart without being a release, such as the HelmRepository that fetches it.
+ */
+const nonReleaseKindPattern = /^kind: (?:HelmChart|Kustomization|\w+Repository)\s/m
 
 /**
- * Finds the line of such a command, from 0, or -1. A command whose output is a file of the repository does
- * not count, because that file is checked.
+ * Matches a placeholder that a project generator replaces: a line `<ANNOTATIONS>` or `__NODES__`, or
+ * `{TEAM_NAME}` at the start of a value.
  */
-function findCommandLine(text: string, exists: (path: string) => boolean): number {
-  const lines = text.split('\n')
-  return lines.findIndex((line, index) => {
-    if (!otherCommandPattern.test(line) || /^\s*(?:#|echo\b)/.test(line)) return false
-    const output = /> *([\w./-]+\.ya?ml)/.exec(lines.slice(index, index + commandLines.below).join(' '))?.[1]
-    if (output !== undefined && exists(output)) return false
-    const command = lines.slice(Math.max(0, index - commandLines.above), index + 1).join(' ')
-    return /\b(?:generate cluster|app create|create (?:hr|helmrelease|vcluster|virtualcluster))\b|create-vcluster@/.test(
-      command,
-    )
-  })
-}
+const generatorPlaceholderPattern = /^(?:<[A-Z][A-Z\d_]*>|__[A-Z][A-Z\d_]*__)$|: \{[A-Z][A-Z\d_]*\}\S/
 
 /**
  * Returns the message and the line (from 1) for a template, program or command that installs vCluster.
  * Returns null for all other files.
- * @param exists checks whether a path, relative to the file's folder, exists
+ * @param hasFile checks whether a path, relative to the file's folder, exists
  */
 export function findUnevaluatedInstaller(
-  file: NamedFile,
-  exists: (path: string) => boolean,
+  { name, text }: NamedFile,
+  hasFile: (relativePath: string) => boolean,
 ): { readonly message: string; readonly line: number } | null {
-  const { name, text } = file
-  if (/\.(?:j2|jinja2?|tmpl)$/i.test(name) && textDefinesVcluster(text))
+  if (templateFilePattern.test(name) && textDefinesVcluster(text))
     return { message: t`The virtual cluster in this template is not evaluated.`, line: 1 }
-  if (programFilePattern.test(name))
-    return installsInCode(text)
-      ? { message: t`This program installs vCluster, and is not evaluated.`, line: 1 }
-      : null
-  if (!isScriptOrModuleFile(name, text) || !otherCommandPattern.test(text)) return null
-  const lineIndex = findCommandLine(text, exists)
-  if (lineIndex < 0) return null
-  return { message: t`This command creates a virtual cluster, and is not evaluated.`, line: lineIndex + 1 }
+  if (programFilePattern.test(name)) {
+    if (!isProgramAboutVcluster(text)) return null
+    return { message: t`This program installs vCluster, and is not evaluated.`, line: 1 }
+  }
+  if (!isScriptOrModuleFile(name, text) || !vclusterArgumentPattern.test(text)) return null
+  const line = findCreateCommandLine(text, hasFile)
+  if (line === null) return null
+  return { message: t`This command creates a virtual cluster, and is not evaluated.`, line }
+}
+
+function isProgramAboutVcluster(code: string): boolean {
+  if (chartAssignmentPattern.test(code) || imagePattern.test(code)) return true
+  const hasRepositoryAndChartName = code.includes('charts.loft.sh') && /["']vcluster["']/.test(code)
+  if (hasRepositoryAndChartName) return true
+  // The CLI is called with a list of arguments, such as `["vcluster", "create", …]`.
+  return /[([]["']vcluster["'],/.test(code) && /["']create["'],/.test(code)
+}
+
+/**
+ * Finds the line (from 1) on which a script creates a virtual cluster with another tool than Helm or the
+ * vCluster CLI. A command whose output is a file of the repository does not count, because that file is
+ * checked.
+ */
+function findCreateCommandLine(script: string, hasFile: (relativePath: string) => boolean): number | null {
+  const lines = script.split('\n')
+  for (const [index, line] of lines.entries()) {
+    if (!vclusterArgumentPattern.test(line) || commentOrEchoPattern.test(line)) continue
+    const textFromLine = lines.slice(index, index + commandSearchRange.linesBelow).join(' ')
+    const outputPath = outputRedirectionPattern.exec(textFromLine)?.groups?.['outputPath']
+    if (outputPath !== undefined && hasFile(outputPath)) continue
+    const textUpToLine = lines.slice(Math.max(0, index - commandSearchRange.linesAbove), index + 1).join(' ')
+    if (createCommandPattern.test(textUpToLine)) return index + 1
+  }
+  return null
 }
 
 /**
@@ -74,38 +104,25 @@ export function findUnevaluatedInstaller(
  * null.
  */
 export function describeUnknownManifest({ name, text }: NamedFile): string | null {
-  // Since 0.20, rendered manifests have a Secret with the values.
-  if (
-    /^kind: (?:StatefulSet|Deployment)\b/m.test(text) &&
-    imagePattern.test(text) &&
-    !text.includes('vc-config-')
-  )
+  const hasVclusterWorkload = workloadKindPattern.test(text) && imagePattern.test(text)
+  if (hasVclusterWorkload && !text.includes(valuesSecretPrefix))
     return t`These manifests run vCluster without Helm values, so they are not checked.`
-  // Sources only fetch the chart.
-  return /\.ya?ml$/.test(name) &&
-    !/^kind: (?:HelmChart|Kustomization|\w+Repository)\s/m.test(text) &&
-    textDefinesVcluster(text)
-    ? t`The virtual cluster in this manifest is not evaluated.`
-    : null
+  const mayBeRelease = /\.ya?ml$/.test(name) && !nonReleaseKindPattern.test(text)
+  if (mayBeRelease && textDefinesVcluster(text))
+    return t`The virtual cluster in this manifest is not evaluated.`
+  return null
 }
 
 /**
- * Matches a token that a project generator replaces: a line `<ANNOTATIONS>` or `__NODES__`, or `{TEAM_NAME}`
- * at the start of a value.
- */
-const tokenPattern = /^(?:<[A-Z][A-Z\d_]*>|__[A-Z][A-Z\d_]*__)$|: \{[A-Z][A-Z\d_]*\}\S/
-
-/**
- * Returns the numbers of the lines with a token, or with an action that vCluster Platform fills in before it
- * reads the YAML.
+ * Returns the lines (from 1) with a placeholder of a project generator, or with a `{{ … }}` that vCluster
+ * Platform fills in before it reads the YAML.
  */
 export function findTokenLines(text: string): ReadonlySet<number> {
-  const hasActions = /^kind: VirtualClusterTemplate\b/m.test(text)
-  return new Set(
-    text
-      .split('\n')
-      .flatMap((line, index) =>
-        tokenPattern.test(line.trim()) || (hasActions && line.includes('{{')) ? [index + 1] : [],
-      ),
-  )
+  const isPlatformTemplate = /^kind: VirtualClusterTemplate\b/m.test(text)
+  const lineNumbers = new Set<number>()
+  for (const [index, line] of text.split('\n').entries()) {
+    const hasPlatformPlaceholder = isPlatformTemplate && line.includes('{{')
+    if (hasPlatformPlaceholder || generatorPlaceholderPattern.test(line.trim())) lineNumbers.add(index + 1)
+  }
+  return lineNumbers
 }

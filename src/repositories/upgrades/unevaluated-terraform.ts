@@ -1,149 +1,255 @@
 import { listTerraformDefinitions, collectTerraformDependencies } from '../../core/exchange/import/index.ts'
 import { getFolderPath } from '../../core/text/basics.ts'
-import type { Json } from '../../core/text/json.ts'
+import { asList, type Json, type JsonObject } from '../../core/text/json.ts'
 import { groupItems } from '../../core/text/values/group-by.ts'
 import { getAtPath } from '../../core/text/values/tree.ts'
 import { toNormalizedPath } from '../evaluate/index.ts'
 import type { InstallationInFile } from './installer-files.ts'
 import type { FileSpan } from './installer-places.ts'
 
-// We cannot fully evaluate Terraform. This module collects everything on which the unevaluated parts of a
-// release depend into one text, which is only compared between two versions of a repository.
+// We cannot fully evaluate Terraform. This file collects everything on which the unevaluated parts of a
+// release depend into one text, its fingerprint. If the fingerprint differs between two versions of a
+// repository, the release may have changed in a way that we cannot see.
 
-type Texts = ReadonlyMap<string, string>
+type TextsByFilePath = ReadonlyMap<string, string>
 
 /** Something that a Terraform file defines, under a name such as `var.size` or `module.team`. */
 interface Definition {
+  /** The path of the file. */
   readonly path: string
   readonly name: string
   readonly value: Json
 }
 
-interface TerraformIndex {
-  readonly texts: Texts
+export interface TerraformIndex {
+  readonly textsByFilePath: TextsByFilePath
   readonly definitionsByName: ReadonlyMap<string, readonly Definition[]>
   readonly moduleCalls: readonly Definition[]
   readonly tfvarsPathsByFolder: ReadonlyMap<string, readonly string[]>
 }
 
-export function indexTerraform(texts: Texts): TerraformIndex {
-  const definitions = [...texts]
-    .filter(([path]) => /\.(?:tf|tfvars|hcl)$/.test(path))
+/** The Terraform code for which a fingerprint is made. */
+interface PartlyEvaluatedCode {
+  readonly filePath: string
+  /** The folder that calls the file's module, or the file's own folder if there is no call. */
+  readonly callerFolder: string
+  /** The texts of the release's block and of the call. */
+  readonly blockTexts: readonly string[]
+  readonly moduleArguments: JsonObject
+  readonly unevaluatedExpressions: readonly string[]
+  /**
+   * The current items of the loops of the block and of the call, such as `{ each: { key, value } }`. An item
+   * is null without a loop.
+   */
+  readonly loopItems: readonly Json[]
+  readonly hasUnknownLoop: boolean
+}
+
+/** Returns what a name such as `var.size` stands for. */
+type NameResolver = (name: string) => Json
+
+const terraformFilePattern = /\.(?:tf|tfvars|hcl)$/
+/** Matches Terraform files in JSON syntax, which we do not read: `main.tf.json` and `prod.tfvars.json`. */
+const jsonSyntaxFilePattern = /\.tf(?:vars)?\.json$/
+/**
+ * Matches `prod.tfvars`, which needs `-var-file`, but not `terraform.tfvars` or `prod.auto.tfvars`, which
+ * Terraform reads by itself.
+ */
+const explicitVarFilePattern = /(?<!\bterraform|\.auto)\.tfvars$/
+/** Matches `"source":"../vcluster` in the JSON text of a module call. */
+const moduleSourcePattern = /"source":"(?<source>[^"]*)/
+/** Matches `${file("${path.module}/values.yaml")}`. */
+const yamlFileCallPattern = /^\$\{file\("(?:\$\{path\.module\}\/)?(?<relativePath>[\w./-]+\.ya?ml)"\)\}$/
+
+export function indexTerraform(textsByFilePath: TextsByFilePath): TerraformIndex {
+  const definitions = [...textsByFilePath]
+    .filter(([path]) => terraformFilePattern.test(path))
     .flatMap(([path, text]) => listTerraformDefinitions(text).map(([name, value]) => ({ path, name, value })))
-  const tfvarsPaths = [...texts.keys()].filter((path) => path.endsWith('.tfvars'))
+  const tfvarsPaths = [...textsByFilePath.keys()].filter((path) => path.endsWith('.tfvars'))
   return {
-    texts,
+    textsByFilePath,
     definitionsByName: groupItems(definitions, ({ name }) => name),
     moduleCalls: definitions.filter(({ name }) => name.startsWith('module.')),
     tfvarsPathsByFolder: groupItems(tfvarsPaths, getFolderPath),
   }
 }
 
-/**
- * Returns the text for the release in the lines `span`, whose module may have a `call` with `inputs`. The
- * text is empty if everything was evaluated.
- */
-export function describeModuleInputs(
+/** Returns the fingerprint of a release, which is empty if everything was evaluated. */
+export function fingerprintTerraformRelease(
   terraform: TerraformIndex,
-  {
-    span,
-    moduleCallSpan,
-    moduleArguments = {},
-  }: Pick<InstallationInFile, 'span' | 'moduleCallSpan' | 'moduleArguments'>,
-  {
-    unevaluatedExpressions = [],
-    loopItem,
-    loopState,
-  }: Partial<InstallationInFile['parsedInstallation']['unmergedInputs']>,
+  installation: InstallationInFile,
 ): string {
-  const { texts, definitionsByName } = terraform
-  const outerSpan = moduleCallSpan ?? span
-  const folder = getFolderPath(outerSpan.filePath)
-  // Only the nearest call of a module is evaluated, so the calls further out are inputs too.
-  const { callNames: outerCalls, callerFolders } = findOuterCalls(terraform, folder)
-  const moduleFolders = new Set([folder, ...callerFolders, getFolderPath(span.filePath)])
-  const isInModules = (path: string): boolean => moduleFolders.has(getFolderPath(path))
-  const loopItems = [loopItem ?? null, moduleArguments['for_each'] ?? null]
-
-  const listDefinedValues = (name: string): Json =>
-    (definitionsByName.get(name) ?? []).filter(({ path }) => isInModules(path)).map(({ value }) => value)
-  const resolveName = (name: string): Json => {
-    if (name.startsWith('each.')) return loopItems
-    const inputValue = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined
-    const isLiteralInput = inputValue !== undefined && !JSON.stringify(inputValue).includes('${')
-    return isLiteralInput ? inputValue : [inputValue ?? null, listDefinedValues(name)]
-  }
-
-  const blockTexts = [readSpan(span, texts), readSpan(outerSpan, texts)]
-  const usedNames = collectTerraformDependencies(
-    [blockTexts, outerCalls, unevaluatedExpressions],
-    listDefinedValues,
-  ).keys()
-  const optionalDefinitions = [...usedNames]
-    .flatMap((name) => definitionsByName.get(name) ?? [])
-    .filter((definition) => needsVarFileOption(definition) && !isEvaluated(terraform, definition, folder))
-  const jsonFiles = [...texts].filter(([path]) => /\.tf(?:vars)?\.json$/.test(path) && isInModules(path))
-  const unknownLoopItem = loopState === 'unknown' ? ['each.value'] : []
-  // A values file is left out, because it is compared by its values.
-  const unresolvedExpressions = [...unevaluatedExpressions, ...outerCalls, ...unknownLoopItem].filter(
-    (expression) => !isValuesFile(expression, texts, span.filePath),
-  )
-  // Under another key or index, Terraform replaces a release, unless its state is moved.
-  const instanceKeys = loopItems.flatMap(
-    (item) => getAtPath(item, ['each', 'key']) ?? getAtPath(item, ['count', 'index']) ?? [],
-  )
-
-  const otherInputs = [instanceKeys, optionalDefinitions, jsonFiles]
-  if (unresolvedExpressions.length === 0 && otherInputs.every((list) => list.length === 0)) return ''
-  const dependencies = collectTerraformDependencies(unresolvedExpressions, resolveName).values()
-  return [...dependencies, JSON.stringify(otherInputs)].join('\n')
+  const { span, moduleCallSpan, moduleArguments = {} } = installation
+  const { unevaluatedExpressions = [], loopItem, loopState } = installation.parsedInstallation.unmergedInputs
+  const outermostSpan = moduleCallSpan ?? span
+  return createFingerprint(terraform, {
+    filePath: span.filePath,
+    callerFolder: getFolderPath(outermostSpan.filePath),
+    blockTexts: [readSpan(terraform, span), readSpan(terraform, outermostSpan)],
+    moduleArguments,
+    unevaluatedExpressions,
+    loopItems: [loopItem ?? null, moduleArguments['for_each'] ?? null],
+    hasUnknownLoop: loopState === 'unknown',
+  })
 }
 
-/** Finds the calls of the module in a folder, the calls of its callers, and so on. */
-function findOuterCalls({ moduleCalls }: TerraformIndex, folder: string) {
-  const callNames: string[] = []
-  const callerFolders = new Set([folder])
-  // The set grows during the loop.
-  for (const calledFolder of callerFolders) {
+/**
+ * Returns the fingerprint of loops in a file that we do not expand. They have names such as
+ * `loop.kubernetes_manifest.team`.
+ */
+export function fingerprintTerraformLoops(
+  terraform: TerraformIndex,
+  filePath: string,
+  loopNames: readonly string[],
+): string {
+  return createFingerprint(terraform, {
+    filePath,
+    callerFolder: getFolderPath(filePath),
+    blockTexts: [],
+    moduleArguments: {},
+    unevaluatedExpressions: loopNames,
+    loopItems: [null, null],
+    hasUnknownLoop: false,
+  })
+}
+
+/**
+ * Joins the JSON texts of the unknown expressions, of all definitions that they depend on, and of the inputs
+ * that no expression shows.
+ */
+function createFingerprint(terraform: TerraformIndex, code: PartlyEvaluatedCode): string {
+  // Only the nearest call of a module is evaluated, so the calls further out are unknown too.
+  const outerCalls = findOuterCalls(terraform, code.callerFolder)
+  const moduleFolders = new Set([...outerCalls.folders, getFolderPath(code.filePath)])
+  const isInModules = (filePath: string): boolean => moduleFolders.has(getFolderPath(filePath))
+  const listDefinedValues: NameResolver = (name) => {
+    const definitions = terraform.definitionsByName.get(name) ?? []
+    return definitions.filter(({ path }) => isInModules(path)).map(({ value }) => value)
+  }
+
+  const unknownExpressions = listUnknownExpressions(terraform, code, outerCalls.names)
+  const hiddenInputs = [
+    listInstanceKeys(code.loopItems),
+    listUnreadVarFileDefinitions(terraform, code, outerCalls.names, listDefinedValues),
+    [...terraform.textsByFilePath].filter(([path]) => jsonSyntaxFilePattern.test(path) && isInModules(path)),
+  ]
+  const isFullyEvaluated = unknownExpressions.length === 0 && hiddenInputs.every((list) => list.length === 0)
+  if (isFullyEvaluated) return ''
+
+  const jsonTextsByName = collectTerraformDependencies(
+    unknownExpressions,
+    createNameResolver(code, listDefinedValues),
+  )
+  return [...jsonTextsByName.values(), JSON.stringify(hiddenInputs)].join('\n')
+}
+
+/**
+ * Finds the calls of the module in a folder, the calls of its callers, and so on. The folders of the result
+ * include the given one.
+ */
+function findOuterCalls({ moduleCalls }: TerraformIndex, moduleFolder: string) {
+  const names: string[] = []
+  const folders = new Set([moduleFolder])
+  // The loop also visits the folders that it adds.
+  for (const calledFolder of folders) {
     for (const { path, name, value } of moduleCalls) {
-      const source = /"source":"(?<source>[^"]*)/.exec(JSON.stringify(value))?.groups?.['source'] ?? '?'
-      if (toNormalizedPath(getFolderPath(path), source) !== calledFolder) continue
-      callerFolders.add(getFolderPath(path))
-      callNames.push(name)
+      const source = moduleSourcePattern.exec(JSON.stringify(value))?.groups?.['source']
+      if (source === undefined) continue
+      const callerFolder = getFolderPath(path)
+      if (toNormalizedPath(callerFolder, source) !== calledFolder) continue
+      folders.add(callerFolder)
+      names.push(name)
     }
   }
-  return { callNames, callerFolders }
+  return { names, folders }
 }
 
-const readSpan = ({ filePath, firstLine, lastLine }: FileSpan, texts: Texts): string =>
-  (texts.get(filePath) ?? '')
-    .split('\n')
-    .slice(firstLine, lastLine + 1)
-    .join(' ')
+function listUnknownExpressions(
+  terraform: TerraformIndex,
+  code: PartlyEvaluatedCode,
+  outerCallNames: readonly string[],
+): readonly string[] {
+  const expressions = [...code.unevaluatedExpressions, ...outerCallNames]
+  if (code.hasUnknownLoop) expressions.push('each.value')
+  // A values file is left out, because it is compared by its values.
+  return expressions.filter((expression) => !readsExistingValuesFile(terraform, expression, code.filePath))
+}
 
-/** Terraform reads `terraform.tfvars` and `*.auto.tfvars` by itself, and others only with `-var-file`. */
-const needsVarFileOption = ({ path }: Definition): boolean => /(?<!\bterraform|\.auto)\.tfvars$/.test(path)
+function readsExistingValuesFile(
+  { textsByFilePath }: TerraformIndex,
+  expression: string,
+  filePath: string,
+): boolean {
+  const relativePath = yamlFileCallPattern.exec(expression)?.groups?.['relativePath']
+  if (relativePath === undefined) return false
+  return textsByFilePath.has(toNormalizedPath(getFolderPath(filePath), relativePath))
+}
 
 /**
- * We evaluate a definition in a `.tfvars` file if the folder has no other such file, and the variable no
+ * Lists the `each.key` or `count.index` of each loop. Under another one, Terraform replaces a release, unless
+ * its state is moved.
+ */
+function listInstanceKeys(loopItems: readonly Json[]): readonly Json[] {
+  return loopItems.flatMap(
+    (item) => getAtPath(item, ['each', 'key']) ?? getAtPath(item, ['count', 'index']) ?? [],
+  )
+}
+
+/**
+ * Lists the variables that the code uses, and that are set in a file for `-var-file` which we have not
+ * evaluated.
+ */
+function listUnreadVarFileDefinitions(
+  terraform: TerraformIndex,
+  code: PartlyEvaluatedCode,
+  outerCallNames: readonly string[],
+  listDefinedValues: NameResolver,
+): readonly Definition[] {
+  const textsToSearch = [...code.blockTexts, ...outerCallNames, ...code.unevaluatedExpressions]
+  const usedNames = [...collectTerraformDependencies(textsToSearch, listDefinedValues).keys()]
+  return usedNames
+    .flatMap((name) => terraform.definitionsByName.get(name) ?? [])
+    .filter((definition) => explicitVarFilePattern.test(definition.path))
+    .filter((definition) => !isEvaluatedDefinition(terraform, definition, code.callerFolder))
+}
+
+/**
+ * We evaluate a definition in a `.tfvars` file if the folder has no other such file, and the variable has no
  * default.
  */
-function isEvaluated(
+function isEvaluatedDefinition(
   { tfvarsPathsByFolder, definitionsByName }: TerraformIndex,
   { path, name }: Definition,
   folder: string,
 ): boolean {
-  const isOnlyTfvarsFile = tfvarsPathsByFolder.get(folder)?.join() === path
+  const tfvarsPaths = tfvarsPathsByFolder.get(folder) ?? []
+  const isOnlyTfvarsFile = tfvarsPaths.length === 1 && tfvarsPaths[0] === path
   const otherDefinitions = (definitionsByName.get(name) ?? []).filter((other) => other.path !== path)
   return isOnlyTfvarsFile && otherDefinitions.every(hasEmptyDefault)
 }
 
-/** The definition of a variable is a list that starts with its default. */
-const hasEmptyDefault = ({ value }: Definition): boolean =>
-  /^\[(?:null|\{\}|\[\]),/.test(JSON.stringify(value))
+/** The value of a `variable` block is a list of its default and its type. */
+function hasEmptyDefault({ value }: Definition): boolean {
+  if (!Array.isArray(value) || value.length < 2) return false
+  const [defaultValue] = asList(value)
+  return ['null', '{}', '[]'].includes(JSON.stringify(defaultValue))
+}
 
-/** Checks for an expression such as `${file("${path.module}/values.yaml")}` whose file exists. */
-function isValuesFile(expression: string, texts: Texts, filePath: string): boolean {
-  const path = /^\$\{file\("(?:\$\{path\.module\}\/)?([\w./-]+\.ya?ml)"\)\}$/.exec(expression)?.[1]
-  return path !== undefined && texts.has(toNormalizedPath(getFolderPath(filePath), path))
+/** Adds the loop items and the arguments of the module call to the values that the files define. */
+function createNameResolver(
+  { loopItems, moduleArguments }: PartlyEvaluatedCode,
+  listDefinedValues: NameResolver,
+): NameResolver {
+  return (name) => {
+    if (name.startsWith('each.')) return loopItems
+    const argument = name.startsWith('var.') ? moduleArguments[name.slice('var.'.length)] : undefined
+    // An argument without expressions decides the variable alone.
+    const isLiteralArgument = argument !== undefined && !JSON.stringify(argument).includes('${')
+    return isLiteralArgument ? argument : [argument ?? null, listDefinedValues(name)]
+  }
+}
+
+function readSpan({ textsByFilePath }: TerraformIndex, { filePath, firstLine, lastLine }: FileSpan): string {
+  const lines = (textsByFilePath.get(filePath) ?? '').split('\n')
+  return lines.slice(firstLine, lastLine + 1).join(' ')
 }

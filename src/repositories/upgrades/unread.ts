@@ -1,18 +1,20 @@
 import { t } from '../../i18n/index.ts'
 import { hasVclusterInName } from '../evaluate/about-vcluster.ts'
 
-/**
- * The reason why a file of a folder or zip file was not read. `forbidden`, `outside` and `link` also apply to
- * folders. A `link` is read under the name of its target. `other-kind` is a kind of file that we never read,
- * such as an image.
- */
+// Explains why a file of an opened folder or zip file was not read, and decides whether a report must name
+// it.
+
+/** `forbidden`, `outside` and `link` also apply to folders. */
 export type UnreadReason =
   | 'too-large'
   | 'damaged'
   | 'forbidden'
+  // A symbolic link that leaves the repository.
   | 'outside'
   | 'broken-link'
+  // A symbolic link whose content is read under the name of its target.
   | 'link'
+  // A kind of file that we never read, such as an image.
   | 'other-kind'
 
 export function describeUnreadReason(reason: UnreadReason): string {
@@ -21,10 +23,14 @@ export function describeUnreadReason(reason: UnreadReason): string {
   if (reason === 'forbidden') return t`There is no permission to read this.`
   if (reason === 'outside') return t`This link leaves the repository, so it is not followed.`
   if (reason === 'broken-link') return t`The target of this link does not exist.`
+  // This text serves for both 'link' and 'other-kind'.
   return t`Files of this kind are not read.`
 }
 
-/** Checks whether a file was only skipped because of our own limits, and so may be correct. */
+/**
+ * Checks whether nothing is known to be wrong with a file, because we only skipped it for its size or
+ * location.
+ */
 export const isBeyondLimits = (reason: UnreadReason): boolean =>
   reason === 'too-large' || reason === 'outside'
 

@@ -17,28 +17,32 @@ export interface ValuesSource {
 
 /** Kinds that a HelmRelease, a VirtualClusterInstance and others refer to. */
 const sourceKinds = ['ConfigMap', 'Secret', 'OCIRepository', 'HelmChart', 'VirtualClusterTemplate']
+/** Matches a line such as `kind: ConfigMap`, so that files without one need not be parsed. */
 const sourceKindPattern = new RegExp(
   `^[ \\t]*["']?kind["']?:[ \\t]*["']?(?:${sourceKinds.join('|')})\\b`,
   'm',
 )
+const terraformFilePattern = /\.tf(?:vars)?$/
 
 /**
- * Lists the objects of those kinds. Whole files count too if Argo CD (`valueFiles`) or Terraform may read
- * them.
+ * Lists the ConfigMaps, Secrets and other objects that a release can refer to. A whole file that Argo CD or
+ * Terraform may read is listed too, wrapped in an object.
  */
 export function listValuesSources(files: readonly NamedFile[]): readonly ValuesSource[] {
-  const hasValueFiles = files.some(({ text }) => /\bvalueFiles\b/.test(text))
-  return files.flatMap((file) => {
-    const objects = sourceKindPattern.test(file.text) ? parseKubernetesObjects(file.text) : []
-    return [
-      ...(hasValueFiles || /\.tf(?:vars)?$/.test(file.name)
-        ? [{ object: wrapFileAsPseudoObject(normalizeFilePath(file.name), file.text), file }]
-        : []),
-      ...objects
-        .filter(({ kind }) => typeof kind === 'string' && sourceKinds.includes(kind))
-        .map((object) => ({ object, file })),
-    ]
-  })
+  // With `valueFiles`, an Application can read any file.
+  const isAnyFileReadable = files.some(({ text }) => /\bvalueFiles\b/.test(text))
+  const sources: ValuesSource[] = []
+  for (const file of files) {
+    if (isAnyFileReadable || terraformFilePattern.test(file.name)) {
+      sources.push({ object: wrapFileAsPseudoObject(normalizeFilePath(file.name), file.text), file })
+    }
+    if (!sourceKindPattern.test(file.text)) continue
+    for (const object of parseKubernetesObjects(file.text)) {
+      const { kind } = object
+      if (typeof kind === 'string' && sourceKinds.includes(kind)) sources.push({ object, file })
+    }
+  }
+  return sources
 }
 
 /** Returns the files that contain any of the used objects. */

@@ -4,9 +4,14 @@ import type { NamedFile } from './identify.ts'
 import { isScriptOrModuleFile } from './installer-files.ts'
 import { listCandidatePaths } from './installer-paths.ts'
 
+// A values file has no chart version, but we can tell the user which script or module may set it.
+
+/** Matches what separates file paths from other text, such as spaces, quotes and `${…}`. */
+const nonPathCharactersPattern = /[^\w./-]+/
+
 /**
- * A values file has no chart version, but we can tell the user where it may be. This maps each YAML file to a
- * script or module that names it and mentions a version. One in the same folder is preferred.
+ * Maps each YAML file to a script or module that names it and mentions a version. One in the same folder is
+ * preferred.
  */
 export function findVersionFiles(files: readonly NamedFile[]): ReadonlyMap<NamedFile, NamedFile> {
   const filesByPath = new Map(files.map((file) => [toNormalizedPath(file.name), file]))
@@ -25,10 +30,10 @@ export function findVersionFiles(files: readonly NamedFile[]): ReadonlyMap<Named
 
 /** Lists the paths in the repository that the names of YAML files in a script may stand for. */
 function listMentionedYamlPaths(scriptPath: string, scriptText: string): readonly string[] {
-  const origin = { filePath: scriptPath, callerPath: scriptPath }
-  const isScript = true
-  return scriptText
-    .split(/[^\w./-]+/)
-    .filter((word) => /\.ya?ml$/.test(word))
-    .flatMap((word) => listCandidatePaths(word.replace(/^\//, ''), origin, isScript))
+  const yamlPaths = scriptText.split(nonPathCharactersPattern).filter((word) => /\.ya?ml$/.test(word))
+  return yamlPaths.flatMap((yamlPath) => {
+    // The split leaves `/values.yaml` of `${DIR}/values.yaml`, which is not an absolute path.
+    const relativePath = yamlPath.replace(/^\//, '')
+    return listCandidatePaths(relativePath, { filePath: scriptPath, isScript: true })
+  })
 }

@@ -45,7 +45,7 @@ export const buildInputProps = (id: string, input: TextControl) => {
     id,
     value: input.content,
     invalid: hasError,
-    'aria-describedby': buildFieldIds(id).describedBy(hasError),
+    'aria-describedby': buildFieldIds(id).describedBy({ hasError }),
     onChange: (event: React.ChangeEvent<HTMLInputElement>) => input.change(event.target.value),
     onBlur: input.onBlur,
   }

@@ -1,0 +1,135 @@
+import { getBaseName } from '../../core/text/basics.ts'
+import { isPlaceholder, findPlaceholderPaths } from '../../core/text/values/placeholders.ts'
+import {
+  type FileLine,
+  type TracedCluster,
+  type TracedString,
+  toVersionOrRangeFields,
+} from '../evaluate/index.ts'
+import type { InstallationInFile } from './installer-files.ts'
+import { type FileSpan, getSpanStart, traceValues, type WordFinder } from './installer-places.ts'
+import type { MergedValues } from './installer-values.ts'
+
+// Turns one installation (a Helm command, a Helmfile entry or a Terraform block) into a traced virtual
+// cluster, whose name, version and values know the file and line that set them.
+
+interface RepositoryLookups {
+  readonly findWord: WordFinder
+  readonly getLines: (filePath: string) => readonly string[]
+}
+
+/**
+ * Matches a version that a shell, a template or Terraform fills in, as in `--version "$VERSION"` or
+ * `version = var.chart`.
+ */
+const computedVersionPattern =
+  /(?:^\s*|--)(?:chart[-_])?version[\s:="']{1,40}(?:\$|\{\{|(?:local|var|each|include|dependency)\.)/
+
+export function traceInstallation(
+  installation: InstallationInFile,
+  mergedValues: MergedValues,
+  { findWord, getLines }: RepositoryLookups,
+): TracedCluster {
+  const { parsedInstallation, span, moduleCallSpan } = installation
+  const cluster = createCluster(installation, mergedValues, findWord)
+  const computedVersionLocation = findComputedVersionLine(moduleCallSpan ?? span, getLines)
+  // Unknown inputs mean that our own Helm command cannot replace the user's. Terraform needs no such command.
+  const hasUnknownInputs =
+    parsedInstallation.kind !== 'terraform' &&
+    !usesOnlyKnownValuesFiles(installation, mergedValues, getLines(span.filePath))
+  if (!computedVersionLocation) return { ...cluster, hasUnknownInputs }
+  return { ...cluster, computedVersionLocation, hasUnknownInputs }
+}
+
+function createCluster(
+  installation: InstallationInFile,
+  { values, files: valuesFiles, notes }: MergedValues,
+  findWord: WordFinder,
+): TracedCluster {
+  const { parsedInstallation, span, moduleCallSpan, variableFilePaths } = installation
+  const { release, chart, installer, unmergedInputs } = parsedInstallation
+  // The installation of a Terraform module starts at the block that calls the module.
+  const outermostSpan = moduleCallSpan ?? span
+  const start = getSpanStart(outermostSpan)
+  const traceWord = (word: string | null | undefined): TracedString | null => {
+    if (!word || isPlaceholder(word)) return null
+    const location = findWord(word, [outermostSpan, span], variableFilePaths) ?? start
+    return { kind: 'scalar', value: word, location }
+  }
+  const name = traceWord(release.name)
+  // A release without a name is later named after its file, and its last values file gives the better name.
+  const isNamedAfterValuesFile = !name && !moduleCallSpan
+  const lastValuesFilePath = valuesFiles.at(-1)?.filePath ?? start.file
+  return {
+    tool: unmergedInputs.tool,
+    ...(installer?.isProtected && { installerObject: { isProtected: true } }),
+    name: name ?? createPlaceholderName(unmergedInputs.rawReleaseName, start),
+    namespace: traceWord(release.namespace),
+    ...toVersionOrRangeFields(traceWord(chart.version)),
+    values: traceValues(values, valuesFiles, parsedInstallation, getSpanStart(span)),
+    commandValuesFiles: valuesFiles.map(({ filePath }) => filePath),
+    installingBlock: getInstallingBlock(installation),
+    unreadableValues: [],
+    importNotes: notes,
+    file: isNamedAfterValuesFile ? lastValuesFilePath : start.file,
+    comparisonKey: start.file,
+  }
+}
+
+/** Represents an unknown name: as the installer writes it, such as `preview-${PR}`, or else as `${name}`. */
+function createPlaceholderName(writtenName: string | null | undefined, location: FileLine): TracedString {
+  const value = writtenName && isPlaceholder(writtenName) ? writtenName : '${name}'
+  return { kind: 'scalar', value, location }
+}
+
+/**
+ * Returns the Terraform block or Helmfile entry of a release, with the call of its module if there is one.
+ */
+function getInstallingBlock({
+  parsedInstallation: { definition },
+  span,
+  moduleCallSpan,
+  moduleArguments = {},
+}: InstallationInFile): TracedCluster['installingBlock'] {
+  if (!definition) return undefined
+  const moduleCall = moduleCallSpan && {
+    file: moduleCallSpan.filePath,
+    line: moduleCallSpan.firstLine,
+    inputs: moduleArguments,
+  }
+  return { definition, file: span.filePath, call: moduleCall }
+}
+
+function findComputedVersionLine(
+  { filePath, firstLine, lastLine }: FileSpan,
+  getLines: RepositoryLookups['getLines'],
+): FileLine | null {
+  const spanLines = getLines(filePath).slice(firstLine, lastLine + 1)
+  const indexInSpan = spanLines.findIndex((line) => computedVersionPattern.test(line))
+  // The lines of a span are counted from 0, and those of the result from 1.
+  return indexInSpan < 0 ? null : { file: filePath, line: firstLine + indexInSpan + 1 }
+}
+
+/**
+ * Checks whether an installation is a command that passes nothing but values files, whose whole content we
+ * know.
+ */
+function usesOnlyKnownValuesFiles(
+  { parsedInstallation, span }: InstallationInFile,
+  { values, files, notes }: MergedValues,
+  scriptLines: readonly string[],
+): boolean {
+  const { kind, hasOtherOptions, unmergedInputs } = parsedInstallation
+  if (kind !== 'command' || hasOtherOptions || unmergedInputs.setOptions.length > 0) return false
+  // The import leaves a note for whatever it has missed or guessed.
+  if (notes.length > 0 || files.length === 0) return false
+  const hasInlineValues = unmergedInputs.layers.some(
+    (layer) => !('file' in layer) && Object.keys(layer.values).length > 0,
+  )
+  if (hasInlineValues) return false
+
+  const commandLineCount = span.lastLine - span.firstLine + 1
+  const restOfScript = scriptLines.toSpliced(span.firstLine, commandLineCount).join('\n')
+  const mayScriptEditFiles = files.some(({ filePath }) => restOfScript.includes(getBaseName(filePath)))
+  return !mayScriptEditFiles && findPlaceholderPaths(values).length === 0
+}

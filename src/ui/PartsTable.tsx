@@ -1,0 +1,100 @@
+import styles from './PartsTable.module.css'
+
+// A table of form inputs, with one row for each part of the virtual cluster, such as the control plane or
+// etcd.
+
+export interface PartsColumn {
+  readonly id: string
+  readonly title: string
+  /**
+   * A subtitle. If the cells have several inputs, it has a heading for each, separated by commas:
+   * `request, limit`.
+   */
+  readonly note?: string | undefined
+}
+
+interface PartsTableProps {
+  readonly caption: string
+  readonly part: string
+  /** The columns after the first one. */
+  readonly columns: readonly PartsColumn[]
+  /** One `PartsRow` for each part. */
+  readonly children: React.ReactNode
+}
+
+interface PartsRowProps {
+  readonly id: string
+  readonly columns: readonly PartsColumn[]
+  readonly title: React.ReactNode
+  /** A subtitle. */
+  readonly note?: React.ReactNode
+  /** The content of each cell, by the ID of its column. */
+  readonly cells: Readonly<Record<string, React.ReactNode>>
+  /** Full-width content below the row, such as errors and findings. */
+  readonly below?: React.ReactNode
+  /** Receives the element below the row, into which the cells can render through a React portal. */
+  readonly belowRef?: React.Ref<HTMLTableCellElement>
+  /** Whether the row is the selected option. */
+  readonly isChosen?: boolean
+}
+
+/** A table with a column for each question. If it is narrow, its rows become blocks. */
+export function PartsTable({ caption, part, columns, children }: PartsTableProps): React.JSX.Element {
+  return (
+    <div className={styles['frame']}>
+      <table className={styles['table']} aria-label={caption}>
+        <thead>
+          <tr>
+            <th scope="col">{part}</th>
+            {columns.map(({ id, title, note }) => (
+              <th key={id} scope="col">
+                {title} {note && <InputHeadings subtitle={note} />}
+              </th>
+            ))}
+          </tr>
+        </thead>
+        {children}
+      </table>
+    </div>
+  )
+}
+
+/** The row of one part, with optional content below it. */
+export function PartsRow(props: PartsRowProps): React.JSX.Element {
+  const { id, columns, title, note, cells, below, belowRef, isChosen } = props
+  return (
+    <tbody data-part={id} className={isChosen ? styles['chosen'] : undefined}>
+      <tr>
+        <th scope="row">
+          {title}
+          {note && <small>{note}</small>}
+        </th>
+        {columns.map((column) => (
+          <td key={column.id}>
+            <span className={styles['label']}>
+              {column.title} {column.note && <small>{column.note}</small>}
+            </span>
+            <div className={styles['content']}>{cells[column.id] ?? '–'}</div>
+          </td>
+        ))}
+      </tr>
+      {(below || belowRef) && (
+        <tr className={styles['below']}>
+          <td ref={belowRef} colSpan={columns.length + 1}>
+            {below}
+          </td>
+        </tr>
+      )}
+    </tbody>
+  )
+}
+
+function InputHeadings({ subtitle }: { readonly subtitle: string }): React.JSX.Element {
+  return (
+    <small className={styles['headings']}>
+      {subtitle.split(', ').map((heading) => (
+        <span key={heading}>{heading} </span>
+      ))}
+    </small>
+  )
+}
