@@ -56,7 +56,7 @@ function readContainer(container: Json, { isInit }: { readonly isInit: boolean }
     quantityToNumber(read.object(resources, ['requests'])[name]) ?? readLimit(name) ?? 0
   return {
     name: read.string(container, ['name']),
-    role: getContainerRole(container, isInit),
+    role: getContainerRole(container, { isInit }),
     requests: {
       cpu: readRequest('cpu'),
       memory: readRequest('memory'),

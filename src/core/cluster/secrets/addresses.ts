@@ -193,7 +193,7 @@ export function findDataSourceSecrets(text: string): readonly SecretSpan[] {
   if (todoCommentPattern.test(value.replaceAll(/\s+/g, ' '))) return []
   const isShort = value.length <= maxAddressLength
   let spans: readonly SecretSpan[]
-  if (isShort && libpqPattern.test(value)) spans = findParameterSecrets(value, 'spaces')
+  if (isShort && libpqPattern.test(value)) spans = findParameterSecrets(value, 'space-separated')
   else if (isShort && value.split(/,(?=https?:\/\/)/).every(isCompleteAddress))
     spans = searchAddressList(value, (address) => findSingleAddressSecrets(address, { isWeb: false }))
   else spans = [createPasswordSpan(0, value.length)]

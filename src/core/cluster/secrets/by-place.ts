@@ -2,15 +2,8 @@ import { type Config, defaultConfig, emptyStartingPoint, type RunningReleaseStat
 import { isObject, type Json, type JsonArray, type JsonObject, type Path } from '../../text/json.ts'
 import { findSettingComments } from '../../text/values/comments.ts'
 import { readValues } from '../../text/values/yaml.ts'
-import {
-  isValueSafeInPlace,
-  isSafeName,
-  hasNamedKeys,
-  getItemPlace,
-  getKeyPlace,
-  type KnownPlace,
-  getRootPlace,
-} from './places.ts'
+import { hasNamedKeys, getItemPlace, getKeyPlace, type KnownPlace, getRootPlace } from './places.ts'
+import { isSafeName, isValueSafeInPlace } from './safe-values.ts'
 
 // The wizard keeps the config in the browser's address bar, where no secret may appear. This file separates
 // the values that are certainly safe from "free text", which could be a secret. It judges by the setting that

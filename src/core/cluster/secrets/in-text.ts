@@ -13,11 +13,14 @@ import {
   looksLikeRandomPassword,
 } from './names.ts'
 import { findSecretsInPlainText } from './patterns.ts'
-import { findOutermostBraces, outlineStructure, parseStructure, type TextBranch } from './read-structure.ts'
+import { parseStructure } from './read-structure.ts'
 import { type SecretReason, type SecretSpan, searchParts, shiftSpans } from './spans.ts'
 import { type ClassifiedScalar, classifyScalars } from './walk.ts'
 import { findArgumentSecrets } from './arguments.ts'
 import { searchQuoted } from './quoted.ts'
+import { findOutermostBraces } from './outermost-braces.ts'
+import { outlineStructure } from './outline-structure.ts'
+import type { TextBranch } from './text-node.ts'
 
 // Finds the secrets in free text, such as a values file, a log or a bug report, so that they can be redacted.
 // The text is parsed as YAML or JSON where possible, because a key such as `password` reveals its value. A

@@ -2,106 +2,170 @@ import { couldBeLiteralSecret, unreadValuePlaceholderRegexSource } from './names
 import { isWebAddress, findParameterSecrets } from './parameters.ts'
 import { createPasswordSpan, type SecretSpan, shiftSpans } from './spans.ts'
 
-// Finds the password or token in one URL or connection string (an "address"), such as
-// `postgres://app:hunter2@db/app`, so that it can be redacted. A `SecretSpan` is the position of a secret in
-// the text.
+// Finds the positions of passwords and tokens in one URL, such as `postgres://app:hunter2@db/app`, so that
+// they can be redacted. The scheme may be missing, as it is in many connection strings.
 
-/**
- * Matches stand-ins for a value: `${NAME}`, `${Secret db, key url}`, `$(NAME)`, `$NAME`, `{{ .name }}` and
- * `<name>`.
- */
+/** Matches the variables and templates that stand for a value. */
 const variablePattern = new RegExp(
-  String.raw`\$\{[\w.]+(?::[-=]\d+)?\}|${unreadValuePlaceholderRegexSource}|\$\(\w+\)|\$[A-Z_]+\b|\{\{[^{}@:]*\}\}|<[a-z_-]+>`,
+  [
+    String.raw`\$\{[\w.]+(?::[-=]\d+)?\}`, // ${NAME} or ${PORT:-5432}
+    unreadValuePlaceholderRegexSource, // ${Secret db, key url}
+    String.raw`\$\(\w+\)`, // $(NAME)
+    String.raw`\$[A-Z_]+\b`, // $NAME
+    String.raw`\{\{[^{}@:]*\}\}`, // {{ .name }}
+    '<[a-z_-]+>', // <name>
+  ].join('|'),
   'gi',
 )
 
-/**
- * Replaces variables and templates by as many zeros. Digits are valid in a host, a port and a path, and all
- * offsets stay the same.
- */
-export const maskVariables = (text: string): string =>
-  text.replaceAll(variablePattern, (match) => '0'.repeat(match.length))
-
-/** Returns `postgres://` or `jdbc:mysql://`, or '' if the address has no scheme. */
-export const readUrlScheme = (address: string): string =>
-  /^(?:jdbc:)?[a-z][\w+.-]{0,30}:\/\//i.exec(address)?.[0] ?? ''
+/** Matches `postgres://` and `jdbc:mysql://`. */
+const schemePattern = /^(?:jdbc:)?[a-z][\w+.-]{0,30}:\/\//i
 
 /**
- * Schemes in which `name@host` has a user name. With others, such as NATS, Redis and Git over HTTP, the name
- * can be a token.
+ * With these schemes, the `name` in `name@host` is a user. With others, such as NATS, Redis and Git over
+ * HTTP, it can be a token.
  */
-const schemesWithUserNames = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
+const schemeWithUserNamePattern = /postgres|mysql|maria|mongo|ssh|ftp|amqp/i
+
+/** With these schemes, the text before an `@` counts as a login even if it looks like a host and a path. */
+const schemeAlwaysWithLoginPattern = /^(?:nats|tls|redis)/i
+
+/** The addresses of files, sockets and containers have colons that do not start a password. */
+const schemeWithoutLoginPattern = /^(?:docker|file|unix|container)/i
+
+/** Matches `app`, `jane@corp` and `DOMAIN\jane`, also with `@` and `\` percent-encoded. */
 const userNamePattern = /^(?:[\w.@\\+-]|%40|%5c){0,100}$/i
 
-/**
- * Matches a host followed by a path, where an `@` marks a version or a person and not a login:
- * `example.com/app@v1`. Most hosts with a port do not match, because `name:1234` could also be a user and a
- * password.
- */
-const hostWithPathPattern =
-  /^(?:[a-z\d-]+(?:\.[a-z\d-]+)+|0*|\[[\da-f:.]+\](?::\d+)?|(?:localhost|[\d.]{7,15}):\d+)[/?]|^[a-z\d.-]+\.[a-z]+ /
+/** Most hosts with a port are left out, because `name:1234` could also be a user and a password. */
+const hostRegexSources = [
+  String.raw`[a-z\d-]+(?:\.[a-z\d-]+)+`, // example.com
+  '0*', // No host, or a variable that has been masked with zeros.
+  String.raw`\[[\da-f:.]+\](?::\d+)?`, // [::1]:8080
+  String.raw`(?:localhost|[\d.]{7,15}):\d+`, // localhost:8080 or 10.0.0.1:8080
+]
 
-/** Texts that only look like `user:password@host`: mail and Git addresses, and RBAC and IAM subjects. */
+/** Matches `example.com/` in `example.com/app@v1`, where the `@` marks a version or a person. */
+const hostBeforePathPattern = new RegExp(`^(?:${hostRegexSources.join('|')})[/?]`)
+
+/** Matches `example.com ` in `example.com ask jane@corp`, where the URL ends before the `@`. */
+const hostBeforeSpacePattern = /^[a-z\d.-]+\.[a-z]+ /
+
+/** Matches mail and Git addresses, and RBAC and IAM subjects, which only look like `user:password@host`. */
 const notLoginPattern = /^(?:mailto:|git@|arn:|(?:system|group|serviceAccount):[\w:.-]+@[\w.-]+$)/
 
 /**
- * An e-mail address after a role or an identity provider, alone or among tags:
- * `env:prod owner:jane@corp.example`.
+ * Matches an e-mail address after a role or an identity provider, such as `env:prod owner:jane@corp.example`.
  */
-const taggedMailPattern =
-  /^(?:[\w.-]+:[\w./-]+[ ,]){0,50}(?:oidc|sso|owners?|team|contact|maintainer|author|e-?mail|oncall|\w{1,20}[-_]by):[a-z][a-z._+-]*@[a-z\d.-]+\.[a-z]+(?:[ ,][^@=]*)?$/i
+const taggedMailPattern = new RegExp(
+  [
+    String.raw`^(?:[\w.-]+:[\w./-]+[ ,]){0,50}`, // Earlier tags, such as `env:prod `.
+    String.raw`(?:oidc|sso|owners?|team|contact|maintainer|author|e-?mail|oncall|\w{1,20}[-_]by):`,
+    String.raw`[a-z][a-z._+-]*@[a-z\d.-]+\.[a-z]+`, // The e-mail address.
+    '(?:[ ,][^@=]*)?$', // Later tags.
+  ].join(''),
+  'i',
+)
+
+/** Matches `acme@dev.azure.com/acme/app`. Azure DevOps repeats the organisation as the user. */
+const azureCloneAddressPattern = /^(?<organisation>[\w.-]+)@[\w.-]+\/\k<organisation>\/[\w./%-]*$/
+
+/** Matches the `@` of an image digest (`app@sha256:`), or a last `@` that a dot follows (`app@.service`). */
+const atSignWithoutLoginPattern = /@(?=sha\d{3}:|\.[^@]*$)/
+
+/** Matches `app:` in `app:hunter2`. */
+const nameAndColonPattern = /^[\w.%-]*:/
+
+/** Matches a port, a stand-in for one (`%d`, `port`, `*`) or nothing, followed by a separator or the end. */
+const portPattern = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]*$)/i
 
 /**
- * Finds the secret in `login`, the part of an address before the `@`. All of it counts, except for what is
- * certainly a user name.
+ * Finds the secrets in the login and in the query of one URL. With `isWeb`, a query parameter counts only if
+ * its name or its shape marks it as a secret. Otherwise, it counts unless it is known to be harmless.
+ */
+export function findSingleAddressSecrets(url: string, { isWeb = isWebAddress(url) } = {}): SecretSpan[] {
+  const scheme = readUrlScheme(url)
+  const afterScheme = url.slice(scheme.length)
+  if (scheme === '' && isMailAddressOrSubject(afterScheme)) return []
+  if (azureCloneAddressPattern.test(afterScheme)) return []
+
+  const login = readLogin(afterScheme)
+  const loginSpans = login === null ? findCutOffPassword(scheme, afterScheme) : findLoginSecret(scheme, login)
+  const querySpans = findParameterSecrets(afterScheme, isWeb ? 'web-query' : 'query')
+  return shiftSpans([...loginSpans, ...querySpans], scheme.length)
+}
+
+/**
+ * Replaces each character of a variable or template by a zero. Digits are valid in a host, a port and a path,
+ * and all offsets stay the same.
+ */
+export function maskVariables(text: string): string {
+  return text.replaceAll(variablePattern, (variable) => '0'.repeat(variable.length))
+}
+
+/** Returns a prefix such as `postgres://`, or '' if the URL has no scheme. */
+export function readUrlScheme(url: string): string {
+  return schemePattern.exec(url)?.[0] ?? ''
+}
+
+function isMailAddressOrSubject(text: string): boolean {
+  return notLoginPattern.test(text) || taggedMailPattern.test(text)
+}
+
+/**
+ * Returns `app:p@ss` for `app:p@ss@db/app`. A password may contain any character, so only the last `@` ends
+ * the login.
+ */
+function readLogin(afterScheme: string): string | null {
+  // Another character takes the place of the irrelevant `@`, so that the offsets stay the same.
+  const withoutIrrelevantAtSign = afterScheme.replace(atSignWithoutLoginPattern, '/')
+  const loginEnd = withoutIrrelevantAtSign.lastIndexOf('@')
+  return loginEnd < 0 ? null : afterScheme.slice(0, loginEnd)
+}
+
+/**
+ * Finds the secret in the text before the `@`. All of it counts, except for what is certainly a user name.
  */
 function findLoginSecret(scheme: string, login: string): SecretSpan[] {
-  const masked = maskVariables(login)
-  if (scheme !== '' && !/^(?:nats|tls|redis)/i.test(scheme) && hostWithPathPattern.test(masked)) return []
-  const colonIndex = masked.indexOf(':')
-  const [user, password] =
-    colonIndex < 0 ? [masked, ''] : [masked.slice(0, colonIndex), login.slice(colonIndex + 1)]
-  // With `user:password`, only the password is secret. GitHub's `TOKEN:x-oauth-basic` has the secret first.
-  if (userNamePattern.test(user) && !/^(?:x-oauth-basic)?$/.test(password))
-    return couldBeLiteralSecret(password) ? [createPasswordSpan(colonIndex + 1, login.length)] : []
-  // Without a password, the login is either a user name or a token.
-  const isUser =
-    scheme === '' || schemesWithUserNames.test(scheme) ? userNamePattern.test(user) : user === 'git'
-  return isUser || !couldBeLiteralSecret(login) ? [] : [createPasswordSpan(0, login.length)]
+  const maskedLogin = maskVariables(login)
+  if (isHostInsteadOfLogin(scheme, maskedLogin)) return []
+
+  const colonIndex = maskedLogin.indexOf(':')
+  const hasColon = colonIndex >= 0
+  const maskedUser = hasColon ? maskedLogin.slice(0, colonIndex) : maskedLogin
+  const passwordStart = hasColon ? colonIndex + 1 : login.length
+  const password = login.slice(passwordStart)
+
+  // In GitHub's `TOKEN:x-oauth-basic`, the secret comes first.
+  const hasPassword = password !== '' && password !== 'x-oauth-basic'
+  if (hasPassword && userNamePattern.test(maskedUser)) {
+    return couldBeLiteralSecret(password) ? [createPasswordSpan(passwordStart, login.length)] : []
+  }
+
+  const mayBeToken = !isCertainlyUserName(scheme, maskedUser) && couldBeLiteralSecret(login)
+  return mayBeToken ? [createPasswordSpan(0, login.length)] : []
+}
+
+function isHostInsteadOfLogin(scheme: string, beforeAtSign: string): boolean {
+  if (scheme === '' || schemeAlwaysWithLoginPattern.test(scheme)) return false
+  return hostBeforePathPattern.test(beforeAtSign) || hostBeforeSpacePattern.test(beforeAtSign)
+}
+
+function isCertainlyUserName(scheme: string, name: string): boolean {
+  const doesSchemeHaveUsers = scheme === '' || schemeWithUserNamePattern.test(scheme)
+  return doesSchemeHaveUsers ? userNamePattern.test(name) : name === 'git'
 }
 
 /**
- * Finds the password in an address without an `@`, which may be cut off: `postgres://app:hunter2`. Anything
- * but a port after the colon counts.
+ * Finds the password in a URL that ends before its `@`, such as `postgres://app:hunter2`. Anything after the
+ * colon counts, except for a port.
  */
-function findUnfinishedPassword(scheme: string, rest: string): SecretSpan[] {
-  const masked = maskVariables(rest)
-  const start = /^[\w.%-]*:/.exec(masked)?.[0].length
-  // Addresses without a scheme, and those of files, sockets and containers, have colons for other reasons.
-  if (start === undefined || /^(?:$|docker|file|unix|container)/i.test(scheme)) return []
-  // A port, a stand-in for one (`%d`, `port`, `*`) or nothing, followed by a separator or the end.
-  const isPort = /^(?:\d{1,5}|0+|%[dsv]|port|\*)?(?:[/?,;)\]}'"`<>|\\\s]|[.:]*$)/i.test(masked.slice(start))
-  return isPort || !couldBeLiteralSecret(rest.slice(start)) ? [] : [createPasswordSpan(start, rest.length)]
-}
+function findCutOffPassword(scheme: string, afterScheme: string): SecretSpan[] {
+  if (scheme === '' || schemeWithoutLoginPattern.test(scheme)) return []
+  const maskedText = maskVariables(afterScheme)
+  const passwordStart = nameAndColonPattern.exec(maskedText)?.[0].length
+  if (passwordStart === undefined) return []
 
-/**
- * The secrets of one address, with or without a scheme. A password may contain any character, so only the
- * last `@` ends it. With `isWeb`, a parameter counts only if its name or shape marks it as a secret.
- */
-export function findSingleAddressSecrets(
-  address: string,
-  { isWeb = isWebAddress(address) } = {},
-): SecretSpan[] {
-  const scheme = readUrlScheme(address)
-  const rest = address.slice(scheme.length)
-  if (scheme === '' && (notLoginPattern.test(rest) || taggedMailPattern.test(rest))) return []
-  // The clone address of Azure DevOps repeats the organisation as its user: `acme@dev.azure.com/acme/`.
-  if (/^([\w.-]+)@[\w.-]+\/\1\/[\w./%-]*$/.test(rest)) return []
-  // The `@` of an image digest (`@sha256:`), or a last one before a dot, does not end a login.
-  const atSignIndex = rest.replace(/@(?=sha\d{3}:|\.[^@]*$)/, '/').lastIndexOf('@')
-  const loginSpans =
-    atSignIndex < 0
-      ? findUnfinishedPassword(scheme, rest)
-      : findLoginSecret(scheme, rest.slice(0, atSignIndex))
-  return shiftSpans([...loginSpans, ...findParameterSecrets(rest, isWeb ? 'web' : 'query')], scheme.length)
+  const isPort = portPattern.test(maskedText.slice(passwordStart))
+  if (isPort || !couldBeLiteralSecret(afterScheme.slice(passwordStart))) return []
+  return [createPasswordSpan(passwordStart, afterScheme.length)]
 }

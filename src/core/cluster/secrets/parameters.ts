@@ -1,153 +1,182 @@
-import { splitOnWhitespace } from './forms.ts'
 import {
-  isFilePath,
-  isSmallNumberOrDuration,
-  doesNameSuggestPassword,
-  doesNameSuggestSecret,
-  couldBeLiteralSecret,
-} from './names.ts'
+  connectionParameterNames,
+  isCredentialParameterName,
+  isHarmlessParameter,
+  isHarmlessParameterName,
+  looksLikeSecretParameter,
+} from './judge-parameter.ts'
+import { doesNameSuggestPassword, doesNameSuggestSecret } from './names.ts'
 import { createPasswordSpan, type SecretSpan } from './spans.ts'
 
-// Finds secrets among the parameters of a URL (`?token=abc`) or a connection string (`Server=db;Pwd=abc`), so
-// that they can be redacted. A `SecretSpan` is the position of a secret in the text.
+// Finds the positions of secrets among the parameters of a URL (`?token=abc`) or of a connection string
+// (`Server=db;Pwd=abc`), so that they can be redacted.
 
-/** Parameters that say where to connect. A text with one of them is a connection string. */
-const locationParameters = splitOnWhitespace(`
-  host hostaddr hostname server address addr datasource driver provider dsn endpoint port dbname database databasename initialcatalog
-  user username userid uid accountname`)
+/** The format decides how parameters are separated, and how readily they count as secrets. */
+type ParameterFormat =
+  /** In `?a=1&b=2` of a database URL, each parameter is a secret unless it is known to be harmless. */
+  | 'query'
+  /** In `?a=1&b=2` of a web URL, the name or the shape of the value must also suggest a secret. */
+  | 'web-query'
+  /** In `Server=db;Pwd=abc`, each parameter is a secret unless it is known to be harmless. */
+  | 'semicolon-separated'
+  /** Log lines resemble the `host=db password=abc` of libpq, so the name must also suggest a secret. */
+  | 'space-separated'
 
-/**
- * Parameters of libpq, Go's MySQL driver, JDBC, ODBC, kine, object stores, Git and the Kubernetes API that
- * never hold a secret.
- */
-const harmlessParameters = new Set([
-  ...locationParameters,
-  ...splitOnWhitespace(`
-    sslmode sslcert sslkey sslrootcert sslcrl sslnegotiation gssencmode channelbinding targetsessionattrs applicationname clientencoding
-    searchpath schema currentschema service passfile connecttimeout tls charset collation loc parsetime timeout servertimezone encrypt
-    cache mode journal txlock replicaset authsource bucket region profile defaultendpointsprotocol endpointsuffix
-    ref version branch tag tab scope apiversion watch limit resourceversion labelselector fieldselector fieldmanager container`),
-])
-
-const normaliseName = (name: string): string => name.toLowerCase().replaceAll(/[^a-z]/g, '')
-
-/** An unknown parameter may hold anything, unless its value is a switch, a small number or a file. */
-function isHarmless(name: string, value: string): boolean {
-  // The value is judged without its quotes.
-  if (!couldBeLiteralSecret(value.replace(/^(["'])(.*)\1$/, '$2'))) return true
-  if (harmlessParameters.has(normaliseName(name))) return true
-  const isLimit = /(?:timeout|time|interval|size|packet|ms)$/i.test(name) && /^\d+$/.test(value)
-  return !doesNameSuggestSecret(name) && (isLimit || isSmallNumberOrDuration(value) || isFilePath(value))
+/** One `name=value` with its offsets in the text. */
+interface Parameter {
+  readonly name: string
+  /** The offset of the separator before the name, if there is one. */
+  readonly start: number
+  readonly valueStart: number
+  readonly valueEnd: number
+  /** The value with its quotes or braces, or '' if it has none. */
+  readonly quotedValue: string
 }
 
-export const isWebAddress = (text: string): boolean => /^(?:http|ws)s?:\/\//i.test(text)
+// The upper bounds in the following patterns limit the backtracking in long texts.
+const quotedValueRegexSource = [
+  '"(?:[^"]|""){0,9000}"', // "a ""b"" c"
+  String.raw`'(?:[^'\\]|\\.|''){0,9000}'`, // 'a \'b'' c'
+  String.raw`\{(?!\{)(?:[^}]|\}\}){0,9000}\}`, // {a;b}, as in ODBC
+].join('|')
 
-/**
- * Names that mean a credential only in an address: `?key=`, `?code=` of Azure Functions, `?p=` of InfluxDB.
- */
-const credentialParameter =
-  /^(?:p|code|sid|sas|otp|pin|ticket|bearer)$|(?:key|sig|sign|signature|hmac|jwt|auth|authorization|session|sessionid)$/
+const queryParameterPattern = /[?&#;](?<name>[\w.%-]{1,60})=/g
 
-const isCredentialName = (name: string): boolean =>
-  doesNameSuggestSecret(name) || credentialParameter.test(normaliseName(name))
-
-/** A UUID, or a long run in which letters and digits alternate: `Zq7vKp2Lm9Xw`, but not `payments2026`. */
-const looksLikeToken = (value: string): boolean =>
-  /^[\da-f]{8}-[\da-f-]{27}$/i.test(value) ||
-  value
-    .replace(/^https?%3A%2F%2F[\w.-]+(?=%2F)/i, '')
-    .split(/%[\da-f]{2}|[^a-z\d]/i)
-    .some((run) => run.length >= 12 && run.split(/\d[a-z]/i).length > 2)
-
-/** An encoded address within a parameter can have a login or a token of its own. */
-const encodedSecret = /%3A[\w.-]{1,200}%40|(?:token|key|secret|password)%3D/i
-
-/** Matches the names of parameters whose values look random, but are public: `client_id`, `dashboardUid`. */
-const publicId = /(?:[-_]u?id|[a-z](?:Id|ID|Uid)|^commit|^sha|^v)$/
-
-const isWebSecret = (name: string, value: string): boolean =>
-  isCredentialName(name) || (looksLikeToken(value) && !publicId.test(name)) || encodedSecret.test(value)
-
-/** A value in double quotes, single quotes, or the braces of ODBC. */
-const quotedValue = String.raw`"(?:[^"]|""){0,9000}"|'(?:[^'\\]|\\.|''){0,9000}'|\{(?!\{)(?:[^}]|\}\}){0,9000}\}`
-
-const queryPattern = /[?&#;]([\w.%-]{1,60})=/g
-
-/** For each format, the pattern for the start of a parameter, including its value if that is in quotes. */
-const parameterPatterns = {
-  query: queryPattern,
-  web: queryPattern,
-  semicolons: new RegExp(String.raw`(?:^|; {0,9})([a-z][\w .-]{0,60})= {0,9}(${quotedValue})?`, 'gi'),
-  spaces: new RegExp(String.raw`(?:^|\s)(\w{1,60}) {0,9}= {0,9}(${quotedValue})?`, 'gi'),
+/** Each pattern matches a separator and `name=`. In connection strings, it includes a quoted value. */
+const parameterPatternsByFormat: Readonly<Record<ParameterFormat, RegExp>> = {
+  query: queryParameterPattern,
+  'web-query': queryParameterPattern,
+  'semicolon-separated': new RegExp(
+    String.raw`(?:^|; {0,9})(?<name>[a-z][\w .-]{0,60})= {0,9}(?<quotedValue>${quotedValueRegexSource})?`,
+    'gi',
+  ),
+  'space-separated': new RegExp(
+    String.raw`(?:^|\s)(?<name>\w{1,60}) {0,9}= {0,9}(?<quotedValue>${quotedValueRegexSource})?`,
+    'gi',
+  ),
 }
 
+const webSchemePattern = /^(?:http|ws)s?:\/\//i
+
+/** Matches `name=` or `scheme://` at the start of a text. */
+const connectionStringStartPattern = /^[\w .-]{1,60}=|^[\w:]{1,60}:\/\//
+
+/** Matches a semicolon in the first word (`Server=db;`) or after the first value (`Data Source=my db;`). */
+const earlySemicolonPattern = /^\S*;|^[\w .-]+=[^=]*;/
+
+/** Allows a space or an underscore between the letters of a name, as in `Data Source` and `user_id`. */
+const connectionNameRegexSource = connectionParameterNames
+  .map((name) => name.split('').join('[ _]?'))
+  .join('|')
+
+const semicolonFormatPattern = new RegExp(
+  [
+    `(?:^|;) ?(?:${connectionNameRegexSource}) ?=`, // Server=
+    String.raw`^[\w:]+://[^\s;]*;\w`, // jdbc:sqlserver://db;encrypt
+    String.raw`\w; ?pwd ?=`, // app;Pwd=
+  ].join('|'),
+  'i',
+)
+
+const libpqParameterPattern = /(?:^|\s)(?:host|hostaddr|dbname|user|port|sslmode) ?=/
+const parameterAfterSpacePattern = /\s\w+ ?=/
+
 /**
- * Finds the parameter values that are not known to be harmless. A password may contain the separator, so it
- * ends only at a known parameter. The format `spaces` (libpq) also matches logs, so there only the name can
- * mark a secret. In the format `web`, the name or the shape of the value must do so.
+ * Finds the parameter values that may be secrets. A password may contain the separator, so an unquoted one
+ * extends to the next harmless parameter: in `Pwd=a;b=c;Server=db`, the secret is `a;b=c`.
  */
-export function findParameterSecrets(text: string, format: keyof typeof parameterPatterns): SecretSpan[] {
-  const parameters = [...text.matchAll(parameterPatterns[format])].map(
-    ({ 0: match, 1: name = '', 2: quotedPart = '', index }) => ({
-      name: name.trim(),
-      inQuotes: quotedPart,
-      index,
-      start: index + match.length - quotedPart.length,
-    }),
-  )
-  /** A value ends where the next parameter begins, or at the end of the text. */
-  const findValueEnd = (position: number): number =>
-    parameters[position + 1]?.index ?? text.trimEnd().replace(/;$/, '').length
+export function findParameterSecrets(text: string, format: ParameterFormat): SecretSpan[] {
+  const parameters = parseParameters(text, format)
   const spans: SecretSpan[] = []
-  let lastConsumed = -1
-  for (const [position, { name, index, start, inQuotes: quotedPart }] of parameters.entries()) {
-    const isLogField = format === 'spaces' && !doesNameSuggestSecret(name) && !name.endsWith('_key')
-    const value = text.slice(start, findValueEnd(position)).trim()
-    if (position <= lastConsumed || isLogField || isHarmless(name, value)) continue
-    if (format === 'web' && !isWebSecret(name, value)) continue
-    lastConsumed = position
-    // Of a value that is completely in quotes, only the content is secret.
-    if (start + quotedPart.length === findValueEnd(position) && !quotedPart.startsWith('{'))
-      spans.push(createPasswordSpan(start + 1, findValueEnd(position) - 1))
-    else {
-      // The secret extends over the following parameters, up to a harmless one or the end.
-      const isBoundary = (next: number): boolean => {
-        const parameter = parameters[next]
-        return !parameter || harmlessParameters.has(normaliseName(parameter.name))
-      }
-      if (format !== 'web' || doesNameSuggestPassword(name))
-        while (!isBoundary(lastConsumed + 1)) lastConsumed++
-      const isGuess = !parameters
-        .slice(position, lastConsumed + 1)
-        .some((parameter) => isCredentialName(parameter.name))
-      spans.push({
-        ...createPasswordSpan(start, findValueEnd(lastConsumed)),
-        ...(isGuess && { guessedAfter: text.slice(index, start) }),
-      })
+  let lastIndexInSecret = -1
+  for (const [index, parameter] of parameters.entries()) {
+    if (index <= lastIndexInSecret || !isSecretParameter(text, parameter, format)) continue
+    if (isValueFullyQuoted(parameter)) {
+      // The quotes are not part of the secret.
+      spans.push(createPasswordSpan(parameter.valueStart + 1, parameter.valueEnd - 1))
+      continue
     }
+    const mayContainSeparator = format !== 'web-query' || doesNameSuggestPassword(parameter.name)
+    const continuation = mayContainSeparator ? takeUntilHarmlessName(parameters, index + 1) : []
+    lastIndexInSecret = index + continuation.length
+    spans.push(createUnquotedSecretSpan(text, parameter, continuation))
   }
   return spans
 }
 
-/**
- * Matches the location parameters with spaces or underscores between their letters too: `Data Source`,
- * `user_id`.
- */
-const locationNamePattern = locationParameters.map((name) => name.split('').join('[ _]?')).join('|')
-const semicolonFormatPattern = new RegExp(
-  String.raw`(?:^|;) ?(?:${locationNamePattern}) ?=|^[\w:]+://[^\s;]*;\w|\w; ?pwd ?=`,
-  'i',
-)
-const spaceFormatPattern = /(?:^|\s)(?:host|hostaddr|dbname|user|port|sslmode) ?=/
-
 /** Finds the secrets of `Server=db;Pwd=abc` and `host=db password=abc`. Any other text has none. */
 export function findConnectionStringSecrets(text: string): SecretSpan[] {
-  // A connection string starts with `name=` or with a scheme.
-  if (!/^[\w .-]{1,60}=|^[\w:]{1,60}:\/\//.test(text) || isWebAddress(text)) return []
-  const usesSemicolons = /^\S*;|^[\w .-]+=[^=]*;/.test(text) && semicolonFormatPattern.test(text)
-  const usesSpaces = spaceFormatPattern.test(text) && /\s\w+ ?=/.test(text)
-  return [
-    ...(usesSemicolons ? findParameterSecrets(text, 'semicolons') : []),
-    ...(usesSpaces ? findParameterSecrets(text, 'spaces') : []),
-  ]
+  if (!connectionStringStartPattern.test(text) || isWebAddress(text)) return []
+  const isSemicolonSeparated = earlySemicolonPattern.test(text) && semicolonFormatPattern.test(text)
+  const isSpaceSeparated = libpqParameterPattern.test(text) && parameterAfterSpacePattern.test(text)
+  const semicolonSpans = isSemicolonSeparated ? findParameterSecrets(text, 'semicolon-separated') : []
+  const spaceSpans = isSpaceSeparated ? findParameterSecrets(text, 'space-separated') : []
+  return [...semicolonSpans, ...spaceSpans]
+}
+
+export function isWebAddress(text: string): boolean {
+  return webSchemePattern.test(text)
+}
+
+function parseParameters(text: string, format: ParameterFormat): readonly Parameter[] {
+  const matches = [...text.matchAll(parameterPatternsByFormat[format])]
+  return matches.map((match, index) => {
+    const { name = '', quotedValue = '' } = match.groups ?? {}
+    const matchEnd = match.index + match[0].length
+    const nextMatch = matches[index + 1]
+    return {
+      name: name.trim(),
+      start: match.index,
+      valueStart: matchEnd - quotedValue.length,
+      valueEnd: nextMatch ? nextMatch.index : findLastValueEnd(text),
+      quotedValue,
+    }
+  })
+}
+
+/** The last value ends before trailing spaces and a final semicolon. */
+function findLastValueEnd(text: string): number {
+  return text.trimEnd().replace(/;$/, '').length
+}
+
+function isSecretParameter(text: string, parameter: Parameter, format: ParameterFormat): boolean {
+  const { name } = parameter
+  if (format === 'space-separated') {
+    const isNamedLikeSecret = doesNameSuggestSecret(name) || name.endsWith('_key')
+    if (!isNamedLikeSecret) return false
+  }
+  const value = text.slice(parameter.valueStart, parameter.valueEnd).trim()
+  if (isHarmlessParameter(name, value)) return false
+  return format === 'web-query' ? looksLikeSecretParameter(name, value) : true
+}
+
+function isValueFullyQuoted({ valueStart, valueEnd, quotedValue }: Parameter): boolean {
+  const isInBraces = quotedValue.startsWith('{')
+  return valueStart + quotedValue.length === valueEnd && !isInBraces
+}
+
+function takeUntilHarmlessName(parameters: readonly Parameter[], firstIndex: number): readonly Parameter[] {
+  const takenParameters: Parameter[] = []
+  for (let index = firstIndex; index < parameters.length; index++) {
+    const parameter = parameters[index]
+    if (!parameter || isHarmlessParameterName(parameter.name)) break
+    takenParameters.push(parameter)
+  }
+  return takenParameters
+}
+
+/**
+ * Creates one span for a value and the parameters that continue it. It is only a guess unless one of the
+ * names means a credential.
+ */
+function createUnquotedSecretSpan(
+  text: string,
+  first: Parameter,
+  continuation: readonly Parameter[],
+): SecretSpan {
+  const last = continuation.at(-1) ?? first
+  const span = createPasswordSpan(first.valueStart, last.valueEnd)
+  const isCertain = [first, ...continuation].some(({ name }) => isCredentialParameterName(name))
+  if (isCertain) return span
+  return { ...span, guessedAfter: text.slice(first.start, first.valueStart) }
 }

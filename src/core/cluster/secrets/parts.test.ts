@@ -13,7 +13,7 @@ const marked = parse(readFileSync(new URL('marked-parts.yaml', import.meta.url),
 const searches: Record<string, (text: string) => readonly SecretSpan[]> = {
   address: (text) => findSingleAddressSecrets(text),
   query: (text) => findParameterSecrets(text, 'query'),
-  web: (text) => findParameterSecrets(text, 'web'),
+  web: (text) => findParameterSecrets(text, 'web-query'),
   keywords: findConnectionStringSecrets,
   value: findAddressSecretsInValue,
   'text with addresses': findAddressSecretsInText,

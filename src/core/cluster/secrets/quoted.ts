@@ -1,47 +1,78 @@
 import { secretPlaceholder } from '../../text/values/placeholders.ts'
 import type { SecretSpan } from './spans.ts'
 
-const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
+// Searches a quoted YAML or JSON string for secrets. Escapes would hide them, so the search runs on the
+// unescaped text, and the positions are mapped back to the string as it is written.
 
-// A piece is the written form of one character: `a`, a line break with its indentation, or an escape such as
-// `\n`, `\u00e4` or `''`.
-const doubleQuotedPiecePattern = /\r?\n +|(?:\\\r?\n *)?(?:\\u[\da-f]{4}|\\?[^])/gi
-const singleQuotedPiecePattern = /(?<!\n)\r?\n +|''|[^]/g
+const controlCharactersByLetter: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r' }
+
+/** Matches the written form of one character between double quotes. */
+const doubleQuotedCharacterPattern = new RegExp(
+  [
+    String.raw`\r?\n +|`, // Either a line break with its indentation, which YAML folds into a space,
+    String.raw`(?:\\\r?\n *)?`, // or an optional line continuation, which stands for nothing,
+    String.raw`(?:\\u[\da-f]{4}|\\?[^])`, // followed by a Unicode escape, a short escape or a plain character.
+  ].join(''),
+  'gi',
+)
 
 /**
- * Runs a search for secrets on a quoted YAML or JSON string, with its escapes resolved. The returned spans
- * refer to the positions in `content`, as it is written.
+ * Matches the written form of one character between single quotes: a line break with its indentation (unless
+ * a blank line precedes it), a doubled quote, or a plain character.
  */
+const singleQuotedCharacterPattern = /(?<!\n)\r?\n +|''|[^]/g
+
+/** Matches a backslash, a line break and the indentation, if a character follows them. */
+const lineContinuationPattern = /^\\\r?\n *(?=[^])/
+const foldedLineBreakPattern = /^\r?\n +/
+
+/** `escapedText` is the string without its quotes. The returned spans are positions in it. */
 export function searchQuoted(
-  content: string,
+  escapedText: string,
   quote: string,
-  search: (text: string) => readonly SecretSpan[],
+  findSecrets: (unescapedText: string) => readonly SecretSpan[],
 ): readonly SecretSpan[] {
-  const isDouble = quote === '"'
-  const pieces = content.match(isDouble ? doubleQuotedPiecePattern : singleQuotedPiecePattern) ?? []
-  const text = pieces.map(unescapePiece).join('')
-  const spans = search(text)
+  const isDoubleQuoted = quote === '"'
+  const characterPattern = isDoubleQuoted ? doubleQuotedCharacterPattern : singleQuotedCharacterPattern
+  const writtenCharacters = escapedText.match(characterPattern) ?? []
+  const spans = findSecrets(writtenCharacters.map(unescapeCharacter).join(''))
   if (spans.length === 0) return []
-  // For each character of `text`, its position in `content`.
-  const offsets = [0]
-  for (const piece of pieces) offsets.push((offsets.at(-1) ?? 0) + piece.length)
+
+  const escapedOffsets = listStartOffsets(writtenCharacters)
   return spans.map(({ start, end, reason, replacement = secretPlaceholder }) => ({
-    start: offsets[start] ?? 0,
-    end: offsets[end] ?? 0,
+    start: escapedOffsets[start] ?? 0,
+    end: escapedOffsets[end] ?? 0,
     reason,
-    replacement: isDouble ? JSON.stringify(replacement).slice(1, -1) : replacement,
+    replacement: isDoubleQuoted ? escapeForDoubleQuotes(replacement) : replacement,
   }))
 }
 
-/**
- * Returns the character that a piece stands for. A line break with its indentation is a space, or nothing
- * after a backslash.
- */
-function unescapePiece(rawPiece: string): string {
-  const piece = rawPiece.replace(/^\\\r?\n *(?=[^])/, '').replace(/^\r?\n +/, ' ')
-  if (piece.length === 1) return piece
-  // Two characters are an escape such as `\n` or `''`, and more are `\uXXXX`.
-  return piece.length === 2
-    ? (escapes[piece.slice(1)] ?? piece.slice(1))
-    : String.fromCodePoint(Number.parseInt(piece.slice(2), 16))
+function unescapeCharacter(writtenCharacter: string): string {
+  const withoutContinuation = writtenCharacter.replace(lineContinuationPattern, '')
+  const sequence = withoutContinuation.replace(foldedLineBreakPattern, ' ')
+  if (sequence.length === 1) return sequence
+
+  // A short escape, such as `\n` or `''`, has two characters. Anything longer is a Unicode escape.
+  if (sequence.length === 2) {
+    const escapedCharacter = sequence.slice(1)
+    return controlCharactersByLetter[escapedCharacter] ?? escapedCharacter
+  }
+  const hexDigits = sequence.slice(2)
+  return String.fromCodePoint(Number.parseInt(hexDigits, 16))
+}
+
+/** Returns where each written character starts, and where the last one ends: `[0, 1, 3]` for `a` and `\n`. */
+function listStartOffsets(writtenCharacters: readonly string[]): readonly number[] {
+  const offsets = [0]
+  let offset = 0
+  for (const writtenCharacter of writtenCharacters) {
+    offset += writtenCharacter.length
+    offsets.push(offset)
+  }
+  return offsets
+}
+
+function escapeForDoubleQuotes(text: string): string {
+  const textWithQuotes = JSON.stringify(text)
+  return textWithQuotes.slice(1, -1)
 }

@@ -1,6 +1,9 @@
 import { expect, test } from 'vitest'
 import { inputLimits } from '../../text/values/limits.ts'
-import { findOutermostBraces, outlineStructure, parseStructure, type TextBranch } from './read-structure.ts'
+import { parseStructure } from './read-structure.ts'
+import { findOutermostBraces } from './outermost-braces.ts'
+import { outlineStructure } from './outline-structure.ts'
+import type { TextBranch } from './text-node.ts'
 
 /** A tree in short: `key=text` for a scalar, `key(…)` for a map or list, and `*` before an alias. */
 const shapeOf = (branches: readonly TextBranch[]): string =>

@@ -1,239 +1,118 @@
 import { inputLimits } from '../../text/values/limits.ts'
 import type { YamlNode } from '../../text/values/nodes.ts'
-import { parseYamlRoots } from '../../text/values/read-nodes.ts'
 import type { Extent } from '../../text/values/positions.ts'
-import type { KeyedNode } from './walk.ts'
-import { findClosingQuote } from '../../text/values/scan-line.ts'
+import { parseYamlRoots } from '../../text/values/read-nodes.ts'
+import { copyNodeAsAlias, createCollectionNode, createScalarNode, type TextBranch } from './text-node.ts'
 
-// Reads a text as a tree of keys and values with their offsets, so that secrets can be found by their keys
-// and replaced in place. `parseStructure` handles valid YAML and JSON, and `outlineStructure` guesses the
-// tree of any other text from its indentation.
+// Reads valid YAML or JSON as a tree of keys and values with their offsets, so that secrets can be found by
+// their keys and replaced in place.
 
-/** A value in a text. The extent of a scalar is its content, without quotes or the header of a block. */
-export interface TextBranch extends KeyedNode<TextBranch>, Extent {
-  readonly quote: string
-  /** The offset of the `|` or `>` of a block scalar. */
-  readonly header?: number
-  /** Whether it is the value of an alias. Its offsets are then those of the anchored value. */
-  readonly isAlias?: boolean
-  readonly hasJsonKey?: boolean
+interface ParsedStructure {
+  /** There is one root for each document. */
+  readonly roots: readonly TextBranch[]
+  /** The positions of all keys in the text. */
+  readonly keys: readonly Extent[]
 }
 
-const createCollection = (key: string, children: readonly TextBranch[]): TextBranch => ({
-  key,
-  text: null,
-  children,
-  start: 0,
-  end: 0,
-  quote: '',
-})
+interface AnchoredValue {
+  readonly node: TextBranch
+  readonly characterCount: number
+}
 
-const createScalar = (source: string, key: string, start: number, end: number, quote = ''): TextBranch => ({
-  key,
-  text: source.slice(start, end),
-  children: [],
-  start,
-  end,
-  quote,
-})
+/** The state while the parser's nodes are converted to ours. */
+interface Conversion {
+  readonly source: string
+  readonly valuesByAnchor: Map<string, AnchoredValue>
+  readonly keyPositions: Extent[]
+  remainingAliasCharacters: number
+}
 
+/** All aliases together may expand to this multiple of the text's length. */
+const maxAliasExpansion = 4
+
+/** Matches an action of a Go template, such as `{{ .Release.Name }}`. */
 const templateActionPattern = /\{\{[^{}\n]*\}\}/g
+const nonEmptyLinePattern = /^.+$/gm
 
 /**
- * Makes a Go template valid YAML with the same offsets: lines of actions become blank, and other actions
- * become words.
+ * Returns null if the text is too long, is neither YAML nor JSON, or has a document that is only a scalar.
+ */
+export function parseStructure(source: string): ParsedStructure | null {
+  if (source.length > inputLimits.textCharacters) return null
+  const conversion: Conversion = {
+    source,
+    valuesByAnchor: new Map(),
+    keyPositions: [],
+    remainingAliasCharacters: source.length * maxAliasExpansion,
+  }
+  const yamlRoots = parseYamlRoots(maskTemplateActions(source))
+  const roots = yamlRoots.map((yamlRoot) => convertNode(yamlRoot, '', conversion))
+  const hasScalarRoot = roots.some((root) => root.text !== null)
+  if (roots.length === 0 || hasScalarRoot) return null
+  return { roots, keys: conversion.keyPositions }
+}
+
+/**
+ * Turns a Go template into valid YAML with the same offsets. A line with only actions becomes blank, and any
+ * other action becomes a word such as `xxxx`.
  */
 function maskTemplateActions(source: string): string {
   if (!source.includes('{{')) return source
-  return source.replaceAll(/^.+$/gm, (line) =>
-    line.replaceAll(templateActionPattern, '').trim() === ''
-      ? ' '.repeat(line.length)
-      : line.replaceAll(templateActionPattern, (match) => 'x'.repeat(match.length)),
-  )
+  return source.replaceAll(nonEmptyLinePattern, (line) => {
+    const hasOnlyActions = line.replaceAll(templateActionPattern, '').trim() === ''
+    if (hasOnlyActions) return ' '.repeat(line.length)
+    return line.replaceAll(templateActionPattern, (action) => 'x'.repeat(action.length))
+  })
 }
 
-/** The documents of a YAML or JSON text, and the keys in them; null if it is neither, or only a scalar. */
-export function parseStructure(
-  source: string,
-): { roots: readonly TextBranch[]; keys: readonly Extent[] } | null {
-  if (source.length > inputLimits.textCharacters) return null
-  const anchors = new Map<string, readonly [branch: TextBranch, length: number]>()
-  const keys: Extent[] = []
-  // Limits the expansion of aliases to 4 times the length of the text.
-  let aliasBudget = source.length * 4
-
-  function resolveAlias(node: YamlNode, key: string): TextBranch {
-    const [target, length = 0] = anchors.get(node.anchor ?? '') ?? []
-    if (!target) return createScalar(source, key, node.start, node.end)
-    aliasBudget -= length
-    return aliasBudget < 0 ? createCollection(key, []) : { ...copyAsAlias(target), key }
+function convertNode(yamlNode: YamlNode, key: string, conversion: Conversion): TextBranch {
+  if (yamlNode.kind === 'alias') return resolveAlias(yamlNode, key, conversion)
+  const node = convertScalar(yamlNode, key, conversion.source) ?? convertCollection(yamlNode, key, conversion)
+  if (yamlNode.anchor !== null) {
+    conversion.valuesByAnchor.set(yamlNode.anchor, { node, characterCount: yamlNode.end - yamlNode.start })
   }
-
-  function convertContent(node: YamlNode, key: string): TextBranch {
-    // A node's `start` includes its tag and anchor, and its `body` begins after them.
-    const { kind, children, start, startAfterAnchorAndTag, end, quote } = node
-    // Passwords that YAML reads as something else: `!abc`, `&abc`, `{abc}`.
-    if (kind === 'empty') return createScalar(source, key, start, end)
-    if (kind === 'map' && node.isFlow && children.length === 1 && !children[0]?.hasColon)
-      return createScalar(source, key, startAfterAnchorAndTag, end)
-    if (kind === 'scalar')
-      return createScalar(source, key, startAfterAnchorAndTag + quote.length, end - quote.length, quote)
-    if (kind === 'block-scalar')
-      return {
-        ...createScalar(
-          source,
-          key,
-          Math.min(Math.max(node.unquotedStart, startAfterAnchorAndTag), end),
-          end,
-        ),
-        header: startAfterAnchorAndTag,
-      }
-    return createCollection(
-      key,
-      children.map(({ keyNode, value, keyAsWritten: childKey }) => {
-        if (keyNode) keys.push(keyNode)
-        return { ...convert(value, childKey), hasJsonKey: keyNode?.quote === '"' }
-      }),
-    )
-  }
-
-  function convert(node: YamlNode, key: string): TextBranch {
-    if (node.kind === 'alias') return resolveAlias(node, key)
-    const branch = convertContent(node, key)
-    if (node.anchor !== null) anchors.set(node.anchor, [branch, node.end - node.start])
-    return branch
-  }
-
-  const roots = parseYamlRoots(maskTemplateActions(source)).map((root) => convert(root, ''))
-  return roots.length > 0 && roots.every(({ text }) => text === null) ? { roots, keys } : null
+  return node
 }
 
-const copyAsAlias = (branch: TextBranch): TextBranch => ({
-  ...branch,
-  isAlias: true,
-  children: branch.children.filter(({ isAlias }) => !isAlias).map(copyAsAlias),
-})
-
-/** Indentation, the dashes of lists, and a key. */
-const lineStartPattern =
-  /([ \t]*)((?:- +){0,20})(?:(["']?)([\w./-]+)\3 *:(?=\s|$)[ \t]*)?(?:[&!][\w!-]* +(?=[^\s#])){0,2}/y
-
-function findLineEnd(source: string, from: number): number {
-  const end = source.indexOf('\n', from)
-  return end < 0 ? source.length : end
+/** An alias without an anchor, such as `*abc`, is read as a scalar. One beyond the limit is read as empty. */
+function resolveAlias(alias: YamlNode, key: string, conversion: Conversion): TextBranch {
+  const anchoredValue = conversion.valuesByAnchor.get(alias.anchor ?? '')
+  if (!anchoredValue) return createScalarNode(conversion.source, key, alias)
+  conversion.remainingAliasCharacters -= anchoredValue.characterCount
+  if (conversion.remainingAliasCharacters < 0) return createCollectionNode(key, [])
+  return { ...copyNodeAsAlias(anchoredValue.node), key }
 }
 
-/** The end of the last line after an offset that is indented more than a column. */
-function findIndentedBlockEnd(source: string, from: number, column: number): number {
-  let end = from
-  for (let offset = from + 1; offset < source.length;) {
-    const lineEnd = findLineEnd(source, offset)
-    const indent = source.slice(offset, lineEnd).search(/\S/)
-    if (indent >= 0 && indent <= column) break
-    if (indent >= 0) end = lineEnd
-    offset = lineEnd + 1
+/** Converts a scalar, or a password that YAML mistakes for something else. Returns null for a map or list. */
+function convertScalar(yamlNode: YamlNode, key: string, source: string): TextBranch | null {
+  const { kind, children, start, startAfterAnchorAndTag: valueStart, end, quote } = yamlNode
+  // YAML reads the passwords `!abc` and `&abc` as an empty value with a tag or an anchor.
+  if (kind === 'empty') return createScalarNode(source, key, { start, end })
+
+  // YAML reads the password `{abc}` as a map with one key.
+  const isWordInBraces = kind === 'map' && yamlNode.isFlow && children.length === 1 && !children[0]?.hasColon
+  if (isWordInBraces) return createScalarNode(source, key, { start: valueStart, end })
+
+  if (kind === 'scalar') {
+    const betweenQuotes = { start: valueStart + quote.length, end: end - quote.length }
+    return createScalarNode(source, key, betweenQuotes, quote)
   }
-  return end
+  return kind === 'block-scalar' ? convertBlockScalar(yamlNode, key, source) : null
 }
 
-/**
- * Reads the scalar that starts at an offset. If it has a key, it includes the lines that are indented more
- * than the key's `column`.
- */
-function readScalar(source: string, key: string, start: number, column: number): TextBranch {
-  const lineEnd = findLineEnd(source, start)
-  const line = source.slice(start, lineEnd)
-  const end = key === '' ? lineEnd : findIndentedBlockEnd(source, lineEnd, column)
-  const [quote] = line
-  // The header of a block scalar, such as `|-`.
-  if (/^[|>][-+\d]*\s*(?:#.*\s*)?$/.test(line))
-    return { ...createScalar(source, key, Math.min(lineEnd + 1, end), end), header: start }
-  if (quote === '"' || quote === "'") {
-    const afterClosingQuote = findClosingQuote(source, start + 1, end, quote)
-    if (afterClosingQuote > 0 && !/\w/.test(source[afterClosingQuote] ?? ''))
-      return createScalar(source, key, start + 1, afterClosingQuote - 1, quote)
-  }
-  const commentIndex = line.search(/\s#/)
-  return createScalar(
-    source,
-    key,
-    start,
-    start + source.slice(start, commentIndex < 0 ? end : start + commentIndex).trimEnd().length,
-  )
+function convertBlockScalar(yamlNode: YamlNode, key: string, source: string): TextBranch {
+  const { startAfterAnchorAndTag: indicatorOffset, unquotedStart, end } = yamlNode
+  // `unquotedStart` is -1 in an empty block, so it is clamped to the extent of the block.
+  const contentStart = Math.min(Math.max(unquotedStart, indicatorOffset), end)
+  return { ...createScalarNode(source, key, { start: contentStart, end }), header: indicatorOffset }
 }
 
-/** Longer values are not followed through aliases, because each alias repeats the work for its anchor. */
-const maxAnchoredLength = 500
-
-/** A map or list that is still open, and the column of its key. */
-interface Level {
-  readonly column: number
-  readonly children: TextBranch[]
-}
-
-/**
- * The structure that the indentation shows, for a text that is not valid YAML: half typed, cut off, or mixed
- * with prose.
- */
-export function outlineStructure(source: string): readonly TextBranch[] {
-  const roots: TextBranch[] = []
-  const anchors = new Map<string, TextBranch>()
-  let levels: Level[] = []
-  const add = (column: number, branch: TextBranch): void => {
-    while ((levels.at(-1)?.column ?? -1) >= column) levels.pop()
-    if (levels.length === 0) {
-      const children: TextBranch[] = []
-      levels.push({ column: -1, children })
-      roots.push(createCollection('', children))
-    }
-    levels.at(-1)?.children.push(branch)
+function convertCollection(yamlNode: YamlNode, key: string, conversion: Conversion): TextBranch {
+  const children: TextBranch[] = []
+  for (const { keyNode, value, keyAsWritten } of yamlNode.children) {
+    if (keyNode) conversion.keyPositions.push(keyNode)
+    const child = convertNode(value, keyAsWritten, conversion)
+    children.push({ ...child, hasJsonKey: keyNode?.quote === '"' })
   }
-  const openCollection = (column: number, key: string): void => {
-    const children: TextBranch[] = []
-    add(column, createCollection(key, children))
-    if (levels.length < inputLimits.depth) levels.push({ column, children })
-  }
-  for (let offset = 0; offset < source.length; offset = findLineEnd(source, offset) + 1) {
-    lineStartPattern.lastIndex = offset
-    const [prefix = '', indent = '', dashes = '', , key = ''] = lineStartPattern.exec(source) ?? []
-    const column = indent.length + dashes.length
-    offset += prefix.length
-    const rest = source.slice(offset, findLineEnd(source, offset)).trim()
-    // The dash of a list may be in the same column as its parent key. Half a column more makes the item a
-    // child of that key.
-    if (dashes !== '' && key !== '') openCollection(indent.length + 0.5, '')
-    // A document separator or a code fence closes everything. A key without a value opens a collection.
-    // Anything else is a scalar, unless it is only a comment or a template action.
-    if (key === '' && /^(?:---$|--- |```)/.test(rest)) levels = []
-    else if (key !== '' && /^(?:#|$|[[{]$)/.test(rest)) openCollection(column, key)
-    else if (key !== '' || !/^(?:#|$|\{\{)/.test(rest)) {
-      const value = readScalar(source, key, offset, column)
-      const target = anchors.get(value.text?.replace(/^\*/, '&') ?? '')
-      const anchor = /&[\w-]+/.exec(prefix)?.[0]
-      if (anchor !== undefined && value.end - value.start < maxAnchoredLength) anchors.set(anchor, value)
-      add(
-        key === '' && dashes !== '' ? indent.length + 0.5 : column,
-        target ? { ...copyAsAlias(target), key } : value,
-      )
-      offset = Math.max(offset, value.end - 1)
-    }
-  }
-  return roots
-}
-
-/** The outermost pairs of braces, which may be JSON or YAML inside another text. */
-export function findOutermostBraces(source: string): readonly Extent[] {
-  const pairs: Extent[] = []
-  const openBraces: number[] = []
-  // Quoted strings are matched too, so that braces within them are skipped.
-  for (const { 0: sign, index } of source.matchAll(
-    /[{}]|(?<=[:,{[] ?)(?:"(?:[^"\\\n]|\\.){0,2000}"|'[^'\n]{0,2000}')/g,
-  )) {
-    if (sign === '{') openBraces.push(index)
-    const start = sign === '}' ? openBraces.pop() : undefined
-    if (start === undefined) continue
-    while ((pairs.at(-1)?.start ?? -1) > start) pairs.pop()
-    pairs.push({ start, end: index + 1 })
-  }
-  return pairs
+  return createCollectionNode(key, children)
 }

@@ -4,7 +4,7 @@ import type { Extent } from '../../text/values/positions.ts'
 // A span is the position of a secret in a text. This file has the helpers that move spans, search for them,
 // and replace them by the placeholder.
 
-/** Why a value was treated as a secret. */
+/** Why a value was treated as a secret. The page shows a translation of these phrases. */
 export type SecretReason =
   | 'password in an address'
   | 'private key'
@@ -14,14 +14,14 @@ export type SecretReason =
   | 'token'
   | 'data of a Secret'
 
-/** Where a text has a secret. */
+/** The offsets at which a secret starts and ends in a text. */
 export interface SecretSpan extends Extent {
   readonly reason: SecretReason
-  /** Written instead of the bare placeholder. */
+  /** The text to write instead of the usual placeholder. */
   readonly replacement?: string
   /**
-   * Set if the secret is only a guess: the text before it, such as `&magic=`. The same characters elsewhere
-   * are not treated as a secret.
+   * This is set only if we merely guess that the value is a secret, as with `abc` in `&magic=abc`. Other
+   * occurrences of `abc` are then redacted only if they also follow this prefix, `&magic=`.
    */
   readonly guessedAfter?: string
 }
@@ -32,80 +32,118 @@ export interface RedactedText {
   readonly reason: SecretReason
 }
 
-export const createPasswordSpan = (start: number, end: number): SecretSpan => ({
-  start,
-  end,
-  reason: 'password in an address',
-})
+/**
+ * Known secrets are indexed by this many first characters. Shorter ones are not searched for, because they
+ * also occur in unrelated words.
+ */
+const secretPrefixLength = 6
 
-export const shiftSpans = (spans: readonly SecretSpan[], offset: number): SecretSpan[] =>
-  spans.map((span) => ({ ...span, start: span.start + offset, end: span.end + offset }))
+export function createPasswordSpan(start: number, end: number): SecretSpan {
+  return { start, end, reason: 'password in an address' }
+}
+
+export function shiftSpans(spans: readonly SecretSpan[], offset: number): SecretSpan[] {
+  return spans.map((span) => ({ ...span, start: span.start + offset, end: span.end + offset }))
+}
 
 /**
  * Replaces each span, or each run of overlapping spans, by the placeholder. Returns null if that changes
  * nothing.
  */
 export function hideSpans(text: string, spans: readonly SecretSpan[]): RedactedText | null {
-  let redacted = ''
-  let copiedUpTo = 0
-  let reason: SecretReason | null = null
-  for (const span of spans.toSorted((a, b) => a.start - b.start || b.end - a.end)) {
-    if (span.end <= span.start || text.slice(span.start, span.end) === secretPlaceholder) continue
-    if (span.start >= copiedUpTo)
-      redacted += text.slice(copiedUpTo, span.start) + (span.replacement ?? secretPlaceholder)
-    copiedUpTo = Math.max(copiedUpTo, span.end)
-    reason ??= span.reason
+  let redactedText = ''
+  let processedEnd = 0
+  let firstReason: SecretReason | null = null
+  for (const span of spans.toSorted(compareByStartThenLongest)) {
+    const isEmpty = span.end <= span.start
+    if (isEmpty || text.slice(span.start, span.end) === secretPlaceholder) continue
+    const overlapsEarlierSpan = span.start < processedEnd
+    if (!overlapsEarlierSpan) {
+      redactedText += text.slice(processedEnd, span.start) + (span.replacement ?? secretPlaceholder)
+    }
+    processedEnd = Math.max(processedEnd, span.end)
+    firstReason ??= span.reason
   }
-  return reason === null ? null : { text: redacted + text.slice(copiedUpTo), reason }
+  if (firstReason === null) return null
+  return { text: redactedText + text.slice(processedEnd), reason: firstReason }
+}
+
+function compareByStartThenLongest(a: SecretSpan, b: SecretSpan): number {
+  return a.start - b.start || b.end - a.end
 }
 
 /**
  * Joins some parts of a text, such as comment lines without their `#`, searches the result, and maps the
- * spans back to the text.
+ * spans back to the whole text.
  */
 export function searchParts(
   text: string,
   parts: readonly Extent[],
-  search: (joined: string) => readonly SecretSpan[],
+  findSecrets: (joinedText: string) => readonly SecretSpan[],
 ): SecretSpan[] {
-  const spans = search(parts.map(({ start, end }) => text.slice(start, end)).join(''))
+  const joinedText = parts.map(({ start, end }) => text.slice(start, end)).join('')
+  const spans = findSecrets(joinedText)
   if (spans.length === 0) return []
-  const offsets: number[] = []
-  for (const { start, end } of parts) for (let offset = start; offset < end; offset++) offsets.push(offset)
-  return spans.map((span) => ({
-    ...span,
-    start: offsets[span.start] ?? 0,
-    end: (offsets[span.end - 1] ?? -1) + 1,
-  }))
+
+  const originalOffsets = listCharacterOffsets(parts)
+  return spans.map((span) => {
+    // The end follows from the last character, because the next character may belong to another part.
+    const lastCharacterOffset = originalOffsets[span.end - 1]
+    const end = lastCharacterOffset === undefined ? 0 : lastCharacterOffset + 1
+    return { ...span, start: originalOffsets[span.start] ?? 0, end }
+  })
 }
 
-/**
- * Returns a function that finds copies of known secrets in a text. Secrets shorter than `minCopyLength` are
- * ignored.
- */
-export function createCopySearch(secrets: Iterable<string>): (text: string) => SecretSpan[] {
-  const secretSet = new Set(secrets)
-  // Secrets are indexed by their first characters, so that one pass over the text finds all of them.
-  const lengthsPerPrefix = new Map<string, Set<number>>()
-  for (const secret of secretSet) {
-    const prefix = secret.slice(0, minCopyLength)
-    if (prefix.length === minCopyLength)
-      lengthsPerPrefix.set(prefix, (lengthsPerPrefix.get(prefix) ?? new Set<number>()).add(secret.length))
+/** For each character of the joined parts, returns its offset in the whole text. */
+function listCharacterOffsets(parts: readonly Extent[]): readonly number[] {
+  const offsets: number[] = []
+  for (const { start, end } of parts) {
+    for (let offset = start; offset < end; offset++) offsets.push(offset)
   }
+  return offsets
+}
+
+/** Returns a function that finds all occurrences of the given secrets in one pass over a text. */
+export function createCopySearch(knownSecrets: Iterable<string>): (text: string) => SecretSpan[] {
+  const secrets = new Set(knownSecrets)
+  const lengthsByPrefix = indexLengthsByPrefix(secrets)
+  if (lengthsByPrefix.size === 0) return () => []
+
+  /** Returns the length of the longest secret that starts at the offset, or 0 if there is none. */
+  function measureSecret(text: string, start: number): number {
+    const prefix = text.slice(start, start + secretPrefixLength)
+    let longestLength = 0
+    for (const length of lengthsByPrefix.get(prefix) ?? []) {
+      if (secrets.has(text.slice(start, start + length))) longestLength = Math.max(longestLength, length)
+    }
+    return longestLength
+  }
+
   return (text) => {
     const spans: SecretSpan[] = []
-    for (let start = 0; lengthsPerPrefix.size > 0 && start < text.length; start++) {
-      let end = start
-      for (const length of lengthsPerPrefix.get(text.slice(start, start + minCopyLength)) ?? [])
-        if (secretSet.has(text.slice(start, start + length))) end = Math.max(end, start + length)
-      if (end === start) continue
-      spans.push({ start, end, reason: 'name says secret' })
-      // Continue after the copy.
-      start = end - 1
+    let start = 0
+    while (start < text.length) {
+      const secretLength = measureSecret(text, start)
+      if (secretLength === 0) {
+        start++
+        continue
+      }
+      // The original reason is not known here, so the most general one is used.
+      spans.push({ start, end: start + secretLength, reason: 'name says secret' })
+      start += secretLength
     }
     return spans
   }
 }
 
-/** Shorter secrets also occur in unrelated words. */
-const minCopyLength = 6
+function indexLengthsByPrefix(secrets: ReadonlySet<string>): ReadonlyMap<string, ReadonlySet<number>> {
+  const lengthsByPrefix = new Map<string, Set<number>>()
+  for (const secret of secrets) {
+    if (secret.length < secretPrefixLength) continue
+    const prefix = secret.slice(0, secretPrefixLength)
+    const lengths = lengthsByPrefix.get(prefix) ?? new Set<number>()
+    lengths.add(secret.length)
+    lengthsByPrefix.set(prefix, lengths)
+  }
+  return lengthsByPrefix
+}

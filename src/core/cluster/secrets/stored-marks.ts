@@ -3,27 +3,41 @@ import { groupItems } from '../../text/values/group-by.ts'
 import { listCurrentMarks } from './marks.ts'
 import { createSecretsAtPathLookup } from './redact.ts'
 
-/**
- * Restores the user's "Not a secret" marks after a config was loaded from a link or a draft. Marks in links,
- * and in drafts up to 1.4.0, do not say which part of a text they are for. A text with several secrets keeps
- * its marks only if it has one for each secret: a single mark for `--token=A --password=B` may have meant
- * either.
- */
+// The user can mark a value as "Not a secret", so that it is not redacted. If a value has several suspected
+// secrets, the `part` of a mark is the substring that it applies to. Links, and drafts up to version 1.4.0,
+// do not store that substring, so this file works it out after loading.
+
+/** Adds the missing substrings to the marks of a config, and drops the marks that are ambiguous. */
 export function restoreMarks(config: Config): Config {
   const marks = listCurrentMarks(config)
-  const marksWithoutPart = marks.filter(({ part }) => part === undefined)
-  if (marksWithoutPart.length === 0) return config
-  const listParts = createSecretsAtPathLookup(config.overrides)
-  const restoredMarks: NotSecretMark[] = []
-  for (const marksOfText of groupItems(marksWithoutPart, ({ path }) => JSON.stringify(path)).values()) {
-    const [mark] = marksOfText
-    if (!mark) continue
-    const parts = listParts(mark.path)
-    if (parts.length <= 1) restoredMarks.push(mark)
-    else if (parts.length <= marksOfText.length)
-      for (const part of parts) restoredMarks.push({ ...mark, part })
-  }
-  const notSecret = [...marks.filter(({ part }) => part !== undefined), ...restoredMarks]
-  const { notSecret: _, ...configWithoutMarks } = config
-  return notSecret.length > 0 ? { ...configWithoutMarks, notSecret } : configWithoutMarks
+  const incompleteMarks = marks.filter((mark) => mark.part === undefined)
+  if (incompleteMarks.length === 0) return config
+
+  const listSuspectedSecrets = createSecretsAtPathLookup(config.overrides)
+  const incompleteMarksByPath = groupItems(incompleteMarks, (mark) => JSON.stringify(mark.path))
+  const completeMarks = marks.filter((mark) => mark.part !== undefined)
+  const restoredMarks = [...incompleteMarksByPath.values()].flatMap((marksOfValue) =>
+    completeMarksOfValue(marksOfValue, listSuspectedSecrets),
+  )
+  return withNotSecretMarks(config, [...completeMarks, ...restoredMarks])
+}
+
+function completeMarksOfValue(
+  marks: readonly NotSecretMark[],
+  listSuspectedSecrets: (path: NotSecretMark['path']) => readonly string[],
+): readonly NotSecretMark[] {
+  const [mark] = marks
+  if (!mark) return []
+  const suspectedSecrets = listSuspectedSecrets(mark.path)
+  if (suspectedSecrets.length <= 1) return [mark]
+
+  // A single mark for `--token=A --password=B` may have meant either secret, so both must stay redacted.
+  const isAmbiguous = marks.length < suspectedSecrets.length
+  if (isAmbiguous) return []
+  return suspectedSecrets.map((substring) => ({ ...mark, part: substring }))
+}
+
+function withNotSecretMarks(config: Config, marks: readonly NotSecretMark[]): Config {
+  const { notSecret: _oldMarks, ...configWithoutMarks } = config
+  return marks.length > 0 ? { ...configWithoutMarks, notSecret: marks } : configWithoutMarks
 }

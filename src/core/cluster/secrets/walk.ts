@@ -14,22 +14,25 @@ import type { SecretReason } from './spans.ts'
 // example under the key `password`, in the `data` of a Secret, or as the `value` of an environment variable
 // with a secret-like `name`.
 
-/** A value of the settings or of a text, with the key that it has in its map. */
-export interface KeyedNode<Self> {
-  /** Empty for the item of a list. */
+/**
+ * A node in a tree of Helm values or of parsed YAML. `Child` is the concrete node type, which can add fields
+ * such as offsets.
+ */
+export interface KeyedNode<Child> {
+  /** The key in its map. The item of a list has an empty key, or its index. */
   readonly key: string
-  /** Null for a map or a list. */
+  /** The text of a scalar. It is null for a map or a list. */
   readonly text: string | null
-  readonly children: readonly Self[]
+  readonly children: readonly Child[]
 }
 
 /** A scalar, and what its position in the tree says about it. */
 export interface ClassifiedScalar<Node> {
   readonly node: Node
   readonly text: string
-  /** The nearest key that names it. */
+  /** The nearest key, flag or variable that names it. */
   readonly name: string
-  /** Why its position marks it as a secret; null if only the content can tell. */
+  /** Why its position marks it as a secret. It is null if only the content can tell. */
   readonly reason: SecretReason | null
 }
 
@@ -38,102 +41,162 @@ interface NodeContext {
   /** The nearest key, flag or variable that names it. */
   readonly name: string
   /** The name of the map that contains it. */
-  readonly parent: string
+  readonly parentName: string
+  /** The reason to report if the node turns out to be a secret. */
   readonly reason: SecretReason | null
 }
 
-/** Maps whose values are names, whatever their keys are. */
-const mapsWithNames = new Set(['byName', 'labels', 'matchLabels', 'nodeSelector', 'secretKeys'])
+/** What the children of one map say about each other. */
+interface SiblingFacts {
+  readonly isKubernetesSecret: boolean
+  readonly isToleration: boolean
+  readonly hasAccessKeyId: boolean
+  /** The name that belongs to the key `value`: `DB_PASSWORD` in `{ name: DB_PASSWORD, value: abc }`. */
+  readonly variableName: string | null
+}
+
+/** The values in these maps are names, and never secrets, whatever their keys are. */
+const harmlessMapKeys = new Set(['byName', 'labels', 'matchLabels', 'nodeSelector', 'secretKeys'])
+/** In these maps, any key can hold a secret. */
+const secretMapKeys = new Set(['passwords', 'credentials', 'secrets', 'tokens'])
+/** These keys can name the `value` next to them, as in `{ key: token, value: abc }` or in a JSON patch. */
 const variableNameKeys = new Set(['name', 'key', 'path'])
 
-/**
- * In a map of secrets, any key can hold one. Names of users, objects and files are told apart by key and
- * spelling.
- */
-const looksLikeOpaqueSecret = (name: string, text: string): boolean =>
-  looksLikeRandomPassword(text) &&
-  /[A-Z]/.test(text) &&
-  !/[/:]/.test(text) &&
-  !/name|user|id$|key$|ref$/i.test(name)
+/** Matches the keys that identify a user or an object, such as `username`, `clientId` and `secretRef`. */
+const identifierKeyPattern = /name|user|id$|key$|ref$/i
+const accessKeyIdPattern = /^accessKey(?:Id)?$/i
+/** Matches `--token` and `-p`. */
+const flagPattern = /^--?(?<flagName>[a-z][\w-]*)$/i
+const listIndexPattern = /^\d+$/
 
-function findSecretReason({ name, parent, reason }: NodeContext, text: string): SecretReason | null {
+/** Lists the scalars of a tree in their order, each judged by its keys and siblings. */
+export function classifyScalars<Node extends KeyedNode<Node>>(root: Node): readonly ClassifiedScalar<Node>[] {
+  const scalars: ClassifiedScalar<Node>[] = []
+
+  function visit(node: Node, context: NodeContext): void {
+    const { text, children } = node
+    if (text !== null) {
+      scalars.push({ node, text, name: context.name, reason: findSecretReason(context, text) })
+    }
+    if (children.length === 0) return
+    const siblingFacts = collectSiblingFacts(children)
+    let previousText: string | null = null
+    for (const child of children) {
+      visit(child, deriveChildContext(child, context, siblingFacts, previousText))
+      previousText = child.text
+    }
+  }
+
+  visit(root, { name: '', parentName: '', reason: null })
+  return scalars
+}
+
+function findSecretReason({ name, parentName, reason }: NodeContext, text: string): SecretReason | null {
   if (reason === 'data of a Secret') return reason
-  if (mapsWithNames.has(parent)) return null
-  // In a log, the words before a colon are a sentence.
-  if (name.includes(' ') && !(doesNameSuggestPassword(name) && looksLikeRandomPassword(text))) return null
-  if (/^(?:passwords|credentials|secrets|tokens)$/.test(parent) && looksLikeOpaqueSecret(name, text))
-    return 'name says secret'
-  // Ingress annotations name the Secret to use.
-  if (/annotations$/i.test(parent) && /secret$/i.test(name) && looksLikeObjectName(text)) return null
-  // An empty or replaced value still marks the place, for the comment or the template there.
+  if (harmlessMapKeys.has(parentName) || isProse(name, text)) return null
+  if (secretMapKeys.has(parentName) && looksLikeGeneratedPassword(name, text)) return 'name says secret'
+  if (isAnnotationNamingSecretObject(parentName, name, text)) return null
+
+  // A value that is empty, a template or already redacted is judged by its name alone. Callers can then
+  // search the comment or the template that is there.
   const isSecret = couldBeLiteralSecret(text) ? isSecretGivenItsName(name, text) : doesNameSuggestSecret(name)
-  return isSecret ? (reason ?? 'name says secret') : null
+  if (!isSecret) return null
+  return reason ?? 'name says secret'
+}
+
+/**
+ * A pasted log line, such as `failed to get token: timeout`, parses as a key with spaces. It counts as prose
+ * unless it shows a password.
+ */
+function isProse(name: string, text: string): boolean {
+  if (!name.includes(' ')) return false
+  const showsPassword = doesNameSuggestPassword(name) && looksLikeRandomPassword(text)
+  return !showsPassword
+}
+
+/** Tells a password from the names of users, objects and files, which a map of secrets can also contain. */
+function looksLikeGeneratedPassword(key: string, text: string): boolean {
+  const hasCapitalLetter = /[A-Z]/.test(text)
+  const looksLikePathOrUrl = text.includes('/') || text.includes(':')
+  return (
+    looksLikeRandomPassword(text) &&
+    hasCapitalLetter &&
+    !looksLikePathOrUrl &&
+    !identifierKeyPattern.test(key)
+  )
+}
+
+/** Ingress annotations, such as `auth-secret: basic-auth`, only name the Secret to use. */
+function isAnnotationNamingSecretObject(parentName: string, key: string, text: string): boolean {
+  return /annotations$/i.test(parentName) && /secret$/i.test(key) && looksLikeObjectName(text)
+}
+
+function collectSiblingFacts(siblings: readonly KeyedNode<unknown>[]): SiblingFacts {
+  const nameFields = siblings.filter(({ key, text }) => variableNameKeys.has(key) && text !== null)
+  const secretLikeField = nameFields.find(({ text }) => doesNameSuggestSecret(text ?? ''))
+  const nameField = secretLikeField ?? nameFields.find(({ key }) => key === 'name')
+  return {
+    isKubernetesSecret: siblings.some(({ key, text }) => key === 'kind' && text === 'Secret'),
+    isToleration: siblings.some(({ key }) => key === 'effect' || key === 'operator'),
+    hasAccessKeyId: siblings.some(({ key }) => accessKeyIdPattern.test(key)),
+    variableName: nameField?.text ?? null,
+  }
+}
+
+function deriveChildContext(
+  child: KeyedNode<unknown>,
+  parentContext: NodeContext,
+  siblingFacts: SiblingFacts,
+  previousSiblingText: string | null,
+): NodeContext {
+  const { key, text } = child
+  if (parentContext.reason === 'data of a Secret') return parentContext
+  if (isSecretAccessKey(child, siblingFacts)) {
+    return { name: 'secretAccessKey', parentName: parentContext.name, reason: null }
+  }
+  if (holdsSecretData(key, parentContext, siblingFacts))
+    return { ...parentContext, reason: 'data of a Secret' }
+  if (isListItemOrMergedMap(key)) {
+    const flagName = findPrecedingFlagName(previousSiblingText, text)
+    return flagName === undefined ? parentContext : { name: flagName, parentName: '', reason: 'flag' }
+  }
+  if (key === 'value') return deriveValueFieldContext(parentContext, siblingFacts)
+  return { name: key.slice(-maxExaminedNameLength), parentName: parentContext.name, reason: null }
+}
+
+/**
+ * Next to an `accessKey`, a `secretKey` is the credential itself, unless its text ends in "key" and so names
+ * a key of a Secret.
+ */
+function isSecretAccessKey({ key, text }: KeyedNode<unknown>, siblingFacts: SiblingFacts): boolean {
+  return key === 'secretKey' && siblingFacts.hasAccessKeyId && !/key$/i.test(text ?? '')
+}
+
+function holdsSecretData(key: string, parentContext: NodeContext, siblingFacts: SiblingFacts): boolean {
+  // Kustomize generates a Secret from these literals.
+  if (key === 'literals') return parentContext.name === 'secretGenerator'
+  if (key === 'data') return siblingFacts.isKubernetesSecret
+  return key === 'stringData'
+}
+
+function isListItemOrMergedMap(key: string): boolean {
+  return key === '' || key === '<<' || listIndexPattern.test(key)
 }
 
 /** Returns the name of the flag whose value an item is: `token` for `abc` in `['--token', 'abc']`. */
-function findPrecedingFlag(previousItem: string | null | undefined, item: string | null): string | undefined {
+function findPrecedingFlagName(previousItem: string | null, item: string | null): string | undefined {
   if (item === null || item.startsWith('-') || isFilePath(item)) return undefined
-  return /^--?([a-z][\w-]*)$/i.exec(previousItem ?? '')?.[1]
+  return flagPattern.exec(previousItem ?? '')?.groups?.['flagName']
 }
 
-/**
- * Returns a function that gives the context of each child. It depends on the siblings: the `kind` of a
- * Secret, the `name` of a variable, or a flag.
- */
-function createChildContextReader<Node extends KeyedNode<Node>>(
-  { children }: Node,
-  context: NodeContext,
-): (child: Node, index: number) => NodeContext {
-  const isSecretObject = children.some(({ key, text }) => key === 'kind' && text === 'Secret')
-  const nameFields = children.filter(({ key, text }) => variableNameKeys.has(key) && text !== null)
-  const variable =
-    nameFields.find(({ text }) => doesNameSuggestSecret(text ?? '')) ??
-    nameFields.find(({ key }) => key === 'name')
-  const isToleration = children.some(({ key }) => key === 'effect' || key === 'operator')
-  const hasAccessKey = children.some(({ key }) => /^accessKey(?:Id)?$/i.test(key))
-  return ({ key, text }, index) => {
-    if (context.reason === 'data of a Secret') return context
-    // Alone, `secretKey` may name the key of a Secret.
-    if (key === 'secretKey' && hasAccessKey && !/key$/i.test(text ?? ''))
-      return { name: 'secretAccessKey', parent: context.name, reason: null }
-    // Kustomize generates a Secret from these literals.
-    const isGenerated = key === 'literals' && context.name === 'secretGenerator'
-    if (key === 'stringData' || isGenerated || (isSecretObject && key === 'data'))
-      return { ...context, reason: 'data of a Secret' }
-    // List items and merged maps (`<<`) keep the name of their parent, unless a flag precedes them.
-    if (key === '' || key === '<<' || /^\d+$/.test(key)) {
-      const flag = findPrecedingFlag(children[index - 1]?.text, text)
-      return flag === undefined ? context : { name: flag, parent: '', reason: 'flag' }
-    }
-    if (key !== 'value')
-      return { name: key.slice(-maxExaminedNameLength), parent: context.name, reason: null }
-    // A `value` is named by its sibling, as in `{ name: DB_PASSWORD, value: abc }`. That does not apply to
-    // tolerations, or if only the parent has a secret-like name.
-    if (
-      !variable ||
-      isToleration ||
-      (doesNameSuggestSecret(context.name) && !doesNameSuggestSecret(variable.text ?? ''))
-    )
-      return context
-    return {
-      name: (variable.text ?? '').slice(-maxExaminedNameLength),
-      parent: '',
-      reason: 'environment variable',
-    }
-  }
-}
-
-/** The scalars of a tree in their order, each judged by its keys and siblings. */
-export function classifyScalars<Node extends KeyedNode<Node>>(root: Node): readonly ClassifiedScalar<Node>[] {
-  const scalars: ClassifiedScalar<Node>[] = []
-  const visit = (node: Node, context: NodeContext): void => {
-    const { text } = node
-    if (text !== null)
-      scalars.push({ node, text, name: context.name, reason: findSecretReason(context, text) })
-    if (node.children.length === 0) return
-    const getChildContext = createChildContextReader(node, context)
-    node.children.forEach((child, index) => visit(child, getChildContext(child, index)))
-  }
-  visit(root, { name: '', parent: '', reason: null })
-  return scalars
+/** A `value` is named by its sibling, as in `{ name: DB_PASSWORD, value: abc }`, or else by its parent. */
+function deriveValueFieldContext(
+  parentContext: NodeContext,
+  { variableName, isToleration }: SiblingFacts,
+): NodeContext {
+  if (variableName === null || isToleration) return parentContext
+  const isOnlyParentSecretLike =
+    doesNameSuggestSecret(parentContext.name) && !doesNameSuggestSecret(variableName)
+  if (isOnlyParentSecretLike) return parentContext
+  return { name: variableName.slice(-maxExaminedNameLength), parentName: '', reason: 'environment variable' }
 }

@@ -7,20 +7,30 @@ import { doesNameSuggestSecret } from './names.ts'
 // Some fixes and questions of the wizard write whole manifests into the values, such as a backup job or alert
 // rules. This file recognises them, so that they are not treated as possible secrets.
 
-/**
- * Checks the parts that the user can type freely: the schedule of a backup job, and the labels of alerts. The
- * other inputs are numbers and names.
- */
-function hasHarmlessInputs(manifest: string): boolean {
-  if (isBackupJob(manifest)) return explainInvalidCron(readBackupJob(manifest).schedule) === null
-  const labels = readAlertRules(manifest).labels.split(',')
-  return !labels.some((label) => doesNameSuggestSecret(label.replace(/=.*/, '')))
+/** Checks whether a text consists only of unedited manifests that the wizard has generated. */
+export function isWizardGeneratedText(text: string): boolean {
+  // This test rules out most other texts quickly.
+  if (!text.includes('.Release.Name')) return false
+  const manifests = text.split('---\n')
+  return manifests.every((manifest) => isUneditedManifest(manifest) && hasHarmlessInputs(manifest))
 }
 
 /**
- * Checks whether a text consists only of unedited manifests that the wizard has generated. The test for
- * `.Release.Name` rules out most other texts quickly.
+ * Checks the two inputs that the user can type freely: the schedule of a backup job, and the labels of
+ * alerts. All other inputs are numbers and names.
  */
-export const isWizardGeneratedText = (text: string): boolean =>
-  text.includes('.Release.Name') &&
-  text.split('---\n').every((manifest) => isUneditedManifest(manifest) && hasHarmlessInputs(manifest))
+function hasHarmlessInputs(manifest: string): boolean {
+  return isBackupJob(manifest) ? hasValidSchedule(manifest) : !hasSecretLikeAlertLabel(manifest)
+}
+
+function hasValidSchedule(backupJobManifest: string): boolean {
+  const scheduleProblem = explainInvalidCron(readBackupJob(backupJobManifest).schedule)
+  return scheduleProblem === null
+}
+
+function hasSecretLikeAlertLabel(manifest: string): boolean {
+  const alertSettings = readAlertRules(manifest)
+  // The labels have the form `team=platform,env=prod`.
+  const labelKeys = alertSettings.labels.split(',').map((label) => label.replace(/=.*/, ''))
+  return labelKeys.some((labelKey) => doesNameSuggestSecret(labelKey))
+}

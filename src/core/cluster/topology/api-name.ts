@@ -12,34 +12,45 @@ export interface ApiName {
   readonly through: 'load-balancer' | 'ingress' | 'gateway'
 }
 
-/** Names that the host cluster or the client's own computer resolves. */
+/**
+ * Matches the names that the host cluster or the client's own computer resolves, such as `api` and
+ * `api.team.svc`.
+ */
 const localNamePattern = /^[^.]+$|\.(?:svc|local|localhost)$/
 
-/** Names that a cloud gives to a load balancer, and those that contain their IP address. */
+/** Matches the names that a cloud gives to a load balancer, and those that contain their IP address. */
 const assignedNamePattern = /\.(?:amazonaws\.com|cloudapp\.azure\.com|nip\.io|sslip\.io)$/
 
-const needsRecord = (name: string): boolean =>
-  isHostName(name) && !localNamePattern.test(name) && !assignedNamePattern.test(name)
-
-/** The name of the API server that needs a DNS record; null if the values have none. */
+/** Returns the first name of the API server that needs a DNS record, or null if the values have none. */
 export function findApiDnsName(values: JsonObject): ApiName | null {
-  const listRouteNames = (through: ApiName['through'], key: string): readonly ApiName[] => {
-    const path = ['controlPlane', key]
-    // `isEnabledWithExampleHostname` means that the host is still the example of the chart defaults.
-    const isOn = read.isTrue(values, [...path, 'enabled']) && !isEnabledWithExampleHostname(values, path)
-    return isOn ? [{ through, name: read.string(values, [...path, 'host']) }] : []
-  }
-  const loadBalancerNames =
-    read.string(values, splitDottedPath('controlPlane.service.spec.type')) === 'LoadBalancer'
-      ? [
-          extractHost(read.string(values, splitDottedPath('exportKubeConfig.server'))) ?? '',
-          read.string(values, splitDottedPath('controlPlane.proxy.extraSANs.0')),
-        ].map((name): ApiName => ({ through: 'load-balancer', name }))
-      : []
-  const candidates = [
-    ...listRouteNames('ingress', 'ingress'),
-    ...listRouteNames('gateway', 'tlsRoute'),
-    ...loadBalancerNames,
-  ]
-  return candidates.find(({ name }) => needsRecord(name)) ?? null
+  const ingressHost = readRouteHost(values, ['controlPlane', 'ingress'])
+  if (needsDnsRecord(ingressHost)) return { through: 'ingress', name: ingressHost }
+
+  const tlsRouteHost = readRouteHost(values, ['controlPlane', 'tlsRoute'])
+  if (needsDnsRecord(tlsRouteHost)) return { through: 'gateway', name: tlsRouteHost }
+
+  const loadBalancerHost = listLoadBalancerHosts(values).find(needsDnsRecord)
+  return loadBalancerHost === undefined ? null : { through: 'load-balancer', name: loadBalancerHost }
+}
+
+/**
+ * Returns the host of an Ingress or TLSRoute, or '' if it is disabled or still has the chart's example host.
+ */
+function readRouteHost(values: JsonObject, routePath: readonly string[]): string {
+  if (!read.isTrue(values, [...routePath, 'enabled'])) return ''
+  if (isEnabledWithExampleHostname(values, routePath)) return ''
+  return read.string(values, [...routePath, 'host'])
+}
+
+function listLoadBalancerHosts(values: JsonObject): readonly string[] {
+  const serviceType = read.string(values, splitDottedPath('controlPlane.service.spec.type'))
+  if (serviceType !== 'LoadBalancer') return []
+  const kubeconfigServer = read.string(values, splitDottedPath('exportKubeConfig.server'))
+  const firstCertificateName = read.string(values, splitDottedPath('controlPlane.proxy.extraSANs.0'))
+  return [extractHost(kubeconfigServer) ?? '', firstCertificateName]
+}
+
+function needsDnsRecord(name: string): boolean {
+  if (name === '' || !isHostName(name)) return false
+  return !localNamePattern.test(name) && !assignedNamePattern.test(name)
 }

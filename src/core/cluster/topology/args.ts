@@ -4,37 +4,55 @@ import type { Json, JsonArray } from '../../text/json.ts'
 // (`--v`, `2`).
 
 /** An argument of a program, which takes one or two items of a list. */
-interface Arg {
+interface ProgramArgument {
+  /** The index of its first item. */
   readonly index: number
   readonly items: JsonArray
-  /** `--v=2`, also for `--v` followed by `2`. */
+  /**
+   * The items as one string: `--v=2`, also for `--v` followed by `2`. An item that is no string stays as it
+   * is.
+   */
   readonly flag: Json
 }
 
-/** The usual flags that are switches. They never take the next item as their value. */
+/**
+ * Matches the usual boolean flags, which never take the next item as their value.
+ * `--enable-admission-plugins` is not one, because it takes a list.
+ */
 const booleanFlagPattern =
   /^--(?:(?:enable|disable)-(?!admission)[\w-]+|allow-privileged|anonymous-auth|leader-elect|(?:contention-)?profiling)$/
 
-/** Whether a flag takes the next item as its value. Only a switch has the value true or false. */
-export function takesNextItemAsValue(flag: Json | undefined, nextItem: Json | undefined): boolean {
-  if (typeof flag !== 'string' || typeof nextItem !== 'string') return false
-  const isFlagWithoutValue = /^(?:--\w[\w.-]*|-v)$/.test(flag)
-  // A negative number is a value, not a flag.
-  const isNextFlagOrBoolean = /^(?:-\D|(?:true|false)$)/.test(nextItem)
-  return isFlagWithoutValue && !booleanFlagPattern.test(flag) && !isNextFlagOrBoolean
-}
+/** Matches `--name` and `-v`, but not `--name=value`. */
+const flagWithoutValuePattern = /^(?:--\w[\w.-]*|-v)$/
 
-/** Reads a list such as `extraArgs` as Kubernetes, k3s and etcd do. */
-export function readArgs(list: JsonArray): readonly Arg[] {
-  const args: Arg[] = []
+/** Matches the start of a flag. A negative number is a value, and does not match. */
+const flagStartPattern = /^-\D/
+
+/** Matches the start of `-v2` and `-v=2`, which are short for `--v=2`. */
+const shortVerbosityPattern = /^-v=?(?=\d)/
+
+/** Groups a list such as `extraArgs` into arguments, as Kubernetes, k3s and etcd do. */
+export function readArgs(list: JsonArray): readonly ProgramArgument[] {
+  const args: ProgramArgument[] = []
   for (const [index, item] of list.entries()) {
     const isValueOfPreviousFlag = takesNextItemAsValue(list[index - 1], item)
     if (isValueOfPreviousFlag) continue
-    const items = list.slice(index, index + (takesNextItemAsValue(item, list[index + 1]) ? 2 : 1))
-    // `-v2` and `-v=2` are short for `--v=2`.
-    const flag =
-      typeof item === 'string' ? (items as readonly string[]).join('=').replace(/^-v=?(?=\d)/, '--v=') : item
-    args.push({ index, items, flag })
+    const itemCount = takesNextItemAsValue(item, list[index + 1]) ? 2 : 1
+    const items = list.slice(index, index + itemCount)
+    args.push({ index, items, flag: typeof item === 'string' ? joinItems(items as readonly string[]) : item })
   }
   return args
+}
+
+export function takesNextItemAsValue(flag: Json | undefined, nextItem: Json | undefined): boolean {
+  if (typeof flag !== 'string' || typeof nextItem !== 'string') return false
+  if (!flagWithoutValuePattern.test(flag)) return false
+  // A following `true` or `false` shows that the flag is boolean, even if we do not know it.
+  const isBooleanFlag = booleanFlagPattern.test(flag) || nextItem === 'true' || nextItem === 'false'
+  return !isBooleanFlag && !flagStartPattern.test(nextItem)
+}
+
+function joinItems(items: readonly string[]): string {
+  const argument = items.join('=')
+  return argument.replace(shortVerbosityPattern, '--v=')
 }

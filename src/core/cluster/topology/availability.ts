@@ -7,43 +7,54 @@ import type { Workload } from './workloads.ts'
 // Works out whether the API of a virtual cluster stays available while the pods of its control plane or etcd
 // are replaced.
 
-/** How many pods of a workload must run for the API to be available, in a failure as in a restart. */
-export const countPodsNeededForApi = ({
-  replicaCount,
-  storesClusterData,
-}: {
+interface ReplicatedWorkload {
   readonly replicaCount: number
   readonly storesClusterData: boolean
-}): number => (storesClusterData ? computeQuorum(replicaCount) : 1)
+}
 
-/** How many pods stop before their replacements are ready. */
-function countPodsStoppedInRollout({ kind, object, replicas, containers: [container] }: Workload): number {
+/** Checks whether the API stays available while the pods of a workload are replaced. */
+export function staysAvailable(
+  component: 'controlPlane' | 'etcd',
+  workload: Workload,
+  store: Store,
+): boolean {
+  const neededPodCount = countPodsNeededForApi({
+    replicaCount: workload.replicas,
+    storesClusterData: component === 'etcd' || store === 'embedded-etcd',
+  })
+  const runningPodCount = workload.replicas - countPodsStoppedInRollout(workload)
+  return runningPodCount >= neededPodCount && !competesForVolume(workload, store)
+}
+
+/**
+ * Pods that store the data of the cluster are etcd members, and need a quorum. Of other pods, one is enough.
+ */
+export function countPodsNeededForApi({ replicaCount, storesClusterData }: ReplicatedWorkload): number {
+  return storesClusterData ? computeQuorum(replicaCount) : 1
+}
+
+/**
+ * Checks whether a new control-plane pod starts while the old one still has its volume claim or SQLite file.
+ */
+export function competesForVolume(controlPlane: Workload, store: Store): boolean {
+  const isSinglePodDeployment = controlPlane.kind === 'Deployment' && controlPlane.replicas === 1
+  if (!isSinglePodDeployment || usesRecreateStrategy(controlPlane)) return false
+  const volumeKind = findDataLocation(controlPlane).kind
+  if (volumeKind === 'claim') return true
+  // An emptyDir belongs to one pod. On any other volume, such as a hostPath, both pods open the same file.
+  return store === 'sqlite' && volumeKind !== 'emptyDir'
+}
+
+/** Counts the pods that stop before their replacements are ready. */
+function countPodsStoppedInRollout(workload: Workload): number {
+  const [container] = workload.containers
   // Without a probe, a pod counts as ready before it serves, and the next one stops.
   const hasProbe = Boolean(container?.['readinessProbe'] ?? container?.['startupProbe'])
-  if (!hasProbe || isRecreated(object)) return replicas
-  if (kind === 'StatefulSet') return 1
-  return read.number(object, ['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']) ?? 1
+  if (!hasProbe || usesRecreateStrategy(workload)) return workload.replicas
+  if (workload.kind === 'StatefulSet') return 1
+  return read.number(workload.object, ['spec', 'strategy', 'rollingUpdate', 'maxUnavailable']) ?? 1
 }
 
-const isRecreated = (object: Workload['object']): boolean =>
-  read.string(object, ['spec', 'strategy', 'type']) === 'Recreate'
-
-/** Whether a new control-plane pod starts while the old one still has its volume claim or SQLite file. */
-export function competesForVolume(controlPlane: Workload, store: Store): boolean {
-  const { kind, replicas, object } = controlPlane
-  if (kind !== 'Deployment' || replicas !== 1 || isRecreated(object)) return false
-  const dataLocationKind = findDataLocation(controlPlane).kind
-  return dataLocationKind === 'claim' || (store === 'sqlite' && dataLocationKind !== 'emptyDir')
-}
-
-/** Whether the API stays available while the pods of a workload are replaced. */
-export function staysAvailable(part: 'controlPlane' | 'etcd', workload: Workload, store: Store): boolean {
-  const neededPods = countPodsNeededForApi({
-    replicaCount: workload.replicas,
-    storesClusterData: part === 'etcd' || store === 'embedded-etcd',
-  })
-  return (
-    workload.replicas - countPodsStoppedInRollout(workload) >= neededPods &&
-    !competesForVolume(workload, store)
-  )
+function usesRecreateStrategy(workload: Workload): boolean {
+  return read.string(workload.object, ['spec', 'strategy', 'type']) === 'Recreate'
 }

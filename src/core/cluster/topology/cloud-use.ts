@@ -8,101 +8,150 @@ import { findSnapshotSection } from './snapshots.ts'
 // Reads from the effective values which services of a cloud the virtual cluster uses: load balancers, node
 // ports and cloud identities.
 
+/**
+ * The keys under `controlPlane.advanced` for the service accounts of the control plane and of the tenants'
+ * pods.
+ */
+type ServiceAccountKey = 'serviceAccount' | 'workloadServiceAccount'
+
 const servicePath = splitDottedPath('controlPlane.service')
 const serviceSpecPath = [...servicePath, 'spec']
 
-export const hasLoadBalancer = (values: JsonObject): boolean =>
-  read.string(values, [...serviceSpecPath, 'type']) === 'LoadBalancer'
+/** With this node port, Kubernetes chooses a free one. */
+const unsetNodePort = 0
+
+/** The load balancers of tenants usually serve HTTP and HTTPS. */
+const nodePortsPerTenantLoadBalancer = 2
+
+/** Matches the access key in an S3 URL, or the signature in an Azure URL. */
+const urlCredentialPattern = /[?&](?:access-key-id|sig)=/
+
+export function hasLoadBalancer(values: JsonObject): boolean {
+  return readServiceType(values) === 'LoadBalancer'
+}
+
+function readServiceType(values: JsonObject): string {
+  return read.string(values, [...serviceSpecPath, 'type'])
+}
 
 /**
- * For each port of the control plane's Service, its node port or 0. Source: chart/templates/service.yaml of
- * loft-sh/vcluster v0.36.1.
+ * For each port of the control plane's Service, returns the node port that the values set, or 0. Source:
+ * chart/templates/service.yaml of loft-sh/vcluster v0.36.1.
  */
 export function listApiNodePorts(values: JsonObject): readonly number[] {
   const customPorts = read.list(values, [...serviceSpecPath, 'ports'])
-  if (customPorts.length > 0) return customPorts.map((port) => read.number(port, ['nodePort']) ?? 0)
-  const hasKubelet =
-    !hasLoadBalancer(values) &&
-    read.switchAsString(values, splitDottedPath('networking.advanced.proxyKubelets.byHostname')) !== 'false'
-  // The Service has an HTTPS port, another port with the same node port setting if Istio is on, and perhaps
-  // one for kubelets.
-  return [
-    'httpsNodePort',
-    ...(read.isTrue(values, splitDottedPath('integrations.istio.enabled')) ? ['httpsNodePort'] : []),
-    ...(hasKubelet ? ['kubeletNodePort'] : []),
-  ].map((key) => read.number(values, [...servicePath, key]) ?? 0)
+  if (customPorts.length > 0)
+    return customPorts.map((port) => read.number(port, ['nodePort']) ?? unsetNodePort)
+
+  const nodePortKeys = ['httpsNodePort']
+  // Istio adds a port that uses the same setting.
+  if (read.isTrue(values, splitDottedPath('integrations.istio.enabled'))) nodePortKeys.push('httpsNodePort')
+  if (hasKubeletPort(values)) nodePortKeys.push('kubeletNodePort')
+  return nodePortKeys.map((key) => read.number(values, [...servicePath, key]) ?? unsetNodePort)
 }
 
-/** How many node ports a quota counts for the control plane's Service. */
-export function countApiNodePorts(values: JsonObject): number {
-  const ports = listApiNodePorts(values)
-  if (!hasLoadBalancer(values))
-    return read.string(values, [...serviceSpecPath, 'type']) === 'NodePort' ? ports.length : 0
-  const isAllocated =
-    read.switchAsString(values, [...serviceSpecPath, 'allocateLoadBalancerNodePorts']) !== 'false'
-  return ports.filter((port) => isAllocated || port !== 0).length
-}
-
-/**
- * Counts the node ports for a quota that allows this many load balancers: those of the API, and two for each
- * load balancer that is left for tenants, who usually serve HTTP and HTTPS.
- */
-export const countNeededNodePorts = (values: JsonObject, loadBalancers: number): number =>
-  countApiNodePorts(values) + 2 * Math.max(0, loadBalancers - Number(hasLoadBalancer(values)))
-
-const listAccountAnnotations = (values: JsonObject, account: string): readonly string[] =>
-  Object.keys(read.object(values, ['controlPlane', 'advanced', account, 'annotations']))
-
-/**
- * Whether the pods of tenants may have a cloud identity. With EKS Pod Identity, the only sign in the values
- * is that service accounts are synced.
- */
-export const mayUseCloudIdentity = (values: JsonObject): boolean =>
-  read.isTrue(values, splitDottedPath('sync.toHost.serviceAccounts.enabled')) ||
-  listAccountAnnotations(values, 'workloadServiceAccount').length > 0
-
-/** Whether a service account of the chart is bound to one of Google Cloud. */
-export const hasGkeIdentity = (
-  values: JsonObject,
-  account: 'serviceAccount' | 'workloadServiceAccount',
-): boolean => listAccountAnnotations(values, account).includes('iam.gke.io/gcp-service-account')
-
-/**
- * The setting for which the control plane needs credentials of AWS that the values do not provide; null if
- * there is none. On EKS they then come from Pod Identity. Source: vcluster-docs
- * _fragments/snapshots-s3-aws.mdx.
- */
-export function findSettingNeedingPodIdentity(values: JsonObject): Path | null {
-  if (listAccountAnnotations(values, 'serviceAccount').includes('eks.amazonaws.com/role-arn')) return null
-  const job = findBackupJob(values)
-  if (job?.storage === 's3' && job.secret === '') return paths.hostManifestsTemplate
-  const provider = [...paths.externalDatabase, 'identityProvider']
-  const usesAwsLogin =
-    read.isTrue(values, paths.externalDatabaseEnabled) && read.string(values, provider) === 'aws'
-  if (usesAwsLogin && !hasVariable(values, 'AWS_ACCESS_KEY_ID')) return provider
-  const type = [...(findSnapshotSection(values) ?? []), 'storage', 'type']
-  return read.string(values, type) === 's3' && !hasSnapshotKey(values, 's3') ? type : null
-}
-
-/**
- * Whether scheduled snapshots have a key for this type of storage: in a Secret, in the address, or in a
- * variable of the control plane.
- */
-export function hasSnapshotKey(values: JsonObject, type: string): boolean {
-  const storage = read.object(values, [...(findSnapshotSection(values) ?? []), 'storage', type])
+function hasKubeletPort(values: JsonObject): boolean {
+  if (hasLoadBalancer(values)) return false
   return (
-    read.string(storage, ['credential', 'secretName']) !== '' ||
-    ['url', 'blobUrl'].some((key) => /[?&](?:access-key-id|sig)=/.test(read.string(storage, [key]))) ||
-    hasVariable(values, type === 's3' ? 'AWS_ACCESS_KEY_ID' : 'AZURE_STORAGE_KEY')
+    read.switchAsString(values, splitDottedPath('networking.advanced.proxyKubelets.byHostname')) !== 'false'
   )
 }
 
-const hasVariable = (values: JsonObject, variableName: string): boolean =>
-  listControlPlaneVariables(values).some(({ name }) => name === variableName)
+/** Counts the node ports of the control plane's Service, as a ResourceQuota does. */
+export function countApiNodePorts(values: JsonObject): number {
+  const nodePorts = listApiNodePorts(values)
+  if (readServiceType(values) === 'NodePort') return nodePorts.length
+  if (!hasLoadBalancer(values)) return 0
+  const allocatesNodePorts =
+    read.switchAsString(values, [...serviceSpecPath, 'allocateLoadBalancerNodePorts']) !== 'false'
+  if (allocatesNodePorts) return nodePorts.length
+  return nodePorts.filter((port) => port !== unsetNodePort).length
+}
 
 /**
- * The service account of the control plane. Source: chart/templates/statefulset.yaml of loft-sh/vcluster
- * v0.36.1.
+ * Returns enough node ports for the control plane, and for the load balancers that a quota leaves to tenants.
  */
-export const getControlPlaneAccountName = (values: JsonObject, release: string): string =>
-  read.scalarAsString(values, splitDottedPath('controlPlane.advanced.serviceAccount.name')) || `vc-${release}`
+export function countNeededNodePorts(values: JsonObject, allowedLoadBalancers: number): number {
+  const controlPlaneLoadBalancers = hasLoadBalancer(values) ? 1 : 0
+  const tenantLoadBalancers = Math.max(0, allowedLoadBalancers - controlPlaneLoadBalancers)
+  return countApiNodePorts(values) + nodePortsPerTenantLoadBalancer * tenantLoadBalancers
+}
+
+/**
+ * Checks whether the pods of tenants may have a cloud identity. With EKS Pod Identity, the only sign in the
+ * values is that service accounts are synced.
+ */
+export function mayUseCloudIdentity(values: JsonObject): boolean {
+  if (read.isTrue(values, splitDottedPath('sync.toHost.serviceAccounts.enabled'))) return true
+  return listAnnotationKeys(values, 'workloadServiceAccount').length > 0
+}
+
+/** Checks whether a service account of the chart is bound to one of Google Cloud. */
+export function hasGkeIdentity(values: JsonObject, accountKey: ServiceAccountKey): boolean {
+  return listAnnotationKeys(values, accountKey).includes('iam.gke.io/gcp-service-account')
+}
+
+function listAnnotationKeys(values: JsonObject, accountKey: ServiceAccountKey): readonly string[] {
+  return Object.keys(read.object(values, ['controlPlane', 'advanced', accountKey, 'annotations']))
+}
+
+/**
+ * Finds a setting for which the control plane needs AWS credentials that the values do not provide. On EKS,
+ * they then come from Pod Identity. Source: vcluster-docs _fragments/snapshots-s3-aws.mdx.
+ */
+export function findSettingNeedingPodIdentity(values: JsonObject): Path | null {
+  const hasIamRole = listAnnotationKeys(values, 'serviceAccount').includes('eks.amazonaws.com/role-arn')
+  if (hasIamRole) return null
+  return (
+    findS3BackupWithoutCredentials(values) ??
+    findDatabaseLoginWithoutCredentials(values) ??
+    findS3SnapshotsWithoutCredentials(values)
+  )
+}
+
+function findS3BackupWithoutCredentials(values: JsonObject): Path | null {
+  const backupJob = findBackupJob(values)
+  if (backupJob?.storage !== 's3') return null
+  const namesCredentialsSecret = backupJob.secret !== ''
+  return namesCredentialsSecret ? null : paths.hostManifestsTemplate
+}
+
+function findDatabaseLoginWithoutCredentials(values: JsonObject): Path | null {
+  const providerPath = [...paths.externalDatabase, 'identityProvider']
+  const usesAwsLogin =
+    read.isTrue(values, paths.externalDatabaseEnabled) && read.string(values, providerPath) === 'aws'
+  return usesAwsLogin && !hasControlPlaneEnvVariable(values, 'AWS_ACCESS_KEY_ID') ? providerPath : null
+}
+
+function findS3SnapshotsWithoutCredentials(values: JsonObject): Path | null {
+  const storageTypePath = [...getSnapshotStoragePath(values), 'type']
+  const usesS3 = read.string(values, storageTypePath) === 's3'
+  return usesS3 && !hasSnapshotKey(values, 's3') ? storageTypePath : null
+}
+
+/** Checks whether scheduled snapshots have credentials in a Secret, in the URL, or in the environment. */
+export function hasSnapshotKey(values: JsonObject, storageType: string): boolean {
+  const storageSettings = read.object(values, [...getSnapshotStoragePath(values), storageType])
+  if (read.string(storageSettings, ['credential', 'secretName']) !== '') return true
+  const urls = [read.string(storageSettings, ['url']), read.string(storageSettings, ['blobUrl'])]
+  if (urls.some((url) => urlCredentialPattern.test(url))) return true
+  return hasControlPlaneEnvVariable(values, storageType === 's3' ? 'AWS_ACCESS_KEY_ID' : 'AZURE_STORAGE_KEY')
+}
+
+function getSnapshotStoragePath(values: JsonObject): Path {
+  const sectionPath = findSnapshotSection(values) ?? []
+  return [...sectionPath, 'storage']
+}
+
+function hasControlPlaneEnvVariable(values: JsonObject, variableName: string): boolean {
+  return listControlPlaneVariables(values).some(({ name }) => name === variableName)
+}
+
+/**
+ * Returns the name of the control plane's service account. Source: chart/templates/statefulset.yaml of
+ * loft-sh/vcluster v0.36.1.
+ */
+export function getControlPlaneAccountName(values: JsonObject, releaseName: string): string {
+  const customName = read.scalarAsString(values, splitDottedPath('controlPlane.advanced.serviceAccount.name'))
+  return customName || `vc-${releaseName}`
+}

@@ -14,15 +14,17 @@ import {
   readAsWorkload,
 } from './workloads.ts'
 
-/**
- * The workloads of a virtual cluster. The rules, diagram, "What if" view, step list and summary all read this
- * one model.
- */
+// Collects the workloads of a virtual cluster: its control plane, etcd and CoreDNS. The rules, the diagram,
+// the "What if" view, the step list and the summary all read this one model.
+
 export interface ClusterComponents {
   readonly controlPlane: Workload
-  /** Null without deployed etcd. */
+  /** This is null without deployed etcd. */
   readonly etcd: Workload | null
-  /** Null if CoreDNS has no pods of its own. With private nodes, they do not run on the host cluster. */
+  /**
+   * This is null if CoreDNS has no pods of its own. Private nodes do not make it null, although the pods then
+   * run outside the host cluster.
+   */
   readonly coredns: Workload | null
 }
 
@@ -34,62 +36,65 @@ export function findClusterComponents(
   const coredns = hasSeparateCorednsPods(values) ? buildSyncedCoredns(values, chartMinor) : null
   const controlPlane = findControlPlaneWorkload(manifests)
   if (controlPlane) return { controlPlane, etcd: findEtcdWorkload(manifests), coredns }
-  // Nothing was rendered. `topology.data` says what holds the data, and `topology.etcd` whether etcd is
-  // deployed.
+
+  // Nothing renders while Helm rejects the values, but findings and the step list still need the workloads.
+  const controlPlaneValues = read.object(values, paths.controlPlaneStatefulSet)
   return {
-    controlPlane: approximateWorkload(
-      read.object(values, paths.controlPlaneStatefulSet),
-      topology.dataVolumeKind === 'claim',
-    ),
-    etcd: topology.hasEtcdStatefulSet
-      ? approximateWorkload(
-          read.object(values, paths.etcdStatefulSet),
-          read.isTrue(values, paths.etcdVolumeClaimEnabled),
-        )
-      : null,
+    controlPlane: approximateWorkload(controlPlaneValues, { hasClaim: topology.dataVolumeKind === 'claim' }),
+    etcd: topology.hasEtcdStatefulSet ? approximateEtcdWorkload(values) : null,
     coredns,
   }
 }
 
 /**
- * Approximates a workload from its settings. Nothing renders while Helm rejects the values, but findings and
- * the step list still need one.
+ * Does the same as `findClusterComponents`, but derives the topology itself. `chartVersion` is a text such as
+ * `0.36`.
  */
-function approximateWorkload(settings: JsonObject, hasClaim: boolean): Workload {
-  const { size = null, storageClass = null } = read.object(settings, ['persistence', 'volumeClaim'])
-  const claim = {
-    metadata: { name: 'data' },
-    spec: { storageClassName: storageClass, resources: { requests: { storage: size } } },
-  }
-  const templates = read.list(settings, ['persistence', 'volumeClaimTemplates'])
+export function findViewComponents(
+  chartVersion: string,
+  { effective, manifests }: { readonly effective: JsonObject; readonly manifests: readonly Manifest[] },
+): ClusterComponents {
+  const chartMinor = parseMinorNumber(chartVersion) ?? 0
+  const topology = deriveTopology(effective, chartVersion)
+  return findClusterComponents({ values: effective, chartMinor, topology }, manifests)
+}
+
+function approximateEtcdWorkload(values: JsonObject): Workload {
+  const hasClaim = read.isTrue(values, paths.etcdVolumeClaimEnabled)
+  return approximateWorkload(read.object(values, paths.etcdStatefulSet), { hasClaim })
+}
+
+/** Builds a workload from a `statefulSet` section of the values, without rendering the chart. */
+function approximateWorkload(
+  statefulSetValues: JsonObject,
+  { hasClaim }: { readonly hasClaim: boolean },
+): Workload {
+  const customTemplates = read.list(statefulSetValues, ['persistence', 'volumeClaimTemplates'])
+  const usesDefaultTemplate = hasClaim && customTemplates.length === 0
   return readAsWorkload({
     spec: {
-      replicas: read.number(settings, ['highAvailability', 'replicas']) ?? 1,
+      replicas: read.number(statefulSetValues, ['highAvailability', 'replicas']) ?? 1,
       template: {
-        metadata: { labels: read.object(settings, ['pods', 'labels']) },
+        metadata: { labels: read.object(statefulSetValues, ['pods', 'labels']) },
         spec: {
-          ...read.object(settings, ['scheduling']),
-          volumes: read.list(settings, ['persistence', 'dataVolume']),
+          ...read.object(statefulSetValues, ['scheduling']),
+          volumes: read.list(statefulSetValues, ['persistence', 'dataVolume']),
         },
       },
-      volumeClaimTemplates: templates.length === 0 && hasClaim ? [claim] : templates,
+      volumeClaimTemplates: usesDefaultTemplate
+        ? [buildDataClaimTemplate(statefulSetValues)]
+        : customTemplates,
     },
   })
 }
 
-/** Calls `findClusterComponents` for a derived `View`. `chart` is a minor version such as `0.36`. */
-export const findViewComponents = (
-  chart: string,
-  { effective, manifests }: { readonly effective: JsonObject; readonly manifests: readonly Manifest[] },
-): ClusterComponents =>
-  findClusterComponents(
-    {
-      values: effective,
-      chartMinor: parseMinorNumber(chart) ?? 0,
-      topology: deriveTopology(effective, chart),
-    },
-    manifests,
-  )
+function buildDataClaimTemplate(statefulSetValues: JsonObject): JsonObject {
+  const { size = null, storageClass = null } = read.object(statefulSetValues, ['persistence', 'volumeClaim'])
+  return {
+    metadata: { name: 'data' },
+    spec: { storageClassName: storageClass, resources: { requests: { storage: size } } },
+  }
+}
 
 /** The volumes of etcd, or else those of the control plane. */
 export interface DataVolumes {

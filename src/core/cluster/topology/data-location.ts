@@ -8,43 +8,64 @@ import { findVolumeStorage, type VolumeStorage, type Workload } from './workload
 // Finds the volume on which the control plane or etcd keeps the data of the virtual cluster. Rules, upgrade
 // plans and the simulation of failures all use this one answer.
 
-/** Whether the pods of the control plane contain the store. */
-export const isInControlPlane = (store: Store): boolean => store === 'sqlite' || store === 'embedded-etcd'
+/** The kind of volume that holds the data. */
+export type DataLocation = VolumeStorage | HostPathLocation
 
 /**
- * The kind of volume that holds the data. A `hostPath` is a different directory on each node, so a new pod is
- * certain to find the data only if it is pinned to a `node`.
+ * A hostPath is a different directory on each node, so a new pod is certain to find the data only if it is
+ * pinned to one node.
  */
-export type DataLocation =
-  | VolumeStorage
-  | { readonly kind: 'hostPath'; readonly path: string; readonly node: string | null }
-
-export function findDataLocation(workload: Workload | null): DataLocation {
-  const storage = workload && findVolumeStorage(workload, findDataVolumeName(workload.containers[0] ?? {}))
-  if (!workload || !storage) return { kind: 'emptyDir' }
-  const path = storage.kind === 'other' ? read.string(storage.volume, ['hostPath', 'path']) : ''
-  return path === '' ? storage : { kind: 'hostPath', path, node: findPinnedNodeName(workload) }
+type HostPathLocation = {
+  readonly kind: 'hostPath'
+  readonly path: string
+  readonly node: string | null
 }
 
-const addTrailingSlash = (path: string): string => (path.endsWith('/') ? path : `${path}/`)
+const dataDirFlagPrefix = '--data-dir='
+
+/** Without a workload or a data volume, the data does not outlive a pod, which is reported as an emptyDir. */
+export function findDataLocation(workload: Workload | null): DataLocation {
+  if (!workload) return { kind: 'emptyDir' }
+  const storage = findVolumeStorage(workload, findDataVolumeName(workload.containers[0] ?? {}))
+  if (!storage) return { kind: 'emptyDir' }
+  // The kind `other` is a volume that is neither a claim nor ephemeral.
+  if (storage.kind !== 'other') return storage
+  const hostDirectory = read.string(storage.volume, ['hostPath', 'path'])
+  if (hostDirectory === '') return storage
+  return { kind: 'hostPath', path: hostDirectory, node: findPinnedNodeName(workload) }
+}
+
+export function isInControlPlane(store: Store): boolean {
+  return store === 'sqlite' || store === 'embedded-etcd'
+}
 
 /**
  * Returns the name of the volume with the data. The chart mounts "data", but `--data-dir=/fast/etcd` leads to
  * the volume at `/fast`. Returns '' if no volume has that folder.
  */
 function findDataVolumeName(container: JsonObject): string {
-  const prefix = '--data-dir='
-  const argument = readArgs(read.list(container, ['command']))
-    .flatMap(({ flag }) => (typeof flag === 'string' ? [flag] : []))
-    .findLast((flag) => flag.startsWith(prefix))
-  if (argument === undefined) return 'data'
-  const [deepestMount] = read
-    .objectList(container, ['volumeMounts'])
-    .map((mount) => ({
-      name: read.scalarAsString(mount, ['name']),
-      folder: addTrailingSlash(read.string(mount, ['mountPath'])),
-    }))
-    .filter(({ folder }) => addTrailingSlash(argument).startsWith(prefix + folder))
-    .toSorted((a, b) => b.folder.length - a.folder.length)
+  const dataFolder = findCustomDataFolder(container)
+  if (dataFolder === null) return 'data'
+  const mounts = read.objectList(container, ['volumeMounts']).map((mount) => ({
+    name: read.scalarAsString(mount, ['name']),
+    folder: addTrailingSlash(read.string(mount, ['mountPath'])),
+  }))
+  const enclosingMounts = mounts.filter(({ folder }) => addTrailingSlash(dataFolder).startsWith(folder))
+  const [deepestMount] = enclosingMounts.toSorted((a, b) => b.folder.length - a.folder.length)
   return deepestMount?.name ?? ''
+}
+
+/** Returns the value of the last `--data-dir` in the container's command, or null if it has none. */
+function findCustomDataFolder(container: JsonObject): string | null {
+  let dataFolder: string | null = null
+  for (const { flag: argument } of readArgs(read.list(container, ['command']))) {
+    if (typeof argument === 'string' && argument.startsWith(dataDirFlagPrefix)) {
+      dataFolder = argument.slice(dataDirFlagPrefix.length)
+    }
+  }
+  return dataFolder
+}
+
+function addTrailingSlash(folder: string): string {
+  return folder.endsWith('/') ? folder : `${folder}/`
 }

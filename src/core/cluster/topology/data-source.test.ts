@@ -2,7 +2,7 @@ import * as fc from 'fast-check'
 import { expect, test } from 'vitest'
 import { parseDatabaseAddress, parseDataSource } from './data-source.ts'
 
-test.each([
+test.each<[string, Partial<ReturnType<typeof parseDataSource>>]>([
   [
     'mysql://u:p@tcp(db:3306)/team',
     { scheme: 'mysql', isWellFormed: true, host: 'db', password: 'p', database: 'team' },

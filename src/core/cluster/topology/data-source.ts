@@ -2,111 +2,22 @@
 // Kubernetes store its data in MySQL or PostgreSQL. Examples: `mysql://user:pw@tcp(host:3306)/db` and
 // `postgres://user:pw@host:5432/db`.
 
-/** A parsed data source. */
+/** The parts of a data source. Each missing part is an empty string, except for the host. */
 interface DataSource {
-  /** Lowercase; empty if missing. */
+  /** The scheme in lowercase. */
   readonly scheme: string
   readonly isWellFormed: boolean
   readonly host: string | null
-  /** Empty if missing. */
   readonly port: string
-  /** Empty if missing. */
   readonly password: string
   readonly database: string
   /** Everything after `?`. */
   readonly query: string
-  /** A corrected data source; null if none can be derived. */
+  /** This is null if the data source is well-formed, or if no correction can be derived. */
   readonly repaired: string | null
-  /** Returns the data source with another database name. */
+  /** Returns the whole data source with another database name. */
   readonly withDatabase: (name: string) => string
 }
-
-const emptyFields = { host: null, port: '', password: '', database: '', query: '', repaired: null }
-
-/** Parses a data source: MySQL in the format of the Go driver, PostgreSQL as a URL. Never throws. */
-export function parseDataSource(text: string): DataSource {
-  const match = /^([a-z][a-z0-9+.-]*):\/\/(.*)$/is.exec(text)
-  const scheme = match?.[1]?.toLowerCase() ?? ''
-  const rest = match?.[2] ?? ''
-  if (scheme === 'mysql') return parseMysql(scheme, rest)
-  if (scheme === 'postgres' || scheme === 'postgresql') return parsePostgres(scheme, rest)
-  return { scheme, isWellFormed: scheme === 'sqlite', ...emptyFields, withDatabase: () => text }
-}
-
-function parseMysql(scheme: string, rest: string): DataSource {
-  // `user:password@tcp(host:3306)/database?query`, in which the login and the query are optional.
-  const goDriverPattern =
-    /^(?:(?<user>[^:]*)(?::(?<password>.*))?@)?(?<address>(?:tcp|unix)\([^()]+\))\/(?<database>[^/?]*)(?:\?(?<query>.*))?$/s
-  const groups = goDriverPattern.exec(rest)?.groups
-  if (!groups)
-    return {
-      scheme,
-      isWellFormed: false,
-      ...emptyFields,
-      repaired: repairMysql(rest),
-      withDatabase: () => `mysql://${rest}`,
-    }
-  const { address = '', password = '', database = '', query = '' } = groups
-  const [, host = null, port = ''] = /^tcp\(\[?(.*?)\]?(?::(\d+))?\)$/.exec(address) ?? []
-  const loginAndAddress = rest.slice(0, rest.indexOf(address) + address.length)
-  const querySuffix = query === '' ? '' : `?${query}`
-  return {
-    scheme,
-    isWellFormed: true,
-    host,
-    port,
-    password,
-    database,
-    query,
-    repaired: null,
-    withDatabase: (name) => `mysql://${loginAndAddress}/${name}${querySuffix}`,
-  }
-}
-
-/** Converts a MySQL URL to the format of the Go driver. */
-function repairMysql(rest: string): string | null {
-  // `user:password@host:3306/database?query`, in which all but the host is optional.
-  const match = /^(?:([^@/]+)@)?([a-z0-9.-]+)(?::(\d{1,5}))?(?:\/([^/?]*))?(\?.*)?$/is.exec(rest)
-  if (!match) return null
-  const [, user, host = '', port = '3306', database = '', query = ''] = match
-  return `mysql://${user === undefined ? '' : `${user}@`}tcp(${host}:${port})/${database}${query}`
-}
-
-/** What Go's URL parser accepts as user and password; it takes the last `@` as their end. */
-const validLoginPattern = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@]|%[0-9A-Fa-f]{2})*$/
-
-function parsePostgres(scheme: string, rest: string): DataSource {
-  const atSignIndex = rest.lastIndexOf('@')
-  const login = atSignIndex < 0 ? '' : rest.slice(0, atSignIndex)
-  // `host:5432/database?query`. An IPv6 host is in brackets.
-  const address = /^(\[[0-9a-f:.]+\]|[^/?#[\]@:%\s]+)(:\d{1,5})?(?:\/([^/?#\s]*))?(?:\?([^#\s]*))?$/i.exec(
-    rest.slice(atSignIndex + 1),
-  )
-  const colonIndex = login.indexOf(':')
-  const user = colonIndex < 0 ? login : login.slice(0, colonIndex)
-  const password = colonIndex < 0 ? '' : login.slice(colonIndex + 1)
-  const text = `${scheme}://${rest}`
-  if (!address) return { scheme, isWellFormed: false, ...emptyFields, password, withDatabase: () => text }
-  const [, host = '', port = '', database = '', query = ''] = address
-  const formatUrl = (name: string, credentials: string): string =>
-    `${scheme}://${credentials === '' ? '' : `${credentials}@`}${host}${port}/${name}${query === '' ? '' : `?${query}`}`
-  const isLoginValid = validLoginPattern.test(user) && validLoginPattern.test(password)
-  const encodedLogin = colonIndex < 0 ? encode(user) : `${encode(user)}:${encode(password)}`
-  return {
-    scheme,
-    isWellFormed: isLoginValid,
-    host: host.replace(/^\[|\]$/g, ''),
-    port: port.slice(1),
-    password,
-    database,
-    query,
-    repaired: isLoginValid ? null : formatUrl(database, encodedLogin),
-    withDatabase: (name) => formatUrl(name, login),
-  }
-}
-
-/** Percent-encodes text for the user part of a URL. Removes lone surrogates, which cannot be encoded. */
-const encode = (text: string): string => encodeURIComponent(text.replace(/[\ud800-\udfff]/gu, ''))
 
 /** The database that kine connects to, without user and password. */
 export interface Database {
@@ -116,15 +27,143 @@ export interface Database {
   readonly name: string
 }
 
+const defaultMysqlPort = '3306'
+const defaultPostgresPort = '5432'
+
+const schemePattern = /^(?<scheme>[a-z][a-z0-9+.-]*):\/\/(?<afterScheme>.*)$/is
+
+/** Matches `user:password@tcp(host:3306)/database?query`, in which the login and the query are optional. */
+const goMysqlDriverPattern =
+  /^(?:(?<user>[^:]*)(?::(?<password>.*))?@)?(?<address>(?:tcp|unix)\([^()]+\))\/(?<database>[^/?]*)(?:\?(?<query>.*))?$/s
+
+/** Matches `tcp(host)`, `tcp(host:3306)` and `tcp([::1]:3306)`. */
+const tcpAddressPattern = /^tcp\(\[?(?<host>.*?)\]?(?::(?<port>\d+))?\)$/
+
+/** Matches `user:password@host:3306/database?query`, in which all but the host is optional. */
+const mysqlUrlPattern =
+  /^(?<loginPrefix>[^@/]+@)?(?<host>[a-z0-9.-]+)(?::(?<port>\d{1,5}))?(?:\/(?<database>[^/?]*))?(?<querySuffix>\?.*)?$/is
+
+/** Matches `host:5432/database?query`, in which all but the host is optional. An IPv6 host is in brackets. */
+const postgresAddressPattern =
+  /^(?<host>\[[0-9a-f:.]+\]|[^/?#[\]@:%\s]+)(?::(?<port>\d{1,5}))?(?:\/(?<database>[^/?#\s]*))?(?:\?(?<query>[^#\s]*))?$/i
+
+/** Matches what Go's URL parser accepts as `user:password`. It takes the last `@` as their end. */
+const validLoginPattern = /^(?:[A-Za-z0-9\-._~!$&'()*+,;=:@]|%[0-9A-Fa-f]{2})*$/
+
+const ipv6BracketPattern = /^\[|\]$/g
+const loneSurrogatePattern = /[\ud800-\udfff]/gu
+
+/** Parses a data source: MySQL in the format of the Go driver, PostgreSQL as a URL. Never throws. */
+export function parseDataSource(text: string): DataSource {
+  const { scheme: writtenScheme = '', afterScheme = '' } = schemePattern.exec(text)?.groups ?? {}
+  const scheme = writtenScheme.toLowerCase()
+  if (scheme === 'mysql') return parseMysql(afterScheme)
+  if (scheme === 'postgres' || scheme === 'postgresql') return parsePostgres(scheme, afterScheme)
+  return { ...createMalformedDataSource(scheme, text), isWellFormed: scheme === 'sqlite' }
+}
+
 /**
- * The database of a data source, with kine's defaults; null without a server, or if the data source has no
- * form that kine supports. Source: k3s-io/kine pkg/drivers.
+ * Returns the database of a data source, with kine's defaults. Returns null without a server, or if kine does
+ * not support the format. Source: k3s-io/kine pkg/drivers.
  */
 export function parseDatabaseAddress(dataSource: string): Database | null {
   const { scheme, host, port, database } = parseDataSource(dataSource)
   if (host === null || host === '') return null
-  const name = database === '' ? 'kubernetes' : database
-  if (scheme === 'mysql') return { engine: 'mysql', host, port: port === '' ? '3306' : port, name }
+  const name = database || 'kubernetes'
+  if (scheme === 'mysql') return { engine: 'mysql', host, port: port || defaultMysqlPort, name }
   // kine converts PostgreSQL names to lowercase.
-  return { engine: 'postgres', host, port: port === '' ? '5432' : port, name: name.toLowerCase() }
+  return { engine: 'postgres', host, port: port || defaultPostgresPort, name: name.toLowerCase() }
+}
+
+function createMalformedDataSource(scheme: string, text: string): DataSource {
+  return {
+    scheme,
+    isWellFormed: false,
+    host: null,
+    port: '',
+    password: '',
+    database: '',
+    query: '',
+    repaired: null,
+    withDatabase: () => text,
+  }
+}
+
+function parseMysql(afterScheme: string): DataSource {
+  const scheme = 'mysql'
+  const parts = goMysqlDriverPattern.exec(afterScheme)?.groups
+  if (!parts) {
+    const malformedSource = createMalformedDataSource(scheme, `mysql://${afterScheme}`)
+    return { ...malformedSource, repaired: convertMysqlUrlToDriverFormat(afterScheme) }
+  }
+  const { address = '', password = '', database = '', query = '' } = parts
+  const { host = null, port = '' } = tcpAddressPattern.exec(address)?.groups ?? {}
+  const loginAndAddress = afterScheme.slice(0, afterScheme.indexOf(address) + address.length)
+  return {
+    scheme,
+    isWellFormed: true,
+    host,
+    port,
+    password,
+    database,
+    query,
+    repaired: null,
+    withDatabase: (name) => `mysql://${loginAndAddress}/${name}${formatQuerySuffix(query)}`,
+  }
+}
+
+/** Turns `app:pw@db/vc` into `mysql://app:pw@tcp(db:3306)/vc`. Returns null if the text is not such a URL. */
+function convertMysqlUrlToDriverFormat(afterScheme: string): string | null {
+  const parts = mysqlUrlPattern.exec(afterScheme)?.groups
+  if (!parts) return null
+  const { loginPrefix = '', host = '', port = defaultMysqlPort, database = '', querySuffix = '' } = parts
+  return `mysql://${loginPrefix}tcp(${host}:${port})/${database}${querySuffix}`
+}
+
+function parsePostgres(scheme: string, afterScheme: string): DataSource {
+  const atSignIndex = afterScheme.lastIndexOf('@')
+  const writtenLogin = atSignIndex < 0 ? '' : afterScheme.slice(0, atSignIndex)
+  const password = splitLogin(writtenLogin).password ?? ''
+  const parts = postgresAddressPattern.exec(afterScheme.slice(atSignIndex + 1))?.groups
+  if (!parts) return { ...createMalformedDataSource(scheme, `${scheme}://${afterScheme}`), password }
+
+  const { host = '', port = '', database = '', query = '' } = parts
+  function formatUrl(login: string, databaseName: string): string {
+    const loginPrefix = login === '' ? '' : `${login}@`
+    const portSuffix = port === '' ? '' : `:${port}`
+    return `${scheme}://${loginPrefix}${host}${portSuffix}/${databaseName}${formatQuerySuffix(query)}`
+  }
+
+  const isLoginValid = validLoginPattern.test(writtenLogin)
+  return {
+    scheme,
+    isWellFormed: isLoginValid,
+    host: host.replace(ipv6BracketPattern, ''),
+    port,
+    password,
+    database,
+    query,
+    repaired: isLoginValid ? null : formatUrl(encodeLogin(writtenLogin), database),
+    withDatabase: (name) => formatUrl(writtenLogin, name),
+  }
+}
+
+function formatQuerySuffix(query: string): string {
+  return query === '' ? '' : `?${query}`
+}
+
+function splitLogin(login: string): { readonly user: string; readonly password: string | null } {
+  const colonIndex = login.indexOf(':')
+  if (colonIndex < 0) return { user: login, password: null }
+  return { user: login.slice(0, colonIndex), password: login.slice(colonIndex + 1) }
+}
+
+function encodeLogin(login: string): string {
+  const { user, password } = splitLogin(login)
+  return password === null ? percentEncode(user) : `${percentEncode(user)}:${percentEncode(password)}`
+}
+
+/** Lone surrogates are removed first, because they cannot be encoded. */
+function percentEncode(text: string): string {
+  return encodeURIComponent(text.replace(loneSurrogatePattern, ''))
 }

@@ -15,31 +15,32 @@ export interface PodBudget {
  * chart, or from the user's own manifests in the values.
  */
 export function findDisruptionBudget(workload: Workload, manifests: readonly Manifest[]): PodBudget | null {
-  const { podLabels, replicas } = workload
   for (const { object } of manifests) {
-    if (
-      object?.['kind'] !== 'PodDisruptionBudget' ||
-      !matchesLabelSelector(read.object(object, ['spec'])['selector'], podLabels)
-    )
-      continue
+    if (object?.['kind'] !== 'PodDisruptionBudget') continue
+    const { selector } = read.object(object, ['spec'])
+    if (!matchesLabelSelector(selector, workload.podLabels)) continue
     return {
       name: read.scalarAsString(object, ['metadata', 'name']),
-      minHealthyPods: countRequiredHealthyPods(object, replicas),
+      minHealthyPods: countRequiredHealthyPods(object, workload.replicas),
     }
   }
   return null
 }
 
 /**
- * Converts `minAvailable` or `maxUnavailable` to the number of pods that must stay healthy. Without either,
- * no pod may be evicted. Percentages are rounded up (kubernetes pkg/controller/disruption).
+ * Converts the `minAvailable` or `maxUnavailable` of a budget to the number of pods that must stay healthy.
  */
-export function countRequiredHealthyPods(budget: JsonObject, replicas: number): number {
-  const { minAvailable = null, maxUnavailable = null } = read.object(budget, ['spec'])
-  const toPodCount = (amount: Json): number =>
-    typeof amount === 'string' && amount.endsWith('%')
-      ? Math.ceil((replicas * Number.parseInt(amount, 10)) / 100)
-      : Number(amount)
-  if (minAvailable !== null) return toPodCount(minAvailable)
-  return replicas - (maxUnavailable === null ? 0 : toPodCount(maxUnavailable))
+export function countRequiredHealthyPods(budgetManifest: JsonObject, replicaCount: number): number {
+  const { minAvailable = null, maxUnavailable = null } = read.object(budgetManifest, ['spec'])
+  if (minAvailable !== null) return toPodCount(minAvailable, replicaCount)
+  if (maxUnavailable !== null) return replicaCount - toPodCount(maxUnavailable, replicaCount)
+  // Without either field, no pod may be evicted.
+  return replicaCount
+}
+
+/** Percentages are rounded up. Source: kubernetes pkg/controller/disruption. */
+function toPodCount(countOrPercentage: Json, replicaCount: number): number {
+  const isPercentage = typeof countOrPercentage === 'string' && countOrPercentage.endsWith('%')
+  if (!isPercentage) return Number(countOrPercentage)
+  return Math.ceil((replicaCount * Number.parseInt(countOrPercentage, 10)) / 100)
 }

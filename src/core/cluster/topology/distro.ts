@@ -6,13 +6,17 @@ export type Distro = 'k8s' | 'k3s' | 'k0s'
 
 const distros: readonly Distro[] = ['k8s', 'k3s', 'k0s']
 
-/** Distributions that are enabled explicitly. If there are none, k8s runs. */
-export const listEnabledDistros = (values: JsonObject): readonly Distro[] =>
-  distros.filter((distro) => read.isTrue(values, splitDottedPath(`controlPlane.distro.${distro}.enabled`)))
+const firstChartMinorWithOnlyK8s = 33
 
-/**
- * Returns the distribution that runs with a chart version (`minor` is 36 for 0.36). Since 0.33, that is
- * always k8s.
- */
-export const resolveDistro = (values: JsonObject, minor: number): Distro =>
-  minor >= 33 ? 'k8s' : (listEnabledDistros(values)[0] ?? 'k8s')
+/** Lists the distributions that the values enable explicitly. */
+export function listEnabledDistros(values: JsonObject): readonly Distro[] {
+  return distros.filter((distro) =>
+    read.isTrue(values, splitDottedPath(`controlPlane.distro.${distro}.enabled`)),
+  )
+}
+
+/** Returns the distribution that runs. That is k8s if none is enabled, and always since chart 0.33. */
+export function resolveDistro(values: JsonObject, chartMinor: number): Distro {
+  if (chartMinor >= firstChartMinorWithOnlyK8s) return 'k8s'
+  return listEnabledDistros(values)[0] ?? 'k8s'
+}

@@ -1,54 +1,88 @@
-import type { JsonArray, JsonObject } from '../../text/json.ts'
+import { isObject, type Json, type JsonArray, type JsonObject } from '../../text/json.ts'
 import { read } from '../../text/values/tree.ts'
 import { paths } from './paths.ts'
 
 // An external etcd needs a client certificate, which the control plane mounts from a Secret. These helpers
 // choose the folder for that mount, and edit the list of mounts in the values.
 
-/** The volume with the client certificate for an external etcd. */
 export const etcdClientVolume = 'etcd-client'
 
+/** The settings that say where the files of the client certificate are. */
 export const etcdClientFilePaths = ['caFile', 'certFile', 'keyFile'].map((key) => [
   ...paths.externalEtcd,
   'tls',
   key,
 ])
 
-/** A mount here would hide files that the control plane needs. */
-const reservedFolderPattern =
-  /^\/(?:etc|var|run|var\/(?:lib|run))$|^\/(?:bin|binaries|data|dev|lib|pki|proc|sbin|sys|tmp|usr)(?:\/|$)|^\/etc\/ssl(?:\/certs)?$/
+/**
+ * A mount at one of these folders would hide files that the control plane needs. Their subfolders are free.
+ */
+const reservedFolders = ['/etc', '/etc/ssl', '/etc/ssl/certs', '/run', '/var', '/var/lib', '/var/run']
+
+/** These folders are reserved together with all their subfolders. */
+const reservedFolderTrees = [
+  '/bin',
+  '/binaries',
+  '/data',
+  '/dev',
+  '/lib',
+  '/pki',
+  '/proc',
+  '/sbin',
+  '/sys',
+  '/tmp',
+  '/usr',
+]
+
+/** Matches `//`, `/./`, `/../` and a slash at the end. */
+const unnormalisedSegmentPattern = /\/\.{0,2}(?:\/|$)/
 
 /**
- * Where to mount a Secret that has this file: `/etc/etcd` for `/etc/etcd/ca.crt`. Null if it cannot be
- * mounted there.
+ * Returns where to mount a Secret that has this file: `/etc/etcd` for `/etc/etcd/ca.crt`. Returns null if it
+ * cannot be mounted there.
  */
-export function findMountFolder(file: string): string | null {
-  const folder = file.slice(0, file.lastIndexOf('/'))
-  // Matches `//`, `/./`, `/../` and a slash at the end.
-  const hasOddSegment = /\/\.{0,2}(?:\/|$)/.test(folder)
-  return folder.startsWith('/') && !hasOddSegment && !reservedFolderPattern.test(folder) ? folder : null
+export function findMountFolder(filePath: string): string | null {
+  const folder = filePath.slice(0, filePath.lastIndexOf('/'))
+  if (!folder.startsWith('/') || unnormalisedSegmentPattern.test(folder)) return null
+  const isReserved =
+    reservedFolders.includes(folder) || reservedFolderTrees.some((tree) => isSameOrSubfolder(folder, tree))
+  return isReserved ? null : folder
 }
 
 /**
  * Returns the control plane's mounts with the client certificate at `mountPath`. Returns null if another
- * mount uses that folder, or if the user has customised the volume, for example with `subPath`.
+ * mount covers that folder, or if the user has customised the volume.
  */
 export function setEtcdClientMount(values: JsonObject, mountPath: string): JsonArray | null {
-  const isClient = (item: JsonArray[number]): boolean => read.string(item, ['name']) === etcdClientVolume
   const mounts = read.list(values, paths.addVolumeMounts)
-  const [clientMount, secondClientMount] = mounts.filter(isClient)
-  const volume = read.list(values, paths.addVolumes).find(isClient)
-  const isPlainSecretVolume = !volume || Object.keys(read.object(volume, ['secret'])).join() === 'secretName'
-  const isFolderInUse = mounts.some(
-    (mount) =>
-      mount !== clientMount &&
-      `${mountPath}/`.startsWith(read.string(mount, ['mountPath']).replace(/\/?$/, '/')),
+  const clientMount = mounts.find(hasClientVolumeName)
+  const otherMounts = mounts.filter((mount) => mount !== clientMount)
+  const isFolderCovered = otherMounts.some((mount) =>
+    isSameOrSubfolder(mountPath, read.string(mount, ['mountPath'])),
   )
-  const isCustomised =
-    !isPlainSecretVolume || Boolean(secondClientMount) || read.string(clientMount, ['subPath']) !== ''
-  if (isFolderInUse || isCustomised) return null
-  if (!clientMount) return [...mounts, { name: etcdClientVolume, mountPath, readOnly: true }]
-  return mounts.map((mount) =>
-    mount === clientMount ? { ...read.object(clientMount, []), mountPath } : mount,
-  )
+  if (isFolderCovered || isClientVolumeCustomised(values)) return null
+
+  if (!isObject(clientMount)) return [...mounts, { name: etcdClientVolume, mountPath, readOnly: true }]
+  return mounts.map((mount) => (mount === clientMount ? { ...clientMount, mountPath } : mount))
+}
+
+/** The wizard mounts the whole Secret once. Anything else is the user's work. */
+function isClientVolumeCustomised(values: JsonObject): boolean {
+  const clientMounts = read.list(values, paths.addVolumeMounts).filter(hasClientVolumeName)
+  if (clientMounts.length > 1 || read.string(clientMounts[0], ['subPath']) !== '') return true
+
+  const volume = read.list(values, paths.addVolumes).find(hasClientVolumeName)
+  if (!volume) return false
+  const secretFields = Object.keys(read.object(volume, ['secret']))
+  const hasOnlySecretName = secretFields.length === 1 && secretFields[0] === 'secretName'
+  return !hasOnlySecretName
+}
+
+function hasClientVolumeName(volumeOrMount: Json): boolean {
+  return read.string(volumeOrMount, ['name']) === etcdClientVolume
+}
+
+function isSameOrSubfolder(folder: string, outerFolder: string): boolean {
+  const outerPrefix = outerFolder.endsWith('/') ? outerFolder : `${outerFolder}/`
+  return `${folder}/`.startsWith(outerPrefix)
 }

@@ -4,15 +4,25 @@ import { read } from '../../text/values/tree.ts'
 import { readArgs } from './args.ts'
 import { paths } from './paths.ts'
 
+const quotaFlagPattern = /^--quota-backend-bytes=(?<bytes>-?\d+)$/
+
 /**
  * Returns the maximum database size of deployed etcd: `--quota-backend-bytes` in its `extraArgs`, or else
  * etcd's default of 2 GiB. A negative value disables the quota, which gives Infinity.
  */
 export function readEtcdQuotaBytes(values: JsonObject): number {
-  const quotaValues = readArgs(read.list(values, [...paths.etcdStatefulSet, 'extraArgs'])).map(
-    ({ flag }) => /^--quota-backend-bytes=(-?\d+)$/.exec(typeof flag === 'string' ? flag : '')?.[1],
-  )
-  const quotaBytes = Number(quotaValues.findLast((flag) => flag !== undefined) ?? 0)
+  const quotaBytes = findLastQuotaFlagValue(values) ?? 0
   if (quotaBytes < 0) return Infinity
   return quotaBytes === 0 ? 2 * bytesPerGibibyte : quotaBytes
+}
+
+function findLastQuotaFlagValue(values: JsonObject): number | null {
+  const extraArgs = read.list(values, [...paths.etcdStatefulSet, 'extraArgs'])
+  let quotaBytes: number | null = null
+  for (const { flag: argument } of readArgs(extraArgs)) {
+    if (typeof argument !== 'string') continue
+    const writtenBytes = quotaFlagPattern.exec(argument)?.groups?.['bytes']
+    if (writtenBytes !== undefined) quotaBytes = Number(writtenBytes)
+  }
+  return quotaBytes
 }

@@ -1,77 +1,125 @@
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 
-// FIPS builds use certified cryptography. This file lists the settings that switch the Kubernetes images of a
-// virtual cluster to these builds, and back. `minor` is the chart's minor version: 36 for 0.36.
+// FIPS builds use certified cryptography. This file lists the edits that switch the Kubernetes images of a
+// virtual cluster to these builds, and back. Keys such as `image.tag` are relative to
+// `controlPlane.distro.k8s`.
+
+interface ImageEdit {
+  readonly path: Path
+  /** Undefined removes the setting. */
+  readonly value: string | undefined
+}
+
+/** Returns the override of a key, or else the chart's default. */
+type SettingReader = (key: string) => string
 
 /**
- * The first minor version with FIPS tags of Kubernetes, and with FIPS builds for private nodes and
- * Standalone.
+ * Older charts get FIPS images from another repository, and newer ones by another tag. FIPS builds for
+ * private nodes and Standalone came with the same version.
  */
 export const fipsTagsSince = 31
 
-const toK8sPath = (path: string): Path => splitDottedPath(`controlPlane.distro.k8s.${path}`)
+/** In older charts, each Kubernetes component has an image of its own. */
+const firstChartMinorWithSingleImage = 25
+const componentImageKeys = ['apiServer.image', 'controllerManager.image', 'scheduler.image']
 
-const components = ['apiServer', 'controllerManager', 'scheduler']
+const kubernetesFipsRegistry = 'ghcr.io'
+const kubernetesFipsRepository = 'loft-sh/kubernetes-fips'
 
-const kubernetesRepository = 'loft-sh/kubernetes-fips'
-
-type Setting = readonly [path: Path, value: string | undefined]
-
-/** The tag of the FIPS build of the same Kubernetes version: `v1.35.0-full` becomes `v1.35.0-fips-full`. */
-export const toFipsTag = (tag: string): string => tag.replace(/^(v\d+\.\d+\.\d+)(-full)?$/, '$1-fips$2')
+/** Matches `v1.35.0` and `v1.35.0-full`. */
+const plainTagPattern = /^(?<version>v\d+\.\d+\.\d+)(?<variant>-full)?$/
 
 /**
- * The settings that the values lack for FIPS images of Kubernetes. Source: loft-sh/vcluster-docs
+ * Lists the edits that the values still need for FIPS images of Kubernetes. Source: loft-sh/vcluster-docs
  * security/fips.mdx of 0.25 to 0.37, and _partials/deploy/fips-config.mdx.
  * @checked 2026-12-27
  */
 export function listMissingFipsSettings(
   overrides: JsonObject,
   defaults: JsonObject,
-  minor: number,
-): readonly Setting[] {
-  const readSetting = (path: string): string =>
-    read.string(overrides, toK8sPath(path)) || read.string(defaults, toK8sPath(path))
-  // Before 0.25, each component has an image of its own.
-  const images = (minor < 25 ? components.map((name) => `${name}.image`) : ['image']).filter(
-    (image) => !readSetting(`${image}.repository`).includes('fips'),
+  chartMinor: number,
+): readonly ImageEdit[] {
+  const readSetting: SettingReader = (key) =>
+    read.string(overrides, toDistroPath(key)) || read.string(defaults, toDistroPath(key))
+  const imageKeys = chartMinor < firstChartMinorWithSingleImage ? componentImageKeys : ['image']
+  // An image from a FIPS repository needs no edit, whatever its tag is.
+  const nonFipsImageKeys = imageKeys.filter(
+    (imageKey) => !readSetting(`${imageKey}.repository`).includes('fips'),
   )
-  // Older charts get FIPS images from another repository, and newer ones by another tag.
-  if (minor < fipsTagsSince)
-    return images.flatMap((image): readonly Setting[] => [
-      ...(readSetting(`${image}.registry`) === 'registry.k8s.io'
-        ? [[toK8sPath(`${image}.registry`), 'ghcr.io'] as const]
-        : []),
-      [toK8sPath(`${image}.repository`), kubernetesRepository],
-    ])
-  const key = readSetting('version') === '' ? 'image.tag' : 'version'
-  return images.length > 0 && toFipsTag(readSetting(key)) !== readSetting(key)
-    ? [[toK8sPath(key), toFipsTag(readSetting(key))]]
-    : []
+  if (nonFipsImageKeys.length === 0) return []
+  if (chartMinor < fipsTagsSince) {
+    return nonFipsImageKeys.flatMap((imageKey) => listFipsRepositoryEdits(imageKey, readSetting))
+  }
+  return listFipsTagEdits(readSetting)
 }
 
 /**
- * The settings that switch from FIPS images of Kubernetes back to the usual ones, for any chart version.
- * `undefined` means unset.
+ * Lists the edits that switch from FIPS images of Kubernetes back to the usual ones, for any chart version.
  */
-export const listNonFipsSettings = (overrides: JsonObject, defaults: JsonObject): readonly Setting[] => {
-  const images = ['image', ...components.map((name) => `${name}.image`)]
-  const repositories = images
-    .filter((image) => getAtPath(overrides, toK8sPath(`${image}.repository`)) === kubernetesRepository)
-    .flatMap((image) => [
-      `${image}.repository`,
-      ...(getAtPath(overrides, toK8sPath(`${image}.registry`)) === 'ghcr.io' ? [`${image}.registry`] : []),
-    ])
-  const tags = ['version', ...images.map((image) => `${image}.tag`)]
-    .map(toK8sPath)
-    .flatMap((path): readonly Setting[] => {
-      const tag = read.string(overrides, path)
-      const plainTag = tag.replace('-fips', '')
-      // A tag that then equals the default is unset.
-      return plainTag === tag
-        ? []
-        : [[path, plainTag === getAtPath(defaults, toK8sPath('image.tag')) ? undefined : plainTag]]
-    })
-  return [...repositories.map((path): Setting => [toK8sPath(path), undefined]), ...tags]
+export function listNonFipsSettings(overrides: JsonObject, defaults: JsonObject): readonly ImageEdit[] {
+  const imageKeys = ['image', ...componentImageKeys]
+  const tagKeys = ['version', ...imageKeys.map((imageKey) => `${imageKey}.tag`)]
+  const repositoryEdits = imageKeys.flatMap((imageKey) => listFipsRepositoryRemovals(imageKey, overrides))
+  return [...repositoryEdits, ...listPlainTagEdits(tagKeys, overrides, defaults)]
+}
+
+/**
+ * Returns the tag of the FIPS build of the same Kubernetes version: `v1.35.0-full` becomes
+ * `v1.35.0-fips-full`.
+ */
+export function toFipsTag(tag: string): string {
+  return tag.replace(plainTagPattern, '$<version>-fips$<variant>')
+}
+
+function listFipsRepositoryEdits(imageKey: string, readSetting: SettingReader): readonly ImageEdit[] {
+  const edits: ImageEdit[] = []
+  if (readSetting(`${imageKey}.registry`) === 'registry.k8s.io') {
+    edits.push({ path: toDistroPath(`${imageKey}.registry`), value: kubernetesFipsRegistry })
+  }
+  edits.push({ path: toDistroPath(`${imageKey}.repository`), value: kubernetesFipsRepository })
+  return edits
+}
+
+function listFipsTagEdits(readSetting: SettingReader): readonly ImageEdit[] {
+  // If `version` is set, the chart uses it instead of the tag of the image.
+  const tagKey = readSetting('version') === '' ? 'image.tag' : 'version'
+  const tag = readSetting(tagKey)
+  const fipsTag = toFipsTag(tag)
+  return fipsTag === tag ? [] : [{ path: toDistroPath(tagKey), value: fipsTag }]
+}
+
+function listFipsRepositoryRemovals(imageKey: string, overrides: JsonObject): readonly ImageEdit[] {
+  const repositoryPath = toDistroPath(`${imageKey}.repository`)
+  if (getAtPath(overrides, repositoryPath) !== kubernetesFipsRepository) return []
+  const edits: ImageEdit[] = [{ path: repositoryPath, value: undefined }]
+  const registryPath = toDistroPath(`${imageKey}.registry`)
+  if (getAtPath(overrides, registryPath) === kubernetesFipsRegistry)
+    edits.push({ path: registryPath, value: undefined })
+  return edits
+}
+
+/**
+ * Removes `-fips` from each tag. If that leaves the chart's default Kubernetes version, the setting is
+ * removed.
+ */
+function listPlainTagEdits(
+  tagKeys: readonly string[],
+  overrides: JsonObject,
+  defaults: JsonObject,
+): readonly ImageEdit[] {
+  const defaultVersion = getAtPath(defaults, toDistroPath('image.tag'))
+  const edits: ImageEdit[] = []
+  for (const tagKey of tagKeys) {
+    const path = toDistroPath(tagKey)
+    const tag = read.string(overrides, path)
+    if (!tag.includes('-fips')) continue
+    const plainTag = tag.replace('-fips', '')
+    edits.push({ path, value: plainTag === defaultVersion ? undefined : plainTag })
+  }
+  return edits
+}
+
+function toDistroPath(key: string): Path {
+  return splitDottedPath(`controlPlane.distro.k8s.${key}`)
 }

@@ -5,11 +5,13 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
 // control plane.
 
 export const fipsImagePath = splitDottedPath('controlPlane.statefulSet.image.repository')
-export const fipsRepository = 'loft-sh/vcluster-pro-fips'
+const fipsImageName = 'vcluster-pro-fips'
+export const fipsRepository = `loft-sh/${fipsImageName}`
 
 /**
- * Whether the values select the FIPS build. Standalone has no such setting, so there this image stands for
- * the option `--fips`.
+ * Checks whether the values select the FIPS build, from any owner or mirror. Standalone runs no image, so
+ * there this setting stands for the option `--fips`.
  */
-export const usesFips = (values: JsonObject): boolean =>
-  read.string(values, fipsImagePath).endsWith('vcluster-pro-fips')
+export function usesFips(values: JsonObject): boolean {
+  return read.string(values, fipsImagePath).endsWith(fipsImageName)
+}

@@ -16,8 +16,11 @@ import { readEmbeddedManifest, splitManifestTexts } from '../../text/values/mani
 import { matchesLabelSelector } from './selector.ts'
 
 // "Host manifests" are the YAML texts in `experimental.deploy.host`, which the chart creates in the host
-// cluster. The wizard puts disruption budgets and a backup CronJob there. This file reads them back from the
-// values.
+// cluster. The wizard puts disruption budgets there. This file reads such objects back from the values.
+
+const templateActionPattern = /\{\{[^{}]*\}\}/g
+/** Captures `-etcd` in `{{ printf "%s-etcd" .Release.Name }}`, or in `{{ print .Release.Name "-etcd" }}`. */
+const quotedSuffixPattern = /"(?:%s)?(?<suffix>-[-\w]+)"/
 
 /** Lists the documents as unrendered text, because rules do not render templates. */
 export function listHostManifestTexts(values: JsonObject): readonly string[] {
@@ -26,99 +29,121 @@ export function listHostManifestTexts(values: JsonObject): readonly string[] {
   )
 }
 
-/** The objects of a kind in the host manifests, also those in a list. */
-export const listHostManifestObjects = (values: JsonObject, kind: string): readonly JsonObject[] =>
-  listHostManifestTexts(values)
+/** Lists the objects of one kind in the host manifests, including the `items` of a List. */
+export function listHostManifestObjects(values: JsonObject, kind: string): readonly JsonObject[] {
+  return listHostManifestTexts(values)
     .filter((text) => text.includes(kind))
     .map(readEmbeddedManifest)
     .map((manifest): JsonObject => manifest.object ?? { kind: manifest.kind })
     .flatMap((object) => [object, ...read.objectList(object, ['items'])])
     .filter((object) => object['kind'] === kind)
+}
 
-/** The names of the disruption budgets in the host manifests. It also works for values that do not render. */
-export const listHostBudgetNames = (values: JsonObject, release: string): readonly string[] =>
-  listHostManifestObjects(values, 'PodDisruptionBudget').map((budget) =>
-    // Resolves `{{ .Release.Name }}` and `{{ printf "%s-etcd" .Release.Name }}`. Other template actions stay.
-    read.scalarAsString(budget, ['metadata', 'name']).replaceAll(/\{\{[^{}]*\}\}/g, (action) => {
-      const suffix = /"(?:%s)?(-[-\w]+)"/.exec(action)?.[1] ?? ''
-      return action.includes('.Release.Name') ? `${release}${suffix}` : action
-    }),
-  )
-
-/** Whether the host manifests contain a disruption budget for pods with this `app` label. */
-export function hasHostBudget(values: JsonObject, app: 'vcluster' | 'vcluster-etcd'): boolean {
-  return listHostManifestObjects(values, 'PodDisruptionBudget').some((budget) => {
-    // Other labels may depend on the release, so only `app` is compared.
-    const selector = read.object(budget, ['spec', 'selector'])
-    const matchExpressions = read
-      .objectList(selector, ['matchExpressions'])
-      .filter(({ key }) => key === 'app')
-    const label = read.string(selector, ['matchLabels', 'app'])
-    return (
-      (label ? label === app : matchExpressions.length > 0) &&
-      matchesLabelSelector({ matchExpressions }, { app })
+/** Lists the names of the disruption budgets in the host manifests, even if the values do not render. */
+export function listHostBudgetNames(values: JsonObject, releaseName: string): readonly string[] {
+  return listHostManifestObjects(values, 'PodDisruptionBudget').map((budget) => {
+    const nameTemplate = read.scalarAsString(budget, ['metadata', 'name'])
+    return nameTemplate.replaceAll(templateActionPattern, (action) =>
+      resolveReleaseNameAction(action, releaseName),
     )
   })
 }
 
-/** The CronJob that backs up deployed etcd; null if the host manifests do not have it. */
+/**
+ * Resolves `{{ .Release.Name }}` and `{{ printf "%s-etcd" .Release.Name }}`. Other actions stay as they are.
+ */
+function resolveReleaseNameAction(action: string, releaseName: string): string {
+  if (!action.includes('.Release.Name')) return action
+  const suffix = quotedSuffixPattern.exec(action)?.groups?.['suffix'] ?? ''
+  return `${releaseName}${suffix}`
+}
+
+/** Checks whether the host manifests contain a disruption budget for the pods with this `app` label. */
+export function hasHostBudget(values: JsonObject, appLabel: 'vcluster' | 'vcluster-etcd'): boolean {
+  const budgets = listHostManifestObjects(values, 'PodDisruptionBudget')
+  return budgets.some((budget) => doesSelectApp(read.object(budget, ['spec', 'selector']), appLabel))
+}
+
+/**
+ * The selector must mention the label `app`. Its other labels are ignored, because they may depend on the
+ * release.
+ */
+function doesSelectApp(selector: JsonObject, appLabel: string): boolean {
+  const requiredAppLabel = read.string(selector, ['matchLabels', 'app'])
+  const appExpressions = read.objectList(selector, ['matchExpressions']).filter(({ key }) => key === 'app')
+  if (requiredAppLabel === '' && appExpressions.length === 0) return false
+  if (requiredAppLabel !== '' && requiredAppLabel !== appLabel) return false
+  return matchesLabelSelector({ matchExpressions: appExpressions }, { app: appLabel })
+}
+
+// The wizard also puts a CronJob into the host manifests, which backs up deployed etcd.
+
+const defaultEtcdVolumeBytes = 5 * bytesPerGibibyte
+const fileSystemOverheadFactor = 1.05
+
+/** Returns the settings of the backup job, or null if the host manifests have none. */
 export function findBackupJob(values: JsonObject): BackupJob | null {
   const manifest = listHostManifestTexts(values).find(isBackupJob)
   return manifest === undefined ? null : readBackupJob(manifest)
 }
 
-/** A setting of the backup job; null without a job, or if the text does not tell it. */
+/**
+ * Returns one setting of the backup job. Returns null without a job, or if the manifest does not spell the
+ * setting out.
+ */
 export function readKnownBackupSetting(values: JsonObject, setting: BackupSetting): string | null {
   const manifest = listHostManifestTexts(values).find(isBackupJob)
-  return !manifest || isBackupSettingLocked(manifest, setting) ? null : readBackupJob(manifest)[setting]
+  if (!manifest) return null
+  const comesFromTemplateOrOtherObject = isBackupSettingLocked(manifest, setting)
+  return comesFromTemplateOrOtherObject ? null : readBackupJob(manifest)[setting]
 }
 
-/**
- * Computes a size with room for the backups of a full store, for the next one before the oldest is deleted,
- * and for the file system. Jobs from version 1.1.0 of the wizard always asked for 10Gi.
- */
+/** Computes a volume size, such as `17Gi`, that is enough for all backups even if etcd is full. */
 export function computeBackupVolumeSize(values: JsonObject): string {
+  // Jobs from version 1.1.0 of the wizard always asked for this size.
   if (listHostManifestTexts(values).some(isOldBackupJob)) return '10Gi'
-  // `keep` is the number of backups to keep, as text.
-  const { keep } = findBackupJob(values) ?? defaultBackupJob
-  const etcdVolumeBytes =
-    quantityToNumber(getAtPath(values, [...paths.etcdVolumeClaim, 'size'])) ?? 5 * bytesPerGibibyte
-  const backupCount = Number(backupSettingPatterns.keep.test(keep) ? keep : defaultBackupJob.keep) + 1
-  const maxBackupBytes = Math.min(readEtcdQuotaBytes(values), etcdVolumeBytes)
-  const fileSystemFactor = 1.05
-  return `${Math.ceil((maxBackupBytes * backupCount * fileSystemFactor) / bytesPerGibibyte)}Gi`
+  const etcdVolumeSize = getAtPath(values, [...paths.etcdVolumeClaim, 'size'])
+  const etcdVolumeBytes = quantityToNumber(etcdVolumeSize) ?? defaultEtcdVolumeBytes
+  const maxBytesPerBackup = Math.min(readEtcdQuotaBytes(values), etcdVolumeBytes)
+  // The next backup is written before the oldest one is deleted.
+  const backupCount = countKeptBackups(values) + 1
+  const neededBytes = maxBytesPerBackup * backupCount * fileSystemOverheadFactor
+  return `${Math.ceil(neededBytes / bytesPerGibibyte)}Gi`
+}
+
+function countKeptBackups(values: JsonObject): number {
+  const { keep: writtenCount } = findBackupJob(values) ?? defaultBackupJob
+  const isValidCount = backupSettingPatterns.keep.test(writtenCount)
+  return Number(isValidCount ? writtenCount : defaultBackupJob.keep)
 }
 
 /**
- * The claim of the backup job, if it has one. The chart does not render it. It gets the class of etcd, which
- * is known to exist.
+ * Lists the volume claims that the backup job needs besides the rendered objects: one if it backs up to a
+ * volume, and otherwise none.
  */
-export function buildBackupClaims(values: JsonObject, release: string): readonly JsonObject[] {
+export function buildBackupClaims(values: JsonObject, releaseName: string): readonly JsonObject[] {
   const job = findBackupJob(values)
   if (job?.storage !== 'volume') return []
-  const storageClassName = read.string(values, [...paths.etcdVolumeClaim, 'storageClass'])
   const spec = {
     accessModes: ['ReadWriteOnce'],
     resources: { requests: { storage: job.size || computeBackupVolumeSize(values) } },
-    ...(storageClassName !== '' && { storageClassName }),
   }
-  return [
-    {
-      apiVersion: 'v1',
-      kind: 'PersistentVolumeClaim',
-      metadata: { name: getBackupClaimName(release) },
-      spec,
-    },
-  ]
+  // The claim gets the storage class of etcd, because that one is known to exist.
+  const storageClassName = read.string(values, [...paths.etcdVolumeClaim, 'storageClass'])
+  const claim = {
+    apiVersion: 'v1',
+    kind: 'PersistentVolumeClaim',
+    metadata: { name: getBackupClaimName(releaseName) },
+    spec: storageClassName === '' ? spec : { ...spec, storageClassName },
+  }
+  return [claim]
 }
 
-/**
- * Returns a path if the S3 job has no bucket yet. The bucket is a variable inside the manifest, so the path
- * ends with its name.
- */
+/** Lists the path of the bucket if the job backs up to S3 and has no bucket yet. */
 export function findMissingBackupBucket(values: JsonObject): readonly Path[] {
-  const job = findBackupJob(values)
-  return job?.storage === 's3' && readKnownBackupSetting(values, 'bucket') === ''
-    ? [[...paths.hostManifestsTemplate, 'BUCKET']]
-    : []
+  if (findBackupJob(values)?.storage !== 's3') return []
+  if (readKnownBackupSetting(values, 'bucket') !== '') return []
+  // The bucket is not a setting of its own, but the environment variable `BUCKET` within the manifest.
+  const bucketPath = [...paths.hostManifestsTemplate, 'BUCKET']
+  return [bucketPath]
 }

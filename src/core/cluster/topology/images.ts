@@ -11,7 +11,7 @@ import { getDnsLocation, readAsWorkload } from './workloads.ts'
 // Lists the container images of a virtual cluster that must be copied ("mirrored") into a private registry,
 // for example in an air-gapped cluster.
 
-/** The registry for all images of vCluster, which replaces the registry of each. */
+/** If this is set, all images of vCluster come from this registry instead of their own. */
 export const registryPath = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
 
 /** Settings with registry, repository and tag that the chart renders. Not every version has all of them. */
@@ -32,13 +32,6 @@ export const imagePaths: readonly Path[] = [
 export const rewriteHostsPath = splitDottedPath('sync.toHost.pods.rewriteHosts')
 const rewriteImagePath = [...rewriteHostsPath, 'initContainer', 'image']
 
-/** `REPOSITORY:TAG` of an image that is set as a string or in parts, without its registry. */
-function readRepositoryAndTag(values: JsonObject, path: Path): string {
-  const configured = getAtPath(values, path)
-  if (typeof configured === 'string') return configured
-  return `${read.string(configured, ['repository'])}:${read.string(configured, ['tag'])}`
-}
-
 /**
  * CoreDNS versions by Kubernetes minor version. The control plane chooses one when it starts. Sources:
  * loft-sh/vcluster pkg/constants/coredns.go and pkg/coredns/coredns.go at v0.20.6 to v0.36.1.
@@ -54,33 +47,15 @@ const coreDnsVersions: Readonly<Record<number, string>> = {
   34: '1.12.1',
   35: '1.14.1',
 }
-const newestCoreDns = '1.14.2'
+const newestCoreDnsVersion = '1.14.2'
 
-function chooseCoreDnsImage(values: JsonObject, kubernetesMinor: number | null): string {
-  const customImage = read.string(values, [...paths.coredns, 'deployment', 'image'])
-  const knownVersion = kubernetesMinor === null ? undefined : coreDnsVersions[kubernetesMinor]
-  return customImage || `coredns/coredns:${knownVersion ?? newestCoreDns}`
-}
+/** Matches `:1.2` or `@sha256:…` at the end of an image. */
+const tagOrDigestPattern = /[:@].*$/
 
 /** An image to copy into the user's own registry. */
 export interface MirroredImage {
   readonly from: string
   readonly to: string
-}
-
-/**
- * The public registry of a repository: that of the chart's image with the same name, or from the same owner.
- */
-function findPublicRegistry(repository: string, { defaults }: Catalog): string {
-  const chartImages = [...imagePaths, rewriteImagePath].map((path) => ({
-    registry: read.string(defaults, [...path, 'registry']),
-    repository: read.string(defaults, [...path, 'repository']),
-  }))
-  const owner = repository.includes('/') ? repository.slice(0, repository.indexOf('/') + 1) : null
-  const match =
-    chartImages.find((image) => image.repository === repository) ??
-    chartImages.find((image) => owner !== null && image.repository.startsWith(owner))
-  return match?.registry || 'docker.io'
 }
 
 interface RenderedInstallation {
@@ -91,37 +66,78 @@ interface RenderedInstallation {
 }
 
 /**
- * All images that come from the user's own registry (`defaultImageRegistry`): those of the rendered pods, and
- * those of pods that the control plane creates. Empty without such a registry. Private nodes pull more
- * images, which depend on their components.
+ * Lists the images that come from the user's own registry (`defaultImageRegistry`), or none without such a
+ * registry. Private nodes pull more images, which depend on their components.
  */
-export function listMirroredImages({
-  values,
-  catalog,
-  cluster,
-  manifests,
-}: RenderedInstallation): readonly MirroredImage[] {
-  const registry = read.string(values, registryPath)
-  if (registry === '' || manifests.length === 0) return []
-  const minor = parseMinorNumber(catalog.minor) ?? Infinity
-  const renderedImages = manifests.flatMap(({ object }) => {
-    if (!object) return []
-    const { containers, initContainers } = readAsWorkload(object)
-    return [...initContainers, ...containers].map((container) => read.string(container, ['image']))
+export function listMirroredImages(installation: RenderedInstallation): readonly MirroredImage[] {
+  const { values, catalog, manifests } = installation
+  const privateRegistry = read.string(values, registryPath)
+  if (privateRegistry === '' || manifests.length === 0) return []
+
+  const registryPrefix = `${privateRegistry}/`
+  const renderedImages = listContainerImages(manifests)
+    .filter((image) => image.startsWith(registryPrefix))
+    .map((image) => image.slice(registryPrefix.length))
+  const imagesWithoutRegistry = new Set([...renderedImages, ...listImagesAddedAtRunTime(installation)])
+  return [...imagesWithoutRegistry].map((image) => {
+    const repository = image.replace(tagOrDigestPattern, '')
+    return { from: `${findPublicRegistry(repository, catalog)}/${image}`, to: `${registryPrefix}${image}` }
   })
-  const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
-  // The names are `REPOSITORY:TAG`, without a registry.
-  const names = renderedImages
-    .filter((image) => image.startsWith(`${registry}/`))
-    .map((image) => image.slice(registry.length + 1))
-  if (getDnsLocation(values) === 'pods') {
-    const kubernetes = resolveTenantKubernetesVersion({ values, chartMinor: minor, catalog, cluster })
-    names.push(chooseCoreDnsImage(values, kubernetes.minor))
+}
+
+function listContainerImages(manifests: readonly Manifest[]): readonly string[] {
+  const images: string[] = []
+  for (const { object } of manifests) {
+    if (!object) continue
+    // An object without pods is read as a workload without containers.
+    const { containers, initContainers } = readAsWorkload(object)
+    for (const container of [...initContainers, ...containers]) images.push(read.string(container, ['image']))
   }
-  if (read.isTrue(values, [...rewriteHostsPath, 'enabled']) && !hasPrivateNodes)
-    names.push(readRepositoryAndTag(values, rewriteImagePath))
-  return [...new Set(names)].map((name) => ({
-    from: `${findPublicRegistry(name.replace(/[:@].*$/, ''), catalog)}/${name}`,
-    to: `${registry}/${name}`,
+  return images
+}
+
+/** Lists the images of the containers that the control plane creates, each as `REPOSITORY:TAG`. */
+function listImagesAddedAtRunTime(installation: RenderedInstallation): readonly string[] {
+  const { values } = installation
+  const images: string[] = []
+  if (getDnsLocation(values) === 'pods') images.push(chooseCoreDnsImage(installation))
+  const hasPrivateNodes = read.isTrue(values, ['privateNodes', 'enabled'])
+  if (read.isTrue(values, [...rewriteHostsPath, 'enabled']) && !hasPrivateNodes) {
+    images.push(readRepositoryAndTag(values, rewriteImagePath))
+  }
+  return images
+}
+
+function chooseCoreDnsImage({ values, catalog, cluster }: RenderedInstallation): string {
+  const customImage = read.string(values, [...paths.coredns, 'deployment', 'image'])
+  if (customImage) return customImage
+  // A chart version that cannot be parsed counts as the newest one.
+  const chartMinor = parseMinorNumber(catalog.minor) ?? Infinity
+  const kubeMinor = resolveTenantKubernetesVersion({ values, chartMinor, catalog, cluster }).minor
+  const knownVersion = kubeMinor === null ? undefined : coreDnsVersions[kubeMinor]
+  return `coredns/coredns:${knownVersion ?? newestCoreDnsVersion}`
+}
+
+/** Returns `REPOSITORY:TAG` of an image that is set as a string or in parts. */
+function readRepositoryAndTag(values: JsonObject, path: Path): string {
+  const image = getAtPath(values, path)
+  if (typeof image === 'string') return image
+  return `${read.string(image, ['repository'])}:${read.string(image, ['tag'])}`
+}
+
+/**
+ * Looks the repository up among the chart's default images. An unknown one, such as `loft-sh/other`, is
+ * assumed to be in the same registry as a default image of the same owner.
+ */
+function findPublicRegistry(repository: string, { defaults }: Catalog): string {
+  const defaultImages = [...imagePaths, rewriteImagePath].map((path) => ({
+    registry: read.string(defaults, [...path, 'registry']),
+    repository: read.string(defaults, [...path, 'repository']),
   }))
+  let relatedImage = defaultImages.find((image) => image.repository === repository)
+  if (!relatedImage && repository.includes('/')) {
+    const [owner] = repository.split('/')
+    relatedImage = defaultImages.find((image) => image.repository.startsWith(`${owner}/`))
+  }
+  return relatedImage?.registry || 'docker.io'
 }

@@ -7,10 +7,10 @@ import { paths } from './paths.ts'
 import type { ValuesContext } from './topology.ts'
 
 // Works out which Kubernetes version runs inside the virtual cluster. The setting that decides it depends on
-// the chart's minor version, which the `minor` parameters give as a number: 25 for 0.25.
+// the chart version. `chartMinor` is 25 for chart 0.25.
 
 /** The Kubernetes version of the virtual cluster. */
-interface TenantVersion {
+interface KubernetesVersion {
   /** `v1.34.0`; empty if it follows the host cluster (0.21 to 0.24). */
   readonly tag: string
   /** 34 for `v1.34.0`; null if it follows a host cluster of unknown version. */
@@ -24,9 +24,10 @@ const imageTagPath = [...paths.k8sDistro, 'image', 'tag']
 const apiServerTagPath = [...paths.k8sDistro, 'apiServer', 'image', 'tag']
 
 /** The setting to use in fixes: the image tag since 0.25, `version` before. */
-export const getKubernetesVersionPath = (minor: number): Path => (minor >= 25 ? imageTagPath : versionKeyPath)
+export const getKubernetesVersionPath = (chartMinor: number): Path =>
+  chartMinor >= 25 ? imageTagPath : versionKeyPath
 
-const toTenantVersion = (tag: string, path: Path): TenantVersion => ({
+const toKubernetesVersion = (tag: string, path: Path): KubernetesVersion => ({
   tag,
   minor: parseMinorNumber(tag),
   path,
@@ -38,18 +39,18 @@ export function resolveTenantKubernetesVersion(
     readonly catalog: Catalog
     readonly cluster: StatedClusterFacts
   },
-): TenantVersion {
+): KubernetesVersion {
   const { values, chartMinor, catalog, cluster } = context
   const configuredVersion = read.string(values, versionKeyPath)
   if (chartMinor >= 25)
     return configuredVersion === ''
-      ? toTenantVersion(read.string(values, imageTagPath), imageTagPath)
-      : toTenantVersion(configuredVersion, versionKeyPath)
+      ? toKubernetesVersion(read.string(values, imageTagPath), imageTagPath)
+      : toKubernetesVersion(configuredVersion, versionKeyPath)
   // Before 0.25, a changed tag of the API server wins over `version`. Without either, 0.20 uses its default
   // tag, and later charts follow the host cluster.
   const tag = read.string(values, apiServerTagPath)
-  if (tag !== getAtPath(catalog.defaults, apiServerTagPath)) return toTenantVersion(tag, apiServerTagPath)
-  if (configuredVersion !== '') return toTenantVersion(configuredVersion, versionKeyPath)
-  if (chartMinor === 20) return toTenantVersion(tag, apiServerTagPath)
+  if (tag !== getAtPath(catalog.defaults, apiServerTagPath)) return toKubernetesVersion(tag, apiServerTagPath)
+  if (configuredVersion !== '') return toKubernetesVersion(configuredVersion, versionKeyPath)
+  if (chartMinor === 20) return toKubernetesVersion(tag, apiServerTagPath)
   return { tag: '', minor: parseMinorNumber(cluster.kubeVersion), path: versionKeyPath }
 }

@@ -6,43 +6,60 @@ import { resolveDistro } from './distro.ts'
 import { usesFips } from './fips.ts'
 import type { ValuesContext } from './topology.ts'
 
-// Finds the "Pro" features that the values enable: those parts of vCluster that need a licence. `minor` is 36
-// for chart 0.36.
+// Finds the "Pro" features that the values enable: those parts of vCluster that need a licence. `chartMinor`
+// is 36 for chart 0.36.
 
 /** An enabled Pro feature, with the path of the setting that enables it. */
 export interface FeatureInUse extends ProFeature {
   readonly path: Path
 }
 
-/** All enabled Pro features, once for each setting that enables them. */
-export function listEnabledProFeatures({
-  values,
-  chartMinor,
-}: Pick<ValuesContext, 'values' | 'chartMinor'>): readonly FeatureInUse[] {
-  // The exceptions: a connector of a database that is not enabled, an external database with k3s, and since
-  // 0.31 the private nodes of Standalone.
-  const needsNoLicence = (path: Path): boolean => {
-    const key = path.join('.')
-    if (key.endsWith('.connector')) return !read.isTrue(values, [...path.slice(0, -1), 'enabled'])
-    if (key.includes('database.external')) return resolveDistro(values, chartMinor) === 'k3s'
-    return (
-      key === 'privateNodes.enabled' &&
-      chartMinor >= 31 &&
-      read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))
-    )
-  }
-  const features: FeatureInUse[] = []
+type VersionedValues = Pick<ValuesContext, 'values' | 'chartMinor'>
+
+const firstChartMinorWithFreeStandaloneNodes = 31
+
+/** Lists the enabled Pro features, once for each setting that enables them. */
+export function listEnabledProFeatures(context: VersionedValues): readonly FeatureInUse[] {
+  const { values, chartMinor } = context
+  const enabledFeatures: FeatureInUse[] = []
   for (const feature of proFeatures) {
-    if (!(feature.since <= chartMinor && chartMinor <= feature.until)) continue
-    for (const [path, value] of findValuesByPattern(values, feature.path)) {
-      // A connector is set by its name. Other features have a switch, or a list or map that is not empty.
-      const isEnabled = feature.path.at(-1) === 'connector' ? Boolean(value) : isInUse(value)
-      if (isEnabled && !needsNoLicence(feature.path)) features.push({ ...feature, path })
+    const appliesToChart = feature.since <= chartMinor && chartMinor <= feature.until
+    if (!appliesToChart) continue
+    // The path of a feature is a pattern, which can match several settings.
+    const pathPattern = feature.path
+    for (const [path, value] of findValuesByPattern(values, pathPattern)) {
+      if (isSettingEnabled(pathPattern, value) && needsLicence(pathPattern, context)) {
+        enabledFeatures.push({ ...feature, path })
+      }
     }
   }
-  if (usesFips(values)) features.push(fipsFeature)
-  return features
+  if (usesFips(values)) enabledFeatures.push(fipsFeature)
+  return enabledFeatures
 }
 
-const isInUse = (value: Json): boolean =>
-  value === true || (typeof value === 'object' && value !== null && Object.keys(value).length > 0)
+/** A connector is enabled by its name. Other features have a switch, or a list or map that is not empty. */
+function isSettingEnabled(pathPattern: Path, value: Json): boolean {
+  if (pathPattern.at(-1) === 'connector') return Boolean(value)
+  if (typeof value === 'object' && value !== null) return Object.keys(value).length > 0
+  return value === true
+}
+
+/** An enabled Pro feature needs a licence, with three exceptions. */
+function needsLicence(pathPattern: Path, { values, chartMinor }: VersionedValues): boolean {
+  const dottedPattern = pathPattern.join('.')
+
+  // A connector counts only if its database is enabled.
+  if (dottedPattern.endsWith('.connector')) {
+    const databasePath = pathPattern.slice(0, -1)
+    return read.isTrue(values, [...databasePath, 'enabled'])
+  }
+
+  // An external database is free with k3s.
+  if (dottedPattern.includes('database.external')) return resolveDistro(values, chartMinor) !== 'k3s'
+
+  // The private nodes of Standalone are free in newer versions.
+  if (dottedPattern === 'privateNodes.enabled' && chartMinor >= firstChartMinorWithFreeStandaloneNodes) {
+    return !read.isTrue(values, splitDottedPath('controlPlane.standalone.enabled'))
+  }
+  return true
+}

@@ -16,38 +16,55 @@ export interface EnvVariable {
 
 export const controlPlaneEnvPath: Path = [...paths.controlPlaneStatefulSet, 'env']
 
-/** The variables that the values set, in the order of the container: those of the distribution come last. */
+/**
+ * As an entry of NO_PROXY, the kubelet replaces this with the address at which pods reach the API server of
+ * the host cluster.
+ */
+export const hostApiEntry = '$(KUBERNETES_SERVICE_HOST)'
+
+/**
+ * Lists the variables that the values set, in the order of the container: those of the distribution come
+ * last.
+ */
 export function listControlPlaneVariables(values: JsonObject): readonly EnvVariable[] {
-  const distroSection = ['controlPlane', 'distro']
+  const distrosPath = ['controlPlane', 'distro']
   const distro =
-    ['k3s', 'k0s'].find((name) => read.isTrue(values, [...distroSection, name, 'enabled'])) ?? 'k8s'
-  return [controlPlaneEnvPath, [...distroSection, distro, 'env']].flatMap((list) =>
-    read.list(values, list).map((item, index) => ({
-      path: [...list, String(index)],
+    ['k3s', 'k0s'].find((name) => read.isTrue(values, [...distrosPath, name, 'enabled'])) ?? 'k8s'
+  const distroEnvPath = [...distrosPath, distro, 'env']
+  return [...readEnvList(values, controlPlaneEnvPath), ...readEnvList(values, distroEnvPath)]
+}
+
+function readEnvList(values: JsonObject, listPath: Path): readonly EnvVariable[] {
+  return read.list(values, listPath).map((item, index) => {
+    const hasValueFrom = isObject(item) && isObject(item['valueFrom'])
+    return {
+      path: [...listPath, String(index)],
       name: read.string(item, ['name']),
-      value: isObject(item) && isObject(item['valueFrom']) ? null : read.scalarAsString(item, ['value']),
-    })),
-  )
+      value: hasValueFrom ? null : read.scalarAsString(item, ['value']),
+    }
+  })
 }
 
 /**
- * Finds the variable that Go reads: the name in uppercase, or in lowercase if that one is empty. Of
- * duplicates, Kubernetes keeps the last.
+ * Finds the variable that Go reads. It tries `HTTP_PROXY`, and then `http_proxy` if the first is missing or
+ * empty.
  */
-export const findProxyVariable = (
+export function findProxyVariable(
   variables: readonly EnvVariable[],
   name: 'HTTP_PROXY' | 'HTTPS_PROXY' | 'NO_PROXY',
-): EnvVariable | undefined =>
-  [name, name.toLowerCase()]
-    .map((spelling) => variables.findLast((variable) => variable.name === spelling))
-    .find((variable) => variable !== undefined && variable.value !== '')
+): EnvVariable | undefined {
+  for (const spelling of [name, name.toLowerCase()]) {
+    // Of duplicates, Kubernetes keeps the last.
+    const variable = variables.findLast((candidate) => candidate.name === spelling)
+    if (variable && variable.value !== '') return variable
+  }
+  return undefined
+}
 
-/** The entries of a value of NO_PROXY. */
-export const splitNoProxyEntries = (text: string): readonly string[] =>
-  text
+/** Splits a text such as the value of NO_PROXY into its trimmed, non-empty entries. */
+export function splitNoProxyEntries(text: string): readonly string[] {
+  return text
     .split(',')
     .map((entry) => entry.trim())
     .filter((entry) => entry !== '')
-
-/** The kubelet replaces this with the address at which pods reach the API server of the host cluster. */
-export const hostApiEntry = '$(KUBERNETES_SERVICE_HOST)'
+}

@@ -2,7 +2,7 @@ import { quantityToNumber } from '../../text/formats/quantity.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../text/values/tree.ts'
 import { isPolicyRendered, policyEnabledPaths, computeResourceNames } from './resources.ts'
-import { findCorednsSyncedToHost, readAsWorkload } from './workloads.ts'
+import { findCorednsSyncedToHost, readAsWorkload, type Workload } from './workloads.ts'
 import { buildBackupClaims } from './host-manifests.ts'
 import { computePodPeak } from './pod-peak.ts'
 
@@ -19,87 +19,124 @@ const kindsWithPods: ReadonlySet<unknown> = new Set([
   'CronJob',
 ])
 
-type Bound = 'requests' | 'limits'
+/** The two fields in the `resources` of a container. */
+type ResourcesField = 'requests' | 'limits'
 
-const limitRangeDefaults: Readonly<Record<Bound, Path>> = {
+/** An amount that counts against one key of a quota, such as `requests.cpu`. */
+interface QuotaCharge {
+  readonly quotaKey: string
+  readonly amount: number
+}
+
+const limitRangeDefaultPaths: Readonly<Record<ResourcesField, Path>> = {
   requests: splitDottedPath('policies.limitRange.defaultRequest'),
   limits: splitDottedPath('policies.limitRange.default'),
 }
 
-/**
- * How much of a resource one container counts against a quota. A missing request equals the container's
- * limit; only if that is missing too do the defaults of the LimitRange apply.
- */
-export function computeContainerQuotaUsage(
-  values: JsonObject,
-  container: JsonObject,
-  bound: Bound,
-  resource: string,
-): number {
-  const readContainerAmount = (key: Bound): number | null =>
-    quantityToNumber(getAtPath(container, ['resources', key, resource]))
-  const readLimitRangeDefault = (key: Bound): number | null =>
-    isPolicyRendered({ values }, policyEnabledPaths.limitRange)
-      ? quantityToNumber(getAtPath(values, [...limitRangeDefaults[key], resource]))
-      : null
-  return (
-    readContainerAmount(bound) ??
-    readContainerAmount('limits') ??
-    readLimitRangeDefault(bound) ??
-    readLimitRangeDefault('limits') ??
-    0
-  )
-}
+/** Matches the quota keys that Kubernetes accepts with and without the prefix `count/`. */
+const shortCountKeyPattern =
+  /^(?:configmaps|persistentvolumeclaims|pods|replicationcontrollers|resourcequotas|secrets|services)$/
 
-/** Whether Helm creates the object in the namespace of the release. */
-export const isInReleaseNamespace = (object: JsonObject, namespace: string): boolean =>
-  ['', namespace].includes(read.string(object, ['metadata', 'namespace']))
+/** Matches the quota keys that Kubernetes accepts with and without the prefix `requests.`. */
+const shortRequestKeyPattern = /^(?:cpu|memory|ephemeral-storage)$/
 
 /**
- * How much of the namespace's quota the virtual cluster's own pods and volume claims use, by quota key.
- * Counts all rendered workloads, including the user's own manifests, CoreDNS, and the claim for backups.
+ * Computes how much of the namespace's quota the virtual cluster's own pods and volume claims use, by quota
+ * key. It counts all rendered workloads, including the user's own manifests, and also CoreDNS and the claim
+ * for backups.
  */
 export function computeQuotaUsage(
   renderedObjects: readonly JsonObject[],
   values: JsonObject,
   namespace: string,
 ): ReadonlyMap<string, number> {
-  const usage = new Map<string, number>()
-  const add = (key: string, amount: number): void => {
-    usage.set(key, (usage.get(key) ?? 0) + amount)
-  }
-  const addClaims = (claim: JsonObject, count: number): void => {
-    const size = quantityToNumber(getAtPath(claim, ['spec', 'resources', 'requests', 'storage'])) ?? 0
-    // A quota can limit the claims of all storage classes, and those of one class.
-    const classPrefix = `${read.string(claim, ['spec', 'storageClassName'])}.storageclass.storage.k8s.io/`
-    for (const prefix of ['', classPrefix]) add(`${prefix}requests.storage`, count * size)
-    for (const prefix of ['count/', classPrefix]) add(`${prefix}persistentvolumeclaims`, count)
-  }
   const objects = renderedObjects.filter((object) => isInReleaseNamespace(object, namespace))
   const workloads = objects.filter(({ kind }) => kindsWithPods.has(kind)).map(readAsWorkload)
   const coredns = findCorednsSyncedToHost(values)
-  for (const workload of coredns ? [...workloads, coredns] : workloads) {
-    add('count/pods', workload.replicas)
-    for (const claim of workload.claimTemplates) addClaims(claim, workload.replicas)
-    for (const bound of ['requests', 'limits'] as const)
-      for (const resource of computeResourceNames) {
-        const amountPerPod = computePodPeak(workload, (container) =>
-          computeContainerQuotaUsage(values, container, bound, resource),
-        )
-        add(`${bound}.${resource}`, workload.replicas * amountPerPod)
-      }
-  }
-  const claims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
+  if (coredns) workloads.push(coredns)
+
+  const renderedClaims = objects.filter(({ kind }) => kind === 'PersistentVolumeClaim')
   // The name of the backup claim does not matter here.
   const anyReleaseName = ''
-  for (const claim of [...claims, ...buildBackupClaims(values, anyReleaseName)]) addClaims(claim, 1)
-  return usage
+  const claims = [...renderedClaims, ...buildBackupClaims(values, anyReleaseName)]
+
+  return sumByQuotaKey([
+    ...workloads.flatMap((workload) => listWorkloadCharges(workload, values)),
+    ...claims.flatMap((claim) => listClaimCharges(claim, 1)),
+  ])
 }
 
-/** Quota keys of Kubernetes without the prefix `count/`. */
-const shortCountKeyPattern =
-  /^(?:configmaps|persistentvolumeclaims|pods|replicationcontrollers|resourcequotas|secrets|services)$/
+/**
+ * Computes how much of a resource one container counts against a quota. A missing request equals the
+ * container's limit. Only if that is missing too do the defaults of the LimitRange apply.
+ */
+export function computeContainerQuotaUsage(
+  values: JsonObject,
+  container: JsonObject,
+  field: ResourcesField,
+  resource: string,
+): number {
+  return (
+    readContainerAmount(container, field, resource) ??
+    readContainerAmount(container, 'limits', resource) ??
+    readLimitRangeDefault(values, field, resource) ??
+    readLimitRangeDefault(values, 'limits', resource) ??
+    0
+  )
+}
 
-/** The usual spelling of a key that has two: `count/pods` for `pods`, `requests.cpu` for `cpu`. */
-export const normaliseQuotaKey = (key: string): string =>
-  key.replace(shortCountKeyPattern, 'count/$&').replace(/^(?:cpu|memory|ephemeral-storage)$/, 'requests.$&')
+/** Checks whether Helm creates the object in the namespace of the release. */
+export function isInReleaseNamespace(object: JsonObject, releaseNamespace: string): boolean {
+  const namespace = read.string(object, ['metadata', 'namespace'])
+  return namespace === '' || namespace === releaseNamespace
+}
+
+/** Returns the long spelling of a key that has two: `count/pods` for `pods`, and `requests.cpu` for `cpu`. */
+export function normaliseQuotaKey(key: string): string {
+  if (shortCountKeyPattern.test(key)) return `count/${key}`
+  if (shortRequestKeyPattern.test(key)) return `requests.${key}`
+  return key
+}
+
+function listWorkloadCharges(workload: Workload, values: JsonObject): readonly QuotaCharge[] {
+  const charges: QuotaCharge[] = [{ quotaKey: 'count/pods', amount: workload.replicas }]
+  for (const claimTemplate of workload.claimTemplates) {
+    charges.push(...listClaimCharges(claimTemplate, workload.replicas))
+  }
+  for (const field of ['requests', 'limits'] as const) {
+    for (const resource of computeResourceNames) {
+      const amountPerPod = computePodPeak(workload, (container) =>
+        computeContainerQuotaUsage(values, container, field, resource),
+      )
+      charges.push({ quotaKey: `${field}.${resource}`, amount: workload.replicas * amountPerPod })
+    }
+  }
+  return charges
+}
+
+/** A quota can limit the claims of all storage classes, and those of one class. */
+function listClaimCharges(claim: JsonObject, claimCount: number): readonly QuotaCharge[] {
+  const bytesPerClaim = quantityToNumber(getAtPath(claim, ['spec', 'resources', 'requests', 'storage'])) ?? 0
+  const classPrefix = `${read.string(claim, ['spec', 'storageClassName'])}.storageclass.storage.k8s.io/`
+  return [
+    { quotaKey: 'requests.storage', amount: claimCount * bytesPerClaim },
+    { quotaKey: `${classPrefix}requests.storage`, amount: claimCount * bytesPerClaim },
+    { quotaKey: 'count/persistentvolumeclaims', amount: claimCount },
+    { quotaKey: `${classPrefix}persistentvolumeclaims`, amount: claimCount },
+  ]
+}
+
+function sumByQuotaKey(charges: readonly QuotaCharge[]): ReadonlyMap<string, number> {
+  const totals = new Map<string, number>()
+  for (const { quotaKey, amount } of charges) totals.set(quotaKey, (totals.get(quotaKey) ?? 0) + amount)
+  return totals
+}
+
+function readContainerAmount(container: JsonObject, field: ResourcesField, resource: string): number | null {
+  return quantityToNumber(getAtPath(container, ['resources', field, resource]))
+}
+
+function readLimitRangeDefault(values: JsonObject, field: ResourcesField, resource: string): number | null {
+  if (!isPolicyRendered({ values }, policyEnabledPaths.limitRange)) return null
+  return quantityToNumber(getAtPath(values, [...limitRangeDefaultPaths[field], resource]))
+}

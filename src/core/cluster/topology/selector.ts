@@ -18,17 +18,17 @@ export function matchesLabelSelector(
 }
 
 function matchesExpression(expression: Json, labels: Readonly<Record<string, string>>): boolean {
-  const label = labels[read.string(expression, ['key'])]
-  const isListed = read.list(expression, ['values']).includes(label ?? null)
+  const labelValue = labels[read.string(expression, ['key'])]
+  const isListed = read.list(expression, ['values']).includes(labelValue ?? null)
   switch (read.string(expression, ['operator'])) {
     case 'In':
-      return label !== undefined && isListed
+      return labelValue !== undefined && isListed
     case 'NotIn':
-      return label === undefined || !isListed
+      return labelValue === undefined || !isListed
     case 'Exists':
-      return label !== undefined
+      return labelValue !== undefined
     case 'DoesNotExist':
-      return label === undefined
+      return labelValue === undefined
     default:
       return false
   }

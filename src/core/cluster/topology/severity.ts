@@ -4,7 +4,7 @@
  */
 export type Severity = 'error' | 'warning' | 'info'
 
-/** From the worst to a note. */
+/** The most severe one comes first. */
 export const severities = ['error', 'warning', 'info'] as const satisfies readonly Severity[]
 
 /** Compares for sorting: errors first. */

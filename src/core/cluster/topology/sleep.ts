@@ -7,13 +7,14 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
  */
 const sleepSections = ['sleep', 'sleepMode', 'experimental.sleepMode'] as const
 
-/**
- * Returns the section that turns automatic sleep on, or undefined if it is off. `sleep` has no `enabled` key,
- * and is on if it has a trigger.
- */
-export const findSleepSection = (values: JsonObject): string | undefined =>
-  sleepSections.find((section) =>
-    section === 'sleep'
-      ? ['afterInactivity', 'schedule'].some((key) => read.string(values, [section, 'auto', key]) !== '')
-      : read.isTrue(values, splitDottedPath(`${section}.enabled`)),
-  )
+/** Returns the dotted path of the section that turns automatic sleep on, or undefined if it is off. */
+export function findSleepSection(values: JsonObject): string | undefined {
+  return sleepSections.find((section) => isSectionEnabled(values, section))
+}
+
+function isSectionEnabled(values: JsonObject, section: string): boolean {
+  if (section !== 'sleep') return read.isTrue(values, splitDottedPath(`${section}.enabled`))
+  // `sleep` has no `enabled` key, and is on if it has a trigger.
+  const triggerKeys = ['afterInactivity', 'schedule']
+  return triggerKeys.some((key) => read.string(values, [section, 'auto', key]) !== '')
+}

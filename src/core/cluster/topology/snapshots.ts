@@ -8,12 +8,10 @@ import { splitDottedPath, read } from '../../text/values/tree.ts'
  * 0.32 must also be enabled.
  */
 export function findSnapshotSection(values: JsonObject): Path | undefined {
-  const [section, legacySection] = [
-    splitDottedPath('snapshots.auto'),
-    splitDottedPath('external.platform.autoSnapshot'),
-  ]
-  if (Object.keys(read.object(values, section)).length > 0) return section
-  return read.isTrue(values, [...legacySection, 'enabled']) ? legacySection : undefined
+  const sectionPath = splitDottedPath('snapshots.auto')
+  if (Object.keys(read.object(values, sectionPath)).length > 0) return sectionPath
+  const legacySectionPath = splitDottedPath('external.platform.autoSnapshot')
+  return read.isTrue(values, [...legacySectionPath, 'enabled']) ? legacySectionPath : undefined
 }
 
 /** For each type of storage, the key that says where snapshots go. Only the user knows its value. */
@@ -24,14 +22,14 @@ export const snapshotTargets: ReadonlyMap<string, string> = new Map([
   ['container', 'volume.name'],
 ])
 
-/**
- * Returns the path of the snapshot target as a list of one if it is still empty, and otherwise an empty list.
- */
+/** Lists the settings that must still say where snapshots go, such as `snapshots.auto.storage.s3.url`. */
 export function findMissingSnapshotTarget(values: JsonObject): readonly Path[] {
-  const section = findSnapshotSection(values)
-  const type = section ? read.string(values, [...section, 'storage', 'type']) : ''
-  const key = snapshotTargets.get(type)
-  if (!section || !key) return []
-  const path = [...section, 'storage', type, ...splitDottedPath(key)]
-  return read.scalarAsString(values, path).trim() === '' ? [path] : []
+  const sectionPath = findSnapshotSection(values)
+  if (!sectionPath) return []
+  const storageType = read.string(values, [...sectionPath, 'storage', 'type'])
+  const locationKey = snapshotTargets.get(storageType)
+  if (!locationKey) return []
+  const locationPath = [...sectionPath, 'storage', storageType, ...splitDottedPath(locationKey)]
+  const isLocationEmpty = read.scalarAsString(values, locationPath).trim() === ''
+  return isLocationEmpty ? [locationPath] : []
 }

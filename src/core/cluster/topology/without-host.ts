@@ -10,8 +10,8 @@ import { fipsImagePath, usesFips } from './fips.ts'
  */
 export type DeploymentMode = 'standalone' | 'docker'
 
-const standaloneSection = splitDottedPath('controlPlane.standalone')
-export const standaloneEnabledPath: Path = [...standaloneSection, 'enabled']
+const standaloneSectionPath = splitDottedPath('controlPlane.standalone')
+export const standaloneEnabledPath: Path = [...standaloneSectionPath, 'enabled']
 export const dockerSection = splitDottedPath('experimental.docker')
 
 /**
@@ -24,10 +24,10 @@ export const impliedValues: JsonObject = {
 }
 
 /**
- * Settings of objects on the host cluster. Source: the label `TenancySupport` of each page of vCluster's
- * settings reference, 0.38.
+ * These settings configure objects on the host cluster, and have no effect without one. Source: the label
+ * `TenancySupport` of each page of vCluster's settings reference, 0.38.
  */
-const hostSettings: readonly Path[] = [
+const hostOnlySettingPaths: readonly Path[] = [
   'controlPlane.service',
   'controlPlane.ingress',
   'controlPlane.tlsRoute',
@@ -49,27 +49,40 @@ const hostSettings: readonly Path[] = [
 ].map(splitDottedPath)
 
 /**
- * The settings of objects on the host cluster that the values contain. The FIPS image also has a meaning
- * without one.
+ * Returns the deployment mode that a values file shows, or null for pods on a host cluster. Prefer
+ * `resolveDeploymentMode`, which also knows the installer.
  */
+export function detectDeploymentMode(overrides: JsonObject): DeploymentMode | null {
+  if (looksLikeDockerValues(overrides)) return 'docker'
+  return looksLikeStandaloneValues(overrides) ? 'standalone' : null
+}
+
+/** Lists the settings in the overrides that need a host cluster. */
 export function listHostOnlySettings(overrides: JsonObject): readonly Path[] {
+  // The FIPS image is set under `controlPlane.statefulSet`, but also selects the FIPS build of Standalone.
   const overridesWithoutFips = usesFips(overrides) ? unsetAtPath(overrides, fipsImagePath) : overrides
-  return hostSettings.filter((path) => getAtPath(overridesWithoutFips, path) !== undefined)
+  return hostOnlySettingPaths.filter((path) => getAtPath(overridesWithoutFips, path) !== undefined)
 }
 
 /**
- * Having a Docker section is not enough: a copy of the chart defaults has one too, but with only blank values
- * and switches.
+ * Values are for Docker if their Docker section is customised, or if they have one and nothing needs a host
+ * cluster. The section alone is not enough, because a copy of the chart defaults has it too.
  */
 function looksLikeDockerValues(overrides: JsonObject): boolean {
   const section = getAtPath(overrides, dockerSection)
   if (!isObject(section) || Object.keys(section).length === 0) return false
-  // Comparing with `{}` lists all values of the section. Its other switches are on by default, so only
-  // `enabled: true` counts.
-  const hasCustomValue = diffValues({}, section).some(({ path, after }) =>
-    path[0] === 'enabled' ? after === true : after !== true && !isBlank(after),
-  )
-  return hasCustomValue || listHostOnlySettings(overrides).length === 0
+  return isDockerSectionCustomised(section) || listHostOnlySettings(overrides).length === 0
+}
+
+/** By default, the section's own `enabled` is off, its other switches are on, and all else is blank. */
+function isDockerSectionCustomised(section: JsonObject): boolean {
+  // Every leaf of the section differs from an empty map.
+  const leaves = diffValues({}, section)
+  return leaves.some(({ path, after: value }) => {
+    const isMainSwitch = path[0] === 'enabled'
+    if (isMainSwitch) return value === true
+    return value !== true && !isBlank(value)
+  })
 }
 
 /**
@@ -78,20 +91,14 @@ function looksLikeDockerValues(overrides: JsonObject): boolean {
  * pkg/config/parse.go@v0.36.1.
  */
 function looksLikeStandaloneValues(overrides: JsonObject): boolean {
-  const section = read.object(overrides, standaloneSection)
+  const section = read.object(overrides, standaloneSectionPath)
   if ('enabled' in section) return read.isTrue(overrides, standaloneEnabledPath)
   if (read.string(section, ['advertiseAddress']) !== '') return true
-  return !Object.values(section).every(isBlank) && listHostOnlySettings(overrides).length === 0
+  const hasStandaloneSetting = Object.values(section).some((value) => !isBlank(value))
+  return hasStandaloneSetting && listHostOnlySettings(overrides).length === 0
 }
 
-const isBlank = (value: unknown): boolean =>
-  value === null || value === '' || (typeof value === 'object' && Object.keys(value).length === 0)
-
-/**
- * Returns the deployment mode that a values file shows, or null for pods. Prefer `resolveDeploymentMode`,
- * which also knows the tool.
- */
-export function detectDeploymentMode(overrides: JsonObject): DeploymentMode | null {
-  if (looksLikeDockerValues(overrides)) return 'docker'
-  return looksLikeStandaloneValues(overrides) ? 'standalone' : null
+function isBlank(value: unknown): boolean {
+  if (value === null || value === '') return true
+  return typeof value === 'object' && Object.keys(value).length === 0
 }

@@ -1,30 +1,76 @@
 import { isPlaceholder } from '../../text/values/placeholders.ts'
+import type { SetOption } from './helm-set.ts'
 import type { FieldText, ObjectFields } from './object-fields.ts'
 import { sortSetOptions, buildSetOption } from './set-options.ts'
 
 // Reproduces how Argo CD turns an Application into a Helm call: the release name, build variables and
-// parameters.
+// parameters. Each `Field` is an object with the field's `value` as a string. For an Application from a
+// repository, it also has the line that sets it.
 
 /** An Application, and one of its sources. */
-export interface ArgoSource<Text extends FieldText = FieldText> {
-  readonly application: ObjectFields<Text>
-  readonly source: ObjectFields<Text>
-  /** Whether another tool may fill in placeholders before Argo CD reads them. */
+export interface ArgoSource<Field extends FieldText = FieldText> {
+  readonly application: ObjectFields<Field>
+  readonly source: ObjectFields<Field>
+  /** Set this if another tool may fill in placeholders such as `${TEAM}` before Argo CD reads them. */
   readonly mayBeTemplate?: true
 }
 
-export const readArgoReleaseName = <Text extends FieldText>({ application, source }: ArgoSource<Text>) => ({
-  name: source.text('helm', 'releaseName') ?? application.text('metadata', 'name'),
-  namespace: source.text('helm', 'namespace') ?? application.text('spec', 'destination', 'namespace'),
-})
+/** The `--set` option for one of `helm.parameters`, with the fields that it comes from. */
+interface ArgoParameter<Field> extends SetOption {
+  readonly name: Field | null
+  readonly written: Field | null
+}
+
+/** Matches `$$`, `${NAME}` and `$NAME`. */
+const variablePattern = /\$(?:\$|\{(?<bracedName>\w+)\}|(?<bareName>\w+))/g
+const argoVariableNamePattern = /^(?:ARGOCD|KUBE)_/
+const unescapedCommaPattern = /(?<!\\),/g
+
+export function readArgoReleaseName<Field extends FieldText>({
+  application,
+  source,
+}: ArgoSource<Field>): {
+  readonly name: Field | null
+  readonly namespace: Field | null
+} {
+  return {
+    name: source.text('helm', 'releaseName') ?? application.text('metadata', 'name'),
+    namespace: source.text('helm', 'namespace') ?? application.text('spec', 'destination', 'namespace'),
+  }
+}
 
 /**
- * Fills in Argo CD's build variables. A variable whose value only Argo CD knows stays as it is, any other
- * unknown name becomes empty, and `$$` becomes `$`. Source: argo-cd.readthedocs.io,
+ * Fills in Argo CD's build variables, and turns `$$` into `$`. An unknown variable becomes empty, unless only
+ * Argo CD knows its value, or the text may be a template for another tool. Source: argo-cd.readthedocs.io,
  * user-guide/build-environment.
  */
-export function fillArgoVariables(text: string, { application, source, mayBeTemplate }: ArgoSource): string {
-  const variables = new Map([
+export function fillArgoVariables(text: string, argoSource: ArgoSource): string {
+  const fieldsByVariableName = readBuildVariables(argoSource)
+  const isTemplateForOtherTool = argoSource.mayBeTemplate === true && isPlaceholder(text)
+  return text.replace(variablePattern, (reference, bracedName?: string, bareName?: string) => {
+    if (reference === '$$') return '$'
+    const name = bracedName ?? bareName ?? ''
+    const field = fieldsByVariableName.get(name)
+    if (field) return field.value
+    const isKnownOnlyToArgo = argoVariableNamePattern.test(name) && !fieldsByVariableName.has(name)
+    return isKnownOnlyToArgo || isTemplateForOtherTool ? reference : ''
+  })
+}
+
+/**
+ * Returns the parameters in the order in which Helm applies them: those that Argo CD passes with `--set`, and
+ * then those with `--set-string`. Source: argoproj/argo-cd, util/helm.
+ */
+export function readArgoParameters<Field extends FieldText>(
+  argoSource: ArgoSource<Field>,
+): readonly ArgoParameter<Field>[] {
+  const parameters = argoSource.source.items('helm', 'parameters')
+  return sortSetOptions(parameters.map((parameter) => readParameter(parameter, argoSource)))
+}
+
+/** Reads the build variables whose values follow from the Application itself. */
+function readBuildVariables({ application, source }: ArgoSource): ReadonlyMap<string, FieldText | null> {
+  return new Map([
     ['ARGOCD_APP_NAME', application.text('metadata', 'name')],
     ['ARGOCD_APP_NAMESPACE', application.text('spec', 'destination', 'namespace')],
     ['ARGOCD_APP_PROJECT_NAME', application.text('spec', 'project')],
@@ -32,30 +78,27 @@ export function fillArgoVariables(text: string, { application, source, mayBeTemp
     ['ARGOCD_APP_SOURCE_REPO_URL', source.text('repoURL')],
     ['ARGOCD_APP_SOURCE_TARGET_REVISION', source.text('targetRevision')],
   ])
-  const keepsUnknownVariables = mayBeTemplate && isPlaceholder(text)
-  // Matches `$$`, `${NAME}` and `$NAME`.
-  return text.replace(/\$(?:\$|\{(\w+)\}|(\w+))/g, (match, braced?: string, bareName?: string) => {
-    const name = braced ?? bareName
-    if (name === undefined) return '$'
-    const staysUnresolved = keepsUnknownVariables || (/^(?:ARGOCD|KUBE)_/.test(name) && !variables.has(name))
-    return variables.get(name)?.value ?? (staysUnresolved ? match : '')
-  })
+}
+
+function readParameter<Field extends FieldText>(
+  parameter: ObjectFields<Field>,
+  argoSource: ArgoSource,
+): ArgoParameter<Field> {
+  const nameField = parameter.text('name')
+  const valueField = parameter.text('value')
+  const value = escapeCommas(fillArgoVariables(valueField?.value ?? '', argoSource))
+  const isForcedString = parameter.text('forceString')?.value === 'true'
+  // The kind `string` is `--set-string`, and `auto` is a plain `--set`.
+  const option = buildSetOption(nameField?.value ?? '', value, isForcedString ? 'string' : 'auto')
+  return { ...option, name: nameField, written: valueField }
 }
 
 /**
- * Returns the parameters as Argo CD passes them to Helm: with `--set`, or with `--set-string` if
- * `forceString` is on. The latter take precedence. Argo CD escapes commas, except in a list. Source:
- * argoproj/argo-cd, util/helm.
+ * Argo CD escapes commas, except in a list such as `{a,b}`. A value with a placeholder is escaped by
+ * `buildSetOption` instead.
  */
-export function readArgoParameters<Text extends FieldText>(argoSource: ArgoSource<Text>) {
-  const options = argoSource.source.items('helm', 'parameters').map(({ text }) => {
-    // `text(key)` returns a field as an object with its `value`, or null if the field is missing.
-    const [name, rawValue] = [text('name'), text('value')]
-    const value = fillArgoVariables(rawValue?.value ?? '', argoSource)
-    const needsNoEscaping = (value.startsWith('{') && value.endsWith('}')) || isPlaceholder(value)
-    const escaped = needsNoEscaping ? value : value.replaceAll(/(?<!\\),/g, String.raw`\,`)
-    const kind = text('forceString')?.value === 'true' ? 'string' : 'auto'
-    return { ...buildSetOption(name?.value ?? '', escaped, kind), name, written: rawValue }
-  })
-  return sortSetOptions(options)
+function escapeCommas(value: string): string {
+  const isList = value.startsWith('{') && value.endsWith('}')
+  if (isList || isPlaceholder(value)) return value
+  return value.replaceAll(unescapedCommaPattern, String.raw`\,`)
 }

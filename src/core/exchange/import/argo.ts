@@ -1,217 +1,227 @@
 import { t } from '../../../i18n/index.ts'
 import { type Json, isObject, type JsonObject, type Path } from '../../text/json.ts'
-import { mergeValues } from '../../text/values/coalesce.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
-import { readValues } from '../../text/values/yaml.ts'
-import { type ArgoSource, readArgoParameters, readArgoReleaseName, fillArgoVariables } from './argo-rules.ts'
-import {
-  buildValuesElsewhereNote,
-  toNameAndNamespace,
-  readNonEmptyText,
-  readVersionText,
-} from './found-release.ts'
+import { readArgoInstaller } from './argo-installer.ts'
+import { mergeArgoValuesFiles } from './argo-values-files.ts'
+import type { SetOption } from './helm-set.ts'
+import { type ArgoSource, readArgoParameters, readArgoReleaseName } from './argo-rules.ts'
+import { toNameAndNamespace, readNonEmptyText, readVersionText } from './found-release.ts'
 import { createJsonFields } from './object-fields.ts'
-import { findFileObject } from './references.ts'
 import { isVclusterChart } from './releases.ts'
 import {
   createImportFailure,
   type ImportNote,
-  type InstalledBy,
   createMissingValuesNote,
   createNotIncludedNote,
 } from './result.ts'
 import { buildSetFileOption } from './set-options.ts'
 import { noteStrayValues } from './stray-values.ts'
-import { buildRelease, type ReleaseReader, createUnreadableObjectFailure } from './value-layers.ts'
+import {
+  buildRelease,
+  type DescribedRelease,
+  type ReleaseReader,
+  createUnreadableObjectFailure,
+} from './value-layers.ts'
+
+// Imports the Helm release of an Argo CD Application, or of the template of an ApplicationSet. Source:
+// argo-cd.readthedocs.io, user-guide/helm.
+
+/** The source of an Application that has the chart. All paths start at `object`. */
+interface ChartSource {
+  /** The Application or ApplicationSet. */
+  readonly object: JsonObject
+  readonly kind: 'Application' | 'ApplicationSet'
+  /** This is empty for an Application, and leads to the template of an ApplicationSet. */
+  readonly applicationPath: Path
+  readonly sourcePath: Path
+  readonly source: JsonObject
+}
+
+/** Messages show only this many characters of a folder. */
+const maxShownFolderLength = 120
 
 /**
- * Reads the Helm release of an Argo CD Application, or of the template of an ApplicationSet. Parameters
- * override `valuesObject`, which replaces `values`, which overrides values files. Source:
- * argo-cd.readthedocs.io, user-guide/helm.
+ * Returns the release, a failure that says why it cannot be read, or null if the object is not from Argo CD.
  */
-export const argoCdReader: ReleaseReader = (placedObject, allObjects) => {
-  const { object } = placedObject
+export const argoCdReader: ReleaseReader = (objectInDocument, allObjects) => {
+  const { object } = objectInDocument
   const kind = object['kind']
   if (!readNonEmptyText(object, ['apiVersion'])?.startsWith('argoproj.io/')) return null
   if (kind !== 'Application' && kind !== 'ApplicationSet') return null
-  const templatePath = kind === 'ApplicationSet' ? ['spec', 'template'] : []
-  const sourcePath = findChartSourcePath(object, [...templatePath, 'spec'])
+
+  const applicationPath = kind === 'ApplicationSet' ? ['spec', 'template'] : []
+  const sourcePath = findChartSourcePath(object, [...applicationPath, 'spec'])
   const source = getAtPath(object, sourcePath)
-  if (!isObject(source)) return createUnreadableObjectFailure(placedObject, t`This ${kind} has no source.`)
-  const hasValuesObject = isObject(getAtPath(source, ['helm', 'valuesObject']))
-  const folder = readNonEmptyText(source, ['path'])
-  const chart = readNonEmptyText(source, ['chart']) ?? findChartInRepoUrl(source)
-  if (folder !== null && chart === null && !isObject(source['helm']))
-    return createImportFailure(
-      'unrecognised',
-      t`This ${kind} installs the folder ${folder.slice(0, 120)} of a Git repository. Its files show whether that is vCluster.`,
-      placedObject.document.linesBefore + 1,
-    )
-  const hasValuesText = readNonEmptyText(source, ['helm', 'values']) !== null
-  const application = createJsonFields(getAtPath(object, templatePath) ?? null)
-  const argoSource: ArgoSource = { application, source: createJsonFields(source), mayBeTemplate: true }
-  const { name, namespace } = readArgoReleaseName(argoSource)
-  const files = mergeValueFiles(argoSource, sourcePath, allObjects)
-  const fileParameters = argoSource.source
-    .items('helm', 'fileParameters')
-    .map(({ text }) => buildSetFileOption(text('name')?.value ?? '', text('path')?.value ?? '?'))
-  const automated = getAtPath(object, [...templatePath, 'spec', 'syncPolicy', 'automated'])
-  const valuesPath = [...sourcePath, 'helm', hasValuesText && !hasValuesObject ? 'values' : 'valuesObject']
-  return buildRelease(placedObject, {
-    // From lowest to highest precedence: values files, the inline values at `valuesPath`, and parameters.
+  if (!isObject(source))
+    return createUnreadableObjectFailure(objectInDocument, t`This ${kind} has no source.`)
+
+  const folder = findFolderWithoutHelm(source)
+  if (folder !== null) {
+    const message = t`This ${kind} installs the folder ${folder.slice(0, maxShownFolderLength)} of a Git repository. Its files show whether that is vCluster.`
+    const firstLineNumber = objectInDocument.document.linesBefore + 1
+    return createImportFailure('unrecognised', message, firstLineNumber)
+  }
+  return buildRelease(
+    objectInDocument,
+    readRelease({ object, kind, applicationPath, sourcePath, source }, allObjects),
+  )
+}
+
+function readRelease(chartSource: ChartSource, allObjects: readonly JsonObject[]): DescribedRelease {
+  const { object, kind, applicationPath, sourcePath, source } = chartSource
+  const argoSource: ArgoSource = {
+    application: createJsonFields(getAtPath(object, applicationPath) ?? null),
+    source: createJsonFields(source),
+    mayBeTemplate: true,
+  }
+  const releaseFields = readArgoReleaseName(argoSource)
+  const valuesFiles = mergeArgoValuesFiles(argoSource, sourcePath, allObjects)
+  return {
+    // Parameters override the inline values, which override the values files.
     layers: {
-      baseValues: files.values,
-      mainValuesSource: { path: valuesPath },
-      setOptions: [...readArgoParameters(argoSource), ...fileParameters],
+      baseValues: valuesFiles.values,
+      mainValuesSource: { path: findInlineValuesPath(chartSource) },
+      setOptions: [...readArgoParameters(argoSource), ...readFileParameters(argoSource)],
     },
     kind: 'argo-cd',
     title: `Argo CD ${kind} ${readNonEmptyText(object, ['metadata', 'name']) ?? ''}`.trim(),
-    chart: {
-      // A chart in a Git repository has a path; a chart in a registry may be part of the address.
-      name: chart ?? folder?.replace(/\/+$/, '') ?? null,
-      repository: readNonEmptyText(source, ['repoURL']),
-      // Without a chart, this is a Git revision.
-      version: chart === null ? null : readVersionText(source, ['targetRevision']),
-      versionSource: t`targetRevision of the ${kind}`,
-    },
-    installer: {
-      tool: 'argo-cd',
-      ...findOwningApplicationSet(object),
-      // A generated name is not known, and may differ from that of the release.
-      ...(kind === 'ApplicationSet' &&
-        application.text('metadata', 'name')?.value !== name?.value && { name: 'APPLICATION' }),
-      ...(isObject(automated) && automated['enabled'] !== false && { isAutomatic: true }),
-      ...toNameAndNamespace(
-        readNonEmptyText(object, [...templatePath, 'metadata', 'name']),
-        readNonEmptyText(object, ['metadata', 'namespace']) ?? 'argocd',
-      ),
-    },
-    release: toNameAndNamespace(name?.value ?? null, namespace?.value ?? null),
-    valuesSourceObjects: files.usedObjects,
+    chart: readChart(chartSource),
+    installer: readArgoInstaller(object, applicationPath, argoSource),
+    release: toNameAndNamespace(releaseFields.name?.value ?? null, releaseFields.namespace?.value ?? null),
+    valuesSourceObjects: valuesFiles.usedObjects,
     notes: [
-      ...(hasValuesObject ? noteIgnoredValuesText(source, sourcePath) : []),
-      ...files.notes,
-      ...noteUnreadFields(object, sourcePath),
-      ...noteStrayValues(
-        object,
-        // Each pair is a map and the values-related fields that Argo CD reads in it. Others are misplaced.
-        [
-          [[...templatePath, 'spec'], []],
-          [sourcePath, ['helm']],
-          [
-            [...sourcePath, 'helm'],
-            ['values', 'valuesObject', 'valueFiles', 'parameters'],
-          ],
-        ],
-        [...sourcePath, 'helm', 'valuesObject'],
-      ),
+      ...listIgnoredValuesTextNotes(chartSource),
+      ...valuesFiles.notes,
+      ...listUnreadFieldNotes(chartSource),
+      ...listOtherVclusterSourceNotes(chartSource),
+      ...listMisplacedValuesNotes(chartSource),
     ],
-  })
+  }
 }
 
 /**
- * Finds the ApplicationSet that generates the Application: the object itself, or its owner if it was read
- * from a cluster.
+ * Of several sources, this picks the one for vCluster, or else the first with Helm settings, or else the
+ * first.
  */
-function findOwningApplicationSet(object: JsonObject): Pick<InstalledBy, 'owners'> {
-  const kind = 'ApplicationSet'
-  const applicationSet =
-    object['kind'] === kind
-      ? object['metadata']
-      : read.objectList(object, ['metadata', 'ownerReferences']).find((owner) => owner['kind'] === kind)
-  if (applicationSet === undefined) return {}
-  const names = toNameAndNamespace(
-    readNonEmptyText(applicationSet, ['name']),
-    readNonEmptyText(object, ['metadata', 'namespace']) ?? 'argocd',
-  )
-  return { owners: [{ kind, name: 'APPLICATIONSET', namespace: 'NAMESPACE', ...names }] }
+function findChartSourcePath(object: JsonObject, specPath: Path): Path {
+  const sources = read.list(object, [...specPath, 'sources'])
+  if (sources.length === 0) {
+    const drySourcePath = [...specPath, 'sourceHydrator', 'drySource']
+    return getAtPath(object, drySourcePath) === undefined ? [...specPath, 'source'] : drySourcePath
+  }
+  let index = sources.findIndex((source) => isVclusterChart(readChartName(source) ?? ''))
+  if (index < 0) index = sources.findIndex((source) => isObject(getAtPath(source, ['helm'])))
+  if (index < 0) index = 0
+  return [...specPath, 'sources', String(index)]
 }
 
 /**
  * Since Argo CD 3.1, the address of a registry can name the chart. Source: argo-cd.readthedocs.io,
  * user-guide/oci.
  */
-function findChartInRepoUrl(source: Json): string | null {
-  const address = readNonEmptyText(source, ['repoURL']) ?? ''
-  return address.startsWith('oci://') && isVclusterChart(address) ? address : null
+function readChartName(source: Json): string | null {
+  const chartName = readNonEmptyText(source, ['chart'])
+  if (chartName !== null) return chartName
+  const repositoryUrl = readNonEmptyText(source, ['repoURL']) ?? ''
+  return repositoryUrl.startsWith('oci://') && isVclusterChart(repositoryUrl) ? repositoryUrl : null
+}
+
+/** Returns the Git folder of a source that shows no sign of Helm, or null for any other source. */
+function findFolderWithoutHelm(source: JsonObject): string | null {
+  const usesHelm = readChartName(source) !== null || isObject(source['helm'])
+  return usesHelm ? null : readNonEmptyText(source, ['path'])
+}
+
+function readChart({ kind, source }: ChartSource): DescribedRelease['chart'] {
+  const chartName = readChartName(source)
+  const gitFolder = readNonEmptyText(source, ['path'])?.replace(/\/+$/, '')
+  return {
+    name: chartName ?? gitFolder ?? null,
+    repository: readNonEmptyText(source, ['repoURL']),
+    // For a chart in a Git folder, `targetRevision` is a Git revision and not a version.
+    version: chartName === null ? null : readVersionText(source, ['targetRevision']),
+    versionSource: t`targetRevision of the ${kind}`,
+  }
 }
 
 /**
- * Returns notes about fields that can change the values in ways that only Argo CD knows, and about further
- * vCluster sources.
+ * The map `valuesObject` replaces the text `values`. It is also the place for values if there are none yet.
  */
-function noteUnreadFields(object: JsonObject, sourcePath: Path): readonly ImportNote[] {
-  const fields: readonly (readonly [Path, string])[] = [
-    [[...sourcePath, 'plugin'], t`A plugin of Argo CD renders the chart, and may set other values.`],
-    [['spec', 'templatePatch'], t`This field is not read. It may change the values.`],
+function findInlineValuesPath({ source, sourcePath }: ChartSource): Path {
+  const usesValuesText = hasValuesText(source) && !hasValuesObject(source)
+  return [...sourcePath, 'helm', usesValuesText ? 'values' : 'valuesObject']
+}
+
+function hasValuesText(source: JsonObject): boolean {
+  return readNonEmptyText(source, ['helm', 'values']) !== null
+}
+
+function hasValuesObject(source: JsonObject): boolean {
+  return isObject(getAtPath(source, ['helm', 'valuesObject']))
+}
+
+/** Argo CD passes these parameters with `--set-file`. */
+function readFileParameters({ source }: ArgoSource): readonly SetOption[] {
+  return source.items('helm', 'fileParameters').map((parameter) => {
+    const settingName = parameter.text('name')?.value ?? ''
+    const filePath = parameter.text('path')?.value ?? '?'
+    return buildSetFileOption(settingName, filePath)
+  })
+}
+
+function listIgnoredValuesTextNotes({ source, sourcePath }: ChartSource): readonly ImportNote[] {
+  if (!hasValuesText(source) || !hasValuesObject(source)) return []
+  const message = t`Argo CD ignores this text, because valuesObject is set.`
+  return [createNotIncludedNote(message, [...sourcePath, 'helm', 'values'])]
+}
+
+/** These fields can change the values in ways that only Argo CD knows. */
+function listUnreadFieldNotes({ object, sourcePath }: ChartSource): readonly ImportNote[] {
+  const unreadFields = [
+    {
+      path: [...sourcePath, 'plugin'],
+      message: t`A plugin of Argo CD renders the chart, and may set other values.`,
+    },
+    { path: ['spec', 'templatePatch'], message: t`This field is not read. It may change the values.` },
   ]
-  const notes: ImportNote[] = fields
-    .filter(([path]) => getAtPath(object, path) !== undefined)
-    .map(([path, message]) => createMissingValuesNote(message, path))
-  const sourcesPath = sourcePath.slice(0, -1)
-  const index = Number(sourcePath.at(-1))
-  for (const [otherIndex, source] of read.list(object, sourcesPath).entries()) {
-    if (otherIndex === index || !isVclusterChart(readNonEmptyText(source, ['chart']) ?? '')) continue
+  return unreadFields
+    .filter(({ path }) => getAtPath(object, path) !== undefined)
+    .map(({ path, message }) => createMissingValuesNote(message, path))
+}
+
+function listOtherVclusterSourceNotes({
+  object,
+  applicationPath,
+  sourcePath,
+}: ChartSource): readonly ImportNote[] {
+  const sourcesPath = [...applicationPath, 'spec', 'sources']
+  const notes: ImportNote[] = []
+  for (const [index, source] of read.list(object, sourcesPath).entries()) {
+    const isImportedSource = String(index) === sourcePath.at(-1)
+    if (isImportedSource || !isVclusterChart(readNonEmptyText(source, ['chart']) ?? '')) continue
     const message = t`This source installs another virtual cluster, which is not read.`
-    notes.push(createNotIncludedNote(message, [...sourcesPath, String(otherIndex)]))
+    notes.push(createNotIncludedNote(message, [...sourcesPath, String(index)]))
   }
   return notes
 }
 
 /**
- * Returns the path of the source that has the chart. Of several sources, it picks the one for vCluster, else
- * the first with Helm settings.
+ * Reports values in fields that Argo CD does not read, such as `source.values` instead of
+ * `source.helm.values`.
  */
-function findChartSourcePath(object: JsonObject, spec: Path): Path {
-  const sources = read.list(object, [...spec, 'sources'])
-  if (sources.length === 0) {
-    const drySourcePath = [...spec, 'sourceHydrator', 'drySource']
-    return getAtPath(object, drySourcePath) === undefined ? [...spec, 'source'] : drySourcePath
-  }
-  const chartSourceIndex = sources.findIndex((source) =>
-    isVclusterChart(readNonEmptyText(source, ['chart']) ?? findChartInRepoUrl(source) ?? ''),
-  )
-  const helmSourceIndex = sources.findIndex((source) => isObject(getAtPath(source, ['helm'])))
-  const sourceIndex = chartSourceIndex >= 0 ? chartSourceIndex : helmSourceIndex
-  return [...spec, 'sources', String(sourceIndex >= 0 ? sourceIndex : 0)]
-}
-
-function noteIgnoredValuesText(source: JsonObject, sourcePath: Path): readonly ImportNote[] {
-  if (readNonEmptyText(source, ['helm', 'values']) === null) return []
-  const message = t`Argo CD ignores this text, because valuesObject is set.`
-  return [createNotIncludedNote(message, [...sourcePath, 'helm', 'values'])]
-}
-
-/** Limits the work, because each file is parsed. */
-const maxValueFiles = 20
-/**
- * Merges the values files of an Application that are among the other files, and returns a note for each one
- * that is missing.
- */
-function mergeValueFiles(argoSource: ArgoSource, sourcePath: Path, allObjects: readonly JsonObject[]) {
-  const notes: ImportNote[] = []
-  const usedFiles: JsonObject[] = []
-  let values: JsonObject = {}
-  const names = argoSource.source.items('helm', 'valueFiles').flatMap(({ text }) => text()?.value ?? [])
-  for (const [index, name] of names.slice(0, maxValueFiles).entries()) {
-    const path = resolveValueFilePath(name, argoSource)
-    const file = path === null ? null : findFileObject(allObjects, path)
-    const content = file && readValues(file.text)
-    if (file && content?.ok) {
-      values = mergeValues(values, content.values)
-      usedFiles.push(file.object)
-    } else notes.push(buildValuesElsewhereNote(name, [...sourcePath, 'helm', 'valueFiles', String(index)]))
-  }
-  return { values, notes, usedObjects: usedFiles }
-}
-
-/**
- * `$values/a.yaml` is in the repository of another source. A plain name is next to the chart, which may be in
- * a registry.
- */
-function resolveValueFilePath(name: string, argoSource: ArgoSource): string | null {
-  const [, pathInOtherSource] = /^\$(?!ARGOCD_)[\w-]+\/(.+)$/.exec(name) ?? []
-  const folder = argoSource.source.text('path')
-  const path = pathInOtherSource ?? (folder && `${folder.value}/${name}`)
-  return path && fillArgoVariables(path, argoSource)
+function listMisplacedValuesNotes({
+  object,
+  applicationPath,
+  sourcePath,
+}: ChartSource): readonly ImportNote[] {
+  const specPath = [...applicationPath, 'spec']
+  const helmPath = [...sourcePath, 'helm']
+  const helmValuesFields = ['values', 'valuesObject', 'valueFiles', 'parameters']
+  const allowedFieldsByMap = [
+    [specPath, []],
+    [sourcePath, ['helm']],
+    [helmPath, helmValuesFields],
+  ] as const
+  const correctValuesPath = [...helmPath, 'valuesObject']
+  return noteStrayValues(object, allowedFieldsByMap, correctValuesPath)
 }

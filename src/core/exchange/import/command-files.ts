@@ -5,128 +5,163 @@ import { unquoteShellWord, type ShellVariableLookup } from './shell-words.ts'
 import type { WrittenFile } from './written-files.ts'
 import { getBaseName } from '../../text/basics.ts'
 
-// Finds the content of the values files that a shell command names (`-f values.yaml`) in the script or guide
-// around the command. A file can have several parts: one that creates it (`>`) and others that append (`>>`).
+// Finds the content of a values file that a shell command names (`-f values.yaml`) in the script or guide
+// around the command. The content can come from several "writes": one that creates the file (`>`), and others
+// that append to it (`>>`). Line indices start at 0.
 
 /** A line that changes a file in a way that is not evaluated, such as `sed -i`. */
 interface FileEdit {
-  readonly line: number
+  readonly lineIndex: number
   readonly words: readonly string[]
 }
 
-/** The files that the commands of a text can name. */
+/** What a script or guide reveals about the files that its commands can name. */
 export interface KnownFiles {
+  /** All writes: here-documents, the text of `echo`, and the code blocks of a guide. */
   readonly files: readonly WrittenFile[]
-  /** Code blocks with values for vCluster. */
+  /** Those code blocks that contain values for vCluster. */
   readonly blocks: readonly WrittenFile[]
   readonly edits: readonly FileEdit[]
 }
 
-export const isStandardInput = (name: string): boolean => name === '-' || name === '/dev/stdin'
+/** No real script has this many. */
+const maxEdits = 100
+/** Only this many characters at the end of a line are searched for the name of the edited file. */
+const maxEditLineLength = 500
 
-/**
- * Finds the parts of the file that a command names. The file may be written earlier, passed on standard
- * input, or shown in a guide. Returns an empty list if it is not in the text.
- * @param isOnlyValuesFile whether the command has no other values file
- */
-export function findFileParts(
-  name: string,
-  { line, lastLine }: ShellCommand,
-  { files, blocks }: KnownFiles,
-  isOnlyValuesFile: boolean,
-): readonly WrittenFile[] {
-  if (isStandardInput(name)) {
-    // Standard input has no name. A here-document starts below the command; echoed text reaches into its
-    // line.
-    const isPassedToCommand = (file: WrittenFile): boolean =>
-      file.name === null &&
-      !file.isBlock &&
-      file.line <= lastLine + 1 &&
-      (file.isEchoed ? file.line + file.text.split('\n').length > line : file.line > line)
-    return files.filter(isPassedToCommand).slice(-1)
-  }
-  const filesWithSameName = files.filter((file) => file.name === name)
-  const isUnrelatedTempFile = (file: WrittenFile): boolean =>
-    Boolean(file.isEchoed && file.name?.startsWith('/tmp/') && !name.includes('/'))
-  const matchingFiles =
-    filesWithSameName.length > 0
-      ? filesWithSameName
-      : files.filter(
-          (file) => getBaseName(file.name ?? '') === getBaseName(name) && !isUnrelatedTempFile(file),
-        )
-  // A function can write the file further down.
-  const earlierFiles = matchingFiles.filter((file) => file.line <= line)
-  const parts = (earlierFiles.length > 0 ? earlierFiles : matchingFiles).filter(
-    (file) => !file.isBlock || blocks.includes(file),
-  )
-  // The last part that overwrites the file discards all earlier ones.
-  const start = parts.findLastIndex(({ isAppended }) => !isAppended)
-  if (parts.length > 0) return parts.slice(Math.max(start, 0))
-  // If a guide has only one block of values, that block is taken for the command's only file.
-  return isOnlyValuesFile && blocks.length === 1 ? blocks : []
+const editingToolPattern = /\b(?:sed|yq|perl)\b/
+/** Matches `-i`, `-pi`, `--inplace` and `--in-place`. */
+const inPlaceFlagPattern = /\s(?:-\w?i|--in-?place)\b/
+const wordSeparatorPattern = /[\s>]+/
+const nonEmptyLineStartPattern = /^(?=.)/gm
+
+export function isStandardInput(fileName: string): boolean {
+  return fileName === '-' || fileName === '/dev/stdin'
 }
 
 /**
- * Returns the text of a file. An appended part keeps the indentation that it has beyond that of the first
- * part.
+ * Finds the writes that make up the file that a command names, or none if the text does not contain that
+ * file.
+ * @param isOnlyValuesFile whether the command has no other values file
  */
-export const joinFileParts = (parts: readonly WrittenFile[]): string =>
-  parts
-    .map(({ text, indent }) =>
-      text.replaceAll(/^(?=.)/gm, ' '.repeat(Math.max(0, indent - (parts[0]?.indent ?? 0)))),
-    )
-    .join('')
+export function findFileParts(
+  fileName: string,
+  command: ShellCommand,
+  { files: allWrites, blocks: valuesBlocks }: KnownFiles,
+  isOnlyValuesFile: boolean,
+): readonly WrittenFile[] {
+  if (isStandardInput(fileName)) {
+    const input = allWrites.findLast((write) => isInputOfCommand(write, command))
+    return input ? [input] : []
+  }
 
-/** More than in any real script. */
-const maxEdits = 100
+  const candidates = preferEarlierWrites(findWritesByName(allWrites, fileName), command)
+  // A code block counts only if it contains values for vCluster.
+  const writes = candidates.filter((write) => !write.isBlock || valuesBlocks.includes(write))
+  if (writes.length > 0) return dropOverwrittenWrites(writes)
 
-/** Finds the lines that change a file in place, or append the output of a command to it. */
-export const findFileEdits = (
-  text: string,
-  getLineVariables: (line: number) => ShellVariableLookup,
-): readonly FileEdit[] =>
-  text
-    .split('\n')
-    .flatMap((lineText, line) => {
-      // Matches `sed -i` or `yq --inplace`, and `>>` without a here-document.
-      const isEdit = /\b(?:sed|yq|perl)\b/.test(lineText)
-        ? /\s(?:-\w?i|--in-?place)\b/.test(lineText)
-        : lineText.includes('>>') && !lineText.includes('<<')
-      if (!isEdit || lineText.trimStart().startsWith('#')) return []
-      return [
-        {
-          line,
-          words: lineText
-            .slice(-500)
-            .split(/[\s>]+/)
-            .map((word) => unquoteShellWord(word, getLineVariables(line))),
-        },
-      ]
-    })
-    .slice(0, maxEdits)
+  // If a guide has only one block of values, that block is taken for the command's only file.
+  return isOnlyValuesFile && valuesBlocks.length === 1 ? valuesBlocks : []
+}
+
+function isInputOfCommand(write: WrittenFile, command: ShellCommand): boolean {
+  const isUnnamedText = write.name === null && !write.isBlock
+  const lineAfterCommand = command.lastLine + 1
+  if (!isUnnamedText || write.line > lineAfterCommand) return false
+  // A here-document starts below the first line of its command.
+  if (!write.isEchoed) return write.line > command.line
+  // In `echo "…" | helm …`, the text must not end before the command's first line.
+  const lineAfterText = write.line + write.text.split('\n').length
+  return lineAfterText > command.line
+}
+
+/** Finds the writes to exactly this file, or else to files with the same name in any folder. */
+function findWritesByName(writes: readonly WrittenFile[], fileName: string): readonly WrittenFile[] {
+  const exactMatches = writes.filter((write) => write.name === fileName)
+  if (exactMatches.length > 0) return exactMatches
+  return writes.filter((write) => {
+    const hasSameBaseName = getBaseName(write.name ?? '') === getBaseName(fileName)
+    return hasSameBaseName && !isUnrelatedTempFile(write, fileName)
+  })
+}
+
+/** `echo … > /tmp/values.yaml` is not taken for a `values.yaml` in the working directory. */
+function isUnrelatedTempFile(write: WrittenFile, fileName: string): boolean {
+  const isEchoedToTempFolder = write.isEchoed === true && write.name?.startsWith('/tmp/') === true
+  return isEchoedToTempFolder && !fileName.includes('/')
+}
 
 /**
- * Returns notes about changes to a file that we cannot follow: content before its first part, and edits
- * before the command.
+ * Writes below the command count only if there are none above it. They may be in a shell function that runs
+ * first.
+ */
+function preferEarlierWrites(writes: readonly WrittenFile[], command: ShellCommand): readonly WrittenFile[] {
+  const earlierWrites = writes.filter((write) => write.line <= command.line)
+  return earlierWrites.length > 0 ? earlierWrites : writes
+}
+
+function dropOverwrittenWrites(writes: readonly WrittenFile[]): readonly WrittenFile[] {
+  const lastOverwriteIndex = writes.findLastIndex((write) => !write.isAppended)
+  return lastOverwriteIndex < 0 ? writes : writes.slice(lastOverwriteIndex)
+}
+
+/**
+ * Returns the text of a file. An appended text keeps the indentation that it has beyond that of the first
+ * write.
+ */
+export function joinFileParts(writes: readonly WrittenFile[]): string {
+  const baseIndent = writes[0]?.indent ?? 0
+  const texts = writes.map((write) => {
+    const extraIndent = Math.max(0, write.indent - baseIndent)
+    return write.text.replaceAll(nonEmptyLineStartPattern, ' '.repeat(extraIndent))
+  })
+  return texts.join('')
+}
+
+/** Finds the lines that change a file in place, or append the output of a command to it. */
+export function findFileEdits(
+  text: string,
+  getLineVariables: (lineIndex: number) => ShellVariableLookup,
+): readonly FileEdit[] {
+  const edits: FileEdit[] = []
+  for (const [lineIndex, line] of text.split('\n').entries()) {
+    if (!doesLineEditFile(line)) continue
+    const quotedWords = line.slice(-maxEditLineLength).split(wordSeparatorPattern)
+    const words = quotedWords.map((word) => unquoteShellWord(word, getLineVariables(lineIndex)))
+    edits.push({ lineIndex, words })
+  }
+  return edits.slice(0, maxEdits)
+}
+
+function doesLineEditFile(line: string): boolean {
+  const isComment = line.trimStart().startsWith('#')
+  if (isComment) return false
+  if (editingToolPattern.test(line)) return inPlaceFlagPattern.test(line)
+  const hasHereDocument = line.includes('<<')
+  return line.includes('>>') && !hasHereDocument
+}
+
+/**
+ * Returns notes about content of a file that we cannot know: what it had before the script appended to it,
+ * and the edits between its first write and the command.
  */
 export function noteEdits(
-  parts: readonly WrittenFile[],
+  writes: readonly WrittenFile[],
   command: ShellCommand,
   { edits }: KnownFiles,
 ): readonly ImportNote[] {
-  const [firstPart] = parts
-  if (!firstPart?.name) return []
-  const { name } = firstPart
-  const isRead = (line: number): boolean => parts.some((part) => part.line === line)
-  const lines = edits.filter(
-    ({ line, words }) =>
-      line > firstPart.line && line < command.line && !isRead(line) && words.includes(name),
-  )
-  const messages = [
-    ...(firstPart.isAppended
-      ? [t`The script adds to ${name}. The earlier content of that file is not in this text.`]
-      : []),
-    ...lines.map(({ line }) => t`Line ${line + 1} changes ${name}. That change is not read.`),
-  ]
+  const [firstWrite] = writes
+  if (!firstWrite?.name) return []
+  const fileName = firstWrite.name
+  const messages: string[] = []
+  if (firstWrite.isAppended) {
+    messages.push(t`The script adds to ${fileName}. The earlier content of that file is not in this text.`)
+  }
+  for (const { lineIndex, words } of edits) {
+    const isBetweenWriteAndCommand = firstWrite.line < lineIndex && lineIndex < command.line
+    if (!isBetweenWriteAndCommand || !words.includes(fileName)) continue
+    const isKnownWrite = writes.some((write) => write.line === lineIndex)
+    if (!isKnownWrite) messages.push(t`Line ${lineIndex + 1} changes ${fileName}. That change is not read.`)
+  }
   return messages.map((message) => createMissingValuesNote(message))
 }

@@ -51,7 +51,10 @@ export interface ValueLayers {
  * What a reader knows about a release, such as its title, chart and name. `buildRelease` adds the omitted
  * fields.
  */
-type DescribedRelease = Omit<FoundRelease, 'ok' | 'values' | 'valuesText' | 'valuesOrigin' | 'document'> & {
+export type DescribedRelease = Omit<
+  FoundRelease,
+  'ok' | 'values' | 'valuesText' | 'valuesOrigin' | 'document'
+> & {
   readonly layers: ValueLayers
 }
 

@@ -53,9 +53,11 @@ export const needsFipsTag = (config: Config): boolean =>
 const shouldEmbedDns = (config: Config): boolean =>
   !hasOwnNodes(config) && getDottedValue(config.overrides, `${corednsPath}.enabled`) !== false
 
-/** Writes settings, each a pair of a path and its new value. */
+/** Writes settings, each a path with its new value. */
 const withSettings = (values: JsonObject, settings: ReturnType<typeof listNonFipsSettings>): JsonObject =>
-  settings.map(([path, after]) => toSetOrUnsetEdit({ path, after })).reduce(applyEditToValues, values)
+  settings
+    .map(({ path, value }) => toSetOrUnsetEdit({ path, after: value }))
+    .reduce(applyEditToValues, values)
 
 const withFipsImages = (values: JsonObject, { config, catalog }: FormState): JsonObject =>
   choosesImages(config)

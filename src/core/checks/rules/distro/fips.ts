@@ -41,11 +41,11 @@ function checkKubernetesImage(context: RuleContext): readonly RawFinding[] {
   if (missingImages.length === 0) return []
   return [
     {
-      paths: [...missingImages.map(([path]) => path), fipsImagePath],
+      paths: [...missingImages.map(({ path }) => path), fipsImagePath],
       message: t`The Kubernetes image is not a FIPS build.`,
       fix: fix.toConfirm(
         t`Use the FIPS image`,
-        ...missingImages.map(([path, value = '']) => editValue.set(path, value)),
+        ...missingImages.map(({ path, value = '' }) => editValue.set(path, value)),
       ),
     },
   ]

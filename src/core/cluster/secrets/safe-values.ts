@@ -1,0 +1,77 @@
+import { safeValuePatterns, indexPatternsPerKey, splitOnWhitespace } from './forms.ts'
+import { isHarmlessFlag } from './harmless-keys.ts'
+import type { KnownPlace } from './places.ts'
+import { isWizardGeneratedText } from './wizard-texts.ts'
+
+// Decides whether a value cannot be a secret, so that it may appear in the browser's address bar. That is the
+// case if it has the shape that its place in the values expects: under `storageClassName`, for example, only
+// the name of a Kubernetes object is safe.
+
+/** Any number is safe under these keys. */
+const numberKeys = new Set(
+  splitOnWhitespace(`concurrency endPort failureThreshold httpsNodePort initialDelaySeconds kubeletNodePort leaseDuration max
+  maxSnapshots maxUnavailable min minAvailable period periodSeconds port quantity renewDeadline replicas retryPeriod snapshotCount
+  targetPort timeoutSeconds weight`),
+)
+
+/** Under these keys, only the `knownEnumValues` are safe. */
+const enumKeys = new Set(
+  splitOnWhitespace(`accessModes add dnsPolicy drop effect enabled encoding failurePolicy imagePullPolicy operator pathType
+  podManagementPolicy podSecurityStandard protocol retentionPolicy scope type unhealthyPodEvictionPolicy verbs whenUnsatisfiable`),
+)
+
+const knownEnumValues = new Set(
+  splitOnWhitespace(`auto true false Always IfNotPresent Never Parallel OrderedReady Retain Delete ReadWriteOnce ReadWriteOncePod
+  ReadWriteMany ReadOnlyMany privileged baseline restricted ClusterIP NodePort LoadBalancer ClusterFirst ClusterFirstWithHostNet
+  Default None Prefix Exact ImplementationSpecific TCP UDP SCTP In NotIn Exists DoesNotExist Equal NoSchedule PreferNoSchedule
+  NoExecute Fail Ignore Cluster Namespaced IfHealthyBudget AlwaysAllow ALL NET_BIND_SERVICE RuntimeDefault DoNotSchedule
+  ScheduleAnyway * get list watch create update patch delete deletecollection json console`),
+)
+
+/** Each line names one of the `safeValuePatterns`, and lists the keys whose values must match it. */
+const safePatternsByKey = indexPatternsPerKey({
+  objectName: `name namespace apiGroups claimName clusterRole connector context hostNamespace hostSchedulers hostStorageClassName
+    ingressClassName namespaces priorityClassName project resourceNames runtimeClassName secretName secretNamespace sectionName storageClass
+    storageClassName targetNamespace`,
+  reference: 'from to hostService loadBalancerClass resources service vClusterService',
+  quantity: 'size sizeLimit',
+  percent: 'maxUnavailable minAvailable',
+  duration: 'afterInactivity defragTimeout interval scrapeTimeout timeout',
+  tag: 'tag version',
+  range: 'cidr except loadBalancerSourceRanges podCIDR serviceCIDR',
+  ip: 'advertiseAddress bindAddress clusterIP externalIPs fallbackDns ip loadBalancerIP nameservers',
+  pool: 'addresses',
+  host: 'allowedHostnames clusterDomain externalName extraSANs host hostname hostnames hosts searches',
+  servers: 'endpoint server',
+  repository: 'defaultImageRegistry registry repository',
+  image: 'controllerImage image initImage pauseImage speakerImage',
+  file: 'caFile certFile dataDir keyFile mountPath workingDir',
+  labelKey: 'topologyKey matchLabelKeys',
+  toleration: 'enforceTolerations',
+})
+
+/** Matches the Kubernetes types `int32` and `int64`. */
+const integerTypePattern = /^int\d/
+
+export function isValueSafeInPlace(place: KnownPlace, value: string | number): boolean {
+  if (place.form) return place.form.test(String(value))
+  return typeof value === 'number' ? isPlaceForNumbers(place) : isTextSafeInPlace(place, value)
+}
+
+export function isSafeName(text: string): boolean {
+  return safeValuePatterns.objectName.test(text)
+}
+
+function isPlaceForNumbers(place: KnownPlace): boolean {
+  if (numberKeys.has(place.key)) return true
+  const isQuantityKey = safePatternsByKey.get(place.key) === safeValuePatterns.quantity
+  return isQuantityKey || integerTypePattern.test(place.type?.name ?? '')
+}
+
+function isTextSafeInPlace(place: KnownPlace, text: string): boolean {
+  if (text === '' || isWizardGeneratedText(text)) return true
+  if (place.type?.enumValues?.includes(text)) return true
+  if (place.key === 'extraArgs') return isHarmlessFlag(text)
+  if (enumKeys.has(place.key)) return knownEnumValues.has(text)
+  return safePatternsByKey.get(place.key)?.test(text) ?? false
+}

@@ -1,0 +1,111 @@
+import type { Release } from '../../config.ts'
+import { extractValidHost } from '../../text/formats/host-name.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { splitDottedPath, read } from '../../text/values/tree.ts'
+import { parseDatabaseAddress } from './data-source.ts'
+import type { Destination } from './destinations.ts'
+import { createNetworkEndpoint, parseNetworkEndpoint } from './network-endpoint.ts'
+import { paths } from './paths.ts'
+import { splitNoProxyEntries } from './proxy.ts'
+
+// Lists the etcd servers or the database in which the control plane keeps its state, each with the egress
+// rule and the NO_PROXY entry that the connection needs.
+
+type ReleaseNames = Pick<Release, 'name' | 'namespace'>
+
+const etcdClientPort = 2379
+const etcdPeerPort = 2380
+const mysqlPort = 3306
+const postgresPort = 5432
+
+const upToLoginEndPattern = /.*@/
+/** Matches the port in `host:5432/db` or `tcp(host:3306)/db`. */
+const databasePortPattern = /:(?<port>\d{1,5})\)?(?:[/?]|$)/
+
+/**
+ * Lists deployed and embedded etcd. Source: loft-sh/vcluster pkg/etcd/client.go and pkg/certs/ensure.go at
+ * v0.36.1.
+ */
+export function listInternalEtcdDestinations(
+  values: JsonObject,
+  release: ReleaseNames,
+): readonly Destination[] {
+  const destinations: Destination[] = []
+  const isEmbedded = read.isTrue(values, paths.embeddedEtcdEnabled)
+  // Embedded etcd connects to deployed etcd only while it migrates from it.
+  const deployedEtcdSwitchPath = isEmbedded ? paths.migrateFromDeployedEtcd : paths.deployedEtcdEnabled
+  if (read.isTrue(values, deployedEtcdSwitchPath)) {
+    const serviceName = getEtcdServiceName(values, release.name)
+    destinations.push({
+      kind: 'deployed-etcd',
+      path: deployedEtcdSwitchPath,
+      host: serviceName,
+      port: etcdClientPort,
+      variable: 'HTTPS_PROXY',
+      entry: serviceName,
+      egress: null,
+    })
+  }
+  if (isEmbedded) destinations.push(buildEmbeddedEtcdDestination(release))
+  return destinations
+}
+
+/**
+ * Lists the servers of an external etcd, or the external database. An address that is still missing is
+ * assumed to have the standard port.
+ */
+export function listExternalStoreDestinations(values: JsonObject): readonly Destination[] {
+  if (read.isTrue(values, paths.externalEtcdEnabled)) return listExternalEtcdDestinations(values)
+  if (read.isTrue(values, paths.externalDatabaseEnabled)) return [buildDatabaseDestination(values)]
+  return []
+}
+
+function getEtcdServiceName(values: JsonObject, releaseName: string): string {
+  const serviceEnabledPath = splitDottedPath('controlPlane.backingStore.etcd.deploy.service.enabled')
+  const hasOnlyHeadlessService = read.switchAsString(values, serviceEnabledPath) === 'false'
+  return hasOnlyHeadlessService ? `${releaseName}-etcd-headless` : `${releaseName}-etcd`
+}
+
+/** The members of embedded etcd reach each other by names without `.svc`. */
+function buildEmbeddedEtcdDestination({ name, namespace }: ReleaseNames): Destination {
+  const memberDnsSuffix = `.${name}-headless.${namespace}`
+  return {
+    kind: 'embedded-etcd',
+    path: paths.embeddedEtcdEnabled,
+    host: `${name}-0${memberDnsSuffix}`,
+    port: etcdPeerPort,
+    variable: 'HTTPS_PROXY',
+    entry: memberDnsSuffix,
+    egress: null,
+  }
+}
+
+function listExternalEtcdDestinations(values: JsonObject): readonly Destination[] {
+  const path = [...paths.externalEtcd, 'endpoint']
+  const urls = splitNoProxyEntries(read.string(values, path))
+  const endpoints = urls
+    .map((url) => parseNetworkEndpoint(url, etcdClientPort))
+    .filter((endpoint) => endpoint !== null)
+  if (endpoints.length === 0) endpoints.push(createNetworkEndpoint('', etcdClientPort))
+  return endpoints.map((endpoint): Destination => ({
+    ...endpoint,
+    kind: 'external-etcd',
+    path,
+    variable: 'HTTPS_PROXY',
+    entry: endpoint.host || null,
+  }))
+}
+
+function buildDatabaseDestination(values: JsonObject): Destination {
+  const dataSource = read.string(values, paths.externalDataSource)
+  const host = extractValidHost(parseDatabaseAddress(dataSource)?.host ?? '')
+  const endpoint = createNetworkEndpoint(host ?? '', readDatabasePort(dataSource))
+  return { ...endpoint, kind: 'database', path: paths.externalDataSource, variable: null, entry: host }
+}
+
+function readDatabasePort(dataSource: string): number {
+  const afterLogin = dataSource.replace(upToLoginEndPattern, '')
+  const writtenPort = databasePortPattern.exec(afterLogin)?.groups?.['port']
+  if (writtenPort !== undefined) return Number(writtenPort)
+  return dataSource.startsWith('mysql') ? mysqlPort : postgresPort
+}

@@ -1,0 +1,70 @@
+import type { JsonObject, Path } from '../../text/json.ts'
+import { mergeValues } from '../../text/values/coalesce.ts'
+import { readValues } from '../../text/values/yaml.ts'
+import { type ArgoSource, fillArgoVariables } from './argo-rules.ts'
+import { buildValuesElsewhereNote } from './found-release.ts'
+import { findFileObject } from './references.ts'
+import type { ImportNote } from './result.ts'
+
+// Finds the files that an Argo CD Application lists in `helm.valueFiles` among the other imported files, and
+// merges their values.
+
+interface MergedValuesFiles {
+  readonly values: JsonObject
+  /** There is one note for each file that is missing or unreadable. */
+  readonly notes: readonly ImportNote[]
+  /** The entries of `allObjects` that stand for the merged files. */
+  readonly usedObjects: readonly JsonObject[]
+}
+
+/** This limits the work, because each file is parsed. */
+const maxValuesFiles = 20
+
+/**
+ * Matches `$values/a.yaml`, which refers to another source. `$ARGOCD_APP_NAME/a.yaml` has a build variable
+ * instead.
+ */
+const otherSourceFilePattern = /^\$(?!ARGOCD_)[\w-]+\/(?<filePath>.+)$/
+
+/**
+ * `sourcePath` is where the source is in its Application. `allObjects` has all imported objects and files.
+ */
+export function mergeArgoValuesFiles(
+  argoSource: ArgoSource,
+  sourcePath: Path,
+  allObjects: readonly JsonObject[],
+): MergedValuesFiles {
+  const notes: ImportNote[] = []
+  const usedObjects: JsonObject[] = []
+  let values: JsonObject = {}
+  const fileNames = listValuesFileNames(argoSource).slice(0, maxValuesFiles)
+  for (const [index, fileName] of fileNames.entries()) {
+    const filePath = resolveFilePath(fileName, argoSource)
+    const file = filePath === null ? null : findFileObject(allObjects, filePath)
+    const parsedFile = file ? readValues(file.text) : null
+    if (file && parsedFile?.ok) {
+      values = mergeValues(values, parsedFile.values)
+      usedObjects.push(file.object)
+    } else {
+      notes.push(buildValuesElsewhereNote(fileName, [...sourcePath, 'helm', 'valueFiles', String(index)]))
+    }
+  }
+  return { values, notes, usedObjects }
+}
+
+function listValuesFileNames({ source }: ArgoSource): readonly string[] {
+  // Each item is a string itself, so it is read without a path.
+  const fileNames = source.items('helm', 'valueFiles').map((item) => item.text()?.value)
+  return fileNames.filter((fileName) => fileName !== undefined)
+}
+
+/**
+ * A plain name is relative to the folder of the chart. Returns null if the chart has no folder, because it is
+ * in a registry.
+ */
+function resolveFilePath(fileName: string, argoSource: ArgoSource): string | null {
+  const pathInOtherSource = otherSourceFilePattern.exec(fileName)?.groups?.['filePath']
+  if (pathInOtherSource !== undefined) return fillArgoVariables(pathInOtherSource, argoSource)
+  const chartFolder = argoSource.source.text('path')
+  return chartFolder ? fillArgoVariables(`${chartFolder.value}/${fileName}`, argoSource) : null
+}
