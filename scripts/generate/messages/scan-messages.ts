@@ -142,7 +142,7 @@ const sources: readonly { file: string; data: unknown; keys: readonly string[] }
   },
   { file: 'src/diagnosis/choices', data: symptomChoices, keys: ['title'] },
   { file: 'src/core/chart/facts/defects', data: defects, keys: ['title', 'workaround'] },
-  { file: 'src/core/chart/facts', data: proFeatures, keys: ['name', 'instead'] },
+  { file: 'src/core/chart/facts', data: proFeatures, keys: ['name', 'freeAlternative'] },
   { file: 'src/wizard/help', data: helpTables, keys: ['title', 'help'] },
   {
     file: 'src/wizard/steps',

@@ -147,7 +147,10 @@ export const areas: Readonly<Record<string, Area>> = {
     tests: ['repositories/edit/*', 'wizard/delivery/second-change.contract'],
   },
   origins: {
-    sources: modules('core/chart/origins', 'origins trace joint-causes compare pair-items other-values'),
+    sources: modules(
+      'core/chart/origins',
+      'origins trace joint-causes compare pair-items trial-values scalar-marks origin-comments yaml-line-paths',
+    ),
     tests: ['core/chart/origins/*'],
   },
 }

@@ -7,11 +7,11 @@ import type { Platform } from './platform.ts'
 /** The Service annotations that make a cloud's load balancer internal or public. */
 export interface CloudBalancer {
   readonly platform: Platform
-  /** The annotations of an internal load balancer; the first that is set decides. */
+  /** If a Service has several of these, the one that is listed first decides whether it is internal. */
   readonly internal: Readonly<Record<string, string>>
-  /** An older spelling of the internal annotations. We recognise it but never write it. */
+  /** We recognise these, but never write them. */
   readonly older?: Readonly<Record<string, string>>
-  /** The annotations of a public one, if that is not the default everywhere. */
+  /** This is missing if a load balancer of the platform is always public by default. */
   readonly public?: Readonly<Record<string, string>>
 }
 
@@ -52,8 +52,11 @@ const selectNamespace = (name: string) => ({
 /**
  * The Service range, which contains the address of the DNS resolver, is usually within these private ranges.
  */
-const serviceRanges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
-const nodeLocalDns = '169.254.20.10/32'
+const privateIpv4Ranges = ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16']
+const privateIpv6Range = 'fd00::/8'
+const gkeManagedServiceRange = '34.118.224.0/20'
+const gkeMetadataServerAddress = '169.254.169.254/32'
+const nodeLocalDnsAddress = '169.254.20.10/32'
 
 /**
  * A range that matches no real destination. It is used where a rule cannot be left out but must allow
@@ -64,11 +67,10 @@ export const unreachableCidr = '127.0.0.1/32'
 /**
  * The egress rule for platforms whose DNS may not be the kube-dns pods, which are all that the chart allows.
  *
- * - EKS Auto Mode answers on the node, at the tenth address of the range of Services, which is private also
- *   with IPv6.
- * - GKE answers at the metadata server (Cloud DNS), or in NodeLocal DNSCache: at its own address, at that of
- *   the kube-dns Service, or with Dataplane V2 in its pods. 34.118.224.0/20 is the range of Services that GKE
- *   manages.
+ * - EKS Auto Mode answers on the node, at the tenth address of the Service range. That range is private, with
+ *   both IPv4 and IPv6.
+ * - GKE answers at the metadata server (Cloud DNS), or in NodeLocal DNSCache. That cache is reached at its
+ *   own address, at the address of the kube-dns Service, or, with Dataplane V2, in its pods.
  * - LocalDNS of AKS has addresses of the node, which Cilium does not match with an ipBlock. Only a rule
  *   without a destination reaches them.
  * - The DNS pods of OpenShift listen on 5353.
@@ -78,10 +80,15 @@ export const unreachableCidr = '127.0.0.1/32'
  * @checked 2026-12-26
  */
 export const dnsEgress: Readonly<Partial<Record<Platform, JsonObject>>> = {
-  eks: { to: toIpBlocks(...serviceRanges, 'fd00::/8', nodeLocalDns), ...allowPorts(53) },
+  eks: { to: toIpBlocks(...privateIpv4Ranges, privateIpv6Range, nodeLocalDnsAddress), ...allowPorts(53) },
   gke: {
     to: [
-      ...toIpBlocks(...serviceRanges, '34.118.224.0/20', '169.254.169.254/32', nodeLocalDns),
+      ...toIpBlocks(
+        ...privateIpv4Ranges,
+        gkeManagedServiceRange,
+        gkeMetadataServerAddress,
+        nodeLocalDnsAddress,
+      ),
       { ...selectNamespace('kube-system'), podSelector: { matchLabels: { 'k8s-app': 'node-local-dns' } } },
     ],
     ...allowPorts(53),
@@ -90,15 +97,19 @@ export const dnsEgress: Readonly<Partial<Record<Platform, JsonObject>>> = {
   openshift: { to: [selectNamespace('openshift-dns')], ...allowPorts(53, 5353) },
 }
 
+const gkeIdentityEndpoints = {
+  withDataplaneV2: { cidr: gkeMetadataServerAddress, port: 80 },
+  withoutDataplaneV2: { cidr: '169.254.169.252/32', port: 988 },
+}
+
 /**
- * The egress rule for Workload Identity on GKE: the first address and port with Dataplane V2, the second ones
- * without it.
+ * The egress rule for Workload Identity on GKE, which works with and without Dataplane V2.
  * Source: GKE manual, "About Workload Identity Federation for GKE".
  * @checked 2026-12-26
  */
 export const gkeIdentityEgress: JsonObject = {
-  to: toIpBlocks('169.254.169.254/32', '169.254.169.252/32'),
-  ports: [80, 988].map((port) => ({ port, protocol: 'TCP' })),
+  to: Object.values(gkeIdentityEndpoints).map(({ cidr }) => ({ ipBlock: { cidr } })),
+  ports: Object.values(gkeIdentityEndpoints).map(({ port }) => ({ port, protocol: 'TCP' })),
 }
 
 /**

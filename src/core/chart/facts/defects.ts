@@ -2,14 +2,23 @@ import { parseMinorNumber, parsePatchNumber } from '../../text/formats/minor.ts'
 import type { Json, JsonObject } from '../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../text/values/tree.ts'
 
-// Lists the known bugs of vCluster releases, so that we can warn users whose version and values are affected.
+// Lists the known defects of vCluster versions, so that we can warn users whose version and values trigger
+// one.
 
 /** Facts besides the values that decide whether a defect applies. */
 export interface DefectContext {
   /** The Kubernetes version of the host cluster. */
   readonly kubeVersion?: string | null
-  /** The namespace of the release. */
+  /** The namespace in which vCluster is installed. */
   readonly namespace?: string
+}
+
+/** Returns the value at a dotted path, such as `rbac.clusterRole.enabled`. */
+type ReadSetting = (path: string) => Json | undefined
+
+interface ListAddition {
+  readonly list: string
+  readonly item: JsonObject
 }
 
 /**
@@ -19,31 +28,40 @@ export interface DefectContext {
 export interface DefectWarning {
   readonly title: string
   readonly workaround: string
-  /** The setting to show it at; without one, it is shown at the version. */
+  /** The setting at which the warning is shown. Without it, the warning is shown at the chart version. */
   readonly path?: string
-  /** Set if the workaround is to add an item to a list. */
-  readonly add?: { readonly list: string; readonly item: JsonObject }
-  readonly applies: (setting: (path: string) => Json | undefined, context: DefectContext) => boolean
+  /** This is set if the workaround is to add an item to a list in the values. */
+  readonly add?: ListAddition
+  readonly applies: (readSetting: ReadSetting, context: DefectContext) => boolean
 }
 
-/** A bug in some releases of vCluster. Symptoms and rules refer to it by its key in `defects`. */
-export interface Defect {
-  /** The first release with it; missing if all earlier ones may have it. */
+/** The versions of vCluster that have a defect. */
+export interface AffectedVersions {
+  /** The first version with the defect. It is missing if all earlier ones may have the defect. */
   readonly since?: string
   /**
-   * The first fixed release of each minor version that got the fix, in order. Minor versions after the last
-   * one are fixed as well.
+   * The first fixed patch of each minor version that got the fix, in order. Minor versions after the last one
+   * are fixed as well.
    */
   readonly fixedIn: readonly string[]
-  /** Releases in between that do not have it. */
+  /** Versions in between that do not have the defect. */
   readonly except?: readonly string[]
+}
+
+/** A defect in some versions of vCluster. Symptoms and rules refer to it by its key in `defects`. */
+export interface Defect extends AffectedVersions {
   /** The file, commit, issue or pull request in loft-sh/vcluster. */
   readonly source: string
-  /** Missing if the values do not reveal the defect, or if it has a rule of its own. */
+  /** This is missing if the values do not reveal the defect, or if it has a rule of its own. */
   readonly warning?: DefectWarning
 }
 
-const isEmptyList = (list: Json | undefined): boolean => !Array.isArray(list) || list.length === 0
+type DefectWithWarning = Defect & { readonly warning: DefectWarning }
+
+/** Matches RBAC rules, written as JSON, that name the group `node.k8s.io` or have `"apiGroups":["*"]`. */
+const nodeApiGroupPattern = /"node\.k8s\.io"|"apiGroups":\["\*"/
+
+const maxPatchNumber = 999
 
 /**
  * Source: the history of loft-sh/vcluster, compared at each tag up to 0.36.1.
@@ -63,15 +81,8 @@ export const defects = {
         list: 'rbac.clusterRole.extraRules',
         item: { apiGroups: ['node.k8s.io'], resources: ['runtimeclasses'], verbs: ['get', 'list', 'watch'] },
       },
-      applies: (setting) =>
-        setting('sync.fromHost.runtimeClasses.enabled') === true &&
-        setting('rbac.clusterRole.enabled') !== false &&
-        setting('rbac.clusterRole.enabled') !== 'false' &&
-        isEmptyList(setting('rbac.clusterRole.overwriteRules')) &&
-        // The user's extra rules name neither the right API group nor all groups.
-        !/"node\.k8s\.io"|"apiGroups":\["\*"/.test(
-          JSON.stringify(setting('rbac.clusterRole.extraRules') ?? []),
-        ),
+      applies: (readSetting) =>
+        readSetting('sync.fromHost.runtimeClasses.enabled') === true && lacksRuntimeClassRights(readSetting),
     },
   },
   'platform-key-binding': {
@@ -81,13 +92,13 @@ export const defects = {
       title: 'This chart gives the right to read the platform API key to an account in the wrong namespace',
       workaround: 'Keep the Secret with the key in the namespace of the release.',
       path: 'external.platform.apiKey.namespace',
-      applies: (setting, { namespace }) =>
-        Boolean(setting('external.platform.apiKey.namespace')) &&
-        setting('external.platform.apiKey.namespace') !== namespace &&
-        setting('external.platform.apiKey.createRBAC') !== false,
+      applies: (readSetting, { namespace }) =>
+        Boolean(readSetting('external.platform.apiKey.namespace')) &&
+        readSetting('external.platform.apiKey.namespace') !== namespace &&
+        readSetting('external.platform.apiKey.createRBAC') !== false,
     },
   },
-  // These releases read the range from an error of the host cluster, which omits it from Kubernetes 1.33 on.
+  // These versions read the range from an error of the host cluster, which omits it from Kubernetes 1.33 on.
   'service-range-fallback': {
     fixedIn: ['0.24.2', '0.25.1'],
     source: 'pull request 2834',
@@ -95,10 +106,11 @@ export const defects = {
       title:
         'This version assumes the Service range 10.96.0.0/12 if it cannot detect it, as on Kubernetes 1.33 and later',
       workaround: 'Set serviceCIDR to the Service range of the host cluster.',
-      applies: (setting, { kubeVersion }) =>
-        (parseMinorNumber(kubeVersion) ?? 0) >= 33 && !setting('serviceCIDR'),
+      applies: (readSetting, { kubeVersion }) =>
+        (parseMinorNumber(kubeVersion) ?? 0) >= 33 && !readSetting('serviceCIDR'),
     },
   },
+  // vCluster detects only one IP family of the host cluster, so dual-stack Services fail.
   'single-ip-family': {
     since: '0.24.2',
     except: ['0.25.0'],
@@ -112,6 +124,7 @@ export const defects = {
     fixedIn: ['0.31.3', '0.32.2', '0.33.0'],
     source: 'pkg/certs/ensure.go@v0.32.1',
   },
+  // vCluster writes the address of a load balancer into a Service of another type, which Kubernetes rejects.
   'service-type-change': { fixedIn: ['0.28.0'], source: 'commit 7d2bcf18d' },
   'hash-of-private-nodes-only': {
     since: '0.28.0',
@@ -120,13 +133,18 @@ export const defects = {
     warning: {
       title: 'This chart does not restart the control plane for most changes, so they have no effect yet',
       workaround: 'Restart the control plane after each change of the values.',
-      applies: (setting) => setting('controlPlane.standalone.enabled') !== true,
+      applies: (readSetting) => readSetting('controlPlane.standalone.enabled') !== true,
     },
   },
+  // The network policy of the control plane admits no clients from outside.
   'netpol-api-blocked': { since: '0.31.0', fixedIn: ['0.33.2'], source: 'pull request 3765' },
+  // The chart writes a release name that is a number without quotes, which is invalid in a label.
   'numeric-name': { fixedIn: ['0.33.0'], source: 'pull request 3592' },
+  // With embedded etcd and one replica, the control plane may not write Leases on the host cluster.
   'etcd-leases': { fixedIn: ['0.35.0'], source: 'pull request 3965' },
+  // Snapshots fail on an object storage that does not support tags.
   'snapshot-tagging': { fixedIn: ['0.35.0'], source: 'pull request 3947' },
+  // Pods may not become ready if the host cluster has a newer Kubernetes.
   'pods-never-ready': { fixedIn: ['0.35.3', '0.36.1'], source: 'issue 3578' },
   // Fixed a day after 0.37.0. That 0.37.1 has the fix is inferred from this date.
   'metrics-server-restart': {
@@ -137,55 +155,72 @@ export const defects = {
       title: 'With the metrics server integration, this release crashes after every restart',
       workaround: 'Use a later patch release, or disable the integration.',
       path: 'integrations.metricsServer.enabled',
-      applies: (setting) => setting('integrations.metricsServer.enabled') === true,
+      applies: (readSetting) => readSetting('integrations.metricsServer.enabled') === true,
     },
   },
 } as const satisfies Readonly<Record<string, Defect>>
 
 export type DefectId = keyof typeof defects
 
-/**
- * Converts a version to a number for comparisons: `0.33.1` gives 33001. A minor version alone stands for its
- * last patch release, so `0.33` gives 33999.
- */
-const toSortableNumber = (version: string): number =>
-  (parseMinorNumber(version) ?? 0) * 1000 + (parsePatchNumber(version) ?? 999)
+/** Checks whether a version (`0.33.1`), or the last patch of a minor version (`0.33`), has a defect. */
+export const hasDefect = (version: string, id: DefectId): boolean => isAffected(defects[id], version)
 
-/** Checks whether a release is among those with a fault. */
+/** Checks whether a version is at least `since`, older than its fix, and not among the exceptions. */
 export function isAffected(
-  { since = '0.0.0', fixedIn, except = [] }: Omit<Defect, 'source'>,
+  { since = '0.0.0', fixedIn, except = [] }: AffectedVersions,
   version: string,
 ): boolean {
-  // The fix in the same minor version counts, or else the last fix.
-  const fixedRelease =
-    fixedIn.find((release) => parseMinorNumber(release) === parseMinorNumber(version)) ??
-    fixedIn.at(-1) ??
-    since
+  const fixInSameMinor = fixedIn.find(
+    (fixedVersion) => parseMinorNumber(fixedVersion) === parseMinorNumber(version),
+  )
+  const firstFixedVersion = fixInSameMinor ?? fixedIn.at(-1)
+  // A range needs an end: one without any fixed version counts as empty.
+  if (firstFixedVersion === undefined) return false
   const versionNumber = toSortableNumber(version)
   return (
     versionNumber >= toSortableNumber(since) &&
-    versionNumber < toSortableNumber(fixedRelease) &&
-    !except.some((release) => toSortableNumber(release) === versionNumber)
+    versionNumber < toSortableNumber(firstFixedVersion) &&
+    !except.some((exemptVersion) => toSortableNumber(exemptVersion) === versionNumber)
   )
 }
 
-/** Checks whether a release (`0.33.1`), or the last one of a minor version (`0.33`), has a defect. */
-export const hasDefect = (version: string, id: DefectId): boolean => isAffected(defects[id], version)
-
-/** Lists the releases after `version` that fix a defect. */
+/** Lists the versions after `version` that fix a defect. */
 export const listNewerFixedReleases = (version: string, { fixedIn }: Defect): readonly string[] =>
-  fixedIn.filter((fix) => toSortableNumber(fix) > toSortableNumber(version))
+  fixedIn.filter((fixedVersion) => toSortableNumber(fixedVersion) > toSortableNumber(version))
 
 /** Finds the defects of a version that these values trigger. */
 export function findTriggeredDefects(
   version: string,
   values: JsonObject,
   context: DefectContext = {},
-): readonly (Defect & { readonly warning: DefectWarning })[] {
-  const setting = (path: string): Json | undefined => getAtPath(values, splitDottedPath(path))
-  return Object.values<Defect>(defects).flatMap(({ warning, ...defect }) =>
-    warning && isAffected(defect, version) && warning.applies(setting, context)
-      ? [{ ...defect, warning }]
-      : [],
-  )
+): readonly DefectWithWarning[] {
+  const readSetting: ReadSetting = (path) => getAtPath(values, splitDottedPath(path))
+  const triggeredDefects: DefectWithWarning[] = []
+  for (const { warning, ...defect } of Object.values<Defect>(defects)) {
+    if (!warning || !isAffected(defect, version)) continue
+    if (warning.applies(readSetting, context)) triggeredDefects.push({ ...defect, warning })
+  }
+  return triggeredDefects
+}
+
+/**
+ * Checks whether the chart's own ClusterRole rules are used, and no extra rule makes up for the wrong group.
+ */
+function lacksRuntimeClassRights(readSetting: ReadSetting): boolean {
+  const clusterRoleSwitch = readSetting('rbac.clusterRole.enabled')
+  if (clusterRoleSwitch === false || clusterRoleSwitch === 'false') return false
+  const overwriteRules = readSetting('rbac.clusterRole.overwriteRules')
+  if (Array.isArray(overwriteRules) && overwriteRules.length > 0) return false
+  const extraRulesJson = JSON.stringify(readSetting('rbac.clusterRole.extraRules') ?? [])
+  return !nodeApiGroupPattern.test(extraRulesJson)
+}
+
+/**
+ * Converts a version to a number for comparisons: `0.33.1` gives 33001. A minor version alone stands for its
+ * last patch, so `0.33` gives 33999.
+ */
+function toSortableNumber(version: string): number {
+  const minor = parseMinorNumber(version) ?? 0
+  const patch = parsePatchNumber(version) ?? maxPatchNumber
+  return minor * (maxPatchNumber + 1) + patch
 }

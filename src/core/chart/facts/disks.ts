@@ -3,8 +3,8 @@ import type { Platform } from './platform.ts'
 // Facts about the disks of AWS, Google Cloud and Azure, which the checks of storage classes use.
 
 /**
- * The CSI drivers of cloud disks. EKS Auto Mode has its driver built in, and cannot use volumes of the
- * add-on.
+ * The CSI drivers of cloud disks. EKS has two: the EBS CSI add-on, and the driver that is built into EKS Auto
+ * Mode, which cannot use the volumes of that add-on.
  * Source: awsdocs/amazon-eks-user-guide storage/ebs-csi.adoc, automode/create-storage-class.adoc; the GKE
  * manual.
  * @checked 2026-12-25
@@ -30,8 +30,8 @@ export const migratedDrivers: Readonly<Record<string, string>> = {
 }
 
 /**
- * Machine types of Google Cloud that cannot attach a kind of disk. Those in `probablyNoPersistentDisk` are
- * inferred from public projects.
+ * Matches the machine types of Google Cloud that cannot attach a kind of disk: `n4-standard-4` cannot attach
+ * a persistent disk, for example. Those in `probablyNoPersistentDisk` are inferred from public projects.
  * Source: GKE manual, "About Hyperdisk for GKE"; gcp-compute-persistent-disk-csi-driver
  * deploy/disk_type_labels.sh.
  * @checked 2026-10-22
@@ -42,7 +42,7 @@ export const googleMachines = {
   noHyperdisk: /^(?:e2|n1|n2d?|t2[ad]|c2d?)-/,
 } as const
 
-/** The class that people create for machines without persistent disks. */
+/** The disk type for machines without persistent disks. People give its storage class the same name. */
 export const hyperdiskClassName = 'hyperdisk-balanced'
 
 /**
@@ -64,9 +64,9 @@ const diskTypesByClassName: Readonly<Partial<Record<Platform, Readonly<Record<st
 }
 
 /** Returns the disk type that the name of a storage class usually stands for, or null if it is unknown. */
-export function guessDiskType(name: string, platform: Platform | null): string | null {
-  const types = diskTypesByClassName[platform ?? 'other'] ?? {}
-  return Object.hasOwn(types, name) ? (types[name] ?? null) : null
+export function guessDiskType(className: string, platform: Platform | null): string | null {
+  const diskTypes = diskTypesByClassName[platform ?? 'other'] ?? {}
+  return Object.hasOwn(diskTypes, className) ? (diskTypes[className] ?? null) : null
 }
 
 /**
@@ -78,12 +78,12 @@ const diskTypePatterns: Readonly<Partial<Record<Platform, RegExp>>> = {
   aks: /^(?:Premium(?:V2)?|Standard(?:SSD)?|UltraSSD)_[LZ]RS$/,
 }
 
-export const isDiskType = (name: string, platform: Platform | null): boolean =>
-  diskTypePatterns[platform ?? 'other']?.test(name) === true
+export const isDiskType = (className: string, platform: Platform | null): boolean =>
+  diskTypePatterns[platform ?? 'other']?.test(className) === true
 
 /**
- * Classes of AKS whose disks are zone-redundant in a cluster with several zones. Source: azure-aks-docs
- * concepts-storage.md.
+ * Matches the storage classes of AKS, such as `managed-csi`, whose disks are zone-redundant in a cluster with
+ * several zones. Source: azure-aks-docs concepts-storage.md.
  * @checked 2026-08-21
  */
 export const zoneRedundantClasses = /^(?:default|managed(?:-csi)?(?:-premium)?)$/

@@ -2,12 +2,12 @@
 // are built from these times.
 
 /** The shortest and the longest time that something takes, in seconds. */
-export type SecondsRange = readonly [from: number, to: number]
+export type SecondsRange = readonly [shortest: number, longest: number]
 
 /**
- * How long each kind of pod takes to start, and a volume to attach to another node. The control plane was
- * measured: the API of vCluster 0.36.1 responded after 7 to 63 seconds with the images on the node, and
- * pulling them takes longer. The others are estimates. Source: our measurements with vCluster 0.36.1.
+ * How long each kind of pod takes to start, and a volume to attach to another node. With its images already
+ * on the node, the control plane responded after 7 to 63 seconds; its upper bound also allows for pulling
+ * them. The other times are estimates. Source: our measurements with vCluster 0.36.1.
  * @checked 2026-12-17
  */
 export const recoveryEstimateSeconds = {
@@ -16,14 +16,16 @@ export const recoveryEstimateSeconds = {
 } as const satisfies { start: Readonly<Record<string, SecondsRange>>; attach: SecondsRange }
 
 /**
- * Returns how long Kubernetes waits by default before it treats a silent node as failed. The kubelet reports
- * every 10 seconds, and the node controller checks every 5; the grace period grew from 40 to 50 seconds in
- * 1.32.
+ * Returns how long after a node fails Kubernetes notices it, with the default settings.
  * Source: kubernetes pkg/controller/nodelifecycle.
  * @checked 2026-12-17
  */
 export function getNodeDetectionSeconds(kubeMinor: number): SecondsRange {
-  return kubeMinor >= 32 ? [40, 55] : [30, 45]
+  // The grace period starts at the kubelet's last report, and the node controller checks it periodically.
+  const gracePeriodSeconds = kubeMinor >= 32 ? 50 : 40
+  const reportIntervalSeconds = 10
+  const checkIntervalSeconds = 5
+  return [gracePeriodSeconds - reportIntervalSeconds, gracePeriodSeconds + checkIntervalSeconds]
 }
 
 /**
@@ -53,21 +55,31 @@ export const slowEvictionIntervalSeconds = 100
  */
 export const hangingEtcdClientSeconds = 20
 
-/** Timing of the leader election in seconds, with the chart's defaults. */
+/** The timing of the leader election between the replicas of the control plane. */
 export interface Lease {
+  /** The seconds for which the lease stays valid after a renewal. */
   readonly duration: number
+  /** The seconds between two attempts to renew or take the lease. */
   readonly retry: number
 }
 
+/** A standby replica checks the lease every 1 to 2.2 retry periods (client-go tools/leaderelection). */
+const maxRetryJitterFactor = 2.2
+
 /**
- * Estimates how long there is no leader after the leader fails. Its last renewal of the lease is up to one
- * retry period old. The other replicas check every 1 to 2.2 periods: they see that renewal late, count the
- * lease from then, and check again after it expires (client-go tools/leaderelection). vCluster does not
- * release the lease on shutdown either.
+ * Estimates how long there is no leader after the leader fails. The same applies to an orderly shutdown,
+ * because vCluster does not release the lease then.
  */
-export function estimateLeaderFailoverSeconds({ duration, retry }: Lease): SecondsRange {
-  // Round to tenths first: 2.2 is not exact as a float, so the result could otherwise become a second too
-  // long.
-  const longestSeconds = Math.round(10 * (duration + 2 * 2.2 * retry)) / 10
-  return [Math.max(0, duration - retry), Math.ceil(longestSeconds)]
+export function estimateLeaderFailoverSeconds({
+  duration: durationSeconds,
+  retry: retryPeriodSeconds,
+}: Lease): SecondsRange {
+  // At best, the leader last renewed the lease a whole retry period before it failed.
+  const shortestSeconds = Math.max(0, durationSeconds - retryPeriodSeconds)
+  // At worst, a standby replica is late twice: in seeing the last renewal, from which it counts the duration,
+  // and in seeing that the lease has expired.
+  const longestSeconds = durationSeconds + 2 * maxRetryJitterFactor * retryPeriodSeconds
+  // The factor is not exact as a float, so rounding up at once could add a whole second.
+  const roundedToTenths = Math.round(10 * longestSeconds) / 10
+  return [shortestSeconds, Math.ceil(roundedToTenths)]
 }

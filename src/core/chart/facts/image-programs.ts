@@ -38,39 +38,40 @@ const busyboxPrograms = [
  * counts. An image is known by the end of its name, so a mirror has the programs of the original.
  * @checked 2026-12-28
  */
-const images = {
+const knownImages = {
   // docker-library/busybox Dockerfile-builder.template: the default configuration.
-  busybox: { name: /(?:^|\/)busybox:/, programs: busyboxPrograms },
+  busybox: { namePattern: /(?:^|\/)busybox:/, programs: busyboxPrograms },
   // rclone/rclone Dockerfile: Alpine.
-  rclone: { name: /(?:^|\/)rclone\/rclone:/, programs: [...busyboxPrograms, 'rclone'] },
+  rclone: { namePattern: /(?:^|\/)rclone\/rclone:/, programs: [...busyboxPrograms, 'rclone'] },
   // loft-sh/vcluster Dockerfile.release: Alpine. The build files of vcluster-pro are not public; it is
   // assumed to have the same base.
-  vcluster: { name: /(?:^|\/)loft-sh\/vcluster(?:-oss|-pro)?:/, programs: busyboxPrograms },
-  // kubernetes/kubernetes cluster/images/etcd, up to 3.5.21 and 3.6.4.
+  vcluster: { namePattern: /(?:^|\/)loft-sh\/vcluster(?:-oss|-pro)?:/, programs: busyboxPrograms },
+  // There are two builds of etcd. This one is from kubernetes/kubernetes cluster/images/etcd. The pattern
+  // matches tags such as `3.5.21-0`: all of 3.4, 3.5.0 to 3.5.21, and 3.6.0 to 3.6.4.
   etcdOfKubernetes: {
-    name: /(?:^|\/)etcd:3\.(?:4\.\d+|5\.(?:1?\d|2[01])|6\.[0-4])-\d+(?:@|$)/,
+    namePattern: /(?:^|\/)etcd:3\.(?:4\.\d+|5\.(?:1?\d|2[01])|6\.[0-4])-\d+(?:@|$)/,
     programs: ['etcd', 'etcdctl', 'sh', 'cp'],
   },
-  // Later tags of 3.5 have one of the two builds. Both have these.
-  etcd: { name: /(?:^|\/)etcd:3\.5\.\d+-\d+(?:@|$)/, programs: ['etcd', 'etcdctl'] },
-  // etcd-io/etcd Dockerfile. registry.k8s.io publishes it since 3.6.5 (kubernetes/kubernetes pull request
-  // 134251).
+  // The other build is from the Dockerfile of etcd-io/etcd. registry.k8s.io publishes it since 3.6.5
+  // (kubernetes/kubernetes pull request 134251). The pattern matches tags such as `3.6.5-0` and `v3.5.21`.
   etcdUpstream: {
-    name: /(?:^|\/)etcd:(?:3\.[67]\.\d+-\d+|v3\.[5-7]\.\d+)(?:@|$)/,
+    namePattern: /(?:^|\/)etcd:(?:3\.[67]\.\d+-\d+|v3\.[5-7]\.\d+)(?:@|$)/,
     programs: ['etcd', 'etcdctl', 'etcdutl'],
   },
+  // A later tag of 3.5, such as `3.5.22-0`, can be either build, so this lists the programs that both have.
+  etcd: { namePattern: /(?:^|\/)etcd:3\.5\.\d+-\d+(?:@|$)/, programs: ['etcd', 'etcdctl'] },
 } as const
 
 /** Lists the programs in an image, or returns null for an image that we do not know. */
 export const listImagePrograms = (image: string): readonly string[] | null =>
-  Object.values(images).find(({ name }) => name.test(image))?.programs ?? null
+  Object.values(knownImages).find(({ namePattern }) => namePattern.test(image))?.programs ?? null
 
 /**
- * Builds a command for `kubectl exec`. The first argument is only for the compiler, which rejects a program
- * that the image lacks.
+ * Builds the part of a `kubectl exec` command that runs inside the container, such as `-- ls /data`. The
+ * image is named only for the compiler, which rejects a program that the image lacks.
  */
-export const buildImageCommand = <Image extends keyof typeof images>(
-  _: Image,
-  program: (typeof images)[Image]['programs'][number],
-  ...parts: readonly (ShellWord | ShellOption)[]
-) => commandAfterDoubleDash(program, ...parts)
+export const buildImageCommand = <Image extends keyof typeof knownImages>(
+  _image: Image,
+  program: (typeof knownImages)[Image]['programs'][number],
+  ...programArguments: readonly (ShellWord | ShellOption)[]
+) => commandAfterDoubleDash(program, ...programArguments)

@@ -1,14 +1,14 @@
 import gateTable from './kubernetes/feature-gates.json'
 import flagTable from './kubernetes/flags.json'
 
-// Records which feature gates and command-line flags each Kubernetes version has, so that rules can check
-// `extraArgs`.
+// Records which options each Kubernetes version has, so that rules can check `extraArgs`. An option is a
+// feature gate or a command-line flag.
 
 /** The Kubernetes minor versions that have a feature gate or a flag, as numbers: 35 for 1.35. */
 export interface Availability {
-  /** Missing if the oldest release of the table already has it. */
+  /** The version that added the option. It is missing if the option is older than the table. */
   readonly first?: number
-  /** Missing if the latest release of the table still has it. */
+  /** The last version before the option was removed. It is missing if no version in the table removed it. */
   readonly last?: number
   /** From this version, a component exits unless the gate has the value `lockedTo`. */
   readonly lockedFrom?: number
@@ -25,7 +25,7 @@ export interface OptionRow extends Availability {
  * name their sources.
  */
 export interface Options {
-  /** The table is complete from the oldest to the latest of these minor versions. */
+  /** The table covers all Kubernetes minor versions from `oldest` to `latest`. */
   readonly oldest: number
   readonly latest: number
   readonly byName: ReadonlyMap<string, Availability>
@@ -42,30 +42,34 @@ const indexOptions = (rows: readonly OptionRow[]): Map<string, Availability> =>
  * Returns a function that unpacks a table. Most values files have no flags, so a table is unpacked on first
  * use.
  */
-function createLazyOptions<Table extends Omit<Options, 'byName'>>(
-  table: Table,
+function createTableLoader<Table extends Omit<Options, 'byName'>>(
+  generatedTable: Table,
   selectRows: (table: Table) => readonly OptionRow[],
 ): () => Options {
-  let options: Options | undefined
+  let optionTable: Options | undefined
   return () =>
-    (options ??= { oldest: table.oldest, latest: table.latest, byName: indexOptions(selectRows(table)) })
+    (optionTable ??= {
+      oldest: generatedTable.oldest,
+      latest: generatedTable.latest,
+      byName: indexOptions(selectRows(generatedTable)),
+    })
 }
 
 /**
  * Returns the feature gates, which all components share. `AllAlpha` and `AllBeta` switch all alpha or beta
  * features.
  */
-export const getFeatureGates = createLazyOptions(gateTable, ({ rows }) => [
+export const getFeatureGates = createTableLoader(gateTable, ({ rows }) => [
   ...rows.all,
   { names: 'AllAlpha AllBeta' },
 ])
 
 /**
- * Flags that all components have in releases that the generated table does not cover. Sources: the programs
+ * Flags that all components have in versions that the generated table does not cover. Sources: the binaries
  * of 1.20.3 and 1.25.3, and the options in k8s.io/apiserver and k8s.io/component-base v0.35.0 and v0.36.0.
  * @checked 2026-12-25
  */
-const otherFlags: readonly OptionRow[] = [
+const flagsOutsideGeneratedRange: readonly OptionRow[] = [
   { last: 23, names: 'address insecure-bind-address insecure-port port' },
   { first: 35, names: 'min-compatibility-version' },
   { first: 36, names: 'tls-curve-preferences' },
@@ -75,18 +79,23 @@ const otherFlags: readonly OptionRow[] = [
  * The help of the API server hides these, but it accepts them. Source: kubernetes/kubernetes pull request
  * 130162.
  */
-const cloudFlags: OptionRow = { last: 32, names: 'cloud-config cloud-provider' }
+const hiddenCloudFlags: OptionRow = { last: 32, names: 'cloud-config cloud-provider' }
 
-/** Flags without their dashes, by the key of the component in the values. */
+/**
+ * For each component, under its key in the values, a function that returns its flags, without their dashes.
+ */
 export const componentOptions = {
-  apiServer: createLazyOptions(flagTable, ({ rows }) => [
-    ...otherFlags,
-    cloudFlags,
+  apiServer: createTableLoader(flagTable, ({ rows }) => [
+    ...flagsOutsideGeneratedRange,
+    hiddenCloudFlags,
     ...rows['kube-apiserver'],
   ]),
-  controllerManager: createLazyOptions(flagTable, ({ rows }) => [
-    ...otherFlags,
+  controllerManager: createTableLoader(flagTable, ({ rows }) => [
+    ...flagsOutsideGeneratedRange,
     ...rows['kube-controller-manager'],
   ]),
-  scheduler: createLazyOptions(flagTable, ({ rows }) => [...otherFlags, ...rows['kube-scheduler']]),
+  scheduler: createTableLoader(flagTable, ({ rows }) => [
+    ...flagsOutsideGeneratedRange,
+    ...rows['kube-scheduler'],
+  ]),
 }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { parseKubernetesType } from './kubernetes-types.ts'
+import { type KubernetesType, parseKubernetesType } from './kubernetes-types.ts'
 import table from './kubernetes/types.json'
 
 const scalars = 'any bool bytes float int32 int64 intOrString quantity string time'.split(' ')
@@ -24,12 +24,15 @@ it('reads the notation of types', () => {
     item: 'ContainerPort',
     keys: ['containerPort', 'protocol'],
     isRequired: false,
-  })
+  } satisfies Partial<KubernetesType>)
   expect(parseKubernetesType('*PathType!')).toMatchObject({
     name: 'string',
     enumValues: ['Exact', 'Prefix', 'ImplementationSpecific'],
     isPointer: true,
     isRequired: true,
-  })
-  expect(parseKubernetesType('[]string set')).toMatchObject({ item: 'string', keys: 'set' })
+  } satisfies Partial<KubernetesType>)
+  expect(parseKubernetesType('[]string set')).toMatchObject({
+    item: 'string',
+    keys: 'set',
+  } satisfies Partial<KubernetesType>)
 })

@@ -1,63 +1,91 @@
-import table from './kubernetes/types.json'
+import typeTable from './kubernetes/types.json'
 
-/**
- * The types of the Kubernetes API: fields, required fields, list keys and enumerations.
- * `scripts/kubernetes-types.ts` generates the table. It writes types like Go does: `[]Container key name` is
- * a list whose items server-side apply tells apart by their name, `{}quantity` a map with free keys,
- * `*string` a pointer. `!` marks a required field. Source: the API types of the Kubernetes release in the
- * table.
- * @checked 2026-12-23
- */
-const types = table.types as unknown as Readonly<
-  Record<string, Readonly<Record<string, string>> | readonly string[]>
->
+// Describes the types of the Kubernetes API: their fields, required fields, list keys and enumerations.
+// `scripts/generate/kubernetes-types.ts` generates the table, which writes each type as a short text:
+//
+//   Container               a struct, an enumeration, or a scalar such as `string`
+//   []Container key name    a list whose items server-side apply tells apart by their field `name`
+//   []string set            a list whose items it tells apart by their whole value
+//   {}quantity              a map with any keys, whose values are quantities
+//   *string                 a pointer
+//   string!                 the type of a required field
 
+/** The parsed form of a type text. */
 export interface KubernetesType {
-  /** `Container`, `string`, `int32`, `any`; `[]` for a list, and `{}` for a map with free keys. */
+  /**
+   * A name such as `Container`, `int32` or `any`. An enumeration is a `string`. Lists and maps have no name
+   * of their own, so this is `[]` or `{}` for them.
+   */
   readonly name: string
-  /** The type of each field, by name. Null unless the type is a struct. */
-  readonly fields: Readonly<Record<string, string>> | null
-  /** Type of the items of a list or map. */
+  /** This is null unless the type is a struct. */
+  readonly fields: TypeTextsByField | null
+  /** This is empty unless the type is a list or a map. */
   readonly item: string
-  /** Server-side apply tells the items of a list apart by these keys, or by themselves (`set`). */
+  /** The fields by which server-side apply tells list items apart, or `set` if it compares whole items. */
   readonly keys: readonly string[] | 'set' | null
-  /** The allowed strings of an enumeration. */
   readonly enumValues: readonly string[] | null
   /** For a pointer, an empty value counts as set. */
   readonly isPointer: boolean
   readonly isRequired: boolean
 }
 
-/** The Kubernetes release of the table, `1.36`. */
-export const kubernetesSchemaVersion = table.version
+type TypeTextsByField = Readonly<Record<string, string>>
 
-const typeCache = new Map<string, KubernetesType>()
+/** The table defines a struct as a map of its fields, and an enumeration as a list of its values. */
+type TypeDefinition = TypeTextsByField | readonly string[]
 
-/** Parses a type from the notation of the table, such as `[]Container key name`. */
+/**
+ * The structs and enumerations. Source: the API types of the Kubernetes release in the table.
+ * @checked 2026-12-23
+ */
+const definitionsByTypeName = typeTable.types as unknown as Readonly<Record<string, TypeDefinition>>
+
+const kindsByApiVersion: Readonly<Record<string, readonly string[]>> = typeTable.kinds
+
+/** The Kubernetes version of the table, such as `1.36`. */
+export const kubernetesSchemaVersion = typeTable.version
+
+/** Matches a type text, such as `*[]ContainerPort key containerPort,protocol!`. */
+const typeTextPattern =
+  /^(?<pointerMark>\*?)(?<collectionMark>\[\]|\{\})?(?<typeName>\S+?)(?: (?<setMark>set)| key (?<keyList>\S+?))?(?<requiredMark>!?)$/
+
+const typesByText = new Map<string, KubernetesType>()
+
+/** Parses a type text, such as `[]Container key name`. The same text always gives the same object. */
 export function parseKubernetesType(text: string): KubernetesType {
-  const cachedType = typeCache.get(text)
+  const cachedType = typesByText.get(text)
   if (cachedType) return cachedType
-  // `*[]Container key name!` has a pointer mark, a container prefix, a type name, keys and a required mark.
-  const [, pointer, containerPrefix = '', typeName = '', set, keys, requiredMark] =
-    /^(\*?)(\[\]|\{\})?(\S+?)(?: (set)| key (\S+?))?(!?)$/.exec(text) ?? []
-  // The table defines a struct as a map of its fields, and an enumeration as a list of its values.
-  const definition = !containerPrefix && Object.hasOwn(types, typeName) ? types[typeName] : undefined
-  const enumValues = Array.isArray(definition) ? (definition as readonly string[]) : null
-  const type: KubernetesType = {
-    name: containerPrefix || (enumValues ? 'string' : typeName),
-    fields: enumValues ? null : ((definition as Readonly<Record<string, string>> | undefined) ?? null),
-    item: containerPrefix ? typeName : '',
-    keys: set ? 'set' : (keys?.split(',') ?? null),
-    enumValues,
-    isPointer: pointer === '*',
-    isRequired: requiredMark === '!',
-  }
-  typeCache.set(text, type)
+  const type = parseTypeText(text)
+  typesByText.set(text, type)
   return type
 }
 
-const kinds: Readonly<Record<string, readonly string[]>> = table.kinds
-
 /** Checks whether the table describes a kind of object. The type then has the name of the kind. */
 export const isKnownKind = (apiVersion: string, kind: string): boolean =>
-  Object.hasOwn(kinds, apiVersion) && (kinds[apiVersion] ?? []).includes(kind)
+  Object.hasOwn(kindsByApiVersion, apiVersion) && (kindsByApiVersion[apiVersion] ?? []).includes(kind)
+
+function parseTypeText(text: string): KubernetesType {
+  const {
+    pointerMark,
+    collectionMark,
+    typeName = '',
+    setMark,
+    keyList,
+    requiredMark,
+  } = typeTextPattern.exec(text)?.groups ?? {}
+  const baseType: KubernetesType = {
+    name: typeName,
+    fields: null,
+    item: '',
+    keys: setMark ? 'set' : (keyList?.split(',') ?? null),
+    enumValues: null,
+    isPointer: pointerMark === '*',
+    isRequired: requiredMark === '!',
+  }
+  if (collectionMark) return { ...baseType, name: collectionMark, item: typeName }
+  const isScalar = !Object.hasOwn(definitionsByTypeName, typeName)
+  if (isScalar) return baseType
+  const definition = definitionsByTypeName[typeName]
+  if (Array.isArray(definition)) return { ...baseType, name: 'string', enumValues: definition }
+  return { ...baseType, fields: definition as TypeTextsByField }
+}

@@ -2,26 +2,28 @@ import type { Platform } from './platform.ts'
 
 // The labels by which clouds mark node pools and spot nodes.
 
-/** The labels that a node provisioner, such as Karpenter or an EKS managed node group, puts on its nodes. */
-interface NodeManager {
+/** A tool that creates nodes, such as Karpenter, with the labels that it puts on them. */
+interface NodeProvisioner {
   readonly title: string
   readonly platforms: readonly Platform[]
   /** The label whose value is the name of the pool. */
   readonly pool: string
   /** The labels of nodes that the cloud can reclaim at any time. */
   readonly spot: Readonly<Record<string, string>>
-  /**
-   * The platform whose automatic mode (EKS Auto Mode, GKE Autopilot) uses this manager, and rejects the
-   * labels of the others.
-   */
-  readonly automaticOn?: Platform
+  /** The platform whose automatic mode uses this provisioner, and rejects the labels of the others. */
+  readonly autoModePlatform?: Platform
+}
+
+interface ClusterMode {
+  /** Whether the host cluster runs in EKS Auto Mode or GKE Autopilot. */
+  readonly isAutoMode?: boolean
 }
 
 /**
- * The usual manager of a platform comes first. Source: the manuals of Amazon EKS, GKE, AKS and Karpenter.
+ * The usual provisioner of a platform comes first. Source: the manuals of Amazon EKS, GKE, AKS and Karpenter.
  * @checked 2026-12-28
  */
-const managers: readonly NodeManager[] = [
+const provisioners: readonly NodeProvisioner[] = [
   // docs.aws.amazon.com/eks/latest/userguide/managed-node-groups.html
   {
     title: 'EKS managed node group',
@@ -50,7 +52,7 @@ const managers: readonly NodeManager[] = [
     platforms: ['eks', 'aks'],
     pool: 'karpenter.sh/nodepool',
     spot: { 'karpenter.sh/capacity-type': 'spot' },
-    automaticOn: 'eks',
+    autoModePlatform: 'eks',
   },
   // Autopilot allows only a list of labels, without gke-nodepool: GoogleCloudPlatform/ai-on-gke#983.
   {
@@ -58,46 +60,46 @@ const managers: readonly NodeManager[] = [
     platforms: ['gke'],
     pool: 'cloud.google.com/compute-class',
     spot: { 'cloud.google.com/gke-spot': 'true' },
-    automaticOn: 'gke',
+    autoModePlatform: 'gke',
   },
 ]
 
-/**
- * `isAutomatic` means that the cluster runs in EKS Auto Mode or GKE Autopilot. A null platform is unknown and
- * has no managers.
- */
-const listPlatformManagers = (platform: Platform | null, isAutomatic = false): readonly NodeManager[] =>
-  managers.filter(
-    ({ platforms, automaticOn }) =>
-      platform !== null && (isAutomatic ? automaticOn === platform : platforms.includes(platform)),
-  )
+/** Stands for the pool label on a platform without known labels, until the user replaces it. */
+export const placeholderPoolLabel = 'example.com/your-label'
 
-export const hasKnownNodeLabels = (platform: Platform | null): boolean =>
-  listPlatformManagers(platform).length > 0
-
-/**
- * Lists the node managers of a platform. For a platform without known labels, it lists all, because any of
- * them could be in use.
- */
-export const listNodeManagers = (platform: Platform | null, isAutomatic = false): readonly NodeManager[] =>
-  hasKnownNodeLabels(platform) ? listPlatformManagers(platform, isAutomatic) : managers
-
-/**
- * Returns the label that holds the node pool's name. If the platform has no known label, returns a
- * placeholder for the user to replace.
- */
-export const getPoolLabel = (platform: Platform | null, isAutomatic = false): string =>
-  listPlatformManagers(platform, isAutomatic)[0]?.pool ?? 'example.com/your-label'
-
-/** The pool labels of all managers, and the placeholder for an unknown platform. */
-export const poolLabels: readonly string[] = [...managers.map(({ pool }) => pool), getPoolLabel(null)]
+export const poolLabels: readonly string[] = [...provisioners.map(({ pool }) => pool), placeholderPoolLabel]
 
 export const spotLabels: ReadonlyMap<string, string> = new Map(
-  managers.flatMap(({ spot }) => Object.entries(spot)),
+  provisioners.flatMap((provisioner) => Object.entries(provisioner.spot)),
 )
 
-/**
- * Checks whether a label can identify a node pool. `kubernetes.io/os` and `/arch` cannot: they describe what
- * an image needs.
- */
-export const canNamePool = (label: string): boolean => !/^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/.test(label)
+/** Matches `kubernetes.io/os` and `kubernetes.io/arch`, also with the old prefix `beta.`. */
+const osOrArchLabelPattern = /^(?:beta\.)?kubernetes\.io\/(?:os|arch)$/
+
+/** Returns the label that usually holds the name of a node pool on a platform, or else the placeholder. */
+export function getPoolLabel(platform: Platform | null, mode: ClusterMode = {}): string {
+  const [usualProvisioner] = listKnownProvisioners(platform, mode)
+  return usualProvisioner?.pool ?? placeholderPoolLabel
+}
+
+/** Lists the provisioners that could be in use. On a platform without known labels, these are all of them. */
+export const listNodeManagers = (
+  platform: Platform | null,
+  mode: ClusterMode = {},
+): readonly NodeProvisioner[] =>
+  hasKnownNodeLabels(platform) ? listKnownProvisioners(platform, mode) : provisioners
+
+export const hasKnownNodeLabels = (platform: Platform | null): boolean =>
+  listKnownProvisioners(platform).length > 0
+
+/** Any label can identify a node pool, except those for the system and processor that an image needs. */
+export const canNamePool = (label: string): boolean => !osOrArchLabelPattern.test(label)
+
+function listKnownProvisioners(
+  platform: Platform | null,
+  { isAutoMode }: ClusterMode = {},
+): readonly NodeProvisioner[] {
+  if (platform === null) return []
+  if (isAutoMode) return provisioners.filter(({ autoModePlatform }) => autoModePlatform === platform)
+  return provisioners.filter(({ platforms }) => platforms.includes(platform))
+}

@@ -1,22 +1,28 @@
-import { type Defect, defects, isAffected } from './defects.ts'
+import { type AffectedVersions, defects, isAffected } from './defects.ts'
 
-// Lists what patch releases changed in the chart's templates. Most changes were copied to several minor
-// versions, so each is described once, as the behaviour before it, and the templates ask for it by name.
-// Changes that came only with a minor version are in the overlays (`render/v0.NN.ts`).
+// Lists what patch versions changed in the chart's templates. Most changes were copied to several minor
+// versions, so each is described once, as the behaviour before it, and the templates ask for it by its ID.
+// Changes that came only with a minor version are in `render/v0.NN.ts`.
 
 /**
- * The releases that have each behaviour, written as for defects. Source: chart/templates at every tag of
- * loft-sh/vcluster from v0.20.0 to v0.36.1.
+ * A behaviour lasts from the chart version `since`, or from the start, until `fixedIn`, which lists the first
+ * patch without it for each minor version. Source: chart/templates at every tag of loft-sh/vcluster from
+ * v0.20.0 to v0.36.1.
  */
 const oldBehaviours = {
   /** `headlessService.enabled` can turn off the headless Service of deployed etcd. */
   'optional-etcd-headless-service': { fixedIn: ['0.20.6', '0.21.2'] },
-  /** The control plane's network policy looks for the host's DNS by the label of the virtual cluster's. */
+  /**
+   * The control plane's network policy selects the host's DNS pods with the label of the virtual cluster's
+   * DNS.
+   */
   'wrong-host-dns-label': { since: '0.22.0', fixedIn: ['0.22.2'] },
   'probes-without-timeout': { fixedIn: ['0.22.5'] },
   /** The ServiceMonitor reads only the API server, and no label tells the Service from the headless one. */
   'basic-service-monitor': { fixedIn: ['0.22.5', '0.23.2'] },
-  /** The binding for the platform key names the account in the Secret's namespace, not in the release's. */
+  /**
+   * The binding for the platform key expects the service account in the namespace of the Secret with the key.
+   */
   'platform-key-binding': defects['platform-key-binding'],
   /** The init container copies Kubernetes with `cp -a`, not `cp -r`. */
   'copy-preserves-attributes': { fixedIn: ['0.26.1', '0.27.1'] },
@@ -32,10 +38,10 @@ const oldBehaviours = {
   'netpol-api-blocked': defects['netpol-api-blocked'],
   /** The policies for workloads and DNS are created even with private nodes, where they have no effect. */
   'workload-policies-with-private-nodes': { since: '0.31.0', fixedIn: ['0.33.2'] },
-} as const satisfies Record<string, Pick<Defect, 'since' | 'fixedIn'>>
+} as const satisfies Record<string, AffectedVersions>
 
-/** Checks whether the templates of the release that is being rendered have an old behaviour. */
+/** Checks whether the chart version that is being rendered has an old behaviour. */
 export const hasOldBehaviour = (
   { templatesVersion }: { readonly templatesVersion: string },
-  name: keyof typeof oldBehaviours,
-): boolean => isAffected(oldBehaviours[name], templatesVersion)
+  behaviourId: keyof typeof oldBehaviours,
+): boolean => isAffected(oldBehaviours[behaviourId], templatesVersion)

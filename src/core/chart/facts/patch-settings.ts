@@ -1,6 +1,6 @@
 /**
- * Settings that came with a patch release: earlier ones of the same minor version reject them. Source: the
- * release notes of vCluster.
+ * Settings that a patch version of the chart added. Earlier patches of the same minor version reject them.
+ * Source: the release notes of vCluster.
  */
 export const patchSettings: readonly { readonly path: string; readonly since: string }[] = [
   { path: 'controlPlane.serviceMonitor.interval', since: '0.37.3' },
@@ -9,8 +9,8 @@ export const patchSettings: readonly { readonly path: string; readonly since: st
 ]
 
 /**
- * The only setting that a patch release has removed, with those releases. Source: chart/values.schema.json at
- * each tag of loft-sh/vcluster.
+ * The only setting that a patch version of the chart has removed. Earlier patches of the same minor version
+ * accept it as a boolean. Source: chart/values.schema.json at each tag of loft-sh/vcluster.
  */
 export const removedInPatch = {
   path: 'controlPlane.backingStore.etcd.deploy.headlessService.enabled',

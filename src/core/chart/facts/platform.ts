@@ -1,7 +1,6 @@
-/**
- * The platforms on which a host cluster can run. This file records what a new cluster on each of them
- * includes.
- */
+// Records what a new host cluster includes on each platform. Here, a platform is a cloud or a Kubernetes
+// distribution, not the product vCluster Platform.
+
 export const platformIds = [
   'eks',
   'gke',
@@ -24,14 +23,13 @@ interface PlatformFacts {
    * one zone.
    */
   readonly isCloud?: true
-  /** The default storage class, or null if there is none. */
+  /** This is null if a new cluster has no default. */
   readonly defaultClass?: string | null
-  /** The storage classes that it creates. */
   readonly classes?: readonly string[]
-  /** The class for etcd, which the user may have to create. */
+  /** The storage class for etcd, which the user may have to create. */
   readonly fastClass?: string
   readonly hasLoadBalancer?: boolean
-  /** The class of its Ingress controller; null if it has none. */
+  /** This is null if a new cluster has no Ingress controller. */
   readonly ingressClass?: string | null
 }
 
@@ -40,7 +38,7 @@ interface PlatformFacts {
  * 0.32.
  * @checked 2026-12-25
  */
-const platforms: Readonly<Record<Platform, PlatformFacts>> = {
+const factsByPlatform: Readonly<Record<Platform, PlatformFacts>> = {
   eks: { isCloud: true, defaultClass: null, classes: ['gp2'], fastClass: 'gp3' },
   gke: {
     isCloud: true,
@@ -51,9 +49,14 @@ const platforms: Readonly<Record<Platform, PlatformFacts>> = {
   aks: {
     isCloud: true,
     defaultClass: 'default',
-    classes: 'default managed managed-csi managed-premium managed-csi-premium managed-csi-premium-v2'.split(
-      ' ',
-    ),
+    classes: [
+      'default',
+      'managed',
+      'managed-csi',
+      'managed-premium',
+      'managed-csi-premium',
+      'managed-csi-premium-v2',
+    ],
     fastClass: 'managed-csi-premium',
   },
   openshift: {},
@@ -72,57 +75,66 @@ const platforms: Readonly<Record<Platform, PlatformFacts>> = {
 }
 
 /** Returns what a new cluster of a platform includes. Without a platform, nothing is known. */
-export const getPlatformFacts = (platform: Platform | null): PlatformFacts => platforms[platform ?? 'other']
+export const getPlatformFacts = (platform: Platform | null): PlatformFacts =>
+  factsByPlatform[platform ?? 'other']
 
 /**
- * The first Kubernetes versions that have a class, or no longer have ingress-nginx. GKE needs the build
- * gke.1290000 of its version.
+ * The Kubernetes versions from which the platforms changed what a new cluster includes.
  * Source: GKE manual, "About Hyperdisk for GKE"; azure-aks-docs concepts-storage.md,
  * app-routing-gateway-api.md; rke2-docs ingress_migration.md.
  * @checked 2026-12-25
  */
 export const firstKubernetesVersions = {
+  /** For `dynamic-rwo`, GKE needs at least the build 1.35.3-gke.1290000. */
   classes: { 'dynamic-rwo': '1.35.3', 'managed-csi-premium-v2': '1.35' } as Readonly<Record<string, string>>,
+  /** From this version, the storage classes of AKS create zone-redundant disks. */
   zoneRedundantDisks: '1.29',
   withoutNginx: '1.36',
 }
 
-/**
- * Checks whether a version is known to be older than another. A version without a patch number counts as its
- * latest patch release.
- */
-export function isOlderKubernetesVersion(version: string | null, otherVersion: string): boolean {
-  const [minor, patch] = parseKubernetesVersion(version ?? '')
-  const [otherMinor, otherPatch] = parseKubernetesVersion(otherVersion)
-  return minor < otherMinor || (minor === otherMinor && patch < otherPatch)
-}
-
-/** Returns NaN for a missing number, so that it compares as neither older nor newer. */
-function parseKubernetesVersion(version: string): readonly [minor: number, patch: number] {
-  const [, minor, patch] = /^v?1\.(\d+)(?:\.(\d+))?/.exec(version) ?? []
-  return [Number(minor), Number(patch)]
-}
-
-/**
- * If a platform creates a storage class only in a newer Kubernetes version than the given one, returns that
- * version. Otherwise returns null.
- */
-export function findVersionRequiredForClass(
-  name: string,
-  platform: Platform | null,
-  version: string | null,
-): string | null {
-  const firstVersion = getPlatformFacts(platform).classes?.includes(name)
-    ? firstKubernetesVersions.classes[name]
-    : undefined
-  return firstVersion !== undefined && isOlderKubernetesVersion(version, firstVersion) ? firstVersion : null
-}
+/** Matches the start of `1.35` or `v1.35.3-gke.1290000`. */
+const kubeVersionPattern = /^v?1\.(?<minor>\d+)(?:\.(?<patch>\d+))?/
 
 /** Checks whether the platform creates a storage class. An unknown version counts as a current one. */
-export const isBuiltInStorageClass = (
-  name: string,
+export function isBuiltInStorageClass(
+  className: string,
   platform: Platform | null,
-  version: string | null,
-): boolean =>
-  getPlatformFacts(platform).classes?.includes(name) === true &&
-  findVersionRequiredForClass(name, platform, version) === null
+  kubeVersion: string | null,
+): boolean {
+  if (!getPlatformFacts(platform).classes?.includes(className)) return false
+  return findVersionRequiredForClass(className, platform, kubeVersion) === null
+}
+
+/**
+ * If `kubeVersion` is too old for the platform to create a storage class, returns the version that it needs.
+ * Otherwise returns null.
+ */
+export function findVersionRequiredForClass(
+  className: string,
+  platform: Platform | null,
+  kubeVersion: string | null,
+): string | null {
+  if (!getPlatformFacts(platform).classes?.includes(className)) return null
+  const requiredVersion = firstKubernetesVersions.classes[className]
+  if (requiredVersion === undefined) return null
+  return isOlderKubernetesVersion(kubeVersion, requiredVersion) ? requiredVersion : null
+}
+
+/**
+ * Checks whether a version is known to be older than another. Patch numbers count only if both versions have
+ * one, so `1.35` is not older than `1.35.3`.
+ */
+export function isOlderKubernetesVersion(version: string | null, otherVersion: string): boolean {
+  const numbers = parseVersionNumbers(version ?? '')
+  const otherNumbers = parseVersionNumbers(otherVersion)
+  if (!numbers || !otherNumbers) return false
+  if (numbers.minor !== otherNumbers.minor) return numbers.minor < otherNumbers.minor
+  if (numbers.patch === null || otherNumbers.patch === null) return false
+  return numbers.patch < otherNumbers.patch
+}
+
+function parseVersionNumbers(version: string): { minor: number; patch: number | null } | null {
+  const { minor, patch } = kubeVersionPattern.exec(version)?.groups ?? {}
+  if (minor === undefined) return null
+  return { minor: Number(minor), patch: patch === undefined ? null : Number(patch) }
+}

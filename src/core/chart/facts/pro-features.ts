@@ -21,19 +21,19 @@ export interface ProFeature {
   readonly name: string
   /** The value that enables it: `true`, or a non-empty string, list or map. `*` matches any key. */
   readonly path: Path
-  /** First and last chart minor version in which it needs a licence, as numbers. */
+  /** The chart minor versions in which it needs a licence, as numbers: 20 means 0.20. */
   readonly since: number
   readonly until: number
   readonly tier: Tier
-  /** The open-source build exits at startup if it is enabled. */
+  /** If this is true, the open-source image exits at startup when the feature is enabled. */
   readonly isRejected: boolean
-  /** An alternative that needs no licence. */
-  readonly instead?: string
+  /** A sentence that follows the message about the licence, and names an alternative that needs none. */
+  readonly freeAlternative?: string
 }
 
-type FeatureOptions = Partial<Pick<ProFeature, 'until' | 'isRejected' | 'instead'>>
+type FeatureOptions = Partial<Pick<ProFeature, 'until' | 'isRejected' | 'freeAlternative'>>
 
-/** `since` is a chart minor version as a number: 20 means 0.20. */
+/** Unless the options say otherwise, a feature needs the Pro image, and has no last chart version. */
 const defineFeature = (
   name: string,
   path: string,
@@ -57,7 +57,7 @@ const defineFeature = (
  */
 export const proFeatures: readonly ProFeature[] = [
   defineFeature('Embedded etcd', 'controlPlane.backingStore.etcd.embedded.enabled', 20, 'free', {
-    instead: 'Deployed etcd needs none.',
+    freeAlternative: 'Deployed etcd needs none.',
   }),
   defineFeature(
     'A database connector',
@@ -69,15 +69,15 @@ export const proFeatures: readonly ProFeature[] = [
     },
   ),
   defineFeature('An external database', 'controlPlane.backingStore.database.external.enabled', 20, 'prod', {
-    instead: 'Deployed etcd needs none.',
+    freeAlternative: 'Deployed etcd needs none.',
   }),
   defineFeature('Embedded CoreDNS', 'controlPlane.coredns.embedded', 20, 'free', {
-    instead: 'CoreDNS in its own pods needs none.',
+    freeAlternative: 'CoreDNS in its own pods needs none.',
   }),
   defineFeature('networking.resolveDNS', 'networking.resolveDNS', 20, 'free', { isRejected: false }),
   defineFeature('The central host path mapper', 'controlPlane.hostPathMapper.central', 20, 'free', {
     isRejected: false,
-    instead: 'One mapper for each virtual cluster needs none.',
+    freeAlternative: 'One mapper for each virtual cluster needs none.',
   }),
   ...['validatingWebhooks', 'mutatingWebhooks'].map((kind) =>
     defineFeature('Central admission', `policies.centralAdmission.${kind}`, 20, 'scale', {
@@ -123,23 +123,25 @@ export const proFeatures: readonly ProFeature[] = [
   defineFeature('Sleep', 'experimental.sleepMode.enabled', 22, 'dev', {
     until: 23,
     isRejected: false,
-    instead: 'Use "vcluster pause" instead.',
+    freeAlternative: 'Use "vcluster pause" instead.',
   }),
   defineFeature('Sleep', 'sleepMode.enabled', 24, 'dev', {
     until: 31,
-    instead: 'Use "vcluster pause" instead.',
+    freeAlternative: 'Use "vcluster pause" instead.',
   }),
-  defineFeature('Sleep', 'sleep', 32, 'dev', { instead: 'Use "vcluster pause" instead.' }),
+  defineFeature('Sleep', 'sleep', 32, 'dev', { freeAlternative: 'Use "vcluster pause" instead.' }),
   defineFeature('Scheduled snapshots', 'snapshots', 32, 'prod', {
-    instead: 'Use "vcluster snapshot" instead.',
+    freeAlternative: 'Use "vcluster snapshot" instead.',
   }),
-  defineFeature('Scheduled deletion', 'deletion', 32, 'dev', { instead: 'Use "vcluster delete" instead.' }),
+  defineFeature('Scheduled deletion', 'deletion', 32, 'dev', {
+    freeAlternative: 'Use "vcluster delete" instead.',
+  }),
   defineFeature('A connection to vCluster Platform', 'platform', 32, 'free'),
   defineFeature('The External Secrets integration', 'integrations.externalSecrets.enabled', 21, 'dev'),
   defineFeature('The cert-manager integration', 'integrations.certManager.enabled', 22, 'dev'),
   defineFeature('The Istio integration', 'integrations.istio.enabled', 25, 'prod'),
   defineFeature('The KubeVirt integration', 'integrations.kubeVirt.enabled', 21, 'scale'),
-  // The open-source build has no check for these.
+  // The open-source image has no check for these.
   defineFeature('The Argo CD integration', 'integrations.argoCD.enabled', 35, 'dev', { isRejected: false }),
   defineFeature('The Netris integration', 'integrations.netris.enabled', 30, 'scale', { isRejected: false }),
 ]
@@ -152,64 +154,30 @@ export const fipsFeature = defineFeature('FIPS', 'controlPlane.statefulSet.image
   isRejected: false,
 })
 
-function listVersionFeatures(minor: string): readonly ProFeature[] {
-  const minorNumber = Number(minor.split('.')[1])
-  return proFeatures.filter(({ since, until }) => since <= minorNumber && minorNumber <= until)
+/**
+ * Finds the Pro feature that a setting, or a part of one (`sleep.auto.afterInactivity`), would enable in a
+ * chart minor version such as `0.36`.
+ */
+export function findEnabledProFeature(path: Path, minorVersion: string): ProFeature | undefined {
+  return listFeaturesOfVersion(minorVersion).find((feature) => matchesWildcardPrefix(path, feature.path))
 }
 
-const startsWith = (path: Path, prefix: Path): boolean =>
-  prefix.length <= path.length && prefix.every((key, index) => key === '*' || key === path[index])
-
 /**
- * Finds the Pro feature that a setting, or a part of one (`sleep.auto.afterInactivity`), enables in a chart
- * minor version (`0.36`).
- */
-export const findEnabledProFeature = (path: Path, minor: string): ProFeature | undefined =>
-  listVersionFeatures(minor).find((proFeature) => startsWith(path, proFeature.path))
-
-/**
- * Like `findEnabledProFeature`, but also matches the siblings of an `enabled` switch: `privateNodes.vpn`
+ * Like `findProFeatureOfSetting`, but also matches the siblings of an `enabled` switch: `privateNodes.vpn`
  * belongs to private nodes.
  */
-export const findRelatedProFeature = (path: Path, minor: string): ProFeature | undefined =>
-  listVersionFeatures(minor).find((proFeature) =>
-    startsWith(path, proFeature.path.at(-1) === 'enabled' ? proFeature.path.slice(0, -1) : proFeature.path),
-  )
+export function findRelatedProFeature(path: Path, minorVersion: string): ProFeature | undefined {
+  return listFeaturesOfVersion(minorVersion).find((feature) => {
+    const sectionPath = feature.path.at(-1) === 'enabled' ? feature.path.slice(0, -1) : feature.path
+    return matchesWildcardPrefix(path, sectionPath)
+  })
+}
 
-const defineResource = (name: string, integration: string, ...switches: readonly string[]) => ({
-  name,
-  integration,
-  /** Switches below the integration; the resource is synced if one of them is enabled. */
-  switches,
-})
+function listFeaturesOfVersion(minorVersion: string): readonly ProFeature[] {
+  const chartMinor = Number(minorVersion.split('.')[1])
+  return proFeatures.filter((feature) => feature.since <= chartMinor && chartMinor <= feature.until)
+}
 
-/**
- * Custom resources that an integration syncs, which therefore must not also be listed as custom resources.
- * Source: pkg/config/validation.go of loft-sh/vcluster.
- */
-export const integrationResources = [
-  defineResource('certificates.cert-manager.io', 'certManager', 'sync.toHost.certificates'),
-  defineResource('clusterissuers.cert-manager.io', 'certManager', 'sync.fromHost.clusterIssuers'),
-  defineResource('clustersecretstores.external-secrets.io', 'externalSecrets', 'sync.clusterStores'),
-  defineResource('datavolumes.cdi.kubevirt.io', 'kubeVirt', 'sync.dataVolumes'),
-  defineResource('destinationrules.networking.istio.io', 'istio', 'sync.toHost.destinationRules'),
-  defineResource(
-    'externalsecrets.external-secrets.io',
-    'externalSecrets',
-    'sync.externalSecrets',
-    'sync.toHost.externalSecrets',
-  ),
-  defineResource('gateways.networking.istio.io', 'istio', 'sync.toHost.gateways'),
-  defineResource('issuers.cert-manager.io', 'certManager', 'sync.toHost.issuers'),
-  defineResource('secretstores.external-secrets.io', 'externalSecrets', 'sync.stores', 'sync.toHost.stores'),
-  defineResource('virtualmachineclones.clone.kubevirt.io', 'kubeVirt', 'sync.virtualMachineClones'),
-  defineResource(
-    'virtualmachineinstancemigrations.kubevirt.io',
-    'kubeVirt',
-    'sync.virtualMachineInstanceMigrations',
-  ),
-  defineResource('virtualmachineinstances.kubevirt.io', 'kubeVirt', 'sync.virtualMachineInstances'),
-  defineResource('virtualmachinepools.pool.kubevirt.io', 'kubeVirt', 'sync.virtualMachinePools'),
-  defineResource('virtualmachines.kubevirt.io', 'kubeVirt', 'sync.virtualMachines'),
-  defineResource('virtualservices.networking.istio.io', 'istio', 'sync.toHost.virtualServices'),
-]
+function matchesWildcardPrefix(path: Path, prefix: Path): boolean {
+  return prefix.length <= path.length && prefix.every((key, index) => key === '*' || key === path[index])
+}

@@ -15,10 +15,11 @@ export type StorageKind = 'ssd' | 'ssd-burst' | 'hdd' | 'net-block' | 'net-file'
  */
 type Confidence = 'high' | 'medium' | 'low'
 
-interface StorageClassFact {
-  /** Platforms that this fact applies to; empty for software that runs anywhere. */
+/** Storage classes that have the same kind of storage behind them. */
+interface KnownClasses {
+  /** This is empty for software that runs anywhere. */
   readonly platforms: readonly Platform[]
-  /** Exact name, or a prefix that ends with `*`. */
+  /** Each is an exact name, or a prefix that ends with `*`. */
   readonly names: readonly string[]
   readonly kind: StorageKind
   readonly confidence: Confidence
@@ -30,13 +31,13 @@ const aks: readonly Platform[] = ['aks']
 const openshift: readonly Platform[] = ['openshift']
 const anyPlatform: readonly Platform[] = []
 
-function defineClass(
+function defineClasses(
   platforms: readonly Platform[],
-  names: string,
+  spaceSeparatedNames: string,
   kind: StorageKind,
   confidence: Confidence,
-): StorageClassFact {
-  return { platforms, names: names.split(' '), kind, confidence }
+): KnownClasses {
+  return { platforms, names: spaceSeparatedNames.split(' '), kind, confidence }
 }
 
 /**
@@ -45,93 +46,77 @@ function defineClass(
  * projects.
  * @checked 2026-12-25
  */
-const storageClasses: readonly StorageClassFact[] = [
-  defineClass(eks, 'gp3 ebs-gp3', 'ssd', 'medium'), // You create it; 3000 IOPS and 125 MB/s at any size
-  defineClass(eks, 'gp2', 'ssd-burst', 'high'), // Comes with EKS; 3 IOPS per GiB, no default class since 1.30
-  defineClass(eks, 'ebs-csi-default-sc', 'ssd', 'medium'), // gp3, created by the EBS driver chart on request
-  defineClass(eks, 'auto-ebs-sc', 'ssd', 'low'), // You create it on EKS Auto Mode
-  defineClass(eks, 'io1 io2', 'ssd', 'medium'), // You create it; provisioned IOPS
-  defineClass(eks, 'st1 sc1 standard', 'hdd', 'medium'), // Hard disks
-  defineClass(eks, 'efs efs-sc', 'net-file', 'medium'), // NFS
-  defineClass(gke, 'dynamic-rwo', 'ssd', 'high'), // Comes with GKE 1.35.3 and later; Hyperdisk or persistent disk, by node
-  defineClass(gke, 'premium-rwo', 'ssd', 'high'), // Comes with GKE; SSD persistent disk
-  defineClass(gke, 'standard-rwo', 'ssd', 'high'), // Comes with GKE; balanced persistent disk, the usual default
-  defineClass(gke, 'standard', 'hdd', 'high'), // Comes with GKE; the old class, on hard disks
-  defineClass(gke, 'standard-rwx premium-rwx enterprise-rwx zonal-rwx', 'net-file', 'high'), // Filestore
-  defineClass(gke, 'hyperdisk-*', 'ssd', 'low'), // You create it
-  defineClass(gke, 'pd-ssd pd-balanced', 'ssd', 'medium'), // A disk type; you create a class with this name
-  defineClass(gke, 'pd-standard', 'hdd', 'medium'), // A disk type; you create a class with this name
-  defineClass(aks, 'managed-csi-premium managed-premium managed-csi-premium-v2', 'ssd', 'high'), // Comes with AKS; Premium SSD
-  defineClass(aks, 'managed-csi managed default', 'ssd', 'high'), // Comes with AKS; Standard SSD
-  defineClass(aks, 'azurefile azurefile-csi', 'net-file', 'high'), // SMB on standard storage
-  defineClass(aks, 'azurefile-premium azurefile-csi-premium', 'net-file', 'high'), // SMB on SSD, still a file share
-  defineClass(aks, 'azureblob-nfs-premium azureblob-fuse-premium', 'object', 'high'), // Object storage
-  defineClass(openshift, 'ocs-storagecluster-ceph-rbd', 'net-block', 'high'), // Comes with OpenShift Data Foundation
-  defineClass(openshift, 'ocs-storagecluster-cephfs', 'net-file', 'high'), // CephFS
-  defineClass(openshift, 'gp3-csi ssd-csi managed-csi', 'ssd', 'medium'), // Created by the storage operator on a cloud
-  defineClass(openshift, 'gp2-csi', 'ssd-burst', 'medium'), // Created by the storage operator on AWS
-  defineClass(openshift, 'standard-csi', 'hdd', 'low'), // Default on Google Cloud and OpenStack
-  defineClass(openshift, 'thin-csi', 'net-block', 'medium'), // vSphere; depends on the datastore
-  defineClass(['kind'], 'standard hostpath', 'local', 'high'), // A directory on the node
-  defineClass(anyPlatform, 'local-path microk8s-hostpath', 'local', 'high'), // A directory on the node
-  defineClass(anyPlatform, 'openebs-hostpath openebs-device openebs-lvmpv openebs-zfspv', 'local', 'medium'), // Bound to a node
-  defineClass(anyPlatform, 'mayastor openebs-single-replica', 'net-block', 'medium'), // NVMe over TCP
-  defineClass(anyPlatform, 'longhorn longhorn-static', 'net-block', 'high'), // Replicated; one replica is enough under etcd
-  defineClass(anyPlatform, 'rook-ceph-block ceph-block csi-rbd-sc', 'net-block', 'medium'), // Ceph block devices
-  defineClass(anyPlatform, 'rook-cephfs ceph-filesystem csi-cephfs-sc', 'net-file', 'medium'), // CephFS
-  defineClass(anyPlatform, 'nfs-client nfs-csi nfs', 'net-file', 'medium'), // NFS
-  defineClass(anyPlatform, 'smb glusterfs* juicefs*', 'net-file', 'low'), // A file protocol
-  defineClass(anyPlatform, 's3*', 'object', 'low'), // Object storage
-  defineClass(anyPlatform, 'thin vsphere-*', 'net-block', 'low'), // Depends on the vSphere datastore
-  defineClass(anyPlatform, 'csi-cinder-* cinder-*', 'net-block', 'low'), // Depends on the OpenStack volume type
-  defineClass(anyPlatform, 'do-block-storage', 'ssd', 'medium'), // DigitalOcean volumes
-  defineClass(anyPlatform, 'linode-block-storage linode-block-storage-retain', 'ssd', 'medium'), // Linode volumes
-  defineClass(anyPlatform, 'hcloud-volumes', 'ssd', 'medium'), // Hetzner volumes
-  defineClass(anyPlatform, 'alicloud-disk-ssd alicloud-disk-essd', 'ssd', 'medium'), // Alibaba SSD disks
-  defineClass(anyPlatform, 'alicloud-disk-efficiency', 'hdd', 'medium'), // Alibaba disks as slow as hard disks
-  defineClass(anyPlatform, 'px-*', 'net-block', 'low'), // Portworx; depends on pool and profile
+const knownClasses: readonly KnownClasses[] = [
+  defineClasses(eks, 'gp3 ebs-gp3', 'ssd', 'medium'), // You create it; 3000 IOPS and 125 MB/s at any size
+  defineClasses(eks, 'gp2', 'ssd-burst', 'high'), // Comes with EKS; 3 IOPS per GiB, no default class since 1.30
+  defineClasses(eks, 'ebs-csi-default-sc', 'ssd', 'medium'), // gp3, created by the EBS driver chart on request
+  defineClasses(eks, 'auto-ebs-sc', 'ssd', 'low'), // You create it on EKS Auto Mode
+  defineClasses(eks, 'io1 io2', 'ssd', 'medium'), // You create it; provisioned IOPS
+  defineClasses(eks, 'st1 sc1 standard', 'hdd', 'medium'), // Hard disks
+  defineClasses(eks, 'efs efs-sc', 'net-file', 'medium'), // NFS
+  defineClasses(gke, 'dynamic-rwo', 'ssd', 'high'), // Comes with GKE 1.35.3 and later; Hyperdisk or persistent disk, by node
+  defineClasses(gke, 'premium-rwo', 'ssd', 'high'), // Comes with GKE; SSD persistent disk
+  defineClasses(gke, 'standard-rwo', 'ssd', 'high'), // Comes with GKE; balanced persistent disk, the usual default
+  defineClasses(gke, 'standard', 'hdd', 'high'), // Comes with GKE; the old class, on hard disks
+  defineClasses(gke, 'standard-rwx premium-rwx enterprise-rwx zonal-rwx', 'net-file', 'high'), // Filestore
+  defineClasses(gke, 'hyperdisk-*', 'ssd', 'low'), // You create it
+  defineClasses(gke, 'pd-ssd pd-balanced', 'ssd', 'medium'), // A disk type; you create a class with this name
+  defineClasses(gke, 'pd-standard', 'hdd', 'medium'), // A disk type; you create a class with this name
+  defineClasses(aks, 'managed-csi-premium managed-premium managed-csi-premium-v2', 'ssd', 'high'), // Comes with AKS; Premium SSD
+  defineClasses(aks, 'managed-csi managed default', 'ssd', 'high'), // Comes with AKS; Standard SSD
+  defineClasses(aks, 'azurefile azurefile-csi', 'net-file', 'high'), // SMB on standard storage
+  defineClasses(aks, 'azurefile-premium azurefile-csi-premium', 'net-file', 'high'), // SMB on SSD, still a file share
+  defineClasses(aks, 'azureblob-nfs-premium azureblob-fuse-premium', 'object', 'high'), // Object storage
+  defineClasses(openshift, 'ocs-storagecluster-ceph-rbd', 'net-block', 'high'), // Comes with OpenShift Data Foundation
+  defineClasses(openshift, 'ocs-storagecluster-cephfs', 'net-file', 'high'), // CephFS
+  defineClasses(openshift, 'gp3-csi ssd-csi managed-csi', 'ssd', 'medium'), // Created by the storage operator on a cloud
+  defineClasses(openshift, 'gp2-csi', 'ssd-burst', 'medium'), // Created by the storage operator on AWS
+  defineClasses(openshift, 'standard-csi', 'hdd', 'low'), // Default on Google Cloud and OpenStack
+  defineClasses(openshift, 'thin-csi', 'net-block', 'medium'), // vSphere; depends on the datastore
+  defineClasses(['kind'], 'standard hostpath', 'local', 'high'), // A directory on the node
+  defineClasses(anyPlatform, 'local-path microk8s-hostpath', 'local', 'high'), // A directory on the node
+  defineClasses(
+    anyPlatform,
+    'openebs-hostpath openebs-device openebs-lvmpv openebs-zfspv',
+    'local',
+    'medium',
+  ), // Bound to a node
+  defineClasses(anyPlatform, 'mayastor openebs-single-replica', 'net-block', 'medium'), // NVMe over TCP
+  defineClasses(anyPlatform, 'longhorn longhorn-static', 'net-block', 'high'), // Replicated; one replica is enough under etcd
+  defineClasses(anyPlatform, 'rook-ceph-block ceph-block csi-rbd-sc', 'net-block', 'medium'), // Ceph block devices
+  defineClasses(anyPlatform, 'rook-cephfs ceph-filesystem csi-cephfs-sc', 'net-file', 'medium'), // CephFS
+  defineClasses(anyPlatform, 'nfs-client nfs-csi nfs', 'net-file', 'medium'), // NFS
+  defineClasses(anyPlatform, 'smb glusterfs* juicefs*', 'net-file', 'low'), // A file protocol
+  defineClasses(anyPlatform, 's3*', 'object', 'low'), // Object storage
+  defineClasses(anyPlatform, 'thin vsphere-*', 'net-block', 'low'), // Depends on the vSphere datastore
+  defineClasses(anyPlatform, 'csi-cinder-* cinder-*', 'net-block', 'low'), // Depends on the OpenStack volume type
+  defineClasses(anyPlatform, 'do-block-storage', 'ssd', 'medium'), // DigitalOcean volumes
+  defineClasses(anyPlatform, 'linode-block-storage linode-block-storage-retain', 'ssd', 'medium'), // Linode volumes
+  defineClasses(anyPlatform, 'hcloud-volumes', 'ssd', 'medium'), // Hetzner volumes
+  defineClasses(anyPlatform, 'alicloud-disk-ssd alicloud-disk-essd', 'ssd', 'medium'), // Alibaba SSD disks
+  defineClasses(anyPlatform, 'alicloud-disk-efficiency', 'hdd', 'medium'), // Alibaba disks as slow as hard disks
+  defineClasses(anyPlatform, 'px-*', 'net-block', 'low'), // Portworx; depends on pool and profile
 ]
 
-type StorageVerdict = Pick<StorageClassFact, 'kind' | 'confidence'>
+type StorageClassification = Pick<KnownClasses, 'kind' | 'confidence'>
 
-/** Fallbacks for unknown names; the first match wins. */
-const namePatterns: readonly (readonly [RegExp, StorageKind])[] = [
-  [/s3|blob|fuse/, 'object'],
-  [/nfs|efs|smb|cifs|azurefile|cephfs|gluster|rwx|filestore/, 'net-file'],
-  [/hdd|sata|spinning|st1|sc1|magnetic|cold|archive|slow|bronze|pd-standard/, 'hdd'],
-  [/local|hostpath/, 'local'],
-  [/ssd|nvme|premium|fast|io1|io2|gp3|ultra|hyperdisk|balanced|gold|platinum/, 'ssd'],
+/** Words in an unknown name that hint at its kind of storage. The first match counts. */
+const nameHints: readonly { readonly pattern: RegExp; readonly kind: StorageKind }[] = [
+  { pattern: /s3|blob|fuse/, kind: 'object' },
+  { pattern: /nfs|efs|smb|cifs|azurefile|cephfs|gluster|rwx|filestore/, kind: 'net-file' },
+  { pattern: /hdd|sata|spinning|st1|sc1|magnetic|cold|archive|slow|bronze|pd-standard/, kind: 'hdd' },
+  { pattern: /local|hostpath/, kind: 'local' },
+  { pattern: /ssd|nvme|premium|fast|io1|io2|gp3|ultra|hyperdisk|balanced|gold|platinum/, kind: 'ssd' },
 ]
 
-function matchesName(fact: StorageClassFact, name: string): boolean {
-  return fact.names.some((pattern) =>
-    pattern.endsWith('*') ? name.startsWith(pattern.slice(0, -1)) : pattern === name,
-  )
-}
+/** Many platforms use these names, each for other storage. */
+const platformDependentNames = ['standard', 'default']
 
 /**
- * Returns the kind of storage behind a class, from its name and the platform. Returns null if the name is
- * unknown, or if its meaning depends on an unknown platform (`standard`).
+ * Maps a class on hard disks to an SSD class of the same cloud. `standard` is taken to mean GKE, which is the
+ * only cloud that creates a class with this name itself.
  */
-export function classifyStorageClass(name: string, platform: Platform | null): StorageVerdict | null {
-  const matchingFacts = storageClasses.filter((fact) => matchesName(fact, name))
-  const platformFact = matchingFacts.find((fact) => platform !== null && fact.platforms.includes(platform))
-  const generalFact = matchingFacts.find((fact) => fact.platforms.length === 0)
-  const [first, ...others] = matchingFacts
-  const unanimousFact = first && others.every((fact) => fact.kind === first.kind) ? first : undefined
-  // Many platforms use these two names, each for other storage.
-  const needsPlatform = name === 'standard' || name === 'default'
-  const bestFact = platformFact ?? generalFact ?? (needsPlatform ? undefined : unanimousFact)
-  if (bestFact) return { kind: bestFact.kind, confidence: bestFact.confidence }
-  const [, guessedKind] = namePatterns.find(([pattern]) => pattern.test(name.toLowerCase())) ?? []
-  return guessedKind ? { kind: guessedKind, confidence: 'low' } : null
-}
-
-/**
- * Hard disks whose name belongs to one cloud, with an SSD class of that cloud. Of the clouds, only GKE has a
- * class `standard`.
- */
-const ssdClassByHardDisk: ReadonlyMap<string, string> = new Map([
+const ssdClassByHardDiskClass: ReadonlyMap<string, string> = new Map([
   ['st1', 'gp3'],
   ['sc1', 'gp3'],
   ['standard', 'premium-rwo'],
@@ -141,8 +126,37 @@ const ssdClassByHardDisk: ReadonlyMap<string, string> = new Map([
   ['alicloud-disk-efficiency', 'alicloud-disk-essd'],
 ])
 
+/** Returns the kind of storage behind a class, or null if its name and the platform do not reveal it. */
+export function classifyStorageClass(
+  className: string,
+  platform: Platform | null,
+): StorageClassification | null {
+  const entry = findKnownClass(className, platform)
+  if (entry) return { kind: entry.kind, confidence: entry.confidence }
+  const hint = nameHints.find(({ pattern }) => pattern.test(className.toLowerCase()))
+  return hint ? { kind: hint.kind, confidence: 'low' } : null
+}
+
 /**
  * Returns an SSD class of the cloud that has this hard disk class, or undefined if the name does not reveal
  * the cloud.
  */
-export const findSsdAlternative = (hardDisk: string): string | undefined => ssdClassByHardDisk.get(hardDisk)
+export const findSsdAlternative = (hardDiskClass: string): string | undefined =>
+  ssdClassByHardDiskClass.get(hardDiskClass)
+
+function findKnownClass(className: string, platform: Platform | null): KnownClasses | undefined {
+  const entries = knownClasses.filter(({ names }) => names.some((pattern) => matchesName(pattern, className)))
+  const platformEntry = entries.find(({ platforms }) => platform !== null && platforms.includes(platform))
+  if (platformEntry) return platformEntry
+  const anyPlatformEntry = entries.find(({ platforms }) => platforms.length === 0)
+  if (anyPlatformEntry) return anyPlatformEntry
+  // Only other platforms know the name. It counts if it means the same on all of them.
+  if (platformDependentNames.includes(className)) return undefined
+  const [firstEntry] = entries
+  const doEntriesAgree = entries.every(({ kind }) => kind === firstEntry?.kind)
+  return doEntriesAgree ? firstEntry : undefined
+}
+
+function matchesName(pattern: string, className: string): boolean {
+  return pattern.endsWith('*') ? className.startsWith(pattern.slice(0, -1)) : pattern === className
+}

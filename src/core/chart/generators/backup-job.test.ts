@@ -97,14 +97,16 @@ test.each<[BackupSetting, string, string]>([
 })
 
 test.each([true, false])('a job stays unedited when its platform changes; OpenShift: %s', (isOpenShift) => {
-  const moved = setBackupUser(buildBackupJobManifest({ ...filled, isOpenShift: !isOpenShift }), isOpenShift)
+  const moved = setBackupUser(buildBackupJobManifest({ ...filled, isOpenShift: !isOpenShift }), {
+    isOpenShift,
+  })
   expect(moved).toBe(buildBackupJobManifest({ ...filled, isOpenShift }))
   expect(isUneditedManifest(moved)).toBe(true)
 })
 
 test.each(['runAsUser', 'fsGroup'])('a job with its own %s keeps it on OpenShift', (key) => {
   const own = buildBackupJobManifest(filled).replace(`${key}: 65532`, `${key}: 1000`)
-  expect(setBackupUser(own, true)).toBe(own)
+  expect(setBackupUser(own, { isOpenShift: true })).toBe(own)
 })
 
 test.each([

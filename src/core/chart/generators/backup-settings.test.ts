@@ -98,7 +98,7 @@ test('a provider of the user stays when the server changes', () => {
 
 test('a job that may run as root keeps its security context', () => {
   const own = toS3.replace('runAsNonRoot: true, ', '')
-  expect(setBackupUser(own, true)).toBe(own)
+  expect(setBackupUser(own, { isOpenShift: true })).toBe(own)
 })
 
 test.each([
@@ -121,11 +121,14 @@ test('GKE gets scratch space for 2 copies of a full store, unless the user has c
 })
 
 test('the node affinity of etcd is added once and removed again, and one of the user stays', () => {
-  const on = setBackupAffinity(toVolume, true)
+  const on = setBackupAffinity(toVolume, { shouldFollowEtcd: true })
   expect(inPod(on, 'affinity')).toEqual({ nodeAffinity: expect.stringContaining('affinity.nodeAffinity') })
-  expect([setBackupAffinity(on, true), setBackupAffinity(on, false)]).toEqual([on, toVolume])
+  expect([
+    setBackupAffinity(on, { shouldFollowEtcd: true }),
+    setBackupAffinity(on, { shouldFollowEtcd: false }),
+  ]).toEqual([on, toVolume])
   for (const key of ['affinity', '"affinity"']) {
     const own = toVolume.replace('restartPolicy', `${key}: {}\n          restartPolicy`)
-    expect(setBackupAffinity(own, true)).toBe(own)
+    expect(setBackupAffinity(own, { shouldFollowEtcd: true })).toBe(own)
   }
 })

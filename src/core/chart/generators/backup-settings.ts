@@ -1,4 +1,4 @@
-import type { Path } from '../../text/json.ts'
+import type { JsonObject, Path } from '../../text/json.ts'
 import {
   isManifestValueComputed,
   readEmbeddedManifest,
@@ -22,6 +22,7 @@ const templatePath = ['spec', 'jobTemplate', 'spec', 'template']
 const podPath = [...templatePath, 'spec']
 const securityContextPath = [...podPath, 'securityContext']
 
+/** The settings that are environment variables of the container that saves the backup. */
 const variableNames = {
   keep: 'KEEP',
   bucket: 'BUCKET',
@@ -30,42 +31,22 @@ const variableNames = {
   provider: 'RCLONE_S3_PROVIDER',
 }
 
-const readText = (manifest: string, path: Path): string =>
-  read.scalarAsString(readEmbeddedManifest(manifest).object, path)
-const readList = (manifest: string, path: Path) => read.list(readEmbeddedManifest(manifest).object, path)
-const hasValue = (manifest: string, path: Path): boolean =>
-  getAtPath(readEmbeddedManifest(manifest).object, path) !== undefined
-
-/** Returns the path of the list item with a name. If there is none, returns the path after the last item. */
-function findItemPath(manifest: string, list: Path, name: string): Path {
-  const names = readList(manifest, list).map((item) => read.string(item, ['name']))
-  return [...list, String(names.includes(name) ? names.lastIndexOf(name) : names.length)]
-}
-
-function findStoreContainerPath(manifest: string): Path {
-  const namedContainerPath = findItemPath(manifest, [...podPath, 'containers'], 'store')
-  return hasValue(manifest, namedContainerPath) ? namedContainerPath : [...podPath, 'containers', '0']
-}
-
-function findSettingPath(
-  manifest: string,
-  setting: 'schedule' | 'secret' | keyof typeof variableNames,
-): Path {
-  if (setting === 'schedule') return ['spec', 'schedule']
-  if (setting === 'secret') return [...findStoreContainerPath(manifest), 'envFrom']
-  return findItemPath(manifest, [...findStoreContainerPath(manifest), 'env'], variableNames[setting])
-}
-
-const readVariable = (manifest: string, setting: keyof typeof variableNames): string =>
-  readText(manifest, [...findSettingPath(manifest, setting), 'value'])
+type VariableSetting = keyof typeof variableNames
 
 /** Matches the line with `claimName`, unless it is commented out. */
-const claimLine = /^(?! *#).*\bclaimName\b.*/m
+const claimLinePattern = /^(?! *#).*\bclaimName\b.*/m
 /**
  * Matches ` # size: 20Gi` in that line. The claim is not among the manifests, so only this comment records
  * its size.
  */
-const sizeComment = / # ?size: *(\d\S*)/
+const sizeCommentPattern = / # ?size: *(?<size>\d\S*)/
+
+const fixedUserId = 65532
+
+const etcdAffinityLine = 'affinity: {nodeAffinity: {{ toJson $etcd.scheduling.affinity.nodeAffinity }}}'
+const affinityKeyPattern = /\baffinity"?:/
+/** Matches the start of the line that gives the job the node selector of etcd. */
+const etcdNodeSelectorPattern = /^(?<indent> +)nodeSelector: \{\{ toJson \$etcd/m
 
 /**
  * Checks whether a manifest is our backup job. A job that cannot be parsed still counts, so that the form
@@ -74,121 +55,197 @@ const sizeComment = / # ?size: *(\d\S*)/
 export function isBackupJob(manifest: string): boolean {
   if (!manifest.includes(backupAppLabel)) return false
   const { kind, object } = readEmbeddedManifest(manifest)
-  const app = readText(manifest, [...templatePath, 'metadata', 'labels', 'app'])
-  return kind === 'CronJob' && (!object || app === backupAppLabel)
+  if (kind !== 'CronJob') return false
+  if (!object) return true
+  return readScalar(manifest, [...templatePath, 'metadata', 'labels', 'app']) === backupAppLabel
 }
 
-/** Reads the settings from the CronJob. */
 export function readBackupJob(manifest: string): BackupJob {
-  // If the job cannot be parsed, its text decides.
-  const isS3 = readEmbeddedManifest(manifest).object
-    ? hasValue(manifest, findSettingPath(manifest, 'bucket'))
-    : manifest.includes(variableNames.bucket)
-  const secrets = readList(manifest, findSettingPath(manifest, 'secret')).map((source) =>
-    read.scalarAsString(source, ['secretRef', 'name']),
-  )
+  const hasFixedUser = hasValue(manifest, [...securityContextPath, 'runAsUser'])
   return {
-    storage: isS3 ? 's3' : 'volume',
-    schedule: readText(manifest, findSettingPath(manifest, 'schedule')),
+    storage: hasBucketVariable(manifest) ? 's3' : 'volume',
+    schedule: readScalar(manifest, findSettingPath(manifest, 'schedule')),
     keep: readVariable(manifest, 'keep'),
-    size: claimLine.exec(manifest)?.[0].match(sizeComment)?.[1] ?? '',
+    size: readVolumeSize(manifest),
     bucket: readVariable(manifest, 'bucket'),
     endpoint: readVariable(manifest, 'endpoint'),
     region: readVariable(manifest, 'region'),
-    secret: secrets.find(Boolean) ?? '',
-    isOpenShift: !hasValue(manifest, [...securityContextPath, 'runAsUser']),
+    secret: readSecretName(manifest),
+    // We leave out the fixed user only for OpenShift.
+    isOpenShift: !hasFixedUser,
   }
+}
+
+function hasBucketVariable(manifest: string): boolean {
+  const canBeParsed = Boolean(readEmbeddedManifest(manifest).object)
+  if (!canBeParsed) return manifest.includes(variableNames.bucket)
+  return hasValue(manifest, findSettingPath(manifest, 'bucket'))
+}
+
+function readVolumeSize(manifest: string): string {
+  const [claimLine = ''] = claimLinePattern.exec(manifest) ?? []
+  return sizeCommentPattern.exec(claimLine)?.groups?.['size'] ?? ''
+}
+
+function readSecretName(manifest: string): string {
+  const envSources = readList(manifest, findSettingPath(manifest, 'secret'))
+  const secretNames = envSources.map((source) => read.scalarAsString(source, ['secretRef', 'name']))
+  return secretNames.find((name) => name !== '') ?? ''
 }
 
 /** Returns the image that takes the snapshot if the user has replaced etcd's image, and otherwise null. */
 export function findCustomSnapshotImage(manifest: string): string | null {
-  const path = [...findItemPath(manifest, [...podPath, 'initContainers'], 'snapshot'), 'image']
-  return isManifestValueComputed(manifest, path) ? null : readText(manifest, path) || null
+  const imagePath = [...findNamedItemPath(manifest, [...podPath, 'initContainers'], 'snapshot'), 'image']
+  if (isManifestValueComputed(manifest, imagePath)) return null
+  return readScalar(manifest, imagePath) || null
 }
 
 /**
- * Checks whether a setting can be neither judged nor edited, because it comes from a template or a ConfigMap,
- * for example.
+ * Checks whether the text of the manifest does not reveal a setting, because it comes from a template or a
+ * ConfigMap, for example. Such a setting can be neither checked nor edited.
  */
 export function isBackupSettingLocked(manifest: string, setting: BackupSetting): boolean {
-  if (setting === 'size') return !claimLine.test(manifest)
+  if (setting === 'size') return !claimLinePattern.test(manifest)
   const path = findSettingPath(manifest, setting)
   if (isManifestValueComputed(manifest, path)) return true
   if (setting === 'schedule') return false
-  // The form can edit only a single source, which must be a Secret.
-  if (setting === 'secret')
-    return readList(manifest, path).some((source, index) => index > 0 || !getAtPath(source, ['secretRef']))
-  const envPath = path.slice(0, -1)
-  return hasValue(manifest, [...path, 'valueFrom']) || readList(manifest, envPath).length === 0
+  if (setting === 'secret') {
+    // The form can edit only a single source, which must be a Secret.
+    const envSources = readList(manifest, path)
+    return envSources.length > 1 || envSources.some((source) => !getAtPath(source, ['secretRef']))
+  }
+  const isReference = hasValue(manifest, [...path, 'valueFrom'])
+  // Our job always has variables. If none can be read, there is no list to add one to.
+  const hasNoVariables = readList(manifest, path.slice(0, -1)).length === 0
+  return isReference || hasNoVariables
 }
-
-const setVariable = (manifest: string, setting: keyof typeof variableNames, value: string): string =>
-  setManifestValue(manifest, findSettingPath(manifest, setting), { name: variableNames[setting], value })
 
 /** Changes one setting, and leaves the other lines as they are. */
 export function setBackupSetting(manifest: string, setting: BackupSetting, text: string): string {
-  const job = readBackupJob(manifest)
-  if (job[setting] === text || isBackupSettingLocked(manifest, setting)) return manifest
-  if (setting === 'size')
-    return manifest.replace(
-      claimLine,
-      (line) => line.replace(sizeComment, '') + (text ? ` # size: ${text}` : ''),
-    )
-  const path = findSettingPath(manifest, setting)
-  if (setting === 'schedule') return setManifestValue(manifest, path, text)
-  if (setting === 'secret') {
-    const isRenamed = job.secret !== '' && text !== ''
-    if (isRenamed) return setManifestValue(manifest, [...path, '0', 'secretRef', 'name'], text)
-    const sources = text ? [{ secretRef: { name: text } }] : []
-    return setManifestValue(manifest, path, sources, formatSecretEnvSources(text))
-  }
-  const updatedManifest = setVariable(manifest, setting, text)
-  // The S3 provider follows the endpoint, unless the user chose one.
-  const hasOurProvider = readVariable(manifest, 'provider') === chooseS3Provider(job.endpoint)
-  return setting === 'endpoint' && hasOurProvider
-    ? setVariable(updatedManifest, 'provider', chooseS3Provider(text))
-    : updatedManifest
+  const oldText = readBackupJob(manifest)[setting]
+  if (oldText === text || isBackupSettingLocked(manifest, setting)) return manifest
+  if (setting === 'size') return setVolumeSize(manifest, text)
+  if (setting === 'schedule') return setManifestValue(manifest, findSettingPath(manifest, setting), text)
+  if (setting === 'secret') return setSecretName(manifest, text)
+  if (setting === 'endpoint') return setEndpoint(manifest, text)
+  return setVariable(manifest, setting, text)
 }
 
-/** Adds our fixed user ID, or removes it for OpenShift. A user ID that the user chose is kept. */
-export function setBackupUser(manifest: string, isOpenShift: boolean): string {
-  const user = { runAsUser: 65532, fsGroup: 65532 }
-  const { runAsNonRoot, runAsUser, fsGroup, ...rest } = read.object(
-    readEmbeddedManifest(manifest).object,
-    securityContextPath,
-  )
-  const hasCustomId = [runAsUser, fsGroup].some((id) => id !== undefined && id !== user.runAsUser)
-  if (!runAsNonRoot || hasCustomId) return manifest
-  const context = { runAsNonRoot, ...(!isOpenShift && user), ...rest }
-  const contextYaml = formatFlowValue(context, { isJson: false, newlineWithIndent: null, indentStep: '' })
-  return setManifestValue(manifest, securityContextPath, context, contextYaml)
+function setVolumeSize(manifest: string, size: string): string {
+  const sizeComment = size ? ` # size: ${size}` : ''
+  return manifest.replace(claimLinePattern, (line) => line.replace(sizeCommentPattern, '') + sizeComment)
+}
+
+function setSecretName(manifest: string, name: string): string {
+  const envFromPath = findSettingPath(manifest, 'secret')
+  const isRenamed = name !== '' && readSecretName(manifest) !== ''
+  if (isRenamed) return setManifestValue(manifest, [...envFromPath, '0', 'secretRef', 'name'], name)
+  const envSources = name ? [{ secretRef: { name } }] : []
+  const preferredYaml = formatSecretEnvSources(name)
+  return setManifestValue(manifest, envFromPath, envSources, preferredYaml)
+}
+
+/** The S3 provider follows the endpoint, unless the user chose one. */
+function setEndpoint(manifest: string, endpoint: string): string {
+  const updatedManifest = setVariable(manifest, 'endpoint', endpoint)
+  const generatedProvider = chooseS3Provider(readVariable(manifest, 'endpoint'))
+  if (readVariable(manifest, 'provider') !== generatedProvider) return updatedManifest
+  return setVariable(updatedManifest, 'provider', chooseS3Provider(endpoint))
+}
+
+/** Adds our fixed user ID, or removes it for OpenShift. A security context that the user changed is kept. */
+export function setBackupUser(manifest: string, { isOpenShift }: Pick<BackupJob, 'isOpenShift'>): string {
+  const oldContext = read.object(readEmbeddedManifest(manifest).object, securityContextPath)
+  const { runAsNonRoot, runAsUser, fsGroup, ...otherFields } = oldContext
+  const hasCustomId = [runAsUser, fsGroup].some((id) => id !== undefined && id !== fixedUserId)
+  const isChangedByUser = !runAsNonRoot || hasCustomId
+  if (isChangedByUser) return manifest
+  const userFields: JsonObject = isOpenShift ? {} : { runAsUser: fixedUserId, fsGroup: fixedUserId }
+  const newContext = { runAsNonRoot, ...userFields, ...otherFields }
+  const singleLineYaml = formatFlowValue(newContext, {
+    isJson: false,
+    newlineWithIndent: null,
+    indentStep: '',
+  })
+  return setManifestValue(manifest, securityContextPath, newContext, singleLineYaml)
 }
 
 /**
- * Adapts the requested scratch space to the platform. GKE Autopilot lowers the limit of scratch space to its
- * request, which must then hold two copies of a full store of 2 GiB. Another request of the user stays.
+ * Adapts the requested scratch space to the platform, unless the user has changed that request. GKE Autopilot
+ * lowers the limit of scratch space to its request, which must then hold two snapshots of 2 GiB.
  * Source: kelos-dev/kelos pull request 296.
  */
 export function setBackupScratchSpace(manifest: string, platform: Platform | null): string {
-  const [from, to] = platform === 'gke' ? ['400Mi', '4500Mi'] : ['4500Mi', '400Mi']
-  return manifest.replace(`128Mi, ephemeral-storage: ${from}}`, `128Mi, ephemeral-storage: ${to}}`)
+  // These are the end of the generated line `requests: {cpu: 50m, memory: 128Mi, ephemeral-storage: 400Mi}`.
+  const usualRequest = '128Mi, ephemeral-storage: 400Mi}'
+  const gkeRequest = '128Mi, ephemeral-storage: 4500Mi}'
+  if (platform === 'gke') return manifest.replace(usualRequest, gkeRequest)
+  return manifest.replace(gkeRequest, usualRequest)
 }
-
-const etcdAffinityLine = 'affinity: {nodeAffinity: {{ toJson $etcd.scheduling.affinity.nodeAffinity }}}'
 
 /**
  * Adds or removes the line that gives the job the node affinity of etcd. An affinity that the user wrote is
  * kept.
  */
-export function setBackupAffinity(manifest: string, isOn: boolean): string {
-  const withoutEtcdAffinity = manifest
-    .split('\n')
-    .filter((line) => line.trim() !== etcdAffinityLine)
-    .join('\n')
-  if (!isOn || /\baffinity"?:/.test(withoutEtcdAffinity)) return withoutEtcdAffinity
-  // Insert the line above etcd's node selector, with the same indentation.
+export function setBackupAffinity(
+  manifest: string,
+  { shouldFollowEtcd }: { readonly shouldFollowEtcd: boolean },
+): string {
+  const otherLines = manifest.split('\n').filter((line) => line.trim() !== etcdAffinityLine)
+  const withoutEtcdAffinity = otherLines.join('\n')
+  const hasCustomAffinity = affinityKeyPattern.test(withoutEtcdAffinity)
+  if (!shouldFollowEtcd || hasCustomAffinity) return withoutEtcdAffinity
   return withoutEtcdAffinity.replace(
-    /^( +)nodeSelector: \{\{ toJson \$etcd/m,
-    (line, indent: string) => `${indent}${etcdAffinityLine}\n${line}`,
+    etcdNodeSelectorPattern,
+    (nodeSelector, indent: string) => `${indent}${etcdAffinityLine}\n${nodeSelector}`,
   )
+}
+
+function readVariable(manifest: string, setting: VariableSetting): string {
+  return readScalar(manifest, [...findSettingPath(manifest, setting), 'value'])
+}
+
+function setVariable(manifest: string, setting: VariableSetting, value: string): string {
+  return setManifestValue(manifest, findSettingPath(manifest, setting), {
+    name: variableNames[setting],
+    value,
+  })
+}
+
+function findSettingPath(manifest: string, setting: 'schedule' | 'secret' | VariableSetting): Path {
+  if (setting === 'schedule') return ['spec', 'schedule']
+  const containerPath = findSavingContainerPath(manifest)
+  if (setting === 'secret') return [...containerPath, 'envFrom']
+  return findNamedItemPath(manifest, [...containerPath, 'env'], variableNames[setting])
+}
+
+/**
+ * Finds the container that saves the backup. We name it `store`; if the user renamed it, the first counts.
+ */
+function findSavingContainerPath(manifest: string): Path {
+  const containersPath = [...podPath, 'containers']
+  const namedContainerPath = findNamedItemPath(manifest, containersPath, 'store')
+  return hasValue(manifest, namedContainerPath) ? namedContainerPath : [...containersPath, '0']
+}
+
+/**
+ * Returns the path of the list item with a name, or else the path at which it would be appended. Of
+ * duplicates, the last counts, as it does for environment variables in Kubernetes.
+ */
+function findNamedItemPath(manifest: string, listPath: Path, name: string): Path {
+  const names = readList(manifest, listPath).map((item) => read.string(item, ['name']))
+  const index = names.includes(name) ? names.lastIndexOf(name) : names.length
+  return [...listPath, String(index)]
+}
+
+function readScalar(manifest: string, path: Path): string {
+  return read.scalarAsString(readEmbeddedManifest(manifest).object, path)
+}
+
+function readList(manifest: string, path: Path) {
+  return read.list(readEmbeddedManifest(manifest).object, path)
+}
+
+function hasValue(manifest: string, path: Path): boolean {
+  return getAtPath(readEmbeddedManifest(manifest).object, path) !== undefined
 }

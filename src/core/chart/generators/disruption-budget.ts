@@ -3,15 +3,16 @@ import { isSameJson, getAtPath, splitDottedPath } from '../../text/values/tree.t
 
 // Generates the PodDisruptionBudgets that we add to the values as extra manifests, and recognises them later.
 
-/** The pods that can get a budget. The first two are values of the label `app`. */
+/** The components whose pods can get a budget. `vcluster` is the control plane. */
 export const budgetedApps = ['vcluster', 'vcluster-etcd', 'coredns'] as const
 export type BudgetedApp = (typeof budgetedApps)[number]
 
 /**
- * On the host, a Service owns the synced pods. It has no replica count, so `maxUnavailable` would block every
- * eviction. A single pod must stay evictable. Source: loft-sh/vcluster pkg/util/translate.
+ * The budget for CoreDNS. It cannot use `maxUnavailable`, which needs the replica count of the pods' owner:
+ * on the host cluster, that owner is a Service, so every eviction would be blocked. With only one replica,
+ * `minAvailable` is 0, so that the pod can still be evicted. Source: loft-sh/vcluster pkg/util/translate.
  */
-const dnsBudget = `apiVersion: policy/v1
+const coreDnsBudgetManifest = `apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
   name: {{ .Release.Name }}-coredns
@@ -24,9 +25,9 @@ spec:
 `
 
 /** Builds a PodDisruptionBudget as a chart template, in which Helm fills in the release name. */
-export function buildDisruptionBudgetManifest(app: BudgetedApp): string {
-  if (app === 'coredns') return dnsBudget
-  const suffix = app === 'vcluster' ? '' : '-etcd'
+export function buildDisruptionBudgetManifest(component: BudgetedApp): string {
+  if (component === 'coredns') return coreDnsBudgetManifest
+  const suffix = component === 'vcluster' ? '' : '-etcd'
   return `apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -35,16 +36,16 @@ spec:
   maxUnavailable: 1
   selector:
     matchLabels:
-      app: ${app}
+      app: ${component}
       release: {{ .Release.Name | quote }}
 `
 }
 
 /** Checks whether a manifest is equivalent to the generated budget, however it is formatted. */
-export function isBudgetManifest(manifest: string, app: BudgetedApp): boolean {
+export function isBudgetManifest(manifest: string, component: BudgetedApp): boolean {
   const userBudget = readEmbeddedManifest(manifest).object
-  const generatedBudget = readEmbeddedManifest(buildDisruptionBudgetManifest(app)).object
-  const limitField = app === 'coredns' ? 'spec.minAvailable' : 'spec.maxUnavailable'
+  const generatedBudget = readEmbeddedManifest(buildDisruptionBudgetManifest(component)).object
+  const limitField = component === 'coredns' ? 'spec.minAvailable' : 'spec.maxUnavailable'
   const comparedPaths = ['kind', 'metadata', limitField, 'spec.selector'].map(splitDottedPath)
   return comparedPaths.every((path) =>
     isSameJson(getAtPath(userBudget, path), getAtPath(generatedBudget, path)),

@@ -1,60 +1,92 @@
 import { s3FolderScript } from './backup-scripts.ts'
 
-// Recognises and repairs one faulty line in old backup jobs: the "folder line", `folder=…`, which computes
-// the S3 folder for the upload. In releases 1.1.0 to 1.4.0 of this project, it used `${…}`, which Flux's
-// postBuild and Terraform's templatefile replace as their own variables. People have saved these jobs, and
-// Flux may have installed them.
+// Recognises and repairs one faulty line in the script of old backup jobs, which computes the S3 folder for
+// the upload. In versions 1.1.0 to 1.4.0 of the wizard, it used `${…}`, which Flux's postBuild and
+// Terraform's templatefile take for their own variables and substitute. Such jobs are still in users' files
+// and clusters.
 
 const namespaceSuffix = '/{{ .Release.Namespace }}'
-const oldLine = `folder=\${BUCKET:?}; folder=:s3:\${folder#s3://}; folder=\${folder%/}${namespaceSuffix}`
 
-/** The old line after Flux has replaced its variables with empty strings. */
+/** The line assigns `folder` three times. The comments show the result for the bucket `s3://backups/`. */
+const faultyLine = [
+  'folder=${BUCKET:?}', // s3://backups/
+  'folder=:s3:${folder#s3://}', // :s3:backups/
+  'folder=${folder%/}' + namespaceSuffix, // :s3:backups/NAMESPACE
+].join('; ')
+
+/** The faulty line after Flux has substituted empty strings for its variables. */
 const emptiedLine = `folder=; folder=:s3:; folder=${namespaceSuffix}`
 
-/** Checks whether this is the old line, also with `$${…}`, which protects it from both tools. */
-export const isOldFolderLine = (line: string): boolean => line.trim().replaceAll('$${', '${') === oldLine
+/** Matches a use of one of the script's variables, such as `$folder` or `${BUCKET`. */
+const variablePattern = /\$\{?(?:folder|BUCKET)/
 
-/** Checks whether this is the old line with any values in place of its variables. */
+/** Matches each whole line that begins with `folder=`, with its indentation and any carriage return. */
+const folderAssignmentPattern = /^ *folder=[^\r\n]*\r?/gm
+const folderIndentPattern = /^ *(?=folder=)/m
+
+/** Checks whether this is the faulty line, also if the user has protected it from both tools with `$${…}`. */
+export function isOldFolderLine(line: string): boolean {
+  const unescapedLine = line.trim().replaceAll('$${', '${')
+  return unescapedLine === faultyLine
+}
+
+/** Checks whether this is the faulty line after a tool has substituted any values for its variables. */
 export function isSubstitutedFolderLine(line: string): boolean {
-  // The line assigns `folder` three times.
-  const [bucket = '', remote = '', folder = '', ...others] = line.trim().split('; ')
-  const stillHasVariables = /\$\{?(?:folder|BUCKET)/.test(remote + folder)
-  return (
-    others.length === 0 &&
-    bucket.startsWith('folder=') &&
-    remote.startsWith('folder=:s3:') &&
-    folder.startsWith('folder=') &&
-    folder.endsWith(namespaceSuffix) &&
-    !stillHasVariables
-  )
+  const statements = line.trim().split('; ')
+  const [firstAssignment = '', secondAssignment = '', thirdAssignment = ''] = statements
+  const hasFormOfFaultyLine =
+    statements.length === 3 &&
+    firstAssignment.startsWith('folder=') &&
+    secondAssignment.startsWith('folder=:s3:') &&
+    thirdAssignment.startsWith('folder=') &&
+    thirdAssignment.endsWith(namespaceSuffix)
+  // The later assignments overwrite the first, so the bucket is lost unless they use a variable.
+  const stillUsesVariables = variablePattern.test(secondAssignment + thirdAssignment)
+  return hasFormOfFaultyLine && !stillUsesVariables
+}
+
+/** Replaces the faulty line, substituted or not, with the current script. Nothing else changes. */
+export function updateFolderLine(manifest: string): string {
+  return replaceFolderLines(manifest, needsRepair, s3FolderScript)
+}
+
+function needsRepair(line: string): boolean {
+  return isOldFolderLine(line) || isSubstitutedFolderLine(line)
 }
 
 /**
- * Replaces each folder line for which `isOld` holds with a script, and keeps its indentation and line ending.
+ * Restores the faulty line where Flux has emptied its variables, so that the job can be recognised as
+ * unedited. A line with other substituted values is not restored: they are the user's, and may be secret.
  */
-const replaceLines = (manifest: string, isOld: (line: string) => boolean, script: string): string =>
-  manifest.replaceAll(/^( *)(folder=[^\r\n]*)(\r?)/gm, (match, indent: string, line: string, end: string) =>
-    isOld(line)
-      ? script
-          .split('\n')
-          .map((scriptLine) => indent + scriptLine + end)
-          .join('\n')
-      : match,
-  )
-
-/** Replaces the old line with the current script, and changes nothing else. */
-export const updateFolderLine = (manifest: string): string =>
-  replaceLines(manifest, (line) => isOldFolderLine(line) || isSubstitutedFolderLine(line), s3FolderScript)
+export function refillEmptiedFolderLine(manifest: string): string {
+  return replaceFolderLines(manifest, (line) => line === emptiedLine, faultyLine)
+}
 
 /**
- * Restores the old line where Flux has emptied its variables. Other substituted values stay, because they are
- * the user's and may be secret.
+ * Converts a current job to the text that versions 1.2.0 to 1.4.0 wrote, so that a saved job can be compared
+ * with it. The job of 1.1.0 differs in more than this line.
  */
-export const refillEmptiedFolderLine = (manifest: string): string =>
-  replaceLines(manifest, (line) => line === emptiedLine, oldLine)
-
-/** Converts a current job to the text that releases 1.2.0 to 1.4.0 wrote. */
 export function downgradeToOldFolderLine(manifest: string): string {
-  const indent = /^ *(?=folder=)/m.exec(manifest)?.[0] ?? ''
-  return manifest.replace(s3FolderScript.replaceAll('\n', `\n${indent}`), () => oldLine)
+  const [indent = ''] = folderIndentPattern.exec(manifest) ?? []
+  const indentedScript = s3FolderScript.replaceAll('\n', `\n${indent}`)
+  // With a callback, `replace` gives no special meaning to the dollar signs in the line.
+  return manifest.replace(indentedScript, () => faultyLine)
+}
+
+/**
+ * Replaces some of the lines that assign `folder`. The script gets the line's indentation and line ending.
+ */
+function replaceFolderLines(
+  manifest: string,
+  shouldReplace: (line: string) => boolean,
+  script: string,
+): string {
+  return manifest.replaceAll(folderAssignmentPattern, (wholeLine) => {
+    const indent = wholeLine.slice(0, wholeLine.indexOf('folder='))
+    const carriageReturn = wholeLine.endsWith('\r') ? '\r' : ''
+    const bareLine = wholeLine.trimStart().replace('\r', '')
+    if (!shouldReplace(bareLine)) return wholeLine
+    const newLines = script.split('\n').map((scriptLine) => indent + scriptLine + carriageReturn)
+    return newLines.join('\n')
+  })
 }

@@ -5,8 +5,11 @@ const monitorName = '{{ .Release.Name }}-etcd-size'
 
 /**
  * Builds the ServiceMonitor that scrapes the size of etcd for the alerts. The API server reports that size
- * since Kubernetes 1.28. The monitor authenticates like the chart's own ServiceMonitor. We do not use that
- * one, because it stores all metrics, and before 0.24 writes the label `release` twice if it is set.
+ * since Kubernetes 1.28.
+ *
+ * It authenticates like the chart's own ServiceMonitor. We do not use that one, because it stores all
+ * metrics, and because charts before 0.24 write its label `release` twice if the user sets that label too.
+ * @param labels the labels by which Prometheus selects it, in the form `key=value,key=value`
  */
 export const buildSizeMonitorManifest = (labels: string): string =>
   `{{ if or .Values.controlPlane.backingStore.etcd.deploy.enabled .Values.controlPlane.backingStore.etcd.embedded.enabled -}}

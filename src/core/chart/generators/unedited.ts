@@ -30,66 +30,45 @@ import { budgetedApps, buildDisruptionBudgetManifest } from './disruption-budget
 import { refillEmptiedFolderLine, downgradeToOldFolderLine } from './old-s3-script.ts'
 import { isSizeMonitor, buildSizeMonitorManifest } from './size-monitor.ts'
 
-// Tells whether a manifest that we generated (a backup job, alerts or a disruption budget) is still unedited.
-// Versions such as 1.1.0 are releases of this project.
+// Tells whether a manifest that the wizard generated (a backup job, alerts or a disruption budget) is still
+// unedited. It also recognises what earlier versions of the wizard generated, which users still have in their
+// values.
+
+const hashDigitCount = 16
+
+/** The start of the SHA-256 of manifests that earlier versions of the wizard wrote with default settings. */
+const earlierManifestHashes = new Set([
+  '82118437273938a4', // The backup job of 1.1.0 for a volume
+  '97285c42d1daf6fe', // The backup job of 1.1.0 for S3
+  '8347b49af9178771', // The PrometheusRule of 1.2.0
+])
+
+const defaultAlertSettings: AlertSettings = { labels: defaultAlertLabels, backupPeriod: 0 }
+const backupSettingNames = Object.keys(backupSettingPatterns) as BackupSetting[]
 
 /**
- * Recognises the backup job of release 1.1.0. The job of 1.1.0 verified its snapshot with a trial restore.
- * People have saved it.
+ * Checks whether a manifest is exactly what some version of the wizard generates for the settings in it. Even
+ * a comment counts as an edit, because it may contain a secret or get lost.
  */
-export const isOldBackupJob = (manifest: string): boolean =>
-  isBackupJob(manifest) && manifest.includes('tool=etcdutl')
-
-/**
- * The first 16 digits of the SHA-256 of manifests that old releases wrote with default settings: the jobs of
- * 1.1.0 for a volume and for S3, and the PrometheusRule of 1.2.0.
- */
-const oldHashes = new Set(['82118437273938a4', '97285c42d1daf6fe', '8347b49af9178771'])
-
-/**
- * Checks whether an earlier release wrote a manifest, by resetting its settings to the defaults and comparing
- * the hash. Applying the user's settings again must restore the manifest, which proves that the reset removed
- * nothing else.
- */
-function matchesOldRelease<Settings>(
-  manifest: string,
-  applySettings: (manifest: string, settings: Settings) => string,
-  userSettings: Settings,
-  defaultSettings: Settings,
-): boolean {
-  const defaultManifest = applySettings(manifest, defaultSettings)
-  return (
-    oldHashes.has(sha256(defaultManifest).slice(0, 16)) &&
-    applySettings(defaultManifest, userSettings) === manifest
-  )
+export function isUneditedManifest(manifest: string): boolean {
+  // Parsed manifests are cached themselves, so the same text gives the same object, which can serve as a key.
+  const cacheKey = readEmbeddedManifest(manifest)
+  return isUneditedCached(cacheKey, manifest)
 }
 
-const backupSettings = Object.keys(backupSettingPatterns) as BackupSetting[]
+const isUneditedCached = memoizePerObject((_cacheKey: object, manifest: string): boolean => {
+  if (isBackupJob(manifest)) return isUneditedJob(undoAutomaticChanges(manifest))
+  if (isAlertRules(manifest) || isSizeMonitor(manifest)) return isUneditedMonitoringManifest(manifest)
+  const budgetManifests = budgetedApps.map(buildDisruptionBudgetManifest)
+  return budgetManifests.includes(manifest)
+})
 
-const applyJobSettings = (manifest: string, job: BackupJob): string =>
-  backupSettings.reduce(
-    (text, key) => setBackupSetting(text, key, job[key]),
-    setBackupUser(manifest, job.isOpenShift),
-  )
-
-function isUneditedJob(manifest: string): boolean {
-  const job = readBackupJob(manifest)
-  if (!backupSettings.every((key) => backupSettingPatterns[key].test(job[key]))) return false
-  if (isOldBackupJob(manifest)) return matchesOldRelease(manifest, applyJobSettings, job, defaultBackupJob)
-  const generatedManifest = buildBackupJobManifest(job)
-  return manifest === generatedManifest || manifest === downgradeToOldFolderLine(generatedManifest)
-}
-
-const applyAlertSettings = (manifest: string, { labels, backupPeriod }: AlertSettings): string =>
-  setBackupPeriod(setAlertLabels(manifest, labels), backupPeriod)
-
-function isUneditedAlerts(manifest: string): boolean {
-  const settings = readAlertRules(manifest)
-  if (!areValidAlertLabels(settings.labels)) return false
-  return (
-    [buildAlertRulesManifest(settings), buildSizeMonitorManifest(settings.labels)].includes(manifest) ||
-    matchesOldRelease(manifest, applyAlertSettings, settings, { labels: defaultAlertLabels, backupPeriod: 0 })
-  )
+/**
+ * Recognises the backup job that version 1.1.0 of the wizard wrote. Only that job verified its snapshot with
+ * a trial restore, for which its script chose the tool etcdutl.
+ */
+export function isOldBackupJob(manifest: string): boolean {
+  return isBackupJob(manifest) && manifest.includes('tool=etcdutl')
 }
 
 /**
@@ -97,22 +76,70 @@ function isUneditedAlerts(manifest: string): boolean {
  * space that we adapt.
  */
 function undoAutomaticChanges(manifest: string): string {
-  const hasEtcdAffinity = false
-  const unknownPlatform = null
-  const withVariables = refillEmptiedFolderLine(manifest)
-  return setBackupScratchSpace(setBackupAffinity(withVariables, hasEtcdAffinity), unknownPlatform)
+  const withScriptVariables = refillEmptiedFolderLine(manifest)
+  const withoutEtcdAffinity = setBackupAffinity(withScriptVariables, { shouldFollowEtcd: false })
+  // The platform `other` gets the default scratch space.
+  return setBackupScratchSpace(withoutEtcdAffinity, 'other')
 }
 
-/** The first parameter, the parsed manifest, only serves as the key of the cache. */
-const isUneditedCached = memoizePerObject((_: object, manifest: string): boolean => {
-  if (isBackupJob(manifest)) return isUneditedJob(undoAutomaticChanges(manifest))
-  if (isAlertRules(manifest) || isSizeMonitor(manifest)) return isUneditedAlerts(manifest)
-  return budgetedApps.map(buildDisruptionBudgetManifest).includes(manifest)
-})
+function isUneditedJob(manifest: string): boolean {
+  const job = readBackupJob(manifest)
+  const areSettingsValid = backupSettingNames.every((name) => backupSettingPatterns[name].test(job[name]))
+  if (!areSettingsValid) return false
+  if (isOldBackupJob(manifest)) {
+    return matchesEarlierHash(manifest, {
+      applySettings: applyJobSettings,
+      userSettings: job,
+      defaultSettings: defaultBackupJob,
+    })
+  }
+  const currentManifest = buildBackupJobManifest(job)
+  if (manifest === currentManifest) return true
+  // The jobs of versions 1.2.0 to 1.4.0 differ from the current one only in a line of the S3 script.
+  return manifest === downgradeToOldFolderLine(currentManifest)
+}
 
-/**
- * Checks whether a manifest is exactly what some release generates for the settings in it. Even a comment
- * counts as an edit, because it may contain a secret or get lost.
- */
-export const isUneditedManifest = (manifest: string): boolean =>
-  isUneditedCached(readEmbeddedManifest(manifest), manifest)
+function isUneditedMonitoringManifest(manifest: string): boolean {
+  const userSettings = readAlertRules(manifest)
+  if (!areValidAlertLabels(userSettings.labels)) return false
+  const currentManifests = [
+    buildAlertRulesManifest(userSettings),
+    buildSizeMonitorManifest(userSettings.labels),
+  ]
+  if (currentManifests.includes(manifest)) return true
+  return matchesEarlierHash(manifest, {
+    applySettings: applyAlertSettings,
+    userSettings,
+    defaultSettings: defaultAlertSettings,
+  })
+}
+
+interface ManifestSettings<Settings> {
+  readonly applySettings: (manifest: string, settings: Settings) => string
+  readonly userSettings: Settings
+  readonly defaultSettings: Settings
+}
+
+/** Checks whether a manifest has a known hash once its settings are reset to the defaults. */
+function matchesEarlierHash<Settings>(
+  manifest: string,
+  { applySettings, userSettings, defaultSettings }: ManifestSettings<Settings>,
+): boolean {
+  const defaultManifest = applySettings(manifest, defaultSettings)
+  const hash = sha256(defaultManifest).slice(0, hashDigitCount)
+  if (!earlierManifestHashes.has(hash)) return false
+  // If the user's settings restore the manifest, the reset has removed nothing else.
+  return applySettings(defaultManifest, userSettings) === manifest
+}
+
+function applyJobSettings(manifest: string, job: BackupJob): string {
+  let updatedManifest = setBackupUser(manifest, { isOpenShift: job.isOpenShift })
+  for (const name of backupSettingNames) {
+    updatedManifest = setBackupSetting(updatedManifest, name, job[name])
+  }
+  return updatedManifest
+}
+
+function applyAlertSettings(manifest: string, { labels, backupPeriod }: AlertSettings): string {
+  return setBackupPeriod(setAlertLabels(manifest, labels), backupPeriod)
+}

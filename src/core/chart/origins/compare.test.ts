@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import type { Json, JsonObject } from '../../text/json.ts'
-import { compareTrial } from './compare.ts'
+import { compareTrial, type TrialDifference } from './compare.ts'
 
 const inFile = (source: string, ...objects: JsonObject[]) => objects.map((object) => ({ source, object }))
 const summary = (...manifests: Parameters<typeof compareTrial>): string[] =>
@@ -62,7 +62,7 @@ test('a difference has the old and the new content', () =>
     { path: ['0', 'b'], kind: 'gone', before: 2 },
     { path: ['0', 'list'], kind: 'added', after: [5, 6] },
     { path: ['0'], kind: 'added', after: { c: 4 } },
-  ]))
+  ] satisfies TrialDifference[]))
 
 const object = (kind: string, name: string, n = 1): JsonObject => ({ kind, metadata: { name }, n })
 

@@ -7,63 +7,37 @@ import { type ItemPairing, pairItems } from './pair-items.ts'
 // To find out which fields a setting affects, we render the chart again with that setting changed (a
 // "trial"). This file compares the manifests of a trial with the real ones.
 
-/** One difference between the real manifests and a trial, which is a render with changed values. */
 export interface TrialDifference {
   /**
    * Begins with the index of the manifest. A line of a multi-line string counts as a list item. For `added`,
-   * the parent's path.
+   * this is the path of the parent.
    */
   readonly path: Path
-  /** `ambiguous`: this item or an equal one is gone, and the lists do not show which. */
+  /**
+   * `gone`: only the real manifests have the value. `added`: only the trial has it. `ambiguous`: the trial
+   * has fewer copies of a repeated list item, so this copy may or may not be gone.
+   */
   readonly kind: 'changed' | 'gone' | 'added' | 'ambiguous'
   readonly before?: Json
   readonly after?: Json
 }
 
 /**
- * Renders the chart with other overrides, and returns how the manifests differ from the real ones; null if
- * the chart rejects them.
+ * Renders the chart with other overrides, and returns how the manifests differ from the real ones. It returns
+ * null if the chart rejects the overrides.
  */
 export type Trial = (overrides: JsonObject) => readonly TrialDifference[] | null
 
-function* findDifferences(before: Json, after: Json | undefined, path: Path): Generator<TrialDifference> {
-  if (isSameJson(before, after)) return
-  if (after === undefined) yield { path, kind: 'gone', before }
-  else if (isObject(before) && isObject(after)) {
-    for (const [key, value] of Object.entries(before))
-      yield* findDifferences(value, getAtPath(after, [key]), [...path, key])
-    for (const [key, value] of Object.entries(after))
-      if (!Object.hasOwn(before, key)) yield { path, kind: 'added', after: { [key]: value } }
-  } else if (Array.isArray(before) && Array.isArray(after)) yield* findListDifferences(before, after, path)
-  else if (typeof before === 'string' && typeof after === 'string' && before.includes('\n'))
-    yield* findListDifferences(before.split('\n'), after.split('\n'), path)
-  else {
-    // A map or list that became something else counts as gone.
-    const wasContainer = typeof before === 'object' && before !== null
-    yield { path, kind: wasContainer ? 'gone' : 'changed', before, after }
-  }
+/** A real manifest, with its position among all manifests. */
+interface IndexedManifest extends Manifest {
+  readonly manifestIndex: number
 }
 
-/** Compares the item at `index` of the real list with its partner in the list `after`. */
-function findItemDifferences(
-  item: Json,
-  index: number,
-  after: JsonArray,
-  { partners, ambiguousIndexes }: ItemPairing,
-  path: Path,
-): Iterable<TrialDifference> {
-  if (ambiguousIndexes.has(index)) return [{ path, kind: 'ambiguous', before: item }]
-  const partner = partners[index]
-  return findDifferences(item, partner === undefined ? undefined : after[partner], path)
-}
-
-function* findListDifferences(before: JsonArray, after: JsonArray, path: Path): Generator<TrialDifference> {
-  const pairing = pairItems(before, after)
-  for (const [index, item] of before.entries())
-    yield* findItemDifferences(item, index, after, pairing, [...path, String(index)])
-  const pairedIndexes = new Set(pairing.partners)
-  const addedItems = after.filter((_, index) => !pairedIndexes.has(index))
-  if (addedItems.length > 0) yield { path, kind: 'added', after: addedItems }
+/** Two versions of a list, and which of their items belong together. */
+interface PairedLists {
+  readonly realItems: JsonArray
+  readonly trialItems: JsonArray
+  readonly pairing: ItemPairing
 }
 
 /**
@@ -74,18 +48,76 @@ export function compareTrial(
   realManifests: readonly Manifest[],
   trialManifests: readonly Manifest[],
 ): readonly TrialDifference[] {
-  const trialsBySource = groupItems(trialManifests, ({ source }) => source)
-  const realEntriesBySource = groupItems([...realManifests.entries()], ([, { source }]) => source)
-  return [...realEntriesBySource].flatMap(([source, entries]) => {
-    const before = entries.map(([, { object }]) => object)
-    const after = (trialsBySource.get(source) ?? []).map(({ object }) => object)
-    if (isSameJson(before, after)) return []
-    const hasOneObjectEach = before.length === 1 && after.length === 1
-    const pairing = hasOneObjectEach
-      ? { partners: [0], ambiguousIndexes: new Set<number>() }
-      : pairItems(before, after)
-    return entries.flatMap(([manifestIndex, { object }], indexInFile) => [
-      ...findItemDifferences(object, indexInFile, after, pairing, [String(manifestIndex)]),
-    ])
-  })
+  const indexedManifests = realManifests.map(({ source, object }, manifestIndex) => ({
+    source,
+    object,
+    manifestIndex,
+  }))
+  const realManifestsByFile = groupItems(indexedManifests, ({ source }) => source)
+  const trialManifestsByFile = groupItems(trialManifests, ({ source }) => source)
+  return [...realManifestsByFile].flatMap(([file, manifests]) =>
+    compareTemplateFile(manifests, trialManifestsByFile.get(file) ?? []),
+  )
+}
+
+function compareTemplateFile(
+  realManifests: readonly IndexedManifest[],
+  trialManifests: readonly Manifest[],
+): readonly TrialDifference[] {
+  const realItems = realManifests.map(({ object }) => object)
+  const trialItems = trialManifests.map(({ object }) => object)
+  if (isSameJson(realItems, trialItems)) return []
+  const hasOneObjectEach = realItems.length === 1 && trialItems.length === 1
+  const pairing: ItemPairing = hasOneObjectEach
+    ? { partners: [0], ambiguousIndexes: new Set() }
+    : pairItems(realItems, trialItems)
+  return realManifests.flatMap(({ manifestIndex }, indexInFile) => [
+    ...compareItem({ realItems, trialItems, pairing }, indexInFile, [String(manifestIndex)]),
+  ])
+}
+
+/** Compares the real item at `index` with its partner in the trial. */
+function compareItem(
+  { realItems, trialItems, pairing }: PairedLists,
+  index: number,
+  itemPath: Path,
+): Iterable<TrialDifference> {
+  const realItem = realItems[index] as Json
+  if (pairing.ambiguousIndexes.has(index)) return [{ path: itemPath, kind: 'ambiguous', before: realItem }]
+  const partnerIndex = pairing.partners[index]
+  const trialItem = partnerIndex === undefined ? undefined : trialItems[partnerIndex]
+  return compareValues(realItem, trialItem, itemPath)
+}
+
+function compareValues(realValue: Json, trialValue: Json | undefined, path: Path): Iterable<TrialDifference> {
+  if (isSameJson(realValue, trialValue)) return []
+  if (trialValue === undefined) return [{ path, kind: 'gone', before: realValue }]
+  if (isObject(realValue) && isObject(trialValue)) return compareMaps(realValue, trialValue, path)
+  if (Array.isArray(realValue) && Array.isArray(trialValue)) return compareLists(realValue, trialValue, path)
+  const isMultilineText = typeof realValue === 'string' && realValue.includes('\n')
+  if (isMultilineText && typeof trialValue === 'string') {
+    return compareLists(realValue.split('\n'), trialValue.split('\n'), path)
+  }
+  // A map or list that became something else counts as gone.
+  const wasMapOrList = typeof realValue === 'object' && realValue !== null
+  return [{ path, kind: wasMapOrList ? 'gone' : 'changed', before: realValue, after: trialValue }]
+}
+
+function* compareMaps(realMap: JsonObject, trialMap: JsonObject, path: Path): Generator<TrialDifference> {
+  for (const [key, realValue] of Object.entries(realMap)) {
+    yield* compareValues(realValue, getAtPath(trialMap, [key]), [...path, key])
+  }
+  for (const [key, trialValue] of Object.entries(trialMap)) {
+    if (!Object.hasOwn(realMap, key)) yield { path, kind: 'added', after: { [key]: trialValue } }
+  }
+}
+
+function* compareLists(realItems: JsonArray, trialItems: JsonArray, path: Path): Generator<TrialDifference> {
+  const pairing = pairItems(realItems, trialItems)
+  for (const index of realItems.keys()) {
+    yield* compareItem({ realItems, trialItems, pairing }, index, [...path, String(index)])
+  }
+  const pairedIndexes = new Set(pairing.partners)
+  const addedItems = trialItems.filter((_, index) => !pairedIndexes.has(index))
+  if (addedItems.length > 0) yield { path, kind: 'added', after: addedItems }
 }

@@ -1,13 +1,10 @@
-// Origins tell which setting produces which line of the rendered manifests. `trace.ts` finds them, and
-// `origins.ts` looks them up and prints them.
+// The entry point for finding the origins of a rendered manifest, which are the settings that produce its
+// lines. Tracing renders the chart with each setting changed, and records what differs; the origins of a
+// field are then looked up in these traces.
 
-export {
-  type ExplainedManifest,
-  formatYamlWithOrigins,
-  createOriginFinder,
-  listYamlLinePaths,
-  attachOrigins,
-} from './origins.ts'
+export { formatYamlWithOrigins } from './origin-comments.ts'
+export { type ExplainedManifest, createOriginFinder, attachOrigins } from './origins.ts'
+export { listYamlLinePaths } from './yaml-line-paths.ts'
 export {
   tracingLimits,
   type SettingTrace,

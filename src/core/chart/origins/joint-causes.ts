@@ -3,121 +3,173 @@ import { PathSet } from '../../text/values/path-set.ts'
 import { read, unsetAtPath } from '../../text/values/tree.ts'
 import type { Trial, TrialDifference } from './compare.ts'
 
-// Finds the causes that changing one setting cannot reveal. If two settings each add the same RBAC rule,
-// resetting one changes nothing. So we look for a set of the user's settings that alters the rule when they
-// are reset together, and that needs each of its members for that. All other values stay as the user has
-// them.
+// Finds fields of the manifests that have several causes. If two settings each add the same RBAC rule,
+// resetting one of them to the chart default changes nothing. So we render the chart with groups of the
+// user's settings reset ("trials"), and look for a group that alters the field and has no needless member.
 
-/** The settings that alter one part of the manifests when they are all reset to the chart's defaults. */
+/** The settings that alter one field or block of the manifests when they are all reset. */
 export interface JointCause {
-  /** How that part differs without any of the user's settings. */
+  /** How that field differs if all of the user's settings are reset. */
   readonly difference: TrialDifference
   readonly settings: readonly Path[]
 }
 
 /**
- * Limits the search to about 6 times the time of `derive`. Parts that it does not reach get no origins of
- * their own.
+ * Limits the search to about 6 times the time of `derive`. For the fields that it does not reach, it reports
+ * no settings.
  */
 export const maxJointTrials = 150
 
 /**
- * `unknown`: the chart rejects the values, or the part is a list item that may or may not be gone. `untried`:
- * no trials are left.
+ * What a trial did to a field. It is `unknown` if the chart rejects the values, or if the field is a list
+ * item that may or may not be gone. It is `untried` if no trials are left.
  */
 type Outcome = 'altered' | 'same' | 'unknown' | 'untried'
 
-/** Yields null after each render, so that the page can respond in between. */
-type Search<Result> = Generator<null, Result>
+/** A computation that yields null after each render, so that the page can respond in between. */
+type Pausable<Result> = Generator<null, Result>
 
-/** Tells what happens to the part at `path` if some settings are reset. */
-type ResetTest = (settings: readonly Path[], path: Path) => Search<Outcome>
+type GetOutcome = (fieldPath: Path) => Outcome
 
-const resetSettings = (overrides: JsonObject, settings: readonly Path[]): JsonObject =>
-  settings.reduce((values, setting) => unsetAtPath(values, setting), overrides)
+/** Tells what happens to a field of the manifests if some settings are reset. */
+type TryReset = (settings: readonly Path[], fieldPath: Path) => Pausable<Outcome>
 
-/** Lists the paths of the list items that contain a path, or have it. A whole object is no list item. */
-const listEnclosingItems = (path: Path): readonly Path[] =>
-  path.flatMap((key, depth) => (depth > 0 && /^\d+$/.test(key) ? [path.slice(0, depth + 1)] : []))
-
-/** Returns a lookup of what a trial did to each part of the manifests. */
-function createOutcomeFinder(differences: ReturnType<Trial>): (path: Path) => Outcome {
-  if (!differences) return () => 'unknown'
-  const collectPaths = (...kinds: readonly TrialDifference['kind'][]): PathSet =>
-    new PathSet(differences.filter(({ kind }) => kinds.includes(kind)).map(({ path }) => path))
-  const alteredPaths = collectPaths('changed', 'gone')
-  const ambiguousPaths = collectPaths('ambiguous')
-  // A list item that differs inside may be another item that took its place.
-  const differingItems = new Set(
-    differences.flatMap(({ path }) => listEnclosingItems(path)).map((path) => JSON.stringify(path)),
-  )
-  return (path) => {
-    if (alteredPaths.covers(path)) return 'altered'
-    return ambiguousPaths.covers(path) || differingItems.has(JSON.stringify(path)) ? 'unknown' : 'same'
-  }
+/** The search for the causes of one field. */
+interface FieldSearch {
+  readonly tryReset: TryReset
+  readonly fieldPath: Path
 }
 
-/** Each set of settings is rendered once, as the searches for different parts try many of the same sets. */
-function createResetTest(trial: Trial, overrides: JsonObject): ResetTest {
-  const findersBySettings = new Map<string, (path: Path) => Outcome>()
-  return function* (settings, path) {
-    if (settings.length === 0) return 'same'
-    const key = JSON.stringify(settings)
-    if (!findersBySettings.has(key) && findersBySettings.size < maxJointTrials) {
-      findersBySettings.set(key, createOutcomeFinder(trial(resetSettings(overrides, settings))))
-      yield null
-    }
-    return findersBySettings.get(key)?.(path) ?? 'untried'
-  }
-}
+const listIndexPattern = /^\d+$/
 
 /**
- * Narrows down settings that together alter the part at `path`, by leaving out halves, then quarters, and so
- * on. Returns none unless each remaining setting is confirmed: if only the others are reset, the part stays.
- */
-function* narrowSettings(test: ResetTest, allSettings: readonly Path[], path: Path): Search<readonly Path[]> {
-  let settings = allSettings
-  let chunkSize = settings.length
-  for (;;) {
-    chunkSize = Math.ceil(Math.min(chunkSize, settings.length) / 2)
-    const outcomes = new Set<Outcome>()
-    for (let start = 0; start < settings.length;) {
-      const otherSettings = settings.toSpliced(start, chunkSize)
-      const outcome = yield* test(otherSettings, path)
-      if (outcome === 'untried') return []
-      outcomes.add(outcome)
-      if (outcome === 'altered') settings = otherSettings
-      else start += chunkSize
-    }
-    // Leaving out one setting can make an earlier one needless: a switch only seems to matter while the
-    // option that the user turned off below it is reset. So the last round must leave out nothing.
-    if (chunkSize === 1 && !outcomes.has('altered')) return outcomes.has('unknown') ? [] : settings
-  }
-}
-
-/** Each rule of an RBAC role that is gone counts as a part of its own. */
-const listRules = ({ path, before }: TrialDifference): readonly TrialDifference[] =>
-  read
-    .list(before, ['rules'])
-    .map((rule, index) => ({ path: [...path, 'rules', String(index)], kind: 'gone', before: rule }))
-
-/**
- * Finds the causes of the parts that the chart does not render without the user's settings. Yields null for a
- * step without a result.
- * @param isExplained whether a single setting is already known to alter the part at a path
+ * Finds the causes of each field that changes or disappears when all of the user's settings are reset.
+ * Between results, it yields null after each render.
+ * @param isExplained tells whether a single setting is already known to alter a field
  */
 export function* findJointCauses(
-  trial: Trial,
+  runTrial: Trial,
   overrides: JsonObject,
-  settings: readonly Path[],
-  isExplained: (path: Path) => boolean,
+  userSettings: readonly Path[],
+  isExplained: (fieldPath: Path) => boolean,
 ): Generator<JointCause | null> {
-  if (settings.length === 0) return
-  const differences = (trial(resetSettings(overrides, settings)) ?? []).filter(
-    ({ kind }) => kind === 'changed' || kind === 'gone',
+  if (userSettings.length === 0) return
+  const allDifferences = runTrial(resetSettings(overrides, userSettings)) ?? []
+  const alterations = allDifferences.filter(isAlteration)
+  const tryReset = createCachedTryReset(runTrial, overrides)
+  for (const difference of [...alterations, ...alterations.flatMap(listGoneRbacRules)]) {
+    if (isExplained(difference.path)) continue
+    const settings = yield* findMinimalGroup({ tryReset, fieldPath: difference.path }, userSettings)
+    yield { difference, settings }
+  }
+}
+
+function isAlteration({ kind }: TrialDifference): boolean {
+  return kind === 'changed' || kind === 'gone'
+}
+
+/**
+ * If a whole Role or ClusterRole is gone, lists each of its rules, because they can have different causes.
+ * A difference whose real value has no list `rules` gives nothing.
+ */
+function listGoneRbacRules(difference: TrialDifference): readonly TrialDifference[] {
+  const rbacRules = read.list(difference.before, ['rules'])
+  return rbacRules.map((rbacRule, index): TrialDifference => ({
+    path: [...difference.path, 'rules', String(index)],
+    kind: 'gone',
+    before: rbacRule,
+  }))
+}
+
+/**
+ * Narrows down a group of settings whose reset alters a field, by dropping halves, then quarters, and so on.
+ * Returns an empty list unless each remaining setting is proven to be needed.
+ */
+function* findMinimalGroup(search: FieldSearch, userSettings: readonly Path[]): Pausable<readonly Path[]> {
+  let group = userSettings
+  let chunkSize = group.length
+  // Dropping one setting can make another needless that an earlier step had to keep. So the rounds go on
+  // until one of them has tried each single setting and dropped none.
+  while (true) {
+    chunkSize = Math.ceil(Math.min(chunkSize, group.length) / 2)
+    const round = yield* dropNeedlessChunks(search, group, chunkSize)
+    if (!round) return []
+    const isMinimal = chunkSize === 1 && round.keptSettings.length === group.length
+    if (isMinimal) return round.hasUnknownOutcome ? [] : group
+    group = round.keptSettings
+  }
+}
+
+/**
+ * Goes through a group once, and drops each chunk without which the reset still alters the field. Returns
+ * null if no trials are left.
+ */
+function* dropNeedlessChunks(
+  { tryReset, fieldPath }: FieldSearch,
+  group: readonly Path[],
+  chunkSize: number,
+): Pausable<{ keptSettings: readonly Path[]; hasUnknownOutcome: boolean } | null> {
+  const keptSettings: Path[] = []
+  let hasUnknownOutcome = false
+  for (let start = 0; start < group.length; start += chunkSize) {
+    const chunk = group.slice(start, start + chunkSize)
+    const laterSettings = group.slice(start + chunkSize)
+    const outcome = yield* tryReset([...keptSettings, ...laterSettings], fieldPath)
+    if (outcome === 'untried') return null
+    if (outcome === 'unknown') hasUnknownOutcome = true
+    if (outcome !== 'altered') keptSettings.push(...chunk)
+  }
+  return { keptSettings, hasUnknownOutcome }
+}
+
+/**
+ * Each group is rendered only once, because the searches for different fields try many of the same groups.
+ */
+function createCachedTryReset(runTrial: Trial, overrides: JsonObject): TryReset {
+  const outcomesByGroup = new Map<string, GetOutcome>()
+  return function* (settings, fieldPath) {
+    if (settings.length === 0) return 'same'
+    const groupKey = JSON.stringify(settings)
+    const hasTrialsLeft = outcomesByGroup.size < maxJointTrials
+    if (!outcomesByGroup.has(groupKey) && hasTrialsLeft) {
+      const differences = runTrial(resetSettings(overrides, settings))
+      const isRejectedByChart = differences === null
+      outcomesByGroup.set(groupKey, isRejectedByChart ? () => 'unknown' : indexOutcomes(differences))
+      yield null
+    }
+    const getOutcome = outcomesByGroup.get(groupKey)
+    return getOutcome ? getOutcome(fieldPath) : 'untried'
+  }
+}
+
+function resetSettings(overrides: JsonObject, settings: readonly Path[]): JsonObject {
+  return settings.reduce((values, setting) => unsetAtPath(values, setting), overrides)
+}
+
+/**
+ * Returns a function that tells what a trial did to a field. A field shares the fate of the blocks around it.
+ */
+function indexOutcomes(differences: readonly TrialDifference[]): GetOutcome {
+  const alteredBlocks = new PathSet(differences.filter(isAlteration).map(({ path }) => path))
+  const ambiguousBlocks = new PathSet(
+    differences.filter(({ kind }) => kind === 'ambiguous').map(({ path }) => path),
   )
-  const test = createResetTest(trial, overrides)
-  for (const difference of [...differences, ...differences.flatMap(listRules)])
-    if (!isExplained(difference.path))
-      yield { difference, settings: yield* narrowSettings(test, settings, difference.path) }
+  const differingItemPaths = differences.flatMap(({ path }) => listEnclosingItemPaths(path))
+  const differingItemKeys = new Set(differingItemPaths.map((path) => JSON.stringify(path)))
+  return (fieldPath) => {
+    if (alteredBlocks.covers(fieldPath)) return 'altered'
+    if (ambiguousBlocks.covers(fieldPath)) return 'unknown'
+    // A list item that differs inside may be another item that took its place.
+    return differingItemKeys.has(JSON.stringify(fieldPath)) ? 'unknown' : 'same'
+  }
+}
+
+/** Lists the list items along a path: `3.rules.0.verbs.1` gives `3.rules.0` and `3.rules.0.verbs.1`. */
+function listEnclosingItemPaths(fieldPath: Path): readonly Path[] {
+  const itemPaths: Path[] = []
+  for (const [depth, key] of fieldPath.entries()) {
+    const isManifestIndex = depth === 0
+    if (!isManifestIndex && listIndexPattern.test(key)) itemPaths.push(fieldPath.slice(0, depth + 1))
+  }
+  return itemPaths
 }

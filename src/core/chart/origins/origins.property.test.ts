@@ -15,7 +15,7 @@ import { loadVersion } from '../load-version.ts'
 import { createValuesMerger, type LoadedChart } from '../render-config.ts'
 import type { Manifest } from '../render/chart.ts'
 import { createOriginFinder, traceSettings } from './index.ts'
-import { listTracedSettings, listTrialValues } from './other-values.ts'
+import { listTracedSettings, listTrialValues } from './trial-values.ts'
 
 // Checks the origins of random values by changing the named settings. It does not use the comparison of
 // manifests that found them.

@@ -1,13 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { JsonObject } from '../../text/json.ts'
-import {
-  formatYamlWithOrigins,
-  type FieldOrigin,
-  createOriginFinder,
-  listYamlLinePaths,
-  attachOrigins,
-} from './origins.ts'
+import { type FieldOrigin, createOriginFinder, attachOrigins } from './origins.ts'
 import type { SettingTrace } from './trace.ts'
+import { formatYamlWithOrigins } from './origin-comments.ts'
+import { listYamlLinePaths } from './yaml-line-paths.ts'
 
 /** A trace from `source setting role path`. */
 function traceOf(words: string): SettingTrace {

@@ -8,99 +8,150 @@ import { read } from '../../text/values/tree.ts'
 export interface ItemPairing {
   /** For each item of the old list, its index in the new list; undefined if it has no partner. */
   readonly partners: readonly (number | undefined)[]
-  /** Equal items of the old list of which only some remain, with nothing to tell which: `[a, a]` to `[a]`. */
+  /**
+   * Old items that are repeated more often than in the new list, if it is unclear which are gone: `[a, a]` to
+   * `[a]`.
+   */
   readonly ambiguousIndexes: ReadonlySet<number>
 }
 
 interface Item {
   readonly index: number
   readonly value: Json
-  /** The value as JSON text. */
-  readonly content: string
-  /** The index of its partner in the other list. */
-  partner?: number
+  readonly jsonText: string
+  /** The index of its partner in the other list. The steps of `pairItems` fill this in. */
+  partnerIndex?: number
 }
 
-/** The unpaired items of the old and the new list that have the same key. */
-type Match = readonly [oldItems: readonly Item[], newItems: readonly Item[]]
-
-const toItems = (list: JsonArray): readonly Item[] =>
-  list.map((value, index) => ({ index, value, content: JSON.stringify(value) }))
-
-const listUnpaired = (items: readonly Item[]): readonly Item[] =>
-  items.filter(({ partner }) => partner === undefined)
-
-const getKindAndName = ({ value }: Item): string =>
-  read.string(value, ['kind']) +
-  (read.scalarAsString(value, ['name']) || read.scalarAsString(value, ['metadata', 'name']))
-
-/** Items whose key is empty match nothing. */
-function findMatches([oldItems, newItems]: Match, getKey: (item: Item) => string): readonly Match[] {
-  const newItemsByKey = groupItems(listUnpaired(newItems), getKey)
-  return [...groupItems(listUnpaired(oldItems), getKey)].flatMap(([key, items]): readonly Match[] => {
-    const matchingItems = newItemsByKey.get(key)
-    return key !== '' && matchingItems ? [[items, matchingItems]] : []
-  })
-}
-
-const isBalanced = ([oldItems, newItems]: Match): boolean => oldItems.length === newItems.length
-
-function pairInOrder([oldItems, newItems]: Match): void {
-  for (const [position, oldItem] of oldItems.entries()) {
-    const newItem = newItems[position]
-    if (!newItem) return
-    oldItem.partner = newItem.index
-    newItem.partner = oldItem.index
-  }
-}
-
-/** Lists the unpaired items between `index` and the next paired item. */
-function listRunAfter(items: readonly Item[], index: number): readonly Item[] {
-  let end = index + 1
-  while (end < items.length && items[end]?.partner === undefined) end++
-  return items.slice(index + 1, end)
-}
-
-/** Lists the runs of unpaired items that follow the same pair in both lists, or begin both lists. */
-function findGaps([oldItems, newItems]: Match): readonly Match[] {
-  const gapsAfterPairs = oldItems.flatMap(({ index, partner }): readonly Match[] =>
-    partner === undefined ? [] : [[listRunAfter(oldItems, index), listRunAfter(newItems, partner)]],
-  )
-  const firstGap: Match = [listRunAfter(oldItems, -1), listRunAfter(newItems, -1)]
-  return [firstGap, ...gapsAfterPairs].filter((gap) => gap.every((run) => run.length > 0))
+/** Some or all items of the old list, with the items of the new list that could be their partners. */
+interface Candidates {
+  readonly oldItems: readonly Item[]
+  readonly newItems: readonly Item[]
 }
 
 /**
- * Pairs the items of two lists by content, then by kind and name. Leftover items are paired in order if both
- * lists have equally many.
+ * Pairs the items of two lists in five steps, from the most certain to the least. Each step pairs only what
+ * is left.
  */
-export function pairItems(before: JsonArray, after: JsonArray): ItemPairing {
-  const lists: Match = [toItems(before), toItems(after)]
+export function pairItems(oldList: JsonArray, newList: JsonArray): ItemPairing {
+  const allItems: Candidates = { oldItems: toItems(oldList), newItems: toItems(newList) }
   const ambiguousIndexes = new Set<number>()
-  const findEqualItems = (match: Match): readonly Match[] => findMatches(match, ({ content }) => content)
-  const pairEqualItems = (match: Match): void => {
-    for (const [oldItems, newItems] of findEqualItems(match)) {
-      if (oldItems.length > newItems.length) for (const { index } of oldItems) ambiguousIndexes.add(index)
-      pairInOrder([oldItems, newItems])
-    }
-  }
+  pairUnchangedItems(allItems)
+  pairWithinStretches(allItems, ambiguousIndexes)
+  pairEqualItems(allItems, ambiguousIndexes)
+  pairByKindAndName(allItems)
+  pairLeftovers(allItems)
+  return { partners: allItems.oldItems.map(({ partnerIndex }) => partnerIndex), ambiguousIndexes }
+}
 
-  findEqualItems(lists).filter(isBalanced).forEach(pairInOrder)
-  // If the number of equal items has changed, their neighbours tell them apart: from `[a, x, a]` to `[x, a]`,
-  // the first is gone. In a gap that kept its length, the position does: from `[a, a]` to `[b, a]`, the first
-  // has changed.
-  for (const gap of findGaps(lists)) {
-    const [oldRun, newRun] = gap
-    if (isBalanced(gap))
-      for (const [position, oldItem] of oldRun.entries()) {
-        const newItem = newRun[position]
-        if (newItem?.content === oldItem.content) pairInOrder([[oldItem], [newItem]])
-      }
-    pairEqualItems(gap)
+function toItems(list: JsonArray): readonly Item[] {
+  return list.map((value, index) => ({ index, value, jsonText: JSON.stringify(value) }))
+}
+
+/** Pairs the items whose value occurs equally often in both lists. */
+function pairUnchangedItems(allItems: Candidates): void {
+  for (const equalItems of groupUnpairedItems(allItems, ({ jsonText }) => jsonText)) {
+    if (hasEqualCounts(equalItems)) pairInOrder(equalItems)
   }
-  pairEqualItems(lists)
-  findMatches(lists, getKindAndName).forEach(pairInOrder)
-  const leftovers: Match = [listUnpaired(lists[0]), listUnpaired(lists[1])]
-  if (isBalanced(leftovers)) pairInOrder(leftovers)
-  return { partners: lists[0].map(({ partner }) => partner), ambiguousIndexes }
+}
+
+/**
+ * Tells repeated items apart by their paired neighbours: from `[a, x, a]` to `[x, a]`, the first `a` is gone.
+ * In a stretch that kept its length, the position tells them apart: from `[a, a]` to `[b, a]`, the first has
+ * changed.
+ */
+function pairWithinStretches(allItems: Candidates, ambiguousIndexes: Set<number>): void {
+  for (const stretch of listUnpairedStretches(allItems)) {
+    if (hasEqualCounts(stretch)) pairEqualItemsAtSamePosition(stretch)
+    pairEqualItems(stretch, ambiguousIndexes)
+  }
+}
+
+function pairEqualItemsAtSamePosition({ oldItems, newItems }: Candidates): void {
+  for (const [position, oldItem] of oldItems.entries()) {
+    const newItem = newItems[position]
+    if (newItem?.jsonText === oldItem.jsonText) makePartners(oldItem, newItem)
+  }
+}
+
+/** Pairs equal items in order. If the old list has more of them, all of these are recorded as ambiguous. */
+function pairEqualItems(candidates: Candidates, ambiguousIndexes: Set<number>): void {
+  for (const equalItems of groupUnpairedItems(candidates, ({ jsonText }) => jsonText)) {
+    const areSomeGone = equalItems.oldItems.length > equalItems.newItems.length
+    if (areSomeGone) {
+      for (const { index } of equalItems.oldItems) ambiguousIndexes.add(index)
+    }
+    pairInOrder(equalItems)
+  }
+}
+
+function pairByKindAndName(allItems: Candidates): void {
+  for (const sameNamedItems of groupUnpairedItems(allItems, getKindAndName)) {
+    pairInOrder(sameNamedItems)
+  }
+}
+
+function getKindAndName({ value }: Item): string {
+  const name = read.scalarAsString(value, ['name']) || read.scalarAsString(value, ['metadata', 'name'])
+  return read.string(value, ['kind']) + name
+}
+
+/** Pairs the remaining items in order, but only if both lists have equally many. */
+function pairLeftovers({ oldItems, newItems }: Candidates): void {
+  const leftovers: Candidates = { oldItems: listUnpaired(oldItems), newItems: listUnpaired(newItems) }
+  if (hasEqualCounts(leftovers)) pairInOrder(leftovers)
+}
+
+/** Returns one group for each key that unpaired items of both lists have. An empty key forms no group. */
+function groupUnpairedItems(candidates: Candidates, getKey: (item: Item) => string): readonly Candidates[] {
+  const oldItemsByKey = groupItems(listUnpaired(candidates.oldItems), getKey)
+  const newItemsByKey = groupItems(listUnpaired(candidates.newItems), getKey)
+  const groups: Candidates[] = []
+  for (const [key, oldItems] of oldItemsByKey) {
+    const newItems = newItemsByKey.get(key)
+    if (key !== '' && newItems) groups.push({ oldItems, newItems })
+  }
+  return groups
+}
+
+/** Lists the stretches of unpaired items that begin both lists, or that follow the same pair in both. */
+function listUnpairedStretches({ oldItems, newItems }: Candidates): readonly Candidates[] {
+  const stretches: Candidates[] = [
+    { oldItems: takeWhileUnpaired(oldItems, 0), newItems: takeWhileUnpaired(newItems, 0) },
+  ]
+  for (const { index, partnerIndex } of oldItems) {
+    if (partnerIndex === undefined) continue
+    stretches.push({
+      oldItems: takeWhileUnpaired(oldItems, index + 1),
+      newItems: takeWhileUnpaired(newItems, partnerIndex + 1),
+    })
+  }
+  return stretches.filter((stretch) => stretch.oldItems.length > 0 && stretch.newItems.length > 0)
+}
+
+function takeWhileUnpaired(items: readonly Item[], startIndex: number): readonly Item[] {
+  let endIndex = startIndex
+  while (endIndex < items.length && items[endIndex]?.partnerIndex === undefined) endIndex++
+  return items.slice(startIndex, endIndex)
+}
+
+function listUnpaired(items: readonly Item[]): readonly Item[] {
+  return items.filter(({ partnerIndex }) => partnerIndex === undefined)
+}
+
+function hasEqualCounts({ oldItems, newItems }: Candidates): boolean {
+  return oldItems.length === newItems.length
+}
+
+function pairInOrder({ oldItems, newItems }: Candidates): void {
+  for (const [position, oldItem] of oldItems.entries()) {
+    const newItem = newItems[position]
+    if (!newItem) return
+    makePartners(oldItem, newItem)
+  }
+}
+
+function makePartners(oldItem: Item, newItem: Item): void {
+  oldItem.partnerIndex = newItem.index
+  newItem.partnerIndex = oldItem.index
 }

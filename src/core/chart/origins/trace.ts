@@ -8,11 +8,11 @@ import { findJointCauses } from './joint-causes.ts'
 import {
   isMultilineText,
   isOffOrEmptyValue,
-  markScalars,
   listTrialValues,
   type TracedSetting,
   listTracedSettings,
-} from './other-values.ts'
+} from './trial-values.ts'
+import { markScalars } from './scalar-marks.ts'
 
 // Finds out which setting produces which part of the rendered manifests, so that the page and
 // `render --explain` can show it. It changes one setting at a time, renders again (a "trial"), and records

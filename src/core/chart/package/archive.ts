@@ -2,64 +2,24 @@ import { concatBytes } from '@noble/hashes/utils.js'
 import { Gunzip } from 'fflate'
 import { t } from '../../../i18n/index.ts'
 import { decodeUtf8 } from '../../text/go/encodings.ts'
-import { compileGlob, type PackedFile } from '../../text/go/template/built-in.ts'
-import { getBaseName } from '../../text/basics.ts'
+import { type PackedFile } from '../../text/go/template/built-in.ts'
 
-// Reads the files of a Helm chart as Helm does, either from a `.tgz` package or from a folder with a
-// `.helmignore`.
+// Unpacks a Helm chart package (`.tgz`), and rejects one that is damaged, too large, or has unsafe paths.
 
 /** Why a chart cannot be used; the message is shown to the user. */
 export class ChartRejection extends Error {}
 
-interface IgnoreRule {
-  readonly negated: boolean
-  readonly foldersOnly: boolean
-  readonly matches: (path: string) => boolean
+interface TarEntry {
+  readonly typeFlag: string
+  /** The path in the entry's own header, which has room only for short paths. */
+  readonly shortPath: string
+  readonly byteCount: number
+  readonly content: Uint8Array
 }
 
-function parseIgnoreRule(line: string): IgnoreRule {
-  const negated = line.startsWith('!')
-  const rule = line.slice(negated ? 1 : 0)
-  const pattern = rule.replace(/\/$/, '')
-  const matchesGlob = compileGlob(pattern.replace(/^\//, ''))
-  const matchesWholePath = pattern.includes('/')
-  return {
-    negated,
-    foldersOnly: rule.endsWith('/'),
-    matches: (path) => matchesGlob(matchesWholePath ? path : getBaseName(path)),
-  }
-}
-
-/**
- * Applies the rules as Helm does. Unlike in .gitignore, a negated rule ignores everything that it does not
- * match.
- */
-function isIgnored(rules: readonly IgnoreRule[], path: string, isFolder: boolean): boolean {
-  for (const { negated, foldersOnly, matches } of rules) {
-    const isSkippedFile = foldersOnly && !isFolder
-    if (negated) {
-      if (!matches(path) || isSkippedFile) return true
-    } else if (!isSkippedFile && matches(path)) return true
-  }
-  return false
-}
-
-/**
- * Removes the files that `.helmignore` lists from those of a chart's folder. For a packed chart, this
- * happened during packaging.
- */
-export function applyHelmIgnore(files: readonly PackedFile[]): PackedFile[] {
-  const ignoreFile = files.find(({ name }) => name === '.helmignore')
-  // Helm always ignores hidden files in `templates`.
-  const lines = [...(ignoreFile ? decodeUtf8(ignoreFile.data).split('\n') : []), 'templates/.?*'].map(
-    (line) => line.trim(),
-  )
-  const rules = lines.filter((line) => line !== '' && !line.startsWith('#')).map(parseIgnoreRule)
-  return files.filter(({ name }) => {
-    const parts = name.split('/')
-    // A file is also ignored if any folder above it is.
-    return !parts.some((_, i) => isIgnored(rules, parts.slice(0, i + 1).join('/'), i < parts.length - 1))
-  })
+interface ByteRange {
+  readonly offset: number
+  readonly length: number
 }
 
 const bytesPerMiB = 1024 ** 2
@@ -69,13 +29,42 @@ const maxArchiveBytes = 50 * bytesPerMiB
 const maxFileBytes = 5 * bytesPerMiB
 const chunkBytes = 65_536
 
+const tarBlockBytes = 512
+const tarTypeFlagOffset = 156
+const tarHeaderFields = {
+  name: { offset: 0, length: 100 },
+  octalSize: { offset: 124, length: 12 },
+  format: { offset: 257, length: 5 },
+  folderPrefix: { offset: 345, length: 155 },
+}
+
+const regularFileFlags = ['0', '\0']
+const gnuLongNameFlag = 'L'
+const paxHeaderFlag = 'x'
+
+/** Matches the record of a PAX header that holds a path, such as `30 path=chart/templates/a.yaml`. */
+const paxPathPattern = /^\d+ path=(?<filePath>.*)$/m
+
+const byteOrderMark = [0xef, 0xbb, 0xbf]
+
+/** Unpacks a chart package. The names of the files are relative to its single top-level folder. */
+export function readTgz(data: Uint8Array): PackedFile[] {
+  const files: PackedFile[] = []
+  let longPath = ''
+  for (const entry of readTarEntries(gunzip(data))) {
+    if (regularFileFlags.includes(entry.typeFlag)) files.push(toChartFile(entry, longPath || entry.shortPath))
+    longPath = readLongPathOfNextEntry(entry)
+  }
+  return files
+}
+
 /** Unpacks in steps, so that a small file that expands without end is detected early. */
 function gunzip(data: Uint8Array): Uint8Array {
   const chunks: Uint8Array[] = []
-  let size = 0
+  let unpackedBytes = 0
   const unzip = new Gunzip((chunk) => {
-    size += chunk.length
-    if (size > maxArchiveBytes)
+    unpackedBytes += chunk.length
+    if (unpackedBytes > maxArchiveBytes)
       throw new ChartRejection(t`The package contains more than ${maxArchiveBytes / bytesPerMiB} MiB.`)
     chunks.push(chunk)
   })
@@ -91,50 +80,60 @@ function gunzip(data: Uint8Array): Uint8Array {
   return concatBytes(...chunks)
 }
 
-const tarBlockBytes = 512
-
-function readTarString(header: Uint8Array, from: number, length: number): string {
-  const field = header.subarray(from, from + length)
-  const end = field.indexOf(0)
-  return decodeUtf8(end < 0 ? field : field.subarray(0, end))
-}
-
-/**
- * Unpacks a chart package (`.tgz`). File names are relative to its single top-level folder. The numbers are
- * offsets and lengths in a tar header.
- */
-export function readTgz(data: Uint8Array): PackedFile[] {
-  const tar = gunzip(data)
-  const files: PackedFile[] = []
-  let longName = ''
-  for (let offset = 0; offset + tarBlockBytes <= tar.length;) {
-    const header = tar.subarray(offset, offset + tarBlockBytes)
-    if (header[0] === 0) break // An empty header ends the archive.
-    const size = Number.parseInt(readTarString(header, 124, 12).trim(), 8)
-    if (!Number.isSafeInteger(size) || size < 0) throw new ChartRejection(t`The archive is damaged.`)
-    const typeFlag = String.fromCharCode(header[156] ?? 0)
-    const prefix = readTarString(header, 257, 5) === 'ustar' ? readTarString(header, 345, 155) : ''
-    const path = longName || (prefix ? `${prefix}/` : '') + readTarString(header, 0, 100)
-    const content = tar.subarray(offset + tarBlockBytes, offset + tarBlockBytes + size)
-    offset += tarBlockBytes * (1 + Math.ceil(size / tarBlockBytes))
-    // Entries of the types `L` (GNU) and `x` (PAX) hold the long name of the next file.
-    if (typeFlag === 'L') longName = readTarString(content, 0, size)
-    else if (typeFlag === 'x') longName = readPaxPath(decodeUtf8(content))
-    else longName = ''
-    const isRegularFile = typeFlag === '0' || typeFlag === '\0'
-    if (!isRegularFile) continue
-    if (size > maxFileBytes)
-      throw new ChartRejection(t`${path} is larger than ${maxFileBytes / bytesPerMiB} MiB.`)
-    const name = path.split('/').slice(1).join('/')
-    if (name === '' || name.split('/').includes('..'))
-      throw new ChartRejection(t`${path} is outside the chart.`)
-    files.push({ name, data: stripByteOrderMark(content) })
+function* readTarEntries(tar: Uint8Array): Generator<TarEntry> {
+  let headerOffset = 0
+  while (headerOffset + tarBlockBytes <= tar.length) {
+    const contentOffset = headerOffset + tarBlockBytes
+    const header = tar.subarray(headerOffset, contentOffset)
+    const isEndOfArchive = header[0] === 0
+    if (isEndOfArchive) return
+    const byteCount = Number.parseInt(readTarString(header, tarHeaderFields.octalSize).trim(), 8)
+    if (!Number.isSafeInteger(byteCount) || byteCount < 0)
+      throw new ChartRejection(t`The archive is damaged.`)
+    yield {
+      typeFlag: String.fromCharCode(header[tarTypeFlagOffset] ?? 0),
+      shortPath: readShortPath(header),
+      byteCount,
+      content: tar.subarray(contentOffset, contentOffset + byteCount),
+    }
+    const contentBlockCount = Math.ceil(byteCount / tarBlockBytes)
+    headerOffset = contentOffset + contentBlockCount * tarBlockBytes
   }
-  return files
 }
 
-/** Reads the name of the next file from an extended header. */
-const readPaxPath = (records: string): string => /^\d+ path=(.*)$/m.exec(records)?.[1] ?? ''
+function readShortPath(header: Uint8Array): string {
+  const name = readTarString(header, tarHeaderFields.name)
+  const hasPrefixField = readTarString(header, tarHeaderFields.format) === 'ustar'
+  const folderPrefix = hasPrefixField ? readTarString(header, tarHeaderFields.folderPrefix) : ''
+  return folderPrefix ? `${folderPrefix}/${name}` : name
+}
 
-const stripByteOrderMark = (data: Uint8Array): Uint8Array =>
-  data[0] === 0xef && data[1] === 0xbb && data[2] === 0xbf ? data.subarray(3) : data
+/** A long path is stored in an entry of its own, before its file. For any other entry, this returns ''. */
+function readLongPathOfNextEntry({ typeFlag, content, byteCount }: TarEntry): string {
+  if (typeFlag === gnuLongNameFlag) return readTarString(content, { offset: 0, length: byteCount })
+  if (typeFlag === paxHeaderFlag) return paxPathPattern.exec(decodeUtf8(content))?.groups?.['filePath'] ?? ''
+  return ''
+}
+
+/** Reads a text that ends at the first zero byte, or fills its range. */
+function readTarString(bytes: Uint8Array, { offset, length }: ByteRange): string {
+  const field = bytes.subarray(offset, offset + length)
+  const zeroIndex = field.indexOf(0)
+  return decodeUtf8(zeroIndex < 0 ? field : field.subarray(0, zeroIndex))
+}
+
+function toChartFile({ byteCount, content }: TarEntry, filePath: string): PackedFile {
+  if (byteCount > maxFileBytes) {
+    throw new ChartRejection(t`${filePath} is larger than ${maxFileBytes / bytesPerMiB} MiB.`)
+  }
+  const namesBelowTopFolder = filePath.split('/').slice(1)
+  const name = namesBelowTopFolder.join('/')
+  const isOutsideChart = name === '' || namesBelowTopFolder.includes('..')
+  if (isOutsideChart) throw new ChartRejection(t`${filePath} is outside the chart.`)
+  return { name, data: stripByteOrderMark(content) }
+}
+
+function stripByteOrderMark(data: Uint8Array): Uint8Array {
+  const hasMark = byteOrderMark.every((byte, index) => data[index] === byte)
+  return hasMark ? data.subarray(byteOrderMark.length) : data
+}

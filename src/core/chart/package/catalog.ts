@@ -10,129 +10,147 @@ import type { PackedChart } from './chart.ts'
 import { resolveChartValues } from './values.ts'
 import { listChartSettings } from '../catalog/list-settings.ts'
 
-// Builds a catalog (defaults, schema and flags of the settings) for a chart package that the user supplied.
+// Builds a catalog for a chart package that the user supplied: its defaults, its schema, and the lists of
+// settings that need a licence, are deprecated or are rejected. In those lists, a path may have the wildcards
+// `[]` for any list item and `*` for any key.
 
-/**
- * Finds the settings that need a licence, are deprecated, or are rejected.
- * @param templates the texts of the chart's templates
- */
-const findFlaggedSettings = (
-  catalog: Catalog,
-  templates: readonly string[],
-): Pick<Catalog, 'pro' | 'deprecated' | 'rejected'> => ({
-  pro: findFlaggedPaths(catalog, isPro).map((path) =>
-    path === hostPathMapperPath ? `${hostPathMapperPath}.central` : path,
-  ),
-  deprecated: findFlaggedPaths(catalog, isDeprecated),
-  rejected: findRejectedPaths(catalog, templates),
-})
-
-/**
- * The charts flag this whole section, but only its central mapper needs a licence. Source: vcluster-docs
- * manage/logging.mdx.
- */
-const hostPathMapperPath = 'controlPlane.hostPathMapper'
-
-/** Most charts mark Pro settings; for one section, only the description says so. */
-const isPro = ({ pro, description }: JsonObject): boolean =>
-  pro === true || (typeof description === 'string' && description.includes('for Pro clusters'))
-
-/** Charts mention deprecation only in descriptions. */
-const deprecationPhrase = /\bdeprecated\b|\bdo not use (?:this|that) option\b/i
-
-const isDeprecated = ({ deprecated, description }: JsonObject): boolean =>
-  deprecated === true || (typeof description === 'string' && deprecationPhrase.test(description))
-
-/** Finds the settings at and below each path that a template reports as removed with `fail`. */
-function findRejectedPaths(catalog: Catalog, templates: readonly string[]): string[] {
-  const removedPaths = templates.flatMap((text) =>
-    [...text.matchAll(/fail "([\w.]+) was removed in /g)].map((match) => match[1] ?? ''),
-  )
-  return listChartSettings(catalog)
-    .map(({ path }) => formatWildcardPath(path))
-    .filter((path) =>
-      removedPaths.some((removedPath) => path === removedPath || path.startsWith(`${removedPath}.`)),
-    )
+interface ChildSchema {
+  /** A key, or a wildcard. */
+  readonly segment: string
+  readonly schema: Json | undefined
 }
+
+/** The JSON pointer to the root of a schema. */
+const rootPointer = '#'
 
 /** The charts' schemas are about 10 levels deep; a recursive reference would never end. */
 const maxSchemaDepth = 25
 
 /**
- * Finds the topmost paths whose schema entry has a flag, in schema order. The flag also applies to everything
- * below them.
+ * The charts mark this whole section as Pro, but only its central mapper needs a licence. Source:
+ * vcluster-docs manage/logging.mdx.
  */
-function findFlaggedPaths(
-  catalog: Catalog,
-  hasFlag: (entry: JsonObject) => boolean,
-  node = getRootSchemaNode(catalog),
-): string[] {
-  if (node.wildcardPath.length >= maxSchemaDepth) return []
-  return listChildSchemas(node).flatMap(([segment, entry]) => {
-    const child = getChildSchemaNode(catalog, node, segment)
-    if (!child) return []
-    return isObject(entry) && hasFlag(entry)
-      ? [formatWildcardPath(child.wildcardPath)]
-      : findFlaggedPaths(catalog, hasFlag, child)
-  })
-}
+const hostPathMapperPath = 'controlPlane.hostPathMapper'
 
-function listChildSchemas({
-  schema,
-}: ChartSchemaNode): readonly (readonly [segment: string, entry: Json | undefined])[] {
-  const { properties, items, additionalProperties } = schema
-  if (isObject(properties)) return Object.entries(properties)
-  if (schema['type'] === 'array') return [['[]', items]]
-  return isObject(additionalProperties) ? [['*', additionalProperties]] : []
-}
+/** Charts mention deprecation only in descriptions, with phrases such as "Do not use this option". */
+const deprecationPattern = /\bdeprecated\b|\bdo not use (?:this|that) option\b/i
+
+/** Matches the start of a template call such as `fail "sync.toHost.example was removed in 0.30"`. */
+const removalMessagePattern = /fail "(?<removedPath>[\w.]+) was removed in /g
 
 /**
  * Builds the catalog in the same form as those of built-in versions, so that search, types, defaults and
  * comparison work unchanged. Its schema keeps the descriptions, because they come from the user's own file.
- * @param release the facts that the package does not contain
+ * @param versionFacts what we know about the chart version, but the package does not contain
  */
 export function buildPackageCatalog(
   chart: PackedChart,
-  release: Pick<Catalog, 'minor' | 'kubernetesVersionSupport'>,
+  versionFacts: Pick<Catalog, 'minor' | 'kubernetesVersionSupport'>,
 ): Catalog {
-  const rootPointer = '#'
   const schema = buildCombinedSchema(chart, rootPointer)
   const defaults = resolveChartValues(chart, {}).values
-  const baseCatalog = { ...release, chartVersion: chart.version, defaults, schema, pro: [], deprecated: [] }
-  const templates = chart.templates.map(({ text }) => text)
-  return { ...baseCatalog, ...findFlaggedSettings({ ...baseCatalog, rejected: [] }, templates) }
+  // Walking the schema needs a catalog, so the three lists start empty.
+  const baseCatalog: Catalog = {
+    ...versionFacts,
+    chartVersion: chart.version,
+    defaults,
+    schema,
+    pro: [],
+    deprecated: [],
+    rejected: [],
+  }
+  return {
+    ...baseCatalog,
+    pro: findProPaths(baseCatalog),
+    deprecated: findTopmostPaths(baseCatalog, isDeprecated),
+    rejected: findRejectedPaths(baseCatalog, chart),
+  }
+}
+
+function findProPaths(catalog: Catalog): string[] {
+  const markedPaths = findTopmostPaths(catalog, isMarkedAsPro)
+  return markedPaths.map((path) => (path === hostPathMapperPath ? `${hostPathMapperPath}.central` : path))
+}
+
+/** Most charts mark Pro settings; for one section, only the description says so. */
+function isMarkedAsPro({ pro, description }: JsonObject): boolean {
+  return pro === true || (typeof description === 'string' && description.includes('for Pro clusters'))
+}
+
+function isDeprecated({ deprecated, description }: JsonObject): boolean {
+  return deprecated === true || (typeof description === 'string' && deprecationPattern.test(description))
+}
+
+/** Finds the settings at and below each path that a template reports as removed. */
+function findRejectedPaths(catalog: Catalog, chart: PackedChart): string[] {
+  const removalMessages = chart.templates.flatMap(({ text }) => [...text.matchAll(removalMessagePattern)])
+  const removedPaths = removalMessages.map(({ groups }) => groups?.['removedPath'] ?? '')
+  const settingPaths = listChartSettings(catalog).map(({ path }) => formatWildcardPath(path))
+  return settingPaths.filter((path) =>
+    removedPaths.some((removedPath) => path === removedPath || path.startsWith(`${removedPath}.`)),
+  )
+}
+
+/**
+ * Finds the paths whose schema passes a test, in schema order. It does not search below a path that passes.
+ */
+function findTopmostPaths(
+  catalog: Catalog,
+  isMatch: (schema: JsonObject) => boolean,
+  node = getRootSchemaNode(catalog),
+): string[] {
+  if (node.wildcardPath.length >= maxSchemaDepth) return []
+  const paths: string[] = []
+  for (const { segment, schema } of listChildSchemas(node)) {
+    const childNode = getChildSchemaNode(catalog, node, segment)
+    if (!childNode) continue
+    if (isObject(schema) && isMatch(schema)) {
+      paths.push(formatWildcardPath(childNode.wildcardPath))
+    } else {
+      for (const path of findTopmostPaths(catalog, isMatch, childNode)) paths.push(path)
+    }
+  }
+  return paths
+}
+
+function listChildSchemas(node: ChartSchemaNode): readonly ChildSchema[] {
+  const { type, properties, items, additionalProperties } = node.schema
+  if (isObject(properties))
+    return Object.entries(properties).map(([segment, schema]) => ({ segment, schema }))
+  if (type === 'array') return [{ segment: '[]', schema: items }]
+  return isObject(additionalProperties) ? [{ segment: '*', schema: additionalProperties }] : []
 }
 
 /**
  * Combines a chart's schema, or one inferred from its defaults, with those of its subcharts. `pointer` is its
- * location in the result: `#` for the root, `#/properties/vcluster` for a subchart.
+ * location in the result, such as `#/properties/vcluster` for a subchart.
  */
 function buildCombinedSchema(chart: PackedChart, pointer: string): JsonObject {
   const chartSchema = relocateReferences(chart.schema ?? inferSchema(chart.values), pointer) as JsonObject
   if (chart.subcharts.length === 0) return chartSchema
-  const subcharts = chart.subcharts.map((subchart) => [
+  const subchartEntries = chart.subcharts.map((subchart) => [
     subchart.name,
     buildCombinedSchema(subchart, `${pointer}/properties/${subchart.name}`),
   ])
   return {
     ...chartSchema,
-    properties: { ...asMap(chartSchema['properties']), ...Object.fromEntries(subcharts) },
+    properties: { ...asMap(chartSchema['properties']), ...Object.fromEntries(subchartEntries) },
   }
 }
 
-/** Adjusts the references of a schema to its new location. */
+/**
+ * Adjusts each `$ref` to the schema's new location: `#/$defs/Sync` becomes
+ * `#/properties/vcluster/$defs/Sync`.
+ */
 function relocateReferences(node: Json, pointer: string): Json {
-  if (pointer === '#') return node
+  if (pointer === rootPointer) return node
   if (Array.isArray(node)) return (node as readonly Json[]).map((item) => relocateReferences(item, pointer))
   if (!isObject(node)) return node
-  return Object.fromEntries(
-    Object.entries(node).map(([key, value]) => [
-      key,
-      key === '$ref' && typeof value === 'string'
-        ? value.replace(/^#/, pointer)
-        : relocateReferences(value, pointer),
-    ]),
-  )
+  const entries = Object.entries(node).map(([key, value]) => {
+    const isReference = key === '$ref' && typeof value === 'string'
+    return [key, isReference ? value.replace(/^#/, pointer) : relocateReferences(value, pointer)]
+  })
+  return Object.fromEntries(entries)
 }
 
 /**
@@ -140,11 +158,12 @@ function relocateReferences(node: Json, pointer: string): Json {
  * allows any type.
  */
 function inferSchema(value: Json): JsonObject {
+  if (value === null) return {}
   if (Array.isArray(value)) {
-    const [first] = value as readonly Json[]
-    return first === undefined ? { type: 'array' } : { type: 'array', items: inferSchema(first) }
+    const [firstItem] = value as readonly Json[]
+    return firstItem === undefined ? { type: 'array' } : { type: 'array', items: inferSchema(firstItem) }
   }
-  if (!isObject(value)) return value === null ? {} : { type: typeof value }
+  if (!isObject(value)) return { type: typeof value }
   const properties = Object.entries(value).map(([key, item]) => [key, inferSchema(item)])
   return { type: 'object', properties: Object.fromEntries(properties) }
 }

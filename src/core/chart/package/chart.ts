@@ -20,7 +20,7 @@ export interface Dependency {
   readonly importValues: readonly (string | { readonly child: string; readonly parent: string })[]
 }
 
-/** A chart, as read from its package. */
+/** A Helm chart, as read from its package or folder. */
 export interface PackedChart {
   /** The name in Chart.yaml, or the alias used by the parent chart. */
   readonly name: string
@@ -28,15 +28,15 @@ export interface PackedChart {
   readonly isLibrary: boolean
   /** The supported Kubernetes versions; empty for all. */
   readonly kubeVersion: string
-  /** `.Chart` in templates. */
+  /** What templates see as `.Chart`. */
   readonly metadata: JsonObject
   readonly values: JsonObject
   /** Null if there is none. */
   readonly schema: JsonObject | null
   readonly templates: readonly { readonly name: string; readonly text: string }[]
-  /** `.Files` in templates. */
+  /** What templates see as `.Files`. */
   readonly files: readonly PackedFile[]
-  /** The subcharts listed in Chart.yaml; null if there is no list. */
+  /** The subcharts that Chart.yaml lists; null if it has no such list. */
   readonly requirements: readonly Dependency[] | null
   readonly subcharts: readonly PackedChart[]
 }
@@ -44,69 +44,75 @@ export interface PackedChart {
 /** Maximum nesting of charts, deeper than any real one. */
 const maxChartDepth = 10
 
+const reservedFileNames = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
+
+const textFieldNames = [
+  'name',
+  'home',
+  'version',
+  'description',
+  'icon',
+  'condition',
+  'tags',
+  'appVersion',
+  'kubeVersion',
+  'type',
+]
+
+/** Matches the `---` that begins a YAML document. */
+const documentMarkerPattern = /^---(?=\s|$)/m
+
 /** Reads a chart from its files, including packed subcharts. */
 export function readChart(files: readonly PackedFile[], depth = 0): PackedChart {
   if (depth > maxChartDepth) throw new ChartRejection(t`The charts are nested too deeply.`)
-  const chartFile = files.find(({ name }) => name === 'Chart.yaml')
-  if (!chartFile) throw new ChartRejection(t`There is no Chart.yaml, so this is not a Helm chart.`)
-  const chartYaml = readYaml(chartFile.name, decodeUtf8(chartFile.data))
-  const requirementsFile = files.find(({ name }) => name === 'requirements.yaml')
-  const metadata = requirementsFile
-    ? { ...chartYaml, ...readYaml(requirementsFile.name, decodeUtf8(requirementsFile.data)) }
-    : chartYaml
-  const readText = (key: string): string => scalarToString(metadata[key])
-  const name = readText('name')
-  if (name === '' || readText('version') === '')
-    throw new ChartRejection(t`Chart.yaml has no name or no version.`)
-  const requirements = Array.isArray(metadata['dependencies'])
-    ? (metadata['dependencies'] as readonly Json[]).filter(isObject).map(parseDependency)
-    : null
+  const chartYaml = readChartYaml(files)
+  const name = scalarToString(chartYaml['name'])
+  const version = scalarToString(chartYaml['version'])
+  if (name === '' || version === '') throw new ChartRejection(t`Chart.yaml has no name or no version.`)
+  const templateFiles = files.filter((file) => file.name.startsWith('templates/'))
   return {
     name,
-    version: readText('version'),
-    isLibrary: readText('type').toLowerCase() === 'library',
-    kubeVersion: readText('kubeVersion'),
-    metadata: buildChartObject(metadata),
+    version,
+    isLibrary: scalarToString(chartYaml['type']).toLowerCase() === 'library',
+    kubeVersion: scalarToString(chartYaml['kubeVersion']),
+    metadata: buildChartObject(chartYaml),
     values: readDefaultValues(files),
     schema: readSchema(files),
-    templates: files
-      .filter((file) => file.name.startsWith('templates/'))
-      .map((file) => ({ name: file.name, text: decodeUtf8(file.data) })),
-    files: files.filter(isPlainFile),
-    requirements,
+    templates: templateFiles.map((file) => ({ name: file.name, text: decodeUtf8(file.data) })),
+    files: files.filter(isVisibleToTemplates),
+    requirements: parseDependencies(chartYaml['dependencies']),
     subcharts: readSubcharts(files, depth),
   }
 }
 
-const scalarToString = (value: Json | undefined): string =>
-  value === null || value === undefined || typeof value === 'object' ? '' : toGoString(value)
+/** Reads Chart.yaml, together with requirements.yaml, where charts for Helm 2 list their dependencies. */
+function readChartYaml(files: readonly PackedFile[]): JsonObject {
+  const chartFile = files.find(({ name }) => name === 'Chart.yaml')
+  if (!chartFile) throw new ChartRejection(t`There is no Chart.yaml, so this is not a Helm chart.`)
+  const chartYaml = parseYamlMap(chartFile.name, decodeUtf8(chartFile.data))
+  const requirementsFile = files.find(({ name }) => name === 'requirements.yaml')
+  if (!requirementsFile) return chartYaml
+  return { ...chartYaml, ...parseYamlMap(requirementsFile.name, decodeUtf8(requirementsFile.data)) }
+}
 
-const specialFileNames = ['Chart.yaml', 'Chart.lock', 'values.yaml', 'values.schema.json']
-const isPlainFile = ({ name }: PackedFile): boolean =>
-  !specialFileNames.includes(name) && !name.startsWith('templates/') && !name.startsWith('charts/')
+/** Reads values.yaml and merges all of its documents, as Helm 4 does. Helm 3.17 read only the first. */
+function readDefaultValues(files: readonly PackedFile[]): JsonObject {
+  const file = files.find(({ name }) => name === 'values.yaml')
+  if (!file) return {}
+  const documents = decodeUtf8(file.data).split(documentMarkerPattern)
+  return documents.map((document) => parseYamlMap(file.name, document)).reduce(mergeValues, {})
+}
 
-function readYaml(name: string, text: string): JsonObject {
+function parseYamlMap(fileName: string, text: string): JsonObject {
   try {
     const value = fromYaml(text) ?? {}
     if (isObject(value)) return value
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
-    throw new ChartRejection(`${name}: ${error.message}`)
+    throw new ChartRejection(`${fileName}: ${error.message}`)
   }
-  throw new ChartRejection(t`${name} is not a map.`)
+  throw new ChartRejection(t`${fileName} is not a map.`)
 }
-
-function readDefaultValues(files: readonly PackedFile[]): JsonObject {
-  const file = files.find(({ name }) => name === 'values.yaml')
-  return file ? readValuesFile(file.name, decodeUtf8(file.data)) : {}
-}
-
-/** Reads a values file and merges all of its documents, as Helm 4 does. Helm 3.17 read only the first. */
-const readValuesFile = (name: string, text: string): JsonObject =>
-  text
-    .split(/^---(?=\s|$)/m)
-    .map((document) => readYaml(name, document))
-    .reduce(mergeValues, {})
 
 function readSchema(files: readonly PackedFile[]): JsonObject | null {
   const file = files.find(({ name }) => name === 'values.schema.json')
@@ -116,30 +122,46 @@ function readSchema(files: readonly PackedFile[]): JsonObject | null {
   return isObject(schema) ? schema : null
 }
 
-/**
- * Reads each archive or folder in `charts/`. Like Helm, it skips signatures (`.prov`) and names that begin
- * with `_` or `.`.
- */
+function isVisibleToTemplates({ name }: PackedFile): boolean {
+  return !reservedFileNames.includes(name) && !name.startsWith('templates/') && !name.startsWith('charts/')
+}
+
+/** Reads each archive and each folder in `charts/` as a chart. */
 function readSubcharts(files: readonly PackedFile[], depth: number): PackedChart[] {
-  const folders = new Map<string, PackedFile[]>()
-  for (const { name, data } of files) {
-    const [topFolder, subchartName = '', ...rest] = name.split('/')
-    if (topFolder !== 'charts' || /^[_.]/.test(subchartName) || subchartName.endsWith('.prov')) continue
-    const folder = folders.get(subchartName) ?? []
-    folders.set(subchartName, folder)
-    folder.push({ name: rest.join('/'), data })
-  }
-  const charts: PackedChart[] = []
-  for (const [name, subchartFiles] of folders) {
-    const [firstFile] = subchartFiles
-    if (name.endsWith('.tgz') && firstFile) charts.push(readChart(readTgz(firstFile.data), depth + 1))
-    else {
-      // A loose file directly in `charts/` has an empty name here, and is no chart.
-      const namedFiles = subchartFiles.filter((file) => file.name !== '')
-      if (namedFiles.length > 0) charts.push(readChart(namedFiles, depth + 1))
+  const subcharts: PackedChart[] = []
+  for (const [entryName, entryFiles] of groupFilesOfChartsFolder(files)) {
+    const [firstFile] = entryFiles
+    if (entryName.endsWith('.tgz') && firstFile) {
+      subcharts.push(readChart(readTgz(firstFile.data), depth + 1))
+      continue
     }
+    const filesInFolder = entryFiles.filter((file) => file.name !== '')
+    if (filesInFolder.length > 0) subcharts.push(readChart(filesInFolder, depth + 1))
   }
-  return charts
+  return subcharts
+}
+
+/**
+ * Groups the files by their entry in `charts/`, and makes their names relative to it. `charts/db/values.yaml`
+ * becomes `values.yaml` under `db`, and the file `charts/db.tgz` gets an empty name under `db.tgz`.
+ */
+function groupFilesOfChartsFolder(files: readonly PackedFile[]): ReadonlyMap<string, readonly PackedFile[]> {
+  const filesByEntryName = new Map<string, PackedFile[]>()
+  for (const { name, data } of files) {
+    const [topFolder, entryName = '', ...innerNames] = name.split('/')
+    const isSkippedByHelm =
+      entryName.startsWith('_') || entryName.startsWith('.') || entryName.endsWith('.prov')
+    if (topFolder !== 'charts' || isSkippedByHelm) continue
+    const entryFiles = filesByEntryName.get(entryName) ?? []
+    entryFiles.push({ name: innerNames.join('/'), data })
+    filesByEntryName.set(entryName, entryFiles)
+  }
+  return filesByEntryName
+}
+
+function parseDependencies(entries: Json | undefined): readonly Dependency[] | null {
+  if (!Array.isArray(entries)) return null
+  return asList(entries).filter(isObject).map(parseDependency)
 }
 
 function parseDependency(entry: JsonObject): Dependency {
@@ -158,26 +180,20 @@ function parseDependency(entry: JsonObject): Dependency {
   }
 }
 
-const textFieldNames = 'name home version description icon condition tags appVersion kubeVersion type'.split(
-  ' ',
-)
-
-const toGoFieldName = (key: string): string => key.charAt(0).toUpperCase() + key.slice(1)
-
 /**
  * Builds the `.Chart` object of templates: it has Go's field names, and an empty value for each missing
- * field.
+ * field. `.Chart.Dependencies` is not ported, so it is always empty.
  */
-function buildChartObject(metadata: JsonObject): JsonObject {
-  const annotations = Object.entries(asMap(metadata['annotations']))
+function buildChartObject(chartYaml: JsonObject): JsonObject {
+  const annotations = Object.entries(asMap(chartYaml['annotations']))
   return {
-    ...Object.fromEntries(textFieldNames.map((key) => [toGoFieldName(key), scalarToString(metadata[key])])),
-    APIVersion: scalarToString(metadata['apiVersion']) || 'v1',
-    Deprecated: metadata['deprecated'] === true,
+    ...Object.fromEntries(textFieldNames.map((key) => [toGoFieldName(key), scalarToString(chartYaml[key])])),
+    APIVersion: scalarToString(chartYaml['apiVersion']) || 'v1',
+    Deprecated: chartYaml['deprecated'] === true,
     Annotations: Object.fromEntries(annotations.map(([key, value]) => [key, scalarToString(value)])),
-    Sources: asList(metadata['sources']),
-    Keywords: asList(metadata['keywords']),
-    Maintainers: asList(metadata['maintainers'])
+    Sources: asList(chartYaml['sources']),
+    Keywords: asList(chartYaml['keywords']),
+    Maintainers: asList(chartYaml['maintainers'])
       .filter(isObject)
       .map((maintainer) => ({
         Name: scalarToString(maintainer['name']),
@@ -186,4 +202,13 @@ function buildChartObject(metadata: JsonObject): JsonObject {
       })),
     Dependencies: [],
   }
+}
+
+function toGoFieldName(key: string): string {
+  return key.charAt(0).toUpperCase() + key.slice(1)
+}
+
+/** Returns '' for a missing value, a list or a map. */
+function scalarToString(value: Json | undefined): string {
+  return value === undefined || typeof value === 'object' ? '' : toGoString(value)
 }

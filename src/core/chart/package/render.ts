@@ -54,8 +54,8 @@ export function renderPackage(chart: PackedChart, input: RenderInput, now: numbe
 export function convertToRenderFailure(error: unknown): RenderResult & { readonly ok: false } {
   if (error instanceof HelmError) return { ok: false, kind: error.kind, message: error.message }
   if (error instanceof ChartRejection) return { ok: false, kind: 'render', message: error.message }
-  if (error instanceof RangeError)
-    return { ok: false, kind: 'render', message: 'the templates nest too deeply' }
+  const isStackOverflow = error instanceof RangeError
+  if (isStackOverflow) return { ok: false, kind: 'render', message: 'the templates nest too deeply' }
   throw error
 }
 
@@ -71,8 +71,18 @@ interface TemplateFile extends SourceFile {
   readonly basePath: string
 }
 
-/** A partial, such as `_helpers.tpl`, only defines templates and has no output of its own. */
-const isPartial = (fileName: string): boolean => /(^|\/)_[^/]*$/.test(fileName)
+/** The place of a chart among its parents, and what it gets from them. */
+interface ChartScope {
+  /** This is null for the root chart. */
+  readonly parentFolder: string | null
+  /** The chart's own part of the values. */
+  readonly values: GoMap
+  /** `.Release` and `.Capabilities`, which are the same for all charts. */
+  readonly sharedData: GoMap
+}
+
+/** Matches a partial, such as `templates/_helpers.tpl`, which only defines templates and has no output. */
+const partialPattern = /(?:^|\/)_[^/]*$/
 
 /** Runs all template files and returns their output. Templates may change the values. */
 export function runTemplates(
@@ -81,89 +91,90 @@ export function runTemplates(
   kubeVersion: string,
   { budget, ...context }: RunContext & { readonly budget: WorkBudget },
 ): TemplateOutput[] {
-  const host = parseKubeVersion(kubeVersion)
-  if (!host) throw new ChartRejection(`${kubeVersion} is not a valid Kubernetes version`)
-  const files: TemplateFile[] = []
-  const noParentPath = ''
-  const sharedData = { Release, Capabilities: buildCapabilitiesObject(host.version) }
-  collectTemplateFiles(chart, Values, noParentPath, sharedData, files)
+  const parsedKubeVersion = parseKubeVersion(kubeVersion)
+  if (!parsedKubeVersion) throw new ChartRejection(`${kubeVersion} is not a valid Kubernetes version`)
+  const sharedData = { Release, Capabilities: buildCapabilitiesObject(parsedKubeVersion.version) }
+  const { files } = prepareTemplateFiles(chart, { parentFolder: null, values: Values, sharedData })
   files.sort(compareDeepestFirst)
   const run = TemplateRun.start(parseTemplatesCached(chart, files), budget, context)
-  return files
-    .filter((file) => !isPartial(file.name))
-    .map((file) => {
-      file.dot['Template'] = { Name: file.name, BasePath: file.basePath }
-      return { source: file.name, text: removeNoValueMarkers(run.include(file.name, file.dot)) }
-    })
-    .filter(({ source }) => !source.endsWith('NOTES.txt'))
+  const outputs: TemplateOutput[] = []
+  for (const file of files) {
+    if (partialPattern.test(file.name)) continue
+    file.dot['Template'] = { Name: file.name, BasePath: file.basePath }
+    const text = removeNoValueMarkers(run.include(file.name, file.dot))
+    // The notes are no manifest, but they must run too, because they can fail.
+    if (!file.name.endsWith('NOTES.txt')) outputs.push({ source: file.name, text })
+  }
+  return outputs
 }
 
 /** Replaces the version of a chart. A source checkout has another version than the package built from it. */
-const overrideVersion = (chart: PackedChart, version = chart.version): PackedChart =>
-  version === chart.version
-    ? chart
-    : { ...chart, metadata: { ...chart.metadata, Version: version, AppVersion: version } }
-
-/** Sorts files into Helm's order for parsing and execution. */
-function compareDeepestFirst({ name: a }: SourceFile, { name: b }: SourceFile): number {
-  return b.split('/').length - a.split('/').length || (a < b ? 1 : -1)
+function overrideVersion(chart: PackedChart, version = chart.version): PackedChart {
+  if (version === chart.version) return chart
+  return { ...chart, metadata: { ...chart.metadata, Version: version, AppVersion: version } }
 }
 
-function buildChartObject({ metadata }: PackedChart, isRoot: boolean): GoMap {
-  const annotations = registerGoTypeName('map[string]string', { ...(metadata['Annotations'] as GoMap) })
-  return { ...(metadata as GoMap), Annotations: annotations, IsRoot: isRoot }
+/** Sorts files into Helm's order for parsing and execution: the deepest first, then reverse alphabetical. */
+function compareDeepestFirst(a: SourceFile, b: SourceFile): number {
+  const depthDifference = b.name.split('/').length - a.name.split('/').length
+  if (depthDifference !== 0) return depthDifference
+  return a.name < b.name ? 1 : -1
 }
 
-/**
- * Adds the templates of a chart and its subcharts to `files`, and returns the chart's data. Each chart sees
- * its own part of the values.
- */
-function collectTemplateFiles(
+/** Returns the data that a chart's templates see as `.`, and the template files of it and its subcharts. */
+function prepareTemplateFiles(
   chart: PackedChart,
-  values: GoMap,
-  parentPath: string,
-  sharedData: GoMap,
-  files: TemplateFile[],
-): GoMap {
-  const path = parentPath ? `${parentPath}/charts/${chart.name}` : chart.name
-  const subcharts: GoMap = {}
+  { parentFolder, values, sharedData }: ChartScope,
+): { dot: GoMap; files: TemplateFile[] } {
+  const isRoot = parentFolder === null
+  const folder = isRoot ? chart.name : `${parentFolder}/charts/${chart.name}`
+  const dotsBySubchart: GoMap = {}
   const dot: GoMap = {
     ...sharedData,
-    Chart: buildChartObject(chart, parentPath === ''),
+    Chart: { ...copyChartObject(chart), IsRoot: isRoot },
     Files: buildFilesObject(chart.files),
     Values: registerGoTypeName('common.Values', values),
-    Subcharts: subcharts,
+    Subcharts: dotsBySubchart,
   }
+  const files: TemplateFile[] = []
   for (const subchart of chart.subcharts) {
-    const subchartValues = values[subchart.name]
-    subcharts[subchart.name] = collectTemplateFiles(
-      subchart,
-      isGoMap(subchartValues) ? subchartValues : {},
-      path,
+    const section = values[subchart.name]
+    const subchartValues = isGoMap(section) ? section : {}
+    const preparedSubchart = prepareTemplateFiles(subchart, {
+      parentFolder: folder,
+      values: subchartValues,
       sharedData,
-      files,
-    )
+    })
+    dotsBySubchart[subchart.name] = preparedSubchart.dot
+    for (const file of preparedSubchart.files) files.push(file)
   }
-  // A library chart contributes only its partials.
-  for (const { name, text } of chart.templates)
-    if (!chart.isLibrary || /\/_[^/]*$/.test(name))
-      files.push({ name: `${path}/${name}`, text, dot, basePath: `${path}/templates` })
-  return dot
+  for (const { name, text } of chart.templates) {
+    // A library chart contributes only its partials.
+    if (chart.isLibrary && !partialPattern.test(name)) continue
+    files.push({ name: `${folder}/${name}`, text, dot, basePath: `${folder}/templates` })
+  }
+  return { dot, files }
+}
+
+/** Copies `.Chart` for one render, with the Go type of its annotations. */
+function copyChartObject(chart: PackedChart): GoMap {
+  const annotations = registerGoTypeName('map[string]string', { ...(chart.metadata['Annotations'] as GoMap) })
+  return { ...(chart.metadata as GoMap), Annotations: annotations }
 }
 
 const templateCache = new WeakMap<
   PackedChart['templates'],
-  { readonly names: string; readonly set: TemplateSet }
+  { readonly fileNamesKey: string; readonly templateSet: TemplateSet }
 >()
 
-/** Parses a chart's templates, once for each selection of subcharts. */
+/** Parses a chart's templates again only if the selection of subcharts has changed. */
 function parseTemplatesCached(chart: PackedChart, files: readonly SourceFile[]): TemplateSet {
-  const names = files.map(({ name }) => name).join('\n')
+  const fileNamesKey = files.map(({ name }) => name).join('\n')
   const cacheEntry = templateCache.get(chart.templates)
-  if (cacheEntry?.names === names) return cacheEntry.set
-  const set = parseTemplateFiles(files)
-  templateCache.set(chart.templates, { names, set })
-  return set
+  if (cacheEntry?.fileNamesKey === fileNamesKey) return cacheEntry.templateSet
+  const templateSet = parseTemplateFiles(files)
+  templateCache.set(chart.templates, { fileNamesKey, templateSet })
+  return templateSet
 }
 
 /** The objects of the last render, by the text of their document. */

@@ -1,246 +1,174 @@
-import {
-  explainErrors,
-  rejectUnreadable,
-  type HelmRejection,
-  getThoroughValidator,
-} from '../catalog/validate.ts'
 import { parseVersion, satisfiesVersionRange } from '../../text/go/semver.ts'
 import { HelmError } from '../../text/go/helm-error.ts'
-import { setOwnProperty, isObject, type Json, type JsonObject, type Path } from '../../text/json.ts'
+import { isObject, type Json, type JsonObject } from '../../text/json.ts'
 import { ChartRejection } from './archive.ts'
 import type { PackedChart, Dependency } from './chart.ts'
+import {
+  addMissingValues,
+  coalesceChartValues,
+  copyNestedMaps,
+  type MutableValues,
+} from './coalesce-values.ts'
 
-// Ports how Helm prepares the values of a chart with subcharts: it selects the enabled subcharts, merges
-// ("coalesces") the user's overrides with all defaults, and validates the result against each schema.
+// Ports how Helm prepares the values of a chart with subcharts. It matches the subcharts with the
+// dependencies in Chart.yaml, removes the disabled ones, imports values from the others, and adds all
+// defaults.
 
-/** Values under construction. All their maps are copies, so they may be changed. */
-type MutableValues = Record<string, Json>
-
-/** An argument for `keepNulls`. */
-const alwaysKeepNulls = true
-
-const isMap = (value: Json | undefined): value is MutableValues => isObject(value)
-
-/** Copies all maps, so that they may be changed. Lists are never changed, so they are shared. */
-function copyMaps(map: JsonObject): MutableValues {
-  const copy: MutableValues = {}
-  for (const key of Object.keys(map)) {
-    const value = map[key] ?? null
-    setOwnProperty(copy, key, isObject(value) ? copyMaps(value) : value)
-  }
-  return copy
-}
-
-/**
- * Adds missing defaults to `values`. A `null` removes a default, unless nulls are kept (Helm then "merges"
- * instead of "coalescing") or the default is null, too.
- */
-function fillInDefaults(values: MutableValues, defaults: JsonObject, keepNulls: boolean): MutableValues {
-  for (const key of Object.keys(defaults)) {
-    const defaultValue = defaults[key] ?? null
-    const value = values[key]
-    if (!Object.hasOwn(values, key)) setOwnProperty(values, key, defaultValue)
-    else if (value === null && !keepNulls && defaultValue !== null) delete values[key]
-    else if (isMap(value) && isMap(defaultValue)) fillInDefaults(value, defaultValue, keepNulls)
-  }
-  return values
-}
-
-/** Merges the overrides with the defaults of a chart and its subcharts. The values of an outer chart win. */
-function coalesce(chart: PackedChart, overrides: JsonObject, keepNulls = false): MutableValues {
-  return coalesceInPlace(chart, copyMaps(overrides), keepNulls)
-}
-
-/**
- * Unlike in `fillInDefaults`, a null at the top level also removes a default that is null. Nulls in the
- * section of a subchart are kept until that subchart is merged.
- */
-function coalesceInPlace(chart: PackedChart, values: MutableValues, keepNulls: boolean): MutableValues {
-  const defaults = copyMaps(chart.values)
-  for (const key of Object.keys(defaults)) {
-    const defaultValue = defaults[key] ?? null
-    const value = values[key]
-    if (!Object.hasOwn(values, key)) setOwnProperty(values, key, defaultValue)
-    else if (value === null && !keepNulls) delete values[key]
-    else if (isMap(value) && isMap(defaultValue))
-      fillInDefaults(value, defaultValue, keepNulls || chart.subcharts.some(({ name }) => name === key))
-  }
-  for (const subchart of chart.subcharts) {
-    const { name } = subchart
-    if (!Object.hasOwn(values, name)) setOwnProperty(values, name, {})
-    const subchartValues = values[name]
-    if (!isMap(subchartValues)) throw new ChartRejection(`type mismatch on ${name}`)
-    passGlobals(values, subchartValues)
-    coalesceInPlace(subchart, subchartValues, keepNulls)
-  }
-  return values
-}
-
-/** Merges `global` of the outer chart into that of the subchart; the outer one wins. */
-function passGlobals(parentValues: MutableValues, subchartValues: MutableValues): void {
-  const parentGlobals = Object.hasOwn(parentValues, 'global') ? parentValues['global'] : {}
-  const subchartGlobals = Object.hasOwn(subchartValues, 'global') ? subchartValues['global'] : {}
-  if (!isMap(parentGlobals) || !isMap(subchartGlobals)) return
-  for (const key of Object.keys(parentGlobals)) {
-    const value = parentGlobals[key] ?? null
-    const subchartValue = subchartGlobals[key]
-    // Two maps are merged. If only one of the two values is a map, the subchart keeps its value.
-    if (!isMap(value)) {
-      if (!isMap(subchartValue)) setOwnProperty(subchartGlobals, key, value)
-    } else if (!Object.hasOwn(subchartGlobals, key)) setOwnProperty(subchartGlobals, key, { ...value })
-    else if (isMap(subchartValue))
-      setOwnProperty(subchartGlobals, key, fillInDefaults({ ...value }, subchartValue, alwaysKeepNulls))
-  }
-  subchartValues['global'] = subchartGlobals
-}
-
-/** Checks whether a version satisfies a constraint; false if either is invalid. */
-export function satisfiesVersionConstraint(constraint: string, version: string): boolean {
-  try {
-    return satisfiesVersionRange(constraint, parseVersion(version))
-  } catch (error) {
-    if (error instanceof HelmError) return false
-    throw error
-  }
-}
-
-/** A chart with the selected subcharts and its complete values. */
+/** A chart with only its enabled subcharts, and its effective values. */
 export interface ResolvedChart {
   readonly chart: PackedChart
   readonly values: JsonObject
 }
 
-/** Selects the subcharts that the overrides enable, and adds all defaults. */
+/** In `import-values`, this path stands for the top level of the values. */
+const topLevelPath = '.'
+
 export function resolveChartValues(chart: PackedChart, overrides: JsonObject): ResolvedChart {
-  const resolvedChart = resolveDependencies(chart, overrides)
-  return { chart: resolvedChart, values: coalesce(resolvedChart, overrides) }
+  assertDependenciesExist(chart)
+  const resolvedChart = addImportedValues(keepEnabledSubcharts(chart, overrides))
+  return { chart: resolvedChart, values: coalesceChartValues(resolvedChart, overrides, 'remove-nulls') }
+}
+
+function assertDependenciesExist(chart: PackedChart): void {
+  const dependencyNames = (chart.requirements ?? []).map(({ name }) => name)
+  const missingNames = dependencyNames.filter(
+    (name) => !chart.subcharts.some((subchart) => subchart.name === name),
+  )
+  if (missingNames.length === 0) return
+  throw new ChartRejection(
+    `found in Chart.yaml, but missing in charts/ directory: ${missingNames.join(', ')}`,
+  )
 }
 
 /**
- * Returns the chart with its enabled subcharts, under the names that the values use, and with the values that
- * it imports from them.
+ * Renames the subcharts to their aliases and removes the disabled ones, at every depth.
+ * @param outerValues the user's overrides, together with the defaults of any outer charts
+ * @param pathPrefix leads to the values of this chart if it is a subchart: `outer.inner.`
  */
-function resolveDependencies(chart: PackedChart, overrides: JsonObject): PackedChart {
-  const missingDependencies = (chart.requirements ?? []).filter(
-    (dependency) => !chart.subcharts.some(({ name }) => name === dependency.name),
+function keepEnabledSubcharts(chart: PackedChart, outerValues: JsonObject, pathPrefix = ''): PackedChart {
+  const dependencies = chart.requirements
+  if (!dependencies) return chart
+  const subcharts = applyAliases(chart.subcharts, dependencies)
+  const values = coalesceChartValues({ ...chart, subcharts }, outerValues, 'remove-nulls')
+  const disabledDependencies = dependencies.filter(
+    (dependency) => !isSubchartEnabled(dependency, values, pathPrefix),
   )
-  if (missingDependencies.length > 0)
-    throw new ChartRejection(
-      `found in Chart.yaml, but missing in charts/ directory: ${missingDependencies.map(({ name }) => name).join(', ')}`,
-    )
-  const noPathPrefix = ''
-  return importValues(chooseSubcharts(chart, overrides, noPathPrefix))
-}
-
-const getEffectiveName = ({ alias, name }: Dependency): string => alias || name
-
-const matchesDependency = (subchart: PackedChart, dependency: Dependency): boolean =>
-  subchart.name === dependency.name && satisfiesVersionConstraint(dependency.version, subchart.version)
-
-/**
- * Applies the aliases and removes the disabled subcharts, at every depth. `path` leads to this chart's
- * values: `outer.inner.`.
- */
-function chooseSubcharts(chart: PackedChart, overrides: JsonObject, path: string): PackedChart {
-  const { requirements, subcharts } = chart
-  if (!requirements) return chart
-  const listedSubcharts = requirements.flatMap((dependency) => {
-    const match = subcharts.find((subchart) => matchesDependency(subchart, dependency))
-    return match
-      ? [
-          {
-            ...match,
-            name: getEffectiveName(dependency),
-            metadata: { ...match.metadata, Name: getEffectiveName(dependency) },
-          },
-        ]
-      : []
-  })
-  const unlistedSubcharts = subcharts.filter(
-    (subchart) => !requirements.some((dependency) => matchesDependency(subchart, dependency)),
-  )
-  const fullChart = { ...chart, subcharts: [...unlistedSubcharts, ...listedSubcharts] }
-  const values = coalesce(fullChart, overrides)
-  const disabledNames = new Set(
-    requirements.filter((dependency) => !isSubchartEnabled(dependency, values, path)).map(getEffectiveName),
-  )
+  const disabledNames = new Set(disabledDependencies.map(getAliasOrName))
+  const enabledSubcharts = subcharts.filter(({ name }) => !disabledNames.has(name))
   return {
-    ...fullChart,
-    requirements: requirements.filter((dependency) => !disabledNames.has(getEffectiveName(dependency))),
-    subcharts: fullChart.subcharts
-      .filter(({ name }) => !disabledNames.has(name))
-      .map((subchart) => chooseSubcharts(subchart, values, `${path}${subchart.name}.`)),
+    ...chart,
+    requirements: dependencies.filter((dependency) => !disabledNames.has(getAliasOrName(dependency))),
+    subcharts: enabledSubcharts.map((subchart) =>
+      keepEnabledSubcharts(subchart, values, `${pathPrefix}${subchart.name}.`),
+    ),
+  }
+}
+
+/** Returns the subcharts that no dependency matches, and then one renamed subchart for each dependency. */
+function applyAliases(
+  subcharts: readonly PackedChart[],
+  dependencies: readonly Dependency[],
+): readonly PackedChart[] {
+  const listedSubcharts: PackedChart[] = []
+  for (const dependency of dependencies) {
+    const subchart = subcharts.find((candidate) => matchesDependency(candidate, dependency))
+    if (subchart) listedSubcharts.push(renameChart(subchart, getAliasOrName(dependency)))
+  }
+  const unlistedSubcharts = subcharts.filter(
+    (subchart) => !dependencies.some((dependency) => matchesDependency(subchart, dependency)),
+  )
+  return [...unlistedSubcharts, ...listedSubcharts]
+}
+
+function renameChart(chart: PackedChart, name: string): PackedChart {
+  return { ...chart, name, metadata: { ...chart.metadata, Name: name } }
+}
+
+function matchesDependency(subchart: PackedChart, dependency: Dependency): boolean {
+  return subchart.name === dependency.name && satisfiesVersionConstraint(dependency.version, subchart.version)
+}
+
+/**
+ * Checks a version against a range from Chart.yaml, such as `>=1.2.0`. Returns false if either is invalid.
+ */
+export function satisfiesVersionConstraint(range: string, version: string): boolean {
+  try {
+    return satisfiesVersionRange(range, parseVersion(version))
+  } catch (error) {
+    const isInvalidText = error instanceof HelmError
+    if (isInvalidText) return false
+    throw error
   }
 }
 
 /**
- * Checks whether a subchart is enabled. The first condition with a boolean value decides; without one, the
- * subchart is enabled if a tag is on or none is off.
+ * Checks whether the values enable a subchart. The first path in its `condition` that has a boolean decides.
+ * Without one, its tags decide.
  */
 export function isSubchartEnabled(
   { condition, tags }: Pick<Dependency, 'condition' | 'tags'>,
   values: JsonObject,
-  path: string,
+  pathPrefix = '',
 ): boolean {
-  for (const conditionPath of condition.split(',').map((part) => part.trim())) {
-    const value = conditionPath === '' ? undefined : readDottedPath(values, `${path}${conditionPath}`)
+  const conditionPaths = condition.split(',').map((dottedPath) => dottedPath.trim())
+  for (const dottedPath of conditionPaths) {
+    if (dottedPath === '') continue
+    const value = readDottedPath(values, pathPrefix + dottedPath)
     if (typeof value === 'boolean') return value
   }
-  const tagValues = values['tags']
-  const states = isObject(tagValues) ? tags.map((tag) => tagValues[tag]) : []
-  return states.includes(true) || !states.includes(false)
+  const switchesByTag = values['tags']
+  if (!isObject(switchesByTag)) return true
+  const isAnyTagOn = tags.some((tag) => switchesByTag[tag] === true)
+  const isAnyTagOff = tags.some((tag) => switchesByTag[tag] === false)
+  return isAnyTagOn || !isAnyTagOff
 }
 
-const readDottedPath = (values: JsonObject, path: string): Json | undefined =>
-  path.split('.').reduce<Json | undefined>((node, key) => (isObject(node) ? node[key] : undefined), values)
+/**
+ * Adds to each chart's defaults what it takes from its subcharts with `import-values`. Its own values win.
+ */
+function addImportedValues(chart: PackedChart): PackedChart {
+  // The subcharts come first, because a chart may import what they have imported.
+  const subcharts = chart.subcharts.map(addImportedValues)
+  if (!chart.requirements) return { ...chart, subcharts }
+  const defaults = coalesceChartValues({ ...chart, subcharts }, {}, 'keep-nulls')
+  addMissingValues(defaults, collectImportedValues(chart.requirements, defaults), 'keep-nulls')
+  return { ...chart, subcharts, values: defaults }
+}
 
-/** Adds the values that a chart imports from its subcharts; its own win. */
-function importValues(chart: PackedChart): PackedChart {
-  const { requirements } = chart
-  const chartWithImports = { ...chart, subcharts: chart.subcharts.map(importValues) }
-  if (!requirements) return chartWithImports
-  const values = coalesce(chartWithImports, {}, alwaysKeepNulls)
-  const importedValues: Record<string, Json> = {}
-  for (const dependency of requirements)
-    for (const item of dependency.importValues) {
-      const { child, parent } = typeof item === 'string' ? { child: `exports.${item}`, parent: '.' } : item
-      const childValues = readDottedPath(values, `${getEffectiveName(dependency)}.${child}`)
-      if (isObject(childValues))
-        fillInDefaults(importedValues, nestValues(parent, copyMaps(childValues)), alwaysKeepNulls)
+/**
+ * Copies each imported map from its subchart's section to its path in the parent. The first import of a key
+ * wins.
+ */
+function collectImportedValues(dependencies: readonly Dependency[], defaults: JsonObject): JsonObject {
+  const importedValues: MutableValues = {}
+  for (const dependency of dependencies) {
+    for (const entry of dependency.importValues) {
+      // The short form `data` imports `exports.data` into the top level.
+      const { child: sourcePath, parent: targetPath } =
+        typeof entry === 'string' ? { child: `exports.${entry}`, parent: topLevelPath } : entry
+      const sourceMap = readDottedPath(defaults, `${getAliasOrName(dependency)}.${sourcePath}`)
+      if (!isObject(sourceMap)) continue
+      addMissingValues(importedValues, nestValues(targetPath, copyNestedMaps(sourceMap)), 'keep-nulls')
     }
-  return { ...chartWithImports, values: fillInDefaults(values, importedValues, alwaysKeepNulls) }
+  }
+  return importedValues
 }
 
-/** Nests a map below a dotted path; `.` is the top level. */
-function nestValues(path: string, map: JsonObject): JsonObject {
-  if (path === '.') return map
-  return path.split('.').reduceRight<JsonObject>((inner, key) => ({ [key]: inner }), map)
+function getAliasOrName({ alias, name }: Dependency): string {
+  return alias || name
 }
 
-/** Lists the violations of one schema, and prefixes their paths with `path`. */
-function validateSchema(schema: JsonObject, values: JsonObject, path: Path): HelmRejection[] {
-  return explainErrors(schema, values, getThoroughValidator(schema).validate(values)).map((rejection) => ({
-    ...rejection,
-    path: [...path, ...(rejection.path ?? [])],
-  }))
+function readDottedPath(values: JsonObject, dottedPath: string): Json | undefined {
+  let node: Json | undefined = values
+  for (const key of dottedPath.split('.')) {
+    if (!isObject(node)) return undefined
+    node = node[key]
+  }
+  return node
 }
 
-/** Lists the violations of the schemas of a chart and its subcharts. */
-export function validateWithSubcharts(chart: PackedChart, values: JsonObject): HelmRejection[] {
-  const unreadable = rejectUnreadable(values)
-  return unreadable ? [unreadable] : validateRecursively(chart, values, [])
-}
-
-function validateRecursively(
-  { schema, subcharts }: PackedChart,
-  values: JsonObject,
-  path: Path,
-): HelmRejection[] {
-  const chartRejections = schema ? validateSchema(schema, values, path) : []
-  return subcharts.reduce((rejections, subchart) => {
-    const subchartValues = values[subchart.name]
-    return isObject(subchartValues)
-      ? [...rejections, ...validateRecursively(subchart, subchartValues, [...path, subchart.name])]
-      : rejections
-  }, chartRejections)
+/** Nests a map below a dotted path: `a.b` gives `{a: {b: map}}`. */
+function nestValues(dottedPath: string, map: JsonObject): JsonObject {
+  if (dottedPath === topLevelPath) return map
+  return dottedPath.split('.').reduceRight<JsonObject>((innerMap, key) => ({ [key]: innerMap }), map)
 }

@@ -10,12 +10,80 @@ import { indentEveryLine, parseBlockScalars } from './literals.ts'
 
 /** The ways in which the CoreDNS manifests differ between chart versions. */
 export interface CoreDnsShape {
-  /** The label `k8s-app` of its objects. */
+  /** The value of the label `k8s-app` on its objects. */
   readonly label: string
-  /** Scheduling settings for its pods, besides the node selector. */
+  /**
+   * The keys below `controlPlane.coredns.deployment`, such as `affinity`, that are copied into the pod spec.
+   */
   readonly scheduling: readonly string[]
-  /** Zones before `cluster.local`, each with a leading space. */
+  /** Writes the DNS zones that CoreDNS serves besides `cluster.local`, each with a leading space. */
   zones(context: TemplateContext): string
+}
+
+interface Probe {
+  readonly path: string
+  readonly port: number
+  readonly delaySeconds: number
+  readonly periodSeconds: number
+}
+
+const manifestsKey = 'coredns.yaml'
+const deploymentSection = 'controlPlane.coredns.deployment'
+const serviceSection = 'controlPlane.coredns.service'
+
+const livenessProbe: Probe = { path: '/health', port: 8080, delaySeconds: 60, periodSeconds: 10 }
+const readinessProbe: Probe = { path: '/ready', port: 8181, delaySeconds: 0, periodSeconds: 2 }
+
+/**
+ * Builds the data of the ConfigMap: the user's own manifests, those for CoreDNS in its own pods, or those for
+ * embedded CoreDNS with its Corefile.
+ *
+ * The chart prints each text, indented, below `key: |-`, and Helm reads it back as YAML. That can change its
+ * white space, so we take the same two steps.
+ */
+export function buildCoreDnsConfigData(context: TemplateContext, variant: CoreDnsShape): JsonObject {
+  const customManifests = context.getValue('controlPlane.coredns.overwriteManifests')
+  if (isTruthyInGo(customManifests)) {
+    return parseBlockScalars({ [manifestsKey]: indentEveryLine(2, toGoStringOrEmpty(customManifests)) })
+  }
+  if (!isEmbedded(context)) {
+    return parseBlockScalars({
+      [manifestsKey]: indentEveryLine(2, formatDeployedManifests(context, variant)),
+    })
+  }
+  return parseBlockScalars({
+    Corefile: formatCorefile(context, variant),
+    [manifestsKey]: indentEveryLine(2, formatEmbeddedManifests(context, variant)),
+  })
+}
+
+function isEmbedded(context: TemplateContext): boolean {
+  return isTruthyInGo(context.getValue('controlPlane.coredns.embedded'))
+}
+
+/** Writes the manifests for CoreDNS that runs in pods of its own. */
+function formatDeployedManifests(context: TemplateContext, variant: CoreDnsShape): string {
+  return [
+    serviceAccountYaml,
+    clusterRoleYaml,
+    clusterRoleBindingYaml,
+    formatConfigMap(context, variant),
+    formatDeployment(context, variant),
+    formatService(context, { label: variant.label, hasOwnPods: true }),
+  ].join('\n---\n')
+}
+
+/** Writes the manifests for CoreDNS that runs inside the control plane. */
+function formatEmbeddedManifests(context: TemplateContext, variant: CoreDnsShape): string {
+  return `apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: coredns
+  namespace: kube-system
+data:
+  NodeHosts: ""
+---
+${formatService(context, { label: variant.label, hasOwnPods: false })}`
 }
 
 /** Returns the virtual cluster's domain after a space, or '' if it is the default. */
@@ -24,40 +92,27 @@ export function formatClusterZone(context: TemplateContext): string {
   return isTruthyInGo(domain) && domain !== 'cluster.local' ? ` ${toGoStringOrEmpty(domain)}` : ''
 }
 
-/**
- * Writes a value as a YAML block that begins on a new line and is indented by `spaces`, below an optional
- * line with its key. Returns '' if the value is empty.
- */
-function formatBlockIfSet(value: Json | undefined, spaces: number, keyLine?: string): string {
-  if (!isTruthyInGo(value)) return ''
-  const body = `\n${indentEveryLine(spaces, toYaml(value))}`
-  return keyLine === undefined ? body : `\n${keyLine}${body}`
+/** Writes a value as indented YAML that begins on a new line. Returns '' if the value is empty. */
+function formatBlockIfSet(value: Json | undefined, { indent }: { indent: number }): string {
+  return isTruthyInGo(value) ? `\n${indentEveryLine(indent, toYaml(value))}` : ''
 }
 
-const deploymentSection = 'controlPlane.coredns.deployment'
+/** Writes a key on a new line, with its value below it. Returns '' if the value is empty. */
+function formatFieldIfSet(key: string, value: Json | undefined, { indent }: { indent: number }): string {
+  if (!isTruthyInGo(value)) return ''
+  const keyLine = indentEveryLine(indent, `${key}:`)
+  return `\n${keyLine}${formatBlockIfSet(value, { indent: indent + 2 })}`
+}
 
-const formatProbe = (
-  name: string,
-  path: string,
-  port: number,
-  delaySeconds: number,
-  periodSeconds: number,
-): string => `
-          ${name}:
-            httpGet:
-              path: ${path}
-              port: ${port}
-              scheme: HTTP
-            initialDelaySeconds: ${delaySeconds}
-            periodSeconds: ${periodSeconds}
-            timeoutSeconds: 1
-            successThreshold: 1
-            failureThreshold: 3`
-
-/** Writes the CoreDNS container, as text. The control plane replaces the placeholders in double braces. */
-const formatContainer = (context: TemplateContext): string => `        - name: coredns
-          image: ${formatImage(context)}
-          imagePullPolicy: IfNotPresent${formatBlockIfSet(context.getValue(`${deploymentSection}.resources`), 12, '          resources:')}
+/** Writes the CoreDNS container. The control plane replaces the placeholders in double braces. */
+function formatContainer(context: TemplateContext): string {
+  const image = formatImage(context)
+  const resources = formatFieldIfSet('resources', context.getValue(`${deploymentSection}.resources`), {
+    indent: 10,
+  })
+  return `        - name: coredns
+          image: ${image}
+          imagePullPolicy: IfNotPresent${resources}
           args: [ "-conf", "/etc/coredns/Corefile" ]
           volumeMounts:
             - name: config-volume
@@ -76,7 +131,24 @@ const formatContainer = (context: TemplateContext): string => `        - name: c
                 - NET_BIND_SERVICE
               drop:
                 - ALL
-            readOnlyRootFilesystem: true${formatProbe('livenessProbe', '/health', 8080, 60, 10)}${formatProbe('readinessProbe', '/ready', 8181, 0, 2)}`
+            readOnlyRootFilesystem: true
+          livenessProbe:
+${formatProbe(livenessProbe)}
+          readinessProbe:
+${formatProbe(readinessProbe)}`
+}
+
+function formatProbe({ path, port, delaySeconds, periodSeconds }: Probe): string {
+  return `            httpGet:
+              path: ${path}
+              port: ${port}
+              scheme: HTTP
+            initialDelaySeconds: ${delaySeconds}
+            periodSeconds: ${periodSeconds}
+            timeoutSeconds: 1
+            successThreshold: 1
+            failureThreshold: 3`
+}
 
 function formatImage(context: TemplateContext): string {
   const customImage = context.getValue(`${deploymentSection}.image`)
@@ -87,23 +159,26 @@ function formatImage(context: TemplateContext): string {
     : toGoStringOrEmpty(customImage)
 }
 
-// templates/_coredns.tpl, vcluster.corefile
-
 /**
- * Writes the text below `Corefile: |-`, with the chart's indentation. The empty line before the import has no
- * spaces.
+ * Writes the text below `Corefile: |-` with the indentation of the chart's template `vcluster.corefile`, in
+ * templates/_coredns.tpl. The empty line before the import has no spaces.
  */
-function formatCorefile(context: TemplateContext, shape: CoreDnsShape): string {
+function formatCorefile(context: TemplateContext, variant: CoreDnsShape): string {
   const customCorefile = context.getValue('controlPlane.coredns.overwriteConfig')
   if (isTruthyInGo(customCorefile)) return indentEveryLine(8, toGoStringOrEmpty(customCorefile))
-  const isEmbedded = isTruthyInGo(context.getValue('controlPlane.coredns.embedded'))
+  const needsVclusterPlugin = isEmbedded(context) && isTruthyInGo(context.getValue('networking.resolveDNS'))
+  const pluginLine = needsVclusterPlugin ? '\n      vcluster' : ''
+  const rewriteLine = formatNodeRewrite(context)
+  const extraZones = variant.zones(context)
+  const kubeconfigLine = isEmbedded(context) ? '\n          kubeconfig /data/vcluster/admin.conf' : ''
+  const hostFallbackZone = fallsBackToHostDns(context) ? 'cluster.local ' : ''
   return `  .:1053 {
       errors
       health
-      ready${isEmbedded && isTruthyInGo(context.getValue('networking.resolveDNS')) ? '\n      vcluster' : ''}${formatNodeRewrite(context)}
-      kubernetes${shape.zones(context)} cluster.local in-addr.arpa ip6.arpa {${isEmbedded ? '\n          kubeconfig /data/vcluster/admin.conf' : ''}
+      ready${pluginLine}${rewriteLine}
+      kubernetes${extraZones} cluster.local in-addr.arpa ip6.arpa {${kubeconfigLine}
           pods insecure
-          fallthrough ${fallsBackToHostDns(context) ? 'cluster.local ' : ''}in-addr.arpa ip6.arpa
+          fallthrough ${hostFallbackZone}in-addr.arpa ip6.arpa
       }
       hosts /etc/NodeHosts {
           ttl 60
@@ -156,20 +231,26 @@ const volumesYaml = `
             name: coredns-custom
             optional: true`
 
-/** Writes the manifest of the CoreDNS Deployment, as text. */
 function formatDeployment(context: TemplateContext, { label, scheduling }: CoreDnsShape): string {
-  const setting = (path: string): Json | undefined => context.getValue(`${deploymentSection}.${path}`)
-  const schedulingYaml = scheduling.map((key) => formatBlockIfSet(setting(key), 8, `      ${key}:`)).join('')
+  const getSetting = (path: string): Json | undefined => context.getValue(`${deploymentSection}.${path}`)
+  const schedulingYaml = scheduling
+    .map((key) => formatFieldIfSet(key, getSetting(key), { indent: 6 }))
+    .join('')
+  const annotations = formatFieldIfSet('annotations', getSetting('annotations'), { indent: 2 })
+  const extraLabels = formatBlockIfSet(getSetting('labels'), { indent: 4 })
+  const podAnnotations = formatFieldIfSet('annotations', getSetting('pods.annotations'), { indent: 6 })
+  const extraPodLabels = formatBlockIfSet(getSetting('pods.labels'), { indent: 8 })
+  const extraNodeSelector = formatBlockIfSet(getSetting('nodeSelector'), { indent: 8 })
   return `apiVersion: apps/v1
 kind: Deployment
 metadata:
   name: coredns
-  namespace: kube-system${formatBlockIfSet(setting('annotations'), 4, '  annotations:')}
+  namespace: kube-system${annotations}
   labels:
     k8s-app: ${label}
-    kubernetes.io/name: "CoreDNS"${formatBlockIfSet(setting('labels'), 4)}
+    kubernetes.io/name: "CoreDNS"${extraLabels}
 spec:
-  replicas: ${toGoStringOrEmpty(setting('replicas'))}
+  replicas: ${toGoStringOrEmpty(getSetting('replicas'))}
   strategy:
     type: RollingUpdate
     rollingUpdate:
@@ -178,14 +259,14 @@ spec:
     matchLabels:
       k8s-app: ${label}
   template:
-    metadata:${formatBlockIfSet(setting('pods.annotations'), 8, '      annotations:')}
+    metadata:${podAnnotations}
       labels:
-        k8s-app: ${label}${formatBlockIfSet(setting('pods.labels'), 8)}
+        k8s-app: ${label}${extraPodLabels}
     spec:
       priorityClassName: ${formatPriorityClass(context)}
       serviceAccountName: coredns
       nodeSelector:
-        kubernetes.io/os: linux${formatBlockIfSet(setting('nodeSelector'), 8)}${schedulingYaml}${formatSecurityContext(context)}
+        kubernetes.io/os: linux${extraNodeSelector}${schedulingYaml}${formatSecurityContext(context)}
       containers:
 ${formatContainer(context)}${volumesYaml}`
 }
@@ -201,8 +282,6 @@ const formatSecurityContext = (context: TemplateContext): string =>
     ? '\n      securityContext:\n        seccompProfile:\n          type: RuntimeDefault'
     : ''
 
-const serviceSection = 'controlPlane.coredns.service'
-
 const servicePortsYaml = `
   ports:
     - name: dns
@@ -217,10 +296,18 @@ const servicePortsYaml = `
       port: 9153
       protocol: TCP`
 
-/** Writes the manifest of the DNS Service, as text. Without its own pods, it has no selector. */
-function formatService(context: TemplateContext, label: string, hasPods: boolean): string {
-  const needsSelector = hasPods && !isTruthyInGo(context.getValue(`${serviceSection}.spec.selector`))
-  const selector = needsSelector ? `\n  selector:\n    k8s-app: ${label}` : ''
+/** Writes the manifest of the DNS Service. If CoreDNS has no pods of its own, we add no selector. */
+function formatService(
+  context: TemplateContext,
+  { label, hasOwnPods }: { label: string; hasOwnPods: boolean },
+): string {
+  const getSetting = (path: string): Json | undefined => context.getValue(`${serviceSection}.${path}`)
+  const needsSelector = hasOwnPods && !isTruthyInGo(getSetting('spec.selector'))
+  const defaultSelector = needsSelector ? `\n  selector:\n    k8s-app: ${label}` : ''
+  const extraAnnotations = formatBlockIfSet(getSetting('annotations'), { indent: 4 })
+  const extraLabels = formatBlockIfSet(getSetting('labels'), { indent: 4 })
+  const specYaml = indentEveryLine(2, toYaml(getSetting('spec')))
+  const defaultPorts = isTruthyInGo(getSetting('spec.ports')) ? '' : servicePortsYaml
   return `apiVersion: v1
 kind: Service
 metadata:
@@ -228,13 +315,13 @@ metadata:
   namespace: kube-system
   annotations:
     prometheus.io/port: "9153"
-    prometheus.io/scrape: "true"${formatBlockIfSet(context.getValue(`${serviceSection}.annotations`), 4)}
+    prometheus.io/scrape: "true"${extraAnnotations}
   labels:
     k8s-app: ${label}
     kubernetes.io/cluster-service: "true"
-    kubernetes.io/name: "CoreDNS"${formatBlockIfSet(context.getValue(`${serviceSection}.labels`), 4)}
+    kubernetes.io/name: "CoreDNS"${extraLabels}
 spec:
-${indentEveryLine(2, toYaml(context.getValue(`${serviceSection}.spec`)))}${selector}${isTruthyInGo(context.getValue(`${serviceSection}.spec.ports`)) ? '' : servicePortsYaml}`
+${specYaml}${defaultSelector}${defaultPorts}`
 }
 
 const serviceAccountYaml = `apiVersion: v1
@@ -285,53 +372,11 @@ subjects:
     name: coredns
     namespace: kube-system`
 
-const formatConfigMap = (context: TemplateContext, shape: CoreDnsShape): string => `apiVersion: v1
+const formatConfigMap = (context: TemplateContext, variant: CoreDnsShape): string => `apiVersion: v1
 kind: ConfigMap
 metadata:
   name: coredns
   namespace: kube-system
 data:
-${indentEveryLine(2, `Corefile: |-\n${formatCorefile(context, shape)}`)}
+${indentEveryLine(2, `Corefile: |-\n${formatCorefile(context, variant)}`)}
   NodeHosts: ""`
-
-/**
- * Writes all manifests of CoreDNS as a Deployment, in one string. The control plane parses it, so it must
- * match byte by byte.
- */
-const formatAllManifests = (context: TemplateContext, shape: CoreDnsShape): string =>
-  [
-    serviceAccountYaml,
-    clusterRoleYaml,
-    clusterRoleBindingYaml,
-    formatConfigMap(context, shape),
-    formatDeployment(context, shape),
-    formatService(context, shape.label, true),
-  ].join('\n---\n')
-
-const manifestsKey = 'coredns.yaml'
-
-/**
- * Builds the data of the ConfigMap: the user's own manifests, those for CoreDNS as a Deployment, or those for
- * embedded CoreDNS with its Corefile.
- */
-export function buildCoreDnsConfigData(context: TemplateContext, shape: CoreDnsShape): JsonObject {
-  const customManifests = context.getValue('controlPlane.coredns.overwriteManifests')
-  if (isTruthyInGo(customManifests))
-    return parseBlockScalars({ [manifestsKey]: indentEveryLine(2, toGoStringOrEmpty(customManifests)) })
-  if (!isTruthyInGo(context.getValue('controlPlane.coredns.embedded')))
-    return parseBlockScalars({ [manifestsKey]: indentEveryLine(2, formatAllManifests(context, shape)) })
-  return parseBlockScalars({
-    Corefile: formatCorefile(context, shape),
-    [manifestsKey]: indentEveryLine(2, formatEmbeddedManifests(context, shape)),
-  })
-}
-
-const formatEmbeddedManifests = (context: TemplateContext, { label }: CoreDnsShape): string => `apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: coredns
-  namespace: kube-system
-data:
-  NodeHosts: ""
----
-${formatService(context, label, false)}`

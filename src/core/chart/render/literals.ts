@@ -3,43 +3,59 @@ import type { JsonObject } from '../../text/json.ts'
 
 // Reproduces the strings that result when a chart template prints text into YAML block scalars (`key: |-`).
 
-/** Puts spaces before every line, including empty ones, like sprig's `indent`. */
-export const indentEveryLine = (spaces: number, text: string): string => {
-  const padding = ' '.repeat(spaces)
-  return padding + text.replaceAll('\n', `\n${padding}`)
-}
+/** Matches text that has only printable ASCII characters and line breaks. */
+const printableAsciiPattern = /^[\n -~]*$/
 
-/** Matches printable ASCII text whose first line is not blank, and captures the indentation of that line. */
-const simpleText = /^( *)[!-~][\n -~]*$/
+/** Matches the spaces before the first word of a text, unless its first line is blank. */
+const firstIndentPattern = /^ *(?=[^ \n])/
 
-/**
- * Returns the map that YAML would read if each text were printed as a block scalar at the end of a manifest,
- * where Helm trims trailing white space. The texts include their indentation, which must be that of their
- * first line. Simple texts skip the YAML parser.
- * @throws TemplateError('manifest') if a string leaves its block
- */
-export function parseBlockScalars(texts: Readonly<Record<string, string>>): JsonObject {
-  const entries = Object.entries(texts)
-  const lastIndex = entries.length - 1
-  const parsedEntries = entries.map(
-    ([key, text], index) => [key, removeIndentation(index === lastIndex ? text.trimEnd() : text)] as const,
-  )
-  if (parsedEntries.every(([, text]) => text !== null)) return Object.fromEntries(parsedEntries)
-  // Some text is not simple, so write the map as YAML and parse it.
-  const lines = entries.map(([key, text]) => `  ${key}: |-\n${indentEveryLine(2, text)}\n`)
-  return (fromYaml(`data:\n${lines.join('').trimEnd()}\n`) as JsonObject)['data'] as JsonObject
-}
+const trailingLineBreaksPattern = /\n+$/
 
 /**
- * Removes the indentation of the first line from all lines. Returns null if the text needs the YAML parser.
+ * Returns the strings that Helm reads if a manifest ends with these texts, each below its `key: |-`. The
+ * texts must already be indented. YAML removes the indentation of the first line from every line, and drops
+ * the last line breaks: `{a: '  x\n    y\n'}` gives `{a: 'x\n  y'}`.
+ * @throws HelmError if the result is not valid YAML, as when a line is indented less than the first
  */
-function removeIndentation(text: string): string | null {
-  const indent = simpleText.exec(text)?.[1]
+export function parseBlockScalars(textsByKey: Readonly<Record<string, string>>): JsonObject {
+  return readWithoutYamlParser(textsByKey) ?? readWithYamlParser(textsByKey)
+}
+
+/** This is the fast way for the usual texts. It returns null if any text needs the parser. */
+function readWithoutYamlParser(textsByKey: Readonly<Record<string, string>>): JsonObject | null {
+  const lastKey = Object.keys(textsByKey).at(-1)
+  const entries: [key: string, content: string][] = []
+  for (const [key, text] of Object.entries(textsByKey)) {
+    // Helm trims the white space at the end of a manifest.
+    const content = readSimpleBlock(key === lastKey ? text.trimEnd() : text)
+    if (content === null) return null
+    entries.push([key, content])
+  }
+  return Object.fromEntries(entries)
+}
+
+/** Reads one block scalar. Returns null unless it is ASCII, and no line is indented less than the first. */
+function readSimpleBlock(text: string): string | null {
+  if (!printableAsciiPattern.test(text)) return null
+  const [indent] = firstIndentPattern.exec(text) ?? []
   if (indent === undefined) return null
   const lines = text.split('\n')
-  if (!lines.every((line) => line.startsWith(indent) || line.trim() === '')) return null
-  return lines
-    .map((line) => line.slice(indent.length))
-    .join('\n')
-    .replace(/\n+$/, '')
+  const areAllLinesIndented = lines.every((line) => line.startsWith(indent) || line.trim() === '')
+  if (!areAllLinesIndented) return null
+  const content = lines.map((line) => line.slice(indent.length)).join('\n')
+  return content.replace(trailingLineBreaksPattern, '')
+}
+
+function readWithYamlParser(textsByKey: Readonly<Record<string, string>>): JsonObject {
+  const blocks = Object.entries(textsByKey).map(
+    ([key, text]) => `  ${key}: |-\n${indentEveryLine(2, text)}\n`,
+  )
+  const document = fromYaml(`data:\n${blocks.join('').trimEnd()}\n`) as JsonObject
+  return document['data'] as JsonObject
+}
+
+/** Puts spaces before every line, including empty ones, like the template function `indent`. */
+export function indentEveryLine(spaceCount: number, text: string): string {
+  const padding = ' '.repeat(spaceCount)
+  return padding + text.replaceAll('\n', `\n${padding}`)
 }

@@ -15,7 +15,10 @@ interface CacheEntry {
 
 /** This is enough for the fixes of one file, or the steps of one plan. */
 const maxResults = 64
-/** Values that are longer than this replace all other entries, to limit memory. */
+/**
+ * A key contains all the values. To limit memory, an entry with a longer key than this empties the cache
+ * first.
+ */
 const maxKeyLength = 100_000
 
 /** The least recently used entry comes first. */
@@ -26,15 +29,17 @@ export function renderTemplatesCached(input: TemplatesInput): RenderResult {
   const key = JSON.stringify([chartVersion, templatesVersion, kubeVersion, release, values])
   const cacheEntry = cache.get(key)
   // The values are compared too, because null, NaN and infinity have the same JSON text.
-  const result =
-    cacheEntry?.chart === chart && isSameJson(cacheEntry.values, values)
-      ? cacheEntry.result
-      : renderTemplates(input)
+  const isCacheHit = cacheEntry?.chart === chart && isSameJson(cacheEntry.values, values)
+  const result = isCacheHit ? cacheEntry.result : renderTemplates(input)
+  storeAsMostRecent(key, { chart, values, result })
+  return result
+}
+
+function storeAsMostRecent(key: string, entry: CacheEntry): void {
   if (key.length > maxKeyLength) cache.clear()
   // Deleting first moves the entry to the end of the map.
   cache.delete(key)
-  cache.set(key, { chart, values, result })
+  cache.set(key, entry)
   const [oldestKey = ''] = cache.keys()
   if (cache.size > maxResults) cache.delete(oldestKey)
-  return result
 }

@@ -15,47 +15,47 @@ import { sortManifests } from './manifests.ts'
 // Renders a built-in chart version, whose templates are ported to TypeScript, with the same result as
 // `helm template`.
 
-/** `RenderInput` with the parts of a built-in minor version. */
+/** The input for rendering a built-in chart version, which includes its ported templates. */
 export interface TemplatesInput extends RenderInput {
   readonly chart: ChartTemplates
   readonly chartVersion: string
 }
 
-/**
- * Parses a version into `.Capabilities.KubeVersion`, or returns null. Missing parts count as 0 and the `v` is
- * optional, as in Helm's `--kube-version`.
- */
-export function parseKubeVersion(text: string): KubeVersion | null {
-  // Matches `1.31`, `v1.31.1` and `v1.31.1-gke.100+build`.
-  const match =
-    /^v?(\d{1,9})(?:\.(\d{1,9}))?(?:\.(\d{1,9}))?((?:-[0-9A-Za-z.-]+)?(?:\+[0-9A-Za-z.-]+)?)$/.exec(
-      text.trim(),
-    )
-  if (!match) return null
-  const [, major = '0', minor = '0', patch = '0', suffix = ''] = match
-  return { version: `v${major}.${minor}.${patch}${suffix}`, major, minor }
+interface TemplateFile {
+  readonly fileName: string
+  readonly template: Template
 }
 
+type ObjectsByFileName = Map<string, readonly (KubernetesObject | null)[]>
+
+/** Matches `1.31`, `v1.31.1` and `v1.31.1-gke.100+build`. */
+const kubeVersionPattern =
+  /^v?(?<major>\d{1,9})(?:\.(?<minor>\d{1,9}))?(?:\.(?<patch>\d{1,9}))?(?<suffix>(?:-[0-9A-Za-z.-]+)?(?:\+[0-9A-Za-z.-]+)?)$/
+
 /**
- * `helm template`: runs every template of the chart and sorts the objects like Helm. If the chart rejects the
- * values, the result says so; nothing is thrown. The first failing template in Helm's execution order
- * decides.
+ * Runs every template of the chart and sorts the objects, like `helm template`. If the chart rejects the
+ * values, the result says so; nothing is thrown.
  */
 export function renderTemplates(input: TemplatesInput): RenderResult {
   const kubeVersion = parseKubeVersion(input.kubeVersion)
-  if (!kubeVersion)
+  if (!kubeVersion) {
     return { ok: false, kind: 'render', message: `${input.kubeVersion} is not a valid Kubernetes version` }
+  }
+  const chartTemplates = input.chart
   const context = createContext({
     values: input.values,
     release: input.release,
     chart: { name: 'vcluster', version: input.chartVersion },
     templatesVersion: input.templatesVersion ?? input.chartVersion,
     kubeVersion,
-    versionSpecific: input.chart.versionSpecific,
+    versionSpecific: chartTemplates.versionSpecific,
     encodings: input.encodings,
   })
   try {
-    return { ok: true, manifests: sortManifests(listManifests(runTemplates(input.chart, context))) }
+    const files = listFilesAlphabetically(chartTemplates)
+    const objectsByFileName = runTemplates(files, context)
+    // Sorting by kind keeps the alphabetical order of the files within each kind.
+    return { ok: true, manifests: sortManifests(listManifests(files, objectsByFileName)) }
   } catch (error) {
     if (!(error instanceof HelmError)) throw error
     const { kind, message, valuesPath } = error
@@ -63,47 +63,50 @@ export function renderTemplates(input: TemplatesInput): RenderResult {
   }
 }
 
-type ObjectsByFile = Map<string, readonly (KubernetesObject | null)[]>
+/**
+ * Parses a version into `.Capabilities.KubeVersion`, or returns null. Missing numbers count as 0 and the `v`
+ * is optional, as in Helm's `--kube-version`.
+ */
+export function parseKubeVersion(text: string): KubeVersion | null {
+  const groups = kubeVersionPattern.exec(text.trim())?.groups
+  if (!groups) return null
+  const { major = '0', minor = '0', patch = '0', suffix = '' } = groups
+  return { version: `v${major}.${minor}.${patch}${suffix}`, major, minor }
+}
+
+/** The templates of a chart never change, so they are sorted once. */
+const listFilesAlphabetically = memoizePerObject(({ templates }: ChartTemplates): readonly TemplateFile[] => {
+  const files = Object.entries(templates).map(([fileName, template]) => ({ fileName, template }))
+  return files.toSorted((a, b) => (a.fileName < b.fileName ? -1 : 1))
+})
 
 /**
- * Helm executes templates in reverse alphabetical order, which matters for failures and shared values. It
- * parses their output as YAML only after all have run, so any other failure comes before invalid YAML.
+ * Runs the templates in reverse alphabetical order, as Helm does. The order decides which failure is
+ * reported, and which templates see a change that another one makes to the values. Helm parses the output
+ * only after all have run, so any other failure comes before invalid YAML.
  */
-function runTemplates(chart: ChartTemplates, context: TemplateContext): ObjectsByFile {
-  const objectsByFile: ObjectsByFile = new Map()
+function runTemplates(files: readonly TemplateFile[], context: TemplateContext): ObjectsByFileName {
+  const objectsByFileName: ObjectsByFileName = new Map()
   let firstYamlError: HelmError | null = null
-  for (const [file, template] of sortTemplates(chart).toReversed())
+  for (const { fileName, template } of files.toReversed()) {
     try {
-      objectsByFile.set(file, template(context))
+      objectsByFileName.set(fileName, template(context))
     } catch (error) {
-      // The kind `manifest` means that the output is not valid YAML.
-      if (!(error instanceof HelmError) || error.kind !== 'manifest') throw error
+      const isInvalidYaml = error instanceof HelmError && error.kind === 'manifest'
+      if (!isInvalidYaml) throw error
       firstYamlError ??= error
     }
+  }
   if (firstYamlError) throw firstYamlError
-  return objectsByFile
+  return objectsByFileName
 }
 
-type NamedTemplate = readonly [file: string, template: Template]
-
-/** Sorts the templates by file name. A chart never changes, so they are sorted once. */
-const sortTemplates = memoizePerObject((chart: ChartTemplates): readonly NamedTemplate[] =>
-  Object.entries(chart.templates).toSorted(compareFileNames),
-)
-
-function compareFileNames([a]: NamedTemplate, [b]: NamedTemplate): number {
-  if (a === b) return 0
-  return a < b ? -1 : 1
-}
-
-/**
- * Lists the objects with their files in alphabetical order, which is the reverse of the order in which they
- * ran.
- */
-const listManifests = (objectsByFile: ObjectsByFile): Manifest[] =>
-  [...objectsByFile].toReversed().flatMap(([file, objects]) =>
-    objects.map((object) => ({
-      source: `templates/${file}`,
+function listManifests(files: readonly TemplateFile[], objectsByFileName: ObjectsByFileName): Manifest[] {
+  return files.flatMap(({ fileName }) => {
+    const objects = objectsByFileName.get(fileName) ?? []
+    return objects.map((object) => ({
+      source: `templates/${fileName}`,
       object: object as unknown as JsonObject | null,
-    })),
-  )
+    }))
+  })
+}

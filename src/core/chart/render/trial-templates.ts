@@ -1,49 +1,55 @@
 import { memoizePerObject } from '../../text/once-for.ts'
 import { getAtPath, read } from '../../text/values/tree.ts'
-import type { ChartTemplates, Template } from './context.ts'
+import type { ChartTemplates, Template, TemplateContext } from './context.ts'
 
 // To find out which setting produces which field, we render the chart hundreds of times with one setting
 // changed ("trials"). This file makes those renders cheaper.
 
-/**
- * Wraps the template of the user's extra manifests (`experimental.deploy.host`) so that it runs again only if
- * one of its inputs has changed. Parsing those manifests takes longer than all other templates.
- */
-function memoiseHostManifests(template: Template): Template {
-  let lastRun: { readonly inputs: readonly unknown[]; readonly objects: ReturnType<Template> } | undefined
-  return (context) => {
-    const host = read.object(context.values, ['experimental', 'deploy', 'host'])
-    // Find what the user's template reads. `.Values.a.b` gives the path `a.b`. `include` and `template` may
-    // read any value, so they give the empty path, which stands for all values.
-    const references =
-      read.string(host, ['manifestsTemplate']).match(/\bValues(?:\.\w+)*|\binclude\b|\btemplate "/g) ?? []
-    const inputs = [
-      ...references.map((reference) => getAtPath(context.values, reference.split('.').slice(1))),
-      host['manifests'],
-      host['manifestsTemplate'],
-      context.release,
-      context.kubeVersion.version,
-      context.chart.version,
-    ]
-    if (!lastRun?.inputs.every((input, index) => input === inputs[index]))
-      lastRun = { inputs, objects: template(context) }
-    return lastRun.objects
-  }
-}
+/** Matches the ways in which a Go template reads values: `Values.a.b`, `include` and `template "`. */
+const valuesReferencePattern = /\bValues(?:\.\w+)*|\binclude\b|\btemplate "/g
 
 /**
  * Returns templates that leave `config.yaml` and its hash empty, and cache the host manifests. They take a
  * third of the usual time.
  */
 export const createTrialTemplates = memoizePerObject((chart: ChartTemplates): ChartTemplates => {
-  const { 'config-secret.yaml': secret, 'manifests.yaml': manifests } = chart.templates
-  return {
-    ...chart,
-    versionSpecific: { ...chart.versionSpecific, computeConfigHash: () => '' },
-    templates: {
-      ...chart.templates,
-      ...(secret && { 'config-secret.yaml': (context) => secret({ ...context, values: {} }) }),
-      ...(manifests && { 'manifests.yaml': memoiseHostManifests(manifests) }),
-    },
+  const templates = { ...chart.templates }
+  const { 'config-secret.yaml': configSecretTemplate, 'manifests.yaml': hostManifestsTemplate } = templates
+  if (configSecretTemplate) {
+    templates['config-secret.yaml'] = (context) => configSecretTemplate({ ...context, values: {} })
   }
+  if (hostManifestsTemplate) templates['manifests.yaml'] = memoizeHostManifests(hostManifestsTemplate)
+  return { ...chart, versionSpecific: { ...chart.versionSpecific, computeConfigHash: () => '' }, templates }
 })
+
+/**
+ * Wraps the template of the user's extra manifests (`experimental.deploy.host`) so that it runs again only if
+ * one of its inputs has changed. Parsing those manifests takes longer than all other templates.
+ */
+function memoizeHostManifests(template: Template): Template {
+  let lastRun: { readonly inputs: readonly unknown[]; readonly objects: ReturnType<Template> } | undefined
+  return (context) => {
+    const inputs = listHostManifestInputs(context)
+    if (lastRun?.inputs.every((lastInput, index) => lastInput === inputs[index])) return lastRun.objects
+    lastRun = { inputs, objects: template(context) }
+    return lastRun.objects
+  }
+}
+
+function listHostManifestInputs(context: TemplateContext): readonly unknown[] {
+  const hostSection = read.object(context.values, ['experimental', 'deploy', 'host'])
+  const references = read.string(hostSection, ['manifestsTemplate']).match(valuesReferencePattern) ?? []
+  const referencedValues = references.map((reference) => {
+    const [keyword, ...path] = reference.split('.')
+    // `include` and `template` call another template, which may read any value.
+    return keyword === 'Values' ? getAtPath(context.values, path) : context.values
+  })
+  return [
+    ...referencedValues,
+    hostSection['manifests'],
+    hostSection['manifestsTemplate'],
+    context.release,
+    context.kubeVersion.version,
+    context.chart.version,
+  ]
+}

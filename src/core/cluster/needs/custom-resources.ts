@@ -1,9 +1,9 @@
 import { t } from '../../../i18n/index.ts'
-import { integrationResources } from '../../chart/facts/pro-features.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { formatCommandText } from '../../text/shell/command.ts'
 import { read } from '../../text/values/tree.ts'
 import type { HostCheck } from './check.ts'
+import { integrationResources } from '../../chart/facts/integration-resources.ts'
 
 // Lists the CustomResourceDefinitions (CRDs) that the host cluster must have for the values to work.
 

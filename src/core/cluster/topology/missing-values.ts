@@ -1,5 +1,5 @@
 import { t } from '../../../i18n/index.ts'
-import { getPoolLabel, poolLabels } from '../../chart/facts/node-labels.ts'
+import { placeholderPoolLabel, poolLabels } from '../../chart/facts/node-labels.ts'
 import { isObject, type JsonObject, type Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
 import { findMissingBackupBucket } from './host-manifests.ts'
@@ -98,8 +98,7 @@ const lacksPool = (values: JsonObject): boolean =>
 
 /** Whether the node selector still has the example label that is written while the platform is unknown. */
 function hasExamplePoolLabel(values: JsonObject): boolean {
-  const unknownPlatform = null
-  return Boolean(read.object(values, nodeSelectorPath)[getPoolLabel(unknownPlatform)])
+  return Boolean(read.object(values, nodeSelectorPath)[placeholderPoolLabel])
 }
 
 const apiAddressTexts = { title: () => t`Address of the API`, todoCommentText: 'the address of the API' }

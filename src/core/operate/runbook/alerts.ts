@@ -1,10 +1,10 @@
 import { t } from '../../../i18n/index.ts'
-import type { AlertName } from '../../chart/generators/alert-rules.ts'
 import { getBackupCronJobName } from '../../chart/generators/backup-job.ts'
 import { findAlertSettings, getBackupPeriodSeconds } from '../../cluster/needs/alert-rules.ts'
 import { read } from '../../text/values/tree.ts'
 import type { NamedWorkload, RunbookContext } from './runbook-context.ts'
 import { kubectl, type RunbookBlock, type RunbookSection, runbookBlock } from './write.ts'
+import type { AlertName } from '../../chart/generators/alert-definitions.ts'
 
 // The runbook's sections on Prometheus alerts. They tell the person on call what each alert means, and what
 // to do.

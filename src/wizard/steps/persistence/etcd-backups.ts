@@ -203,7 +203,10 @@ export const etcdBackupsSetUp: SetUp = {
   adaptToPlatform: (values, _, newPlatform) => {
     const manifestsText = getDottedValue(values, manifestsPath)
     const newText = updateManifests(manifestsText, isBackupJob, (manifest) =>
-      setBackupScratchSpace(setBackupUser(manifest, newPlatform === 'openshift'), newPlatform),
+      setBackupScratchSpace(
+        setBackupUser(manifest, { isOpenShift: newPlatform === 'openshift' }),
+        newPlatform,
+      ),
     )
     return newText === manifestsText ? values : withDottedValue(values, manifestsPath, newText)
   },

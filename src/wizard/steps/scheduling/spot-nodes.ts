@@ -85,7 +85,7 @@ export const withSpotNodesExcluded = (
   isAutomatic = false,
 ): Json | undefined => {
   const spotValueByKey = new Map(
-    listNodeManagers(platform, isAutomatic).flatMap(({ spot }) => Object.entries(spot)),
+    listNodeManagers(platform, { isAutoMode: isAutomatic }).flatMap(({ spot }) => Object.entries(spot)),
   )
   return withExpressions(affinity, (expressions) => [
     ...[...spotValueByKey].map(([key, value]) => buildNotInExpression(key, value)),

@@ -58,9 +58,8 @@ const hasTenantPool = ({ overrides }: Config): boolean =>
  * beside the `kubernetes.io/os` selector that vCluster gives it.
  */
 function hasComputeClass({ overrides }: Config): boolean {
-  const automaticMode = true
   const [label] = findNodePool(getDottedValue(overrides, `${controlPlaneSection}.nodeSelector`)) ?? []
-  return label === getPoolLabel('gke', automaticMode)
+  return label === getPoolLabel('gke', { isAutoMode: true })
 }
 
 /**
@@ -117,7 +116,7 @@ function isAutomatic({ overrides, host, cluster: { platform } }: Config): boolea
   if (platform === null || !automaticModeNames[platform]) return false
   const automaticMode = true
   const [label] = findNodePool(getDottedValue(overrides, `${controlPlaneSection}.nodeSelector`)) ?? []
-  if (label !== undefined) return label === getPoolLabel(platform, automaticMode)
+  if (label !== undefined) return label === getPoolLabel(platform, { isAutoMode: true })
   const affinity = getDottedValue(overrides, `${controlPlaneSection}.affinity`)
   return avoidsSpot(affinity)
     ? isSameJson(affinity, withSpotNodesExcluded(affinity, platform, automaticMode))
@@ -144,7 +143,7 @@ function writeSectionAnswer(
   const pool =
     answer === 'pool'
       ? (findNodePool(getControlPlaneValue('nodeSelector')) ??
-        ([getPoolLabel(cluster.platform, isAutomatic(config)), ''] as const))
+        ([getPoolLabel(cluster.platform, { isAutoMode: isAutomatic(config) }), ''] as const))
       : undefined
   const valuesWithSelector = updateValue(values, `${section}.nodeSelector`, (selector) =>
     withNodePool(selector, pool),
@@ -227,7 +226,7 @@ const managerQuestion: QuestionEntry = {
     const relabel = (values: JsonObject, section: string): JsonObject =>
       readAnswer(input) === 'pool'
         ? updateValue(values, `${section}.nodeSelector`, (selector) =>
-            poolLabelLens.write(selector, getPoolLabel(platform, usesAutomaticMode)),
+            poolLabelLens.write(selector, getPoolLabel(platform, { isAutoMode: usesAutomaticMode })),
           )
         : updateValue(values, `${section}.affinity`, (rules) =>
             withSpotNodesExcluded(rules, platform, usesAutomaticMode),
@@ -276,7 +275,9 @@ function updateAfterChange(before: FormState, after: FormState): JsonObject {
     avoidsSpotNodes ? withEtcdAntiAffinity(rules, after.config.release.name) : rules,
   )
   return updateValue(valuesWithAffinity, manifestsPath, (text) =>
-    updateManifests(text, isBackupJob, (job) => setBackupAffinity(job, avoidsSpotNodes)),
+    updateManifests(text, isBackupJob, (job) =>
+      setBackupAffinity(job, { shouldFollowEtcd: avoidsSpotNodes }),
+    ),
   )
 }
 

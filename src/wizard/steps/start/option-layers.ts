@@ -40,9 +40,9 @@ const offline: PresetValuesLayer = {
 const rootless: PresetValuesLayer = {
   buildValues: (presetInput, baseValues) => {
     // OpenShift assigns each pod a user ID from the range of its namespace and rejects others.
-    const security = buildRestrictedSecurityContexts(
-      presetInput.platform === 'openshift' ? null : nonRootUserId,
-    )
+    const security = buildRestrictedSecurityContexts({
+      userId: presetInput.platform === 'openshift' ? null : nonRootUserId,
+    })
     return {
       controlPlane: {
         statefulSet: { security },

@@ -76,9 +76,9 @@ export function buildRestrictedLevelFix(context: RuleContext): Pick<RawFinding, 
   ].flatMap((workloadPath) => {
     const podContextPath = [...workloadPath, 'security', 'podSecurityContext']
     const containerContextPath = [...workloadPath, 'security', 'containerSecurityContext']
-    const { podSecurityContext, containerSecurityContext } = buildRestrictedSecurityContexts(
-      chooseUser(containerContextPath, podContextPath),
-    )
+    const { podSecurityContext, containerSecurityContext } = buildRestrictedSecurityContexts({
+      userId: chooseUser(containerContextPath, podContextPath),
+    })
     return [
       ...buildContextEdits(podContextPath, podSecurityContext),
       ...buildContextEdits(containerContextPath, containerSecurityContext),

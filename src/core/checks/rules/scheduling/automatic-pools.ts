@@ -19,9 +19,8 @@ import { findConfiningSetting } from './node-pools.ts'
 // EKS Auto Mode and GKE Autopilot create nodes themselves. These rules check what their node pools and
 // compute classes require of the pods that select them.
 
-const automaticMode = true
-const autoModePoolLabel = getPoolLabel('eks', automaticMode)
-const computeClassLabel = getPoolLabel('gke', automaticMode)
+const autoModePoolLabel = getPoolLabel('eks', { isAutoMode: true })
+const computeClassLabel = getPoolLabel('gke', { isAutoMode: true })
 
 const systemPoolTaint = { key: 'CriticalAddonsOnly', effect: 'NoSchedule' }
 const systemPoolToleration = { ...systemPoolTaint, operator: 'Exists' }

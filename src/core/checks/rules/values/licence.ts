@@ -172,7 +172,7 @@ function describeFreeAlternative(
   // Deployed etcd needs a host cluster.
   if (deploymentMode && isBackingStore(feature))
     return t`SQLite needs none, but allows only one control-plane machine.`
-  const advice = translate(feature.instead ?? '')
+  const advice = translate(feature.freeAlternative ?? '')
   if (!featuresReplacedByCommand.has(feature.name)) return advice
   // The vCluster CLI neither pauses nor deletes a Standalone machine.
   if (deploymentMode === 'standalone') return ''

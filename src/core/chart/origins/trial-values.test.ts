@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest'
 import type { Json } from '../../text/json.ts'
 import { getAtPath } from '../../text/values/tree.ts'
-import { isOffOrEmptyValue, markScalars, listTrialValues, listTracedSettings } from './other-values.ts'
+import { isOffOrEmptyValue, listTrialValues, listTracedSettings } from './trial-values.ts'
+import { markScalars } from './scalar-marks.ts'
 
 test('a list or free-form map is one setting, and a section is split', () => {
   const usual = { section: { n: 1, map: {}, list: [1] }, removed: { n: 1 } }
