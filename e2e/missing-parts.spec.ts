@@ -48,7 +48,7 @@ test(
   async ({ wizard, page }) => {
     const stopped: Route[] = []
     let isOpen = false
-    await page.route(fileOf('ShareNote'), (route) => route.abort())
+    await page.route(fileOf('ShareDialog'), (route) => route.abort())
     await page.route(fileOf('0\\.24'), (route) => route.abort())
     await page.route(fileOf('0\\.25'), (route) => (isOpen ? route.continue() : void stopped.push(route)))
     await wizard.open('distro')

@@ -2,7 +2,7 @@ import { t } from '../../i18n/index.ts'
 
 // The texts of the output pane, which shows the values file and the manifests.
 
-/** The row of tabs, which is part of the first page. */
+/** The texts of the buttons beside the output tabs. They are separate because the page needs them at once. */
 export const actionMessages = {
   /** Follows the words "Copy" and "Download". */
   manifests: () => t`manifests`,
@@ -14,12 +14,13 @@ export const actionMessages = {
 export const messages = {
   waitsForRepair: () => t`The file will show this change once its error is fixed.`,
   merged: () => t`The shared values, merged with those of this cluster. Read-only.`,
-  placeholder: (word: string) => t`In a value, ${word} is replaced by each cluster’s name.`,
+  placeholder: (placeholder: string) => t`In a value, ${placeholder} is replaced by each cluster’s name.`,
   nothingSet: () => t`The file is empty: the chart defaults apply.`,
-  below: (key: string, chart: string) =>
-    t`In the file, these values are nested under "${key}", where ${chart} expects them.`,
-  /** Both are followed by a path. */
+  below: (key: string, parentChartName: string) =>
+    t`In the file, these values are nested under "${key}", where ${parentChartName} expects them.`,
+  /** The path of the setting follows. */
   removed: () => t`Removed:`,
+  /** The path of the setting follows. */
   removedFrom: () => t`Lines removed from:`,
   edit: () => t`Edit`,
   done: () => t`Done`,

@@ -2,30 +2,32 @@ import type { Path } from '../../core/index.ts'
 import { useLastFocusedField } from '../base/state/last-focused-field.ts'
 import { getWizardState, subscribeBeforePaint } from '../base/state/store.ts'
 
-const inputEvents = ['pointerdown', 'keydown']
+const userInputEvents = ['pointerdown', 'keydown']
 
 /**
- * Calls `listener` with the path of a form field when the user moves to it. After an action, the page may
- * move the focus itself, for example away from the button of a fix. That does not count, so that the change
- * stays in view. Returns a function to unsubscribe.
+ * Calls `listener` with the path of a form field when the user focuses it. Returns a function to unsubscribe.
+ *
+ * After a change of the config, the page may move the focus itself, for example away from the button of a
+ * fix. That is ignored, so that the output keeps showing the change.
  */
 export function subscribeToFieldChoice(listener: (path: Path) => void): () => void {
-  let { config } = getWizardState()
-  let isAfterAction = false
+  let lastConfig = getWizardState().config
+  let hasConfigChangedSinceInput = false
   const onUserInput = (): void => {
-    isAfterAction = false
+    hasConfigChangedSinceInput = false
   }
-  for (const event of inputEvents) document.addEventListener(event, onUserInput, { capture: true })
-  const stopActions = subscribeBeforePaint((state) => {
-    if (state.config !== config) isAfterAction = true
-    config = state.config
+  for (const event of userInputEvents) document.addEventListener(event, onUserInput, { capture: true })
+  const unsubscribeFromConfig = subscribeBeforePaint(({ config }) => {
+    if (config !== lastConfig) hasConfigChangedSinceInput = true
+    lastConfig = config
   })
-  const stopFields = useLastFocusedField.subscribe(({ path }) => {
-    if (path && path.length > 0 && !isAfterAction) listener(path)
+  const unsubscribeFromFocus = useLastFocusedField.subscribe(({ path }) => {
+    if (hasConfigChangedSinceInput) return
+    if (path && path.length > 0) listener(path)
   })
   return () => {
-    for (const event of inputEvents) document.removeEventListener(event, onUserInput, { capture: true })
-    stopActions()
-    stopFields()
+    for (const event of userInputEvents) document.removeEventListener(event, onUserInput, { capture: true })
+    unsubscribeFromConfig()
+    unsubscribeFromFocus()
   }
 }

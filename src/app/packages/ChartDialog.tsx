@@ -5,8 +5,27 @@ import type { ChartDifferences } from '../base/state/open-dialog.ts'
 import styles from './ChartDialog.module.css'
 
 // The dialog for a chart package that the user has opened. It lists the settings that are new, changed or
-// removed, compared with a built-in chart version. In a change, `before` is null for a new setting, and
-// `after` for a removed one.
+// removed, compared with a built-in chart version.
+
+const isAdded = ({ before }: SettingChange): boolean => before === null
+const isRemoved = ({ after }: SettingChange): boolean => after === null
+const isModified = (change: SettingChange): boolean => !isAdded(change) && !isRemoved(change)
+
+interface ChartDialogProps {
+  readonly differences: ChartDifferences
+  readonly onClose: () => void
+}
+
+export default function ChartDialog({ differences, onClose }: ChartDialogProps): React.JSX.Element {
+  const { title, baseVersion, changes } = differences
+  return (
+    <Dialog title={messages.title(title, baseVersion)} onClose={onClose} wide>
+      <ChangeList title={messages.added()} changes={changes.filter(isAdded)} />
+      <ChangeList title={messages.changed()} changes={changes.filter(isModified)} />
+      <ChangeList title={messages.gone()} changes={changes.filter(isRemoved)} />
+    </Dialog>
+  )
+}
 
 interface ChangeListProps {
   readonly title: string
@@ -21,10 +40,10 @@ function ChangeList({ title, changes }: ChangeListProps): React.JSX.Element | nu
         {title} ({changes.length})
       </h3>
       <ul className={styles['changes']}>
-        {changes.map(({ path, before, after }) => (
-          <li key={path}>
-            <code>{path}</code>
-            <span>{before !== null && after !== null ? `${before} → ${after}` : (after ?? before)}</span>
+        {changes.map((change) => (
+          <li key={change.path}>
+            <code>{change.path}</code>
+            <span>{formatChange(change)}</span>
           </li>
         ))}
       </ul>
@@ -32,21 +51,8 @@ function ChangeList({ title, changes }: ChangeListProps): React.JSX.Element | nu
   )
 }
 
-interface ChartDialogProps {
-  readonly differences: ChartDifferences
-  readonly onClose: () => void
-}
-
-export default function ChartDialog({ differences, onClose }: ChartDialogProps): React.JSX.Element {
-  const { title, baseVersion, changes } = differences
-  return (
-    <Dialog title={messages.title(title, baseVersion)} onClose={onClose} wide>
-      <ChangeList title={messages.added()} changes={changes.filter(({ before }) => before === null)} />
-      <ChangeList
-        title={messages.changed()}
-        changes={changes.filter(({ before, after }) => before !== null && after !== null)}
-      />
-      <ChangeList title={messages.gone()} changes={changes.filter(({ after }) => after === null)} />
-    </Dialog>
-  )
+function formatChange(change: SettingChange): string | null {
+  if (isAdded(change)) return change.after
+  if (isRemoved(change)) return change.before
+  return `${change.before} → ${change.after}`
 }

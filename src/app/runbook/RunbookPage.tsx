@@ -5,6 +5,7 @@ import {
   formatRunbookMarkdown,
   type Runbook,
 } from '../../core/operate/runbook/runbook.ts'
+import { t } from '../../i18n/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CommandBlock } from '../../ui/Commands.tsx'
 import { CopyButton, DownloadButton } from '../../ui/ExportButtons.tsx'
@@ -16,7 +17,7 @@ import { PathCode, VisuallyHidden, RichText } from '../../ui/Text.tsx'
 import { clearRequestedChapter, useRequestedChapter } from '../base/state/output-view.ts'
 import { useStepTitle } from '../base/text/step-title.ts'
 import { useWizard } from '../base/state/store.ts'
-import { messages, explainMissingRunbook, buildRunbookFileName, buildPageRunbook } from './runbook-files.ts'
+import { explainMissingRunbook, buildRunbookFileName, buildPageRunbook } from './runbook-files.ts'
 import styles from './RunbookPage.module.css'
 import { useShownMemberState } from '../base/state/shown-cluster.ts'
 import { ClusterChoice } from '../base/components/ClusterChoice.tsx'
@@ -25,78 +26,139 @@ import { busyPlaceholder } from '../base/loading/lazy-component.tsx'
 // The Runbook page: the commands to install, back up, upgrade, repair and remove this virtual cluster, with
 // its real names.
 
-const buildChapterId = (id: string): string => `runbook-${id}`
+/** The title of the page takes the focus when it opens, so scrolling to a chapter waits this long. */
+const scrollDelayMs = 50
 
-function Chapter({ id, title, blocks }: RunbookSection): React.JSX.Element {
+/** Matches the path of a setting, such as `sync.toHost.pods`. */
+const settingPathPattern = /^[a-z]\w*(\.\w+)+$/i
+
+export default function RunbookPage(): React.JSX.Element {
+  const runbook = useRunbook()
+  const titleRef = useStepTitle('runbook', t`Runbook`)
+  const hasChapters = runbook !== null && explainMissingRunbook(runbook) === null
   return (
-    <section className={styles['chapter']} aria-labelledby={buildChapterId(id)}>
-      <h2 id={buildChapterId(id)} tabIndex={-1} className={styles['chapterTitle']}>
-        {title}
-      </h2>
-      {blocks.map((block, index) => (
-        // Blocks have no other identity than their position.
-        // oxlint-disable-next-line react/no-array-index-key
-        <BlockView key={index} block={block} chapter={title} />
-      ))}
+    <article className={styles['page']} aria-label={t`Runbook`}>
+      <h1 ref={titleRef} tabIndex={-1}>
+        {hasChapters ? runbook.title : t`Runbook`}
+      </h1>
+      {runbook ? <RunbookOrFailure runbook={runbook} /> : busyPlaceholder}
+    </article>
+  )
+}
+
+/**
+ * Returns null while the chart templates are loading, because the commands need the names of the rendered
+ * objects.
+ */
+function useRunbook(): Runbook | null {
+  // If the config describes several virtual clusters, the first one is shown until the user selects another.
+  const shownClusterState = useShownMemberState('first-member', (state) => state)
+  // A runbook is long, so it is deferred to keep typing responsive.
+  const { areRulesLoaded, config, catalog, view } = useDeferredOutput(shownClusterState)
+  return useMemo(
+    () => (areRulesLoaded ? buildPageRunbook({ config, catalog, view }) : null),
+    [areRulesLoaded, config, catalog, view],
+  )
+}
+
+interface RunbookProps {
+  readonly runbook: Runbook
+}
+
+function RunbookOrFailure({ runbook }: RunbookProps): React.JSX.Element {
+  const failureReason = explainMissingRunbook(runbook)
+  return failureReason === null ? (
+    <RunbookContent runbook={runbook} />
+  ) : (
+    <FailureNotice reason={failureReason} />
+  )
+}
+
+/** Explains why there is no runbook. If Helm rejects the values, it links to the findings. */
+function FailureNotice({ reason }: { readonly reason: string }): React.JSX.Element {
+  const isRejectedByHelm = useWizard((state) => state.view.helmRejections.length > 0)
+  return (
+    <section className={styles['none']} aria-label={t`Why there is no runbook`}>
+      <h2>{t`No runbook yet`}</h2>
+      <p>{reason}</p>
+      {isRejectedByHelm && (
+        <p>
+          <RichText
+            text={t`<link>Findings</link> explain how to fix it.`}
+            marks={{ link: renderFindingsLink }}
+          />
+        </p>
+      )}
     </section>
   )
 }
 
-interface BlockViewProps {
-  readonly block: RunbookBlock
-  readonly chapter: string
+function renderFindingsLink(linkText: string): React.JSX.Element {
+  return <a href="#findings">{linkText}</a>
 }
 
-function BlockView({ block, chapter }: BlockViewProps): React.JSX.Element {
-  if (block.kind === 'text') return <p>{block.text}</p>
-  if (block.kind === 'warning') return <Warning text={block.text} />
-  if (block.kind === 'list') return <List items={block.items} />
-  if (block.kind === 'command') return <CommandBlock {...block} />
-  return <Table block={block} chapter={chapter} />
-}
-
-function Warning({ text }: { readonly text: string }): React.JSX.Element {
+function RunbookContent({ runbook }: RunbookProps): React.JSX.Element {
+  const { sections: chapters } = runbook
+  useScrollToRequestedChapter()
   return (
-    <p className={styles['warning']}>
-      <Icon name="warning" />
-      <VisuallyHidden>{messages.warning()}: </VisuallyHidden>
-      {text}
-    </p>
+    <>
+      <Toolbar runbook={runbook} />
+      <div className={styles['columns']}>
+        <TableOfContents chapters={chapters} />
+        <div className={styles['chapters']}>
+          {chapters.map((chapter) => (
+            <Chapter key={chapter.id} {...chapter} />
+          ))}
+        </div>
+      </div>
+    </>
   )
 }
 
-function List({ items }: { readonly items: readonly string[] }): React.JSX.Element {
+/** Scrolls to the chapter that another part of the page has asked for, such as a search result. */
+function useScrollToRequestedChapter(): void {
+  const chapterId = useRequestedChapter()
+  useEffect(() => {
+    if (chapterId === null) return undefined
+    const timer = setTimeout(() => {
+      scrollToChapter(chapterId)
+      clearRequestedChapter()
+    }, scrollDelayMs)
+    return () => clearTimeout(timer)
+  }, [chapterId])
+}
+
+function scrollToChapter(chapterId: string): void {
+  const heading = document.getElementById(buildHeadingId(chapterId))
+  heading?.scrollIntoView({ block: 'start' })
+  heading?.focus({ preventScroll: true })
+}
+
+function buildHeadingId(chapterId: string): string {
+  return `runbook-${chapterId}`
+}
+
+function Toolbar({ runbook }: RunbookProps): React.JSX.Element {
+  const getMarkdown = (): string => formatRunbookMarkdown(runbook)
+  const copyMarkdownLabel = copyNames.idle(t`Markdown`)
   return (
-    <ul>
-      {items.map((item, index) => (
-        // Two errors may have the same text.
-        // oxlint-disable-next-line react/no-array-index-key
-        <li key={index}>{item}</li>
-      ))}
-    </ul>
+    <div className={styles['actions']}>
+      <ClusterChoice until="first-member" />
+      <CopyButton getText={getMarkdown} label={copyMarkdownLabel} variant="plain" />
+      <DownloadButton fileName={buildRunbookFileName()} getText={getMarkdown} size="small">
+        {t`Download Markdown`}
+      </DownloadButton>
+      <Button size="small" onClick={() => window.print()}>
+        {t`Print`}
+      </Button>
+    </div>
   )
 }
 
-interface TableProps {
-  readonly block: Extract<RunbookBlock, { kind: 'table' }>
-  readonly chapter: string
-}
-
-/** Whether a text is the path of a setting: words joined by dots. Paths may break at the dots. */
-const isPath = (text: string): boolean => /^[a-z]\w*(\.\w+)+$/i.test(text)
-
-function Table({ block, chapter }: TableProps): React.JSX.Element {
-  const rows = block.rows.map((cells, index) => ({
-    id: String(index),
-    cells: cells.map((cell) => (isPath(cell) ? <PathCode key={cell} path={cell} /> : cell)),
-  }))
-  return <DataTable caption={`${chapter}: ${block.head.join(', ')}`} columns={block.head} rows={rows} />
-}
-
-/** Table of contents. Buttons, because links would change the address, which holds the current step. */
-function Contents({ chapters }: { readonly chapters: readonly RunbookSection[] }): React.JSX.Element {
+/** It uses buttons, because links would change the URL fragment, which holds the current step. */
+function TableOfContents({ chapters }: { readonly chapters: readonly RunbookSection[] }): React.JSX.Element {
   return (
-    <nav className={styles['contents']} aria-label={messages.chapters()}>
+    <nav className={styles['contents']} aria-label={t`Chapters`}>
       <ol>
         {chapters.map(({ id, title }) => (
           <li key={id}>
@@ -110,97 +172,66 @@ function Contents({ chapters }: { readonly chapters: readonly RunbookSection[] }
   )
 }
 
-function scrollToChapter(id: string): void {
-  const heading = document.getElementById(buildChapterId(id))
-  heading?.scrollIntoView({ block: 'start' })
-  heading?.focus({ preventScroll: true })
-}
-
-const marks = { link: (words: string) => <a href="#findings">{words}</a> }
-
-/** Explains why there is no runbook and links to the findings. */
-function NoRunbook({ reason }: { readonly reason: string }): React.JSX.Element {
-  const isRejected = useWizard((state) => state.view.helmRejections.length > 0)
+function Chapter({ id, title, blocks }: RunbookSection): React.JSX.Element {
   return (
-    <section className={styles['none']} aria-label={messages.whyNone()}>
-      <h2>{messages.none()}</h2>
-      <p>{reason}</p>
-      {isRejected && (
-        <p>
-          <RichText text={messages.findingsHelp()} marks={marks} />
-        </p>
-      )}
+    <section className={styles['chapter']} aria-labelledby={buildHeadingId(id)}>
+      <h2 id={buildHeadingId(id)} tabIndex={-1} className={styles['chapterTitle']}>
+        {title}
+      </h2>
+      {blocks.map((block, index) => (
+        // Blocks have no other identity than their position.
+        // oxlint-disable-next-line react/no-array-index-key
+        <Block key={index} block={block} chapterTitle={title} />
+      ))}
     </section>
   )
 }
 
-export default function RunbookPage(): React.JSX.Element {
-  // Deferred so that typing stays responsive: a runbook is long.
-  // If the config describes several virtual clusters, the `first` is shown until the user selects one.
-  const { areRulesLoaded, config, catalog, view } = useDeferredOutput(
-    useShownMemberState('first-member', (state) => state),
-  )
-  // Names are known only after the templates are loaded.
-  const runbook = useMemo(
-    () => (areRulesLoaded ? buildPageRunbook({ config, catalog, view }) : null),
-    [areRulesLoaded, config, catalog, view],
-  )
-  const reason = runbook && explainMissingRunbook(runbook)
-  const heading = useStepTitle('runbook', messages.runbook())
-  function renderBody(): React.JSX.Element {
-    if (!runbook) return busyPlaceholder
-    return reason === null ? <Book book={runbook} /> : <NoRunbook reason={reason} />
-  }
+interface BlockProps {
+  readonly block: RunbookBlock
+  readonly chapterTitle: string
+}
+
+function Block({ block, chapterTitle }: BlockProps): React.JSX.Element {
+  if (block.kind === 'text') return <p>{block.text}</p>
+  if (block.kind === 'warning') return <WarningBlock text={block.text} />
+  if (block.kind === 'list') return <ListBlock items={block.items} />
+  if (block.kind === 'command') return <CommandBlock {...block} />
+  return <TableBlock block={block} chapterTitle={chapterTitle} />
+}
+
+function WarningBlock({ text }: { readonly text: string }): React.JSX.Element {
   return (
-    <article className={styles['page']} aria-label={messages.runbook()}>
-      <h1 ref={heading} tabIndex={-1}>
-        {runbook && reason === null ? runbook.title : messages.runbook()}
-      </h1>
-      {renderBody()}
-    </article>
+    <p className={styles['warning']}>
+      <Icon name="warning" />
+      <VisuallyHidden>{t`Warning`}: </VisuallyHidden>
+      {text}
+    </p>
   )
 }
 
-const scrollDelayMs = 50
-
-function Book({ book: runbook }: { readonly book: Runbook }): React.JSX.Element {
-  const chapter = useRequestedChapter()
-  useEffect(() => {
-    if (chapter === null) return undefined
-    // Wait briefly, because the title of the page takes the focus at the same time.
-    const timer = setTimeout(() => {
-      scrollToChapter(chapter)
-      clearRequestedChapter()
-    }, scrollDelayMs)
-    return () => clearTimeout(timer)
-  }, [chapter])
+function ListBlock({ items }: { readonly items: readonly string[] }): React.JSX.Element {
   return (
-    <>
-      <Actions book={runbook} />
-      <div className={styles['columns']}>
-        <Contents chapters={runbook.sections} />
-        <div className={styles['chapters']}>
-          {runbook.sections.map((section) => (
-            <Chapter key={section.id} {...section} />
-          ))}
-        </div>
-      </div>
-    </>
+    <ul>
+      {items.map((item, index) => (
+        // Two items may have the same text.
+        // oxlint-disable-next-line react/no-array-index-key
+        <li key={index}>{item}</li>
+      ))}
+    </ul>
   )
 }
 
-function Actions({ book: runbook }: { readonly book: Runbook }): React.JSX.Element {
-  const markdown = (): string => formatRunbookMarkdown(runbook)
-  return (
-    <div className={styles['actions']}>
-      <ClusterChoice until="first-member" />
-      <CopyButton getText={markdown} label={copyNames.idle(messages.copiedMarkdown())} variant="plain" />
-      <DownloadButton fileName={buildRunbookFileName()} getText={markdown} size="small">
-        {messages.download()}
-      </DownloadButton>
-      <Button size="small" onClick={() => window.print()}>
-        {messages.print()}
-      </Button>
-    </div>
-  )
+interface TableBlockProps {
+  readonly block: Extract<RunbookBlock, { kind: 'table' }>
+  readonly chapterTitle: string
+}
+
+/** A cell with the path of a setting is shown as code that may wrap at its dots. */
+function TableBlock({ block, chapterTitle }: TableBlockProps): React.JSX.Element {
+  const rows = block.rows.map((cells, index) => ({
+    id: String(index),
+    cells: cells.map((cell) => (settingPathPattern.test(cell) ? <PathCode key={cell} path={cell} /> : cell)),
+  }))
+  return <DataTable caption={`${chapterTitle}: ${block.head.join(', ')}`} columns={block.head} rows={rows} />
 }

@@ -1,7 +1,6 @@
 import { deriveTopology } from '../../core/index.ts'
 import { type Runbook, buildRunbook, formatRunbookMarkdown } from '../../core/operate/runbook/runbook.ts'
 import type { TargetFile } from '../../core/exchange/installers/index.ts'
-import { t } from '../../i18n/index.ts'
 import type { FormState } from '../../wizard/form/step.ts'
 import { getWizardState } from '../base/state/store.ts'
 import { buildDownloadBaseName } from '../base/text/describe-config.ts'
@@ -10,21 +9,7 @@ import { yieldToEventLoop } from '../base/loading/scheduling.ts'
 
 // Builds the runbook (the maintenance commands for one virtual cluster) and its Markdown files for download.
 
-/** Messages around the runbook, whose own text comes from the core. */
-export const messages = {
-  runbook: () => t`Runbook`,
-  chapters: () => t`Chapters`,
-  warning: () => t`Warning`,
-  /** Follows the word "Copy". */
-  copiedMarkdown: () => t`Markdown`,
-  download: () => t`Download Markdown`,
-  print: () => t`Print`,
-  whyNone: () => t`Why there is no runbook`,
-  none: () => t`No runbook yet`,
-  findingsHelp: () => t`<link>Findings</link> explain how to fix it.`,
-}
-
-/** Explains why there is no runbook; null if there is one. */
+/** Returns the reason why the runbook could not be built; null if it was built. */
 export function explainMissingRunbook({ sections }: Runbook): string | null {
   // Instead of failing, the core returns a runbook with the section `missing`, which starts with the reason.
   const section = sections.find(({ id }) => id === 'missing')
@@ -34,32 +19,42 @@ export function explainMissingRunbook({ sections }: Runbook): string | null {
 }
 
 /**
- * The runbook of the current configuration. Call it only once `ready` is true, because it needs the
- * manifests.
+ * Builds the runbook of the current configuration. It needs the rendered manifests, so call it only after the
+ * rules and chart templates have loaded.
  */
 export function buildPageRunbook({ config, catalog, view }: FormState): Runbook {
   return buildRunbook({ config, catalog, view, topology: deriveTopology(view.effective, catalog.minor) })
 }
 
-/** `RUNBOOK.md` for a bundle; empty if there is no runbook. It never contains passwords. */
-export function buildRunbookFiles(state: FormState, name = 'RUNBOOK.md'): readonly TargetFile[] {
-  const book = buildPageRunbook(state)
-  return explainMissingRunbook(book) === null
-    ? [{ name, text: formatRunbookMarkdown(book), language: 'markdown' }]
-    : []
+/**
+ * Builds the Markdown file for a download bundle, or no file if the runbook could not be built. It never
+ * contains passwords.
+ */
+export function buildRunbookFiles(state: FormState, fileName = 'RUNBOOK.md'): readonly TargetFile[] {
+  const runbook = buildPageRunbook(state)
+  if (explainMissingRunbook(runbook) !== null) return []
+  return [{ name: fileName, text: formatRunbookMarkdown(runbook), language: 'markdown' }]
 }
 
-/** One runbook for each of several virtual clusters, because its commands have the names in them. */
-export async function buildFleetRunbooks(names: readonly string[]): Promise<readonly TargetFile[]> {
+/**
+ * Builds a separate runbook for each of several virtual clusters, because the commands contain the cluster's
+ * name.
+ */
+export async function buildFleetRunbooks(clusterNames: readonly string[]): Promise<readonly TargetFile[]> {
   const state = getWizardState()
   const files: TargetFile[] = []
-  for (const name of names) {
+  for (const name of clusterNames) {
     await yieldToEventLoop()
     files.push(...buildRunbookFiles(buildMemberState(state, name), `runbooks/${name}.md`))
   }
   return files
 }
 
-/** File name of the saved runbook. */
-export const buildRunbookFileName = (): string =>
-  `${buildDownloadBaseName(getShownMemberState('first-member'))}-runbook.md`
+/**
+ * Names the downloaded runbook after the virtual cluster that is shown. Of several, that is the first one
+ * until the user selects another.
+ */
+export function buildRunbookFileName(): string {
+  const shownClusterState = getShownMemberState('first-member')
+  return `${buildDownloadBaseName(shownClusterState)}-runbook.md`
+}

@@ -1,9 +1,6 @@
 import { useMemo, useState } from 'react'
-import { formatPath, getAtPath, isObject, type Json, type JsonObject } from '../../core/index.ts'
-import { classNames } from '../../ui/Button.tsx'
-import { Breakable, EmptyState, Kbd } from '../../ui/Text.tsx'
-import { findQuestionByPath, lensFieldsByElementId } from '../../wizard/steps/field-index.ts'
-import { describeSettingVersions } from '../../wizard/help/setting-words.ts'
+import { getAtPath, type JsonObject } from '../../core/index.ts'
+import { EmptyState, Kbd } from '../../ui/Text.tsx'
 import type { SearchEntry } from '../../wizard/search/search-entries.ts'
 import { splitQueryWords } from '../../wizard/search/query.ts'
 import {
@@ -13,268 +10,194 @@ import {
   type SearchIndex,
   searchSettings,
 } from '../../wizard/search/search.ts'
-import { openFieldPlace } from '../base/routing/open-field.ts'
-import { endSearch, useSearchQuery } from '../base/routing/setting-address.ts'
-import { getWizardState, useWizard, type WizardState } from '../base/state/store.ts'
-import { SettingMarks } from './Entries.tsx'
+import { useSearchQuery } from '../base/routing/setting-address.ts'
+import { useWizard } from '../base/state/store.ts'
 import { listSearchGuides } from './guides.ts'
-import { splitBySearchMatches } from './highlight.ts'
 import { findSearchResultTarget } from './landing.ts'
-import { resultMessages as messages } from './messages.ts'
+import { searchResultMessages as messages } from './messages.ts'
 import styles from './Results.module.css'
+import { SearchResultOption } from './SearchResultOption.tsx'
 import { useLifetimes } from './use-lifetimes.ts'
-import type { FilterName } from './tree.ts'
+import type { FilterName } from './tree-filters.ts'
+import type { FormState } from '../../wizard/form/step.ts'
 
-// The results of the settings search, grouped by where they lead. A `doc` is an entry of the search index: a
-// setting, or a "guide", which leads to a feature, a view or a chapter of the runbook. Its `step` is the
-// title of the step that has its field, and `elsewhere` is set if only other chart versions have the setting.
+// The results of the settings search, grouped by where they lead. A result is a setting, or a "guide" that
+// leads to a feature, a view or a chapter of the runbook.
 
-interface HighlightedProps {
-  readonly text: string
-  readonly words: readonly string[]
-}
-
-/** Marks the words of the query. Paths may break at dots. */
-function Highlighted({ text, words }: HighlightedProps): React.JSX.Element {
-  return (
-    <>
-      {splitBySearchMatches(text, words).map((part, index) =>
-        part.hit ? (
-          // Parts have no other identity than their position.
-          // eslint-disable-next-line react/no-array-index-key
-          <mark key={index} className={styles['hit']}>
-            <Breakable text={part.text} />
-          </mark>
-        ) : (
-          // eslint-disable-next-line react/no-array-index-key
-          <Breakable key={index} text={part.text} />
-        ),
-      )}
-    </>
-  )
-}
-
-/*
- * The listbox pattern of the ARIA Authoring Practices: no native element supports options with title, path
- * and value.
- */
+// The list follows the listbox pattern of the ARIA Authoring Practices, because no native element supports
+// options with a title, a path and a value.
 /* eslint-disable jsx-a11y/prefer-tag-over-role */
 
-/** About one screen; the rest is shown on demand. */
+/** This fills about one screen. The rest is shown on demand. */
 const initialResultCount = 12
 const maxResultCount = 100
 
-/** Search indexes for the chart's settings, those of other versions, and the user's own keys and items. */
-function useIndexes(): readonly SearchIndex[] {
-  const catalog = useWizard((state) => state.catalog)
-  const minimal = useWizard((state) => state.view.minimalOverrides)
-  const chartIndex = buildSearchIndex(catalog, useLifetimes().all, listSearchGuides)
-  return useMemo(
-    () => [chartIndex, buildUserPathIndex(catalog, minimal, chartIndex)],
-    [catalog, minimal, chartIndex],
-  )
+interface ResultGroup {
+  readonly id: string
+  readonly getTitle: () => string
+  readonly accepts: (result: FoundSetting) => boolean
 }
 
-function passesFilter(
-  { path, needsLicence, isDeprecated }: SearchEntry,
-  filter: FilterName,
-  minimal: JsonObject,
-): boolean {
-  if (filter === 'changed') return getAtPath(minimal, path) !== undefined
-  return filter === 'all' || (filter === 'pro' ? needsLicence : isDeprecated)
-}
-
-/** A result is in the first group that it fits. */
-const groups = [
-  { id: 'answers', has: ({ isAnswer }: FoundSetting) => isAnswer === true },
-  { id: 'steps', has: ({ stepTitle, guide }: SearchEntry) => stepTitle !== null && !guide },
-  { id: 'guides', has: ({ guide }: SearchEntry) => guide !== undefined },
+/** The groups in the order in which they are shown. A result is in the first one that accepts it. */
+const resultGroups: readonly ResultGroup[] = [
+  { id: 'best-matches', getTitle: messages.bestMatchesGroup, accepts: isBestMatch },
+  { id: 'steps', getTitle: messages.inStepsGroup, accepts: isFieldInStep },
+  { id: 'guides', getTitle: messages.helpGroup, accepts: ({ guide }) => guide !== undefined },
   {
-    id: 'others',
-    has: ({ stepTitle, onlyInOtherVersions }: SearchEntry) => stepTitle === null && !onlyInOtherVersions,
+    id: 'all-settings',
+    getTitle: messages.onlyInAllSettingsGroup,
+    accepts: ({ stepTitle, onlyInOtherVersions }) => stepTitle === null && !onlyInOtherVersions,
   },
-  { id: 'elsewhere', has: ({ onlyInOtherVersions }: SearchEntry) => onlyInOtherVersions !== null },
-] as const
-
-const filterByGroup = (docs: readonly FoundSetting[], id: string): readonly FoundSetting[] =>
-  docs.filter((doc) => groups.find(({ has }) => has(doc))?.id === id)
+  {
+    id: 'other-versions',
+    getTitle: messages.otherChartVersionsGroup,
+    accepts: ({ onlyInOtherVersions }) => onlyInOtherVersions !== null,
+  },
+]
 
 interface ResultsProps {
-  readonly filter: FilterName
-  /** The filter control. */
-  readonly children: React.ReactNode
+  readonly filterId: FilterName
+  readonly filterControl: React.ReactNode
 }
 
-/**
- * Search results in place of the form: answers first, then settings of the steps, each with its current
- * value.
- */
-export function Results({ filter, children }: ResultsProps): React.JSX.Element {
-  const { text, selectedIndex } = useSearchQuery()
-  const minimal = useWizard((state) => state.view.minimalOverrides)
-  const indexes = useIndexes()
+export function Results({ filterId, filterControl }: ResultsProps): React.JSX.Element {
+  const { text: query, selectedIndex } = useSearchQuery()
+  const results = useSearchResults(query, filterId)
+  // The button for more results applies only to the query for which it was clicked.
   const [expandedQuery, setExpandedQuery] = useState('')
-  const isExpanded = expandedQuery === text
-  const config = useWizard((state) => state.config)
-  const view = useWizard((state) => state.view)
-  const catalog = useWizard((state) => state.catalog)
-  // Fields that this configuration does not use are only under "All settings".
-  const results = useMemo(
-    () =>
-      searchSettings(indexes, text, (doc) => passesFilter(doc, filter, minimal)).map((doc) => {
-        const isStepField = doc.stepTitle !== null && !doc.guide
-        const isHidden = isStepField && !findSearchResultTarget(doc, { config, view, catalog }).place
-        return isHidden ? { ...doc, stepTitle: null } : doc
-      }),
-    [indexes, text, filter, minimal, config, view, catalog],
-  )
+  const isExpanded = expandedQuery === query
   const shownResults = results.slice(0, isExpanded ? maxResultCount : initialResultCount)
-  const orderedResults = groups.flatMap(({ id }) => filterByGroup(shownResults, id))
-  // Single letters are not highlighted.
-  const words = splitQueryWords(text).filter((word) => word.length > 1)
+  const hiddenResultCount = Math.min(results.length, maxResultCount) - shownResults.length
   return (
     <div className={styles['results']}>
-      <output className={styles['count']}>{messages.found(results.length, text.trim())}</output>
-      {children}
-      {results.length === 0 && <EmptyState icon="search" title={messages.none()} />}
-      <div id="search-results" role="listbox" aria-label={messages.list()} className={styles['list']}>
-        {groups.map(({ id }) => {
-          const groupResults = filterByGroup(orderedResults, id)
-          return (
-            groupResults.length > 0 && (
-              <div key={id} role="group" aria-label={messages[id]()}>
-                <p aria-hidden="true">{messages[id]()}</p>
-                {groupResults.map((doc) => (
-                  <Result
-                    key={doc.pathText}
-                    doc={doc}
-                    words={words}
-                    index={orderedResults.indexOf(doc)}
-                    isChosen={
-                      orderedResults.indexOf(doc) === Math.min(selectedIndex, orderedResults.length - 1)
-                    }
-                  />
-                ))}
-              </div>
-            )
-          )
-        })}
-      </div>
-      {results.length > shownResults.length && !isExpanded && (
-        <button type="button" className={styles['more']} onClick={() => setExpandedQuery(text)}>
-          {messages.more(Math.min(results.length, maxResultCount) - shownResults.length)}
+      <output className={styles['count']}>{messages.resultCount(results.length, query.trim())}</output>
+      {filterControl}
+      {results.length === 0 && <EmptyState icon="search" title={messages.noResults()} />}
+      <ResultList results={shownResults} query={query} selectedIndex={selectedIndex} />
+      {hiddenResultCount > 0 && (
+        <button type="button" className={styles['more']} onClick={() => setExpandedQuery(query)}>
+          {messages.showMore(hiddenResultCount)}
         </button>
       )}
     </div>
   )
 }
 
-/** Keyboard shortcuts while the search field has the focus. */
-export function SearchKeys(): React.JSX.Element {
-  return (
-    <small className={styles['keys']} aria-hidden="true">
-      <span>
-        <Kbd>↑</Kbd> <Kbd>↓</Kbd> {messages.choose()}
-      </span>
-      <span>
-        <Kbd>{messages.enterKey()}</Kbd> {messages.open()}
-      </span>
-      <span>
-        <Kbd>{messages.escapeKey()}</Kbd> {messages.back()}
-      </span>
-    </small>
+function useSearchResults(query: string, filterId: FilterName): readonly FoundSetting[] {
+  const overrides = useWizard((state) => state.view.minimalOverrides)
+  const indexes = useSearchIndexes()
+  const config = useWizard((state) => state.config)
+  const view = useWizard((state) => state.view)
+  const catalog = useWizard((state) => state.catalog)
+  return useMemo(() => {
+    const results = searchSettings(indexes, query, (result) => passesFilter(result, filterId, overrides))
+    return results.map((result) => removeStepIfFieldIsHidden(result, { config, view, catalog }))
+  }, [indexes, query, filterId, overrides, config, view, catalog])
+}
+
+/**
+ * Returns one index for the guides and the settings of all chart versions, and one for the keys and list
+ * items that the user has added.
+ */
+function useSearchIndexes(): readonly SearchIndex[] {
+  const catalog = useWizard((state) => state.catalog)
+  const overrides = useWizard((state) => state.view.minimalOverrides)
+  const versionRanges = useLifetimes()
+  const chartIndex = buildSearchIndex(catalog, versionRanges.all, listSearchGuides)
+  return useMemo(
+    () => [chartIndex, buildUserPathIndex(catalog, overrides, chartIndex)],
+    [catalog, overrides, chartIndex],
   )
 }
 
-interface ResultProps {
-  readonly doc: SearchEntry
-  readonly words: readonly string[]
-  readonly index: number
-  readonly isChosen: boolean
-}
-
-function Result({ doc, words, index, isChosen }: ResultProps): React.JSX.Element {
-  const {
-    path,
-    editedPath,
-    pathText,
-    title,
-    stepTitle,
-    needsLicence,
-    isDeprecated,
-    onlyInOtherVersions,
-    guide,
-  } = doc
-  const value = useWizard(
-    (state) => findAnswerTitle(editedPath.join('.'), state) ?? readSettingValue(doc, state),
-  )
-  const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
-  const open = (): void => {
-    endSearch()
-    if (guide) return guide.open()
-    const landing = findSearchResultTarget(doc, getWizardState())
-    return openFieldPlace(landing.path, landing.place)
+function passesFilter(result: SearchEntry, filterId: FilterName, overrides: JsonObject): boolean {
+  switch (filterId) {
+    case 'all':
+      return true
+    case 'changed':
+      return getAtPath(overrides, result.path) !== undefined
+    case 'pro':
+      return result.needsLicence
+    case 'deprecated':
+      return result.isDeprecated
   }
+}
+
+/**
+ * A step hides the fields that this configuration does not use. Without its step, such a result is listed
+ * under "Only in All settings".
+ */
+function removeStepIfFieldIsHidden(result: FoundSetting, formState: FormState): FoundSetting {
+  if (!isFieldInStep(result)) return result
+  const isFieldVisible = findSearchResultTarget(result, formState).place !== null
+  return isFieldVisible ? result : { ...result, stepTitle: null }
+}
+
+function isFieldInStep({ stepTitle, guide }: SearchEntry): boolean {
+  return stepTitle !== null && !guide
+}
+
+/**
+ * Checks whether the result has exactly the path of the query, or meets the need that the query describes.
+ */
+function isBestMatch(result: FoundSetting): boolean {
+  return result.isAnswer === true
+}
+
+interface ResultListProps {
+  readonly results: readonly FoundSetting[]
+  readonly query: string
+  /** Counts through all groups. An index past the end selects the last result. */
+  readonly selectedIndex: number
+}
+
+function ResultList({ results, query, selectedIndex }: ResultListProps): React.JSX.Element {
+  const filledGroups = groupResults(results)
+  const orderedResults = filledGroups.flatMap(({ members }) => members)
+  const selectedResult = orderedResults[Math.min(selectedIndex, orderedResults.length - 1)]
+  // Single letters are not highlighted.
+  const highlightedWords = splitQueryWords(query).filter((word) => word.length > 1)
   return (
-    // The search field keeps the focus and handles the keyboard.
-    // eslint-disable-next-line jsx-a11y/click-events-have-key-events
-    <div
-      ref={isChosen ? scrollIntoView : undefined}
-      id={`search-result-${index}`}
-      role="option"
-      tabIndex={-1}
-      aria-selected={isChosen}
-      className={classNames(styles['result'], isChosen && styles['chosen'])}
-      onMouseDown={(event) => event.preventDefault()}
-      onClick={open}
-    >
-      <span className={styles['title']}>
-        <b>
-          <Highlighted text={title || formatPath(path.slice(-1))} words={words} />
-        </b>{' '}
-        {stepTitle} <SettingMarks needsLicence={needsLicence} isDeprecated={isDeprecated} />
-      </span>
-      <span className={classNames(styles['path'], guide && styles['words'])}>
-        {/* The text of a field for part of a value is `<path>/<part>`. */}
-        <Highlighted text={guide?.help ?? pathText.replace('/', ' ')} words={words} />
-      </span>
-      <span className={classNames(styles['value'], isChanged && styles['own'])}>
-        {onlyInOtherVersions ? describeSettingVersions(onlyInOtherVersions) : !guide && formatValue(value)}
-      </span>
+    <div id="search-results" role="listbox" aria-label={messages.listLabel()} className={styles['list']}>
+      {filledGroups.map(({ id, getTitle, members }) => (
+        <div key={id} role="group" aria-label={getTitle()}>
+          <p aria-hidden="true">{getTitle()}</p>
+          {members.map((result) => (
+            <SearchResultOption
+              key={result.pathText}
+              result={result}
+              highlightedWords={highlightedWords}
+              index={orderedResults.indexOf(result)}
+              isSelected={result === selectedResult}
+            />
+          ))}
+        </div>
+      ))}
     </div>
   )
 }
 
-const scrollIntoView = (option: HTMLElement | null): void => option?.scrollIntoView({ block: 'nearest' })
-
-/** If a question in the steps sets this value, returns the title of its current answer. */
-function findAnswerTitle(path: string, state: WizardState): string | undefined {
-  const choice = findQuestionByPath(path)
-  const answer = choice?.read(state)
-  return choice?.answers(state).find(({ value }) => value === answer)?.title
+/** Sorts the results into their groups, and leaves out the empty groups. */
+function groupResults(results: readonly FoundSetting[]) {
+  const findGroup = (result: FoundSetting) => resultGroups.find(({ accepts }) => accepts(result))
+  return resultGroups
+    .map((group) => ({ ...group, members: results.filter((result) => findGroup(result) === group) }))
+    .filter(({ members }) => members.length > 0)
 }
 
-/** A field with a lens edits a part of a value, such as one flag, and shows only that part. */
-function readSettingValue({ editedPath, pathText }: SearchEntry, { view }: WizardState): Json | undefined {
-  const part = lensFieldsByElementId.get(pathText)?.entry
-  if (!part?.lens) return getAtPath(view.effective, editedPath)
-  return part.lens.read(getAtPath(view.effective, part.path.split('.'))) ?? part.lens.defaultValue
-}
-
-/** Counts items and keys, but not the empty sections that a chart has as placeholders. */
-function countEntries(value: Json): number {
-  if (isObject(value)) return Object.values(value).filter((child) => countEntries(child) > 0).length
-  if (Array.isArray(value)) return value.length
-  return value === null || value === '' ? 0 : 1
-}
-
-const maxValueChars = 40
-
-/** Formats a value in a few words. */
-function formatValue(value: Json | undefined): string {
-  if (value === undefined || value === null || value === '') return messages.notSet()
-  if (typeof value === 'boolean') return value ? messages.on() : messages.off()
-  if (typeof value !== 'object') return String(value).slice(0, maxValueChars)
-  const count = countEntries(value)
-  return count === 0 ? messages.notSet() : messages.entries(count)
+/** Names the keyboard shortcuts that work while the search field has the focus. */
+export function SearchKeys(): React.JSX.Element {
+  return (
+    <small className={styles['keys']} aria-hidden="true">
+      <span>
+        <Kbd>↑</Kbd> <Kbd>↓</Kbd> {messages.arrowKeysHint()}
+      </span>
+      <span>
+        <Kbd>{messages.enterKey()}</Kbd> {messages.enterKeyHint()}
+      </span>
+      <span>
+        <Kbd>{messages.escapeKey()}</Kbd> {messages.escapeKeyHint()}
+      </span>
+    </small>
+  )
 }

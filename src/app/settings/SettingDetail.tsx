@@ -1,99 +1,93 @@
 import { useMemo } from 'react'
-import { isSameJson, type ChartSetting, getAtPath, findSimilarName, type Path } from '../../core/index.ts'
-import { translate } from '../../i18n/index.ts'
+import {
+  type Catalog,
+  type ChartSetting,
+  getAtPath,
+  findSimilarName,
+  isPathPrefix,
+  type Path,
+} from '../../core/index.ts'
 import { Button } from '../../ui/Button.tsx'
 import { CopyButton } from '../../ui/ExportButtons.tsx'
 import { PathCode, RichText } from '../../ui/Text.tsx'
 import { findHelpText } from '../../wizard/help/index.ts'
 import { findTranslatedSettingTitle } from '../../wizard/help/setting-title.ts'
-import { steps } from '../../wizard/steps/index.ts'
-import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree } from '../../wizard/search/catalog-tree.ts'
-import {
-  describeAllowedValues,
-  describeDefaultValue,
-  buildGenericField,
-  describeSettingType,
-  describeSettingVersions,
-  findWizardField,
-} from '../../wizard/help/setting-words.ts'
+import { describeSettingVersions } from '../../wizard/help/setting-words.ts'
 import { FindingCard, buildFindingKey } from '../base/components/FindingCard.tsx'
 import { formatSettingsAddress } from '../base/routing/setting-address.ts'
 import { dispatchEdit } from '../base/state/dispatch.ts'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
 import { useDeepEqualSelector, useWizard } from '../base/state/store.ts'
 import { FieldFindings } from '../form/FieldFindings.tsx'
-import { SettingEntries, SectionChildren, SettingMarks, SettingRow } from './Entries.tsx'
-import { absentMessages as messages, factMessages, messages as settingsMessages } from './messages.ts'
+import { SettingEntries } from './Entries.tsx'
+import { absentSettingMessages, settingDetailMessages } from './messages.ts'
 import { findMissingSegment } from './edit-entries.ts'
 import { useLifetimes } from './use-lifetimes.ts'
 import styles from './SettingDetail.module.css'
-import { findTreeNode, findEntryPattern } from './tree.ts'
+import { SectionChildren, SettingRow } from './SectionChildren.tsx'
+import { SettingProperties } from './SettingProperties.tsx'
+import { SettingTags } from './SettingTags.tsx'
+import { findTreeNode, findEntryPattern, isListIndexKey, isWildcardKey } from './tree.ts'
 
-// The detail pane of "All settings". It shows the description, the control and the subsections of one setting
-// or section. `facts` is what the chart's schema says about it.
+// The detail pane of "All settings". It shows the description, the form field and the subsections of one
+// setting or section. An "entry" is an item of a list, or a key of a free-form map.
 
-const buildLinkMark = (path: Path) => ({
-  link: (words: string) => <a href={`#${formatSettingsAddress(path)}`}>{words}</a>,
-})
+interface PathProps {
+  readonly path: Path
+}
 
-/**
- * For a path that the selected chart lacks, lists the versions that have it, or suggests a similar setting.
- * Its value can only be removed.
- */
-function AbsentSetting({ path }: { readonly path: Path }): React.JSX.Element {
-  const catalog = useWizard((state) => state.catalog)
-  const isSet = useWizard(({ config }) => getAtPath(config.overrides, path) !== undefined)
-  // The chart versions that have the setting; null if none has it.
-  const lifetime = useLifetimes().of(path)
-  const help = findHelpText(path)
-  const parentNode = findTreeNode(buildCatalogTree(catalog), path.slice(0, -1))
-  const similarKey = lifetime
-    ? null
-    : findSimilarName(path.at(-1) ?? '', [...(parentNode?.children.keys() ?? [])])
+interface SettingProps {
+  readonly setting: ChartSetting
+}
+
+export function SettingDetail({ path }: PathProps): React.JSX.Element {
+  const setting = useWizard(({ catalog }) => lookUpSetting(catalog, path))
+  const pathText = formatFullPath(path)
   return (
-    <div className={styles['absent']}>
-      {help && (
-        <p className={styles['summary']}>
-          <b>{findTranslatedSettingTitle(path)}.</b> {help}
-        </p>
+    <article id="setting" className={styles['detail']} aria-labelledby="setting-name">
+      <Breadcrumbs path={path} />
+      <header className={styles['head']}>
+        <h2 id="setting-name" tabIndex={-1}>
+          <PathCode path={formatHeading(path)} />
+        </h2>
+        <CopyButton contentName={settingDetailMessages.copyButtonSubject()} getText={() => pathText} />
+      </header>
+      {setting ? (
+        <ExistingSetting key={pathText} setting={setting} />
+      ) : (
+        <AbsentSetting key={pathText} path={path} />
       )}
-      <p className={styles['notice']}>
-        {lifetime ? messages.elsewhere(catalog.minor, describeSettingVersions(lifetime)) : messages.nowhere()}
-      </p>
-      {similarKey !== null && (
-        <p>
-          <RichText
-            text={messages.near(similarKey)}
-            marks={buildLinkMark([...path.slice(0, -1), similarKey])}
-          />
-        </p>
-      )}
-      <FieldFindings anchors={[path.join('.')]} />
-      {isSet && (
-        <Button icon="remove" onClick={() => dispatchEdit({ edits: [{ op: 'unset', path }] })}>
-          {messages.remove()}
-        </Button>
-      )}
-    </div>
+    </article>
   )
 }
 
-const formatKey = (key: string): string => (/^\d+$/.test(key) ? `[${key}]` : key)
+/**
+ * Returns the last key. An index or a wildcard says little, so it gets the key of its list or map too:
+ * `env[0]`.
+ */
+function formatHeading(path: Path): string {
+  const lastKey = path.at(-1) ?? ''
+  const keyCount = isListIndexKey(lastKey) || isWildcardKey(lastKey) ? 2 : 1
+  return formatFullPath(path.slice(-keyCount))
+}
 
-/** Breadcrumbs that link to each parent section. */
-function Breadcrumbs({ path }: { readonly path: Path }): React.JSX.Element {
-  const ancestors = path.slice(0, -1).map((key, index) => ({ key, path: path.slice(0, index + 1) }))
+/** Links to each parent section. */
+function Breadcrumbs({ path }: PathProps): React.JSX.Element {
+  const parents = path.slice(0, -1).map((key, index) => ({
+    label: isListIndexKey(key) ? `[${key}]` : key,
+    path: path.slice(0, index + 1),
+  }))
   return (
-    <nav aria-label={settingsMessages.sectionsAbove()} className={styles['crumbs']}>
+    <nav aria-label={settingDetailMessages.breadcrumbsLabel()} className={styles['crumbs']}>
       <ol>
         <li>
-          <a href={`#${formatSettingsAddress([])}`}>{settingsMessages.allSettings()}</a>
+          <a href={`#${formatSettingsAddress([])}`}>{settingDetailMessages.rootBreadcrumb()}</a>
         </li>
-        {ancestors.map((ancestor) => (
-          <li key={formatFullPath(ancestor.path)}>
-            <a href={`#${formatSettingsAddress(ancestor.path)}`}>{formatKey(ancestor.key)}</a>
+        {parents.map((parent) => (
+          <li key={formatFullPath(parent.path)}>
+            <a href={`#${formatSettingsAddress(parent.path)}`}>{parent.label}</a>
           </li>
         ))}
       </ol>
@@ -101,10 +95,57 @@ function Breadcrumbs({ path }: { readonly path: Path }): React.JSX.Element {
   )
 }
 
-/** Findings about the section itself. Those of its settings are shown there. */
-function SectionFindings({ path }: { readonly path: Path }): React.JSX.Element | null {
+/** Shows a setting or section that the selected chart has. */
+function ExistingSetting({ setting }: SettingProps): React.JSX.Element {
+  const { path } = setting
+  const catalog = useWizard((state) => state.catalog)
+  // A path such as `env[].name` cannot be edited, because it leads through an entry that does not exist yet.
+  const missingEntryIndex = useWizard((state) => findMissingSegment(path, state))
+  const isEditable = missingEntryIndex === null
+  const schemaNode = useMemo(() => findTreeNode(buildCatalogTree(catalog), path), [catalog, path])
+  // A mere section accepts no value. A path inside a free-form map has no schema node, but accepts one.
+  const acceptsValue = schemaNode?.isField ?? true
+  const hasFormField = isEditable && acceptsValue
+  const hasEntriesWithSettings = schemaNode !== null && findEntryPattern(schemaNode) !== null
+  return (
+    <>
+      {/* A form field has its own description. */}
+      {!hasFormField && <SectionDescription setting={setting} />}
+      {setting.isRejectedByChart && (
+        <p className={styles['refused']}>{settingDetailMessages.rejectedByChart(catalog.minor)}</p>
+      )}
+      {!isEditable && <EntryChooser path={path} missingEntryIndex={missingEntryIndex} />}
+      {isEditable && hasEntriesWithSettings && (
+        <SettingEntries path={path} isList={setting.type === 'array'} />
+      )}
+      {hasFormField && <SettingRow setting={setting} />}
+      {schemaNode && <SectionChildren path={path} schemaNode={schemaNode} isEditable={isEditable} />}
+      <SettingProperties setting={setting} acceptsValue={acceptsValue} />
+    </>
+  )
+}
+
+function SectionDescription({ setting }: SettingProps): React.JSX.Element {
+  const helpText = findHelpText(setting.path)
+  return (
+    <>
+      <p className={styles['words']}>
+        {helpText && <b>{findTranslatedSettingTitle(setting.path)}</b>} <SettingTags {...setting} />
+      </p>
+      {helpText && <p className={styles['help']}>{helpText}</p>}
+      <SectionFindings path={setting.path} />
+    </>
+  )
+}
+
+/**
+ * Shows the findings about the section itself. A finding about one of its settings is shown at that setting.
+ */
+function SectionFindings({ path }: PathProps): React.JSX.Element | null {
+  const isSectionPath = (findingPath: Path): boolean =>
+    findingPath.length === path.length && isPathPrefix(path, findingPath)
   const findings = useDeepEqualSelector(({ view }) =>
-    view.findings.filter(({ paths }) => paths.some((findingPath) => isSameJson([...findingPath], [...path]))),
+    view.findings.filter(({ paths }) => paths.some(isSectionPath)),
   )
   if (findings.length === 0) return null
   return (
@@ -116,150 +157,81 @@ function SectionFindings({ path }: { readonly path: Path }): React.JSX.Element |
   )
 }
 
-interface SettingFactsProps {
-  readonly facts: ChartSetting
-  /** Plain sections have no type or default. */
-  readonly isField: boolean
+interface EntryChooserProps extends PathProps {
+  /** The index in `path` of the entry that does not exist. */
+  readonly missingEntryIndex: number
 }
-
-/** Schema facts of a setting. */
-function SettingFacts({ facts, isField }: SettingFactsProps): React.JSX.Element {
-  const stepEntry = useWizard((state) => findWizardField(facts.path, state))
-  const allowed = useMemo(
-    () => describeAllowedValues(facts, stepEntry ?? buildGenericField(facts)),
-    [stepEntry, facts],
-  )
-  const lifetime = useLifetimes().of(facts.path)
-  const step = stepEntry && steps.find(({ id }) => id === findFirstFormLocation(facts.path)?.stepId)
-  const defaultText = describeDefaultValue(facts.default)
-  return (
-    <dl className={styles['facts']}>
-      {isField && (
-        <>
-          <dt>{factMessages.type()}</dt>
-          <dd>
-            {facts.isRequired
-              ? factMessages.required(describeSettingType(facts))
-              : describeSettingType(facts)}{' '}
-            <SettingMarks {...facts} />
-          </dd>
-          <dt>{factMessages.fallback()}</dt>
-          <dd>
-            {facts.default === undefined || facts.default === '' ? defaultText : <pre>{defaultText}</pre>}
-          </dd>
-        </>
-      )}
-      {isField && allowed !== null && (
-        <>
-          <dt>{factMessages.allowed()}</dt>
-          <dd>{allowed}</dd>
-        </>
-      )}
-      {lifetime && (
-        <>
-          <dt>{factMessages.charts()}</dt>
-          <dd>{describeSettingVersions(lifetime)}</dd>
-        </>
-      )}
-      {step && (
-        <>
-          <dt>{factMessages.step()}</dt>
-          <dd>
-            <a href={`#${step.id}`}>{translate(step.title)}</a>
-          </dd>
-        </>
-      )}
-    </dl>
-  )
-}
-
-export function SettingDetail({ path }: { readonly path: Path }): React.JSX.Element {
-  const facts = useWizard(({ catalog }) => lookUpSetting(catalog, path))
-  const text = formatFullPath(path)
-  return (
-    <article id="setting" className={styles['detail']} aria-labelledby="setting-name">
-      <Breadcrumbs path={path} />
-      <header className={styles['head']}>
-        <h2 id="setting-name" tabIndex={-1}>
-          <PathCode path={formatHeading(path)} />
-        </h2>
-        <CopyButton contentName={settingsMessages.thePath()} getText={() => text} />
-      </header>
-      {facts ? <ExistingSetting key={text} facts={facts} /> : <AbsentSetting key={text} path={path} />}
-    </article>
-  )
-}
-
-/** Matches a key that stands for an entry: an index, `[]` (any item) or `*` (any key). */
-const entryKeyPattern = /^(\d+|\[\]|\*)$/
-
-/** The last key. For an entry, it is preceded by the name of its list or map. */
-function formatHeading(path: Path): string {
-  const keyCount = entryKeyPattern.test(path.at(-1) ?? '') ? 2 : 1
-  return formatFullPath(path.slice(-keyCount))
-}
-
-function ExistingSetting({ facts }: { readonly facts: ChartSetting }): React.JSX.Element {
-  const { path } = facts
-  const catalog = useWizard((state) => state.catalog)
-  // The position in the path of a list item or map entry that does not exist yet; null if the path can be
-  // set.
-  const missingIndex = useWizard((state) => findMissingSegment(path, state))
-  const node = useMemo(() => findTreeNode(buildCatalogTree(catalog), path), [catalog, path])
-  // A path inside a free-form map has no node, and counts as a field.
-  const isField = node?.isField ?? true
-  const hasEntries = node !== null && findEntryPattern(node) !== null
-  const editable = missingIndex === null
-  return (
-    <>
-      {(!isField || !editable) && <SectionDescription facts={facts} />}
-      {facts.isRejectedByChart && (
-        <p className={styles['refused']}>{settingsMessages.rejected(catalog.minor)}</p>
-      )}
-      {missingIndex !== null && <EntryPatternNote path={path} missing={missingIndex} />}
-      {editable && hasEntries && <SettingEntries path={path} inside={[]} isList={facts.type === 'array'} />}
-      {editable && isField && <SettingRow facts={facts} />}
-      {node && <SectionChildren path={path} node={node} editable={editable} />}
-      <SettingFacts facts={facts} isField={isField} />
-    </>
-  )
-}
-
-/** Description of a section. Fields show theirs in their own row. */
-function SectionDescription({ facts }: { readonly facts: ChartSetting }): React.JSX.Element {
-  const help = findHelpText(facts.path)
-  return (
-    <>
-      <p className={styles['words']}>
-        {help && <b>{findTranslatedSettingTitle(facts.path)}</b>} <SettingMarks {...facts} />
-      </p>
-      {help && <p className={styles['help']}>{help}</p>}
-      <SectionFindings path={facts.path} />
-    </>
-  )
-}
-
-const buildPathMark = (path: Path) => ({ path: () => <code>{formatFullPath(path)}</code> })
 
 /**
- * For a path such as `env[].name`, whose list item or map entry does not exist yet, asks the user to choose
- * or add one.
+ * For a path such as `env[].name`, asks the user to choose or add an entry of `env`, and then opens its
+ * `name`.
  */
-function EntryPatternNote({
-  path,
-  missing,
-}: {
-  readonly path: Path
-  readonly missing: number
-}): React.JSX.Element {
-  const parentPath = path.slice(0, missing)
-  const type = useWizard(({ catalog }) => lookUpSetting(catalog, parentPath)?.type)
+function EntryChooser({ path, missingEntryIndex }: EntryChooserProps): React.JSX.Element {
+  const collectionPath = path.slice(0, missingEntryIndex)
+  const pathInEntry = path.slice(missingEntryIndex + 1)
+  const isList = useWizard(({ catalog }) => lookUpSetting(catalog, collectionPath)?.type === 'array')
   return (
     <>
       <p className={styles['pattern']}>
-        <RichText text={settingsMessages.pattern()} marks={buildPathMark(parentPath)} />
+        <RichText
+          text={settingDetailMessages.chooseOrAddEntry()}
+          marks={{ path: () => <code>{formatFullPath(collectionPath)}</code> }}
+        />
       </p>
-      <SettingEntries path={parentPath} inside={path.slice(missing + 1)} isList={type === 'array'} />
+      <SettingEntries path={collectionPath} pathInEntry={pathInEntry} isList={isList} />
     </>
+  )
+}
+
+/**
+ * For a path that the selected chart lacks, names the chart versions that have it, or suggests a similar
+ * setting. Its value can only be removed.
+ */
+function AbsentSetting({ path }: PathProps): React.JSX.Element {
+  const catalog = useWizard((state) => state.catalog)
+  const isSet = useWizard(({ config }) => getAtPath(config.overrides, path) !== undefined)
+  const versionRange = useLifetimes().of(path)
+  const helpText = findHelpText(path)
+  return (
+    <div className={styles['absent']}>
+      {helpText && (
+        <p className={styles['summary']}>
+          <b>{findTranslatedSettingTitle(path)}.</b> {helpText}
+        </p>
+      )}
+      <p className={styles['notice']}>
+        {versionRange
+          ? absentSettingMessages.onlyInOtherVersions(catalog.minor, describeSettingVersions(versionRange))
+          : absentSettingMessages.inNoVersion()}
+      </p>
+      {!versionRange && <SimilarSettingHint path={path} catalog={catalog} />}
+      <FieldFindings anchors={[path.join('.')]} />
+      {isSet && (
+        <Button icon="remove" onClick={() => dispatchEdit({ edits: [{ op: 'unset', path }] })}>
+          {absentSettingMessages.removeFromValues()}
+        </Button>
+      )}
+    </div>
+  )
+}
+
+/** Links to a setting in the same section whose key is spelt almost the same, if there is one. */
+function SimilarSettingHint({
+  path,
+  catalog,
+}: PathProps & { readonly catalog: Catalog }): React.JSX.Element | null {
+  const parentPath = path.slice(0, -1)
+  const parentNode = findTreeNode(buildCatalogTree(catalog), parentPath)
+  const siblingKeys = parentNode ? [...parentNode.children.keys()] : []
+  const similarKey = findSimilarName(path.at(-1) ?? '', siblingKeys)
+  if (similarKey === null) return null
+  const href = `#${formatSettingsAddress([...parentPath, similarKey])}`
+  return (
+    <p>
+      <RichText
+        text={absentSettingMessages.didYouMean(similarKey)}
+        marks={{ link: (linkText) => <a href={href}>{linkText}</a> }}
+      />
+    </p>
   )
 }

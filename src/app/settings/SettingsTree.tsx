@@ -1,105 +1,232 @@
-import { memo, useCallback, useMemo, useRef, useState } from 'react'
+import { memo, useCallback, useRef, useState } from 'react'
 import { getAtPath, type Path } from '../../core/index.ts'
 import { classNames } from '../../ui/Button.tsx'
 import { Icon } from '../../ui/Icon.tsx'
 import { Count, VisuallyHidden } from '../../ui/Text.tsx'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
-import { buildCatalogTree } from '../../wizard/search/catalog-tree.ts'
 import { countFindings } from '../base/components/FindingCard.tsx'
 import { navigate } from '../base/routing/route.ts'
 import { useWizard } from '../base/state/store.ts'
 import { openSetting, formatSettingsAddress } from '../base/routing/setting-address.ts'
-import { SettingMarks } from './Entries.tsx'
+import { SettingTags } from './SettingTags.tsx'
 import { lookUpSetting } from '../base/text/setting-facts.ts'
-import { treeMessages as messages } from './messages.ts'
+import { settingsTreeMessages } from './messages.ts'
 import styles from './SettingsTree.module.css'
-import {
-  listRowFindings,
-  formatRowLabel,
-  createTreeFilter,
-  type FilterName,
-  resolveTreeKey,
-  listTreeRows,
-  type TreeRow,
-  useOpenSections,
-  type OpenSections,
-} from './tree.ts'
+import { formatRowLabel, listRowFindings } from './row-summary.ts'
+import type { FilterName } from './tree-filters.ts'
+import { isCollapsedSection, resolveTreeKey, type TreeKeyboardAction } from './tree-keyboard.ts'
+import type { TreeRow } from './tree.ts'
+import { useTreeRows } from './use-tree-rows.ts'
 
-// The tree of all chart settings in the view "All settings". A row is identified by its `text`, which is its
-// path as a string. Its `open` is null if it has no children.
+// The tree of all chart settings in the view "All settings". It follows the tree pattern of the ARIA
+// Authoring Practices, and mounts only the rows of expanded sections. The ID of a row is its path as text.
 
-interface TreeItemProps extends Pick<TreeRow, 'text' | 'level' | 'position' | 'size' | 'open'> {
-  readonly href: string
-  readonly name: string
-  readonly title: string
-  readonly selected: boolean
-  /** Whether Tab reaches this row. Exactly one row is reachable. */
-  readonly reachable: boolean
-  readonly changed: boolean
-  readonly pro: boolean
-  readonly deprecated: boolean
-  readonly errors: number
-  readonly warnings: number
-  readonly onToggle: (text: string) => void
-  readonly onFocus: (text: string) => void
+interface SettingsTreeProps {
+  readonly selectedPath: Path
+  readonly filterId: FilterName
+}
+
+export function SettingsTree({ selectedPath, filterId }: SettingsTreeProps): React.JSX.Element {
+  const { rows, setExpanded } = useTreeRows(selectedPath, filterId)
+  const treeRef = useRef<HTMLDivElement>(null)
+  const [focusedRowId, setFocusedRowId] = useState('')
+  const selectedRowId = formatFullPath(selectedPath)
+  const tabStopRowId = chooseTabStop(rows, [focusedRowId, selectedRowId])
+
+  // The state is read from the DOM and not from `rows`, so that the callback stays the same and the memoised
+  // rows need not render again.
+  const toggleRow = useCallback(
+    (rowId: string) => {
+      const wasExpanded = findRowElement(treeRef.current, rowId)?.getAttribute('aria-expanded') === 'true'
+      setExpanded([rowId], { isExpanded: !wasExpanded })
+    },
+    [setExpanded],
+  )
+
+  function runAction(action: TreeKeyboardAction): void {
+    switch (action.kind) {
+      case 'focus':
+        return findRowElement(treeRef.current, action.rowId)?.focus()
+      case 'expand':
+        return setExpanded(action.rowIds, { isExpanded: true })
+      case 'collapse':
+        return setExpanded(action.rowIds, { isExpanded: false })
+      case 'select':
+        if (isCollapsedSection(action.row)) setExpanded([action.row.text], { isExpanded: true })
+        if (action.shouldFocusDetailPane) return openSetting(action.row.path, /* focusTarget */ 'heading')
+        return navigate(formatSettingsAddress(action.row.path))
+    }
+  }
+
+  function handleKeyDown(event: React.KeyboardEvent): void {
+    if (event.ctrlKey || event.metaKey || event.altKey) return
+    const focusedIndex = rows.findIndex((row) => row.text === tabStopRowId)
+    const action = resolveTreeKey(event.key, rows, focusedIndex)
+    if (!action) return
+    event.preventDefault()
+    runAction(action)
+  }
+
+  return (
+    // The rows take the focus, one at a time.
+    // eslint-disable-next-line jsx-a11y/interactive-supports-focus
+    <div
+      ref={treeRef}
+      role="tree"
+      aria-label={settingsTreeMessages.treeLabel()}
+      className={styles['tree']}
+      onKeyDown={handleKeyDown}
+    >
+      {rows.map((row) => (
+        <Row
+          key={row.text}
+          row={row}
+          isSelected={row.text === selectedRowId}
+          isTabStop={row.text === tabStopRowId}
+          onToggle={toggleRow}
+          onFocus={setFocusedRowId}
+        />
+      ))}
+    </div>
+  )
+}
+
+/** The Tab key reaches exactly one row: the first preferred row that is visible, or else the top row. */
+function chooseTabStop(rows: readonly TreeRow[], preferredRowIds: readonly string[]): string {
+  const isVisible = (rowId: string): boolean => rows.some((row) => row.text === rowId)
+  return preferredRowIds.find(isVisible) ?? rows[0]?.text ?? ''
+}
+
+function findRowElement(tree: HTMLElement | null, rowId: string): HTMLElement | null | undefined {
+  return tree?.querySelector<HTMLElement>(`[data-setting="${CSS.escape(rowId)}"]`)
+}
+
+interface RowInteractionProps {
+  readonly isSelected: boolean
+  readonly isTabStop: boolean
+  readonly onToggle: (rowId: string) => void
+  readonly onFocus: (rowId: string) => void
 }
 
 /**
- * A tree row that links to its setting. Clicking a section also expands it; clicking its arrow only expands
- * or collapses it.
+ * Reads what a row shows from the store. It passes on primitive values, so that `RowLink` renders only if one
+ * of them changes.
  */
-const TreeItem = memo(function TreeItem(props: TreeItemProps): React.JSX.Element {
-  const { text, href, level, position, size, open, selected, reachable, onToggle, onFocus } = props
+function Row({
+  row,
+  ...interactionProps
+}: RowInteractionProps & { readonly row: TreeRow }): React.JSX.Element {
+  const { path, value } = row
+  const setting = useWizard(({ catalog }) => lookUpSetting(catalog, path))
+  const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
+  const findings = useWizard(({ view }) => view.findings)
+  const findingCounts = countFindings(listRowFindings(findings, { path, isExpanded: row.open === true }))
+  const { keyText, description } = formatRowLabel({ path, value })
+  return (
+    <RowLink
+      {...interactionProps}
+      rowId={row.text}
+      href={`#${formatSettingsAddress(path)}`}
+      level={row.level}
+      positionAmongSiblings={row.position}
+      siblingCount={row.size}
+      isExpanded={row.open}
+      keyText={keyText}
+      description={description}
+      isChanged={isChanged}
+      needsLicence={setting?.needsLicence ?? false}
+      isDeprecated={setting?.isDeprecated ?? false}
+      errorCount={findingCounts.error}
+      warningCount={findingCounts.warning}
+    />
+  )
+}
+
+interface RowLabelProps {
+  readonly keyText: string
+  readonly description: string
+  readonly isChanged: boolean
+  readonly needsLicence: boolean
+  readonly isDeprecated: boolean
+  readonly errorCount: number
+  readonly warningCount: number
+}
+
+interface RowLinkProps extends RowInteractionProps, RowLabelProps {
+  readonly rowId: string
+  readonly href: string
+  readonly level: number
+  readonly positionAmongSiblings: number
+  readonly siblingCount: number
+  /** It is null for a row without children. */
+  readonly isExpanded: boolean | null
+}
+
+/**
+ * Links to the row's setting. Clicking a section also expands it; clicking its arrow only expands or
+ * collapses it.
+ */
+const RowLink = memo(function RowLink(props: RowLinkProps): React.JSX.Element {
+  const { rowId, level, isExpanded, isSelected, onToggle, onFocus } = props
+  const hasChildren = isExpanded !== null
   return (
     <a
-      ref={selected ? bringIntoView : undefined}
+      ref={isSelected ? scrollRowIntoView : undefined}
       role="treeitem"
-      href={href}
-      data-setting={text}
+      href={props.href}
+      data-setting={rowId}
       aria-level={level}
-      aria-posinset={position}
-      aria-setsize={size}
-      aria-expanded={open ?? undefined}
-      aria-selected={selected}
-      tabIndex={reachable ? 0 : -1}
-      className={classNames(styles['row'], selected && styles['selected'])}
+      aria-posinset={props.positionAmongSiblings}
+      aria-setsize={props.siblingCount}
+      aria-expanded={isExpanded ?? undefined}
+      aria-selected={isSelected}
+      tabIndex={props.isTabStop ? 0 : -1}
+      className={classNames(styles['row'], isSelected && styles['selected'])}
       style={{ '--level': level - 1 } as React.CSSProperties}
-      onFocus={() => onFocus(text)}
+      onFocus={() => onFocus(rowId)}
       onClick={() => {
-        if (open === false) onToggle(text)
+        if (hasChildren && !isExpanded) onToggle(rowId)
       }}
     >
-      {open === null ? (
-        <span className={styles['leaf']} />
+      {hasChildren ? (
+        <ToggleArrow isExpanded={isExpanded} onToggle={() => onToggle(rowId)} />
       ) : (
-        <Arrow open={open} onPress={() => onToggle(text)} />
+        <span className={styles['leaf']} />
       )}
-      <TreeItemLabel {...props} />
+      <RowLabel {...props} />
     </a>
   )
 })
 
-/** Scrolls only the tree, not the page, to a row that was selected elsewhere. */
-function bringIntoView(row: HTMLElement | null): void {
+/**
+ * Scrolls only the tree, not the page, to a row that was selected elsewhere. The row ends up a third of the
+ * way down.
+ */
+function scrollRowIntoView(row: HTMLElement | null): void {
   const tree = row?.closest('[role="tree"]')
   if (!row || !tree) return
-  const { top, bottom, height } = tree.getBoundingClientRect()
+  const treeRect = tree.getBoundingClientRect()
   const rowRect = row.getBoundingClientRect()
-  // Put the row a third of the way down.
-  if (rowRect.top < top || rowRect.bottom > bottom) tree.scrollTop += rowRect.top - top - height / 3
+  const isOutOfView = rowRect.top < treeRect.top || rowRect.bottom > treeRect.bottom
+  if (isOutOfView) tree.scrollTop += rowRect.top - treeRect.top - treeRect.height / 3
 }
 
-/** For the mouse only; the keyboard uses the arrow keys. */
-function Arrow({ open, onPress }: { open: boolean; onPress: () => void }): React.JSX.Element {
+interface ToggleArrowProps {
+  readonly isExpanded: boolean
+  readonly onToggle: () => void
+}
+
+/** The arrow is only for the mouse, because the keyboard has the arrow keys. */
+function ToggleArrow({ isExpanded, onToggle }: ToggleArrowProps): React.JSX.Element {
   return (
     // eslint-disable-next-line jsx-a11y/click-events-have-key-events
     <span
       aria-hidden="true"
-      className={classNames(styles['arrow'], open && styles['open'])}
+      className={classNames(styles['arrow'], isExpanded && styles['open'])}
       onClick={(event) => {
         event.preventDefault()
         event.stopPropagation()
-        onPress()
+        onToggle()
       }}
     >
       <Icon name="chevron-right" size={14} />
@@ -107,130 +234,22 @@ function Arrow({ open, onPress }: { open: boolean; onPress: () => void }): React
   )
 }
 
-function TreeItemLabel(props: TreeItemProps): React.JSX.Element {
-  const { name, title, changed, pro, deprecated, errors, warnings } = props
+function RowLabel(props: RowLabelProps): React.JSX.Element {
+  const { keyText, description, isChanged, needsLicence, isDeprecated, errorCount, warningCount } = props
   return (
     <>
-      <span className={styles['name']}>{name}</span>
-      {title !== '' && <span className={styles['title']}>{title}</span>}
+      <span className={styles['name']}>{keyText}</span>
+      {description !== '' && <span className={styles['title']}>{description}</span>}
       <span className={styles['marks']}>
-        {changed && (
-          <span className={styles['changed']} title={messages.changed()}>
-            <VisuallyHidden>{messages.andChanged()}</VisuallyHidden>
+        {isChanged && (
+          <span className={styles['changed']} title={settingsTreeMessages.changedTooltip()}>
+            <VisuallyHidden>{settingsTreeMessages.changedSuffix()}</VisuallyHidden>
           </span>
         )}
-        <SettingMarks needsLicence={pro} isDeprecated={deprecated} />
-        <Count severity="error" count={errors} />
-        <Count severity="warning" count={warnings} />
+        <SettingTags needsLicence={needsLicence} isDeprecated={isDeprecated} />
+        <Count severity="error" count={errorCount} />
+        <Count severity="warning" count={warningCount} />
       </span>
     </>
-  )
-}
-
-interface SettingsTreeProps {
-  readonly selected: Path
-  readonly filter: FilterName
-}
-
-/** The visible rows and the expanded sections. */
-function useRows({ selected, filter }: SettingsTreeProps): OpenSections & { rows: readonly TreeRow[] } {
-  const catalog = useWizard((state) => state.catalog)
-  const values = useWizard((state) => state.view.effective)
-  const minimal = useWizard((state) => state.view.minimalOverrides)
-  const ancestors = useMemo(
-    () => new Set(selected.slice(0, -1).map((_, index) => formatFullPath(selected.slice(0, index + 1)))),
-    [selected],
-  )
-  const sections = useOpenSections(formatFullPath(selected), ancestors)
-  const { isOpen } = sections
-  const rows = useMemo(
-    () =>
-      listTreeRows({
-        root: buildCatalogTree(catalog),
-        values,
-        filter: createTreeFilter(filter, catalog, minimal),
-        isOpen,
-      }),
-    [catalog, values, filter, minimal, isOpen],
-  )
-  return { ...sections, rows }
-}
-
-/**
- * All settings as a tree, following the ARIA Authoring Practices. Only rows of expanded sections are mounted.
- */
-export function SettingsTree(props: SettingsTreeProps): React.JSX.Element {
-  const { rows, setOpen } = useRows(props)
-  const tree = useRef<HTMLDivElement>(null)
-  const [focusedText, setFocused] = useState('')
-  const selected = formatFullPath(props.selected)
-  const hasRow = (text: string): boolean => rows.some((row) => row.text === text)
-  const reachable = [focusedText, selected].find(hasRow) ?? rows[0]?.text ?? ''
-  const toggle = useCallback(
-    (text: string) => {
-      const row = tree.current?.querySelector(`[data-setting="${CSS.escape(text)}"]`)
-      setOpen([text], row?.getAttribute('aria-expanded') !== 'true')
-    },
-    [setOpen],
-  )
-  const onKeyDown = (event: React.KeyboardEvent): void => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return
-    const index = rows.findIndex(({ text }) => text === reachable)
-    const action = resolveTreeKey(event.key, rows, index)
-    if (!action) return
-    event.preventDefault()
-    if (action.kind === 'focus')
-      tree.current?.querySelector<HTMLElement>(`[data-setting="${CSS.escape(action.text)}"]`)?.focus()
-    else if (action.kind === 'show') {
-      if (action.row.open === false) setOpen([action.row.text], true)
-      if (action.enters) openSetting(action.row.path, 'heading')
-      else navigate(formatSettingsAddress(action.row.path))
-    } else if (action.kind === 'open-all') setOpen(action.texts, true)
-    else setOpen([action.text], action.kind === 'open')
-  }
-  return (
-    // The rows take the focus, one at a time.
-    // eslint-disable-next-line jsx-a11y/interactive-supports-focus
-    <div ref={tree} role="tree" aria-label={messages.tree()} className={styles['tree']} onKeyDown={onKeyDown}>
-      {rows.map((row) => (
-        <ConnectedTreeItem
-          key={row.text}
-          row={row}
-          selected={row.text === selected}
-          reachable={row.text === reachable}
-          onToggle={toggle}
-          onFocus={setFocused}
-        />
-      ))}
-    </div>
-  )
-}
-
-interface RowProps extends Pick<TreeItemProps, 'selected' | 'reachable' | 'onToggle' | 'onFocus'> {
-  readonly row: TreeRow
-}
-
-function ConnectedTreeItem({ row, ...rest }: RowProps): React.JSX.Element {
-  const { path, text, level, position, size, open, value } = row
-  const facts = useWizard(({ catalog }) => lookUpSetting(catalog, path))
-  const changed = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
-  const findings = useWizard(({ view }) => view.findings)
-  const { error, warning } = countFindings(listRowFindings(findings, path, open === true))
-  return (
-    <TreeItem
-      {...rest}
-      {...formatRowLabel({ path, value })}
-      text={text}
-      href={`#${formatSettingsAddress(path)}`}
-      level={level}
-      position={position}
-      size={size}
-      open={open}
-      changed={changed}
-      pro={facts?.needsLicence ?? false}
-      deprecated={facts?.isDeprecated ?? false}
-      errors={error}
-      warnings={warning}
-    />
   )
 }

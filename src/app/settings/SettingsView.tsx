@@ -12,110 +12,54 @@ import {
   takeFocusRequest,
   useSearchQuery,
 } from '../base/routing/setting-address.ts'
-import { filterNames, settingsMessages as messages } from './messages.ts'
+import { settingsFilterLabels, settingsViewMessages as messages } from './messages.ts'
 import { Results, SearchKeys } from './Results.tsx'
 import { SettingDetail } from './SettingDetail.tsx'
 import { SettingsTree } from './SettingsTree.tsx'
 import styles from './SettingsView.module.css'
-import type { FilterName } from './tree.ts'
+import type { FilterName } from './tree-filters.ts'
 import { useSettingPath, type AddressedSetting } from './use-setting-path.ts'
 import { retryUntilRendered } from '../base/loading/when-rendered.ts'
 
-// The view "All settings". It shows search results or the tree of every setting of the chart, and the setting
-// that the URL names.
+// The view "All settings". During a search, it shows the results. Otherwise it shows the tree of all settings
+// of the chart, and beside it the detail pane for the setting that the URL names.
 
-const focusSelectors: Readonly<Record<FocusTarget, string>> = {
-  heading: '#setting-name',
-  control: '#setting [data-path] :is(input, select, textarea, button)',
-}
-
-/** Focuses the control of a setting, or the heading if it has none or the heading is requested. */
-const focusSetting = (focusTarget: FocusTarget): void =>
-  retryUntilRendered(() => {
-    const target = document.querySelector<HTMLElement>(focusSelectors[focusTarget])
-    const isLoading =
-      document.querySelector('#setting [aria-busy]') !== null || !document.querySelector('#setting')
-    // While the setting is loading, its control may still appear.
-    if (!target && focusTarget === 'control' && isLoading) return false
-    const element = target ?? document.querySelector<HTMLElement>(focusSelectors.heading)
-    element?.focus({ preventScroll: focusTarget === 'control' })
-    if (focusTarget === 'control') element?.scrollIntoView({ block: 'nearest' })
-    return true
-  })
-
-const filters: readonly FilterName[] = ['all', 'changed', 'pro', 'deprecated']
+const filterIds: readonly FilterName[] = ['all', 'changed', 'pro', 'deprecated']
 
 /** An invalid address is quoted only up to this length. */
-const maxAddressChars = 200
+const maxQuotedAddressLength = 200
 
-const rootPath: Path = []
-const formatTitle = (addressed: AddressedSetting): string =>
-  addressed.kind === 'path' ? formatFullPath(addressed.path) : messages.title()
+/** A constant, so that the tree does not compute its rows again on each render. */
+const emptyPath: Path = []
 
-/** Updates the document title and the focus when the address changes. */
-function useTitleAndFocus(addressed: AddressedSetting, heading: React.RefObject<HTMLElement | null>): void {
-  const isFirst = useRef(true)
-  useEffect(() => {
-    document.title = messages.pageTitle(formatTitle(addressed))
-    const focusRequest = takeFocusRequest()
-    // Do not interrupt typing in the search field.
-    if (useSearchQuery.getState().text !== '') return
-    if (focusRequest) focusSetting(focusRequest)
-    else if (isFirst.current && document.activeElement?.id !== 'search') heading.current?.focus()
-    // The focused element was removed with the previous setting.
-    else if (document.activeElement === document.body) focusSetting('heading')
-    isFirst.current = false
-  }, [addressed, heading])
-  useEffect(
-    () =>
-      subscribeToFocusRequests(() => {
-        const focusRequest = takeFocusRequest()
-        if (focusRequest) focusSetting(focusRequest)
-      }),
-    [],
-  )
+const detailPaneSelectors = {
+  pane: '#setting',
+  heading: '#setting-name',
+  control: '#setting [data-path] :is(input, select, textarea, button)',
+  loadingPart: '#setting [aria-busy]',
 }
 
 export default function SettingsView(): React.JSX.Element {
-  const addressed = useSettingPath()
-  const heading = useRef<HTMLHeadingElement>(null)
-  const chart = useWizard((state) => state.catalog.chartVersion)
-  const [filter, setFilter] = useState<FilterName>('all')
-  const query = useSearchQuery(({ text }) => text.trim())
-  useTitleAndFocus(addressed, heading)
-  const filterControl = (
-    <SegmentedControl
-      name="settings-filter"
-      label={messages.show()}
-      options={filters.map((name) => ({ value: name, label: filterNames[name]() }))}
-      value={filter}
-      onChange={(value) => setFilter(filters.find((name) => name === value) ?? 'all')}
-    />
-  )
+  const selection = useSettingPath()
+  const viewTitleRef = useRef<HTMLHeadingElement>(null)
+  const chartVersion = useWizard((state) => state.catalog.chartVersion)
+  const [filterId, setFilterId] = useState<FilterName>('all')
+  const isSearching = useSearchQuery(({ text }) => text.trim() !== '')
+  useTitleAndFocus(selection, viewTitleRef)
+  const hasDetailPane = !isSearching && selection.kind !== 'none'
+  const filterControl = <FilterControl filterId={filterId} onChange={setFilterId} />
   return (
     <StepContext value="settings">
-      <Page foot={query !== '' && <SearchKeys />}>
-        <div className={styles['view']} data-detail={(query === '' && addressed.kind !== 'all') || undefined}>
-          <h1 ref={heading} tabIndex={-1}>
+      <Page foot={isSearching && <SearchKeys />}>
+        <div className={styles['view']} data-detail={hasDetailPane ? true : undefined}>
+          <h1 ref={viewTitleRef} tabIndex={-1}>
             {messages.title()}
           </h1>
-          {query === '' && <p className={styles['lead']}>{messages.lead(chart)}</p>}
-          {query === '' ? filterControl : <Results filter={filter}>{filterControl}</Results>}
-          <div className={styles['panes']} hidden={query !== ''}>
-            <section className={styles['browse']} aria-label={messages.tree()}>
-              <SettingsTree
-                key={filter}
-                selected={addressed.kind === 'path' ? addressed.path : rootPath}
-                filter={filter}
-              />
-              <EmptyFilter filter={filter} />
-            </section>
-            {addressed.kind === 'path' && <SettingDetail path={addressed.path} />}
-            {addressed.kind === 'unknown' && (
-              <EmptyState icon="search" title={messages.unknownAddress()}>
-                <code>{addressed.text.slice(0, maxAddressChars)}</code>
-              </EmptyState>
-            )}
+          {!isSearching && <p className={styles['lead']}>{messages.introduction(chartVersion)}</p>}
+          {isSearching ? <Results filterId={filterId} filterControl={filterControl} /> : filterControl}
+          <div className={styles['panes']} hidden={isSearching}>
+            <TreePane selection={selection} filterId={filterId} />
+            <DetailPane selection={selection} />
           </div>
         </div>
       </Page>
@@ -123,16 +67,122 @@ export default function SettingsView(): React.JSX.Element {
   )
 }
 
-function EmptyFilter({ filter }: { readonly filter: FilterName }): React.JSX.Element | null {
-  const isEmpty = useWizard(
-    ({ view, catalog }) =>
-      (filter === 'changed' && Object.keys(view.minimalOverrides).length === 0) ||
-      (filter === 'deprecated' && catalog.deprecated.length + catalog.rejected.length === 0),
-  )
-  if (!isEmpty) return null
+interface FilterControlProps {
+  readonly filterId: FilterName
+  readonly onChange: (filterId: FilterName) => void
+}
+
+function FilterControl({ filterId, onChange }: FilterControlProps): React.JSX.Element {
   return (
-    <EmptyState title={filter === 'changed' ? messages.noneChanged() : messages.noneDeprecated()}>
-      {filter === 'changed' && messages.noneChangedHint()}
+    <SegmentedControl
+      name="settings-filter"
+      label={messages.filterLabel()}
+      options={filterIds.map((id) => ({ value: id, label: settingsFilterLabels[id]() }))}
+      value={filterId}
+      onChange={(value) => onChange(filterIds.find((id) => id === value) ?? 'all')}
+    />
+  )
+}
+
+interface TreePaneProps {
+  readonly selection: AddressedSetting
+  readonly filterId: FilterName
+}
+
+function TreePane({ selection, filterId }: TreePaneProps): React.JSX.Element {
+  const selectedPath = selection.kind === 'path' ? selection.path : emptyPath
+  return (
+    <section className={styles['browse']} aria-label={messages.treePaneLabel()}>
+      <SettingsTree key={filterId} selectedPath={selectedPath} filterId={filterId} />
+      <NoMatchesNotice filterId={filterId} />
+    </section>
+  )
+}
+
+/** Explains an empty tree. Renders nothing if the filter matches any setting. */
+function NoMatchesNotice({ filterId }: { readonly filterId: FilterName }): React.JSX.Element | null {
+  const hasNoMatches = useWizard(({ view, catalog }) => {
+    if (filterId === 'changed') return Object.keys(view.minimalOverrides).length === 0
+    if (filterId === 'deprecated') return catalog.deprecated.length === 0 && catalog.rejected.length === 0
+    return false
+  })
+  if (!hasNoMatches) return null
+  if (filterId === 'changed')
+    return <EmptyState title={messages.noneChanged()}>{messages.noneChangedHint()}</EmptyState>
+  return <EmptyState title={messages.noneDeprecated()} />
+}
+
+function DetailPane({ selection }: { readonly selection: AddressedSetting }): React.JSX.Element | null {
+  if (selection.kind === 'none') return null
+  if (selection.kind === 'path') return <SettingDetail path={selection.path} />
+  return (
+    <EmptyState icon="search" title={messages.invalidAddress()}>
+      <code>{selection.text.slice(0, maxQuotedAddressLength)}</code>
     </EmptyState>
   )
+}
+
+function updateDocumentTitle(selection: AddressedSetting): void {
+  const name = selection.kind === 'path' ? formatFullPath(selection.path) : messages.title()
+  document.title = messages.documentTitle(name)
+}
+
+/**
+ * Updates the document title and the focus when the view opens and when another setting is selected. Code
+ * that opens a setting may request where the focus goes.
+ */
+function useTitleAndFocus(
+  selection: AddressedSetting,
+  viewTitleRef: React.RefObject<HTMLElement | null>,
+): void {
+  const hasJustOpened = useRef(true)
+  useEffect(() => {
+    updateDocumentTitle(selection)
+    const requestedTarget = takeFocusRequest()
+    const isTypingSearch = useSearchQuery.getState().text !== ''
+    if (isTypingSearch) return
+    const shouldFocusViewTitle = hasJustOpened.current && document.activeElement?.id !== 'search'
+    // The focus falls to the body if its element was removed with the previous setting.
+    const isFocusLost = document.activeElement === document.body
+    hasJustOpened.current = false
+
+    if (requestedTarget) focusDetailPane(requestedTarget)
+    else if (shouldFocusViewTitle) viewTitleRef.current?.focus()
+    else if (isFocusLost) focusDetailPane('heading')
+  }, [selection, viewTitleRef])
+
+  // A request may also come without a change of the selection.
+  useEffect(() => subscribeToFocusRequests(handleFocusRequest), [])
+}
+
+function handleFocusRequest(): void {
+  const requestedTarget = takeFocusRequest()
+  if (requestedTarget) focusDetailPane(requestedTarget)
+}
+
+function focusDetailPane(target: FocusTarget): void {
+  if (target === 'control') retryUntilRendered(tryToFocusControl)
+  else retryUntilRendered(focusHeading)
+}
+
+/** Focuses the heading of the detail pane. Always returns true, which means that no retry is needed. */
+function focusHeading(): boolean {
+  document.querySelector<HTMLElement>(detailPaneSelectors.heading)?.focus({ preventScroll: false })
+  return true
+}
+
+/**
+ * Focuses the form control of the setting, or its heading if it has none. Returns false if the pane is still
+ * loading, so that a control may yet appear.
+ */
+function tryToFocusControl(): boolean {
+  const control = document.querySelector<HTMLElement>(detailPaneSelectors.control)
+  const isLoading =
+    document.querySelector(detailPaneSelectors.loadingPart) !== null ||
+    document.querySelector(detailPaneSelectors.pane) === null
+  if (!control && isLoading) return false
+  const element = control ?? document.querySelector<HTMLElement>(detailPaneSelectors.heading)
+  element?.focus({ preventScroll: true })
+  element?.scrollIntoView({ block: 'nearest' })
+  return true
 }

@@ -2,7 +2,8 @@ import { asMap, findChartSetting, getAtPath, type JsonObject, asList, type Path 
 import type { FormState } from '../../wizard/form/step.ts'
 import type { ConfigPatch } from '../../core/config.ts'
 
-// Builds the config patches that add and remove entries of lists and maps in the view "All settings".
+// Builds the config patches that add and remove entries in the view "All settings". An entry is an item of a
+// list, or a key of a map with its value.
 
 /** Keys of a map or indices of a list; empty for other values. */
 export function listEntryKeys(values: JsonObject, path: Path): readonly string[] {
@@ -20,25 +21,32 @@ export const buildAddKeyPatch = (path: Path, key: string): ConfigPatch => ({
   edits: [{ op: 'set', path: [...path, key], value: {} }],
 })
 
-/** Removes an entry. One from the chart defaults is deleted with null, as in Helm. */
+/**
+ * Removes an entry. If the chart defaults have it, it is set to null, which is how Helm deletes a default.
+ */
 export function buildRemoveEntryPatch(defaults: JsonObject, path: Path): ConfigPatch {
   const hasDefault = getAtPath(defaults, path) !== undefined
   return { edits: [hasDefault ? { op: 'set', path, value: null } : { op: 'unset', path }] }
 }
 
 /**
- * Index of the first path segment that refers to an entry that does not exist: `[]`, `*`, or the index of an
- * item missing from the overrides. Null if the path can be set. (Items of default lists cannot be set
- * individually, because Helm replaces the whole list.)
+ * Finds the first list item or map entry along a path that does not exist yet, and returns its index in the
+ * path. For `['env', '[]', 'name']`, that is 1. Returns null if the path can be set.
+ *
+ * A path from the schema has `[]` for any item of a list, and `*` for any key of a map.
  */
 export function findMissingSegment(path: Path, { catalog, config, view }: FormState): number | null {
   for (const [index, key] of path.entries()) {
-    const parentPath = path.slice(0, index)
-    const segmentPath = path.slice(0, index + 1)
     if (key === '[]') return index
-    if (key === '*' && getAtPath(view.effective, segmentPath) === undefined) return index
-    const isItem = /^\d+$/.test(key) && findChartSetting(catalog, parentPath)?.type === 'array'
-    if (isItem && getAtPath(config.overrides, segmentPath) === undefined) return index
+    const entryPath = path.slice(0, index + 1)
+    // The values may also have a key that is literally `*`.
+    const isMapWildcard = key === '*' && getAtPath(view.effective, entryPath) === undefined
+    if (isMapWildcard) return index
+    // Only items in the overrides count. One of a default list cannot be set, because Helm replaces the whole
+    // list.
+    const parentPath = path.slice(0, index)
+    const isListItem = /^\d+$/.test(key) && findChartSetting(catalog, parentPath)?.type === 'array'
+    if (isListItem && getAtPath(config.overrides, entryPath) === undefined) return index
   }
   return null
 }

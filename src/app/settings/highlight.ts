@@ -4,27 +4,37 @@ interface TextPart {
 }
 
 /**
- * Splits a text into parts that match one of the search words (`hit`) and parts that do not, for
- * highlighting. Joined, the parts equal the text.
+ * Splits a text into the parts that match a search word and those that do not, so that the matches can be
+ * highlighted. With the word `sync`, the text `toSyncer` becomes `to`, `Sync` and `er`.
+ * @param searchWords must be in lower case, and none may be empty
  */
-export function splitBySearchMatches(text: string, words: readonly string[]): readonly TextPart[] {
-  const lowerText = text.toLowerCase()
-  const isMatchAtIndex = Array.from({ length: text.length }, () => false)
-  // Lowercasing can change the length in some languages. Positions would not match, so nothing is marked.
-  const wordsToMark = lowerText.length === text.length ? words : []
-  for (const word of wordsToMark) {
-    let start = lowerText.indexOf(word)
-    while (start >= 0) {
-      isMatchAtIndex.fill(true, start, start + word.length)
-      start = lowerText.indexOf(word, start + word.length)
-    }
-  }
-  // Join consecutive characters of the same kind.
-  const parts: { text: string; hit: boolean }[] = []
-  for (const [index, character] of text.split('').entries()) {
-    const lastPart = parts.at(-1)
-    if (lastPart && lastPart.hit === isMatchAtIndex[index]) lastPart.text += character
-    else parts.push({ text: character, hit: isMatchAtIndex[index] ?? false })
+export function splitBySearchMatches(text: string, searchWords: readonly string[]): readonly TextPart[] {
+  const matchedIndexes = findMatchedIndexes(text, searchWords)
+  const parts: TextPart[] = []
+  let partStart = 0
+  for (let index = 1; index <= text.length; index++) {
+    const isMatch = matchedIndexes.has(partStart)
+    const isEndOfPart = index === text.length || matchedIndexes.has(index) !== isMatch
+    if (!isEndOfPart) continue
+    parts.push({ text: text.slice(partStart, index), hit: isMatch })
+    partStart = index
   }
   return parts
+}
+
+/** Returns the indexes of all characters that belong to an occurrence of a search word. */
+function findMatchedIndexes(text: string, searchWords: readonly string[]): ReadonlySet<number> {
+  const matchedIndexes = new Set<number>()
+  const lowerText = text.toLowerCase()
+  // In some languages, lower case has another length. The indexes would be wrong, so nothing is highlighted.
+  if (lowerText.length !== text.length) return matchedIndexes
+  for (const word of searchWords) {
+    let start = lowerText.indexOf(word)
+    while (start >= 0) {
+      const end = start + word.length
+      for (let index = start; index < end; index++) matchedIndexes.add(index)
+      start = lowerText.indexOf(word, end)
+    }
+  }
+  return matchedIndexes
 }

@@ -1,5 +1,5 @@
 import { resolveDeploymentMode, type Path } from '../../core/index.ts'
-import type { FormState } from '../../wizard/form/step.ts'
+import type { FieldEntry, FormState } from '../../wizard/form/step.ts'
 import type { SearchEntry } from '../../wizard/search/search-entries.ts'
 import { steps } from '../../wizard/steps/index.ts'
 import {
@@ -10,46 +10,56 @@ import {
 } from '../../wizard/steps/field-index.ts'
 import { isPlaceShown } from '../form/shown.ts'
 
-/**
- * Where a search result leads: to a control in a step or, if none is shown, to its path under "All settings".
- */
+// Decides where a click on a search result leads: to a form field in a step of the wizard or, if no such
+// field is visible, to the setting in the view "All settings".
+
 interface SearchResultTarget {
+  /** It is null if no step shows a field for the result. */
   readonly place: FormLocation | null
+  /** The setting to open in "All settings" in that case. */
   readonly path: Path
 }
 
-/**
- * Lists the controls that a result could lead to, best first. A setting of another chart version
- * (`elsewhere`) has none. `path` is the result's own path, and `field` is the path of the setting that shows
- * its value, such as the switch of a section.
- */
-function listCandidateControls({
-  path,
-  editedPath,
-  pathText,
-  stepTitle,
-  onlyInOtherVersions,
-}: SearchEntry): readonly FormLocation[] {
-  if (onlyInOtherVersions) return []
-  const places = findFormLocations(path)
-  // A field for part of a value (a lens), such as "Bucket URL", is not a setting of its own. While it is
-  // hidden, it leads to the question that reveals it, such as Backups.
-  if (lensFieldsByElementId.has(pathText)) return [...places, ...places.flatMap(listRelatedQuestionLocations)]
-  // A field for the whole section can do more than its switch.
-  return stepTitle === null || places[0]?.anchor === pathText
-    ? [...places, ...findFormLocations(editedPath)]
-    : findFormLocations(editedPath)
+export function findSearchResultTarget(result: SearchEntry, formState: FormState): SearchResultTarget {
+  const visibleLocation = listCandidateLocations(result).find(
+    (location) => !isInSkippedStep(location, formState) && isPlaceShown(location, formState),
+  )
+  const wholeSettingPath = findLensField(result)?.path.split('.')
+  return { place: visibleLocation ?? null, path: wholeSettingPath ?? result.path }
 }
 
-/** Chooses the first control that is visible, in a step that applies to this configuration. */
-export function findSearchResultTarget(doc: SearchEntry, input: FormState): SearchResultTarget {
-  // Without a host cluster (Standalone or Docker), the steps that need one are skipped.
-  const isSkipped = ({ stepId }: FormLocation): boolean =>
-    resolveDeploymentMode(input.config) !== null &&
-    steps.some(({ id, needsHost }) => id === stepId && needsHost)
-  return {
-    place:
-      listCandidateControls(doc).find((place) => !isSkipped(place) && isPlaceShown(place, input)) ?? null,
-    path: lensFieldsByElementId.get(doc.pathText)?.entry.path.split('.') ?? doc.path,
+/** Lists the fields in the steps that a result could lead to, best first. */
+function listCandidateLocations(result: SearchEntry): readonly FormLocation[] {
+  if (result.onlyInOtherVersions) return []
+  const pathLocations = findFormLocations(result.path)
+  if (findLensField(result)) {
+    // While a field such as "Bucket URL" is hidden, the result leads to the question that reveals it, such as
+    // "Backups".
+    return [...pathLocations, ...pathLocations.flatMap(listRelatedQuestionLocations)]
   }
+
+  // For a section with an `enabled` switch, `editedPath` is that switch. For any other result, it equals
+  // `path`.
+  const switchLocations = findFormLocations(result.editedPath)
+  const isListedUnderStep = result.stepTitle !== null
+  const firstFieldId = pathLocations[0]?.anchor
+  const hasFieldForWholePath = firstFieldId === result.pathText
+  if (isListedUnderStep && !hasFieldForWholePath) return switchLocations
+  // A field for the whole section can do more than the switch, so it comes first.
+  return [...pathLocations, ...switchLocations]
+}
+
+/**
+ * If the result is a field that edits only a part of a setting, such as one flag in a list of arguments, this
+ * returns that field. Such a result has the ID of the field's element in place of a path.
+ */
+export function findLensField(result: SearchEntry): FieldEntry | undefined {
+  return lensFieldsByElementId.get(result.pathText)?.entry
+}
+
+/** Standalone and Docker have no host cluster, so the steps that need one are skipped. */
+function isInSkippedStep({ stepId }: FormLocation, { config }: FormState): boolean {
+  const hasHostCluster = resolveDeploymentMode(config) === null
+  if (hasHostCluster) return false
+  return steps.some((step) => step.id === stepId && step.needsHost)
 }

@@ -1,104 +1,115 @@
 import { t } from '../../i18n/index.ts'
 
-// The texts of the view "All settings": its detail pane, filters, search results and tree.
+// The texts of the view "All settings", with one group for each of its parts.
 
-export const messages = {
-  thePath: () => t`the path`,
-  sectionsAbove: () => t`Parent sections`,
-  allSettings: () => t`All settings`,
-  below: (section: string | undefined) =>
-    section === undefined ? t`Top-level settings` : t`Settings in ${section}`,
-  rejected: (minor: string) =>
-    t`The schema of chart ${minor} still has this setting, but the chart fails to render if it is set.`,
-  /** The mark is replaced by the path. */
-  pattern: () => t`Each entry of <path></path> has this setting. Choose or add an entry to set it.`,
-  changed: () => t`changed`,
-}
-
-export const factMessages = {
-  type: () => t`Type`,
-  required: (type: string) => t`${type}, required`,
-  fallback: () => t`Default`,
-  allowed: () => t`Allowed`,
-  charts: () => t`Charts`,
-  step: () => t`Step`,
-}
-
-export const entryMessages = {
-  label: (name: string) => t`Entries of ${name}`,
-  items: () => t`Items`,
-  entries: () => t`Entries`,
-  none: () => t`None yet.`,
-  removeItem: (index: string) => t`Remove item ${index}`,
-  removeKey: (key: string) => t`Remove ${key}`,
-  addItem: () => t`Add an item`,
-  newKey: () => t`Key of a new entry`,
-  add: () => t`Add`,
-  taken: () => t`An entry with this key already exists.`,
-}
-
-export const absentMessages = {
-  elsewhere: (minor: string, versions: string) =>
-    t`Chart ${minor} does not have this setting. It exists ${versions}.`,
-  nowhere: () => t`No supported chart version has this setting.`,
-  near: (key: string) => t`Did you mean <link>${key}</link>?`,
-  remove: () => t`Remove it from the values`,
-}
-
-export const settingsMessages = {
+/** The title, the filter and the notices of the view as a whole. */
+export const settingsViewMessages = {
   title: () => t`All settings`,
-  pageTitle: (name: string) => `${name} - vCluster Wizard`,
-  lead: (chart: string) => t`Every setting of chart ${chart}.`,
-  tree: () => t`Tree`,
-  show: () => t`Show`,
-  unknownAddress: () => t`There is no setting at this address`,
+  documentTitle: (name: string) => `${name} - vCluster Wizard`,
+  introduction: (chartVersion: string) => t`Every setting of chart ${chartVersion}.`,
+  treePaneLabel: () => t`Tree`,
+  filterLabel: () => t`Show`,
+  invalidAddress: () => t`There is no setting at this address`,
   noneChanged: () => t`No changes yet`,
   noneChangedHint: () => t`All settings have their chart defaults.`,
   noneDeprecated: () => t`No deprecated settings`,
 }
 
-export const filterNames = {
+/** The labels of the filters, by their IDs. `pro` stands for the settings that need a licence. */
+export const settingsFilterLabels = {
   all: () => t`All`,
   changed: () => t`Changed`,
   pro: () => t`Needs Platform`,
   deprecated: () => t`Deprecated`,
 }
 
-export const markMessages = {
-  pro: () => t`Platform`,
-  proHint: () => t`Needs vCluster Platform.`,
+export const settingsTreeMessages = {
+  treeLabel: () => t`Settings`,
+  changedTooltip: () => t`Changed`,
+  /** Screen readers read this after the name of a row. */
+  changedSuffix: () => t`, changed`,
+  anyListItem: () => t`each item`,
+  anyMapKey: () => t`any name`,
+}
+
+/** The pane that shows the selected setting or section. */
+export const settingDetailMessages = {
+  /** Completes the label of the copy button: "Copy the path". */
+  copyButtonSubject: () => t`the path`,
+  breadcrumbsLabel: () => t`Parent sections`,
+  rootBreadcrumb: () => t`All settings`,
+  childListLabel: (sectionKey: string | undefined) =>
+    sectionKey === undefined ? t`Top-level settings` : t`Settings in ${sectionKey}`,
+  rejectedByChart: (chartMinor: string) =>
+    t`The schema of chart ${chartMinor} still has this setting, but the chart fails to render if it is set.`,
+  /** `<path></path>` is replaced by the path of the list or map. */
+  chooseOrAddEntry: () => t`Each entry of <path></path> has this setting. Choose or add an entry to set it.`,
+  changed: () => t`changed`,
+}
+
+/** The list of a setting's properties at the end of the detail pane. */
+export const settingPropertyMessages = {
+  typeLabel: () => t`Type`,
+  requiredType: (type: string) => t`${type}, required`,
+  defaultLabel: () => t`Default`,
+  allowedValuesLabel: () => t`Allowed`,
+  chartVersionsLabel: () => t`Charts`,
+  wizardStepLabel: () => t`Step`,
+}
+
+/** The entries of a list or map, and the controls to add and remove them. */
+export const settingEntryMessages = {
+  sectionLabel: (name: string) => t`Entries of ${name}`,
+  listHeading: () => t`Items`,
+  mapHeading: () => t`Entries`,
+  noEntries: () => t`None yet.`,
+  removeListItem: (index: string) => t`Remove item ${index}`,
+  removeMapEntry: (key: string) => t`Remove ${key}`,
+  addListItem: () => t`Add an item`,
+  newKeyLabel: () => t`Key of a new entry`,
+  addMapEntry: () => t`Add`,
+  duplicateKey: () => t`An entry with this key already exists.`,
+}
+
+/** The detail pane for a setting that the selected chart does not have. */
+export const absentSettingMessages = {
+  onlyInOtherVersions: (chartMinor: string, versionRange: string) =>
+    t`Chart ${chartMinor} does not have this setting. It exists ${versionRange}.`,
+  inNoVersion: () => t`No supported chart version has this setting.`,
+  didYouMean: (key: string) => t`Did you mean <link>${key}</link>?`,
+  removeFromValues: () => t`Remove it from the values`,
+}
+
+/** The small tags beside the name of a setting. */
+export const settingTagMessages = {
+  needsPlatform: () => t`Platform`,
+  needsPlatformTooltip: () => t`Needs vCluster Platform.`,
   rejected: () => t`rejected`,
-  rejectedHint: () => t`The chart fails to render if this is set`,
+  rejectedTooltip: () => t`The chart fails to render if this is set`,
   deprecated: () => t`deprecated`,
 }
 
-export const resultMessages = {
-  found: (count: number, query: string) =>
+export const searchResultMessages = {
+  resultCount: (count: number, query: string) =>
     count === 1 ? t`1 result for “${query}”` : t`${count} results for “${query}”`,
-  none: () => t`No setting matches all of these words`,
-  list: () => t`Settings found`,
-  answers: () => t`Best matches`,
-  steps: () => t`In the steps`,
-  guides: () => t`Help`,
-  others: () => t`Only in All settings`,
-  elsewhere: () => t`Not in this chart version`,
-  more: (count: number) => t`${count} more`,
-  enterKey: () => 'Enter',
-  escapeKey: () => 'Esc',
-  choose: () => t`select`,
-  open: () => t`open`,
-  back: () => t`go back`,
-  notSet: () => t`not set`,
-  on: () => t`on`,
-  off: () => t`off`,
-  entries: (count: number) => (count === 1 ? t`1 entry` : t`${count} entries`),
-}
+  noResults: () => t`No setting matches all of these words`,
+  listLabel: () => t`Settings found`,
+  showMore: (count: number) => t`${count} more`,
 
-export const treeMessages = {
-  tree: () => t`Settings`,
-  changed: () => t`Changed`,
-  /** Follows the name of a row, for screen readers. */
-  andChanged: () => t`, changed`,
-  eachItem: () => t`each item`,
-  anyName: () => t`any name`,
+  bestMatchesGroup: () => t`Best matches`,
+  inStepsGroup: () => t`In the steps`,
+  helpGroup: () => t`Help`,
+  onlyInAllSettingsGroup: () => t`Only in All settings`,
+  otherChartVersionsGroup: () => t`Not in this chart version`,
+
+  arrowKeysHint: () => t`select`,
+  enterKey: () => 'Enter',
+  enterKeyHint: () => t`open`,
+  escapeKey: () => 'Esc',
+  escapeKeyHint: () => t`go back`,
+
+  valueNotSet: () => t`not set`,
+  valueOn: () => t`on`,
+  valueOff: () => t`off`,
+  entryCount: (count: number) => (count === 1 ? t`1 entry` : t`${count} entries`),
 }

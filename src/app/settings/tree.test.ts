@@ -8,16 +8,10 @@ import {
 } from '../../core/index.ts'
 import { formatFullPath } from '../../wizard/search/path-text.ts'
 import { buildCatalogTree, type TreeNode } from '../../wizard/search/catalog-tree.ts'
-import {
-  findTreeNode,
-  findEntryPattern,
-  formatRowLabel,
-  createTreeFilter,
-  type FilterName,
-  resolveTreeKey,
-  listTreeRows,
-  type TreeRow,
-} from './tree.ts'
+import { formatRowLabel } from './row-summary.ts'
+import { createTreeFilter, type FilterName } from './tree-filters.ts'
+import { resolveTreeKey } from './tree-keyboard.ts'
+import { findTreeNode, findEntryPattern, listTreeRows, type TreeRow } from './tree.ts'
 import { endsOf } from '../../testing/test-depth.setup.ts'
 
 let catalog: Catalog
@@ -71,10 +65,9 @@ describe('the tree', () => {
   test('shows the children of an expanded section', () => {
     const rows = rowsOf(['networking', 'networking.resolveDNS'])
     expect(texts(rows)).toContain('networking.serviceCIDR')
-    expect(rows.find(({ text }) => text === 'networking.resolveDNS[]')).toMatchObject({
-      level: 3,
-      open: false,
-    })
+    const wildcardRow = rows.find(({ text }) => text === 'networking.resolveDNS[]')
+    expect(wildcardRow?.level).toBe(3)
+    expect(wildcardRow?.open).toBe(false)
   })
 
   test('shows custom keys and items, including keys with dots', () => {
@@ -140,18 +133,18 @@ describe('a filter', () => {
 describe('a key', () => {
   const open = ['networking', 'networking.advanced']
   test.each([
-    ['ArrowDown', 'networking', { kind: 'focus', text: 'networking.serviceCIDR' }],
-    ['ArrowUp', 'networking.serviceCIDR', { kind: 'focus', text: 'networking' }],
-    ['Home', 'networking', { kind: 'focus', text: 'global' }],
-    ['End', 'networking', { kind: 'focus', text: 'platform' }],
-    ['ArrowRight', 'networking', { kind: 'focus', text: 'networking.serviceCIDR' }],
-    ['ArrowRight', 'sync', { kind: 'open', text: 'sync' }],
+    ['ArrowDown', 'networking', { kind: 'focus', rowId: 'networking.serviceCIDR' }],
+    ['ArrowUp', 'networking.serviceCIDR', { kind: 'focus', rowId: 'networking' }],
+    ['Home', 'networking', { kind: 'focus', rowId: 'global' }],
+    ['End', 'networking', { kind: 'focus', rowId: 'platform' }],
+    ['ArrowRight', 'networking', { kind: 'focus', rowId: 'networking.serviceCIDR' }],
+    ['ArrowRight', 'sync', { kind: 'expand', rowIds: ['sync'] }],
     ['ArrowRight', 'global', null],
-    ['ArrowLeft', 'networking', { kind: 'close', text: 'networking' }],
-    ['ArrowLeft', 'networking.serviceCIDR', { kind: 'focus', text: 'networking' }],
+    ['ArrowLeft', 'networking', { kind: 'collapse', rowIds: ['networking'] }],
+    ['ArrowLeft', 'networking.serviceCIDR', { kind: 'focus', rowId: 'networking' }],
     ['ArrowLeft', 'global', null],
-    ['r', 'networking', { kind: 'focus', text: 'networking.replicateServices' }],
-    ['R', 'networking.replicateServices', { kind: 'focus', text: 'networking.resolveDNS' }],
+    ['r', 'networking', { kind: 'focus', rowId: 'networking.replicateServices' }],
+    ['R', 'networking.replicateServices', { kind: 'focus', rowId: 'networking.resolveDNS' }],
     ['q', 'networking', null],
     ['Tab', 'networking', null],
     ['/', 'networking', null],
@@ -164,11 +157,11 @@ describe('a key', () => {
   test('opens a setting and moves the focus with Enter, but not with Space', () => {
     const rows = rowsOf([])
     expect(resolveTreeKey('Enter', rows, 0)).toMatchObject({
-      kind: 'show',
-      row: { text: 'global' },
-      enters: true,
+      kind: 'select',
+      row: { path: ['global'] },
+      shouldFocusDetailPane: true,
     })
-    expect(resolveTreeKey(' ', rows, 0)).toMatchObject({ kind: 'show', enters: false })
+    expect(resolveTreeKey(' ', rows, 0)).toMatchObject({ kind: 'select', shouldFocusDetailPane: false })
   })
 
   test('expands all siblings with *', () => {
@@ -178,7 +171,7 @@ describe('a key', () => {
       rows,
       rows.findIndex(({ text }) => text === 'networking.serviceCIDR'),
     )
-    expect(action).toEqual({ kind: 'open-all', texts: expect.arrayContaining(['networking.resolveDNS']) })
+    expect(action).toEqual({ kind: 'expand', rowIds: expect.arrayContaining(['networking.resolveDNS']) })
   })
 
   test('does nothing in an empty tree', () => {
@@ -203,14 +196,14 @@ test.each([
   [{}, 'empty'],
   [null, 'empty'],
   ['text', '"text"'],
-])('summarises the list item %j as %s', (value, title) => {
-  expect(formatRowLabel({ path: ['list', '0'], value })).toEqual({ name: '[0]', title })
+])('summarises the list item %j as %s', (value, description) => {
+  expect(formatRowLabel({ path: ['list', '0'], value })).toEqual({ keyText: '[0]', description })
 })
 
 test('shows a title only if it says more than the key', () => {
-  expect(formatRowLabel({ path: ['sync', 'toHost', 'pods'] })).toEqual({ name: 'pods', title: '' })
-  expect(formatRowLabel({ path: ['controlPlane'] }).title).toBe('')
+  expect(formatRowLabel({ path: ['sync', 'toHost', 'pods'] })).toEqual({ keyText: 'pods', description: '' })
+  expect(formatRowLabel({ path: ['controlPlane'] }).description).toBe('')
   expect(
-    formatRowLabel({ path: ['controlPlane', 'statefulSet', 'highAvailability', 'replicas'] }).title,
+    formatRowLabel({ path: ['controlPlane', 'statefulSet', 'highAvailability', 'replicas'] }).description,
   ).toBe('Control-plane replicas')
 })

@@ -2,20 +2,22 @@ import { use } from 'react'
 import { type Lifetime, loadSettingLifetimes, loadLifetimeLookup, type Path } from '../../core/index.ts'
 import type { LoadedLifetimes } from '../../wizard/search/search-entries.ts'
 
-// Loads the "lifetime" of every setting: the first and the last chart version that has it.
+// Loads the range of chart versions that have each setting. The core calls such a range a `Lifetime`.
 
-interface Lifetimes {
-  /** Every path of any version. */
+interface SettingVersionRanges {
+  /** Covers the settings of all chart versions. */
   readonly all: LoadedLifetimes
-  /** Looks up one setting; null if no version has it. */
+  /** Returns null if no chart version has the setting. */
   readonly of: (path: Path) => Lifetime | null
 }
 
 // Loading starts as soon as this module is imported, while the view renders.
-const lifetimesPromise = Promise.all([loadSettingLifetimes(), loadLifetimeLookup()]).then(([all, of]) => ({
-  all,
-  of,
-}))
+const rangesPromise = loadVersionRanges()
 
 /** Suspends until the data is loaded. */
-export const useLifetimes = (): Lifetimes => use(lifetimesPromise)
+export const useLifetimes = (): SettingVersionRanges => use(rangesPromise)
+
+async function loadVersionRanges(): Promise<SettingVersionRanges> {
+  const [rangesOfAllSettings, findRange] = await Promise.all([loadSettingLifetimes(), loadLifetimeLookup()])
+  return { all: rangesOfAllSettings, of: findRange }
+}

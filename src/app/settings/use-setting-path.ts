@@ -2,32 +2,40 @@ import { useMemo, useSyncExternalStore } from 'react'
 import { type Path, parseValuesPath } from '../../core/index.ts'
 import { readCurrentAddress, subscribeToNavigation } from '../base/routing/route.ts'
 
-// Reads the selected setting from a URL such as `#settings/sync.toHost`.
+// Reads the selected setting from an address such as `#settings/sync.toHost`.
 
-const readEncodedPath = (): string => /^settings\/(.+)$/.exec(readCurrentAddress())?.[1] ?? ''
+export type AddressedSetting =
+  | { readonly kind: 'none' }
+  | { readonly kind: 'path'; readonly path: Path }
+  /** The address has a text that cannot be parsed as a path. */
+  | { readonly kind: 'invalid'; readonly text: string }
 
-function decodeSafely(text: string): string | null {
+/** Matches an address without its `#`, such as `settings/sync.toHost`. */
+const settingAddressPattern = /^settings\/(?<encodedPath>.+)$/
+
+/** Returns the same object as long as the address does not change. */
+export function useSettingPath(): AddressedSetting {
+  const encodedPath = useSyncExternalStore(subscribeToNavigation, readEncodedPath)
+  return useMemo(() => parseSelection(encodedPath), [encodedPath])
+}
+
+function readEncodedPath(): string {
+  return settingAddressPattern.exec(readCurrentAddress())?.groups?.['encodedPath'] ?? ''
+}
+
+function parseSelection(encodedPath: string): AddressedSetting {
+  if (encodedPath === '') return { kind: 'none' }
+  const pathText = decodeOrNull(encodedPath)
+  if (pathText === null) return { kind: 'invalid', text: encodedPath }
+  const path = parseValuesPath(pathText)
+  return path ? { kind: 'path', path } : { kind: 'invalid', text: pathText }
+}
+
+function decodeOrNull(encodedText: string): string | null {
   try {
-    return decodeURIComponent(text)
+    return decodeURIComponent(encodedText)
   } catch {
     // The address was cut off inside an encoded character.
     return null
   }
-}
-
-/** Result of parsing the address: a path, nothing, or text that is not a path (`unknown`). */
-export type AddressedSetting =
-  | { readonly kind: 'all' }
-  | { readonly kind: 'path'; readonly path: Path }
-  | { readonly kind: 'unknown'; readonly text: string }
-
-/** The setting in the address. Keeps its identity while the address does not change. */
-export function useSettingPath(): AddressedSetting {
-  const fragment = useSyncExternalStore(subscribeToNavigation, readEncodedPath)
-  return useMemo((): AddressedSetting => {
-    if (fragment === '') return { kind: 'all' }
-    const text = decodeSafely(fragment)
-    const path = text === null ? null : parseValuesPath(text)
-    return path ? { kind: 'path', path } : { kind: 'unknown', text: text ?? fragment }
-  }, [fragment])
 }

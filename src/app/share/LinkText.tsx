@@ -1,6 +1,7 @@
 import { Fragment } from 'react'
+import type { Config } from '../../core/config.ts'
 import { listCurrentMarks, secretPlaceholder } from '../../core/exchange/share/index.ts'
-import { formatPath, findEnvVariableName } from '../../core/index.ts'
+import { formatPath, findEnvVariableName, type Path } from '../../core/index.ts'
 import { PathCode } from '../../ui/Text.tsx'
 import { NotASecret } from '../base/components/NotASecret.tsx'
 import { useWizard } from '../base/state/store.ts'
@@ -12,62 +13,87 @@ import styles from './ShareNote.module.css'
 // The part of the Share dialog that lets the user check a link for passwords. It shows the link's "free text"
 // (values and comments that could contain anything), and the secrets that were replaced by placeholders.
 
-/** A text with its placeholders highlighted. */
-export function MarkedText({ text }: { readonly text: string }): React.JSX.Element {
-  return (
-    <samp>
-      {text
-        .trimEnd()
-        .split(secretPlaceholder)
-        .map((part, index) => (
-          <Fragment key={index}>
-            {index > 0 && <mark>{secretPlaceholder}</mark>}
-            {part}
-          </Fragment>
-        ))}
-    </samp>
-  )
+type LinkTextProps = Pick<LinkPreview, 'freeText' | 'replacedSecrets'>
+
+interface ReviewRow {
+  readonly path: Path
+  readonly text: string
 }
 
-export function LinkText({
-  freeText,
-  replacedSecrets,
-}: Pick<LinkPreview, 'freeText' | 'replacedSecrets'>): React.JSX.Element {
-  const reasons = new Map(replacedSecrets.map(({ path, reason }) => [formatPath(path), reason]))
+/**
+ * Shows one row for each value to review. A replaced secret has a switch with which the user can declare it
+ * harmless, or take that back.
+ */
+export function LinkText(props: LinkTextProps): React.JSX.Element {
   const config = useWizard((state) => state.config)
-  const notSecretMarks = listCurrentMarks(config)
-  const markedPaths = new Set(notSecretMarks.map(({ path }) => formatPath(path)))
-  const freeTextPaths = new Set(freeText.map(({ path }) => formatPath(path)))
-  // An environment variable gets one row, with its name as the title.
-  const isTitle = ({ path, text }: LinkPreview['freeText'][number]): boolean =>
-    path.at(-1) === 'name' &&
-    text === findEnvVariableName(config.overrides, path) &&
-    freeTextPaths.has(formatPath([...path.slice(0, -1), 'value']))
-  // Secrets and values marked as "not a secret" get a row too, even if they have no free text.
-  const secretsByPath = new Map(
-    [...replacedSecrets, ...notSecretMarks].map((secret) => [formatPath(secret.path), secret]),
-  )
-  const secretRows = [...secretsByPath.values()]
-    .filter(({ path }) => !freeTextPaths.has(formatPath(path)))
-    .map(({ path }) => ({ path, text: '' }))
-  const rows = [...freeText.filter((row) => !isTitle(row)), ...secretRows]
+  const valuesDeclaredHarmless = listCurrentMarks(config)
+  const harmlessPaths = new Set(valuesDeclaredHarmless.map(({ path }) => formatPath(path)))
+  const secretsByPath = new Map(props.replacedSecrets.map((secret) => [formatPath(secret.path), secret]))
+  const rows = listReviewRows(props.freeText, [...props.replacedSecrets, ...valuesDeclaredHarmless], config)
   return (
     // The keyboard must be able to scroll it.
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex
     <section aria-label={messages.textInLink()} tabIndex={0} className={styles['text']}>
       <ul>
         {rows.map(({ path, text }, index) => {
-          const reason = reasons.get(formatPath(path))
+          const pathText = formatPath(path)
+          const secretReason = secretsByPath.get(pathText)?.reason
+          const hasHarmlessSwitch = Boolean(secretReason) || harmlessPaths.has(pathText)
           return (
             <li key={index}>
-              <PathCode path={findEnvVariableName(config.overrides, path) ?? formatPath(path)} />
+              <PathCode path={findEnvVariableName(config.overrides, path) ?? pathText} />
               <MarkedText text={text} />
-              {reason && <small>{messages.replaced(describeSecretReason(reason))}</small>}
-              {(reason || markedPaths.has(formatPath(path))) && <NotASecret path={path} />}
+              {secretReason && <small>{messages.replaced(describeSecretReason(secretReason))}</small>}
+              {hasHarmlessSwitch && <NotASecret path={path} />}
             </li>
           )
         })}
       </ul>
     </section>
+  )
+}
+
+/** Lists the free text, followed by an empty row for each suspected secret that has no free text. */
+function listReviewRows(
+  freeText: readonly ReviewRow[],
+  suspectedSecrets: readonly { readonly path: Path }[],
+  config: Config,
+): readonly ReviewRow[] {
+  const freeTextPaths = new Set(freeText.map(({ path }) => formatPath(path)))
+  const rows = freeText.filter((row) => !isNameOfListedEnvVariable(row, freeTextPaths, config))
+  const uniquePathsByText = new Map(suspectedSecrets.map(({ path }) => [formatPath(path), path]))
+  for (const [pathText, path] of uniquePathsByText) {
+    if (!freeTextPaths.has(pathText)) rows.push({ path, text: '' })
+  }
+  return rows
+}
+
+/**
+ * The row for the value of an environment variable has the variable's name as its title, so the name needs no
+ * row of its own.
+ */
+function isNameOfListedEnvVariable(
+  { path, text }: ReviewRow,
+  freeTextPaths: ReadonlySet<string>,
+  config: Config,
+): boolean {
+  const isVariableName = path.at(-1) === 'name' && text === findEnvVariableName(config.overrides, path)
+  if (!isVariableName) return false
+  const valuePath = [...path.slice(0, -1), 'value']
+  return freeTextPaths.has(formatPath(valuePath))
+}
+
+/** Shows a text, and highlights the placeholders that stand for secrets. */
+export function MarkedText({ text }: { readonly text: string }): React.JSX.Element {
+  const partsBetweenPlaceholders = text.trimEnd().split(secretPlaceholder)
+  return (
+    <samp>
+      {partsBetweenPlaceholders.map((part, index) => (
+        <Fragment key={index}>
+          {index > 0 && <mark>{secretPlaceholder}</mark>}
+          {part}
+        </Fragment>
+      ))}
+    </samp>
   )
 }

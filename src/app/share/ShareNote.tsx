@@ -1,5 +1,5 @@
 import { useEffect, useId, useMemo, useRef, useState } from 'react'
-import { useForm, useWatch } from 'react-hook-form'
+import { useForm, type UseFormReturn, useWatch } from 'react-hook-form'
 import * as z from 'zod/mini'
 import { listCurrentMarks } from '../../core/exchange/share/index.ts'
 import { formatMissingContent, noteLimits, reduceToAddress } from '../../core/index.ts'
@@ -12,7 +12,13 @@ import { useValuesToCorrect } from '../base/state/invalid-inputs.ts'
 import { createSchemaResolver } from '../base/form/schema-resolver.ts'
 import { useWizard } from '../base/state/store.ts'
 import { LinkText, MarkedText } from './LinkText.tsx'
-import { buildLinkUrl, countUserComments, defaultLinkChoices, previewLink } from './make-link.ts'
+import {
+  buildLinkUrl,
+  countUserComments,
+  defaultLinkChoices,
+  type LinkPreview,
+  previewLink,
+} from './make-link.ts'
 import { messages } from './messages.ts'
 import styles from './ShareNote.module.css'
 
@@ -20,146 +26,233 @@ import styles from './ShareNote.module.css'
 // "free text" (values or comments that could contain a password) is shown for review before it is copied; any
 // other link is copied at once.
 
-const schema = z.object({ note: z.string(), hasComments: z.boolean() })
+const optionsSchema = z.object({ note: z.string(), hasComments: z.boolean() })
 
-/** Closes the dialog on Escape and on a click outside, and then restores the previous focus. */
-function useDismissal(dialog: React.RefObject<HTMLElement | null>, onClose: () => void): void {
-  useEffect(() => {
-    const previousFocus = document.activeElement
-    const cleanup = new AbortController()
-    const onKey = (event: KeyboardEvent): void => {
-      if (event.key === 'Escape') onClose()
-    }
-    const onPointer = ({ target }: PointerEvent): void => {
-      if (target instanceof Node && !dialog.current?.contains(target)) onClose()
-    }
-    document.addEventListener('keydown', onKey, { signal: cleanup.signal })
-    document.addEventListener('pointerdown', onPointer, { signal: cleanup.signal })
-    const element = dialog.current
-    return () => {
-      cleanup.abort()
-      // An element that is removed loses the focus to the body.
-      const focused = document.activeElement
-      if ((focused === document.body || element?.contains(focused)) && previousFocus instanceof HTMLElement)
-        previousFocus.focus()
-    }
-  }, [dialog, onClose])
-}
+type OptionsForm = UseFormReturn<z.infer<typeof optionsSchema>>
 
-/** The last attempt to copy. It says nothing about a link that has changed since. */
+type CopyStatus = 'not-tried' | 'copied' | 'failed'
+
 interface CopyAttempt {
+  /** The link that was to be copied, without the part before its `#`. */
   readonly fragment: string
-  readonly isCopied: boolean
+  readonly status: CopyStatus
 }
 
-interface ShareNoteProps {
-  /** Whether the click that opened the dialog has copied the link. */
+interface ShareDialogProps {
+  /** Resolves to true if the click that opened the dialog has copied the link. */
   readonly isCopied: Promise<boolean>
   readonly onClose: () => void
 }
 
-export default function ShareNote({ isCopied, onClose }: ShareNoteProps): React.JSX.Element {
-  const config = useWizard((state) => state.config)
-  const view = useWizard((state) => state.view)
-  const inputs = useValuesToCorrect()
-  const { control, register, handleSubmit } = useForm({
-    resolver: createSchemaResolver(schema),
-    defaultValues: defaultLinkChoices,
-  })
-  const [typedNote, hasComments] = useWatch({ control, name: ['note', 'hasComments'] })
-  const [attempt, setAttempt] = useState<CopyAttempt | null>(null)
-  const frame = useRef<HTMLDialogElement>(null)
+export default function ShareDialog({
+  isCopied: initialCopyResult,
+  onClose,
+}: ShareDialogProps): React.JSX.Element {
+  const invalidInputs = useValuesToCorrect()
+  const hasInvalidInputs = invalidInputs.length > 0
+  const { form, link, isNoteAltered } = useLinkWithOptions()
+  const dialogRef = useRef<HTMLDialogElement>(null)
   const titleId = useId()
-  const leadId = useId()
-  const link = useMemo(
-    () => previewLink({ config, view }, { note: typedNote, hasComments }),
-    [config, view, typedNote, hasComments],
-  )
-  // `obstacle` says why there can be no link, `omitted` lists the secrets that were replaced, and `note` is
-  // the note as the link has it.
-  const { fragment, limitErrorMessage, replacedSecrets, freeText, note } = link
-  // What the shorter link in the address bar leaves out.
-  const { missing } = useMemo(() => reduceToAddress(config), [config])
+  const descriptionId = useId()
   const [initialLink] = useState(link)
-  useDismissal(frame, onClose)
-  // A link with free text waits for review. Any other was copied by the click that opened the dialog.
-  useEffect(() => {
-    if (initialLink.freeText.length > 0) frame.current?.focus()
-    else void isCopied.then((isDone) => setAttempt({ fragment: initialLink.fragment, isCopied: isDone }))
-  }, [initialLink, frame, isCopied])
-  const copy = handleSubmit(() =>
-    writeClipboard(buildLinkUrl(fragment)).then(
-      () => setAttempt({ fragment, isCopied: true }),
-      () => setAttempt({ fragment, isCopied: false }),
-    ),
-  )
-  const commentCount = countUserComments(config)
-  const isWide = initialLink.freeText.length > 0 || inputs.length > 0
-  const hasText = freeText.length > 0
-  const copyResult = attempt?.fragment === fragment ? attempt.isCopied : null
-  let outcome: string | null = null
-  if (copyResult !== null) outcome = copyResult ? messages.copied() : messages.notCopied()
-  const status = limitErrorMessage === null ? outcome : messages.tooLarge()
+  const wasOpenedForReview = hasFreeText(initialLink)
+  useDismissal(dialogRef, onClose)
+  const { copyStatus, copyLink } = useLinkCopying({ link, initialLink, initialCopyResult, dialogRef })
+
+  const statusText = describeStatus(link, copyStatus)
+  const titleWithoutStatus = hasFreeText(link) ? messages.checkFirst() : messages.share()
+  const shouldAnnounceInvalidInputs = statusText !== null && hasInvalidInputs
+  const isWide = wasOpenedForReview || hasInvalidInputs
   return (
     <dialog
-      ref={frame}
+      ref={dialogRef}
       open
       tabIndex={-1}
       aria-labelledby={titleId}
-      aria-describedby={leadId}
+      aria-describedby={descriptionId}
       className={classNames(styles['note'], isWide && styles['wide'])}
     >
       <h2 id={titleId}>
-        {copyResult && <Icon name="check" />}
-        <span>{status ?? (hasText ? messages.checkFirst() : messages.share())}</span>
+        {copyStatus === 'copied' && <Icon name="check" />}
+        <span>{statusText ?? titleWithoutStatus}</span>
         <IconButton icon="close" label={messages.close()} onClick={onClose} />
       </h2>
       <StatusRegion
-        text={status !== null && inputs.length > 0 ? messages.lacksInput(status) : (status ?? '')}
+        text={shouldAnnounceInvalidInputs ? messages.lacksInput(statusText) : (statusText ?? '')}
       />
-      <InputNotes inputs={inputs} onLeave={onClose} isForLink />
-      {limitErrorMessage === null ? (
+      <InputNotes inputs={invalidInputs} onLeave={onClose} isForLink />
+      {link.limitErrorMessage === null ? (
         <>
-          <p id={leadId}>{hasText ? messages.readable() : messages.lead()}</p>
-          {(hasText || replacedSecrets.length + listCurrentMarks(config).length > 0) && (
-            <LinkText freeText={freeText} replacedSecrets={replacedSecrets} />
-          )}
-          {config.invalidText !== null && <p>{messages.unreadText()}</p>}
-          {missing && <p>{messages.notInAddress(formatMissingContent(missing))}</p>}
-          <form onSubmit={(event) => void copy(event)}>
-            {commentCount > 0 && (
-              <label className={styles['option']}>
-                <input type="checkbox" {...register('hasComments')} />
-                {messages.withComments(commentCount)}
-              </label>
-            )}
-            <label>
-              {messages.note()}
-              <input autoComplete="off" maxLength={noteLimits.note} {...register('note')} />
-            </label>
-            {note !== typedNote.trim() && (
-              <p>
-                {messages.noteInLink()} <MarkedText text={note} />
-              </p>
-            )}
-            <label>
-              {messages.link()}
-              <input readOnly value={buildLinkUrl(fragment)} onFocus={({ target }) => target.select()} />
-            </label>
-            <Button
-              type="submit"
-              variant={initialLink.freeText.length > 0 ? 'primary' : 'plain'}
-              onClick={stopClickPropagation}
-            >
-              {note === '' ? messages.copyLink() : messages.copyWithNote()}
-            </Button>
-          </form>
+          <p id={descriptionId}>{hasFreeText(link) ? messages.readable() : messages.lead()}</p>
+          <LinkContentNotices link={link} />
+          <LinkForm
+            form={form}
+            link={link}
+            isNoteAltered={isNoteAltered}
+            isCopyButtonPrimary={wasOpenedForReview}
+            onCopy={copyLink}
+          />
         </>
       ) : (
-        <p id={leadId}>
-          {limitErrorMessage} {messages.passFileOn()}
+        <p id={descriptionId}>
+          {link.limitErrorMessage} {messages.passFileOn()}
         </p>
       )}
     </dialog>
   )
+}
+
+function hasFreeText(link: LinkPreview): boolean {
+  return link.freeText.length > 0
+}
+
+/** Returns null if there is nothing to report yet. */
+function describeStatus(link: LinkPreview, copyStatus: CopyStatus): string | null {
+  if (link.limitErrorMessage !== null) return messages.tooLarge()
+  if (copyStatus === 'copied') return messages.copied()
+  if (copyStatus === 'failed') return messages.notCopied()
+  return null
+}
+
+/** Holds the form with the sender's options, and builds the link for them. */
+function useLinkWithOptions() {
+  const config = useWizard((state) => state.config)
+  const view = useWizard((state) => state.view)
+  const form = useForm({
+    resolver: createSchemaResolver(optionsSchema),
+    defaultValues: { note: defaultLinkChoices.note, hasComments: defaultLinkChoices.hasComments },
+  })
+  const [typedNote, shouldIncludeComments] = useWatch({
+    control: form.control,
+    name: ['note', 'hasComments'],
+  })
+  const link = useMemo(
+    () => previewLink({ config, view }, { note: typedNote, hasComments: shouldIncludeComments }),
+    [config, view, typedNote, shouldIncludeComments],
+  )
+  const isNoteAltered = link.note !== typedNote.trim()
+  return { form, link, isNoteAltered }
+}
+
+interface LinkCopyingInput {
+  readonly link: LinkPreview
+  /** The link at the time when the dialog opened. */
+  readonly initialLink: LinkPreview
+  readonly initialCopyResult: Promise<boolean>
+  readonly dialogRef: React.RefObject<HTMLElement | null>
+}
+
+/** Tracks whether the current link is in the clipboard. An attempt to copy an earlier link does not count. */
+function useLinkCopying({ link, initialLink, initialCopyResult, dialogRef }: LinkCopyingInput) {
+  const [lastAttempt, setLastAttempt] = useState<CopyAttempt | null>(null)
+  useEffect(() => {
+    if (hasFreeText(initialLink)) {
+      // The click that opened the dialog has copied nothing, because the user must review this link first.
+      dialogRef.current?.focus()
+      return
+    }
+    void initialCopyResult.then((isCopied) =>
+      setLastAttempt({ fragment: initialLink.fragment, status: isCopied ? 'copied' : 'failed' }),
+    )
+  }, [initialLink, initialCopyResult, dialogRef])
+
+  const { fragment } = link
+  const copyLink = (): Promise<void> =>
+    writeClipboard(buildLinkUrl(fragment)).then(
+      () => setLastAttempt({ fragment, status: 'copied' }),
+      () => setLastAttempt({ fragment, status: 'failed' }),
+    )
+  const copyStatus = lastAttempt?.fragment === fragment ? lastAttempt.status : 'not-tried'
+  return { copyStatus, copyLink }
+}
+
+/** Shows the values to review, and says what the link or the URL in the address bar leaves out. */
+function LinkContentNotices({ link }: { readonly link: LinkPreview }): React.JSX.Element {
+  const config = useWizard((state) => state.config)
+  const { missing: missingFromAddressBar } = useMemo(() => reduceToAddress(config), [config])
+  const hasValuesDeclaredHarmless = (): boolean => listCurrentMarks(config).length > 0
+  const hasValuesToReview =
+    hasFreeText(link) || link.replacedSecrets.length > 0 || hasValuesDeclaredHarmless()
+  return (
+    <>
+      {hasValuesToReview && <LinkText freeText={link.freeText} replacedSecrets={link.replacedSecrets} />}
+      {config.invalidText !== null && <p>{messages.unreadText()}</p>}
+      {missingFromAddressBar && <p>{messages.notInAddress(formatMissingContent(missingFromAddressBar))}</p>}
+    </>
+  )
+}
+
+interface LinkFormProps {
+  readonly form: OptionsForm
+  readonly link: LinkPreview
+  /** Whether the note in the link differs from the typed one, for example because a secret was replaced. */
+  readonly isNoteAltered: boolean
+  readonly isCopyButtonPrimary: boolean
+  readonly onCopy: () => Promise<void>
+}
+
+/** Shows the options for the link, the link itself, and the button that copies it. */
+function LinkForm({
+  form,
+  link,
+  isNoteAltered,
+  isCopyButtonPrimary,
+  onCopy,
+}: LinkFormProps): React.JSX.Element {
+  const commentCount = countUserComments(useWizard((state) => state.config))
+  const submit = form.handleSubmit(onCopy)
+  return (
+    <form onSubmit={(event) => void submit(event)}>
+      {commentCount > 0 && (
+        <label className={styles['option']}>
+          <input type="checkbox" {...form.register('hasComments')} />
+          {messages.withComments(commentCount)}
+        </label>
+      )}
+      <label>
+        {messages.note()}
+        <input autoComplete="off" maxLength={noteLimits.note} {...form.register('note')} />
+      </label>
+      {isNoteAltered && (
+        <p>
+          {messages.noteInLink()} <MarkedText text={link.note} />
+        </p>
+      )}
+      <label>
+        {messages.link()}
+        <input readOnly value={buildLinkUrl(link.fragment)} onFocus={({ target }) => target.select()} />
+      </label>
+      {/* In WebKit, a click that reaches the body makes the Monaco editor cancel our write to the clipboard. */}
+      <Button
+        type="submit"
+        variant={isCopyButtonPrimary ? 'primary' : 'plain'}
+        onClick={stopClickPropagation}
+      >
+        {link.note === '' ? messages.copyLink() : messages.copyWithNote()}
+      </Button>
+    </form>
+  )
+}
+
+/** Closes the dialog on Escape and on a click outside, and then restores the previous focus. */
+function useDismissal(dialogRef: React.RefObject<HTMLElement | null>, onClose: () => void): void {
+  useEffect(() => {
+    const previouslyFocusedElement = document.activeElement
+    const dialog = dialogRef.current
+    const abortController = new AbortController()
+    const closeOnEscape = (event: KeyboardEvent): void => {
+      if (event.key === 'Escape') onClose()
+    }
+    const closeOnClickOutside = ({ target }: PointerEvent): void => {
+      if (target instanceof Node && !dialogRef.current?.contains(target)) onClose()
+    }
+    document.addEventListener('keydown', closeOnEscape, { signal: abortController.signal })
+    document.addEventListener('pointerdown', closeOnClickOutside, { signal: abortController.signal })
+    return () => {
+      abortController.abort()
+      // If the dialog has already been removed, its focus has fallen to the body.
+      const hadFocus = document.activeElement === document.body || dialog?.contains(document.activeElement)
+      if (hadFocus && previouslyFocusedElement instanceof HTMLElement) previouslyFocusedElement.focus()
+    }
+  }, [dialogRef, onClose])
 }

@@ -14,91 +14,121 @@ import { getWizardState, subscribe } from '../base/state/store.ts'
 import type { Config } from '../../core/config.ts'
 import { initialConfig } from '../base/state/initial-config.ts'
 
-// Keeps the current configuration encoded in the URL of the address bar, so that a bookmark restores it.
+// Keeps the current configuration encoded in the URL fragment, so that a bookmark restores it. The fragment
+// then cannot name the route (the current step or view, such as `install`). The route is stored in the
+// browser's history entry instead, so that Back and Forward still move between steps.
 
-/**
- * The delay after the last change, and the minimum time between two writes. Browsers limit how often the URL
- * may change.
- */
+/** The URL is written this long after the last change. */
 const debounceMs = 300
-const minIntervalMs = 1000
 
-/** Views about another configuration than the page's own. */
-const isAboutOtherClusters = (address: string): boolean => /^(broken|clusters)/i.test(address)
-
-/** The link codec has large dictionaries, so it is loaded only after an edit. A failure is reported once. */
-const loadCodec = memoizeRecent(() => import('../../core/exchange/share/index.ts').catch(reportLoadFailure))
+/** Browsers limit how often the URL may change. */
+const minWriteIntervalMs = 1000
 
 /**
- * The configuration without its free text; null if a plain address means the same, or if it is too large. A
- * received link stays until the first edit, because it is in the history already.
+ * Matches the routes of the views that are not about the page's own configuration: troubleshooting (`broken`)
+ * and `clusters`.
  */
-async function buildAddressLink(config: Config): Promise<string | null> {
-  const receivedLink = findUneditedLink(config)
-  if (receivedLink) return receivedLink.fragment
-  if (isSameConfig(config, initialConfig)) return null
-  return (await loadCodec())?.encodeAddressBarFragment(config, defaultConfig) ?? null
-}
+const otherClustersRoutePattern = /^(broken|clusters)/i
 
 /**
- * A link to the current step must not add a history entry. The browser would add one, because the URL
- * contains the configuration instead of the step.
+ * The encoder has large dictionaries, so it is loaded only after an edit. The result is cached, so that a
+ * failure is reported only once.
  */
-function ignoreLinkToCurrentView(event: MouseEvent): void {
-  const link = event.target instanceof Element ? event.target.closest('a[href^="#"]') : null
-  const isPlainClick = !event.ctrlKey && !event.metaKey && !event.shiftKey
-  if (link && isPlainClick && link.getAttribute('href') === `#${readCurrentAddress()}`) event.preventDefault()
-}
+const loadLinkEncoder = memoizeRecent(() =>
+  import('../../core/exchange/share/index.ts').catch(reportLoadFailure),
+)
 
 /**
- * Runs until the signal aborts. The step is stored in the history entry, so that back and forward move
- * between steps. The link is created while the page is idle, never during a keystroke.
+ * Updates the URL after each change, until the signal aborts. The fragment is built while the page is idle,
+ * never during a keystroke.
  */
 export function startUpdatingAddress(signal: AbortSignal): void {
   let timer: ReturnType<typeof setTimeout> | undefined
-  let lastWriteTime = -minIntervalMs
-  let isLeaving = false
-  const buildCachedLink = memoizeRecent(buildAddressLink)
-  const writeAddress = async (): Promise<void> => {
+  let earliestWriteTime = 0
+  let isPageUnloading = false
+  const buildCachedFragment = memoizeRecent(buildConfigFragment)
+
+  async function updateUrl(): Promise<void> {
     const { config } = getWizardState()
-    const link = await buildCachedLink(config)
-    const view = readCurrentAddress()
-    const historyEntry = readHistoryEntry()
-    // A link that somebody entered is about to open.
-    const isForeign = !historyEntry && isLinkFragment(location.hash.slice(1))
-    const isOutdated = config !== getWizardState().config
-    const hasEnded = signal.aborted || isLeaving
-    if (hasEnded || isForeign || isOutdated || isAboutOtherClusters(view)) return
-    const entry = { view, tab: getOutputTab() }
-    const fragment = link ?? view
-    const isSame =
-      location.hash.slice(1) === fragment && historyEntry?.view === view && historyEntry.tab === entry.tab
-    // Entering the same URL again clears the history state, which must then be written again.
-    if (isSame && history.state !== null) return
-    replaceAddress(fragment, entry)
-    lastWriteTime = performance.now()
+    const configFragment = await buildCachedFragment(config)
+    const hasConfigChanged = config !== getWizardState().config
+    if (signal.aborted || isPageUnloading || hasConfigChanged) return
+    const hasWritten = writeUrlIfNeeded(configFragment)
+    if (hasWritten) earliestWriteTime = performance.now() + minWriteIntervalMs
   }
-  const scheduleWrite = (): void => {
-    isLeaving = false
+
+  function scheduleUpdate(): void {
+    // A further change shows that the page was not unloaded after all.
+    isPageUnloading = false
     clearTimeout(timer)
-    const waitMs = Math.max(debounceMs, lastWriteTime + minIntervalMs - performance.now())
-    // Some browsers have no idle callbacks.
-    const writeWhenIdle = (): void =>
-      void (window.requestIdleCallback ?? setTimeout)(() => void writeAddress(), { timeout: minIntervalMs })
-    timer = setTimeout(writeWhenIdle, waitMs)
+    const waitMs = Math.max(debounceMs, earliestWriteTime - performance.now())
+    timer = setTimeout(() => runWhenIdle(() => void updateUrl()), waitMs)
   }
-  document.addEventListener('click', ignoreLinkToCurrentView, { signal })
-  // A reload that has begun opens the earlier address, which would look like somebody else's link after
-  // another write.
-  const markAsLeaving = (): void => {
-    isLeaving = true
+
+  // A reload opens the URL that was current when it began. If we wrote a newer one after that, the reloaded
+  // page would not recognise its URL, and would take it for somebody else's link.
+  function stopWritingDuringUnload(): void {
+    isPageUnloading = true
   }
-  window.addEventListener('beforeunload', markAsLeaving, { signal })
+
+  document.addEventListener('click', ignoreLinkToCurrentRoute, { signal })
+  window.addEventListener('beforeunload', stopWritingDuringUnload, { signal })
   const unsubscribers = [
-    subscribe(scheduleWrite),
-    subscribeToOutputSelection(scheduleWrite),
-    subscribeToNavigation(scheduleWrite),
+    subscribe(scheduleUpdate),
+    subscribeToOutputSelection(scheduleUpdate),
+    subscribeToNavigation(scheduleUpdate),
   ]
-  signal.addEventListener('abort', () => unsubscribers.forEach((stop) => stop()))
-  scheduleWrite()
+  signal.addEventListener('abort', () => unsubscribers.forEach((unsubscribe) => unsubscribe()))
+  scheduleUpdate()
+}
+
+function runWhenIdle(callback: () => void): void {
+  // Some browsers have no idle callbacks.
+  if (typeof window.requestIdleCallback === 'function')
+    window.requestIdleCallback(callback, { timeout: minWriteIntervalMs })
+  else setTimeout(callback)
+}
+
+/**
+ * Encodes the configuration, without the values and comments that could contain a password. Returns null if
+ * it is too large, or if it is the configuration with which the page starts anyway.
+ */
+async function buildConfigFragment(config: Config): Promise<string | null> {
+  // A link that the user has received stays until the first edit, because it is in the history already.
+  const receivedLink = findUneditedLink(config)
+  if (receivedLink) return receivedLink.fragment
+  if (isSameConfig(config, initialConfig)) return null
+  const encoder = await loadLinkEncoder()
+  // The fragment stores only the differences from the constant `defaultConfig`.
+  return encoder?.encodeAddressBarFragment(config, defaultConfig) ?? null
+}
+
+/** Puts the configuration into the URL or, without one, the route. Returns whether anything was written. */
+function writeUrlIfNeeded(configFragment: string | null): boolean {
+  const route = readCurrentAddress()
+  const currentFragment = location.hash.slice(1)
+  // Only a URL that this page has written has a history entry.
+  const currentEntry = readHistoryEntry()
+  const isPastedLinkPending = !currentEntry && isLinkFragment(currentFragment)
+  if (isPastedLinkPending || otherClustersRoutePattern.test(route)) return false
+
+  const newFragment = configFragment ?? route
+  const newEntry = { view: route, tab: getOutputTab() }
+  const isSameEntry = currentEntry?.view === newEntry.view && currentEntry.tab === newEntry.tab
+  // Entering the same URL again clears the history state, which must then be written again.
+  const isUpToDate = currentFragment === newFragment && isSameEntry && history.state !== null
+  if (isUpToDate) return false
+  replaceAddress(newFragment, newEntry)
+  return true
+}
+
+/**
+ * A link to the current route must not add a history entry. The browser would add one, because the URL
+ * contains the configuration instead of the route.
+ */
+function ignoreLinkToCurrentRoute(event: MouseEvent): void {
+  const link = event.target instanceof Element ? event.target.closest('a[href^="#"]') : null
+  const isPlainClick = !event.ctrlKey && !event.metaKey && !event.shiftKey
+  if (!link || !isPlainClick) return
+  if (link.getAttribute('href') === `#${readCurrentAddress()}`) event.preventDefault()
 }

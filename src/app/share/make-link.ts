@@ -5,6 +5,7 @@ import {
   encodeLink,
   type LinkContents,
   findLinkContents,
+  type Path,
 } from '../../core/index.ts'
 import { getWizardState, type WizardState } from '../base/state/store.ts'
 import type { Config } from '../../core/config.ts'
@@ -17,64 +18,76 @@ interface LinkSource {
   readonly view: Pick<WizardState['view'], 'acceptedFindings' | 'valuesYaml'>
 }
 
-/** The sender's options for the link. */
-interface LinkChoices {
+/** What the sender chooses in the Share dialog. */
+interface LinkOptions {
   readonly note: string
-  /** Includes the values file as it is written. */
+  /** Whether the link carries the values file as it is written, with its comments. */
   readonly hasComments: boolean
 }
 
-export const defaultLinkChoices: LinkChoices = { note: '', hasComments: true }
+export const defaultLinkChoices: LinkOptions = { note: '', hasComments: true }
 
-/** Counts the comments that the user wrote, as opposed to those of the starting point. */
-export const countUserComments = ({ text, start }: Config): number =>
-  findSettingComments(text, start.text).length
+/** A link and what a reader finds in it. Its `replacedSecrets` do not include those in the sender's note. */
+export interface LinkPreview extends EncodedLink, LinkContents {}
+
+/** Builds the link, and reads it back to find out what the user must review. */
+export function previewLink(source: LinkSource, options = defaultLinkChoices): LinkPreview {
+  const link = buildLink(source, options)
+  const { note, freeText } = findLinkContents(link.fragment, source.config)
+  // The values file also has comments from the wizard, such as what to fill in. They need no review unless
+  // the user wrote some too.
+  const hasUserComments = countUserComments(source.config) > 0
+  return {
+    ...link,
+    replacedSecrets: link.replacedSecrets.filter(({ path }) => !isSenderNote(path)),
+    note,
+    freeText: hasUserComments ? freeText : freeText.filter(({ path }) => !isComment(path)),
+  }
+}
+
+/** The sender's note is not in the values, so it is reported under the made-up path `note`. */
+function isSenderNote(path: Path): boolean {
+  return path.length === 1 && path[0] === 'note'
+}
+
+/** The comments of the values file are reported under the made-up path `comments`. */
+function isComment(path: Path): boolean {
+  return path[0] === 'comments'
+}
 
 /**
- * A link may be created without comments. Findings that comments accept are therefore also stored as muted
- * rules, with their reasons.
+ * Builds the link to the configuration, without detected secrets and without what was read from the host
+ * cluster. For a running cluster, it also has the running values.
  */
-function addAcceptedAsMutes({ config, view }: LinkSource): Config {
+function buildLink(source: LinkSource, options: LinkOptions): EncodedLink {
+  const config = { ...addAcceptedFindingsToConfig(source), text: source.view.valuesYaml }
+  const noStepOrTab = {}
+  return encodeLink(config, defaultConfig, noStepOrTab, {
+    note: options.note,
+    withComments: options.hasComments,
+  })
+}
+
+/**
+ * A comment in the values file can accept a finding, but a link may leave out the comments. The rules of such
+ * findings are therefore also stored in `mutes`, with their reasons.
+ */
+function addAcceptedFindingsToConfig({ config, view }: LinkSource): Config {
   // A finding that the team accepts has no line in the values file.
   const acceptedInFile = view.acceptedFindings.filter(({ line }) => line !== null)
   if (acceptedInFile.length === 0) return config
-  const mutes = Object.fromEntries(acceptedInFile.map(({ finding, reason }) => [finding.rule, reason]))
-  return { ...config, mutes: { ...mutes, ...config.mutes } }
+  const reasonsByRule = Object.fromEntries(
+    acceptedInFile.map(({ finding, reason }) => [finding.rule, reason]),
+  )
+  return { ...config, mutes: { ...reasonsByRule, ...config.mutes } }
 }
 
-/**
- * Creates the link to the configuration, without detected secrets and without what was read from the host
- * cluster. For a running cluster, it also has the running values.
- */
-function makeLink(state: LinkSource, { note, hasComments } = defaultLinkChoices): EncodedLink {
-  const config = { ...addAcceptedAsMutes(state), text: state.view.valuesYaml }
-  // The link names no step or tab to open.
-  const place = {}
-  return encodeLink(config, defaultConfig, place, { note, withComments: hasComments })
+/** Counts the comments that the user wrote, as opposed to those of the starting point. */
+export function countUserComments({ text: valuesText, start: startingPoint }: Config): number {
+  return findSettingComments(valuesText, startingPoint.text).length
 }
 
 export const buildLinkUrl = (fragment: string): string => `${location.origin}${location.pathname}#${fragment}`
-
-/**
- * A link and what a reader finds in it. `omitted` lists the secrets that were left out, except those in the
- * note.
- */
-export interface LinkPreview extends EncodedLink, LinkContents {}
-
-export function previewLink(state: LinkSource, choices = defaultLinkChoices): LinkPreview {
-  const link = makeLink(state, choices)
-  const omitted = link.replacedSecrets.filter(({ path }) => path.length > 1 || path[0] !== 'note')
-  const { note, freeText } = findLinkContents(link.fragment, state.config)
-  // The values file also has comments from the wizard, such as what to fill in. They need no review unless
-  // the user wrote some too.
-  const hasOwnComments = countUserComments(state.config) > 0
-  return {
-    ...link,
-    replacedSecrets: omitted,
-    note,
-    freeText: freeText.filter(({ path }) => hasOwnComments || path[0] !== 'comments'),
-  }
-}
 
 /**
  * Returns the URL of the link, if it may be copied without review.

@@ -1,4 +1,4 @@
-import { useMemo, useState } from 'react'
+import { useMemo } from 'react'
 import { tracingLimits } from '../../../core/chart/origins/index.ts'
 import type { LineRequest } from '../../../editor/CodePane.tsx'
 import { t } from '../../../i18n/index.ts'
@@ -8,174 +8,204 @@ import { TextPane } from '../TextPane.tsx'
 import { messages } from '../messages.ts'
 import { OriginPanel, OriginPanelFrame } from './OriginPanel.tsx'
 import type { ManifestExplanation, FindingAtLine } from './explain-lines.ts'
-import { listUnfoldedRows, listFoldedRows, type ShownRow } from './fold-lines.ts'
+import type { ShownRow } from './fold-lines.ts'
 import type { ListedObject } from './manifest-objects.ts'
-import { findVisitLines, type ManifestVisit } from './use-visit.ts'
+import { useEditorRows } from './use-editor-rows.ts'
+import type { ExplanationState } from './use-explanation.ts'
+import type { ManifestVisit, PositionLines } from './use-visit.ts'
 
-// Shows the text of the rendered manifests, with a panel that says which setting the selected line comes
-// from. A "line" is a position in the full text; a "row" is one in the editor, where lines from the chart may
-// be folded. `visit` is the current position.
+// Shows the text of the rendered manifests, with a panel that says which setting the current line comes from.
+// Line numbers count in the full text, and row numbers in the editor, where one row may stand for many folded
+// lines. Both start at 1.
 
-/** The inherited props are `marked`, the lines to highlight, and `line`, the current one. */
-interface ManifestLinesProps extends ReturnType<typeof findVisitLines> {
-  readonly objects: readonly ListedObject[]
-  /**
-   * The latest explanation. After an edit, it belongs to the previous `objects` until the new one is
-   * computed.
-   */
-  readonly latest: ManifestExplanation | 'too-large' | null
-  readonly findings: readonly FindingAtLine[]
-  readonly isFolded: boolean
-  readonly visit: ManifestVisit
-  readonly onVisit: (visit: ManifestVisit) => void
-}
-
-export function ManifestLines({
-  objects,
-  latest,
-  findings,
-  isFolded,
-  visit,
-  marked,
-  line,
-  onVisit,
-}: ManifestLinesProps): React.JSX.Element {
-  const latestExplanation = latest === 'too-large' ? null : latest
-  const explanation = latestExplanation?.objects === objects ? latestExplanation : null
-  const [unfoldedState, setUnfoldedState] = useState({ objects, lines: new Set<number>() })
-  // Choose the rows to show. Unfolded lines stay visible while the cursor moves. After an edit, the old text
-  // is shown until the new one is explained and can be folded.
-  const unfoldLines = (lines: readonly number[]): void =>
-    setUnfoldedState({
-      objects,
-      lines: new Set([...(unfoldedState.objects === objects ? unfoldedState.lines : []), ...lines]),
-    })
-  const requestedLines = visit.kind === 'cursor' || !explanation ? null : marked
-  const rowsWithoutFolds = useMemo(() => listUnfoldedRows(objects), [objects])
-  const rows = useMemo(() => {
-    if (!isFolded || !latestExplanation) return rowsWithoutFolds
-    const openedLines = unfoldedState.objects === latestExplanation.objects ? unfoldedState.lines : []
-    return listFoldedRows(
-      latestExplanation,
-      new Set([
-        ...openedLines,
-        ...(requestedLines ?? []),
-        ...findings.map((findingAtLine) => findingAtLine.line),
-      ]),
-    )
-  }, [isFolded, latestExplanation, rowsWithoutFolds, unfoldedState, requestedLines, findings])
-  // Convert the marked lines and the current line to rows.
-  const isOutdated = isFolded && latestExplanation !== explanation
-  const editorProps = useMemo(
-    () => buildEditorProps(rows, explanation, findings),
-    [rows, explanation, findings],
-  )
-  const markedLines = useMemo(
-    () => (isOutdated ? [] : toRowNumbers(rows, marked)),
-    [isOutdated, rows, marked],
-  )
-  const [currentRow] = isOutdated || line === undefined ? [] : toRowNumbers(rows, [line])
-  const reveal = useMemo(
-    (): LineRequest | null =>
-      currentRow === undefined || visit.kind === 'cursor'
-        ? null
-        : { line: currentRow, scrollOnlyAlignment: visit.kind === 'line' ? 'top' : 'middle' },
-    [currentRow, visit],
-  )
-  const moveTo = (rowNumber: number, isClick: boolean): void => {
-    const row = rows[rowNumber - 1]
-    if (!row || isOutdated) return
-    if (isFolded) unfoldLines([...(requestedLines ?? []), ...(isClick ? listFoldedLines(row) : [])])
-    onVisit({ kind: 'cursor', line: row.first })
-  }
-  // The panel below the text explains the current line. Lines and rows start at 1.
-  const renderPanel = (): React.JSX.Element => {
-    const row = rows[(currentRow ?? 0) - 1]
-    const explainedLine = explanation?.lines[(line ?? 0) - 1]
-    if (latest === 'too-large')
-      return (
-        <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>
-      )
-    if (row?.folded)
-      return (
-        <p>
-          <Button
-            variant="link"
-            onClick={() => runKeepingFocus(() => unfoldLines(listFoldedLines(row)))}
-          >{t`Show ${row.folded} lines from the chart`}</Button>
-        </p>
-      )
-    if (!explanation || !(explanation.areDefaultsTraced || explainedLine?.isFromUserValues))
-      return <p aria-busy="true">…</p>
-    if (!explainedLine)
-      return (
-        <p>
-          {visit.kind === 'setting'
-            ? t`This setting does not appear in the manifests yet.`
-            : t`Select a line to see where it comes from.`}
-        </p>
-      )
-    return (
-      <OriginPanel
-        explanation={explanation}
-        line={explainedLine}
-        setting={visit.kind === 'setting' ? visit.setting : undefined}
-        finding={findings.find((findingAtLine) => findingAtLine.line === line)?.finding}
-        onPlace={(setting, place) => onVisit({ kind: 'setting', setting, place })}
-      />
-    )
-  }
-  return (
-    <>
-      <TextPane
-        label={messages.manifests()}
-        {...editorProps}
-        highlightedLines={markedLines}
-        lineRequest={reveal}
-        onCursorMove={moveTo}
-      />
-      <OriginPanelFrame>{renderPanel()}</OriginPanelFrame>
-    </>
-  )
-}
-
-const listFoldedLines = ({ first, folded }: ShownRow): readonly number[] =>
-  Array.from({ length: folded }, (_, offset) => first + offset)
-
-/** Converts line numbers of the manifests to line numbers in the editor, which differ if lines are folded. */
-function toRowNumbers(rows: readonly ShownRow[], lines: readonly number[]): readonly number[] {
-  const lineSet = new Set(lines)
-  return rows.flatMap(({ first }, index) => (lineSet.has(first) ? index + 1 : []))
-}
+/** A constant, so that the rows are not computed again on each render. */
+const noLines: readonly number[] = []
 
 /** A column past the end of a line. The editor limits it to the line's length. */
 const endOfLineColumn = 1000
 
+interface ManifestLinesProps {
+  readonly objects: readonly ListedObject[]
+  readonly explanations: ExplanationState
+  readonly findings: readonly FindingAtLine[]
+  /** Whether lines that come only from the chart are folded. */
+  readonly shouldFold: boolean
+  readonly position: ManifestVisit
+  readonly positionLines: PositionLines
+  readonly onPositionChange: (position: ManifestVisit) => void
+}
+
+export function ManifestLines(props: ManifestLinesProps): React.JSX.Element {
+  const { objects, explanations, findings, shouldFold, position, positionLines, onPositionChange } = props
+  const { upToDate: explanation, lastComputed: lastExplanation } = explanations
+  const shouldRevealPosition = position.kind !== 'cursor' && explanation !== null
+  const revealedLines = shouldRevealPosition ? positionLines.highlightedLines : noLines
+  const { rows, unfoldLines } = useEditorRows({
+    objects,
+    lastExplanation,
+    shouldFold,
+    revealedLines,
+    findings,
+  })
+  const editorContent = useMemo(
+    () => buildEditorContent(rows, explanation, findings),
+    [rows, explanation, findings],
+  )
+  // Folded rows show the text before the last edit until the new text is explained.
+  const areRowsOutdated = shouldFold && lastExplanation !== explanation
+  const { highlightedRows, currentRow, scrollRequest } = usePositionRows(props, { rows, areRowsOutdated })
+
+  function handleCursorMove(rowNumber: number, isClick: boolean): void {
+    const row = rows[rowNumber - 1]
+    if (!row || areRowsOutdated) return
+    if (shouldFold) {
+      // The lines that the last position has revealed stay visible while the cursor moves.
+      const clickedFoldLines = isClick ? listLinesInFold(row) : []
+      unfoldLines([...revealedLines, ...clickedFoldLines])
+    }
+    onPositionChange({ kind: 'cursor', lineNumber: row.first })
+  }
+
+  return (
+    <>
+      <TextPane
+        label={messages.manifests()}
+        {...editorContent}
+        highlightedLines={highlightedRows}
+        lineRequest={scrollRequest}
+        onCursorMove={handleCursorMove}
+      />
+      <OriginPanelFrame>
+        <CurrentRowPanel {...props} row={currentRow} onUnfold={unfoldLines} />
+      </OriginPanelFrame>
+    </>
+  )
+}
+
+interface PositionRows {
+  readonly highlightedRows: readonly number[]
+  readonly currentRow: ShownRow | undefined
+  readonly scrollRequest: LineRequest | null
+}
+
+/** Converts the lines of the current position to rows. Outdated rows have no position. */
+function usePositionRows(
+  { position, positionLines }: ManifestLinesProps,
+  { rows, areRowsOutdated }: { readonly rows: readonly ShownRow[]; readonly areRowsOutdated: boolean },
+): PositionRows {
+  const { highlightedLines, currentLine } = positionLines
+  const highlightedRows = useMemo(
+    () => (areRowsOutdated ? [] : toRowNumbers(rows, highlightedLines)),
+    [areRowsOutdated, rows, highlightedLines],
+  )
+  const hasCurrentLine = !areRowsOutdated && currentLine !== undefined
+  const rowNumber = hasCurrentLine ? toRowNumbers(rows, [currentLine])[0] : undefined
+  const scrollRequest = useMemo((): LineRequest | null => {
+    if (rowNumber === undefined || position.kind === 'cursor') return null
+    return { line: rowNumber, scrollOnlyAlignment: position.kind === 'line' ? 'top' : 'middle' }
+  }, [rowNumber, position])
+  const currentRow = rowNumber === undefined ? undefined : rows[rowNumber - 1]
+  return { highlightedRows, currentRow, scrollRequest }
+}
+
+interface CurrentRowPanelProps extends ManifestLinesProps {
+  readonly row: ShownRow | undefined
+  readonly onUnfold: (lineNumbers: readonly number[]) => void
+}
+
 /**
- * Lines that come from the user's values (`isYours`) get a bar, and findings are underlined from the end of
- * the indentation.
+ * Shows the origin of the current line, a button to unfold the current row, or the reason why there is
+ * nothing to show.
  */
-const buildEditorProps = (
+function CurrentRowPanel(props: CurrentRowPanelProps): React.JSX.Element {
+  const { row, explanations, findings, position, positionLines, onPositionChange, onUnfold } = props
+  if (explanations.areValuesTooLarge) {
+    return (
+      <p>{t`These values are too large to explain their lines. The limit is ${tracingLimits.characters} characters, or ${tracingLimits.settings} settings including the defaults.`}</p>
+    )
+  }
+  if (row && row.folded > 0) {
+    const unfoldRow = (): void => runKeepingFocus(() => onUnfold(listLinesInFold(row)))
+    return (
+      <p>
+        <Button variant="link" onClick={unfoldRow}>{t`Show ${row.folded} lines from the chart`}</Button>
+      </p>
+    )
+  }
+
+  const explanation = explanations.upToDate
+  const { currentLine } = positionLines
+  const explainedLine = currentLine === undefined ? undefined : explanation?.lines[currentLine - 1]
+  // The user's values are traced first, so their lines can be explained before all others.
+  const isOriginKnown = explanation?.areDefaultsTraced || explainedLine?.isFromUserValues
+  if (!explanation || !isOriginKnown) return <p aria-busy="true">…</p>
+
+  const requestedSettingPath = position.kind === 'setting' ? position.settingPath : undefined
+  if (!explainedLine) {
+    return (
+      <p>
+        {requestedSettingPath
+          ? t`This setting does not appear in the manifests yet.`
+          : t`Select a line to see where it comes from.`}
+      </p>
+    )
+  }
+  return (
+    <OriginPanel
+      explanation={explanation}
+      line={explainedLine}
+      requestedSettingPath={requestedSettingPath}
+      finding={findings.find(({ line }) => line === currentLine)?.finding}
+      onGoToLineRun={(settingPath, runIndex) => onPositionChange({ kind: 'setting', settingPath, runIndex })}
+    />
+  )
+}
+
+/** Returns the numbers of the lines that a row hides, which are none unless it is a fold. */
+function listLinesInFold(row: ShownRow): readonly number[] {
+  return Array.from({ length: row.folded }, (_, offset) => row.first + offset)
+}
+
+/** Returns the numbers of the rows that start at one of the lines. */
+function toRowNumbers(rows: readonly ShownRow[], lineNumbers: readonly number[]): readonly number[] {
+  const wantedLineNumbers = new Set(lineNumbers)
+  const rowNumbers: number[] = []
+  for (const [index, row] of rows.entries()) {
+    if (wantedLineNumbers.has(row.first)) rowNumbers.push(index + 1)
+  }
+  return rowNumbers
+}
+
+/**
+ * Builds the text for the editor, with a bar in the margin beside each line that comes from the user's
+ * values.
+ */
+function buildEditorContent(
   rows: readonly ShownRow[],
   explanation: ManifestExplanation | null,
   findings: readonly FindingAtLine[],
-) => ({
-  text: rows.map(({ text }) => `${text}\n`).join(''),
-  lineNumbers: rows.map(({ first, folded }) => (folded ? null : first)),
-  marginBarLines: toRowNumbers(
-    rows,
-    explanation?.lines
-      .filter(({ isFromUserValues }) => isFromUserValues)
-      .map(({ number: lineNumber }) => lineNumber) ?? [],
-  ),
-  markers: findings.flatMap(({ finding: { severity, message }, line }) =>
-    toRowNumbers(rows, [line]).map((row) => ({
-      severity,
-      message,
-      startLine: row,
-      endLine: row,
-      startColumn: (rows[row - 1]?.text.search(/\S/) ?? 0) + 1,
+) {
+  const userValueLines = explanation?.lines.filter(({ isFromUserValues }) => isFromUserValues) ?? []
+  const userValueLineNumbers = userValueLines.map((line) => line.number)
+  return {
+    text: rows.map(({ text }) => `${text}\n`).join(''),
+    lineNumbers: rows.map((row) => (row.folded > 0 ? null : row.first)),
+    marginBarLines: toRowNumbers(rows, userValueLineNumbers),
+    markers: findings.flatMap((findingAtLine) => buildFindingMarkers(rows, findingAtLine)),
+  }
+}
+
+/** Underlines the row of a finding, without its indentation. */
+function buildFindingMarkers(rows: readonly ShownRow[], { finding, line }: FindingAtLine) {
+  return toRowNumbers(rows, [line]).map((rowNumber) => {
+    const indentWidth = rows[rowNumber - 1]?.text.search(/\S/) ?? 0
+    return {
+      severity: finding.severity,
+      message: finding.message,
+      startLine: rowNumber,
+      endLine: rowNumber,
+      startColumn: indentWidth + 1,
       endColumn: endOfLineColumn,
-    })),
-  ),
-})
+    }
+  })
+}

@@ -7,9 +7,8 @@ import {
   type DerivedView,
 } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { Button, IconButton } from '../../../ui/Button.tsx'
+import { Button } from '../../../ui/Button.tsx'
 import { SegmentedControl } from '../../../ui/SegmentedControl.tsx'
-import { Combobox } from '../../../ui/Combobox.tsx'
 import { RichText } from '../../../ui/Text.tsx'
 import { runKeepingFocus } from '../../base/components/keep-focus.ts'
 import { openDialog } from '../../base/state/open-dialog.ts'
@@ -17,108 +16,87 @@ import { useWizard } from '../../base/state/store.ts'
 import { useCopyableText } from '../FileActions.tsx'
 import { ManifestLines } from './ManifestLines.tsx'
 import { Outline } from './Outline.tsx'
-import { placeFindingsAtLines } from './explain-lines.ts'
+import { type FindingAtLine, placeFindingsAtLines } from './explain-lines.ts'
 import { findManifestChanges, type ManifestChange } from './manifest-changes.ts'
 import { findKindLine, type ListedObject, listObjects } from './manifest-objects.ts'
+import { ChangeStepper, ObjectCombobox } from './ManifestNavigation.tsx'
 import styles from './ManifestsPane.module.css'
 import { messages } from '../messages.ts'
 import { useShownMemberState } from '../../base/state/shown-cluster.ts'
 import { ClusterChoice } from '../../base/components/ClusterChoice.tsx'
-import { groupObjects } from './object-words.ts'
-import { useExplanation } from './use-explanation.ts'
-import { findVisitLines, type ManifestVisit, useManifestVisit } from './use-visit.ts'
+import { type ExplanationState, useExplanation } from './use-explanation.ts'
+import { findVisitLines, useManifestVisit } from './use-visit.ts'
 
-// The output tab "Manifests": the Kubernetes objects that Helm would create, and the settings that their
-// lines come from. It opens at the control plane, and follows the form. A `visit` is the current position in
-// the text.
+// The output tab "Manifests". It shows the Kubernetes objects that Helm would create, and the settings that
+// their lines come from. It opens at the control plane, and follows the form.
 
-const marks = {
-  link: (words: string) => (
-    <Button variant="link" size="small" onClick={() => openDialog({ name: 'host' })}>
-      {words}
-    </Button>
-  ),
-}
+/** The tab shows a list of the objects, all their lines, or only the lines from the user's values. */
+type ViewMode = 'objects' | 'all' | 'yours'
+
+/** Matches a Kubernetes version without a patch number, such as `1.35`. */
+const versionWithoutPatchPattern = /^v?\d+\.\d+$/
 
 export default function ManifestsPane(): React.JSX.Element {
-  // If the config describes several virtual clusters, the `first` is shown until the user selects one.
-  const { manifests, helmRejections, findings } = useShownMemberState('first-member', (state) => state.view)
-  const previousManifests = useShownMemberState('first-member', (state) => state.viewBeforeEdit?.manifests)
-  const objects = useMemo(() => listObjects(manifests), [manifests])
-  const previousObjects = useMemo(() => listObjects(previousManifests ?? []), [previousManifests])
-  const changes = useMemo(
-    () => (previousObjects.length > 0 ? findManifestChanges(previousObjects, objects) : []),
-    [previousObjects, objects],
+  // If the config describes several virtual clusters, the first one is shown until the user selects another.
+  const view = useShownMemberState('first-member', (state) => state.view)
+  const { objects, objectsBeforeEdit, changes } = useObjectsAndChanges(view)
+  const explanations = useExplanation(objects)
+  const explanation = explanations.upToDate
+  const findings = useFindingsAtLines(view, explanations)
+  const [position, setPosition] = useManifestVisit(objects, changes)
+  const positionLines = useMemo(
+    () => findVisitLines(position, changes, explanation),
+    [position, changes, explanation],
   )
-  // The explanation maps lines to settings. It is computed in the background, so the latest may be for
-  // earlier objects.
-  const latest = useExplanation(objects)
-  const explanation = latest !== 'too-large' && latest?.objects === objects ? latest : null
-  const findingsAtLine = useMemo(
-    () => (explanation?.areDefaultsTraced ? placeFindingsAtLines(explanation, findings) : []),
-    [explanation, findings],
-  )
-  const [visit, setVisit] = useManifestVisit(objects, changes)
-  const { marked, line } = useMemo(
-    () => findVisitLines(visit, changes, explanation),
-    [visit, changes, explanation],
-  )
-  // `objects` shows the outline, `all` every line, and `yours` only the lines from the user's values.
-  const [mode, setMode] = useState('all')
-  const goToLine = (target: number): void => {
-    if (mode === 'objects') runKeepingFocus(() => setMode('all'))
-    setVisit({ kind: 'line', line: target })
+  const [viewMode, setViewMode] = useState<ViewMode>('all')
+  useCopyableManifests(view)
+  if (view.helmRejections.length > 0) return <RejectionNotice helmRejections={view.helmRejections} />
+
+  function goToLine(lineNumber: number): void {
+    if (viewMode === 'objects') runKeepingFocus(() => setViewMode('all'))
+    setPosition({ kind: 'line', lineNumber })
   }
-  useCopyableText(
-    useMemo(() => (manifests.length === 0 ? null : () => dumpManifests(manifests)), [manifests]),
-  )
-  if (helmRejections.length > 0) return <RejectionNotice helmRejections={helmRejections} />
+
+  function changeViewMode(newMode: ViewMode): void {
+    setViewMode(newMode)
+    // The editor does not scroll to a `cursor` position, but the new view must show that line.
+    if (position.kind === 'cursor') setPosition({ kind: 'line', lineNumber: position.lineNumber })
+  }
+
   return (
     <>
       <div className={styles['bar']}>
         <ClusterChoice until="first-member" />
-        <ObjectList
+        <ObjectCombobox
           objects={objects}
-          shown={mode === 'objects' ? undefined : objects.findLast((object) => object.line <= (line ?? 0))}
+          currentObject={
+            viewMode === 'objects' ? undefined : findObjectAtLine(objects, positionLines.currentLine)
+          }
           changes={changes}
-          onSelect={(object) => object && goToLine(findKindLine(object))}
+          onSelect={(object) => goToLine(findKindLine(object))}
         />
-        <SegmentedControl
-          name="manifest-view"
-          label={t`Show`}
-          options={[
-            { value: 'objects', label: t`Objects` },
-            { value: 'all', label: t`All lines` },
-            { value: 'yours', label: t`From your values` },
-          ]}
-          value={mode}
-          onChange={(next) => {
-            setMode(next)
-            if (visit.kind === 'cursor') setVisit({ ...visit, kind: 'line' })
-          }}
-        />
-        <UnseenChartNote />
+        <ViewModeControl viewMode={viewMode} onChange={changeViewMode} />
+        <UnverifiedChartNote />
       </div>
-      {mode === 'objects' ? (
+      {viewMode === 'objects' ? (
         <Outline
           objects={objects}
-          before={previousObjects}
+          objectsBeforeEdit={objectsBeforeEdit}
           explanation={explanation}
-          findings={findingsAtLine}
-          onLine={goToLine}
+          findings={findings}
+          onGoToLine={goToLine}
         />
       ) : (
         <div className={styles['body']}>
-          <LastChanges changes={changes} visit={visit} onVisit={setVisit} />
+          <ChangeStepper changes={changes} position={position} onPositionChange={setPosition} />
           <ManifestLines
             objects={objects}
-            latest={latest}
-            findings={findingsAtLine}
-            isFolded={mode === 'yours'}
-            visit={visit}
-            marked={marked}
-            line={line}
-            onVisit={setVisit}
+            explanations={explanations}
+            findings={findings}
+            shouldFold={viewMode === 'yours'}
+            position={position}
+            positionLines={positionLines}
+            onPositionChange={setPosition}
           />
           <KubeVersionNote />
         </div>
@@ -127,119 +105,117 @@ export default function ManifestsPane(): React.JSX.Element {
   )
 }
 
-interface LastChangesProps {
-  readonly changes: readonly ManifestChange[]
-  readonly visit: ManifestVisit
-  readonly onVisit: (visit: ManifestVisit) => void
-}
-
-/**
- * Describes a change that the last edit made to the manifests, with buttons for the previous and the next
- * change.
- */
-function LastChanges({ changes, visit, onVisit }: LastChangesProps): React.JSX.Element {
-  const index = visit.kind === 'change' ? visit.index : 0
-  const change = changes[index]
-  const move = (step: number): void =>
-    onVisit({
-      kind: 'change',
-      index: visit.kind === 'change' ? (index + step + changes.length) % changes.length : 0,
-    })
-  return (
-    <div className={styles['changes']}>
-      <output className={styles['change']} title={change && `${change.place}\n${change.words}`}>
-        {change ? (
-          <>
-            <b>{change.place}</b> <span>{change.words}</span>
-          </>
-        ) : (
-          t`Select a line to see where it comes from.`
-        )}
-      </output>
-      {changes.length > 1 && (
-        <>
-          <IconButton icon="arrow-left" label={messages.previousChange()} onClick={() => move(-1)} />
-          <small>{`${index + 1}/${changes.length}`}</small>
-          <IconButton icon="arrow-right" label={messages.nextChange()} onClick={() => move(1)} />
-        </>
-      )}
-    </div>
-  )
-}
-
-interface ObjectListProps {
+interface ObjectsAndChanges {
   readonly objects: readonly ListedObject[]
-  readonly shown: ListedObject | undefined
+  /** This is empty until the first edit. */
+  readonly objectsBeforeEdit: readonly ListedObject[]
   readonly changes: readonly ManifestChange[]
-  readonly onSelect: (object: ListedObject | undefined) => void
 }
 
-const formatObjectTitle = ({ kind, name }: ListedObject): string => `${kind} ${name}`
+/** Lists the rendered objects, and compares them with those before the last edit. */
+function useObjectsAndChanges({ manifests }: DerivedView): ObjectsAndChanges {
+  const manifestsBeforeEdit = useShownMemberState('first-member', (state) => state.viewBeforeEdit?.manifests)
+  const objects = useMemo(() => listObjects(manifests), [manifests])
+  const objectsBeforeEdit = useMemo(() => listObjects(manifestsBeforeEdit ?? []), [manifestsBeforeEdit])
+  const changes = useMemo(
+    () => (objectsBeforeEdit.length > 0 ? findManifestChanges(objectsBeforeEdit, objects) : []),
+    [objectsBeforeEdit, objects],
+  )
+  return { objects, objectsBeforeEdit, changes }
+}
 
-/** A combobox that shows the current object and jumps to another. */
-function ObjectList({ objects, shown, changes, onSelect }: ObjectListProps): React.JSX.Element {
-  const [searchText, setSearchText] = useState('')
-  const words = searchText.toLowerCase().split(' ')
-  const changedIds = new Set(changes.map(({ object }) => object))
-  const options = groupObjects(objects)
-    .filter((object) => words.every((word) => formatObjectTitle(object).toLowerCase().includes(word)))
-    .map(({ id, kind, name, group }) => ({
-      id,
-      group,
-      isSelected: id === shown?.id,
-      content: (
-        <>
-          <span>{kind}</span> <span className={styles['name']}>{name}</span>{' '}
-          {changedIds.has(id) && <mark className={styles['changed']}>{messages.changed()}</mark>}
-        </>
-      ),
-    }))
+/** Returns no findings until the origins of all lines are known. */
+function useFindingsAtLines(
+  { findings }: DerivedView,
+  { upToDate: explanation }: ExplanationState,
+): readonly FindingAtLine[] {
+  return useMemo(
+    () => (explanation?.areDefaultsTraced ? placeFindingsAtLines(explanation, findings) : []),
+    [explanation, findings],
+  )
+}
+
+/** Offers the YAML of the manifests for copying, if there are any. */
+function useCopyableManifests({ manifests }: DerivedView): void {
+  const getYaml = useMemo(() => {
+    if (manifests.length === 0) return null
+    return () => dumpManifests(manifests)
+  }, [manifests])
+  useCopyableText(getYaml)
+}
+
+function findObjectAtLine(
+  objects: readonly ListedObject[],
+  lineNumber: number | undefined,
+): ListedObject | undefined {
+  if (lineNumber === undefined) return undefined
+  return objects.findLast((object) => object.line <= lineNumber)
+}
+
+interface ViewModeControlProps {
+  readonly viewMode: ViewMode
+  readonly onChange: (viewMode: ViewMode) => void
+}
+
+function ViewModeControl({ viewMode, onChange }: ViewModeControlProps): React.JSX.Element {
   return (
-    <div className={styles['chooser']}>
-      <Combobox
-        aria-label={messages.goToObject()}
-        listLabel={messages.objects(objects.length)}
-        placeholder={shown ? formatObjectTitle(shown) : messages.objects(objects.length)}
-        value={searchText}
-        options={options}
-        isClosed
-        onChange={setSearchText}
-        onBlur={() => setSearchText('')}
-        onSelect={(id) => {
-          setSearchText('')
-          onSelect(objects.find((object) => object.id === id))
-        }}
-      />
-    </div>
+    <SegmentedControl
+      name="manifest-view"
+      label={t`Show`}
+      options={[
+        { value: 'objects', label: t`Objects` },
+        { value: 'all', label: t`All lines` },
+        { value: 'yours', label: t`From your values` },
+      ]}
+      value={viewMode}
+      onChange={(value) => onChange(value as ViewMode)}
+    />
   )
 }
 
 /**
- * Whether the chart derives image tags from the host version, which Helm 4 no longer completes (`1.35` to
- * `1.35.0`).
- */
-const differsInHelm4 = (chart: string, version: string): boolean =>
-  isAtLeast(chart, '0.21') && !isAtLeast(chart, '0.25') && /^v?\d+\.\d+$/.test(version)
-
-/**
- * Shows for which host version the objects were rendered. Renders nothing if the user specified an exact one.
+ * Says which Kubernetes version of the host was assumed, and warns if Helm 4 would render other image tags.
  */
 function KubeVersionNote(): React.JSX.Element | null {
-  const statedVersion = useWizard((state) => state.config.cluster.kubeVersion)
-  const hasHelmDifference = useWizard(({ catalog }) =>
-    differsInHelm4(catalog.minor, statedVersion ?? defaultKubeVersion),
-  )
-  if (statedVersion && !hasHelmDifference) return null
+  const userKubeVersion = useWizard((state) => state.config.cluster.kubeVersion)
+  const kubeVersion = userKubeVersion ?? defaultKubeVersion
+  const differsInHelm4 = useWizard(({ catalog }) => hasOtherTagsInHelm4(catalog.minor, kubeVersion))
+  if (userKubeVersion && !differsInHelm4) return null
   return (
     <p className={styles['assumed']}>
-      {!statedVersion && <RichText text={messages.assumedKubeVersion(defaultKubeVersion)} marks={marks} />}{' '}
-      {hasHelmDifference && messages.twoParts(statedVersion ?? defaultKubeVersion)}
+      {!userKubeVersion && (
+        <RichText
+          text={messages.assumedKubeVersion(defaultKubeVersion)}
+          marks={{ link: renderHostDialogLink }}
+        />
+      )}{' '}
+      {differsInHelm4 && messages.twoParts(kubeVersion)}
     </p>
   )
 }
 
-/** Says that the manifests are not exact, if we have not seen the chart of this release. */
-function UnseenChartNote(): React.JSX.Element | null {
+/**
+ * Charts 0.21 to 0.24 derive image tags from the Kubernetes version of the host. Helm 3 turns `1.35` into
+ * `1.35.0` before the chart sees it, but Helm 4 does not.
+ */
+function hasOtherTagsInHelm4(chartMinor: string, kubeVersion: string): boolean {
+  const derivesTagsFromHost = isAtLeast(chartMinor, '0.21') && !isAtLeast(chartMinor, '0.25')
+  return derivesTagsFromHost && versionWithoutPatchPattern.test(kubeVersion)
+}
+
+function renderHostDialogLink(linkText: string): React.JSX.Element {
+  return (
+    <Button variant="link" size="small" onClick={() => openDialog({ name: 'host' })}>
+      {linkText}
+    </Button>
+  )
+}
+
+/**
+ * Warns that the manifests may not be exact, if the authors of the wizard have not seen this version of the
+ * chart.
+ */
+function UnverifiedChartNote(): React.JSX.Element | null {
   const catalog = useWizard((state) => state.catalog)
   if (hasSeenChart(catalog)) return null
   return (

@@ -29,36 +29,23 @@ import {
 import { describeObjectPurpose } from './object-words.ts'
 import styles from './OriginPanel.module.css'
 
-// The panel below the manifests that says where the selected line comes from. An "origin" is a setting that
-// decides the line. Its `role` says how: it supplies the value, makes the lines appear or stay away, or
-// extends a block. The `path` of a line starts with the index of its object, so `['3', 'kind']` is the `kind`
-// line of an object, and a path of length 1 is the whole object.
+// The panel below the manifests that says where the selected line comes from. It names the line's origins,
+// which are the settings that decide it, or else the template of the chart.
 
-/** Returns the title of a setting in the form, or that of the nearest list or map around it. */
-export function formatOriginTitle(setting: Path): string {
-  for (let length = setting.length; length > 0; length--) {
-    const title = findTranslatedSettingTitle(setting.slice(0, length))
-    if (title === undefined) continue
-    // Add the innermost key below that title, other than a list index or `enabled`.
-    const innerKey = setting.slice(length).findLast((key) => !/^(?:\d+|enabled)$/.test(key))
-    return withComponentPrefix([title, innerKey].filter(Boolean).join(' › '), setting)
-  }
-  // Without a title, the last two keys name the setting.
-  return formatPath(setting.slice(-2))
-}
+/** Matches the keys that add nothing to a title: a list index such as `0`, and `enabled`. */
+const uninformativeKeyPattern = /^(?:\d+|enabled)$/
 
-/** A value as short text; null for lists, maps and multi-line strings. */
-function formatShortValue(value: Json | undefined): string | null {
-  if (value === undefined || isEmptyValue(value)) return t`not set`
-  return typeof value === 'object' || String(value).includes('\n') ? null : formatSettingValue(value)
-}
+/** A setting without a title is named by this many keys from the end of its path. */
+const untitledKeyCount = 2
 
-/** Whether a value is the user's, and which default it replaces. */
-function describeSource(userValue: Json | undefined, chartDefault: Json | undefined): string {
-  if (userValue === undefined) return t`the chart’s default`
-  const defaultText =
-    chartDefault === undefined || isEmptyValue(chartDefault) ? null : formatShortValue(chartDefault)
-  return defaultText ? t`the chart’s default is ${defaultText}` : t`from your values`
+interface OriginPanelProps {
+  readonly explanation: ManifestExplanation
+  readonly line: ExplainedLine
+  /** The setting whose lines the user asked to see, if any. */
+  readonly requestedSettingPath: Path | undefined
+  readonly finding: Finding | undefined
+  /** Jumps to one of the runs of consecutive lines that a setting decides. */
+  readonly onGoToLineRun: (settingPath: Path, runIndex: number) => void
 }
 
 /** The frame of the panel. Its height does not depend on the content. */
@@ -68,120 +55,192 @@ export const OriginPanelFrame = ({ children }: React.PropsWithChildren): React.J
   </section>
 )
 
-function describeOriginRole(line: ExplainedLine, { role, manifestPath }: SettingTrace): string {
-  if (findConfigYamlSetting(line))
-    return t`vCluster reads this file at startup. It contains your values and the chart defaults.`
-  if (role === 'absence') return t`With another value, the chart would add lines to this object.`
-  if (role === 'extension') return t`The chart writes this block, and this setting adds to it.`
-  if (role === 'presence')
-    return manifestPath.length === 1
-      ? t`This setting makes the chart create this object.`
-      : t`This setting makes the chart add these lines.`
-  return line.path[1] === 'kind' ? describeObjectPurpose(line.object) : ''
-}
-
-/**
- * The remark for a line that no single setting decides. The configuration and its checksum get their own, as
- * every setting changes them.
- */
-function describeChartLine({ object, path }: ExplainedLine): string {
-  if (path.at(-1) === 'vClusterConfigHash')
-    return t`A checksum of the configuration, so that the pods restart when a value changes.`
-  return path.length === 1 || path[1] === 'kind' || object.isConfiguration
-    ? describeObjectPurpose(object)
-    : t`We found no setting that changes this line.`
-}
-
-interface OriginPanelProps {
-  readonly explanation: ManifestExplanation
-  readonly line: ExplainedLine
-  /** The setting whose lines are shown, if the user came from one. */
-  readonly setting: Path | undefined
-  readonly finding: Finding | undefined
-  /**
-   * Jumps to a run of lines that the setting decides. `place` is an index into the result of
-   * `findSettingLines`.
-   */
-  readonly onPlace: (setting: Path, place: number) => void
-}
-
-/**
- * The settings to name for a line: the one that was asked for, its origins, or else those that extend its
- * block.
- */
-function listOriginsToShow({
-  explanation: { traces },
-  line,
-  setting,
-}: OriginPanelProps): readonly SettingTrace[] {
-  const isRequested = (trace: SettingTrace): boolean =>
-    setting !== undefined && isPathPrefix(setting, trace.settingPath)
-  if (setting && !line.origins.some(isRequested))
-    return [{ settingPath: setting, manifestPath: line.path, role: 'absence', source: 'unset' }]
-  if (line.origins.length > 0)
-    return line.origins.toSorted((a, b) => Number(isRequested(b)) - Number(isRequested(a)))
-  return traces.filter(
-    ({ role, manifestPath }) => role === 'extension' && isSameJson(manifestPath, line.path),
-  )
-}
-
+/** Shows one origin of the line at a time, with a button to step to the next one. */
 export function OriginPanel(props: OriginPanelProps): React.JSX.Element {
-  const { explanation, line, finding, onPlace } = props
-  const { effective, minimalOverrides } = useShownMemberState('first-member', ({ view }) => view)
-  const defaults = useWizard(({ config, catalog }) => getCatalogToInstall(config, catalog).defaults)
-  // A line may have several origins, which the user steps through. Another line starts at the first again.
-  const [selection, setSelection] = useState({ line, index: 0 })
+  const { line, requestedSettingPath, finding } = props
+  const [selection, setSelection] = useState({ line, originIndex: 0 })
   const origins = listOriginsToShow(props)
-  const index = selection.line === line ? selection.index % origins.length : 0
-  const origin = origins[index]
-  const warning = finding && (
-    <VerdictLine tone={finding.severity === 'error' ? 'error' : 'warning'}>{finding.title}</VerdictLine>
-  )
-  if (!origin)
-    return (
-      <>
-        <p>
-          <b>{t`From the chart`}</b>
-        </p>
-        <p>
-          <code>{line.object.source}</code>
-        </p>
-        <p className={styles['remark']}>{warning ?? describeChartLine(line)}</p>
-      </>
-    )
-  const { settingPath } = origin
-  const value = formatShortValue(getAtPath(effective, settingPath))
-  const source = describeSource(getAtPath(minimalOverrides, settingPath), getAtPath(defaults, settingPath))
-  // The places are the runs of lines that the setting decides.
-  const followedSetting = index === 0 ? (props.setting ?? settingPath) : settingPath
-  const places = findSettingLines(explanation, followedSetting)
-  const place = places.findIndex((lines) => lines.includes(line.number))
+  // When the user moves to another line, its first origin is shown.
+  const originIndex = selection.line === line ? selection.originIndex % origins.length : 0
+  const origin = origins[originIndex]
+  if (!origin) return <ChartTemplateOrigin line={line} finding={finding} />
+
+  // The first origin is the requested setting or a part of it. The user then steps through the lines of the
+  // whole requested setting.
+  const isRequestedOrigin = originIndex === 0 && requestedSettingPath !== undefined
+  const steppedSettingPath = isRequestedOrigin ? requestedSettingPath : origin.settingPath
   return (
     <>
+      <SettingHeadline settingPath={origin.settingPath} />
       <p>
-        <span>
-          <b>{[formatOriginTitle(settingPath), value].filter(Boolean).join(': ')}</b> ({source})
-        </span>
-        <Button variant="link" onClick={() => openField(settingPath)}>{t`Change`}</Button>
-      </p>
-      <p>
-        <code className={styles['path']} title={formatPath(settingPath)}>
-          <bdi>{formatPath(settingPath)}</bdi>
+        <code className={styles['path']} title={formatPath(origin.settingPath)}>
+          <bdi>{formatPath(origin.settingPath)}</bdi>
         </code>
-        {places.length > 1 && place >= 0 && (
-          <Button variant="link" onClick={() => onPlace(followedSetting, (place + 1) % places.length)}>
-            {t`${place + 1} of ${places.length} places`} ›
-          </Button>
-        )}
+        <NextLineRunButton {...props} settingPath={steppedSettingPath} />
       </p>
       <p className={styles['remark']}>
-        <span>{warning ?? describeOriginRole(line, origin)}</span>
+        <span>{finding ? <FindingTitle finding={finding} /> : describeOriginRole(line, origin)}</span>
         {origins.length > 1 && (
-          <Button variant="link" onClick={() => setSelection({ line, index: index + 1 })}>
-            {t`${index + 1} of ${origins.length} settings`} ›
+          <Button variant="link" onClick={() => setSelection({ line, originIndex: originIndex + 1 })}>
+            {t`${originIndex + 1} of ${origins.length} settings`} ›
           </Button>
         )}
       </p>
     </>
   )
+}
+
+/**
+ * Lists the origins of a line, with the requested setting first. For a line without origins, it lists the
+ * settings that would add to its block.
+ */
+function listOriginsToShow({
+  explanation,
+  line,
+  requestedSettingPath,
+}: OriginPanelProps): readonly SettingTrace[] {
+  const isRequested = (origin: SettingTrace): boolean =>
+    requestedSettingPath !== undefined && isPathPrefix(requestedSettingPath, origin.settingPath)
+  if (requestedSettingPath && !line.origins.some(isRequested)) {
+    // The requested setting does not decide this line. Make up an origin which says that another value would
+    // add lines here.
+    return [{ settingPath: requestedSettingPath, manifestPath: line.path, role: 'absence', source: 'unset' }]
+  }
+  if (line.origins.length > 0) {
+    return [...line.origins.filter(isRequested), ...line.origins.filter((origin) => !isRequested(origin))]
+  }
+  return explanation.traces.filter(
+    ({ role, manifestPath }) => role === 'extension' && isSameJson(manifestPath, line.path),
+  )
+}
+
+/** Names the template of a line that no single setting decides. */
+function ChartTemplateOrigin({
+  line,
+  finding,
+}: Pick<OriginPanelProps, 'line' | 'finding'>): React.JSX.Element {
+  const templatePath = line.object.source
+  return (
+    <>
+      <p>
+        <b>{t`From the chart`}</b>
+      </p>
+      <p>
+        <code>{templatePath}</code>
+      </p>
+      <p className={styles['remark']}>
+        {finding ? <FindingTitle finding={finding} /> : describeChartLine(line)}
+      </p>
+    </>
+  )
+}
+
+/** Shows the title and the value of a setting, with a button that opens its field. */
+function SettingHeadline({ settingPath }: { readonly settingPath: Path }): React.JSX.Element {
+  const { effective, minimalOverrides } = useShownMemberState('first-member', ({ view }) => view)
+  const defaults = useWizard(({ config, catalog }) => getCatalogToInstall(config, catalog).defaults)
+  const valueText = formatShortValue(getAtPath(effective, settingPath))
+  const titleAndValue = [formatOriginTitle(settingPath), valueText].filter(Boolean).join(': ')
+  const defaultNote = describeRelationToDefault(
+    getAtPath(minimalOverrides, settingPath),
+    getAtPath(defaults, settingPath),
+  )
+  return (
+    <p>
+      <span>
+        <b>{titleAndValue}</b> ({defaultNote})
+      </span>
+      <Button variant="link" onClick={() => openField(settingPath)}>{t`Change`}</Button>
+    </p>
+  )
+}
+
+/** If a setting decides lines in several parts of the manifests, this button jumps to the next part. */
+function NextLineRunButton({
+  explanation,
+  line,
+  settingPath,
+  onGoToLineRun,
+}: OriginPanelProps & { readonly settingPath: Path }): React.JSX.Element | null {
+  const lineRuns = findSettingLines(explanation, settingPath)
+  const runIndex = lineRuns.findIndex((lineNumbers) => lineNumbers.includes(line.number))
+  if (lineRuns.length <= 1 || runIndex < 0) return null
+  const nextRunIndex = (runIndex + 1) % lineRuns.length
+  return (
+    <Button variant="link" onClick={() => onGoToLineRun(settingPath, nextRunIndex)}>
+      {t`${runIndex + 1} of ${lineRuns.length} places`} ›
+    </Button>
+  )
+}
+
+export function FindingTitle({ finding }: { readonly finding: Finding }): React.JSX.Element {
+  return <VerdictLine tone={finding.severity === 'error' ? 'error' : 'warning'}>{finding.title}</VerdictLine>
+}
+
+/**
+ * Returns the title that a setting has in the form. A setting without one gets the title of the nearest list
+ * or map around it, followed by its own key: `Labels › team`.
+ */
+export function formatOriginTitle(settingPath: Path): string {
+  for (let length = settingPath.length; length > 0; length--) {
+    const title = findTranslatedSettingTitle(settingPath.slice(0, length))
+    if (title === undefined) continue
+    const keysBelowTitle = settingPath.slice(length)
+    const innerKey = keysBelowTitle.findLast((key) => !uninformativeKeyPattern.test(key))
+    return withComponentPrefix([title, innerKey].filter(Boolean).join(' › '), settingPath)
+  }
+  return formatPath(settingPath.slice(-untitledKeyCount))
+}
+
+/** Returns null for values that are too long for the panel: lists, maps and multi-line strings. */
+function formatShortValue(value: Json | undefined): string | null {
+  if (value === undefined || isEmptyValue(value)) return t`not set`
+  const isTooLong = typeof value === 'object' || String(value).includes('\n')
+  return isTooLong ? null : formatSettingValue(value)
+}
+
+/** Says whether a value is the chart's default, or which default it replaces. */
+function describeRelationToDefault(userValue: Json | undefined, chartDefault: Json | undefined): string {
+  if (userValue === undefined) return t`the chart’s default`
+  const hasDefault = chartDefault !== undefined && !isEmptyValue(chartDefault)
+  const defaultText = hasDefault ? formatShortValue(chartDefault) : null
+  return defaultText ? t`the chart’s default is ${defaultText}` : t`from your values`
+}
+
+/** Says how a setting affects a line. A setting that simply supplies the value needs no remark. */
+function describeOriginRole(line: ExplainedLine, { role, manifestPath }: SettingTrace): string {
+  const isInConfigYaml = findConfigYamlSetting(line) !== null
+  if (isInConfigYaml)
+    return t`vCluster reads this file at startup. It contains your values and the chart defaults.`
+  if (role === 'absence') return t`With another value, the chart would add lines to this object.`
+  if (role === 'extension') return t`The chart writes this block, and this setting adds to it.`
+  if (role === 'presence') {
+    return isWholeObject(manifestPath)
+      ? t`This setting makes the chart create this object.`
+      : t`This setting makes the chart add these lines.`
+  }
+  return isKindLine(line) ? describeObjectPurpose(line.object) : ''
+}
+
+/**
+ * Returns the remark for a line that no single setting decides. Every setting changes the configuration
+ * Secret and its checksum, so those lines say what they are for.
+ */
+function describeChartLine(line: ExplainedLine): string {
+  if (line.path.at(-1) === 'vClusterConfigHash') {
+    return t`A checksum of the configuration, so that the pods restart when a value changes.`
+  }
+  const standsForObject = isWholeObject(line.path) || isKindLine(line)
+  if (standsForObject || line.object.isConfiguration) return describeObjectPurpose(line.object)
+  return t`We found no setting that changes this line.`
+}
+
+/** A path in the manifests starts with the index of its object, so `['3']` is a whole object. */
+function isWholeObject(manifestPath: Path): boolean {
+  return manifestPath.length === 1
+}
+
+function isKindLine(line: ExplainedLine): boolean {
+  const [_objectIndex, topLevelField] = line.path
+  return topLevelField === 'kind'
 }

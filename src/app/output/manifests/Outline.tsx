@@ -1,70 +1,48 @@
 import { Fragment } from 'react'
 import { getAtPath, groupItems, asList, listHostPermissions } from '../../../core/index.ts'
 import { t } from '../../../i18n/index.ts'
-import { VerdictLine } from '../../../ui/Panel.tsx'
 import { useWizard } from '../../base/state/store.ts'
 import { describePermissions } from '../../base/text/permission-words.ts'
-import { formatOriginTitle } from './OriginPanel.tsx'
-import type { ManifestExplanation, FindingAtLine } from './explain-lines.ts'
+import { FindingTitle, formatOriginTitle } from './OriginPanel.tsx'
+import type { ExplainedLine, ManifestExplanation, FindingAtLine } from './explain-lines.ts'
 import { findKindLine, type ListedObject } from './manifest-objects.ts'
 import { groupObjects, describeObjectPurpose } from './object-words.ts'
 import styles from './Outline.module.css'
 
-// The view "Objects" of the Manifests tab. It lists the rendered objects, what each is for, and what the last
-// edit did to it.
+// The outline of the manifests, which the Manifests tab offers under the label "Objects". It lists the
+// rendered objects, what each is for, and what the last edit did to it.
 
 interface OutlineProps {
   readonly objects: readonly ListedObject[]
-  /** The objects before the last edit; empty if there was none. */
-  readonly before: readonly ListedObject[]
+  /** This is empty until the first edit. */
+  readonly objectsBeforeEdit: readonly ListedObject[]
+  /** Says which settings each line comes from; null while that is being computed. */
   readonly explanation: ManifestExplanation | null
   readonly findings: readonly FindingAtLine[]
-  readonly onLine: (line: number) => void
+  readonly onGoToLine: (lineNumber: number) => void
 }
 
-const isClusterRole = ({ kind }: ListedObject): boolean => kind === 'ClusterRole'
+/** What the last edit did to the objects. */
+interface EditEffects {
+  readonly addedIds: readonly string[]
+  readonly changedIds: readonly string[]
+  readonly removedObjects: readonly ListedObject[]
+}
 
-export function Outline({ objects, before, explanation, findings, onLine }: OutlineProps): React.JSX.Element {
-  const oldTexts = new Map(before.map(({ id, text }) => [id, text]))
-  const addedIds = before.length > 0 ? objects.filter(({ id }) => !oldTexts.has(id)).map(({ id }) => id) : []
-  const changedIds = objects.filter(({ id, text }) => (oldTexts.get(id) ?? text) !== text).map(({ id }) => id)
-  const removed = before.filter(({ id }) => !objects.some((object) => object.id === id))
-  const listObjectFindings = ({ id }: ListedObject) =>
-    findings.filter(({ line }) => explanation?.lines[line - 1]?.object.id === id)
+export function Outline(props: OutlineProps): React.JSX.Element {
+  const { objects, objectsBeforeEdit } = props
+  const editEffects = compareObjects(objectsBeforeEdit, objects)
+  const sortedObjects = groupObjects(objects)
+  const objectsByGroupTitle = groupItems(sortedObjects, (object) => object.group)
   return (
     <div className={styles['outline']}>
-      {before.length > 0 && (
-        <p>{t`After your last edit: ${changedIds.length} changed, ${addedIds.length} new, ${removed.length} removed.`}</p>
-      )}
-      {removed.length > 0 && (
-        <p>{t`Removed: ${removed.map(({ kind, name }) => `${kind} ${name}`).join(', ')}`}</p>
-      )}
-      {[...groupItems(groupObjects(objects), ({ group }) => group)].map(([group, members]) => (
-        <Fragment key={group}>
-          <h2>{group}</h2>
+      {objectsBeforeEdit.length > 0 && <EditSummary {...editEffects} />}
+      {[...objectsByGroupTitle].map(([groupTitle, objectsInGroup]) => (
+        <Fragment key={groupTitle}>
+          <h2>{groupTitle}</h2>
           <ul>
-            {members.map((object) => (
-              <li key={object.id}>
-                <button
-                  type="button"
-                  onClick={() => onLine(listObjectFindings(object)[0]?.line ?? findKindLine(object))}
-                >
-                  <span>{`${object.kind} ${object.name}`}</span>{' '}
-                  {addedIds.includes(object.id) && <mark>{t`new`}</mark>}
-                  {changedIds.includes(object.id) && <mark>{t`changed`}</mark>}{' '}
-                  <small>{describeObjectPurpose(object)}</small>
-                  {listObjectFindings(object).map(({ finding }) => (
-                    <small key={finding.message}>
-                      <VerdictLine tone={finding.severity === 'error' ? 'error' : 'warning'}>
-                        {finding.title}
-                      </VerdictLine>
-                    </small>
-                  ))}
-                </button>
-                {isClusterRole(object) && (
-                  <ClusterRules object={object} explanation={explanation} onLine={onLine} />
-                )}
-              </li>
+            {objectsInGroup.map((object) => (
+              <ObjectItem key={object.id} {...props} object={object} editEffects={editEffects} />
             ))}
           </ul>
         </Fragment>
@@ -74,44 +52,104 @@ export function Outline({ objects, before, explanation, findings, onLine }: Outl
   )
 }
 
-/** Lists what each rule of a ClusterRole allows, with the settings that cause the rule. */
-function ClusterRules({
-  object,
-  explanation,
-  onLine,
-}: Pick<OutlineProps, 'explanation' | 'onLine'> & { readonly object: ListedObject }): React.JSX.Element {
-  const catalog = useWizard((state) => state.catalog)
-  // The path of a line in a rule is the object's index, `rules`, and the rule's index.
-  const lines = explanation?.lines.filter((line) => line.object.id === object.id && line.path[1] === 'rules')
-  const rules = asList(getAtPath(object.object, ['rules'])).map((rule, index) => {
-    const permissions = listHostPermissions([
-      { source: object.source, object: { kind: object.kind, rules: [rule] } },
-    ])
-    return {
-      index,
-      text: describePermissions(permissions, catalog),
-      line: lines?.find(({ path }) => path[2] === String(index)),
-    }
-  })
-  function describeCause(line: ManifestExplanation['lines'][number] | undefined): string {
-    if (line?.origins.length)
-      return t`Because of: ${line.origins.map(({ settingPath }) => formatOriginTitle(settingPath)).join('; ')}`
-    return explanation?.areDefaultsTraced ? t`From the chart` : '…'
+function compareObjects(
+  oldObjects: readonly ListedObject[],
+  newObjects: readonly ListedObject[],
+): EditEffects {
+  const addedIds: string[] = []
+  const changedIds: string[] = []
+  if (oldObjects.length === 0) return { addedIds, changedIds, removedObjects: [] }
+
+  const oldTextsById = new Map(oldObjects.map(({ id, text }) => [id, text]))
+  for (const { id, text } of newObjects) {
+    if (!oldTextsById.has(id)) addedIds.push(id)
+    else if (oldTextsById.get(id) !== text) changedIds.push(id)
   }
+  const removedObjects = oldObjects.filter(({ id }) => !newObjects.some((object) => object.id === id))
+  return { addedIds, changedIds, removedObjects }
+}
+
+function EditSummary({ addedIds, changedIds, removedObjects }: EditEffects): React.JSX.Element {
+  const removedNames = removedObjects.map(({ kind, name }) => `${kind} ${name}`).join(', ')
   return (
     <>
-      {rules
-        .filter(({ text }) => text !== '')
-        .map(({ index, text, line }) => (
-          <button
-            key={index}
-            type="button"
-            className={styles['rule']}
-            onClick={() => onLine(line?.number ?? findKindLine(object))}
-          >
-            <span>{text}</span> <small>{describeCause(line)}</small>
-          </button>
-        ))}
+      <p>{t`After your last edit: ${changedIds.length} changed, ${addedIds.length} new, ${removedObjects.length} removed.`}</p>
+      {removedObjects.length > 0 && <p>{t`Removed: ${removedNames}`}</p>}
     </>
   )
+}
+
+interface ObjectItemProps extends OutlineProps {
+  readonly object: ListedObject
+  readonly editEffects: EditEffects
+}
+
+/** A click on the item jumps to the object's first finding, or else to its `kind:` line. */
+function ObjectItem(props: ObjectItemProps): React.JSX.Element {
+  const { object, editEffects, explanation, findings, onGoToLine } = props
+  const objectFindings = findings.filter(
+    ({ line: lineNumber }) => explanation?.lines[lineNumber - 1]?.object.id === object.id,
+  )
+  return (
+    <li>
+      <button type="button" onClick={() => onGoToLine(objectFindings[0]?.line ?? findKindLine(object))}>
+        <span>{`${object.kind} ${object.name}`}</span>{' '}
+        {editEffects.addedIds.includes(object.id) && <mark>{t`new`}</mark>}
+        {editEffects.changedIds.includes(object.id) && <mark>{t`changed`}</mark>}{' '}
+        <small>{describeObjectPurpose(object)}</small>
+        {objectFindings.map(({ finding }) => (
+          <small key={finding.message}>
+            <FindingTitle finding={finding} />
+          </small>
+        ))}
+      </button>
+      {object.kind === 'ClusterRole' && <ClusterRoleRules {...props} />}
+    </li>
+  )
+}
+
+/** Lists what each rule of a ClusterRole allows, with the settings that cause the rule. */
+function ClusterRoleRules({
+  object: clusterRole,
+  explanation,
+  onGoToLine,
+}: ObjectItemProps): React.JSX.Element {
+  const catalog = useWizard((state) => state.catalog)
+  const { object: manifestContent, source, kind } = clusterRole
+  const roleLines = explanation?.lines.filter((line) => line.object.id === clusterRole.id) ?? []
+  const rules = asList(getAtPath(manifestContent, ['rules'])).map((rule, ruleIndex) => {
+    const roleWithOnlyThisRule = { source, object: { kind, rules: [rule] } }
+    return {
+      ruleIndex,
+      description: describePermissions(listHostPermissions([roleWithOnlyThisRule]), catalog),
+      firstLine: roleLines.find((line) => isLineOfRule(line, ruleIndex)),
+    }
+  })
+  const describedRules = rules.filter(({ description }) => description !== '')
+  return (
+    <>
+      {describedRules.map(({ ruleIndex, description, firstLine }) => (
+        <button
+          key={ruleIndex}
+          type="button"
+          className={styles['rule']}
+          onClick={() => onGoToLine(firstLine?.number ?? findKindLine(clusterRole))}
+        >
+          <span>{description}</span> <small>{describeCause(firstLine, explanation)}</small>
+        </button>
+      ))}
+    </>
+  )
+}
+
+function isLineOfRule(line: ExplainedLine, ruleIndex: number): boolean {
+  const [_objectIndex, topLevelField, listIndex] = line.path
+  return topLevelField === 'rules' && listIndex === String(ruleIndex)
+}
+
+/** Names the settings that cause a line. It returns an ellipsis while a cause may still be found. */
+function describeCause(line: ExplainedLine | undefined, explanation: ManifestExplanation | null): string {
+  const settingTitles = line?.origins.map(({ settingPath }) => formatOriginTitle(settingPath)) ?? []
+  if (settingTitles.length > 0) return t`Because of: ${settingTitles.join('; ')}`
+  return explanation?.areDefaultsTraced ? t`From the chart` : '…'
 }

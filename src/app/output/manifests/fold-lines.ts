@@ -1,64 +1,97 @@
 import { t } from '../../../i18n/index.ts'
-import type { ManifestExplanation } from './explain-lines.ts'
-import type { ListedObject } from './manifest-objects.ts'
+import type { Path } from '../../../core/index.ts'
+import type { ExplainedLine, ManifestExplanation } from './explain-lines.ts'
+import { type ListedObject, splitIntoLines } from './manifest-objects.ts'
 
 // Builds the rows that the editor shows for the manifests. In the view "From your values", consecutive lines
 // that come only from the chart are folded into one row.
 
-/** A line of the editor: one line of the manifests, or a run of folded ones. */
+/** A row of the editor. It shows one line of the manifests, or stands for several folded lines. */
 export interface ShownRow {
   readonly text: string
-  /** The number of its first line. */
   readonly first: number
-  /** How many lines it replaces; 0 if it is not a fold. */
+  /** This is 0 if the row is not a fold. */
   readonly folded: number
 }
 
-export const listUnfoldedRows = (objects: readonly ListedObject[]): readonly ShownRow[] =>
-  objects.flatMap(({ text, line }) =>
-    text
-      .split('\n')
-      .slice(0, -1)
-      .map((lineText, offset) => ({ text: lineText, first: line + offset, folded: 0 })),
+/** Matches a line that starts a list item and also holds its first key, such as `- name: etcd`. */
+const listItemWithKeyPattern = /^ *- [\w.-]+:/
+
+/** Returns one row for each line of the objects. */
+export function listUnfoldedRows(objects: readonly ListedObject[]): readonly ShownRow[] {
+  return objects.flatMap((object) =>
+    splitIntoLines(object.text).map((text, offset) => ({ text, first: object.line + offset, folded: 0 })),
   )
+}
 
 /**
- * Folds the lines that do not come from the user's values. The parent keys of the remaining lines stay
- * visible, as do the kind and name of their object.
- * @param opened the numbers of further lines to show
+ * Returns the rows for all lines, of which only some are visible: those that come from the user's values,
+ * those in `unfoldedLineNumbers`, their parent keys, and the kind and name of their objects.
  */
 export function listFoldedRows(
   { objects, lines }: ManifestExplanation,
-  opened: ReadonlySet<number>,
+  unfoldedLineNumbers: ReadonlySet<number>,
 ): readonly ShownRow[] {
-  const shownLines = lines.filter(({ isFromUserValues, number }) => isFromUserValues || opened.has(number))
-  // A path starts with the index of its object. A line is visible if its path is one of these, or a prefix of
-  // one.
-  const kindAndNamePaths = [...new Set(shownLines.map(({ path }) => path[0] ?? ''))].flatMap((index) => [
-    [index, 'kind'],
-    [index, 'metadata', 'name'],
-  ])
-  const visiblePaths = new Set(
-    [...kindAndNamePaths, ...shownLines.map(({ path }) => path)].flatMap((path) =>
-      path.map((_, lastIndex) => JSON.stringify(path.slice(0, lastIndex + 1))),
-    ),
-  )
-  const rows: ShownRow[] = []
-  for (const row of listUnfoldedRows(objects)) {
+  const wantedLines = lines.filter((line) => line.isFromUserValues || unfoldedLineNumbers.has(line.number))
+  const visiblePathIds = collectVisiblePathIds(wantedLines)
+  const isVisible = (row: ShownRow): boolean => {
+    if (unfoldedLineNumbers.has(row.first)) return true
     const path = lines[row.first - 1]?.path ?? []
-    // `- name: etcd` is also the first line of its list item.
-    const startedPaths = /^ *- [\w.-]+:/.test(row.text) ? [path, path.slice(0, -1)] : [path]
-    if (opened.has(row.first) || startedPaths.some((start) => visiblePaths.has(JSON.stringify(start)))) {
-      rows.push(row)
-      continue
-    }
-    // Extend the previous fold, or start a new one.
-    const previousRow = rows.at(-1)
-    if (previousRow?.folded) {
-      const folded = previousRow.folded + 1
-      rows[rows.length - 1] = { first: previousRow.first, folded, text: `# › ${t`${folded} lines`}` }
-    } else rows.push({ first: row.first, folded: 1, text: row.text })
+    if (visiblePathIds.has(toPathId(path))) return true
+    // The first key of a list item stays visible for the sake of the item, because its line has the dash.
+    const parentPath = path.slice(0, -1)
+    return listItemWithKeyPattern.test(row.text) && visiblePathIds.has(toPathId(parentPath))
   }
-  // A fold for one line would save nothing.
-  return rows.map((row) => (row.folded === 1 ? { ...row, folded: 0 } : row))
+  return foldHiddenRows(listUnfoldedRows(objects), isVisible)
+}
+
+/** Collects the paths of the lines, those of the kind and name of their objects, and all parents of these. */
+function collectVisiblePathIds(lines: readonly ExplainedLine[]): ReadonlySet<string> {
+  const pathIds = new Set<string>()
+  const addWithParents = (path: Path): void => {
+    for (let length = 1; length <= path.length; length++) pathIds.add(toPathId(path.slice(0, length)))
+  }
+  const objectIndexes = new Set<string>()
+  for (const { path } of lines) {
+    addWithParents(path)
+    const [objectIndex = ''] = path
+    objectIndexes.add(objectIndex)
+  }
+  for (const objectIndex of objectIndexes) {
+    addWithParents([objectIndex, 'kind'])
+    addWithParents([objectIndex, 'metadata', 'name'])
+  }
+  return pathIds
+}
+
+function toPathId(path: Path): string {
+  return JSON.stringify(path)
+}
+
+/** Replaces each run of hidden rows by a fold. */
+function foldHiddenRows(
+  rows: readonly ShownRow[],
+  isVisible: (row: ShownRow) => boolean,
+): readonly ShownRow[] {
+  const resultRows: ShownRow[] = []
+  let hiddenRun: ShownRow[] = []
+  for (const row of rows) {
+    if (isVisible(row)) {
+      resultRows.push(...foldRun(hiddenRun), row)
+      hiddenRun = []
+    } else {
+      hiddenRun.push(row)
+    }
+  }
+  return [...resultRows, ...foldRun(hiddenRun)]
+}
+
+/**
+ * Turns consecutive rows into one, such as `# › 12 lines`. A single row stays, because a fold would save
+ * nothing.
+ */
+function foldRun(rows: readonly ShownRow[]): readonly ShownRow[] {
+  const [firstRow] = rows
+  if (!firstRow || rows.length === 1) return rows
+  return [{ first: firstRow.first, folded: rows.length, text: `# › ${t`${rows.length} lines`}` }]
 }

@@ -8,136 +8,207 @@ import { splitIntoLines, type ListedObject, rankObject } from './manifest-object
 
 /** Consecutive lines that an edit changed. */
 export interface ManifestChange {
-  /** ID of the object. A removed object is not in the list of manifests. */
+  /** If the object was removed, no rendered object has this ID. */
   readonly object: string
-  /** The line numbers in the new text. Empty if lines or the object were removed. */
+  /** The lines in the new text. There are none if lines or the whole object were removed. */
   readonly lines: readonly number[]
-  /** For removed lines: the line above them, to scroll to. */
-  readonly gap?: number
-  /** The object, and the keys that tell this change from the others: `Deployment my-vcluster › limits`. */
+  /** The number of the line to scroll to if lines were removed. */
+  readonly gap?: number | undefined
+  /** Names the object and the keys around the change, such as `Deployment my-vcluster › limits`. */
   readonly place: string
-  /** `replicas: 3 → 5` */
+  /** Says what has changed, such as `replicas: 3 → 5`. */
   readonly words: string
 }
 
-/** A change within an object, with the keys around it. */
-interface LineChange extends Omit<ManifestChange, 'object' | 'place'> {
-  readonly parents: readonly string[]
+/** A change within one object. */
+interface LineChange {
+  readonly lineNumbers: readonly number[]
+  readonly lineAboveRemoval?: number
+  /** The keys around the change, outermost first. */
+  readonly parentKeys: readonly string[]
+  readonly description: string
 }
 
-/** Removes the configuration hash before a comparison, because it changes with every setting. */
-const removeConfigHash = (text: string): string => text.replace(/^( +vClusterConfigHash:).*/m, '$1')
+/** Consecutive lines that the diff reports as added, removed or unchanged. */
+interface DiffPart {
+  readonly value: string
+  readonly count: number
+  readonly added: boolean
+  readonly removed: boolean
+}
+
+/**
+ * A removal, an addition, or a replacement, which is both. Its indexes count lines within the object, from 0.
+ */
+interface DiffHunk {
+  readonly oldLineIndex: number
+  readonly newLineIndex: number
+  readonly removal?: DiffPart
+  addition?: DiffPart
+}
 
 /**
  * With more changed lines, an object counts as changed as a whole. Comparing them would take quadratic time.
  */
-const maxEdits = 200
+const maxChangedLines = 200
 
-const formatObjectName = ({ kind, name, isConfiguration }: ListedObject): string =>
-  isConfiguration ? t`Configuration Secret` : `${kind} ${name}`
+/** Matches a line such as `  vClusterConfigHash: 3f2a`. */
+const configHashLinePattern = /^(?<key> +vClusterConfigHash:).*/m
+
+/** Matches `replicas: ` in `replicas: 5`. */
+const leadingKeyPattern = /^[^:]+: /
 
 /**
- * Lists the differences between two renderings, object by object. Workloads come first, and the configuration
- * last.
+ * Lists the differences between two renderings, object by object. Workloads come first. Removed objects have
+ * no lines to show, so they follow all others except the configuration Secret.
  */
 export function findManifestChanges(
-  before: readonly ListedObject[],
-  after: readonly ListedObject[],
+  oldObjects: readonly ListedObject[],
+  newObjects: readonly ListedObject[],
 ): readonly ManifestChange[] {
-  const oldTexts = new Map(before.map(({ id, text }) => [id, text]))
-  const removed = before.filter(({ id }) => !after.some((object) => object.id === id))
-  // A removed object has no lines to show, so it follows the other objects (ranks 0 and 1), but precedes the
-  // configuration (2).
-  const removedRank = 1.5
-  const rank = (object: ListedObject): number => (removed.includes(object) ? removedRank : rankObject(object))
-  return [...after, ...removed]
-    .toSorted((a, b) => rank(a) - rank(b))
-    .flatMap((object) => {
-      const changes = removed.includes(object)
-        ? [{ lines: [], parents: [], words: t`This object was removed` }]
-        : findLineChanges(object, oldTexts.get(object.id))
-      return changes.map((change) => {
-        const { parents: _, ...rest } = change
-        const place = [formatObjectName(object), ...findDistinguishingKeys(change, changes)].join(' › ')
-        return { ...rest, object: object.id, place }
-      })
-    })
+  const oldTextsById = new Map(oldObjects.map(({ id, text }) => [id, text]))
+  const listChanges = (object: ListedObject): readonly ManifestChange[] =>
+    toManifestChanges(object, findLineChanges(object, oldTextsById.get(object.id)))
+
+  const workloadsFirst = newObjects.toSorted((a, b) => rankObject(a) - rankObject(b))
+  const ordinaryObjects = workloadsFirst.filter((object) => !object.isConfiguration)
+  const configSecrets = workloadsFirst.filter((object) => object.isConfiguration)
+  const removedObjects = oldObjects.filter(({ id }) => !newObjects.some((object) => object.id === id))
+  return [
+    ...ordinaryObjects.flatMap(listChanges),
+    ...removedObjects.map(describeRemovedObject),
+    ...configSecrets.flatMap(listChanges),
+  ]
+}
+
+function describeRemovedObject(object: ListedObject): ManifestChange {
+  return { object: object.id, lines: [], place: formatObjectName(object), words: t`This object was removed` }
+}
+
+function formatObjectName(object: ListedObject): string {
+  return object.isConfiguration ? t`Configuration Secret` : `${object.kind} ${object.name}`
+}
+
+function toManifestChanges(object: ListedObject, changes: readonly LineChange[]): readonly ManifestChange[] {
+  return changes.map((change) => ({
+    object: object.id,
+    lines: change.lineNumbers,
+    gap: change.lineAboveRemoval,
+    place: [formatObjectName(object), ...chooseBreadcrumbKeys(change, changes)].join(' › '),
+    words: change.description,
+  }))
 }
 
 /**
- * Returns the nearest key around a change, and the keys that distinguish it from other changes with the same
- * description.
+ * Chooses the innermost key around a change. If another change has the same description, the first key in
+ * which the two differ is chosen as well, such as `coredns` in `coredns › limits`.
  */
-function findDistinguishingKeys(change: LineChange, allChanges: readonly LineChange[]): readonly string[] {
-  const { parents, words } = change
-  const differingIndexes = allChanges
-    .filter((other) => other !== change && other.words === words)
-    .map((other) => parents.findIndex((key, index) => key !== other.parents[index]))
-  return parents.filter((_, index) => differingIndexes.includes(index) || index === parents.length - 1)
+function chooseBreadcrumbKeys(change: LineChange, allChanges: readonly LineChange[]): readonly string[] {
+  const { parentKeys, description } = change
+  const chosenIndexes = new Set([parentKeys.length - 1])
+  for (const otherChange of allChanges) {
+    const looksTheSame = otherChange !== change && otherChange.description === description
+    if (!looksTheSame) continue
+    const firstDifferingIndex = parentKeys.findIndex((key, index) => key !== otherChange.parentKeys[index])
+    chosenIndexes.add(firstDifferingIndex)
+  }
+  return parentKeys.filter((_, index) => chosenIndexes.has(index))
 }
 
-/** The keys above the last one of a path, with the indexes of lists: `containers[0]`, `resources`. */
-function listParents(path: Path = []): readonly string[] {
+/** Compares an object with its text before the edit, which is undefined for a new object. */
+function findLineChanges(object: ListedObject, oldText: string | undefined): readonly LineChange[] {
+  if (oldText === object.text) return []
+  if (oldText === undefined) {
+    const lineNumbers = splitIntoLines(object.text).map((_, offset) => object.line + offset)
+    return [{ lineNumbers, parentKeys: [], description: t`This object is new` }]
+  }
+  const diffParts = diffLines(removeConfigHash(oldText), removeConfigHash(object.text), {
+    maxEditLength: maxChangedLines,
+  })
+  if (!diffParts)
+    return [{ lineNumbers: [object.line], parentKeys: [], description: t`Many lines have changed` }]
+  return groupIntoHunks(diffParts).map((hunk) => describeHunk(hunk, object, oldText))
+}
+
+/** The hash of the configuration changes with every setting, so it is left out of the comparison. */
+function removeConfigHash(text: string): string {
+  return text.replace(configHashLinePattern, '$<key>')
+}
+
+/** Drops the unchanged parts, and joins each removal with an addition that directly follows it. */
+function groupIntoHunks(diffParts: readonly DiffPart[]): readonly DiffHunk[] {
+  const hunks: DiffHunk[] = []
+  let oldLineIndex = 0
+  let newLineIndex = 0
+  let isAfterRemoval = false
+  for (const part of diffParts) {
+    const lastHunk = hunks.at(-1)
+    if (part.removed) hunks.push({ oldLineIndex, newLineIndex, removal: part })
+    else if (part.added && isAfterRemoval && lastHunk) lastHunk.addition = part
+    else if (part.added) hunks.push({ oldLineIndex, newLineIndex, addition: part })
+
+    if (!part.added) oldLineIndex += part.count
+    if (!part.removed) newLineIndex += part.count
+    isAfterRemoval = part.removed
+  }
+  return hunks
+}
+
+/** Describes a hunk by its first line. */
+function describeHunk(hunk: DiffHunk, object: ListedObject, oldText: string): LineChange {
+  const { removal, addition } = hunk
+  const startLine = object.line + hunk.newLineIndex
+  const removedLine = readFirstLine(removal?.value ?? '')
+  if (!addition) {
+    return {
+      lineNumbers: [],
+      lineAboveRemoval: startLine - 1,
+      parentKeys: listParentKeys(oldText, hunk.oldLineIndex),
+      description: t`Removed ${removedLine}`,
+    }
+  }
+  const addedLine = readFirstLine(addition.value)
+  return {
+    lineNumbers: Array.from({ length: addition.count }, (_, offset) => startLine + offset),
+    parentKeys: listParentKeys(object.text, hunk.newLineIndex),
+    description: removal ? describeReplacement(removedLine, addedLine) : t`Added ${addedLine}`,
+  }
+}
+
+/** Returns the first line without its indentation, and without the colon of a key that begins a block. */
+function readFirstLine(text: string): string {
+  const [firstLine = ''] = splitIntoLines(text)
+  return firstLine.trim().replace(/:$/, '')
+}
+
+/** A key that both lines share is named only once: `replicas: 3 → 5`. */
+function describeReplacement(oldLine: string, newLine: string): string {
+  const keyPrefix = leadingKeyPattern.exec(newLine)?.[0] ?? ''
+  const newText = oldLine.startsWith(keyPrefix) ? newLine.slice(keyPrefix.length) : newLine
+  return `${oldLine} → ${newText}`
+}
+
+/**
+ * Lists the keys around a line of YAML. The line of `containers[0].resources.limits` gives `containers[0]`
+ * and `resources`. The line of a list item, such as `args[2]`, has no key of its own, so the result ends with
+ * `args[2]`.
+ */
+function listParentKeys(yamlText: string, lineIndex: number): readonly string[] {
+  const pathsByLineIndex = findLinePaths(yamlText)
+  const path: Path = pathsByLineIndex?.[lineIndex] ?? []
   const keys: string[] = []
-  for (const key of path) {
-    const isListIndex = /^\d+$/.test(key)
-    if (isListIndex) keys.push(`${keys.pop() ?? ''}[${key}]`)
-    else keys.push(key)
+  for (const segment of path) {
+    if (isListIndex(segment)) {
+      const listKey = keys.pop() ?? ''
+      keys.push(`${listKey}[${segment}]`)
+    } else {
+      keys.push(segment)
+    }
   }
-  // A list item without a key of its own, such as a flag, is inside its list.
-  return /^\d+$/.test(path.at(-1) ?? '') ? keys : keys.slice(0, -1)
+  const isListItem = isListIndex(path.at(-1) ?? '')
+  return isListItem ? keys : keys.slice(0, -1)
 }
 
-function findLineChanges(
-  { text, line: firstLine }: ListedObject,
-  oldText: string | undefined,
-): readonly LineChange[] {
-  if (oldText === text) return []
-  if (oldText === undefined)
-    return [
-      {
-        lines: splitIntoLines(text).map((_, offset) => firstLine + offset),
-        parents: [],
-        words: t`This object is new`,
-      },
-    ]
-  const parts = diffLines(removeConfigHash(oldText), removeConfigHash(text), { maxEditLength: maxEdits })
-  if (!parts) return [{ lines: [firstLine], parents: [], words: t`Many lines have changed` }]
-  const changes: LineChange[] = []
-  let oldIndex = 0
-  let newIndex = 0
-  // A removal that is followed by an addition is one change: a replacement.
-  for (const [index, { added, removed, count, value }] of parts.entries()) {
-    const previous = parts[index - 1]
-    const start = firstLine + newIndex
-    if (added)
-      changes.push({
-        lines: Array.from({ length: count }, (_, offset) => start + offset),
-        parents: listParents(findLinePaths(text)?.[newIndex]),
-        words: describeLine(previous?.removed ? readFirstLine(previous.value) : null, readFirstLine(value)),
-      })
-    else if (removed && !parts[index + 1]?.added)
-      changes.push({
-        lines: [],
-        gap: start - 1,
-        parents: listParents(findLinePaths(oldText)?.[oldIndex]),
-        words: t`Removed ${readFirstLine(value)}`,
-      })
-    if (!added) oldIndex += count
-    if (!removed) newIndex += count
-  }
-  return changes
-}
-
-/** Without the colon of a key that begins a block. */
-const readFirstLine = (text: string): string => (splitIntoLines(text)[0] ?? '').trim().replace(/:$/, '')
-
-/**
- * Describes a line that was added (`before` is null) or replaced. A key that both share is named once:
- * `replicas: 3 → 5`.
- */
-function describeLine(before: string | null, after: string): string {
-  if (before === null) return t`Added ${after}`
-  const key = /^[^:]+: /.exec(after)?.[0] ?? ''
-  return `${before} → ${before.startsWith(key) ? after.slice(key.length) : after}`
+function isListIndex(pathSegment: string): boolean {
+  return /^\d+$/.test(pathSegment)
 }

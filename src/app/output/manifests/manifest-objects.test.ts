@@ -3,7 +3,7 @@ import { derive } from '../../../core/derive.ts'
 import { apply, defaultConfig, type JsonObject } from '../../../core/index.ts'
 import { loadVersion } from '../../../core/chart/load-version.ts'
 import { listUnfoldedRows } from './fold-lines.ts'
-import { findManifestChanges } from './manifest-changes.ts'
+import { findManifestChanges, type ManifestChange } from './manifest-changes.ts'
 import { listObjects } from './manifest-objects.ts'
 import { groupObjects } from './object-words.ts'
 
@@ -26,16 +26,18 @@ const replicas = (count: number): JsonObject => ({
 test('each object starts at its line, and workloads come first in the list', () => {
   const { objects, lines } = rendered(replicas(3))
   expect(objects.map(({ line }) => lines[line - 1])).toEqual(objects.map(() => '---'))
-  expect(groupObjects(objects)[0]).toMatchObject({ kind: 'Deployment', group: 'Control plane' })
+  const [firstObject] = groupObjects(objects)
+  expect([firstObject?.kind, firstObject?.group]).toEqual(['Deployment', 'Control plane'])
 })
 
 test('a change names its old and new value, without the hash', () => {
   const { objects, lines } = rendered(replicas(5))
   const changes = findManifestChanges(rendered(replicas(3)).objects, objects)
-  expect(changes).toMatchObject([
+  const expected: Partial<ManifestChange>[] = [
     { object: 'Deployment/my-vcluster/1', words: 'replicas: 3 → 5' },
     { object: 'Secret/vc-config-my-vcluster/1' },
-  ])
+  ]
+  expect(changes).toMatchObject(expected)
   expect(changes[0]?.lines.map((line) => lines[line - 1])).toEqual(['  replicas: 5'])
 })
 
@@ -44,12 +46,13 @@ test('new and removed objects are changes', () => {
   expect(findManifestChanges(plain.objects, limited.objects).map(({ words }) => words)).toContain(
     'This object is new',
   )
-  expect(findManifestChanges(limited.objects, plain.objects)).toContainEqual({
+  const removal: ManifestChange = {
     object: 'LimitRange/vc-my-vcluster/1',
     lines: [],
     place: 'LimitRange vc-my-vcluster',
     words: 'This object was removed',
-  })
+  }
+  expect(findManifestChanges(limited.objects, plain.objects)).toContainEqual(removal)
   expect(findManifestChanges(limited.objects, plain.objects).at(-1)?.place).toMatch(/^Configuration Secret/)
 })
 
@@ -58,15 +61,16 @@ test('a setting that only the control plane reads leads to its configuration', (
     rendered({}).objects,
     rendered({ telemetry: { enabled: false } }).objects,
   )
-  expect(changes).toMatchObject([{ words: 'enabled: true → false' }])
+  expect(changes.map((change) => change.words)).toEqual(['enabled: true → false'])
 })
 
 test('marks no line that only stands beside removed ones', () => {
   const { objects } = rendered({ controlPlane: { statefulSet: { scheduling: { priorityClassName: 'a' } } } })
-  expect(findManifestChanges(objects, rendered({}).objects)).toMatchObject([
+  const expected: Partial<ManifestChange>[] = [
     { lines: [], gap: expect.any(Number) },
     { words: 'priorityClassName: a → ""' },
-  ])
+  ]
+  expect(findManifestChanges(objects, rendered({}).objects)).toMatchObject(expected)
 })
 
 test('the same change in several components gets a caption for each, grouped by object', () => {

@@ -19,9 +19,20 @@ export interface ListedObject extends Manifest {
   readonly kind: string
   readonly name: string
   readonly text: string
-  /** Its first line in the whole text, starting at 1. */
+  /** Counted in the text of all objects, starting at 1. */
   readonly line: number
 }
+
+/** Matches the line of the configuration Secret that holds the base64 of `config.yaml`. */
+const encodedConfigLinePattern = /^ {2}config\.yaml: .*/m
+
+const workloadKinds = new Set(['Deployment', 'StatefulSet', 'CronJob'])
+
+/**
+ * Workloads come first, because most readers look for them. The configuration Secret repeats every setting,
+ * so it is last.
+ */
+const sortRanks = { workload: 0, other: 1, configSecret: 2 }
 
 function readManifestName({ object }: Manifest): string {
   const name = getAtPath(object, ['metadata', 'name'])
@@ -38,48 +49,50 @@ export const splitIntoLines = (text: string): readonly string[] => text.split('\
 
 /** The YAML of an object, with the values of `config.yaml` instead of their base64. */
 const formatReadableYaml = memoizePerObject((manifest: Manifest): string => {
-  const config = manifest.object && configYamlBySecret.get(manifest.object)
+  // When the chart renders the configuration Secret, it also records the plain text for that object.
+  const configYaml = manifest.object && configYamlBySecret.get(manifest.object)
   const text = dumpManifests([manifest])
-  if (!config) return text
+  if (!configYaml) return text
   const note = t`shown decoded; the real Secret has base64`
-  // Replace the base64 line with the decoded text, each line of which is indented by four spaces.
-  return text.replace(
-    /^ {2}config\.yaml: .*/m,
-    () => `  config.yaml: # ${note}\n${config.replaceAll(/(?<=^|\n)/g, '    ')}`,
-  )
+  const indentedLines = configYaml.split('\n').map((line) => `    ${line}`)
+  const decodedEntry = `  config.yaml: # ${note}\n${indentedLines.join('\n')}`
+  // A function keeps `replace` from interpreting a `$` in the values.
+  return text.replace(encodedConfigLinePattern, () => decodedEntry)
 })
 
 /** Returns the number of the line with `kind`, which represents the whole object. */
-export function findKindLine({ text, line }: ListedObject): number {
-  const offset = splitIntoLines(text).findIndex((lineText) => lineText.startsWith('kind:'))
-  return line + Math.max(0, offset)
+export function findKindLine(object: ListedObject): number {
+  const offset = splitIntoLines(object.text).findIndex((lineText) => lineText.startsWith('kind:'))
+  return object.line + Math.max(0, offset)
 }
 
-/** The objects in the order of their text. */
+/**
+ * Prepares the manifests in their given order. An ID looks like `Service/my-vcluster/1`, where the number
+ * tells objects of the same kind and name apart.
+ */
 export function listObjects(manifests: readonly Manifest[]): readonly ListedObject[] {
-  const countsByKey = new Map<string, number>()
+  const countsByKindAndName = new Map<string, number>()
   let nextLine = 1
   return manifests.map((manifest) => {
     const kind = readManifestKind(manifest)
     const name = readManifestName(manifest)
     const text = formatReadableYaml(manifest)
-    const line = nextLine
-    const key = `${kind}/${name}`
-    countsByKey.set(key, (countsByKey.get(key) ?? 0) + 1)
+    const firstLineNumber = nextLine
     nextLine += splitIntoLines(text).length
-    const isConfiguration = manifest.object !== null && configYamlBySecret.has(manifest.object)
-    return { ...manifest, isConfiguration, id: `${key}/${countsByKey.get(key)}`, kind, name, text, line }
+    const kindAndName = `${kind}/${name}`
+    const occurrence = (countsByKindAndName.get(kindAndName) ?? 0) + 1
+    countsByKindAndName.set(kindAndName, occurrence)
+    const id = `${kindAndName}/${occurrence}`
+    const isConfigSecret = manifest.object !== null && configYamlBySecret.has(manifest.object)
+    return { ...manifest, isConfiguration: isConfigSecret, id, kind, name, text, line: firstLineNumber }
   })
 }
 
 export const isControlPlane = ({ kind, text }: ListedObject): boolean =>
   (kind === 'StatefulSet' || kind === 'Deployment') && text.includes('name: syncer')
 
-/**
- * Sort key: workloads first, because most readers look for them. The configuration Secret repeats every
- * setting, so it is last.
- */
-export function rankObject({ kind, isConfiguration }: ListedObject): number {
-  if (isConfiguration) return 2
-  return /^(?:Deployment|StatefulSet|CronJob)$/.test(kind) ? 0 : 1
+/** Returns a number by which objects can be sorted, lowest first. */
+export function rankObject(object: ListedObject): number {
+  if (object.isConfiguration) return sortRanks.configSecret
+  return workloadKinds.has(object.kind) ? sortRanks.workload : sortRanks.other
 }

@@ -28,61 +28,97 @@ const purposesByTemplate: Readonly<Record<string, (object: ListedObject) => stri
   'platform-rbac': () => t`Lets the control plane read its key for vCluster Platform.`,
 }
 
-/** For all other templates, and for the user's manifests. */
-const purposesByKind: readonly (readonly [kinds: RegExp, purpose: () => string])[] = [
-  [/^ClusterRole$/, () => t`Permissions on the whole host cluster.`],
-  [/^Role$/, () => t`Permissions in this namespace.`],
-  [/RoleBinding$/, () => t`Gives a role to a service account.`],
-  [/^(?:Ingress|\w*Route)$/, () => t`Lets clients connect from outside the host cluster.`],
-  [/^PodDisruptionBudget$/, () => t`Limits how many pods a drain stops at once.`],
-  [/^NetworkPolicy$/, () => t`Limits the connections of pods.`],
-  [/^ResourceQuota$/, () => t`Limits what the whole namespace may use.`],
-  [/^LimitRange$/, () => t`Requests and limits for containers that have none.`],
-  [/^ServiceMonitor$/, () => t`Lets Prometheus collect metrics.`],
-  [/^PrometheusRule$/, () => t`Alerts for Prometheus.`],
-  [/^CronJob$/, () => t`Runs a job on a schedule.`],
+interface KindPurpose {
+  readonly kindPattern: RegExp
+  readonly describe: () => string
+}
+
+/** The descriptions for all other templates, and for the user's manifests. */
+const kindPurposes: readonly KindPurpose[] = [
+  { kindPattern: /^ClusterRole$/, describe: () => t`Permissions on the whole host cluster.` },
+  { kindPattern: /^Role$/, describe: () => t`Permissions in this namespace.` },
+  { kindPattern: /RoleBinding$/, describe: () => t`Gives a role to a service account.` },
+  {
+    kindPattern: /^(?:Ingress|\w*Route)$/,
+    describe: () => t`Lets clients connect from outside the host cluster.`,
+  },
+  { kindPattern: /^PodDisruptionBudget$/, describe: () => t`Limits how many pods a drain stops at once.` },
+  { kindPattern: /^NetworkPolicy$/, describe: () => t`Limits the connections of pods.` },
+  { kindPattern: /^ResourceQuota$/, describe: () => t`Limits what the whole namespace may use.` },
+  { kindPattern: /^LimitRange$/, describe: () => t`Requests and limits for containers that have none.` },
+  { kindPattern: /^ServiceMonitor$/, describe: () => t`Lets Prometheus collect metrics.` },
+  { kindPattern: /^PrometheusRule$/, describe: () => t`Alerts for Prometheus.` },
+  { kindPattern: /^CronJob$/, describe: () => t`Runs a job on a schedule.` },
 ]
+
+/** Matches the path of a chart template, such as `templates/service.yaml`. */
+const templatePathPattern = /^templates\/(?<templateName>.+)\.yaml$/
 
 /** Says in one line what an object is for; empty if it is not known. */
 export function describeObjectPurpose(object: ListedObject): string {
-  // `source` is the path of the chart template, such as `templates/service.yaml`.
-  const template = /^templates\/(.+)\.yaml$/.exec(object.source)?.[1] ?? ''
-  const purpose = Object.hasOwn(purposesByTemplate, template)
-    ? purposesByTemplate[template]
-    : purposesByKind.find(([kinds]) => kinds.test(object.kind))?.[1]
-  return purpose?.(object) ?? ''
+  const templatePath = object.source
+  const templateName = templatePathPattern.exec(templatePath)?.groups?.['templateName'] ?? ''
+  if (Object.hasOwn(purposesByTemplate, templateName)) return purposesByTemplate[templateName]?.(object) ?? ''
+  const kindPurpose = kindPurposes.find(({ kindPattern }) => kindPattern.test(object.kind))
+  return kindPurpose?.describe() ?? ''
 }
 
-/**
- * The groups in their order. An object is in the first one that matches its template. `co` stands for the
- * templates of the configuration Secret and of CoreDNS, and the last pattern matches everything.
- */
-const groups: readonly (readonly [templates: RegExp, title: () => string])[] = [
-  [/^templates\/(?:statefulset|co|(?:headless-)?service\b|ingress|tlsroute|pod-)/, () => t`Control plane`],
-  [/^templates\/etcd-/, () => 'etcd'],
-  [/^templates\/.*(?:role|rbac|serviceaccount)/, () => t`Permissions`],
-  [/^templates\/(?:networkpolicy|resourcequota|limitrange)/, () => t`Isolation`],
-  [/^templates\/manifests/, () => t`Your host manifests`],
-  [/^/, () => t`Other objects`],
+/** The file names of the templates for the control plane start with one of these patterns. */
+const controlPlaneTemplatePrefixes = [
+  'statefulset',
+  'co', // config-secret, coredns-configmap
+  String.raw`(?:headless-)?service\b`, // but not serviceaccount
+  'ingress',
+  'tlsroute',
+  'pod-', // pod-disruption-budget
 ]
 
-const findGroupIndex = ({ source }: ListedObject): number =>
-  groups.findIndex(([templates]) => templates.test(source))
-
-/**
- * The objects sorted by group, each with the heading of its group. Workloads and roles come first within a
- * group.
- */
-export function groupObjects(
-  objects: readonly ListedObject[],
-): readonly (ListedObject & { readonly group: string })[] {
-  return objects
-    .toSorted(
-      (a, b) =>
-        findGroupIndex(a) - findGroupIndex(b) || Number(isWorkloadOrRole(b)) - Number(isWorkloadOrRole(a)),
-    )
-    .map((object) => ({ ...object, group: groups[findGroupIndex(object)]?.[1]() ?? '' }))
+interface ObjectGroup {
+  readonly templatePattern: RegExp
+  readonly getTitle: () => string
 }
 
-const isWorkloadOrRole = ({ kind }: ListedObject): boolean =>
-  /^(?:Deployment|StatefulSet|ClusterRole|Role)$/.test(kind)
+const anyTemplatePattern = /^/
+
+/**
+ * The groups in the order in which they are shown. An object is in the first one that matches the path of its
+ * template.
+ */
+const groups: readonly ObjectGroup[] = [
+  {
+    templatePattern: new RegExp(`^templates/(?:${controlPlaneTemplatePrefixes.join('|')})`),
+    getTitle: () => t`Control plane`,
+  },
+  { templatePattern: /^templates\/etcd-/, getTitle: () => 'etcd' },
+  { templatePattern: /^templates\/.*(?:role|rbac|serviceaccount)/, getTitle: () => t`Permissions` },
+  { templatePattern: /^templates\/(?:networkpolicy|resourcequota|limitrange)/, getTitle: () => t`Isolation` },
+  { templatePattern: /^templates\/manifests/, getTitle: () => t`Your host manifests` },
+  { templatePattern: anyTemplatePattern, getTitle: () => t`Other objects` },
+]
+
+interface ObjectInGroup extends ListedObject {
+  readonly group: string
+}
+
+/** Sorts the objects by group, and gives each the title of its group. */
+export function groupObjects(objects: readonly ListedObject[]): readonly ObjectInGroup[] {
+  return objects.toSorted(compareByGroup).map((object): ObjectInGroup => {
+    const group = groups[findGroupIndex(object)]
+    return { ...object, group: group?.getTitle() ?? '' }
+  })
+}
+
+/** Within a group, workloads and roles come first. */
+function compareByGroup(a: ListedObject, b: ListedObject): number {
+  const groupOrder = findGroupIndex(a) - findGroupIndex(b)
+  if (groupOrder !== 0) return groupOrder
+  return Number(isWorkloadOrRole(b)) - Number(isWorkloadOrRole(a))
+}
+
+function findGroupIndex({ source: templatePath }: ListedObject): number {
+  return groups.findIndex(({ templatePattern }) => templatePattern.test(templatePath))
+}
+
+function isWorkloadOrRole({ kind }: ListedObject): boolean {
+  return ['Deployment', 'StatefulSet', 'ClusterRole', 'Role'].includes(kind)
+}

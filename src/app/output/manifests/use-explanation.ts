@@ -18,14 +18,98 @@ import { type ManifestExplanation, explainLines } from './explain-lines.ts'
 import type { ListedObject } from './manifest-objects.ts'
 import { yieldToEventLoop } from '../../base/loading/scheduling.ts'
 
-// Computes in the background which settings each line of the manifests comes from. The result is called an
+// Traces in the background which settings each line of the manifests comes from. The result is called an
 // "explanation".
 
-/** The search waits until the user stops typing. */
-const delayMs = 60
+/** Tracing starts only after this pause, so that it does not run while the user types. */
+const tracingDelayMs = 60
 
-/** After this time, the search yields to the main thread, so that the browser can handle input and paint. */
-const sliceMs = 5
+/** After this time, tracing pauses so that the browser can handle input and paint. */
+const maxBlockingMs = 5
+
+type TracingResult = ManifestExplanation | 'too-large'
+
+export interface ExplanationState {
+  /** The explanation of the objects that are rendered now; null until it is computed. */
+  readonly upToDate: ManifestExplanation | null
+  /**
+   * The explanation that was computed last. Just after an edit, it still describes the objects before that
+   * edit.
+   */
+  readonly lastComputed: ManifestExplanation | null
+  readonly areValuesTooLarge: boolean
+}
+
+/** Traces the objects again whenever they change, as long as the calling component is mounted. */
+export function useExplanation(objects: readonly ListedObject[]): ExplanationState {
+  const [lastResult, setLastResult] = useState<TracingResult | null>(null)
+  useEffect(() => {
+    const abortController = new AbortController()
+    const timer = setTimeout(() => {
+      if (objects.length > 0) void traceObjects(objects, abortController.signal, setLastResult)
+    }, tracingDelayMs)
+    return () => {
+      clearTimeout(timer)
+      abortController.abort()
+    }
+  }, [objects])
+  if (lastResult === 'too-large') return { upToDate: null, lastComputed: null, areValuesTooLarge: true }
+  const isUpToDate = lastResult?.objects === objects
+  return { upToDate: isUpToDate ? lastResult : null, lastComputed: lastResult, areValuesTooLarge: false }
+}
+
+/**
+ * Calls `onResult` after the user's values are traced, and again after the chart defaults are. If the values
+ * exceed the limits for tracing, the result is `too-large`.
+ */
+async function traceObjects(
+  objects: readonly ListedObject[],
+  signal: AbortSignal,
+  onResult: (result: TracingResult) => void,
+): Promise<void> {
+  // Wait until the manifests match the values. A load failure is ignored here, because the page reports it.
+  await waitUntilReady().catch(() => {})
+  const state = getShownMemberState('first-member')
+  const linePathsByObject = await listLinePathsByObject(objects, signal)
+  if (!linePathsByObject) return
+
+  const traces: SettingTrace[] = []
+  let lastPauseTime = performance.now()
+  for await (const progress of startTracing(state)) {
+    if (performance.now() - lastPauseTime > maxBlockingMs) {
+      await yieldToEventLoop()
+      lastPauseTime = performance.now()
+    }
+    if (signal.aborted) return
+    if (isTraceBatch(progress)) {
+      traces.push(...progress)
+    } else if (progress === 'too-large') {
+      onResult(progress)
+    } else {
+      // A phase has ended: `yours` for the user's values, or `all` for the chart defaults too.
+      const lines = explainLines(objects, linePathsByObject, traces, state.view)
+      onResult({ objects, traces: [...traces], lines, areDefaultsTraced: progress === 'all' })
+    }
+  }
+}
+
+function isTraceBatch(progress: TraceProgress): progress is readonly SettingTrace[] {
+  return typeof progress !== 'string'
+}
+
+/** Lists the YAML path of each line, with a pause after each object. Returns null if the signal aborts. */
+async function listLinePathsByObject(
+  objects: readonly ListedObject[],
+  signal: AbortSignal,
+): Promise<readonly (readonly Path[])[] | null> {
+  const linePathsByObject: (readonly Path[])[] = []
+  for (const { text } of objects) {
+    if (signal.aborted) return null
+    linePathsByObject.push(listYamlLinePaths(text))
+    await yieldToEventLoop()
+  }
+  return linePathsByObject
+}
 
 function startTracing({
   config,
@@ -34,79 +118,16 @@ function startTracing({
 }: WizardState): Iterable<TraceProgress> | AsyncIterable<TraceProgress> {
   const loadedChart = getLoadedChart()
   if (!loadedChart) return []
-  // If Helm rejects the values, trace them without their placeholders, as `renderConfig` does: a placeholder
-  // for a number is invalid.
-  const overrides =
-    loadedChart.chart.validate(view.effective, catalog.chartVersion).length > 0
-      ? removePlaceholders(view.minimalOverrides)
-      : view.minimalOverrides
+  const isRejectedByHelm = loadedChart.chart.validate(view.effective, catalog.chartVersion).length > 0
   const input = {
-    overrides,
+    // A placeholder in the place of a number is invalid. As in `renderConfig`, rejected values are therefore
+    // used without their placeholders.
+    overrides: isRejectedByHelm ? removePlaceholders(view.minimalOverrides) : view.minimalOverrides,
     release: config.release,
     kubeVersion: config.cluster.kubeVersion ?? defaultKubeVersion,
   }
-  // A chart from a package is traced in its worker, any other on the main thread.
-  return (
-    remoteTracers.get(loadedChart.chart)?.(input) ??
-    streamTraceProgress({ ...loadedChart, catalog: getCatalogToInstall(config, catalog) }, input)
-  )
-}
-
-/**
- * Traces the origins of all lines. Calls `report` twice: after the user's values are traced, and again after
- * the chart defaults.
- */
-async function explain(
-  objects: readonly ListedObject[],
-  signal: AbortSignal,
-  report: (explanation: ManifestExplanation | 'too-large') => void,
-): Promise<void> {
-  // Wait until the manifests match the values. A load failure is ignored here, because the page reports it.
-  await waitUntilReady().catch(() => {})
-  const state = getShownMemberState('first-member')
-  const paths: (readonly Path[])[] = []
-  for (const { text } of objects) {
-    if (signal.aborted) return
-    paths.push(listYamlLinePaths(text))
-    await yieldToEventLoop()
-  }
-  const traces: SettingTrace[] = []
-  let sliceStart = performance.now()
-  for await (const progress of startTracing(state)) {
-    if (performance.now() - sliceStart > sliceMs) {
-      await yieldToEventLoop()
-      sliceStart = performance.now()
-    }
-    if (signal.aborted) return
-    // The progress is a list of new traces, or a word: `too-large`, or the phase that has ended (`all` is the
-    // last).
-    if (progress === 'too-large') report(progress)
-    else if (typeof progress !== 'string') traces.push(...progress)
-    else
-      report({
-        objects,
-        traces: [...traces],
-        lines: explainLines(objects, paths, traces, state.view),
-        areDefaultsTraced: progress === 'all',
-      })
-  }
-}
-
-/**
- * The latest explanation, computed only while the calling component is mounted. It is outdated if its
- * `objects` differ from the argument.
- */
-export function useExplanation(objects: readonly ListedObject[]): ManifestExplanation | 'too-large' | null {
-  const [latest, setLatest] = useState<ManifestExplanation | 'too-large' | null>(null)
-  useEffect(() => {
-    const search = new AbortController()
-    const timer = setTimeout(() => {
-      if (objects.length > 0) void explain(objects, search.signal, setLatest)
-    }, delayMs)
-    return () => {
-      clearTimeout(timer)
-      search.abort()
-    }
-  }, [objects])
-  return latest
+  // Only a chart from a package that the user has opened has a worker.
+  const traceInWorker = remoteTracers.get(loadedChart.chart)
+  if (traceInWorker) return traceInWorker(input)
+  return streamTraceProgress({ ...loadedChart, catalog: getCatalogToInstall(config, catalog) }, input)
 }

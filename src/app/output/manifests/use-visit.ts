@@ -6,65 +6,111 @@ import type { ManifestChange } from './manifest-changes.ts'
 import { findKindLine, isControlPlane, type ListedObject } from './manifest-objects.ts'
 import { useRevealedSetting } from '../../base/routing/reveal-in-output.ts'
 
-/**
- * The current position in the manifests: a change, the lines of a setting, or a line. The editor scrolls
- * there, except for `cursor`. A setting may decide several runs of lines, and `place` is the index of one.
- */
-export type ManifestVisit =
-  | { readonly kind: 'change'; readonly index: number }
-  | { readonly kind: 'setting'; readonly setting: Path; readonly place: number }
-  | { readonly kind: 'line' | 'cursor'; readonly line: number }
+// Keeps track of the part of the manifests that the user is looking at, and finds its line numbers.
+
+/** One of the changes that the last edit made to the manifests. */
+interface ChangePosition {
+  readonly kind: 'change'
+  readonly changeIndex: number
+}
+
+/** The lines that a setting decides. They may form several runs of consecutive lines. */
+interface SettingPosition {
+  readonly kind: 'setting'
+  readonly settingPath: Path
+  readonly runIndex: number
+}
+
+/** A line to scroll to (`line`), or a line on which the user has put the cursor (`cursor`). */
+interface LinePosition {
+  readonly kind: 'line' | 'cursor'
+  readonly lineNumber: number
+}
+
+export type ManifestVisit = ChangePosition | SettingPosition | LinePosition
+
+/** A position applies only to the objects for which it was set. */
+interface StoredPosition {
+  readonly objects: readonly ListedObject[]
+  readonly position: ManifestVisit
+}
+
+/** The numbers of the lines that belong to a position. */
+export interface PositionLines {
+  readonly highlightedLines: readonly number[]
+  /**
+   * The line whose origin is explained. It is undefined for a setting without lines and for a removed object.
+   */
+  readonly currentLine: number | undefined
+}
 
 /**
- * The current position and its setter. An edit moves it to the first change, and using a field moves it to
- * that setting's lines.
+ * Returns the current position and its setter. An edit moves the position to the first change, and focusing a
+ * form field moves it to the lines of that setting.
  */
 export function useManifestVisit(
   objects: readonly ListedObject[],
   changes: readonly ManifestChange[],
-): readonly [ManifestVisit, (visit: ManifestVisit) => void] {
-  // The position applies only to the objects for which it was set. At first, it is the setting that "Show in
-  // the manifests" asked for, if any.
-  const [lastVisit, setLastVisit] = useState(
-    (): { readonly objects: typeof objects; readonly visit: ManifestVisit } | null => {
-      const { path } = useRevealedSetting.getState()
-      return path && { objects, visit: { kind: 'setting', setting: path, place: 0 } }
-    },
-  )
-  const showSetting = useEffectEvent((setting: Path) =>
-    setLastVisit({ objects, visit: { kind: 'setting', setting, place: 0 } }),
-  )
+): readonly [ManifestVisit, (position: ManifestVisit) => void] {
+  const [storedPosition, setStoredPosition] = useState(() => readRequestedPosition(objects))
+  const setPosition = (position: ManifestVisit): void => setStoredPosition({ objects, position })
+  const showSetting = useEffectEvent((settingPath: Path) => setPosition(buildSettingPosition(settingPath)))
   useEffect(() => {
+    // The request has been read above, and must not apply again when the tab is next opened.
     useRevealedSetting.setState({ path: null })
-    return subscribeToFieldChoice((setting) => showSetting(setting))
+    return subscribeToFieldChoice((settingPath) => showSetting(settingPath))
   }, [])
-  const defaultVisit = useMemo((): ManifestVisit => {
-    const controlPlane = objects.find(isControlPlane)
-    return changes.length > 0
-      ? { kind: 'change', index: 0 }
-      : { kind: 'line', line: controlPlane ? findKindLine(controlPlane) : 1 }
-  }, [objects, changes])
-  return [
-    lastVisit?.objects === objects ? lastVisit.visit : defaultVisit,
-    (visit) => setLastVisit({ objects, visit }),
-  ]
+  const defaultPosition = useMemo(() => chooseDefaultPosition(objects, changes), [objects, changes])
+  const position = storedPosition?.objects === objects ? storedPosition.position : defaultPosition
+  return [position, setPosition]
 }
 
-/**
- * The lines to highlight, and the one to explain; undefined if a setting has none, or an object was removed.
- */
+/** Returns the position of the setting for which the user clicked "Show in the manifests", if any. */
+function readRequestedPosition(objects: readonly ListedObject[]): StoredPosition | null {
+  const { path } = useRevealedSetting.getState()
+  return path ? { objects, position: buildSettingPosition(path) } : null
+}
+
+function buildSettingPosition(settingPath: Path): SettingPosition {
+  return { kind: 'setting', settingPath, runIndex: 0 }
+}
+
+function chooseDefaultPosition(
+  objects: readonly ListedObject[],
+  changes: readonly ManifestChange[],
+): ManifestVisit {
+  if (changes.length > 0) return { kind: 'change', changeIndex: 0 }
+  const controlPlane = objects.find(isControlPlane)
+  return { kind: 'line', lineNumber: controlPlane ? findKindLine(controlPlane) : 1 }
+}
+
 export function findVisitLines(
-  visit: ManifestVisit,
+  position: ManifestVisit,
   changes: readonly ManifestChange[],
   explanation: ManifestExplanation | null,
-): { readonly marked: readonly number[]; readonly line: number | undefined } {
-  if (visit.kind === 'setting') {
-    const places = explanation ? findSettingLines(explanation, visit.setting) : []
-    return { marked: places.flat(), line: places[visit.place]?.[0] }
+): PositionLines {
+  if (position.kind === 'setting') {
+    const lineRuns = explanation ? findSettingLines(explanation, position.settingPath) : []
+    return { highlightedLines: lineRuns.flat(), currentLine: lineRuns[position.runIndex]?.[0] }
   }
-  if (visit.kind !== 'change') return { marked: [visit.line], line: visit.line }
-  // `gap` is the line above removed lines. The first line that comes from a setting is the one to explain.
-  const { lines = [], gap } = changes[visit.index] ?? {}
-  const firstExplainedLine = lines.find((line) => explanation?.lines[line - 1]?.origins.length)
-  return { marked: changes.flatMap((change) => change.lines), line: firstExplainedLine ?? lines[0] ?? gap }
+  if (position.kind === 'change') {
+    const change = changes[position.changeIndex]
+    return {
+      highlightedLines: changes.flatMap(({ lines: lineNumbers }) => lineNumbers),
+      currentLine: change && chooseLineToExplain(change, explanation),
+    }
+  }
+  return { highlightedLines: [position.lineNumber], currentLine: position.lineNumber }
+}
+
+/** Prefers the first changed line that comes from a setting. */
+function chooseLineToExplain(
+  change: ManifestChange,
+  explanation: ManifestExplanation | null,
+): number | undefined {
+  const isFromSetting = (lineNumber: number): boolean => {
+    const origins = explanation?.lines[lineNumber - 1]?.origins ?? []
+    return origins.length > 0
+  }
+  return change.lines.find(isFromSetting) ?? change.lines[0] ?? change.gap
 }

@@ -9,40 +9,54 @@ import { getWizardState, loadRulesAndTemplates } from '../../base/state/store.ts
 import { messages } from './messages.ts'
 import type { Config } from '../../../core/config.ts'
 
-// The footer of the view that a share link opens. If the user has a draft (`yours`) of the same virtual
-// cluster, it lets them keep that draft or take the version of the link.
+// The footer of the summary that a share link opens. It is shown if the user has a draft of the same virtual
+// cluster, and lets them choose between that draft and the version in the link.
 
-/** Ends the review. The config becomes the user's work, and Undo returns to that of the link. */
-function adoptConfig(chosenConfig: Config, step: string): void {
-  const { config, undoStack } = getWizardState()
-  // A copy, because the config of a link is never saved as a draft.
-  initialiseState({ ...chosenConfig }, { undoStack: [...undoStack, config], redoStack: [] })
-    .then(() => {
-      navigate(step)
-      setReceivedLink(null)
-      return loadRulesAndTemplates()
-    })
-    .catch(reportLoadFailure)
+interface DraftProps {
+  readonly yours: Config
 }
 
-export const KeepMyDraftButton = ({ yours }: { readonly yours: Config }): React.JSX.Element => (
-  <Button onClick={() => adoptConfig(yours, 'start')}>{messages.keepMine()}</Button>
-)
-
-/**
- * The bar of a phone has room for only one button. "Use this version" keeps the secrets of the user's draft.
- */
-export default function SharedFoot({ yours }: { readonly yours: Config }): React.JSX.Element {
+export default function SharedLinkFooter({ yours: userDraft }: DraftProps): React.JSX.Element {
+  // The footer of a phone has room for only one button, so the summary shows the other one there.
   const isPhone = useIsNarrowScreen()
+
+  function continueWithLinkVersion(): void {
+    const linkConfig = getWizardState().config
+    // A link has placeholders instead of secrets, so the secrets are taken from the draft.
+    const linkConfigWithSecrets = withOwnSecrets(linkConfig, userDraft)
+    continueWithConfig(linkConfigWithSecrets, { stepId: 'install' })
+  }
+
   return (
     <>
-      {!isPhone && <KeepMyDraftButton yours={yours} />}
-      <Button
-        variant="primary"
-        onClick={() => adoptConfig(withOwnSecrets(getWizardState().config, yours), 'install')}
-      >
+      {!isPhone && <KeepMyDraftButton yours={userDraft} />}
+      <Button variant="primary" onClick={continueWithLinkVersion}>
         {messages.take()}
       </Button>
     </>
   )
+}
+
+export function KeepMyDraftButton({ yours: userDraft }: DraftProps): React.JSX.Element {
+  return (
+    <Button onClick={() => continueWithConfig(userDraft, { stepId: 'start' })}>{messages.keepMine()}</Button>
+  )
+}
+
+/**
+ * Leaves the summary for a step, with the chosen config as the user's work. Undo returns to the config of the
+ * link.
+ */
+function continueWithConfig(chosenConfig: Config, { stepId }: { readonly stepId: string }): void {
+  const { config: linkConfig, undoStack } = getWizardState()
+  // The config object of a link is recognised by its identity, and is never saved as a draft. A copy is
+  // saved.
+  const workingCopy = { ...chosenConfig }
+  initialiseState(workingCopy, { undoStack: [...undoStack, linkConfig], redoStack: [] })
+    .then(() => {
+      navigate(stepId)
+      setReceivedLink(null)
+      return loadRulesAndTemplates()
+    })
+    .catch(reportLoadFailure)
 }

@@ -1,7 +1,7 @@
 import { Suspense, useMemo } from 'react'
 import { buildChangeRows } from '../../../core/cluster/changes/index.ts'
 import { redact } from '../../../core/cluster/secrets/index.ts'
-import { findSettingComments, formatPath, getAtPath, type DerivedView } from '../../../core/index.ts'
+import { formatPath, getAtPath, type DerivedView } from '../../../core/index.ts'
 import { VerdictLine } from '../../../ui/Panel.tsx'
 import { withOwnSecrets } from '../../../wizard/summary/keep-secrets.ts'
 import { listReleaseNames } from '../../../wizard/summary/facts.ts'
@@ -9,190 +9,194 @@ import { FindingCard, buildFindingKey } from '../../base/components/FindingCard.
 import { type ReceivedLink, findUneditedLink, useReceivedLink } from '../../base/routing/received-link.ts'
 import { useIsNarrowScreen } from '../../base/state/output-view.ts'
 import { listActionableFindings } from '../../base/state/readiness.ts'
-import { useDeferredSelector, useWizard, type WizardState } from '../../base/state/store.ts'
-import { findSettingTitle } from '../../base/text/setting-name.ts'
+import { useDeferredSelector, type WizardState } from '../../base/state/store.ts'
 import { useStepTitle } from '../../base/text/step-title.ts'
 import { type ComparisonSides, withChartAndValues } from '../../compare/sides.ts'
 import { comparePair, SummaryChanges } from '../../compare/SummaryChanges.tsx'
 import { CurrentSummary } from '../../summary/Summary.tsx'
 import { messages } from './messages.ts'
 import { KeepMyDraftButton } from './SharedFoot.tsx'
+import { SenderRemarks } from './SenderRemarks.tsx'
 import styles from './SharedSummary.module.css'
 import type { Config } from '../../../core/config.ts'
 import { busyPlaceholder } from '../../base/loading/lazy-component.tsx'
 import { useRenderedSides } from '../../compare/render-sides.ts'
 
-// The first view that a share link opens. It shows the sender's note, what the configuration is or would
-// change, and its errors and warnings. `yours` is the user's own draft of the same virtual cluster.
+// The summary that a share link opens. It shows the sender's remarks, the errors and warnings, and what the
+// configuration would change in the running cluster or in the user's draft of the same virtual cluster.
 
-/**
- * The wizard's comment for a missing value, which may be wrapped:
- * `# host: TO FILL IN, the address of the API`. A link may have redacted that of a connection string.
- */
-const toFillInCommentPattern =
-  /^ *# [\w.-]+: TO FILL IN(?:,(?:\r?\n *# {3}\w[^:\r\n]*$)+|, .*|$)|^ *# dataSource: REPLACE-ME$/gm
+/** A link may cause thousands of findings. The view "Findings" has the rest. */
+const maxShownFindings = 100
 
-/** A link may contain thousands of comments and findings. The values file and Findings have the rest. */
-const maxRows = 100
-/** More comments than this start collapsed. */
-const maxOpenComments = 2
-
-/**
- * Shows the note and the sender's own comments. They come from a stranger, so they are displayed as plain
- * text.
- */
-function SenderNotes({ note }: { readonly note: string }): React.JSX.Element | null {
-  const { text, start } = useWizard((state) => state.config)
-  const comments = useMemo(
-    () => findSettingComments(text.replaceAll(toFillInCommentPattern, ''), start.text),
-    [text, start],
-  )
-  if (note === '' && comments.length === 0) return null
+export default function SharedSummary(): React.JSX.Element | null {
+  const link = useReceivedLink()
+  const state = useDeferredSelector((wizardState) => wizardState)
+  const { config, view } = state
+  const title = formatTitle(link, config)
+  const titleRef = useStepTitle('shared', title)
+  const isPhone = useIsNarrowScreen()
+  if (!link) return null
+  const userDraft = link.yours
+  const isUnedited = findUneditedLink(config) !== null
   return (
-    <div className={styles['notes']}>
-      {note !== '' && (
-        <section aria-label={messages.fromSender()}>
-          <p dir="auto">{note}</p>
-        </section>
-      )}
-      {comments.length > 0 && (
-        <details open={comments.length <= maxOpenComments}>
-          <summary>{messages.comments()}</summary>
-          <dl>
-            {comments.slice(0, maxRows).map(({ path, text: commentText }, index) => (
-              // Several comments may have the same setting and text.
-              // oxlint-disable-next-line react/no-array-index-key
-              <div key={index}>
-                <dt>{path ? findSettingTitle(path) : 'values.yaml'}</dt>
-                <dd dir="auto">{commentText}</dd>
-              </div>
-            ))}
-          </dl>
-        </details>
-      )}
+    <div className={styles['page']}>
+      <h1 ref={titleRef} tabIndex={-1}>
+        {title}
+      </h1>
+      <OmissionNotices link={link} config={config} />
+      <WorstEffect view={view} />
+      <SenderRemarks note={link.note} />
+      <ComparisonOrSummary link={link} state={state} />
+      <ErrorsAndWarnings view={view} />
+      <p className={styles['aside']}>{isUnedited ? messages.editable() : messages.yourCopy()}</p>
+      {isPhone && userDraft && <KeepMyDraftButton yours={userDraft} />}
     </div>
   )
 }
 
-/** Errors and warnings, with their fixes. */
-const Problems = ({ view }: { readonly view: DerivedView }): React.ReactNode =>
-  listActionableFindings(view)
-    .filter(({ severity }) => severity !== 'info')
-    .slice(0, maxRows)
-    .map((finding) => <FindingCard key={buildFindingKey(finding)} finding={finding} />)
+/**
+ * A link is incomplete if it was copied from the browser's address bar, which leaves out some values. It may
+ * then be the user's own bookmark.
+ */
+function formatTitle(link: ReceivedLink | null, config: Config): string {
+  const releaseNames = listReleaseNames(config).join(', ')
+  return link?.isIncomplete ? messages.fromAddress(releaseNames) : messages.shared(releaseNames)
+}
 
-/** The worst effect on the running cluster. */
+interface OmissionNoticesProps {
+  readonly link: ReceivedLink
+  readonly config: Config
+}
+
+/** Says what the link does not contain, and whether the secrets in the user's draft make up for that. */
+function OmissionNotices({ link, config }: OmissionNoticesProps): React.JSX.Element {
+  const { notice: omissionNotice, yours: userDraft, isIncomplete } = link
+  const draftSecretsText = userDraft ? describeDraftSecrets(config, userDraft) : null
+  const hasDraftSecrets = draftSecretsText !== null
+  // A missing chart would make the notice an error. If the link is also complete and has the chart of the
+  // draft, the notice asks for secrets, which the user already has.
+  const isNoticeAboutSecrets =
+    omissionNotice?.tone === 'info' && !isIncomplete && userDraft?.chart === config.chart
+  const isNoticeRedundant = isNoticeAboutSecrets && hasDraftSecrets
+  return (
+    <>
+      {hasDraftSecrets && <p className={styles['aside']}>{draftSecretsText}</p>}
+      {omissionNotice && !isNoticeRedundant && (
+        <p>
+          <VerdictLine tone="warning">{omissionNotice.text}</VerdictLine>{' '}
+          {isIncomplete && userDraft && <a href="#open">{messages.showDrafts()}</a>}
+        </p>
+      )}
+    </>
+  )
+}
+
+/**
+ * Says whether the secrets in the draft are kept if the user takes the version of the link. Returns null if
+ * the draft has none.
+ */
+function describeDraftSecrets(linkConfig: Config, userDraft: Config): string | null {
+  const { redactedSecrets: draftSecrets } = redact(userDraft.overrides, userDraft.notSecret)
+  if (draftSecrets.length === 0) return null
+  const mergedOverrides = withOwnSecrets(linkConfig, userDraft).overrides
+  const lostPaths = draftSecrets
+    .map(({ path }) => path)
+    .filter((path) => getAtPath(mergedOverrides, path) !== getAtPath(userDraft.overrides, path))
+  if (lostPaths.length === 0) return messages.secretsStay()
+  return messages.secretsGo(lostPaths.map(formatPath).join(', '))
+}
+
+/** Names the worst effect that the configuration would have on the running cluster, if there is one. */
 function WorstEffect({ view: { runningChanges } }: { readonly view: DerivedView }): React.JSX.Element | null {
-  // The rows are sorted by severity. `take-back` must be reverted, and `refused` is rejected by Helm or
-  // Kubernetes.
-  const [worst] = runningChanges
-    ? buildChangeRows(runningChanges.runningRelease, runningChanges.newRelease, runningChanges.effects)
-    : []
-  const isHarmful = worst?.group === 'take-back' || worst?.group === 'refused'
-  if (!runningChanges || !worst || (runningChanges.hasMissingValues && !isHarmful)) return null
+  if (!runningChanges) return null
+  const { runningRelease, newRelease, effects, hasMissingValues } = runningChanges
+  const changesWorstFirst = buildChangeRows(runningRelease, newRelease, effects)
+  const [worstChange] = changesWorstFirst
+  if (!worstChange) return null
+  const mustBeReverted = worstChange.group === 'take-back'
+  const isRejectedByHelmOrKubernetes = worstChange.group === 'refused'
+  const isHarmful = mustBeReverted || isRejectedByHelmOrKubernetes
+  if (hasMissingValues && !isHarmful) return null
   return (
     <p>
       <VerdictLine tone={isHarmful ? 'error' : 'plain'}>
-        {worst.explanation || runningChanges.describeWorstEffect().title}
+        {worstChange.explanation || runningChanges.describeWorstEffect().title}
       </VerdictLine>{' '}
       <a href="#start">{messages.showEffects()}</a>
     </p>
   )
 }
 
-/** Says whether the user's secrets are kept if they take the version of the link; null if they have none. */
-function describeSecretsOutcome(config: Config, yours: Config): string | null {
-  const { overrides } = withOwnSecrets(config, yours)
-  const paths = redact(yours.overrides, yours.notSecret).redactedSecrets.map(({ path }) => path)
-  const lostPaths = paths.filter((path) => getAtPath(overrides, path) !== getAtPath(yours.overrides, path))
-  if (lostPaths.length > 0) return messages.secretsGo(lostPaths.map(formatPath).join(', '))
-  return paths.length > 0 ? messages.secretsStay() : null
+function ErrorsAndWarnings({ view }: { readonly view: DerivedView }): React.ReactNode {
+  return listActionableFindings(view)
+    .filter(({ severity }) => severity !== 'info')
+    .slice(0, maxShownFindings)
+    .map((finding) => <FindingCard key={buildFindingKey(finding)} finding={finding} />)
 }
 
-/** A link is compared with what runs, or else with the user's draft. */
-function chooseComparisonSides({ yours }: ReceivedLink, config: Config): ComparisonSides | null {
-  const { previous } = config.cluster
-  const to = { title: messages.link(), config }
-  if (previous)
+interface ComparisonOrSummaryProps {
+  readonly link: ReceivedLink
+  readonly state: WizardState
+}
+
+/** Compares the configuration with an earlier one if there is any, and otherwise summarises it. */
+function ComparisonOrSummary({ link, state }: ComparisonOrSummaryProps): React.JSX.Element {
+  const { config, areRulesLoaded } = state
+  const sides = useMemo(() => chooseComparisonSides(link, config), [link, config])
+  const content = sides ? (
+    <Comparison sides={sides} state={state} isLinkIncomplete={link.isIncomplete} />
+  ) : (
+    <CurrentSummary />
+  )
+  return <Suspense fallback={busyPlaceholder}>{areRulesLoaded ? content : busyPlaceholder}</Suspense>
+}
+
+/**
+ * A link is compared with the running release, or else with the user's draft. Returns null if there is
+ * neither.
+ */
+function chooseComparisonSides({ yours: userDraft }: ReceivedLink, config: Config): ComparisonSides | null {
+  const runningRelease = config.cluster.previous
+  if (runningRelease) {
     return {
       baseline: 'previous',
-      from: { title: messages.running(), config: withChartAndValues(config, previous) },
-      to,
+      from: { title: messages.running(), config: withChartAndValues(config, runningRelease) },
+      to: { title: messages.link(), config },
     }
-  return (
-    yours && {
-      baseline: 'yours',
-      from: { title: messages.yours(), config: yours },
-      to: { ...to, config: withOwnSecrets(config, yours) },
-    }
-  )
+  }
+  if (!userDraft) return null
+  return {
+    baseline: 'yours',
+    from: { title: messages.yours(), config: userDraft },
+    to: { title: messages.link(), config: withOwnSecrets(config, userDraft) },
+  }
 }
 
 interface ComparisonProps {
-  readonly ends: ComparisonSides
+  readonly sides: ComparisonSides
   readonly state: WizardState
-  /** An address left out values, so there may be more differences. */
-  readonly isIncomplete: boolean
+  readonly isLinkIncomplete: boolean
 }
 
-function Comparison({ ends: sides, state, isIncomplete }: ComparisonProps): React.JSX.Element {
-  const loaded = useRenderedSides(sides, state)
-  const compared = useMemo(() => (loaded.ok ? comparePair(loaded.sides) : null), [loaded])
-  const isDraft = sides.baseline === 'yours'
-  if (compared && compared.changes.length > 0)
+/** Lists the changes between the two sides. Without any, it summarises the configuration. */
+function Comparison({ sides, state, isLinkIncomplete }: ComparisonProps): React.JSX.Element {
+  const renderResult = useRenderedSides(sides, state)
+  const comparison = useMemo(() => (renderResult.ok ? comparePair(renderResult.sides) : null), [renderResult])
+  const isComparedWithDraft = sides.baseline === 'yours'
+  if (comparison && comparison.changes.length > 0) {
     return (
       <>
-        {isDraft && <h2>{messages.changes(compared.changes.length)}</h2>}
-        <SummaryChanges {...compared} />
+        {isComparedWithDraft && <h2>{messages.changes(comparison.changes.length)}</h2>}
+        <SummaryChanges {...comparison} />
       </>
     )
+  }
+  // The values that an incomplete link leaves out may still differ.
+  const isKnownToBeSame = comparison !== null && !isLinkIncomplete
   return (
     <>
-      {compared && !isIncomplete && <p>{isDraft ? messages.sameAsYours() : messages.sameAsRunning()}</p>}
+      {isKnownToBeSame && <p>{isComparedWithDraft ? messages.sameAsYours() : messages.sameAsRunning()}</p>}
       <CurrentSummary />
     </>
-  )
-}
-
-export default function SharedSummary(): React.JSX.Element | null {
-  const link = useReceivedLink()
-  const state = useDeferredSelector((wizardState) => wizardState)
-  const { config, view, areRulesLoaded } = state
-  const sides = useMemo(() => link && chooseComparisonSides(link, config), [link, config])
-  const formatTitle = link?.isIncomplete ? messages.fromAddress : messages.shared
-  const title = formatTitle(listReleaseNames(config).join(', '))
-  const heading = useStepTitle('shared', title)
-  const isPhone = useIsNarrowScreen()
-  if (!link) return null
-  const { note, notice, yours, isIncomplete } = link
-  const secretsNote = yours && describeSecretsOutcome(config, yours)
-  // The notice would ask for the secrets that the user already has.
-  const isNoticeRedundant =
-    secretsNote !== null && notice?.tone === 'info' && !isIncomplete && yours?.chart === config.chart
-  function renderContent(): React.JSX.Element {
-    if (!areRulesLoaded) return busyPlaceholder
-    return sides ? <Comparison {...{ ends: sides, state, isIncomplete }} /> : <CurrentSummary />
-  }
-  return (
-    <div className={styles['page']}>
-      <h1 ref={heading} tabIndex={-1}>
-        {title}
-      </h1>
-      {secretsNote && <p className={styles['aside']}>{secretsNote}</p>}
-      {notice && !isNoticeRedundant && (
-        <p>
-          <VerdictLine tone="warning">{notice.text}</VerdictLine>{' '}
-          {isIncomplete && yours && <a href="#open">{messages.showDrafts()}</a>}
-        </p>
-      )}
-      <WorstEffect view={view} />
-      <SenderNotes note={note} />
-      <Suspense fallback={busyPlaceholder}>{renderContent()}</Suspense>
-      <Problems view={view} />
-      <p className={styles['aside']}>
-        {findUneditedLink(config) ? messages.editable() : messages.yourCopy()}
-      </p>
-      {isPhone && yours && <KeepMyDraftButton yours={yours} />}
-    </div>
   )
 }

@@ -1,6 +1,6 @@
 import { t } from '../../../i18n/index.ts'
 
-/** Messages of the first view of a link. */
+/** The texts of the summary that is shown when the user opens a share link. */
 export const messages = {
   shared: (name: string) => t`Shared with you: ${name}`,
   fromAddress: (name: string) => t`Opened from a URL: ${name}`,

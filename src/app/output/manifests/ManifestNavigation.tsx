@@ -1,0 +1,118 @@
+import { useState } from 'react'
+import { t } from '../../../i18n/index.ts'
+import { IconButton } from '../../../ui/Button.tsx'
+import { Combobox } from '../../../ui/Combobox.tsx'
+import type { ManifestChange } from './manifest-changes.ts'
+import type { ListedObject } from './manifest-objects.ts'
+import styles from './ManifestsPane.module.css'
+import { messages } from '../messages.ts'
+import { groupObjects } from './object-words.ts'
+import type { ManifestVisit } from './use-visit.ts'
+
+// The controls of the Manifests tab that jump to a Kubernetes object, or to a change that the last edit made.
+
+interface ObjectComboboxProps {
+  readonly objects: readonly ListedObject[]
+  readonly currentObject: ListedObject | undefined
+  readonly changes: readonly ManifestChange[]
+  readonly onSelect: (object: ListedObject) => void
+}
+
+/** Names the current object, and lets the user search for another one by its kind and name. */
+export function ObjectCombobox({
+  objects,
+  currentObject,
+  changes,
+  onSelect,
+}: ObjectComboboxProps): React.JSX.Element {
+  const [searchText, setSearchText] = useState('')
+  const changedObjectIds = new Set(changes.map((change) => change.object))
+  const matchingObjects = groupObjects(objects).filter((object) => matchesSearch(object, searchText))
+  const options = matchingObjects.map((object) => ({
+    id: object.id,
+    group: object.group,
+    isSelected: object.id === currentObject?.id,
+    content: (
+      <>
+        <span>{object.kind}</span> <span className={styles['name']}>{object.name}</span>{' '}
+        {changedObjectIds.has(object.id) && <mark className={styles['changed']}>{messages.changed()}</mark>}
+      </>
+    ),
+  }))
+
+  function selectObject(objectId: string): void {
+    setSearchText('')
+    const object = objects.find(({ id }) => id === objectId)
+    if (object) onSelect(object)
+  }
+
+  return (
+    <div className={styles['chooser']}>
+      <Combobox
+        aria-label={messages.goToObject()}
+        listLabel={messages.objects(objects.length)}
+        placeholder={currentObject ? formatObjectTitle(currentObject) : messages.objects(objects.length)}
+        value={searchText}
+        options={options}
+        isClosed
+        onChange={setSearchText}
+        onBlur={() => setSearchText('')}
+        onSelect={selectObject}
+      />
+    </div>
+  )
+}
+
+function formatObjectTitle({ kind, name }: ListedObject): string {
+  return `${kind} ${name}`
+}
+
+function matchesSearch(object: ListedObject, searchText: string): boolean {
+  const title = formatObjectTitle(object).toLowerCase()
+  const searchWords = searchText.toLowerCase().split(' ')
+  return searchWords.every((word) => title.includes(word))
+}
+
+interface ChangeStepperProps {
+  readonly changes: readonly ManifestChange[]
+  readonly position: ManifestVisit
+  readonly onPositionChange: (position: ManifestVisit) => void
+}
+
+/** Describes one change that the last edit made, with buttons for the previous and the next change. */
+export function ChangeStepper({
+  changes,
+  position,
+  onPositionChange,
+}: ChangeStepperProps): React.JSX.Element {
+  const isAtChange = position.kind === 'change'
+  const changeIndex = isAtChange ? position.changeIndex : 0
+  const change = changes[changeIndex]
+
+  /** Wraps around at both ends. From any other position, both buttons go to the first change. */
+  function step(offset: number): void {
+    const nextIndex = isAtChange ? (changeIndex + offset + changes.length) % changes.length : 0
+    onPositionChange({ kind: 'change', changeIndex: nextIndex })
+  }
+
+  return (
+    <div className={styles['changes']}>
+      <output className={styles['change']} title={change && `${change.place}\n${change.words}`}>
+        {change ? (
+          <>
+            <b>{change.place}</b> <span>{change.words}</span>
+          </>
+        ) : (
+          t`Select a line to see where it comes from.`
+        )}
+      </output>
+      {changes.length > 1 && (
+        <>
+          <IconButton icon="arrow-left" label={messages.previousChange()} onClick={() => step(-1)} />
+          <small>{`${changeIndex + 1}/${changes.length}`}</small>
+          <IconButton icon="arrow-right" label={messages.nextChange()} onClick={() => step(1)} />
+        </>
+      )}
+    </div>
+  )
+}

@@ -1,0 +1,69 @@
+import { useMemo, useState } from 'react'
+import type { FindingAtLine, ManifestExplanation } from './explain-lines.ts'
+import { listFoldedRows, listUnfoldedRows, type ShownRow } from './fold-lines.ts'
+import type { ListedObject } from './manifest-objects.ts'
+
+// Chooses the rows that the editor shows for the manifests, and remembers which folded lines the user has
+// unfolded.
+
+interface EditorRowsInput {
+  readonly objects: readonly ListedObject[]
+  /** Just after an edit, this still explains the objects before that edit. */
+  readonly lastExplanation: ManifestExplanation | null
+  /** Whether lines that come only from the chart are folded. */
+  readonly shouldFold: boolean
+  /** The numbers of lines that must not be folded at the moment. */
+  readonly revealedLines: readonly number[]
+  /** A line with a finding is never folded. */
+  readonly findings: readonly FindingAtLine[]
+}
+
+interface EditorRows {
+  readonly rows: readonly ShownRow[]
+  /** Keeps these lines visible until the objects change. */
+  readonly unfoldLines: (lineNumbers: readonly number[]) => void
+}
+
+/** The lines that the user has unfolded. Their numbers are valid only for these objects. */
+interface UnfoldedLines {
+  readonly objects: readonly ListedObject[]
+  readonly lineNumbers: ReadonlySet<number>
+}
+
+/**
+ * Folding needs an explanation. After an edit, the folded rows therefore show the old text until the new one
+ * is explained.
+ */
+export function useEditorRows({
+  objects,
+  lastExplanation,
+  shouldFold,
+  revealedLines,
+  findings,
+}: EditorRowsInput): EditorRows {
+  const [unfoldedLines, setUnfoldedLines] = useState<UnfoldedLines>({ objects, lineNumbers: new Set() })
+  const rowsWithoutFolds = useMemo(() => listUnfoldedRows(objects), [objects])
+  const rows = useMemo(() => {
+    if (!shouldFold || !lastExplanation) return rowsWithoutFolds
+    const visibleLineNumbers = new Set([
+      ...readValidLineNumbers(unfoldedLines, lastExplanation.objects),
+      ...revealedLines,
+      ...findings.map(({ line }) => line),
+    ])
+    return listFoldedRows(lastExplanation, visibleLineNumbers)
+  }, [shouldFold, lastExplanation, rowsWithoutFolds, unfoldedLines, revealedLines, findings])
+
+  function unfoldLines(lineNumbers: readonly number[]): void {
+    const earlierLineNumbers = readValidLineNumbers(unfoldedLines, objects)
+    setUnfoldedLines({ objects, lineNumbers: new Set([...earlierLineNumbers, ...lineNumbers]) })
+  }
+  return { rows, unfoldLines }
+}
+
+/** Returns no lines if they were unfolded in other objects. */
+function readValidLineNumbers(
+  unfoldedLines: UnfoldedLines,
+  objects: readonly ListedObject[],
+): Iterable<number> {
+  return unfoldedLines.objects === objects ? unfoldedLines.lineNumbers : []
+}

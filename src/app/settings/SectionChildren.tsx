@@ -1,0 +1,120 @@
+import { useMemo } from 'react'
+import { type Catalog, type ChartSetting, getAtPath, type Path } from '../../core/index.ts'
+import { Icon } from '../../ui/Icon.tsx'
+import { Count, VisuallyHidden } from '../../ui/Text.tsx'
+import { findHelpText } from '../../wizard/help/index.ts'
+import { formatFullPath } from '../../wizard/search/path-text.ts'
+import type { TreeNode } from '../../wizard/search/catalog-tree.ts'
+import { buildGenericField, findWizardField } from '../../wizard/help/setting-words.ts'
+import { countFindings } from '../base/components/FindingCard.tsx'
+import { formatSettingsAddress } from '../base/routing/setting-address.ts'
+import { lookUpSetting } from '../base/text/setting-facts.ts'
+import { useWizard } from '../base/state/store.ts'
+import { translateEntry } from '../form/FieldFindings.tsx'
+import { FieldRow } from '../form/FieldRow.tsx'
+import styles from './Entries.module.css'
+import { settingDetailMessages } from './messages.ts'
+import { formatRowLabel, listRowFindings } from './row-summary.ts'
+import { SettingTags } from './SettingTags.tsx'
+import { isWildcardKey } from './tree.ts'
+
+// Shows the content of a section in the view "All settings": a form field for each plain setting, and a link
+// to each subsection.
+
+interface SectionChildrenProps {
+  readonly path: Path
+  readonly schemaNode: TreeNode
+  /** It is false inside a list item or map entry that does not exist yet. All children are then links. */
+  readonly isEditable: boolean
+}
+
+export function SectionChildren(props: SectionChildrenProps): React.JSX.Element {
+  const catalog = useWizard((state) => state.catalog)
+  const { editableSettings, linkedPaths } = splitChildren(props, catalog)
+  const sectionKey = props.path.at(-1)
+  return (
+    <>
+      {editableSettings.length > 0 && (
+        <div className={styles['rows']}>
+          {editableSettings.map(({ path, setting }) => (
+            <SettingRow key={formatFullPath(path)} setting={setting} />
+          ))}
+        </div>
+      )}
+      {linkedPaths.length > 0 && (
+        <ul className={styles['links']} aria-label={settingDetailMessages.childListLabel(sectionKey)}>
+          {linkedPaths.map((path) => (
+            <li key={formatFullPath(path)}>
+              <SettingLink path={path} />
+            </li>
+          ))}
+        </ul>
+      )}
+    </>
+  )
+}
+
+/**
+ * A setting without children is edited in place. Subsections, and settings that the chart rejects, get a
+ * link.
+ */
+function splitChildren(
+  { path: sectionPath, schemaNode, isEditable }: SectionChildrenProps,
+  catalog: Catalog,
+) {
+  const editableSettings: { readonly path: Path; readonly setting: ChartSetting }[] = []
+  const linkedPaths: Path[] = []
+  for (const [key, childNode] of schemaNode.children) {
+    if (isWildcardKey(key)) continue
+    const path = [...sectionPath, key]
+    const setting = lookUpSetting(catalog, path)
+    const isLeaf = childNode.children.size === 0
+    const canEditInPlace = isEditable && isLeaf && setting && !setting.isRejectedByChart
+    if (canEditInPlace) editableSettings.push({ path, setting })
+    else linkedPaths.push(path)
+  }
+  return { editableSettings, linkedPaths }
+}
+
+/**
+ * Shows the form field that a setting has in the wizard's steps, or else a generic one. It works for any
+ * path, including list items and keys with dots.
+ */
+export function SettingRow({ setting }: { readonly setting: ChartSetting }): React.JSX.Element {
+  const wizardField = useWizard((state) => findWizardField(setting.path, state))
+  const field = useMemo(() => {
+    if (!wizardField) return buildGenericField(setting)
+    // Outside its step, a field has room for the long help.
+    return { ...translateEntry(wizardField), help: findHelpText(setting.path) ?? '' }
+  }, [wizardField, setting])
+  return <FieldRow entry={field} facts={setting} />
+}
+
+/**
+ * Links to a section, list item or map entry. It shows whether that is changed, and counts the findings
+ * inside it.
+ */
+export function SettingLink({ path }: { readonly path: Path }): React.JSX.Element {
+  const setting = useWizard(({ catalog }) => lookUpSetting(catalog, path))
+  const isChanged = useWizard(({ view }) => getAtPath(view.minimalOverrides, path) !== undefined)
+  const value = useWizard(({ view }) => getAtPath(view.effective, path))
+  const findings = useWizard(({ view }) => view.findings)
+  const findingCounts = countFindings(listRowFindings(findings, { path, isExpanded: false }))
+  const { keyText, description } = formatRowLabel({ path, value })
+  return (
+    <a href={`#${formatSettingsAddress(path)}`} className={styles['link']}>
+      <span className={styles['name']}>{keyText}</span>
+      <span className={styles['title']}>{description}</span>
+      {isChanged && (
+        <span className={styles['changed']}>
+          <VisuallyHidden>, </VisuallyHidden>
+          {settingDetailMessages.changed()}
+        </span>
+      )}
+      <SettingTags {...setting} />
+      <Count severity="error" count={findingCounts.error} />
+      <Count severity="warning" count={findingCounts.warning} />
+      <Icon name="chevron-right" size={14} />
+    </a>
+  )
+}

@@ -1,0 +1,86 @@
+import { useMemo } from 'react'
+import type { ChartSetting, Path } from '../../core/index.ts'
+import { translate } from '../../i18n/index.ts'
+import { steps } from '../../wizard/steps/index.ts'
+import { findFirstFormLocation } from '../../wizard/steps/field-index.ts'
+import {
+  describeAllowedValues,
+  describeDefaultValue,
+  buildGenericField,
+  describeSettingType,
+  describeSettingVersions,
+  findWizardField,
+} from '../../wizard/help/setting-words.ts'
+import { useWizard } from '../base/state/store.ts'
+import { settingPropertyMessages as messages } from './messages.ts'
+import { useLifetimes } from './use-lifetimes.ts'
+import styles from './SettingDetail.module.css'
+import { SettingTags } from './SettingTags.tsx'
+
+// Lists the properties of a setting in the view "All settings": its type, default and allowed values, the
+// chart versions that have it, and the step of the wizard that edits it.
+
+interface SettingPropertiesProps {
+  readonly setting: ChartSetting
+  /** It is false for a mere section, which has no type or default. */
+  readonly acceptsValue: boolean
+}
+
+export function SettingProperties({ setting, acceptsValue }: SettingPropertiesProps): React.JSX.Element {
+  const wizardField = useWizard((state) => findWizardField(setting.path, state))
+  const allowedValuesText = useMemo(
+    () => describeAllowedValues(setting, wizardField ?? buildGenericField(setting)),
+    [wizardField, setting],
+  )
+  const versionRange = useLifetimes().of(setting.path)
+  const step = wizardField ? findEditingStep(setting.path) : undefined
+  return (
+    <dl className={styles['facts']}>
+      {acceptsValue && <TypeAndDefault setting={setting} />}
+      {acceptsValue && allowedValuesText !== null && (
+        <Property label={messages.allowedValuesLabel()}>{allowedValuesText}</Property>
+      )}
+      {versionRange && (
+        <Property label={messages.chartVersionsLabel()}>{describeSettingVersions(versionRange)}</Property>
+      )}
+      {step && (
+        <Property label={messages.wizardStepLabel()}>
+          <a href={`#${step.id}`}>{translate(step.title)}</a>
+        </Property>
+      )}
+    </dl>
+  )
+}
+
+function findEditingStep(path: Path) {
+  const stepId = findFirstFormLocation(path)?.stepId
+  return steps.find(({ id }) => id === stepId)
+}
+
+function TypeAndDefault({ setting }: { readonly setting: ChartSetting }): React.JSX.Element {
+  const typeText = describeSettingType(setting)
+  const defaultText = describeDefaultValue(setting.default)
+  const hasDefault = setting.default !== undefined && setting.default !== ''
+  return (
+    <>
+      <Property label={messages.typeLabel()}>
+        {setting.isRequired ? messages.requiredType(typeText) : typeText} <SettingTags {...setting} />
+      </Property>
+      <Property label={messages.defaultLabel()}>
+        {hasDefault ? <pre>{defaultText}</pre> : defaultText}
+      </Property>
+    </>
+  )
+}
+
+function Property({
+  label,
+  children,
+}: React.PropsWithChildren<{ readonly label: string }>): React.JSX.Element {
+  return (
+    <>
+      <dt>{label}</dt>
+      <dd>{children}</dd>
+    </>
+  )
+}

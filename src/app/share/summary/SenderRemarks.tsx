@@ -1,0 +1,76 @@
+import { useMemo } from 'react'
+import { findSettingComments } from '../../../core/index.ts'
+import { useWizard } from '../../base/state/store.ts'
+import { findSettingTitle } from '../../base/text/setting-name.ts'
+import { messages } from './messages.ts'
+import styles from './SharedSummary.module.css'
+
+// Shows what the sender of a share link wrote: the note, and the comments in the values file. They come from
+// a stranger, so they are displayed as plain text.
+
+/** A link may contain thousands of comments. The values file has the rest. */
+const maxShownComments = 100
+
+/** With more comments than this, the list starts collapsed. */
+const maxExpandedComments = 2
+
+/** Matches `# host: TO FILL IN`, which the wizard writes for a missing value. */
+const toFillInStart = String.raw`^ *# [\w.-]+: TO FILL IN`
+
+/** Matches an explanation that follows on the same line: `, the address of the API`. */
+const sameLineExplanation = ', .*'
+
+/** Matches an explanation that follows on further lines, each like `#   the address of the API`. */
+const wrappedExplanation = String.raw`,(?:\r?\n *# {3}\w[^:\r\n]*$)+`
+
+/**
+ * Matches such a comment for the connection string of a database, after the link has replaced its text as a
+ * secret.
+ */
+const redactedDataSourceComment = '^ *# dataSource: REPLACE-ME$'
+
+const wizardCommentPattern = new RegExp(
+  `${toFillInStart}(?:${wrappedExplanation}|${sameLineExplanation}|$)|${redactedDataSourceComment}`,
+  'gm',
+)
+
+export function SenderRemarks({ note }: { readonly note: string }): React.JSX.Element | null {
+  const comments = useSenderComments()
+  if (note === '' && comments.length === 0) return null
+  return (
+    <div className={styles['notes']}>
+      {note !== '' && (
+        <section aria-label={messages.fromSender()}>
+          <p dir="auto">{note}</p>
+        </section>
+      )}
+      {comments.length > 0 && (
+        <details open={comments.length <= maxExpandedComments}>
+          <summary>{messages.comments()}</summary>
+          <dl>
+            {comments.slice(0, maxShownComments).map(({ path, text }, index) => (
+              // Several comments may have the same setting and text.
+              // oxlint-disable-next-line react/no-array-index-key
+              <div key={index}>
+                <dt>{path ? findSettingTitle(path) : 'values.yaml'}</dt>
+                <dd dir="auto">{text}</dd>
+              </div>
+            ))}
+          </dl>
+        </details>
+      )}
+    </div>
+  )
+}
+
+/**
+ * Lists the comments in the values file, except those that the wizard wrote or that came with the starting
+ * point.
+ */
+function useSenderComments() {
+  const { text: valuesText, start: startingPoint } = useWizard((state) => state.config)
+  return useMemo(() => {
+    const textWithoutWizardComments = valuesText.replaceAll(wizardCommentPattern, '')
+    return findSettingComments(textWithoutWizardComments, startingPoint.text)
+  }, [valuesText, startingPoint])
+}
