@@ -31,7 +31,7 @@ export interface EffectCorrection extends ValueCorrection {
 }
 
 /** The new release after all corrections. */
-interface CorrectedRelease {
+export interface CorrectedRelease {
   readonly corrections: readonly EffectCorrection[]
   /** The effects that no value can avoid. If there are any, the change is not possible. */
   readonly unavoidableEffects: readonly ChangeEffect[]

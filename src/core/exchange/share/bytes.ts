@@ -6,19 +6,36 @@ import { Inflate } from 'fflate'
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_'
 const valueByCharacter = new Map(Array.from(alphabet, (character, value) => [character, value] as const))
 
+const bitsPerByte = 8
+const bitsPerCharacter = 6
+const characterMask = 0b111111
+/** Base64 turns each group of 3 bytes (24 bits) into 4 characters. */
+const bytesPerGroup = 3
+const charactersPerGroup = 4
+const lowest24BitsMask = 0xffffff
+
 /**
  * Encodes bytes as base64url without padding (RFC 4648 section 5). Implemented here because the core has
  * neither `btoa` nor `Buffer`.
  */
 export function toBase64url(bytes: Uint8Array): string {
   let text = ''
-  // Each group of 3 bytes (24 bits) becomes 4 characters of 6 bits. A shorter last group needs 1 more
-  // character than it has bytes.
-  for (let i = 0; i < bytes.length; i += 3) {
-    const [a = 0, b = 0, c = 0] = bytes.subarray(i, i + 3)
-    const group = (a << 16) | (b << 8) | c
-    const digits = Math.min(bytes.length - i, 3) + 1
-    for (let digit = 0; digit < digits; digit++) text += alphabet[(group >> (18 - 6 * digit)) & 63]
+  for (let offset = 0; offset < bytes.length; offset += bytesPerGroup) {
+    text += encodeGroup(bytes.subarray(offset, offset + bytesPerGroup))
+  }
+  return text
+}
+
+/** Encodes 1, 2 or 3 bytes as 2, 3 or 4 characters, starting with the highest bits. */
+function encodeGroup(bytes: Uint8Array): string {
+  const [highByte = 0, middleByte = 0, lowByte = 0] = bytes
+  const groupBits = (highByte << 16) | (middleByte << 8) | lowByte
+  const characterCount = bytes.length + 1
+  let text = ''
+  let unreadBitCount = bytesPerGroup * bitsPerByte
+  while (text.length < characterCount) {
+    unreadBitCount -= bitsPerCharacter
+    text += alphabet[(groupBits >> unreadBitCount) & characterMask]
   }
   return text
 }
@@ -26,25 +43,25 @@ export function toBase64url(bytes: Uint8Array): string {
 /** Decodes base64url; null if the text has invalid characters or an impossible length. */
 export function fromBase64url(text: string): Uint8Array | null {
   // A single last character has only 6 bits, which is less than a byte.
-  if (text.length % 4 === 1) return null
-  const bytes = new Uint8Array(Math.floor((text.length * 3) / 4))
-  // Each character adds 6 bits to `group`. `bits` counts those that are not yet written as a byte.
-  let group = 0
-  let bits = 0
-  let length = 0
+  if (text.length % charactersPerGroup === 1) return null
+  const bytes = new Uint8Array(Math.floor((text.length * bytesPerGroup) / charactersPerGroup))
+  let bitBuffer = 0
+  let unwrittenBitCount = 0
+  let byteCount = 0
   for (const character of text) {
     const value = valueByCharacter.get(character)
     if (value === undefined) return null
-    group = ((group << 6) | value) & 0xffffff
-    bits += 6
-    if (bits < 8) continue
-    bits -= 8
-    bytes[length++] = (group >> bits) & 255
+    bitBuffer = ((bitBuffer << bitsPerCharacter) | value) & lowest24BitsMask
+    unwrittenBitCount += bitsPerCharacter
+    if (unwrittenBitCount < bitsPerByte) continue
+    unwrittenBitCount -= bitsPerByte
+    bytes[byteCount++] = (bitBuffer >> unwrittenBitCount) & 255
   }
   return bytes
 }
 
-const pieceBytes = 1024
+/** The input is inflated in small chunks, so that the limit is checked before much is written. */
+const bytesPerInputChunk = 1024
 
 /**
  * Inflates raw deflate data and stops when the output exceeds `maxBytes`, because a short link can expand to
@@ -52,25 +69,26 @@ const pieceBytes = 1024
  * compression.
  */
 export function inflate(bytes: Uint8Array, maxBytes: number, dictionary?: Uint8Array): Uint8Array | null {
-  const chunks: Uint8Array[] = []
-  let length = 0
+  const outputChunks: Uint8Array[] = []
+  let outputByteCount = 0
   const stream = new Inflate(dictionary ? { dictionary } : {}, (chunk) => {
-    length += chunk.length
-    if (length > maxBytes) throw new RangeError('too long')
-    chunks.push(chunk)
+    outputByteCount += chunk.length
+    if (outputByteCount > maxBytes) throw new RangeError('too long')
+    outputChunks.push(chunk)
   })
   try {
-    // Pushes small pieces, so that the limit is checked before much is written. Empty input is pushed once
-    // too.
-    for (let offset = 0; offset < bytes.length || offset === 0; offset += pieceBytes) {
-      const isLastPiece = offset + pieceBytes >= bytes.length
-      stream.push(bytes.subarray(offset, offset + pieceBytes), isLastPiece)
+    // The stream needs a last chunk, even if the input is empty.
+    let isLastChunk = false
+    for (let start = 0; !isLastChunk; start += bytesPerInputChunk) {
+      const end = start + bytesPerInputChunk
+      isLastChunk = end >= bytes.length
+      stream.push(bytes.subarray(start, end), isLastChunk)
     }
   } catch {
     // fflate throws for damaged data, and the size limit above throws as well.
     return null
   }
-  return concatBytes(...chunks)
+  return concatBytes(...outputChunks)
 }
 
 const crcInitialValue = 0xb704ce
@@ -85,7 +103,9 @@ export function crc24(bytes: Uint8Array): number {
   let crc = crcInitialValue
   for (const byte of bytes) {
     crc ^= byte << 16
-    for (let bit = 0; bit < 8; bit++) crc = crc & crcHighestBit ? (crc << 1) ^ crcPolynomial : crc << 1
+    for (let bit = 0; bit < bitsPerByte; bit++) {
+      crc = crc & crcHighestBit ? (crc << 1) ^ crcPolynomial : crc << 1
+    }
   }
-  return crc & 0xffffff
+  return crc & lowest24BitsMask
 }

@@ -8,215 +8,248 @@ import { restoreMarks } from '../../cluster/secrets/stored-marks.ts'
 import { fromStoredConfig } from './stored-keys.ts'
 
 // Validates configurations that come from outside the program: shared links, and drafts in the browser's
-// storage. All sizes are limited, because a link may come from a stranger.
+// storage. All sizes are limited, because a link may come from a stranger. The keys are stored, so they
+// cannot be renamed.
 
-/**
- * The limits of a values tree: its depth, its number of nodes, and the characters of a key and of a string.
- */
-const linkLimits = { depth: 40, nodes: 20_000, key: 1000, text: 100_000 }
-/** A draft may be as large as any file that the page can open. */
-const draftLimits = { depth: 100, nodes: 200_000, key: 1_048_576, text: 1_048_576 }
-
-/**
- * Checks whether a JSON tree is within the limits for external input, and has no key that could reach a
- * prototype.
- */
-function isBounded(root: Json, limits: typeof linkLimits): boolean {
-  let nodeCount = 0
-  const visit = (value: Json, depth: number): boolean => {
-    nodeCount++
-    if (nodeCount > limits.nodes || depth > limits.depth) return false
-    if (typeof value === 'string') return value.length <= limits.text
-    if (typeof value === 'number') return Number.isFinite(value)
-    if (typeof value !== 'object' || value === null) return true
-    return Object.entries(value).every(
-      ([key, child]) => key !== '__proto__' && key.length <= limits.key && visit(child, depth + 1),
-    )
-  }
-  return visit(root, 0)
+interface TreeLimits {
+  readonly maxDepth: number
+  readonly maxNodes: number
+  readonly maxKeyLength: number
+  readonly maxTextLength: number
 }
 
-const createValuesSchema = (limits: typeof linkLimits) =>
-  z.custom<JsonObject>(
-    (value) =>
-      typeof value === 'object' && value !== null && !Array.isArray(value) && isBounded(value, limits),
-  )
-const values = createValuesSchema(linkLimits)
-const draftValues = createValuesSchema(draftLimits)
-/**
- * A minor version (`0.36`), or the user's own chart package: its version, `@`, and 16 hex digits of its
- * digest.
- */
-const chart = z.string().check(z.regex(/^\d{1,3}\.\d{1,4}(?:[\w.+-]{1,100}@[0-9a-f]{16})?$/))
-const count = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
+const linkLimits: TreeLimits = { maxDepth: 40, maxNodes: 20_000, maxKeyLength: 1000, maxTextLength: 100_000 }
+/** A draft may be as large as any file that the page can open. */
+const draftLimits: TreeLimits = {
+  maxDepth: 100,
+  maxNodes: 200_000,
+  maxKeyLength: 1_048_576,
+  maxTextLength: 1_048_576,
+}
 
-const name = z.string().check(z.maxLength(253))
-const release = z.strictObject({ name, namespace: name, isUpgrade: z.boolean() })
-const tool = z.enum(installerIds)
+/** The maximum number of characters in the sender's message (`note`) and values file in a link. */
+export const noteLimits = { note: 500, file: 131_072 } as const
+
+/** The URL in the address bar may leave out known settings, and these other parts of a configuration. */
+export const missingParts = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const
+
+/**
+ * Matches a minor version (`0.36`), or the user's own chart package: its version, `@`, and 16 hex digits of
+ * its digest.
+ */
+const chartPattern = /^\d{1,3}\.\d{1,4}(?:[\w.+-]{1,100}@[0-9a-f]{16})?$/
+/** Matches `0.35.3` or `0.36.0-rc.1`. */
+const exactVersionPattern = /^\d{1,3}\.\d{1,4}\.\d{1,4}[\w.+-]{0,64}$/
+/** Matches `etcd-replicas-even`. */
+const ruleIdPattern = /^[a-z0-9][a-z0-9-]{0,63}$/
+/** Matches the ID of a step, tab, starting point or option, such as `high-availability`. */
+const wizardIdPattern = /^[a-z][a-z0-9-]{0,63}$/
+
+const linkValuesSchema = createValuesSchema(linkLimits)
+const draftValuesSchema = createValuesSchema(draftLimits)
+const chartSchema = z.string().check(z.regex(chartPattern))
+const nullableCountSchema = z.nullable(z.int().check(z.minimum(0), z.maximum(100_000)))
+const nameSchema = z.string().check(z.maxLength(253))
+const draftTextSchema = z.string().check(z.maxLength(draftLimits.maxTextLength))
+const wizardIdSchema = z.string().check(z.regex(wizardIdPattern))
+const installerIdSchema = z.enum(installerIds)
+const pathSchema = z
+  .array(z.string().check(z.maxLength(linkLimits.maxKeyLength)))
+  .check(z.maxLength(linkLimits.maxDepth))
+
+const releaseSchema = z.strictObject({ name: nameSchema, namespace: nameSchema, isUpgrade: z.boolean() })
+
+/** An object that creates the installer's object, such as an ApplicationSet. */
+const ownerSchema = z.strictObject({ kind: z.enum(ownerKinds), name: nameSchema, namespace: nameSchema })
+
+const installerSchema = z.strictObject({
+  tool: installerIdSchema,
+  name: nameSchema,
+  namespace: nameSchema,
+  storageNamespace: z.optional(nameSchema),
+  // The key below which a wrapper chart has the values of vCluster.
+  wrapper: z.optional(nameSchema),
+  owners: z.optional(z.array(ownerSchema).check(z.minLength(1), z.maxLength(20))),
+  // Kustomize renders the chart, so Helm has no release.
+  isRendered: z.optional(z.literal(true)),
+  // The installer syncs or rolls back by itself.
+  isAutomatic: z.optional(z.literal(true)),
+  // False if we do not know all files from which the installer deploys.
+  areInputsKnown: z.optional(z.literal(false)),
+  timeoutMinutes: z.optional(z.number()),
+})
+
 /** The release that already runs, for which the config is an upgrade. */
 const runningReleaseFields = {
-  chart,
-  values,
-  version: z.optional(z.string().check(z.regex(/^\d{1,3}\.\d{1,4}\.\d{1,4}[\w.+-]{0,64}$/))),
+  chart: chartSchema,
+  values: linkValuesSchema,
+  version: z.optional(z.string().check(z.regex(exactVersionPattern))),
+  // Whether to upgrade to the latest patch release if the minor version stays the same.
   isPatched: z.optional(z.boolean()),
-  created: z.optional(chart),
-  installer: z.optional(
-    z.strictObject({
-      tool,
-      name,
-      namespace: name,
-      storageNamespace: z.optional(name),
-      wrapper: z.optional(name),
-      owners: z.optional(
-        z
-          .array(z.strictObject({ kind: z.enum(ownerKinds), name, namespace: name }))
-          .check(z.minLength(1), z.maxLength(20)),
-      ),
-      isRendered: z.optional(z.literal(true)),
-      isAutomatic: z.optional(z.literal(true)),
-      areInputsKnown: z.optional(z.literal(false)),
-      timeoutMinutes: z.optional(z.number()),
-    }),
-  ),
+  // The chart version of the first installation.
+  created: z.optional(chartSchema),
+  installer: z.optional(installerSchema),
 }
-const cluster = z.strictObject({
+
+const fleetSchema = z.strictObject({
+  kind: z.enum(['one', 'several', 'pull-requests']),
+  names: z.array(z.string().check(z.regex(fleetNamePattern))).check(z.maxLength(maxFleetSize)),
+  repository: z.string().check(z.regex(fleetRepositoryPattern)),
+})
+
+/** The ID of a fact that the wizard assumes until the user confirms it. */
+const assumedFactIdSchema = z.enum(['name', 'state', 'purpose', 'installer', 'chart'])
+
+const clusterSchema = z.strictObject({
   intent: z.enum(['development', 'staging', 'production']),
   platform: z.nullable(platformSchema),
   kubeVersion: z.nullable(z.string().check(z.maxLength(64))),
-  nodes: count,
-  zones: count,
+  nodes: nullableCountSchema,
+  zones: nullableCountSchema,
   licence: z.nullable(z.enum(['none', 'free', 'paid'])),
   previous: z.nullable(z.strictObject(runningReleaseFields)),
-  tool: z.optional(tool),
-  fleet: z.optional(
-    z.strictObject({
-      kind: z.enum(['one', 'several', 'pull-requests']),
-      names: z.array(z.string().check(z.regex(fleetNamePattern))).check(z.maxLength(maxFleetSize)),
-      repository: z.string().check(z.regex(fleetRepositoryPattern)),
-    }),
-  ),
-  confirmed: z.optional(
-    z.array(z.enum(['name', 'state', 'purpose', 'installer', 'chart'])).check(z.maxLength(10)),
-  ),
+  tool: z.optional(installerIdSchema),
+  fleet: z.optional(fleetSchema),
+  confirmed: z.optional(z.array(assumedFactIdSchema).check(z.maxLength(10))),
 })
-
-/**
- * Silenced rules: the user's reason by rule ID. IDs may come from any version of the wizard. `__proto__` is
- * rejected first, because `z.record` would silently skip it.
- */
-const mutes = z.pipe(
-  z.custom<Record<string, unknown>>(
-    (value) => typeof value === 'object' && value !== null && !Object.hasOwn(value, '__proto__'),
-  ),
-  z
-    .record(z.string().check(z.regex(/^[a-z0-9][a-z0-9-]{0,63}$/)), z.string().check(z.maxLength(500)))
-    .check(z.refine((reasons) => Object.keys(reasons).length <= 400)),
-)
-/** The IDs of the checks and questions that the user has confirmed, from any version of the wizard. */
-const confirmedCheckIds = z.array(z.string().check(z.maxLength(400))).check(z.maxLength(200))
-const text = z.string().check(z.maxLength(draftLimits.text))
-
-const id = z.string().check(z.regex(/^[a-z][a-z0-9-]{0,63}$/))
-/**
- * The chosen starting point: `card` is its ID, `boxes` has the IDs of its options, and `text` is its values
- * file.
- */
-const startingPoint = z.strictObject({
-  card: z.nullable(id),
-  boxes: z.array(id).check(z.maxLength(20)),
-  text,
-  isGiven: z.optional(z.boolean()),
-})
-
-/**
- * The values that were put aside when the user changed an answer, so that they can be restored. `plain` has
- * the values that the answer writes by itself, and `wanted` those that the user had.
- */
-const setAsideAnswer = z.strictObject({
-  choice: z.string().check(z.maxLength(200)),
-  answer: z.string().check(z.maxLength(200)),
-  plain: draftValues,
-  wanted: draftValues,
-  facts: z.optional(z.pick(cluster, { nodes: true, zones: true, tool: true })),
-  isVerbatim: z.optional(z.literal(true)),
-})
-
-const path = z.array(z.string().check(z.maxLength(linkLimits.key))).check(z.maxLength(linkLimits.depth))
-const notSecretMark = z.strictObject({ path, value: z.union([text, z.number()]), part: z.optional(text) })
 
 /**
  * Drafts include the user's own installation file; links never do, because their recipients do not own it.
  */
-const clusterWithFile = z.extend(cluster, {
+const draftClusterSchema = z.extend(clusterSchema, {
   previous: z.nullable(
     z.strictObject({
       ...runningReleaseFields,
-      values: draftValues,
-      file: z.optional(text),
-      label: z.optional(text),
+      values: draftValuesSchema,
+      file: z.optional(draftTextSchema),
+      label: z.optional(draftTextSchema),
     }),
   ),
 })
-
-/** A draft: strict and bounded, with typed fields. Fields that the first drafts did not have are optional. */
-const configSchema = z.strictObject({
-  chart,
-  release,
-  cluster: clusterWithFile,
-  host: z.optional(z.unknown()),
-  overrides: draftValues,
-  text: z.prefault(text, ''),
-  // The editor's text while it is not valid.
-  unread: z.prefault(z.nullable(text), null),
-  mutes: z.prefault(mutes, {}),
-  ticks: z.prefault(confirmedCheckIds, []),
-  start: z.prefault(startingPoint, { card: null, boxes: [], text: '' }),
-  aside: z.prefault(z.array(setAsideAnswer).check(z.maxLength(1000)), []),
-  notSecret: z.optional(z.array(notSecretMark).check(z.maxLength(1000))),
-})
-
-/** A step or tab of any version of the wizard. */
-const place = z.optional(id)
-
-/** Limits of the notes in a link, in characters. */
-export const noteLimits = { note: 500, file: 131_072 } as const
-
-/** The parts of a configuration, other than known settings, that the URL in the address bar may leave out. */
-export const missingParts = ['unknown', 'running', 'release', 'unread', 'mutes', 'comments'] as const
 
 /**
- * The content of a link: `c` chart, `r` release, `k` host cluster, `v` values, `m` silenced rules, `s` paths
- * marked "Not a secret", `p` the step and tab to open, `n` the sender's note and values file, `x` what the
- * link leaves out.
+ * The user's reason for each accepted finding, by rule ID. IDs may come from any version of the wizard.
+ * `__proto__` is rejected first, because `z.record` would silently skip it.
  */
-export const sparseSchema = z.strictObject({
-  c: chart,
-  r: z.optional(z.partial(release)),
-  k: z.optional(z.partial(cluster)),
-  v: z.optional(values),
-  m: z.optional(mutes),
-  s: z.optional(z.array(path).check(z.maxLength(1000))),
-  p: z.optional(z.strictObject({ step: place, tab: place })),
-  n: z.optional(
-    z.strictObject({
-      note: z.optional(z.string().check(z.maxLength(noteLimits.note))),
-      file: z.optional(z.string().check(z.maxLength(noteLimits.file))),
-    }),
+const acceptedFindingsSchema = z.pipe(
+  z.custom<Record<string, unknown>>(
+    (value) => typeof value === 'object' && value !== null && !Object.hasOwn(value, '__proto__'),
   ),
-  x: z.optional(
-    z.strictObject({
-      settings: z.array(z.string().check(z.maxLength(200))).check(z.maxLength(2000)),
-      parts: z.array(z.enum(missingParts)).check(z.maxLength(missingParts.length)),
-    }),
-  ),
+  z
+    .record(z.string().check(z.regex(ruleIdPattern)), z.string().check(z.maxLength(500)))
+    .check(z.refine((reasons) => Object.keys(reasons).length <= 400)),
+)
+
+/** The IDs of the checks and questions that the user has confirmed, from any version of the wizard. */
+const confirmedCheckIdsSchema = z.array(z.string().check(z.maxLength(400))).check(z.maxLength(200))
+
+const startingPointSchema = z.strictObject({
+  // The ID of the starting point.
+  card: z.nullable(wizardIdSchema),
+  // The IDs of its selected options.
+  boxes: z.array(wizardIdSchema).check(z.maxLength(20)),
+  // Its values file.
+  text: draftTextSchema,
+  // The page chose it as a default.
+  isGiven: z.optional(z.boolean()),
 })
 
-/** Checks whether values from an external source are within the limits. */
-export const areValuesWithinLimits = (candidate: JsonObject): boolean => values.safeParse(candidate).success
+/** An answer that the user has changed, with the values that are needed to restore it. */
+const earlierAnswerSchema = z.strictObject({
+  choice: z.string().check(z.maxLength(200)),
+  answer: z.string().check(z.maxLength(200)),
+  // The values that the answer writes by itself.
+  plain: draftValuesSchema,
+  // The values that the user had.
+  wanted: draftValuesSchema,
+  facts: z.optional(z.pick(clusterSchema, { nodes: true, zones: true, tool: true })),
+  // The values must be restored exactly as they were saved.
+  isVerbatim: z.optional(z.literal(true)),
+})
+
+const notSecretMarkSchema = z.strictObject({
+  path: pathSchema,
+  value: z.union([draftTextSchema, z.number()]),
+  part: z.optional(draftTextSchema),
+})
+
+/** Fields that the first drafts did not have are optional. */
+const draftSchema = z.strictObject({
+  chart: chartSchema,
+  release: releaseSchema,
+  cluster: draftClusterSchema,
+  host: z.optional(z.unknown()),
+  overrides: draftValuesSchema,
+  text: z.prefault(draftTextSchema, ''),
+  // The editor's text while it is not valid.
+  unread: z.prefault(z.nullable(draftTextSchema), null),
+  mutes: z.prefault(acceptedFindingsSchema, {}),
+  ticks: z.prefault(confirmedCheckIdsSchema, []),
+  start: z.prefault(startingPointSchema, { card: null, boxes: [], text: '' }),
+  aside: z.prefault(z.array(earlierAnswerSchema).check(z.maxLength(1000)), []),
+  notSecret: z.optional(z.array(notSecretMarkSchema).check(z.maxLength(1000))),
+})
+
+const notSecretPathsSchema = z.array(pathSchema).check(z.maxLength(1000))
+const placeToOpenSchema = z.strictObject({
+  step: z.optional(wizardIdSchema),
+  tab: z.optional(wizardIdSchema),
+})
+const senderTextsSchema = z.strictObject({
+  note: z.optional(z.string().check(z.maxLength(noteLimits.note))),
+  file: z.optional(z.string().check(z.maxLength(noteLimits.file))),
+})
+const omittedContentSchema = z.strictObject({
+  settings: z.array(z.string().check(z.maxLength(200))).check(z.maxLength(2000)),
+  parts: z.array(z.enum(missingParts)).check(z.maxLength(missingParts.length)),
+})
+
+/** The content of a link. Its keys have one letter to keep links short. */
+export const sparseSchema = z.strictObject({
+  c: chartSchema,
+  r: z.optional(z.partial(releaseSchema)),
+  k: z.optional(z.partial(clusterSchema)),
+  v: z.optional(linkValuesSchema),
+  m: z.optional(acceptedFindingsSchema),
+  s: z.optional(notSecretPathsSchema),
+  p: z.optional(placeToOpenSchema),
+  n: z.optional(senderTextsSchema),
+  x: z.optional(omittedContentSchema),
+})
 
 /** Validates a stored config, which may come from anywhere; null if it is invalid. */
 export function readConfig(value: unknown): Config | null {
-  const result = configSchema.safeParse(value)
-  if (!result.success) return null
-  return restoreMarks(fromStoredConfig({ ...result.data, host: readStoredHost(result.data.host) }))
+  const { success, data: draft } = draftSchema.safeParse(value)
+  if (!success) return null
+  const config = fromStoredConfig({ ...draft, host: readStoredHost(draft.host) })
+  // The "Not a secret" marks of older drafts do not say which part of a text they are for.
+  return restoreMarks(config)
+}
+
+/**
+ * Checks whether an object from an external source is within the limits that apply to the values in a link.
+ */
+export const areValuesWithinLimits = (candidate: JsonObject): boolean =>
+  linkValuesSchema.safeParse(candidate).success
+
+function createValuesSchema(limits: TreeLimits) {
+  return z.custom<JsonObject>(
+    (value) =>
+      typeof value === 'object' && value !== null && !Array.isArray(value) && isSafeTree(value, limits),
+  )
+}
+
+/** Checks whether a JSON tree is within the limits, and has no key that could reach a prototype. */
+function isSafeTree(root: Json, limits: TreeLimits): boolean {
+  let nodeCount = 0
+  const isSafeKey = (key: string): boolean => key !== '__proto__' && key.length <= limits.maxKeyLength
+  const isSafeNode = (value: Json, depth: number): boolean => {
+    nodeCount++
+    if (nodeCount > limits.maxNodes || depth > limits.maxDepth) return false
+    if (typeof value === 'string') return value.length <= limits.maxTextLength
+    if (typeof value === 'number') return Number.isFinite(value)
+    if (typeof value !== 'object' || value === null) return true
+    return Object.entries(value).every(([key, child]) => isSafeKey(key) && isSafeNode(child, depth + 1))
+  }
+  return isSafeNode(root, 0)
 }

@@ -4,20 +4,27 @@ import { decodeLink, redactConfig } from './index.ts'
 
 /** The text in a shared link that a person wrote. It may therefore contain a secret that was not detected. */
 export interface LinkContents {
+  /** The values that the user typed, as opposed to switches, numbers, names and the like. */
   readonly freeText: readonly FreeText[]
+  /** The sender's message to the recipient; empty if there is none. */
   readonly note: string
 }
 
-/**
- * Finds the text that the recipient of a link can read, by decoding the link. `config` is the configuration
- * that the link was made from. Text that comes from its starting point does not count as written by a person.
- */
-export function findLinkContents(fragment: string, config: Config): LinkContents {
-  const decoded = decodeLink(fragment, defaultConfig, [config.chart])
-  // A link that the wizard rejects can still be unpacked by hand.
-  if (!decoded.ok) return { freeText: splitOffFreeText(redactConfig(config).config).freeText, note: '' }
-  return {
-    freeText: splitOffFreeText({ ...decoded.config, start: config.start }).freeText,
-    note: decoded.senderNote ?? '',
+/** Decodes a link to find the text in it that a person wrote, and that its recipient can read. */
+export function findLinkContents(fragment: string, senderConfig: Config): LinkContents {
+  const offeredMinors = [senderConfig.chart]
+  const baseConfig = defaultConfig
+  const decodedLink = decodeLink(fragment, baseConfig, offeredMinors)
+  if (!decodedLink.ok) {
+    // The recipient could still unpack the link by hand, so report the text of the config that went into it.
+    const { config: configWithoutSecrets } = redactConfig(senderConfig)
+    return { freeText: listFreeText(configWithoutSecrets), note: '' }
   }
+  // With the sender's starting point, the text that it wrote does not count as written by a person.
+  const configWithStartingPoint = { ...decodedLink.config, start: senderConfig.start }
+  return { freeText: listFreeText(configWithStartingPoint), note: decodedLink.senderNote ?? '' }
+}
+
+function listFreeText(config: Config): readonly FreeText[] {
+  return splitOffFreeText(config).freeText
 }

@@ -3,110 +3,126 @@ import { platformIds } from '../../config.ts'
 import type { HostFacts } from '../../cluster/host/host-facts.ts'
 
 // Validates the host facts in a saved draft: the nodes, classes and quotas of the host cluster, as read from
-// the output of kubectl.
+// the output of kubectl. The keys are stored, so they cannot be renamed.
 
 export const platformSchema = z.enum(platformIds)
 
 const text = z.string()
 const nullableText = z.nullable(text)
 /** Missing if it was not read, and null if the object has none. */
-const optionalText = z.optional(nullableText)
+const nullishText = z.optional(nullableText)
 const flag = z.boolean()
-const count = z.nullable(z.number())
+const nullableCount = z.nullable(z.number())
 const amounts = z.record(text, text)
 const optionalAmounts = z.optional(amounts)
 /** Null if it was not read. */
 const nullableList = <Item extends z.ZodMiniType>(item: Item) => z.nullable(z.array(item))
-const names = nullableList(text)
+const nullableNames = nullableList(text)
+
+const nodeSchema = z.strictObject({
+  name: text,
+  zone: nullishText,
+  ready: flag,
+  schedulable: flag,
+  // The node takes ordinary pods, so it can run the control plane of a virtual cluster.
+  runsControlPlane: z.nullable(flag),
+  // It is a control-plane node of the host cluster.
+  isControlPlane: flag,
+  taints: nullableList(z.strictObject({ key: text, effect: text })),
+  os: nullishText,
+  arch: nullishText,
+  version: nullishText,
+  // The instance type, such as `m5.large`.
+  machine: nullishText,
+  cpu: nullishText,
+  memory: nullishText,
+})
+
+const storageClassSchema = z.strictObject({
+  name: text,
+  isDefault: flag,
+  provisioner: nullableText,
+  disk: z.nullable(z.enum(['ssd', 'ssd-burst', 'hdd', 'net-block', 'net-file', 'object', 'local'])),
+  diskType: nullishText,
+  // The `volumeBindingMode` of the class.
+  binding: nullishText,
+  // The `allowVolumeExpansion` of the class.
+  expands: z.optional(flag),
+})
+
+/** `enforce` is the enforced Pod Security level. */
+const namespaceSchema = z.strictObject({ name: text, enforce: nullishText })
+
+const quotaSchema = z.strictObject({ namespace: text, name: text, hard: amounts, used: amounts })
+
+const limitRangeItemSchema = z.strictObject({
+  type: text,
+  min: optionalAmounts,
+  max: optionalAmounts,
+  default: optionalAmounts,
+  defaultRequest: optionalAmounts,
+  maxLimitRequestRatio: optionalAmounts,
+})
+
+const podSchema = z.strictObject({
+  name: text,
+  role: z.enum(['control-plane', 'etcd']),
+  node: nullableText,
+  ready: flag,
+  state: nullableText,
+  restarts: z.number(),
+})
+
+const volumeClaimSchema = z.strictObject({
+  name: text,
+  phase: nullableText,
+  storageClass: nullableText,
+  size: nullableText,
+})
+
+const virtualClusterSchema = z.strictObject({
+  name: text,
+  namespace: text,
+  chart: nullableText,
+  kind: z.nullable(z.enum(['StatefulSet', 'Deployment'])),
+  distro: z.nullable(z.enum(['k3s', 'k8s'])),
+  // Its Kubernetes version.
+  kubernetes: nullableText,
+  replicas: nullableCount,
+  // The number of ready replicas, here and for etcd.
+  ready: nullableCount,
+  etcd: z.nullable(z.strictObject({ replicas: z.number(), ready: z.number() })),
+  pods: nullableList(podSchema),
+  claims: nullableList(volumeClaimSchema),
+  installer: z.nullable(z.enum(['flux', 'argo-cd'])),
+})
+
+const kubeletVersionRangeSchema = z.strictObject({ oldest: text, newest: text })
+
+const readRecordSchema = z.object({
+  // When the facts were read, in milliseconds since 1970.
+  at: z.number(),
+  // The questions that were answered from the facts.
+  answers: z.array(z.enum(['platform', 'kubeVersion', 'nodes', 'zones'])).check(z.maxLength(4)),
+})
 
 const hostFactsSchema = z.strictObject({
   platform: z.nullable(platformSchema),
   isVirtual: z.nullable(flag),
-  kubernetes: z.nullable(z.strictObject({ oldest: text, newest: text })),
-  nodes: nullableList(
-    z.strictObject({
-      name: text,
-      zone: optionalText,
-      ready: flag,
-      schedulable: flag,
-      runsControlPlane: z.nullable(flag),
-      isControlPlane: flag,
-      taints: nullableList(z.strictObject({ key: text, effect: text })),
-      os: optionalText,
-      arch: optionalText,
-      version: optionalText,
-      machine: optionalText,
-      cpu: optionalText,
-      memory: optionalText,
-    }),
-  ),
-  storageClasses: nullableList(
-    z.strictObject({
-      name: text,
-      isDefault: flag,
-      provisioner: nullableText,
-      disk: z.nullable(z.enum(['ssd', 'ssd-burst', 'hdd', 'net-block', 'net-file', 'object', 'local'])),
-      diskType: optionalText,
-      binding: optionalText,
-      expands: z.optional(flag),
-    }),
-  ),
-  csiDrivers: names,
-  priorityClasses: names,
-  ingressClasses: names,
-  runtimeClasses: names,
-  namespaces: nullableList(z.strictObject({ name: text, enforce: optionalText })),
-  quotas: nullableList(z.strictObject({ namespace: text, name: text, hard: amounts, used: amounts })),
+  kubernetes: z.nullable(kubeletVersionRangeSchema),
+  nodes: nullableList(nodeSchema),
+  storageClasses: nullableList(storageClassSchema),
+  csiDrivers: nullableNames,
+  priorityClasses: nullableNames,
+  ingressClasses: nullableNames,
+  runtimeClasses: nullableNames,
+  namespaces: nullableList(namespaceSchema),
+  quotas: nullableList(quotaSchema),
   limitRanges: nullableList(
-    z.strictObject({
-      namespace: text,
-      name: text,
-      limits: nullableList(
-        z.strictObject({
-          type: text,
-          min: optionalAmounts,
-          max: optionalAmounts,
-          default: optionalAmounts,
-          defaultRequest: optionalAmounts,
-          maxLimitRequestRatio: optionalAmounts,
-        }),
-      ),
-    }),
+    z.strictObject({ namespace: text, name: text, limits: nullableList(limitRangeItemSchema) }),
   ),
-  virtualClusters: nullableList(
-    z.strictObject({
-      name: text,
-      namespace: text,
-      chart: nullableText,
-      kind: z.nullable(z.enum(['StatefulSet', 'Deployment'])),
-      distro: z.nullable(z.enum(['k3s', 'k8s'])),
-      kubernetes: nullableText,
-      replicas: count,
-      ready: count,
-      etcd: z.nullable(z.strictObject({ replicas: z.number(), ready: z.number() })),
-      pods: nullableList(
-        z.strictObject({
-          name: text,
-          role: z.enum(['control-plane', 'etcd']),
-          node: nullableText,
-          ready: flag,
-          state: nullableText,
-          restarts: z.number(),
-        }),
-      ),
-      claims: nullableList(
-        z.strictObject({ name: text, phase: nullableText, storageClass: nullableText, size: nullableText }),
-      ),
-      installer: z.nullable(z.enum(['flux', 'argo-cd'])),
-    }),
-  ),
-  // When the facts were read, and which of the user's answers came from them.
-  reading: z.optional(
-    z.object({
-      at: z.number(),
-      answers: z.array(z.enum(['platform', 'kubeVersion', 'nodes', 'zones'])).check(z.maxLength(4)),
-    }),
-  ),
+  virtualClusters: nullableList(virtualClusterSchema),
+  reading: z.optional(readRecordSchema),
 })
 
 /**

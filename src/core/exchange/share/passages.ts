@@ -16,16 +16,18 @@ const referenceMark = '\u0001'
 /** A shorter passage costs less as text. */
 const minPassageLength = 20
 
-/**
- * A token ends with a comma, an opening brace or an escaped line break. Links count them, so this must never
- * change.
- */
-const splitTokens = (json: string): readonly string[] => json.split(/(?<=[,{]|\\n)/)
+/** Matches a reference such as `120.8`, which stands for 8 tokens of the known text, from index 120. */
+const referencePattern = /^(?<start>\d+)\.(?<count>\d+)$/
 
 /**
- * Creates the coder for a known text. A reference `START.COUNT` stands for COUNT tokens of that text, from
- * index START.
+ * A token ends with a comma, an opening brace or an escaped line break. Existing links store token indexes,
+ * so this must never change.
  */
+const tokenEndPattern = /(?<=[,{]|\\n)/
+
+const splitTokens = (json: string): readonly string[] => json.split(tokenEndPattern)
+
+/** Creates the shortener for a known text. */
 export function createPassageCoder(knownText: string): PassageCoder {
   const knownTokens = splitTokens(knownText)
   const positionsByToken = new Map<string | undefined, number[]>(knownTokens.map((token) => [token, []]))
@@ -57,10 +59,12 @@ export function createPassageCoder(knownText: string): PassageCoder {
     return text
   }
 
-  function resolveReference(position: string): string | null {
-    if (!/^\d+\.\d+$/.test(position)) return null
-    const [start = 0, count = 0] = position.split('.').map(Number)
-    return start + count <= knownTokens.length ? knownTokens.slice(start, start + count).join('') : null
+  function resolveReference(reference: string): string | null {
+    const groups = referencePattern.exec(reference)?.groups
+    if (!groups) return null
+    const start = Number(groups['start'])
+    const end = start + Number(groups['count'])
+    return end <= knownTokens.length ? knownTokens.slice(start, end).join('') : null
   }
 
   function expand(text: string, limit: number): string | null {

@@ -16,75 +16,19 @@ export interface FileComment {
   readonly getText: (values: JsonObject) => string | null
 }
 
-/** Creates a comment with a fixed text, which applies as long as the condition is true. */
-const createComment = (
-  above: string,
-  text: string,
-  isTrue: (values: JsonObject) => boolean,
-): FileComment => ({
-  above: splitDottedPath(above),
-  getText: (values) => (isTrue(values) ? text : null),
-})
+const statefulSetPath = 'controlPlane.statefulSet'
+const securityPath = `${statefulSetPath}.security`
+const persistencePath = `${statefulSetPath}.persistence`
+const etcdPath = 'controlPlane.backingStore.etcd'
 
-const controlPlane = 'controlPlane.statefulSet'
-const security = `${controlPlane}.security`
-const etcd = 'controlPlane.backingStore.etcd'
-const registry = splitDottedPath('controlPlane.advanced.defaultImageRegistry')
-
-const isSet =
-  (dottedPath: string) =>
-  (values: JsonObject): boolean =>
-    getAtPath(values, splitDottedPath(dottedPath)) !== undefined
-
-const isEnabled =
-  (path: Path) =>
-  (values: JsonObject): boolean =>
-    read.isTrue(values, path)
-
-const mountsSecret =
-  (secret: string) =>
-  (values: JsonObject): boolean =>
-    read
-      .objectList(values, paths.addVolumes)
-      .some((volume) => read.string(volume, ['secret', 'secretName']).endsWith(secret))
-
-/** Returns a condition that checks whether the setting at `path` contains a text. */
-const contains =
-  (path: Path, text: string) =>
-  (values: JsonObject): boolean =>
-    JSON.stringify(getAtPath(values, path) ?? '').includes(text)
-
-/**
- * Checks whether a component has several replicas, and a strict rule that keeps them apart if there are
- * enough nodes.
- * @param replicas the path of the component's number of replicas
- * @param scheduling the path of its scheduling settings
- */
-export function hasStrictlySpreadReplicas(values: JsonObject, replicas: Path, scheduling: Path): boolean {
-  const terms = read.list(values, [...scheduling, 'affinity', 'podAntiAffinity', affinityListKeys.required])
-  const isSpread = read
-    .objectList(values, [...scheduling, 'topologySpreadConstraints'])
-    .some(({ whenUnsatisfiable, maxSkew }) => whenUnsatisfiable === 'DoNotSchedule' && maxSkew === 1)
-  return (read.number(values, replicas) ?? 1) > 1 && (terms.length > 0 || isSpread)
-}
-
-function createOnePerNodeComment(workload: string): FileComment {
-  const terms = `${workload}.scheduling.affinity.podAntiAffinity.${affinityListKeys.required}`
-  return createComment(
-    terms,
-    'At most one of these pods per node',
-    (values) => read.list(values, splitDottedPath(terms)).length > 0,
-  )
-}
-
-/** Every comment that a preset or one of its options writes, by what it explains. */
+/** Every comment that a starting point or one of its options writes, by what it explains. */
 export const fileComments = {
-  onePerNode: createOnePerNodeComment(controlPlane),
-  oneMemberPerNode: createOnePerNodeComment(`${etcd}.deploy.statefulSet`),
+  onePerNode: createOnePerNodeComment(statefulSetPath),
+  oneMemberPerNode: createOnePerNodeComment(`${etcdPath}.deploy.statefulSet`),
   dnsReplicas: createComment(
     'controlPlane.coredns.deployment.replicas',
     'DNS keeps working when a node fails',
-    (values) => hasStrictlySpreadReplicas(values, paths.corednsReplicas, [...paths.coredns, 'deployment']),
+    hasRedundantDnsPods,
   ),
   drain: createComment(
     'controlPlane.advanced.podDisruptionBudget',
@@ -96,181 +40,278 @@ export const fileComments = {
   budgets: createComment(
     'experimental.deploy.host.manifestsTemplate',
     'Disruption budgets that the chart has no setting for',
-    (values) =>
-      contains(paths.hostManifestsTemplate, 'PodDisruptionBudget')(values) &&
-      !['CronJob', 'PrometheusRule'].some((kind) => contains(paths.hostManifestsTemplate, kind)(values)),
+    areHostManifestsForBudgets,
   ),
   etcd: createComment(
-    `${etcd}.deploy`,
+    `${etcdPath}.deploy`,
     'etcd stores the state; more than half of its members must run',
-    isEnabled(paths.deployedEtcdEnabled),
+    (values) => read.isTrue(values, paths.deployedEtcdEnabled),
   ),
   embeddedEtcd: createComment(
-    `${etcd}.embedded`,
+    `${etcdPath}.embedded`,
     'etcd runs in the control-plane pods; this needs vCluster Platform',
-    isEnabled(paths.embeddedEtcdEnabled),
+    (values) => read.isTrue(values, paths.embeddedEtcdEnabled),
   ),
-  /** The members must not start together: see `findNewEtcdMembers` in core/exchange/installers/shared. */
+  /** The members of a new embedded etcd must not start together, so the installation has two stages. */
   members: {
     above: paths.controlPlaneReplicas,
     getText: (values) => {
-      const replicas = read.number(values, paths.controlPlaneReplicas) ?? 1
-      if (!read.isTrue(values, paths.embeddedEtcdEnabled) || replicas < 2) return null
-      return `Each pod is an etcd member: install with 1 replica first, then with ${replicas}`
+      const replicaCount = read.number(values, paths.controlPlaneReplicas) ?? 1
+      if (!read.isTrue(values, paths.embeddedEtcdEnabled) || replicaCount < 2) return null
+      return `Each pod is an etcd member: install with 1 replica first, then with ${replicaCount}`
     },
   },
   eksClass: createComment(
-    `${controlPlane}.persistence.volumeClaim.storageClass`,
+    `${persistencePath}.volumeClaim.storageClass`,
     'New EKS clusters have no default storage class',
-    isSet(`${controlPlane}.persistence.volumeClaim.storageClass`),
+    isSet,
   ),
   noVolume: createComment(
-    `${controlPlane}.persistence.volumeClaim`,
+    `${persistencePath}.volumeClaim`,
     'No volume: all data is lost with the pod',
-    (values) => getAtPath(values, paths.volumeClaimEnabled) === false,
+    hasNoVolume,
   ),
   garbage: createComment(
-    `${controlPlane}.env`,
+    `${statefulSetPath}.env`,
     'Fewer garbage collections, at the cost of memory',
-    contains(splitDottedPath(`${controlPlane}.env`), 'GOGC'),
+    (values, keyPath) => containsText(values, keyPath, 'GOGC'),
   ),
   requests: createComment(
     'controlPlane.distro.k8s.apiServer.extraArgs',
     'Allows more concurrent requests than the default',
-    contains(splitDottedPath('controlPlane.distro.k8s.apiServer.extraArgs'), 'requests-inflight'),
+    (values, keyPath) => containsText(values, keyPath, 'requests-inflight'),
   ),
   privateNodes: createComment(
     'privateNodes',
     'Nodes join the virtual cluster; nothing is synced with the host cluster',
-    isEnabled(splitDottedPath('privateNodes.enabled')),
+    isSectionEnabled,
   ),
   nodeAccess: createComment(
     'controlPlane.service.spec.type',
     'Nodes reach the API here; restrict access for everyone else',
-    (values) =>
-      read.isTrue(values, splitDottedPath('privateNodes.enabled')) &&
-      isSet('controlPlane.service.spec.type')(values),
+    (values, keyPath) => isSectionEnabled(values, ['privateNodes']) && isSet(values, keyPath),
   ),
   serviceRange: createComment(
     'networking.serviceCIDR',
     'Must not overlap with the pod and node networks',
-    (values) => read.string(values, splitDottedPath('networking.serviceCIDR')) !== '',
+    isNonEmptyString,
   ),
   ownDatabase: createComment(
     'controlPlane.backingStore.database.external',
     'Every virtual cluster needs its own database',
-    isEnabled(paths.externalDatabaseEnabled),
+    (values) => read.isTrue(values, paths.externalDatabaseEnabled),
   ),
   databaseSecret: createComment(
-    `${controlPlane}.persistence.addVolumes`,
+    `${persistencePath}.addVolumes`,
     'Create this Secret first; it contains the database CA',
-    mountsSecret('-db-tls'),
+    (values) => mountsSecretWithSuffix(values, '-db-tls'),
   ),
   ownEtcd: createComment(
     'controlPlane.backingStore.etcd.external',
     'Every virtual cluster needs its own etcd',
-    isEnabled(paths.externalEtcdEnabled),
+    (values) => read.isTrue(values, paths.externalEtcdEnabled),
   ),
   etcdSecret: createComment(
-    `${controlPlane}.persistence.addVolumes`,
+    `${persistencePath}.addVolumes`,
     'Create this Secret first; it contains the client certificate',
-    mountsSecret('-etcd-client'),
+    (values) => mountsSecretWithSuffix(values, '-etcd-client'),
   ),
   ownVolume: createComment(
-    `${controlPlane}.persistence.dataVolume`,
+    `${persistencePath}.dataVolume`,
     'Scale to zero before each upgrade',
-    (values) => read.list(values, paths.dataVolume).length > 0,
+    hasExistingVolume,
   ),
   dockerVolume: createComment(
     'experimental.docker.volumes',
     'Keeps local volumes across upgrades',
-    contains(splitDottedPath('experimental.docker.volumes'), 'local-path-provisioner'),
+    hasDockerVolumeForLocalData,
   ),
   pullSecret: createComment(
     'controlPlane.advanced.serviceAccount.imagePullSecrets',
     'Secret with the registry credentials',
-    isSet('controlPlane.advanced.serviceAccount.imagePullSecrets.0'),
+    (values) => isSet(values, splitDottedPath('controlPlane.advanced.serviceAccount.imagePullSecrets.0')),
   ),
   nonRoot: createComment(
-    `${security}.podSecurityContext`,
+    `${securityPath}.podSecurityContext`,
     'Runs without root privileges; fsGroup makes the volume writable',
-    isEnabled(splitDottedPath(`${security}.podSecurityContext.runAsNonRoot`)),
+    (values, keyPath) => read.isTrue(values, [...keyPath, 'runAsNonRoot']),
   ),
   nonRootTenants: createComment(
     'policies.podSecurityStandard',
     'Tenant pods must not run as root either',
-    (values) => read.string(values, splitDottedPath('policies.podSecurityStandard')) === 'restricted',
+    (values, keyPath) => read.string(values, keyPath) === 'restricted',
   ),
   quota: createComment(
     'policies.resourceQuota',
     'Limits what tenants and the control plane can use on the host',
-    isEnabled(splitDottedPath('policies.resourceQuota.enabled')),
+    isSectionEnabled,
   ),
   network: createComment(
     'policies.networkPolicy',
     'Tenant pods can reach the internet, but no private addresses',
-    (values) =>
-      isEnabled(splitDottedPath('policies.networkPolicy.enabled'))(values) &&
-      getAtPath(values, splitDottedPath('policies.networkPolicy.workload.publicEgress.enabled')) !== false &&
-      getAtPath(values, splitDottedPath('policies.networkPolicy.outgoingConnections.ipBlock.cidr')) !==
-        unreachableCidr,
+    (values, keyPath) => isSectionEnabled(values, keyPath) && !blocksInternetAccess(values),
   ),
   openshiftUser: createComment(
-    `${security}.containerSecurityContext.runAsUser`,
+    `${securityPath}.containerSecurityContext.runAsUser`,
     'OpenShift assigns the user ID',
-    // The comment is true while `runAsUser` is null or unset.
-    (values) =>
-      (getAtPath(values, splitDottedPath(`${security}.containerSecurityContext.runAsUser`)) ?? null) === null,
+    isNullOrUnset,
   ),
   openshiftEndpoints: createComment(
     'rbac.role.extraRules',
     'OpenShift requires a separate permission for endpoints',
-    contains(splitDottedPath('rbac.role.extraRules'), 'endpoints/restricted'),
+    (values, keyPath) => containsText(values, keyPath, 'endpoints/restricted'),
   ),
 } as const satisfies Readonly<Record<string, FileComment>>
 
-/** Comments that only earlier versions wrote. They asked to replace examples. */
+/**
+ * Earlier versions of the wizard wrote example values, with these comments that ask the user to replace them.
+ */
 const formerComments: readonly FileComment[] = [
   createComment(
     'controlPlane.backingStore.database.external.dataSource',
     'Enter your server and password; every virtual cluster needs its own database',
-    contains(paths.externalDataSource, 'CHANGE_ME'),
+    (values) => containsText(values, paths.externalDataSource, 'CHANGE_ME'),
   ),
   createComment(
     'controlPlane.backingStore.etcd.external.endpoint',
     'Enter your endpoint; every virtual cluster needs its own etcd',
-    contains([...paths.externalEtcd, 'endpoint'], 'etcd-client.etcd.svc'),
+    (values) => containsText(values, [...paths.externalEtcd, 'endpoint'], 'etcd-client.etcd.svc'),
   ),
   createComment(
-    `${controlPlane}.persistence.dataVolume`,
+    `${persistencePath}.dataVolume`,
     'Enter your claim name; scale to zero before each upgrade',
-    contains(paths.dataVolume, 'my-existing-pvc'),
+    (values) => containsText(values, paths.dataVolume, 'my-existing-pvc'),
   ),
   createComment(
     'controlPlane.advanced.defaultImageRegistry',
     'Your registry; it must mirror all images under their usual paths',
-    (values) => read.string(values, registry) !== '',
+    isNonEmptyString,
   ),
 ]
 
-/** Files of earlier versions have these comments above a section that contains their key. */
-const formerPositions: readonly (readonly [FileComment, above: string])[] = [
-  [fileComments.onePerNode, controlPlane],
-  [fileComments.members, controlPlane],
-  [fileComments.etcd, 'controlPlane.backingStore'],
-  [fileComments.embeddedEtcd, 'controlPlane.backingStore'],
-  [fileComments.requests, 'controlPlane.distro.k8s.apiServer'],
-  [fileComments.nodeAccess, 'controlPlane.service'],
-  [fileComments.databaseSecret, `${controlPlane}.persistence`],
-  [fileComments.etcdSecret, `${controlPlane}.persistence`],
-  [fileComments.pullSecret, 'controlPlane.advanced.serviceAccount'],
-  [fileComments.nonRoot, security],
-  [fileComments.openshiftUser, security],
+/** Earlier versions of the wizard put these comments above a section that contains their key. */
+const commentsAtFormerPositions: readonly FileComment[] = [
+  moveComment(fileComments.onePerNode, statefulSetPath),
+  moveComment(fileComments.members, statefulSetPath),
+  moveComment(fileComments.etcd, 'controlPlane.backingStore'),
+  moveComment(fileComments.embeddedEtcd, 'controlPlane.backingStore'),
+  moveComment(fileComments.requests, 'controlPlane.distro.k8s.apiServer'),
+  moveComment(fileComments.nodeAccess, 'controlPlane.service'),
+  moveComment(fileComments.databaseSecret, persistencePath),
+  moveComment(fileComments.etcdSecret, persistencePath),
+  moveComment(fileComments.pullSecret, 'controlPlane.advanced.serviceAccount'),
+  moveComment(fileComments.nonRoot, securityPath),
+  moveComment(fileComments.openshiftUser, securityPath),
 ]
 
 /** All comments that any version of the wizard has written above a key. */
 export const writtenComments: readonly FileComment[] = [
   ...Object.values(fileComments),
   ...formerComments,
-  ...formerPositions.map(([{ getText }, above]): FileComment => ({ above: splitDottedPath(above), getText })),
+  ...commentsAtFormerPositions,
 ]
+
+/** Creates a comment with a fixed text, which stays as long as `isAccurate` holds for the values. */
+function createComment(
+  dottedPath: string,
+  text: string,
+  isAccurate: (values: JsonObject, keyPath: Path) => boolean,
+): FileComment {
+  const keyPath = splitDottedPath(dottedPath)
+  return { above: keyPath, getText: (values) => (isAccurate(values, keyPath) ? text : null) }
+}
+
+function createOnePerNodeComment(workloadPath: string): FileComment {
+  const requiredTermsKey = affinityListKeys.required
+  return createComment(
+    `${workloadPath}.scheduling.affinity.podAntiAffinity.${requiredTermsKey}`,
+    'At most one of these pods per node',
+    (values, keyPath) => read.list(values, keyPath).length > 0,
+  )
+}
+
+function moveComment({ getText }: FileComment, dottedPath: string): FileComment {
+  return { above: splitDottedPath(dottedPath), getText }
+}
+
+/**
+ * Checks whether a component has several replicas, and a mandatory rule that keeps them apart if there are
+ * enough nodes.
+ */
+export function hasStrictlySpreadReplicas(
+  values: JsonObject,
+  { replicasPath, schedulingPath }: { readonly replicasPath: Path; readonly schedulingPath: Path },
+): boolean {
+  const replicaCount = read.number(values, replicasPath) ?? 1
+  const antiAffinityPath = [...schedulingPath, 'affinity', 'podAntiAffinity', affinityListKeys.required]
+  const hasRequiredAntiAffinity = read.list(values, antiAffinityPath).length > 0
+  const hasRequiredSpread = read
+    .objectList(values, [...schedulingPath, 'topologySpreadConstraints'])
+    .some(({ whenUnsatisfiable, maxSkew }) => whenUnsatisfiable === 'DoNotSchedule' && maxSkew === 1)
+  return replicaCount > 1 && (hasRequiredAntiAffinity || hasRequiredSpread)
+}
+
+export function hasRedundantDnsPods(values: JsonObject): boolean {
+  return hasStrictlySpreadReplicas(values, {
+    replicasPath: paths.corednsReplicas,
+    schedulingPath: [...paths.coredns, 'deployment'],
+  })
+}
+
+export function hasNoVolume(values: JsonObject): boolean {
+  return getAtPath(values, paths.volumeClaimEnabled) === false
+}
+
+export function hasExistingVolume(values: JsonObject): boolean {
+  return read.list(values, paths.dataVolume).length > 0
+}
+
+export function hasDockerVolumeForLocalData(values: JsonObject): boolean {
+  return containsText(values, splitDottedPath('experimental.docker.volumes'), 'local-path-provisioner')
+}
+
+/** Checks whether the host manifests have disruption budgets, and no backup job or alerts beside them. */
+function areHostManifestsForBudgets(values: JsonObject): boolean {
+  const hasKind = (kind: string): boolean => containsText(values, paths.hostManifestsTemplate, kind)
+  return hasKind('PodDisruptionBudget') && !hasKind('CronJob') && !hasKind('PrometheusRule')
+}
+
+/** Checks whether public egress is turned off, or limited to a range that matches no real destination. */
+function blocksInternetAccess(values: JsonObject): boolean {
+  const egressSwitch = getAtPath(
+    values,
+    splitDottedPath('policies.networkPolicy.workload.publicEgress.enabled'),
+  )
+  const allowedCidr = getAtPath(
+    values,
+    splitDottedPath('policies.networkPolicy.outgoingConnections.ipBlock.cidr'),
+  )
+  return egressSwitch === false || allowedCidr === unreachableCidr
+}
+
+function mountsSecretWithSuffix(values: JsonObject, nameSuffix: string): boolean {
+  const volumes = read.objectList(values, paths.addVolumes)
+  return volumes.some((volume) => read.string(volume, ['secret', 'secretName']).endsWith(nameSuffix))
+}
+
+/** Checks whether a text occurs anywhere in the setting at `path`, which may be a list or a map. */
+function containsText(values: JsonObject, path: Path, text: string): boolean {
+  return JSON.stringify(getAtPath(values, path) ?? '').includes(text)
+}
+
+function isSectionEnabled(values: JsonObject, sectionPath: Path): boolean {
+  return read.isTrue(values, [...sectionPath, 'enabled'])
+}
+
+function isSet(values: JsonObject, path: Path): boolean {
+  return getAtPath(values, path) !== undefined
+}
+
+function isNullOrUnset(values: JsonObject, path: Path): boolean {
+  const value = getAtPath(values, path)
+  return value === null || value === undefined
+}
+
+function isNonEmptyString(values: JsonObject, path: Path): boolean {
+  return read.string(values, path) !== ''
+}

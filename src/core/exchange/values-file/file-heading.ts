@@ -2,7 +2,13 @@ import { paths } from '../../cluster/topology/paths.ts'
 import { getDnsLocation } from '../../cluster/topology/workloads.ts'
 import type { JsonObject, Path } from '../../text/json.ts'
 import { splitDottedPath, read } from '../../text/values/tree.ts'
-import { fileComments, hasStrictlySpreadReplicas } from './file-comments.ts'
+import {
+  hasDockerVolumeForLocalData,
+  hasExistingVolume,
+  hasNoVolume,
+  hasRedundantDnsPods,
+  hasStrictlySpreadReplicas,
+} from './file-comments.ts'
 
 // The values file of a starting point begins with a heading such as `# Highly available, vCluster 0.38`. This
 // file checks whether that name is still true after the user has edited the values.
@@ -14,17 +20,14 @@ const isEnabled =
   (values) =>
     read.isTrue(values, path)
 
-const hasOneReplica: Condition = (values) => (read.number(values, paths.controlPlaneReplicas) ?? 1) <= 1
+const hasAtMostOneReplica: Condition = (values) => (read.number(values, paths.controlPlaneReplicas) ?? 1) <= 1
 const hasEmbeddedEtcd = isEnabled(paths.embeddedEtcdEnabled)
 const hasExternalDatabase = isEnabled(paths.externalDatabaseEnabled)
 const hasExternalEtcd = isEnabled(paths.externalEtcdEnabled)
 const hasPrivateNodes = isEnabled(splitDottedPath('privateNodes.enabled'))
-// A starting point writes a comment only while it is true, so the comment's text (or null) tells whether a
-// feature is on.
-const hasExistingVolume: Condition = (values) => fileComments.ownVolume.getText(values) !== null
-const hasNoVolume: Condition = (values) => fileComments.noVolume.getText(values) !== null
 const isStandalone = isEnabled(splitDottedPath('controlPlane.standalone.enabled'))
-const isInDocker: Condition = (values) => fileComments.dockerVolume.getText(values) !== null
+/** Every starting point for Docker mounts this volume. */
+const isInDocker: Condition = hasDockerVolumeForLocalData
 
 const hasWorkers =
   (count: number): Condition =>
@@ -33,23 +36,31 @@ const hasWorkers =
 
 /** Neither SQLite nor fewer than 3 etcd members survive the loss of a pod. */
 const hasRedundantStore: Condition = (values) => {
-  if (read.isTrue(values, paths.deployedEtcdEnabled))
-    return (
-      (read.number(values, paths.etcdReplicas) ?? 1) > 2 &&
-      hasStrictlySpreadReplicas(values, paths.etcdReplicas, [...paths.etcdStatefulSet, 'scheduling'])
-    )
-  if (hasEmbeddedEtcd(values)) return (read.number(values, paths.controlPlaneReplicas) ?? 1) > 2
+  const hasEnoughMembers = (replicasPath: Path): boolean => (read.number(values, replicasPath) ?? 1) > 2
+  if (read.isTrue(values, paths.deployedEtcdEnabled)) {
+    const etcdPaths = {
+      replicasPath: paths.etcdReplicas,
+      schedulingPath: [...paths.etcdStatefulSet, 'scheduling'],
+    }
+    return hasEnoughMembers(paths.etcdReplicas) && hasStrictlySpreadReplicas(values, etcdPaths)
+  }
+  if (hasEmbeddedEtcd(values)) return hasEnoughMembers(paths.controlPlaneReplicas)
   return hasExternalDatabase(values) || hasExternalEtcd(values)
 }
 
+const hasRedundantControlPlane: Condition = (values) =>
+  hasStrictlySpreadReplicas(values, {
+    replicasPath: paths.controlPlaneReplicas,
+    schedulingPath: [...paths.controlPlaneStatefulSet, 'scheduling'],
+  })
+
+/** DNS needs replicas of its own only if it runs in separate pods. */
+const hasRedundantDns: Condition = (values) =>
+  getDnsLocation(values) !== 'pods' || hasRedundantDnsPods(values)
+
 /** Checks whether the API and DNS survive a failed node. */
 const isHighlyAvailable: Condition = (values) =>
-  hasRedundantStore(values) &&
-  hasStrictlySpreadReplicas(values, paths.controlPlaneReplicas, [
-    ...paths.controlPlaneStatefulSet,
-    'scheduling',
-  ]) &&
-  (getDnsLocation(values) !== 'pods' || fileComments.dnsReplicas.getText(values) !== null)
+  hasRedundantStore(values) && hasRedundantControlPlane(values) && hasRedundantDns(values)
 
 /**
  * For each name of a starting point, the conditions that the values must meet for that name to be true in the
@@ -57,7 +68,7 @@ const isHighlyAvailable: Condition = (values) =>
  */
 const conditionsByName = new Map<string, readonly Condition[]>([
   ['Highly available', [isHighlyAvailable]],
-  ['Small', [hasOneReplica]],
+  ['Small', [hasAtMostOneReplica]],
   ['Throw-away', [hasNoVolume]],
   ['HA with fewer pods', [isHighlyAvailable, hasEmbeddedEtcd]],
   ['Large', [isHighlyAvailable]],
@@ -74,7 +85,7 @@ const conditionsByName = new Map<string, readonly Condition[]>([
   ['Own database', [hasExternalDatabase]],
   ['Own etcd', [hasExternalEtcd]],
   ['Own volume', [hasExistingVolume]],
-  ['Minimal setup', [hasOneReplica]],
+  ['Minimal setup', [hasAtMostOneReplica]],
   ['Ephemeral', [hasNoVolume]],
   ['Highly available with embedded etcd', [isHighlyAvailable, hasEmbeddedEtcd]],
   ['Large, highly available with embedded etcd', [isHighlyAvailable, hasEmbeddedEtcd]],
@@ -87,25 +98,27 @@ const conditionsByName = new Map<string, readonly Condition[]>([
   ['In Docker', [isInDocker]],
 ])
 
-/**
- * Matches `# Small on EKS, vCluster 0.38`. The groups are the name (`Small`) and the version
- * (`vCluster 0.38`).
- */
-const headingPattern = /^# (.+?)(?: on [\w ]+)?, (vCluster \d+\.\d+(?:\.\d+)?)$/
+/** Matches `# Small on EKS, vCluster 0.38`, with the name `Small` and the version `vCluster 0.38`. */
+const namedHeadingPattern = /^# (?<name>.+?)(?: on [\w ]+)?, (?<version>vCluster \d+\.\d+(?:\.\d+)?)$/
+/** Matches `# For vCluster 0.38`. */
+const unnamedHeadingPattern = /^# For vCluster \d+\.\d+(?:\.\d+)?$/
 
 /**
  * Checks whether a line is the heading of a starting point, such as `# Small, vCluster 0.38`. Includes the
  * headings of earlier wizard versions.
  */
-export const isHeading = (line: string): boolean =>
-  conditionsByName.has(headingPattern.exec(line)?.[1] ?? '') ||
-  /^# For vCluster \d+\.\d+(?:\.\d+)?$/.test(line)
+export function isHeading(line: string): boolean {
+  const { name = '' } = namedHeadingPattern.exec(line)?.groups ?? {}
+  return conditionsByName.has(name) || unnamedHeadingPattern.test(line)
+}
 
 /**
  * Drops the name from a heading once the values contradict it: `# Small, vCluster 0.38` becomes
  * `# For vCluster 0.38` with 3 replicas. Null if the line can stay.
  */
 export function reviseHeading(line: string, values: JsonObject): string | null {
-  const [, name = '', version] = headingPattern.exec(line) ?? []
-  return conditionsByName.get(name)?.some((holds) => !holds(values)) ? `# For ${version}` : null
+  const { name = '', version } = namedHeadingPattern.exec(line)?.groups ?? {}
+  const conditions = conditionsByName.get(name) ?? []
+  const isNameAccurate = conditions.every((isMet) => isMet(values))
+  return isNameAccurate ? null : `# For ${version}`
 }

@@ -26,185 +26,238 @@ import { unwrapComments, wrapComment } from '../../text/values/wrap-comment.ts'
 import type { TextReplacement } from '../../text/values/edit-children.ts'
 import { dumpValuesYaml } from '../../text/values/write-yaml.ts'
 
-// Writes the text of the values file, and keeps its comments true while the user edits the form. A to-do
-// comment stands in place of a value that the user must still fill in. `minimal` is the overrides without
-// those that equal the chart defaults.
+// Writes the text of the values file, and keeps the wizard's comments in it accurate while the user edits the
+// form. One kind is the to-do comment, such as `# endpoint: TO FILL IN`, which stands in place of a value
+// that the user must still enter.
 
-/**
- * Returns the values file of a config. The file of a starting point gets a header, and any header is kept
- * true. The user's own file gets none.
- */
-export function buildValuesFileText(config: Config, catalog: Catalog, minimal: JsonObject): string {
-  const { text, start, release, cluster } = config
-  const file = reviseFile(config, catalog, minimal)
-  const header = readFileHeader(text)
-  const isStartingPointFile = text !== '' && text === start.text
-  if (!header && !isStartingPointFile) return file
-  const { chartVersion: version } = getCatalogToInstall(config, catalog)
-  const startingPointIds = [start.presetId ?? [], start.presetOptions].flat()
-  // The header names the starting points that the file comes from. A running release keeps those of its
-  // header.
-  const origin = cluster.previous && header ? header.origin : startingPointIds
-  return setFileHeader(file, { ...cluster, ...release, version, origin })
+/** The effective values before and after an edit in the form. */
+interface ValuesEdit {
+  readonly valuesBefore: JsonObject
+  readonly valuesAfter: JsonObject
 }
 
-/**
- * Returns the user's own text with all other edits merged in, or generates a text. Two kinds of comments
- * change with their value: those of starting points, and to-do comments. All others are the user's and stay.
- */
-function reviseFile({ text, overrides }: Config, catalog: Catalog, minimal: JsonObject): string {
-  const { defaults } = catalog
-  if (text === '')
-    return addNewTodoComments(dumpValuesYaml(catalog, minimal), defaults, coalesceValues(defaults, minimal))
-  const document = parseValuesDocumentCached(text)
-  if (
-    !document ||
-    isSameJson(minimiseOverrides(defaults, document.values), minimiseOverrides(defaults, overrides))
-  )
-    return text
-  // Work out how the comments change, from the effective values before and after the edit.
-  const before = coalesceValues(defaults, document.values)
-  const after = coalesceValues(defaults, overrides)
-  const comments = [...updateHeading(document, after), ...updateValueComments(document, before, after)]
-  const todos = findDocumentTodos(document).map((todo) => ({
-    todo,
-    action: chooseCommentAction(todo, before, after, overrides),
-  }))
-  // With `usesKeys`, a to-do comment whose value is now set becomes its key. Other to-do comments that do not
-  // stay are removed.
-  const editComments = (usesKeys: boolean): string =>
-    spliceDocument(document, [
-      ...comments,
-      ...todos.flatMap(({ todo, action }) => {
-        if (action === 'stays') return []
-        return [
-          usesKeys && action === 'set' && todo.key
-            ? replaceCommentWithKey(todo, todo.key)
-            : createLineRemoval(document, todo),
-        ]
-      }),
-    ])
-  // Edit the comments, then the values. Turning a comment into a key first puts the new value on the line of
-  // the comment. If that breaks the YAML, the comment is removed instead.
-  const preparedText = editComments(todos.some(({ action }) => action === 'set'))
-  const revised = writeOverridesIntoText(
-    parseValuesDocumentCached(preparedText) ? preparedText : editComments(false),
-    overrides,
-    defaults,
-  )
-  const movedTodos = todos.flatMap(({ todo, action }) => (action === 'moves' ? [todo] : []))
-  return addNewTodoComments(
-    movedTodos.reduce((marked, { path, words }) => addTodoComment(marked, path, words), revised),
-    before,
-    after,
-  )
-}
+/** What an edit does to a to-do comment. */
+type TodoAction =
+  | 'keep'
+  /** The value was filled in, and takes the place of the comment. */
+  | 'fill'
+  /** The value is no longer needed. */
+  | 'remove'
+  /** The value is still needed, but its parent map is gone. */
+  | 'move'
 
-/** Adds a to-do comment to a generated file for each missing value, and for the values at `optionalPaths`. */
-export function markValuesToFill(text: string, values: JsonObject, optionalPaths: readonly Path[]): string {
-  const optionalValues = optionalUserInputs.filter(({ path }) =>
-    optionalPaths.some((optionalPath) => isSamePath(optionalPath, path)),
-  )
-  return optionalValues.reduce(
-    (marked, { path, todoCommentText }) => addTodoComment(marked, path, todoCommentText),
-    addNewTodoComments(text, {}, values),
-  )
+interface TodoChange {
+  readonly todo: TodoComment
+  readonly action: TodoAction
 }
-
-/** For a missing environment variable, the path ends with the variable, so its setting is the parent. */
-const getSettingPath = ({ path, isPlaceholderInSetting }: UserInputAtPath): Path =>
-  isPlaceholderInSetting ? path.slice(0, -1) : path
 
 /**
  * Adding a comment parses the text again, so their number is limited. Findings still name all missing values.
  */
 const maxTodoComments = 10
 
-/** Adds a to-do comment for each value that is missing now, but was not before. */
-function addNewTodoComments(text: string, before: JsonObject, after: JsonObject): string {
-  const missingBefore = new Set(findMissingUserInputs(before).map(({ path }) => formatPath(path)))
-  const newlyMissing = findMissingUserInputs(after).filter(({ path }) => !missingBefore.has(formatPath(path)))
-  if (newlyMissing.length === 0) return text
-  const markedPaths = new Set(findTodoComments(text).map(({ path }) => formatPath(path)))
-  // Each to-do comment is added above the previous one.
-  return newlyMissing
-    .slice(0, maxTodoComments)
-    .toReversed()
-    .map((missingValue) => ({ ...missingValue, path: getSettingPath(missingValue) }))
-    .filter(({ path }) => !markedPaths.has(formatPath(path)))
-    .reduce((next, { path, todoCommentText }) => addTodoComment(next, path, todoCommentText), text)
+/**
+ * Returns the values file of a config. The file of a starting point gets a header comment with the chart
+ * version and the release, and an existing header is updated. The user's own file gets none.
+ * @param minimalOverrides the overrides without those that equal the chart defaults
+ */
+export function buildValuesFileText(config: Config, catalog: Catalog, minimalOverrides: JsonObject): string {
+  const { text, start: startingPoint, release, cluster } = config
+  const newText = text === '' ? generateText(catalog, minimalOverrides) : updateText(config, catalog.defaults)
+  const header = readFileHeader(text)
+  const isStartingPointFile = text !== '' && text === startingPoint.text
+  if (!header && !isStartingPointFile) return newText
+  const { chartVersion: version } = getCatalogToInstall(config, catalog)
+  // The header names the starting points that the file comes from. A running release keeps those of its
+  // header.
+  const origin = cluster.previous && header ? header.origin : listStartingPointIds(startingPoint)
+  return setFileHeader(newText, { ...cluster, ...release, version, origin })
 }
 
-/** How an edit affects a to-do comment. */
-type CommentAction =
-  | 'stays'
-  /** The value was filled in. */
-  | 'set'
-  /** The value is no longer needed. */
-  | 'goes'
-  /** The value is still needed, but its parent map is gone. */
-  | 'moves'
-
-function chooseCommentAction(
-  { path }: TodoComment,
-  before: JsonObject,
-  after: JsonObject,
-  overrides: JsonObject,
-): CommentAction {
-  const isMissing = (values: JsonObject): boolean =>
-    findMissingUserInputs(values).some((missingValue) => isSamePath(missingValue.path, path))
-  const lacksVariable = (values: JsonObject): boolean =>
-    findMissingUserInputs(values).some(
-      (missingValue) => missingValue.isPlaceholderInSetting && isSamePath(getSettingPath(missingValue), path),
-    )
-  if (lacksVariable(before)) return lacksVariable(after) ? 'stays' : 'goes'
-  if ((getAtPath(overrides, path) ?? '') !== '') return 'set'
-  if (isMissing(before) && !isMissing(after)) return 'goes'
-  return path.length === 1 || isObject(getAtPath(overrides, path.slice(0, -1))) ? 'stays' : 'moves'
+/** Adds a to-do comment to a generated file for each missing value, and for the values at `optionalPaths`. */
+export function markValuesToFill(text: string, values: JsonObject, optionalPaths: readonly Path[]): string {
+  let newText = addNewTodoComments(text, { valuesBefore: {}, valuesAfter: values })
+  for (const { path, todoCommentText } of optionalUserInputs) {
+    const isRequested = optionalPaths.some((optionalPath) => isSamePath(optionalPath, path))
+    if (isRequested) newText = addTodoComment(newText, path, todoCommentText)
+  }
+  return newText
 }
 
-const isSamePath = (path: Path, other: Path): boolean => formatPath(path) === formatPath(other)
+function listStartingPointIds({ presetId, presetOptions }: Config['start']): readonly string[] {
+  return presetId === null ? presetOptions : [presetId, ...presetOptions]
+}
 
-/** Turns a to-do comment into its key, whose value the revision then replaces. */
-const replaceCommentWithKey = ({ start, end }: TodoComment, key: string): TextReplacement => ({
-  start,
-  end,
-  text: `${key}: pending`,
-})
+function generateText(catalog: Catalog, minimalOverrides: JsonObject): string {
+  const yaml = dumpValuesYaml(catalog, minimalOverrides)
+  const effectiveValues = coalesceValues(catalog.defaults, minimalOverrides)
+  return addNewTodoComments(yaml, { valuesBefore: catalog.defaults, valuesAfter: effectiveValues })
+}
 
-/** Changes or removes the comments of starting points that are not true for the new values. */
-function updateValueComments(
+/**
+ * Writes the edits of the form into the existing text. To-do comments and the comments of starting points
+ * change with their values. All other comments are the user's and stay.
+ */
+function updateText({ text, overrides }: Config, defaults: JsonObject): string {
+  const document = parseValuesDocumentCached(text)
+  if (!document) return text
+  const isUpToDate = isSameJson(
+    minimiseOverrides(defaults, document.values),
+    minimiseOverrides(defaults, overrides),
+  )
+  if (isUpToDate) return text
+
+  const edit = {
+    valuesBefore: coalesceValues(defaults, document.values),
+    valuesAfter: coalesceValues(defaults, overrides),
+  }
+  const todoChanges = findDocumentTodos(document).map((todo) => ({
+    todo,
+    action: chooseTodoAction(todo, edit, overrides),
+  }))
+  const textWithNewComments = updateComments(document, edit, todoChanges)
+  let newText = writeOverridesIntoText(textWithNewComments, overrides, defaults)
+  for (const { todo, action } of todoChanges) {
+    if (action === 'move') newText = addTodoComment(newText, todo.path, todo.words)
+  }
+  return addNewTodoComments(newText, edit)
+}
+
+/** Returns the text with its comments adapted to the edit, but still with the old values. */
+function updateComments(
   document: ValuesDocument,
-  before: JsonObject,
-  after: JsonObject,
-): readonly TextReplacement[] {
-  // A comment is identified by its key and its old text: `PATH # TEXT`. `next` is its new text, or null to
-  // remove it.
-  const changed = writtenComments.flatMap(({ above, getText }) => {
-    const oldText = getText(before)
-    const newText = getText(after)
-    return oldText === null || oldText === newText
-      ? []
-      : [{ id: `${formatPath(above)} # ${oldText}`, next: newText }]
-  })
-  if (changed.length === 0) return []
-  const changes = new Map(changed.map(({ id, next }) => [id, next]))
-  return pairCommentsWithKeys(document).flatMap(({ comment, path }): readonly TextReplacement[] => {
-    const next = changes.get(
-      `${formatPath(path)} ${unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()}`,
-    )
-    if (next === undefined) return []
-    if (next === null) return [createLineRemoval(document, comment)]
-    const column = comment.start - comment.lineStart
-    return [{ ...comment, text: wrapComment(next, column).join(document.eol + ' '.repeat(column)) }]
-  })
+  edit: ValuesEdit,
+  todoChanges: readonly TodoChange[],
+): string {
+  const commentReplacements = [
+    ...listFirstLineReplacements(document, edit.valuesAfter),
+    ...listKeyCommentReplacements(document, edit),
+  ]
+  const outdatedTodos = todoChanges.filter(({ action }) => action !== 'keep')
+
+  // A comment whose value was filled in becomes its key, so that the value is written on the same line.
+  const keysAndRemovals = outdatedTodos.map(({ todo, action }) =>
+    action === 'fill' && todo.key ? replaceTodoWithKey(todo, todo.key) : createLineRemoval(document, todo),
+  )
+  const textWithKeys = spliceDocument(document, [...commentReplacements, ...keysAndRemovals])
+  if (parseValuesDocumentCached(textWithKeys)) return textWithKeys
+
+  // The keys have broken the YAML, so their comments are removed instead.
+  const removals = outdatedTodos.map(({ todo }) => createLineRemoval(document, todo))
+  return spliceDocument(document, [...commentReplacements, ...removals])
 }
 
-function updateHeading(
-  { source, comments: [first] }: ValuesDocument,
-  after: JsonObject,
+/** The value `pending` is temporary: it is overwritten when the new values are written into the text. */
+function replaceTodoWithKey({ start, end }: TodoComment, key: string): TextReplacement {
+  return { start, end, text: `${key}: pending` }
+}
+
+function chooseTodoAction(
+  { path }: TodoComment,
+  { valuesBefore, valuesAfter }: ValuesEdit,
+  overrides: JsonObject,
+): TodoAction {
+  if (lacksEnvironmentVariable(valuesBefore, path)) {
+    return lacksEnvironmentVariable(valuesAfter, path) ? 'keep' : 'remove'
+  }
+  const isFilledIn = (getAtPath(overrides, path) ?? '') !== ''
+  if (isFilledIn) return 'fill'
+  const isNoLongerNeeded = lacksValue(valuesBefore, path) && !lacksValue(valuesAfter, path)
+  if (isNoLongerNeeded) return 'remove'
+  const parentPath = path.slice(0, -1)
+  const hasParentMap = path.length === 1 || isObject(getAtPath(overrides, parentPath))
+  return hasParentMap ? 'keep' : 'move'
+}
+
+function lacksValue(values: JsonObject, path: Path): boolean {
+  return findMissingUserInputs(values).some((missingInput) => isSamePath(missingInput.path, path))
+}
+
+/** Checks whether the user must still enter one of the environment variables in the setting at `path`. */
+function lacksEnvironmentVariable(values: JsonObject, path: Path): boolean {
+  return findMissingUserInputs(values).some(
+    (missingInput) => missingInput.isPlaceholderInSetting && isSamePath(getSettingPath(missingInput), path),
+  )
+}
+
+/** For a missing environment variable, the path ends with the variable, so its setting is the parent. */
+function getSettingPath({ path, isPlaceholderInSetting }: UserInputAtPath): Path {
+  return isPlaceholderInSetting ? path.slice(0, -1) : path
+}
+
+function isSamePath(path: Path, otherPath: Path): boolean {
+  return formatPath(path) === formatPath(otherPath)
+}
+
+/** Adds a to-do comment for each value that is missing now, but was not before. */
+function addNewTodoComments(text: string, { valuesBefore, valuesAfter }: ValuesEdit): string {
+  const pathsMissingBefore = new Set(findMissingUserInputs(valuesBefore).map(({ path }) => formatPath(path)))
+  const newMissingInputs = findMissingUserInputs(valuesAfter)
+    .filter(({ path }) => !pathsMissingBefore.has(formatPath(path)))
+    .slice(0, maxTodoComments)
+  if (newMissingInputs.length === 0) return text
+
+  const pathsWithTodo = new Set(findTodoComments(text).map(({ path }) => formatPath(path)))
+  let newText = text
+  // Each comment is inserted above the previous one, so the last must be inserted first.
+  for (const missingInput of newMissingInputs.toReversed()) {
+    const path = getSettingPath(missingInput)
+    if (!pathsWithTodo.has(formatPath(path)))
+      newText = addTodoComment(newText, path, missingInput.todoCommentText)
+  }
+  return newText
+}
+
+/**
+ * Drops the name of the starting point from a first line such as `# Small, vCluster 0.38`, if it no longer
+ * fits the values.
+ */
+function listFirstLineReplacements(
+  { source, comments }: ValuesDocument,
+  values: JsonObject,
 ): readonly TextReplacement[] {
-  if (first?.start !== 0) return []
-  const text = reviseHeading(source.slice(0, first.end).trimEnd(), after)
-  return text === null ? [] : [{ ...first, text }]
+  const [firstComment] = comments
+  if (firstComment?.start !== 0) return []
+  const firstLine = source.slice(0, firstComment.end).trimEnd()
+  const newLine = reviseHeading(firstLine, values)
+  return newLine === null ? [] : [{ ...firstComment, text: newLine }]
+}
+
+/** Rewrites or removes the comments that a starting point wrote above keys, if the edit makes them wrong. */
+function listKeyCommentReplacements(document: ValuesDocument, edit: ValuesEdit): readonly TextReplacement[] {
+  const newTextsByCommentId = findNewCommentTexts(edit)
+  if (newTextsByCommentId.size === 0) return []
+  const replacements: TextReplacement[] = []
+  for (const { comment, path } of pairCommentsWithKeys(document)) {
+    const commentLine = unwrapComments(document.source.slice(comment.start, comment.end)).trimEnd()
+    const newText = newTextsByCommentId.get(getCommentId(path, commentLine))
+    if (newText === null) {
+      replacements.push(createLineRemoval(document, comment))
+    } else if (newText !== undefined) {
+      const column = comment.start - comment.lineStart
+      const lineBreak = document.eol + ' '.repeat(column)
+      replacements.push({ ...comment, text: wrapComment(newText, column).join(lineBreak) })
+    }
+  }
+  return replacements
+}
+
+/**
+ * Returns the new text of each known comment that the edit changes, by comment ID; null if it must be
+ * removed.
+ */
+function findNewCommentTexts({ valuesBefore, valuesAfter }: ValuesEdit): ReadonlyMap<string, string | null> {
+  const newTextsByCommentId = new Map<string, string | null>()
+  for (const comment of writtenComments) {
+    const oldText = comment.getText(valuesBefore)
+    const newText = comment.getText(valuesAfter)
+    if (oldText === null || oldText === newText) continue
+    newTextsByCommentId.set(getCommentId(comment.above, `# ${oldText}`), newText)
+  }
+  return newTextsByCommentId
+}
+
+/** Identifies a comment by the key below it and its text: `rbac.role.extraRules # OpenShift requires …`. */
+function getCommentId(keyPath: Path, commentLine: string): string {
+  return `${formatPath(keyPath)} ${commentLine}`
 }

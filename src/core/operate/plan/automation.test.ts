@@ -3,7 +3,7 @@ import { defaultConfig, type InstallerDetails } from '../../config.ts'
 import { buildShellCommand } from '../../text/shell/command.ts'
 import { chaptersOf, commandsIn, wordsIn } from '../runbook/stores/stand-ins.fixture.ts'
 import { runbookBlock } from '../runbook/write.ts'
-import { buildAutomationSteps, repeatPauseAfterSyncs } from './automation.ts'
+import { buildPauseAndResumeSteps, repeatPauseAfterSyncs } from './automation.ts'
 import { blocksOfStep, inputBetween, planBetween, upgradeIn } from './plan-between.fixture.ts'
 import type { PlanInput } from './plan.ts'
 
@@ -63,7 +63,8 @@ test.each([
 ] as const)('%s with %s, if its file is automatic: %s', async (tool, need, isAutomatic, ids) => {
   const input = await inputFor({ tool, isAutomatic }, { hasInstallerFile: true })
   const upgrades = [upgradeIn(input), upgradeIn(input, need === 'a point of no return' ? final : {})]
-  const steps = buildAutomationSteps(input, upgrades, need === 'a manual step' ? [look, stop] : [look])
+  const result = buildPauseAndResumeSteps(input, upgrades, need === 'a manual step' ? [look, stop] : [look])
+  const steps = [result?.pauseStep, result?.resumeStep].flatMap((step) => step ?? [])
   expect(steps.map(({ id }) => id)).toEqual(ids)
   expect(wordsIn(steps.flatMap(({ blocks }) => blocks))).not.toContain('Skip this if your')
 })
@@ -76,9 +77,9 @@ test.each([
     {},
     { files: { allFileNames: [], runningStateFile: running, newStateFile: 'new.yaml' } },
   )
-  const [off, on] = buildAutomationSteps(input, [], [stop])
-  expect(wordsIn(off?.blocks ?? [])).not.toContain('Skip this if your')
-  expect(wordsIn(on?.blocks ?? [])).toMatch(words)
+  const steps = buildPauseAndResumeSteps(input, [], [stop])
+  expect(wordsIn(steps?.pauseStep.blocks ?? [])).not.toContain('Skip this if your')
+  expect(wordsIn(steps?.resumeStep?.blocks ?? [])).toMatch(words)
 })
 
 test.each([

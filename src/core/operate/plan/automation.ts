@@ -11,77 +11,100 @@ import {
 import { getRunningStateFile, getNewStateFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, type PlanStep, getInstallerForCommands } from './input.ts'
 
-// Argo CD and Flux can sync or roll back a release by themselves. This file adds the steps to an upgrade plan
-// that keep this automation from interfering with the upgrade.
+// Argo CD, Flux and Terraform can sync or roll back a release by themselves. This file builds the steps of an
+// upgrade plan that pause this automation, so that it does not interfere with the upgrade, and that resume it
+// afterwards.
+
+type AutomationControls = NonNullable<ReturnType<typeof getInstallerOperations>['automaticRollbackOrSync']>
+
+export interface PauseAndResumeSteps {
+  /** Pauses the automation, or only verifies that there is none. */
+  readonly pauseStep: PlanStep
+  /** Null if there was nothing to pause. */
+  readonly resumeStep: PlanStep | null
+}
 
 /**
- * Returns the steps that turn the tool's automatic rollbacks or syncs off before `steps`, and on again
- * afterwards. They are needed if an upgrade cannot be rolled back, or if automatic syncs would undo a manual
- * step. If the user's file has no automation, at most a check remains.
+ * Returns the steps that the caller must put before and after `steps`; null if the automation cannot
+ * interfere. It can if an upgrade cannot be rolled back, or if automatic syncs would undo a manual step.
  */
-export function buildAutomationSteps(
+export function buildPauseAndResumeSteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
   steps: readonly PlanStep[],
-): readonly [off: PlanStep, on: PlanStep] | readonly [check: PlanStep] | readonly [] {
+): PauseAndResumeSteps | null {
   const installer = getInstallerForCommands(input)
-  const { automaticRollbackOrSync } = getInstallerOperations(installer)
-  if (!automaticRollbackOrSync) return []
-  // With `turningOffPausesInstaller`, turning the automation off also pauses the tool
-  // (Argo CD).
-  const { setting, buildTurnOffStep, buildTurnOnStep, buildVerifyOffStep, turningOffPausesInstaller } =
-    automaticRollbackOrSync
-  // `back` says how an upgrade can be undone.
-  const isIrreversible = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
-  const needsAutomationOff = isIrreversible || (turningOffPausesInstaller && steps.some(isUndoneBySync))
-  if (!needsAutomationOff) return []
-  if (hasNoAutomation(input)) {
-    if (!buildVerifyOffStep) return []
-    const blocks = convertToolStepsToBlocks([buildVerifyOffStep(installer)])
-    return [{ id: 'automation-check', title: t`Check that Argo CD is paused`, blocks }]
+  const controls = getInstallerOperations(installer).automaticRollbackOrSync
+  if (!controls) return null
+  const hasIrreversibleUpgrade = upgrades.some(({ undoMethod }) => undoMethod.kind !== 'roll-back')
+  const needsPause = hasIrreversibleUpgrade || (controlsSyncs(controls) && steps.some(hasManualChange))
+  if (!needsPause) return null
+  if (!hasNoAutomation(input)) {
+    return { pauseStep: buildPauseStep(input, controls), resumeStep: buildResumeStep(input, controls) }
   }
-  const resume = buildTurnOnStep?.(installer)
-  const skipHint =
-    input.hasInstallerFile || turningOffPausesInstaller
-      ? []
-      : [runbookBlock.text(t`Skip this if your file has no ${setting}.`)]
-  return [
-    {
-      id: 'automation-off',
-      title: turningOffPausesInstaller ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`,
-      blocks: [...skipHint, ...convertToolStepsToBlocks([buildTurnOffStep(installer)])],
-    },
-    {
-      id: 'automation-on',
-      title: turningOffPausesInstaller
-        ? t`Turn on automatic syncs again`
-        : t`Turn on automatic rollbacks again`,
-      blocks: [
-        runbookBlock.introduction(
-          resume
-            ? `${t`Wait until the virtual cluster works.`} ${resume.text}`
-            : t`When the virtual cluster works, put ${setting} back, and commit that.`,
-        ),
-        ...(resume ? buildResumeBlocks(input, resume) : []),
-      ],
-    },
-  ]
+  if (!controls.buildVerifyOffStep) return null
+  const blocks = convertToolStepsToBlocks([controls.buildVerifyOffStep(installer)])
+  return {
+    pauseStep: { id: 'automation-check', title: t`Check that Argo CD is paused`, blocks },
+    resumeStep: null,
+  }
 }
 
-const isUndoneBySync = ({ blocks }: PlanStep): boolean =>
-  isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })
+/**
+ * Checks whether the automation consists of syncs, as with Argo CD. For the other installers, it consists of
+ * rollbacks.
+ */
+function controlsSyncs(controls: AutomationControls | undefined): boolean {
+  return controls?.turningOffPausesInstaller === true
+}
+
+/** Checks whether a step makes a change in the cluster that a sync would undo. */
+function hasManualChange({ blocks }: PlanStep): boolean {
+  return isUndoneByGitOps({ programCalls: listProgramCalls(blocks) })
+}
 
 /** Checks whether the user's file is known, and has neither automatic syncs nor automatic rollbacks. */
-const hasNoAutomation = ({ hasInstallerFile, installer }: PlanInput): boolean =>
-  hasInstallerFile === true && !installer.isAutomatic
+function hasNoAutomation({ hasInstallerFile, installer }: PlanInput): boolean {
+  return hasInstallerFile === true && !installer.isAutomatic
+}
 
-function buildResumeBlocks(input: PlanInput, { commands }: InstallerStep): readonly RunbookBlock[] {
-  const [runningFileName, newFileName] = [getRunningStateFile(input), getNewStateFile(input)]
-  const note = t`If you went back, use ${runningFileName} instead: ${newFileName} would upgrade again.`
-  return [
-    ...(runningFileName === newFileName ? [] : [runbookBlock.text(note)]),
-    ...(commands.length > 0 ? [runbookBlock.titledCommand(t`Let Argo CD sync again`, commands)] : []),
-  ]
+function buildPauseStep(input: PlanInput, controls: AutomationControls): PlanStep {
+  const blocks: RunbookBlock[] = []
+  const canBeSkipped = !input.hasInstallerFile && !controlsSyncs(controls)
+  if (canBeSkipped) blocks.push(runbookBlock.text(t`Skip this if your file has no ${controls.setting}.`))
+  blocks.push(...convertToolStepsToBlocks([controls.buildTurnOffStep(getInstallerForCommands(input))]))
+  const title = controlsSyncs(controls) ? t`Turn off automatic syncs` : t`Turn off automatic rollbacks`
+  return { id: 'automation-off', title, blocks }
+}
+
+function buildResumeStep(input: PlanInput, controls: AutomationControls): PlanStep {
+  const title = controlsSyncs(controls)
+    ? t`Turn on automatic syncs again`
+    : t`Turn on automatic rollbacks again`
+  const installerStep = controls.buildTurnOnStep?.(getInstallerForCommands(input))
+  const blocks = installerStep
+    ? buildResumeBlocks(input, installerStep)
+    : [
+        runbookBlock.introduction(
+          t`When the virtual cluster works, put ${controls.setting} back, and commit that.`,
+        ),
+      ]
+  return { id: 'automation-on', title, blocks }
+}
+
+function buildResumeBlocks(input: PlanInput, { text, commands }: InstallerStep): readonly RunbookBlock[] {
+  const blocks = [runbookBlock.introduction(`${t`Wait until the virtual cluster works.`} ${text}`)]
+  const runningFileName = getRunningStateFile(input)
+  const newFileName = getNewStateFile(input)
+  if (runningFileName !== newFileName) {
+    blocks.push(
+      runbookBlock.text(
+        t`If you went back, use ${runningFileName} instead: ${newFileName} would upgrade again.`,
+      ),
+    )
+  }
+  if (commands.length > 0) blocks.push(runbookBlock.titledCommand(t`Let Argo CD sync again`, commands))
+  return blocks
 }
 
 /**
@@ -93,32 +116,53 @@ export function repeatPauseAfterSyncs<Step extends PlanStep>(
   input: PlanInput,
   steps: readonly Step[],
 ): readonly Step[] {
-  const installer = getInstallerForCommands(input)
-  const { automaticRollbackOrSync, pauseAndResume } = getInstallerOperations(installer)
-  if (!automaticRollbackOrSync?.turningOffPausesInstaller || !pauseAndResume) return steps
-  const text = t`The applied file may have turned automatic syncs on. Pause again:`
-  const checkStep = hasNoAutomation(input)
-    ? automaticRollbackOrSync.buildVerifyOffStep?.(installer)
-    : undefined
-  const pauseBlocks = convertToolStepsToBlocks([checkStep ?? { ...pauseAndResume.pause(installer), text }])
-  let isSurelyPaused = true
+  const pauseBlocks = buildRepeatedPauseBlocks(input)
+  if (!pauseBlocks) return steps
   const guardedSteps: Step[] = []
+  let isSurelyPaused = true
   for (const step of steps) {
-    const blocks: RunbookBlock[] = []
-    for (const block of step.blocks) {
-      if (block.kind === 'command') {
-        if (!isSurelyPaused && isUndoneByGitOps(block)) {
-          blocks.push(...pauseBlocks)
-          isSurelyPaused = true
-        }
-        if (block.programCalls.some((call) => matchesProgramCall(call, 'argocd app sync')))
-          isSurelyPaused = false
-      }
-      blocks.push(block)
-    }
-    // The reader may skip the restore, so later steps cannot rely on a pause in it.
-    if (step.id === 'restore') isSurelyPaused = false
+    const { blocks, isPausedAtEnd } = insertPauses(step.blocks, {
+      pauseBlocks,
+      isPausedAtStart: isSurelyPaused,
+    })
     guardedSteps.push({ ...step, blocks })
+    // The user may skip the restore, so later steps cannot rely on a pause in it.
+    isSurelyPaused = isPausedAtEnd && step.id !== 'restore'
   }
   return guardedSteps
+}
+
+/** Returns null unless the installer syncs automatically and can be paused. */
+function buildRepeatedPauseBlocks(input: PlanInput): readonly RunbookBlock[] | null {
+  const installer = getInstallerForCommands(input)
+  const { automaticRollbackOrSync: controls, pauseAndResume } = getInstallerOperations(installer)
+  if (!controlsSyncs(controls) || !pauseAndResume) return null
+  if (hasNoAutomation(input) && controls?.buildVerifyOffStep) {
+    return convertToolStepsToBlocks([controls.buildVerifyOffStep(installer)])
+  }
+  const text = t`The applied file may have turned automatic syncs on. Pause again:`
+  return convertToolStepsToBlocks([{ ...pauseAndResume.pause(installer), text }])
+}
+
+/**
+ * Inserts `pauseBlocks` into the blocks of one step, before each manual change for which the pause may have
+ * ended.
+ */
+function insertPauses(
+  stepBlocks: readonly RunbookBlock[],
+  { pauseBlocks, isPausedAtStart }: { pauseBlocks: readonly RunbookBlock[]; isPausedAtStart: boolean },
+): { blocks: readonly RunbookBlock[]; isPausedAtEnd: boolean } {
+  const blocks: RunbookBlock[] = []
+  let isPaused = isPausedAtStart
+  for (const block of stepBlocks) {
+    const programCalls = listProgramCalls([block])
+    if (!isPaused && isUndoneByGitOps({ programCalls })) {
+      blocks.push(...pauseBlocks)
+      isPaused = true
+    }
+    blocks.push(block)
+    const startsSync = programCalls.some((call) => matchesProgramCall(call, 'argocd app sync'))
+    if (startsSync) isPaused = false
+  }
+  return { blocks, isPausedAtEnd: isPaused }
 }

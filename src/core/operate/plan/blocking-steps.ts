@@ -15,7 +15,10 @@ export const buildRejectedValuesStep = ({ helmRejections }: RenderedRelease): Pl
   blocks: runbookBlock.list(helmRejections.map(({ message }) => message)),
 })
 
-/** Returns the step for damage that the new files would cause other than through the chart and its values. */
+/**
+ * Returns the step for damage that comes from another change in the user's files than the chart or its
+ * values, such as a namespace that would be pruned.
+ */
 export const buildHarmfulFilesStep = ({ name }: ChangeEffect): PlanStep => ({
   id: name,
   title: t`Do not make this change`,
@@ -35,24 +38,23 @@ const buildImpossibleChangeStep = ({ name }: ChangeEffect): PlanStep => ({
 })
 
 /**
- * Returns the steps that explain why the virtual cluster cannot be upgraded to `state`. `harmfulEffects` are
- * those that no correction removes.
+ * Returns the steps that explain why the virtual cluster cannot be upgraded to `newRelease`.
+ * @param unavoidableEffects the harmful effects that no change of the values removes
  */
 export function buildDeadEndSteps(
-  state: RenderedRelease,
-  harmfulEffects: readonly ChangeEffect[],
+  newRelease: RenderedRelease,
+  unavoidableEffects: readonly ChangeEffect[],
   errors: readonly Finding[],
 ): readonly PlanStep[] {
-  // That the chart rejects the values is not final: the user can change them, as the step below says.
-  const fatalEffects = harmfulEffects.filter(({ name }) => name !== 'chart-refuses')
+  // It is not final that the chart refuses the values: the user can change them, as the step below says.
+  const fatalEffects = unavoidableEffects.filter(({ name }) => name !== 'chart-refuses')
   if (fatalEffects.length > 0) return fatalEffects.map(buildImpossibleChangeStep)
-  const reasons = (state.helmRejections.length > 0 ? state.helmRejections : errors).map(
-    ({ message }) => message,
-  )
+  const problems = newRelease.helmRejections.length > 0 ? newRelease.helmRejections : errors
+  const reasons = problems.map(({ message }) => message)
   return [
     {
       id: 'fix-running',
-      title: t`Do not upgrade to ${state.catalog.minor} yet`,
+      title: t`Do not upgrade to ${newRelease.catalog.minor} yet`,
       blocks: [
         runbookBlock.text(
           t`That version has errors with the running values. Change these settings first, then plan the upgrade again.`,

@@ -1,20 +1,30 @@
-import { buildAutomationSteps, repeatPauseAfterSyncs } from './automation.ts'
-import type { PlanInput, PlannedUpgrade } from './input.ts'
-import { markStepOptional, type UpgradeStep, buildUpgradeSteps } from './upgrade-steps.ts'
+import { buildPauseAndResumeSteps, repeatPauseAfterSyncs } from './automation.ts'
+import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
+import { markStepOptional, type MergeableStep, buildUpgradeSteps } from './upgrade-steps.ts'
 import { buildRecoverySteps } from './recovery-steps.ts'
 
 /**
  * Returns the steps of an upgrade plan that change the cluster: first those of the required upgrades, then
- * those of the optional ones. The user may stop after the required upgrades, so each group turns the
- * installer's automatic syncs or rollbacks off and on by itself.
+ * those of the optional ones. The user may stop after the required upgrades, so each group pauses and resumes
+ * the installer's automatic syncs or rollbacks by itself.
  */
 export function buildClusterSteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
-): readonly UpgradeStep[] {
+): readonly MergeableStep[] {
   const stepsWithContent = buildUpgradeSteps(input, upgrades).filter(({ blocks }) => blocks.length > 0)
   const steps = insertRecoverySteps(input, upgrades, stepsWithContent)
-  return [...buildRequiredSteps(input, upgrades, steps), ...buildOptionalSteps(input, upgrades, steps)]
+  const requiredSteps = surroundWithPause(input, {
+    upgrades: upgrades.filter(({ isOptional }) => !isOptional),
+    steps: steps.filter(({ isOptional }) => !isOptional),
+  })
+  const optionalSteps = surroundWithPause(input, {
+    upgrades: upgrades.filter(({ isOptional }) => isOptional),
+    steps: steps.filter(({ isOptional }) => isOptional),
+    // The suffix keeps the IDs apart from those of the pause around the required steps.
+    adaptAddedStep: (step) => markStepOptional({ ...step, id: `${step.id}-again` }),
+  })
+  return [...requiredSteps, ...optionalSteps]
 }
 
 /**
@@ -24,8 +34,8 @@ export function buildClusterSteps(
 function insertRecoverySteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
-  steps: readonly UpgradeStep[],
-): readonly UpgradeStep[] {
+  steps: readonly MergeableStep[],
+): readonly MergeableStep[] {
   const lastRequiredId = upgrades.findLast(({ isOptional }) => !isOptional)?.id
   // An upgrade may be followed by the step `finish-or-roll-back`, which belongs to it.
   const lastRequiredIndex = steps.findLastIndex(
@@ -34,41 +44,27 @@ function insertRecoverySteps(
   return steps.toSpliced(lastRequiredIndex + 1, 0, ...buildRecoverySteps(input, upgrades))
 }
 
-function buildRequiredSteps(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-  steps: readonly UpgradeStep[],
-): readonly UpgradeStep[] {
-  const requiredUpgrades = upgrades.filter(({ isOptional }) => !isOptional)
-  const requiredSteps = steps.filter(({ isOptional }) => !isOptional)
-  const pauseSteps = buildAutomationSteps(input, requiredUpgrades, requiredSteps)
-  return addPauseSteps(input, requiredSteps, pauseSteps)
-}
-
-function buildOptionalSteps(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-  steps: readonly UpgradeStep[],
-): readonly UpgradeStep[] {
-  const optionalUpgrades = upgrades.filter(({ isOptional }) => isOptional)
-  const optionalSteps = steps.filter(({ isOptional }) => isOptional)
-  // The suffix keeps the IDs apart from those of the pause around the required steps.
-  const pauseSteps = buildAutomationSteps(input, optionalUpgrades, optionalSteps).map((step) =>
-    markStepOptional({ ...step, id: `${step.id}-again` }),
-  )
-  return addPauseSteps(input, optionalSteps, pauseSteps)
+/** Either the required or the optional upgrades, with their steps. */
+interface UpgradeGroup {
+  readonly upgrades: readonly PlannedUpgrade[]
+  readonly steps: readonly MergeableStep[]
+  /** Changes the steps that pause and resume. */
+  readonly adaptAddedStep?: (step: PlanStep) => PlanStep
 }
 
 /**
- * Puts `steps` between the step that pauses the installer's automation and the step that resumes it, as far
- * as these exist.
+ * Puts the steps of a group between the steps that pause and resume the installer's automation, if these are
+ * needed.
  */
-function addPauseSteps(
+function surroundWithPause(
   input: PlanInput,
-  steps: readonly UpgradeStep[],
-  pauseSteps: readonly UpgradeStep[],
-): readonly UpgradeStep[] {
-  const [pauseStep, ...resumeSteps] = pauseSteps
-  if (!pauseStep) return steps
-  return [pauseStep, ...repeatPauseAfterSyncs(input, steps), ...resumeSteps]
+  { upgrades, steps, adaptAddedStep = (step) => step }: UpgradeGroup,
+): readonly MergeableStep[] {
+  const addedSteps = buildPauseAndResumeSteps(input, upgrades, steps)
+  if (!addedSteps) return steps
+  const { pauseStep, resumeStep } = addedSteps
+  // A step that syncs the user's file may end the pause, which must then be repeated.
+  const allSteps = [adaptAddedStep(pauseStep), ...repeatPauseAfterSyncs(input, steps)]
+  if (resumeStep) allSteps.push(adaptAddedStep(resumeStep))
+  return allSteps
 }

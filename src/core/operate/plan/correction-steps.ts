@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEditToValues } from '../../apply.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
-import { applyValueCorrections } from '../../cluster/changes/corrections.ts'
+import { applyValueCorrections, type CorrectedRelease } from '../../cluster/changes/corrections.ts'
 import { summariseEffect } from '../../cluster/changes/effect.ts'
 import { migrateRunningOverrides, correctPinnedImageTag } from '../../cluster/changes/intermediate.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
@@ -9,96 +9,111 @@ import { analyseUpgrade } from '../../cluster/changes/upgrade.ts'
 import type { JsonObject } from '../../text/json.ts'
 import { isPathPrefix } from '../../text/values/tree.ts'
 import { runbookBlock } from '../runbook/write.ts'
-import { findAddedErrors, type Repair, findStateRepairs } from './findings.ts'
+import { findStateRepairs, type Repair } from './automatic-corrections.ts'
 import { type PlanInput, type PlanStep, renderWithOverrides } from './input.ts'
+import { findAddedErrors } from './findings.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
-// The first steps of an upgrade plan, in which the user edits the new values before anything changes in the
-// cluster.
+// The first steps of an upgrade plan, in which the user corrects the new values before anything changes in
+// the cluster. A plan may pass through intermediate chart versions. Its last upgrade is the one to the new
+// values.
 
 export interface CorrectedValues {
   /** One step for each correction. */
   readonly correctionSteps: readonly PlanStep[]
   /**
-   * The upgrade to the corrected values: the new state (`to`), its effects, and the corrections that were
-   * made.
+   * The release with the corrected values, the effects of the upgrade to it, and the corrections of harmful
+   * effects.
    */
-  readonly lastUpgrade: ReturnType<typeof applyValueCorrections>
+  readonly lastUpgrade: CorrectedRelease
   /** The errors that come with the new chart version, and that no correction removes. */
   readonly remainingErrors: readonly Finding[]
 }
 
 /**
- * Corrects the new values. It first repairs a pinned image tag and the errors that the new chart version also
- * finds in the running values. It then avoids each harmful effect of the upgrade that a setting can avoid.
+ * Corrects the new values in three ways: it updates a pinned image tag, removes the errors that come with the
+ * new chart version, and avoids each harmful effect of the upgrade that a setting can avoid.
+ * @param precedingRelease the last intermediate version, or the running release if there is none
  */
-export function correctNewValues(input: PlanInput, beforeLastUpgrade: RenderedRelease): CorrectedValues {
-  const { runningRelease, newRelease } = input
+export function correctNewValues(input: PlanInput, precedingRelease: RenderedRelease): CorrectedValues {
+  const { newRelease } = input
   const renderNewChart = (overrides: JsonObject): RenderedRelease =>
     renderWithOverrides(input, newRelease, overrides)
-  // Errors that the new chart finds even in the running values come from the version, and not from the user's
-  // edits.
-  const versionErrors =
-    runningRelease.catalog.minor === newRelease.catalog.minor
-      ? []
-      : findAddedErrors(
-          input,
-          renderNewChart(migrateRunningOverrides(runningRelease.overrides, newRelease.catalog).values),
-        )
-  const isVersionError = (finding: Finding): boolean =>
-    finding.severity === 'error' && versionErrors.some(({ rule }) => rule === finding.rule)
+  const versionErrorRules = findVersionErrorRules(input)
+  const hasVersionErrors = versionErrorRules.size > 0
+  const isVersionError = ({ severity, rule }: Finding): boolean =>
+    severity === 'error' && versionErrorRules.has(rule)
 
-  const reason = t`The image tag is pinned to the running version, so vCluster itself would not be upgraded.`
-  const repairs = [
-    ...correctPinnedImageTag(runningRelease, newRelease).map((correction) => ({ ...correction, reason })),
-    ...(versionErrors.length > 0 ? findStateRepairs(input, newRelease, isVersionError) : []),
-  ]
-  const edits = repairs.flatMap((repair) => repair.edits)
-  const repairedState =
-    edits.length > 0 ? renderNewChart(edits.reduce(applyEditToValues, newRelease.overrides)) : newRelease
+  const versionCorrections = [...findImageTagCorrections(input)]
+  if (hasVersionErrors) versionCorrections.push(...findStateRepairs(input, newRelease, isVersionError))
+  const releaseForNewVersion = applyCorrections(input, versionCorrections)
 
-  const lastUpgrade = applyValueCorrections(beforeLastUpgrade, repairedState, renderNewChart)
-  const effectRepairs = lastUpgrade.corrections.map((correction) => ({
+  const lastUpgrade = applyValueCorrections(precedingRelease, releaseForNewVersion, renderNewChart)
+  const effectCorrections = lastUpgrade.corrections.map((correction) => ({
     ...correction,
     reason: summariseEffect(correction.effect.name),
   }))
+  const corrections = [...versionCorrections, ...effectCorrections]
   return {
-    correctionSteps: [...repairs, ...effectRepairs].map((repair, index) =>
-      buildCorrectionStep(input, repair, index),
-    ),
+    correctionSteps: corrections.map((correction, index) => buildCorrectionStep(input, correction, index)),
     lastUpgrade,
-    remainingErrors:
-      versionErrors.length > 0 ? findAddedErrors(input, lastUpgrade.release).filter(isVersionError) : [],
+    remainingErrors: hasVersionErrors
+      ? findAddedErrors(input, lastUpgrade.release).filter(isVersionError)
+      : [],
   }
 }
 
-const buildCorrectionStep = (
-  input: PlanInput,
-  { title, edits, reason }: Repair,
-  index: number,
-): PlanStep => ({
-  id: `correct-${index + 1}`,
-  title,
-  edits,
-  blocks: [runbookBlock.text(reason), ...runbookBlock.list(edits.map((edit) => formatPlanEdit(input, edit)))],
-})
+/**
+ * Returns the IDs of the rules for which the new chart has errors even with the running values. These errors
+ * come from the version, and not from the user's edits.
+ */
+function findVersionErrorRules(input: PlanInput): ReadonlySet<string> {
+  const { runningRelease, newRelease } = input
+  if (runningRelease.catalog.minor === newRelease.catalog.minor) return new Set()
+  const { values: runningValues } = migrateRunningOverrides(runningRelease.overrides, newRelease.catalog)
+  const newChartWithRunningValues = renderWithOverrides(input, newRelease, runningValues)
+  const errors = findAddedErrors(input, newChartWithRunningValues)
+  return new Set(errors.map(({ rule }) => rule))
+}
+
+function findImageTagCorrections({ runningRelease, newRelease }: PlanInput): readonly Repair[] {
+  const reason = t`The image tag is pinned to the running version, so vCluster itself would not be upgraded.`
+  return correctPinnedImageTag(runningRelease, newRelease).map((correction) => ({ ...correction, reason }))
+}
+
+/** Returns the new release with the corrections made to its values. */
+function applyCorrections(input: PlanInput, corrections: readonly Repair[]): RenderedRelease {
+  const { newRelease } = input
+  const edits = corrections.flatMap((correction) => correction.edits)
+  if (edits.length === 0) return newRelease
+  return renderWithOverrides(input, newRelease, edits.reduce(applyEditToValues, newRelease.overrides))
+}
+
+function buildCorrectionStep(input: PlanInput, { title, edits, reason }: Repair, index: number): PlanStep {
+  const editLines = edits.map((edit) => formatPlanEdit(input, edit))
+  return {
+    id: `correct-${index + 1}`,
+    title,
+    edits,
+    blocks: [runbookBlock.text(reason), ...runbookBlock.list(editLines)],
+  }
+}
 
 /**
- * Returns the step that tells the reader about values that had to be migrated for the new chart; empty if
- * there are none.
- * @param file a file that has the migrated values already. The upgrades then list the changes, so this step
- *   only names the file
+ * Returns the step that lists the values that had to be migrated for the new chart; empty if there are none.
+ * @param migratedFileName a file that already has the migrated values. The step then only names this file,
+ *   because the step of each upgrade lists the changes
  */
 export function buildMigrationSteps(
   { migrationMessages = [], newRelease }: PlanInput,
-  file?: string,
+  migratedFileName?: string,
 ): readonly PlanStep[] {
   if (migrationMessages.length === 0) return []
   const title = t`Change the new values, which chart ${newRelease.catalog.chartVersion} would reject`
-  const blocks = file
+  const blocks = migratedFileName
     ? [
         runbookBlock.text(
-          t`${file} has them migrated. After the last upgrade, keep it in place of your file.`,
+          t`${migratedFileName} has them migrated. After the last upgrade, keep it in place of your file.`,
         ),
       ]
     : runbookBlock.list(migrationMessages)
@@ -106,21 +121,21 @@ export function buildMigrationSteps(
 }
 
 /**
- * Returns the step that lists the errors in the new values which no correction fixes; empty unless the
+ * Returns the step that lists the errors in the new values which no correction removes; empty unless the
  * upgrade has the effect `value-invalid`.
  */
 export function buildInvalidValuesSteps(
-  from: RenderedRelease,
-  to: RenderedRelease,
+  { from, to }: { readonly from: RenderedRelease; readonly to: RenderedRelease },
   errors: readonly Finding[],
   correctionSteps: readonly PlanStep[],
 ): readonly PlanStep[] {
   const correctedPaths = correctionSteps.flatMap(({ edits = [] }) => edits.map(({ path }) => path))
-  const isCorrected = ({ paths }: Finding): boolean =>
-    paths.some((path) => correctedPaths.some((correctedPath) => isPathPrefix(correctedPath, path)))
+  const isCorrected = (error: Finding): boolean =>
+    error.paths.some((path) => correctedPaths.some((correctedPath) => isPathPrefix(correctedPath, path)))
   const remainingErrors = errors.filter((error) => !isCorrected(error))
   if (remainingErrors.length === 0) return []
-  // The first path of a finding is its main setting.
+  // `to` does not have the corrections yet, so it is analysed with all errors. The first path of an error is
+  // its main setting.
   const invalidPaths = errors.flatMap((error) => error.paths.slice(0, 1))
   const { effects } = analyseUpgrade(from, to, invalidPaths)
   if (!effects.some(({ name }) => name === 'value-invalid')) return []

@@ -16,23 +16,22 @@ import {
   isEffectiveSettingTrue,
   type NamedWorkload,
   type RunbookContext,
-  joinAndShortenName,
-  syncsNamespaces,
 } from '../runbook/runbook-context.ts'
 import { databaseProcedures } from '../runbook/stores/database.ts'
 import { buildStopWorkloadCommands, buildWaitForNoPodsCommand } from '../runbook/stores/procedure.ts'
 import { type RunbookBlock, kubectl, runbookBlock } from '../runbook/write.ts'
+import { buildDeleteCopiesBlocks } from './synced-copies.ts'
 
 // Some effects of an upgrade need manual work. For example, a larger disk requires that the volume claims are
 // expanded first. Each effect names the steps that it needs, and this file has the title and the commands of
 // each step.
 
-/** Input for the steps of one upgrade. */
+/** Input for the steps of one upgrade. The inherited field `after` is the installation after the upgrade. */
 export interface UpgradeContext extends AppliedChange {
   /** The running installation. */
   readonly before: RunbookContext
   readonly effects: readonly ChangeEffect[]
-  /** The instructions to return to the running installation; empty if that takes a restore. */
+  /** The instructions to roll the upgrade back; empty if only a restore of the backup can undo it. */
   readonly rollback: readonly RunbookBlock[]
 }
 
@@ -41,123 +40,11 @@ interface StepWriter {
   readonly blocks: (context: UpgradeContext) => readonly RunbookBlock[]
 }
 
-/** Lists the running workloads (control plane, etcd) that a step applies to. */
-function findAffectedWorkloads(
-  { before, effects }: UpgradeContext,
-  step: StepName,
-): readonly NamedWorkload[] {
-  const askingEffects = effects.filter(({ remedySteps }) => remedySteps.includes(step))
-  // An effect without a `part` concerns the control plane.
-  const etcd = askingEffects.some(({ affectedComponent }) => affectedComponent === 'etcd')
-    ? before.deployedEtcd
-    : null
-  const controlPlane = askingEffects.some(({ affectedComponent }) => affectedComponent === undefined)
-    ? before.controlPlane
-    : null
-  return [controlPlane, etcd].filter((workload) => workload !== null)
-}
-
-/** Returns the new claim sizes of a workload, by the name of the claim template. */
-function readNewClaimSizes({ after }: UpgradeContext, { name }: NamedWorkload): ReadonlyMap<string, string> {
-  const newWorkload = [after.controlPlane, after.deployedEtcd].find((workload) => workload?.name === name)
-  const templates = newWorkload?.claimTemplates ?? []
-  return new Map(
-    templates.map((template) => [
-      read.scalarAsString(template, ['metadata', 'name']),
-      read.scalarAsString(template, ['spec', 'resources', 'requests', 'storage']),
-    ]),
-  )
-}
-
-function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): readonly PrintedCommand[] {
-  const sizes = readNewClaimSizes(context, workload)
-  return workload.pods.flatMap((pod) =>
-    [...sizes].map(([template, storage]) => {
-      const patch = JSON.stringify({ spec: { resources: { requests: { storage } } } })
-      return kubectl(context.before, 'patch', `pvc/${template}-${pod}`, ['--patch', patch])
-    }),
-  )
-}
-
 const claimOwnerColumns = 'custom-columns=CLAIM:.metadata.name,OWNER:.metadata.ownerReferences[*].name'
 const volumeZoneColumns =
   'custom-columns=CLAIM:.spec.claimRef.name,ONLY_ON:.spec.nodeAffinity.required.nodeSelectorTerms[*].matchExpressions[*].values'
 
-/** Cluster-wide resource types. The label of their copies also contains the namespace of the release. */
-const clusterWideTypes =
-  /^(?:namespaces|persistentVolumes|priorityClasses|storageClasses|volumeSnapshotContents)$/
-
-/**
- * Returns a kubectl command (`verb` is get or delete) for the host cluster's copies of each resource type
- * whose sync is turned off. Custom resources are named `certificates.cert-manager.io/v1` in the values, which
- * kubectl would read as an object called "v1". Sources: loft-sh/vcluster
- * pkg/util/translate/single_namespace.go; `scope` in config/config.go.
- */
-function buildCommandsForSyncedCopies(
-  { before, effects }: UpgradeContext,
-  verb: string,
-): readonly PrintedCommand[] {
-  const { name, namespace } = before.config.release
-  const paths = effects
-    .filter(({ remedySteps }) => remedySteps.includes('delete-copies'))
-    .flatMap((effect) => effect.paths)
-  return paths.map((path) => {
-    // A path has the form `sync.toHost.KIND.enabled`, or `sync.toHost.GROUP.KIND.enabled`.
-    const kind = path.at(-2) ?? ''
-    const scope = read.scalarAsString(before.view.effective, [...path.slice(0, -1), 'scope'])
-    const isClusterWide = clusterWideTypes.test(kind) || scope === 'Cluster'
-    const owner = isClusterWide ? joinAndShortenName(namespace, 'x', name) : name
-    const group = path[2] === 'gatewayApi' ? '.gateway.networking.k8s.io' : ''
-    const type = kind.replace(/\/.*$/, '').toLowerCase() + group
-    const selector = ['--selector', `vcluster.loft.sh/managed-by=${owner}`] as const
-    if (isClusterWide) return buildShellCommand(`kubectl ${verb}`, type, selector)
-    // With namespace syncing, the copies are in many host namespaces. A selector for all of them would match
-    // other virtual clusters with this name.
-    return syncsNamespaces(before)
-      ? buildShellCommand(`kubectl ${verb}`, type, selector, [
-          '--namespace',
-          wordWithShellVariables('$HOST_NAMESPACE'),
-        ])
-      : kubectl(before, verb, type, selector)
-  })
-}
-
-/**
- * Helm deletes the old workload only after everything else was accepted, so a rejected change leaves two
- * control planes. Neither a rollback nor an upgrade with the old values deletes the new one.
- */
-const warnOfTwoControlPlanes = ({ before, after }: UpgradeContext): readonly RunbookBlock[] =>
-  before.controlPlane.kind === after.controlPlane.kind
-    ? []
-    : [
-        runbookBlock.warning(
-          t`The old and the new control plane then both keep running. Finish the upgrade at once, or delete ${after.controlPlane.kindAndName} before you roll back.`,
-        ),
-      ]
-
-/**
- * Warns that a rollback fails once an object has been recreated: Kubernetes rejects the old value of an
- * immutable field like the new one. Measured with Kubernetes 1.34 and Helm 4.
- */
-export const warnOfRecreatedObjects = ({
-  effects,
-}: Pick<UpgradeContext, 'effects'>): readonly RunbookBlock[] =>
-  effects.some(
-    ({ remedySteps }) => remedySteps.includes('orphan-statefulset') || remedySteps.includes('orphan-service'),
-  )
-    ? [
-        runbookBlock.text(
-          t`If the upgrade has already recreated a deleted object, the rollback is rejected as well. Repeat the step that deletes it first.`,
-        ),
-      ]
-    : []
-
-const listEtcdObjects = ({ view }: RunbookContext): AppliedChange['obsolete'] =>
-  view.manifests.flatMap(({ source, object }) =>
-    object && source.includes('templates/etcd-') ? [object] : [],
-  )
-
-const etcdSettings = 'controlPlane.backingStore.etcd'
+const etcdPath = 'controlPlane.backingStore.etcd'
 
 /**
  * The title and commands of each step in the cluster; corrections of the values are not included. Sources of
@@ -203,7 +90,7 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
     blocks: ({ before }) => [
       runbookBlock.text(
         before.deployedEtcd
-          ? t`Do this in a separate upgrade with the current chart: set ${`${etcdSettings}.deploy.statefulSet.image`} to the latest 3.5 release from quay.io/coreos/etcd, 3.5.26 or later. Continue when all members are healthy, and remove the setting in the next upgrade.`
+          ? t`Do this in a separate upgrade with the current chart: set ${`${etcdPath}.deploy.statefulSet.image`} to the latest 3.5 release from quay.io/coreos/etcd, 3.5.26 or later. Continue when all members are healthy, and remove the setting in the next upgrade.`
           : t`Upgrade to 0.26.5, 0.27.3 or 0.28.2 first, and continue when all members are healthy.`,
       ),
     ],
@@ -218,16 +105,7 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   },
   'move-data-first': {
     title: () => t`Stop the control plane and migrate the data`,
-    blocks: ({ before }) => [
-      runbookBlock.titledCommand(
-        t`Stop the control plane`,
-        buildStopWorkloadCommands(before, before.controlPlane),
-      ),
-      ...(before.topology.store === 'external-database' ? databaseProcedures.backUp(before, []) : []),
-      runbookBlock.text(
-        t`Copy the data to the new store with the tools of the database or of etcd. Do not start the control plane before the upgrade: with an empty store, it deletes all workloads.`,
-      ),
-    ],
+    blocks: buildMoveDataBlocks,
   },
   'retain-claims': {
     title: () => t`Make sure that the volumes are kept`,
@@ -277,44 +155,15 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   },
   'orphan-service': {
     title: () => t`Delete the Service, but not what it owns`,
-    blocks: ({ before }) => [
-      runbookBlock.titledCommand(
-        t`Delete the Service`,
-        kubectl(before, 'delete', `service/${before.config.release.name}`, ['--cascade', 'orphan']),
-        t`Without --cascade=orphan, Kubernetes would delete all synced objects. A later uninstall leaves existing ones behind: delete them manually.`,
-      ),
-      ...(isEffectiveSettingTrue(before, ['privateNodes', 'enabled'])
-        ? []
-        : [
-            runbookBlock.warning(
-              t`Upgrade at once: until the control plane has restarted, Kubernetes deletes every new workload pod. Pods without a controller are lost in the virtual cluster as well.`,
-            ),
-          ]),
-    ],
+    blocks: buildDeleteServiceBlocks,
   },
   'stop-first': {
     title: () => t`Stop the control plane, which frees its volume`,
-    blocks: ({ before }) => [
-      runbookBlock.titledCommand(
-        t`Stop the control plane`,
-        buildStopWorkloadCommands(before, before.controlPlane),
-      ),
-    ],
+    blocks: ({ before }) => [buildStopControlPlaneBlock(before)],
   },
   upgrade: {
     title: getUpgradeTitle,
-    blocks: (context) => [
-      ...buildApplyChangeBlocks(context),
-      ...(context.effects.some(({ remedySteps: stepNames }) => stepNames.includes('orphan-service'))
-        ? [
-            runbookBlock.titledCommand(
-              t`Restart the control plane`,
-              kubectl(context.after, 'rollout restart', context.after.controlPlane.kindAndName),
-              t`Skip this if the upgrade has already restarted the control plane. It reads the new Service only when it starts.`,
-            ),
-          ]
-        : []),
-    ],
+    blocks: buildApplyAndRestartBlocks,
   },
   'finish-or-roll-back': {
     title: ({ rollback }) =>
@@ -325,7 +174,7 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
       runbookBlock.text(
         t`Changes that were not rejected are applied, and a pod that restarts now may stay down.`,
       ),
-      ...warnOfTwoControlPlanes(context),
+      ...buildTwoControlPlanesWarning(context),
       ...warnOfRecreatedObjects(context),
       ...context.rollback,
     ],
@@ -355,35 +204,11 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   },
   'drop-flag': {
     title: () => t`Remove the flag and upgrade again`,
-    blocks: ({ after, installer, file }) => [
-      runbookBlock.text(
-        t`Remove ${`${etcdSettings}.embedded.migrateFromDeployedEtcd`} and ${`${etcdSettings}.deploy`} from the values. The upgrade deletes the old etcd.`,
-      ),
-      ...buildApplyChangeBlocks({
-        after: { ...after, deployedEtcd: null },
-        installer,
-        file,
-        isPaused: false,
-        keepsVersions: true,
-        obsolete: listEtcdObjects(after),
-      }),
-    ],
+    blocks: buildRemoveMigrationFlagBlocks,
   },
   'delete-old-claims': {
     title: () => t`Delete the old volumes`,
-    blocks: ({ before }) =>
-      before.deployedEtcd
-        ? [
-            runbookBlock.titledCommand(
-              t`Delete the claims of the old etcd`,
-              [
-                buildWaitForNoPodsCommand(before, before.deployedEtcd),
-                kubectl(before, 'delete', ...listVolumeClaimRefs(before.deployedEtcd)),
-              ],
-              t`This deletes the old data. Make sure that the migration worked.`,
-            ),
-          ]
-        : [],
+    blocks: buildDeleteEtcdClaimsBlocks,
   },
   'recreate-tenant-pods': {
     title: () => t`Restart the workloads`,
@@ -406,21 +231,178 @@ export const effectStepWriters: Readonly<Partial<Record<StepName, StepWriter>>> 
   },
   'delete-copies': {
     title: () => t`Delete the copies on the host cluster`,
-    blocks: (context) => [
-      ...(syncsNamespaces(context.before)
-        ? [
-            runbookBlock.command(
-              declarePlaceholderVariable('HOST_NAMESPACE', 'NAME'),
-              t`Repeat these steps for each synced namespace.`,
-            ),
-          ]
-        : []),
-      runbookBlock.titledCommand(
-        t`List the copies`,
-        buildCommandsForSyncedCopies(context, 'get'),
-        t`You should see only objects that you no longer need: deleting volumes deletes their data.`,
-      ),
-      runbookBlock.titledCommand(t`Delete the copies`, buildCommandsForSyncedCopies(context, 'delete')),
-    ],
+    blocks: ({ before, effects }) => {
+      const syncSwitchPaths = listEffectsNeedingStep(effects, 'delete-copies').flatMap(
+        (effect) => effect.paths,
+      )
+      return buildDeleteCopiesBlocks(before, syncSwitchPaths)
+    },
   },
+}
+
+function listEffectsNeedingStep(
+  effects: readonly ChangeEffect[],
+  stepName: StepName,
+): readonly ChangeEffect[] {
+  return effects.filter(({ remedySteps }) => remedySteps.includes(stepName))
+}
+
+function needsStep(effects: readonly ChangeEffect[], stepName: StepName): boolean {
+  return listEffectsNeedingStep(effects, stepName).length > 0
+}
+
+/** Lists the running workloads (control plane, etcd) that a step applies to. */
+function findAffectedWorkloads(
+  { before, effects }: UpgradeContext,
+  stepName: StepName,
+): readonly NamedWorkload[] {
+  const components = listEffectsNeedingStep(effects, stepName).map(
+    ({ affectedComponent }) => affectedComponent,
+  )
+  // An effect that names no component concerns the control plane.
+  const affectsControlPlane = components.includes(undefined)
+  const workloads: NamedWorkload[] = []
+  if (affectsControlPlane) workloads.push(before.controlPlane)
+  if (components.includes('etcd') && before.deployedEtcd) workloads.push(before.deployedEtcd)
+  return workloads
+}
+
+function buildStopControlPlaneBlock(installation: RunbookContext): RunbookBlock {
+  return runbookBlock.titledCommand(
+    t`Stop the control plane`,
+    buildStopWorkloadCommands(installation, installation.controlPlane),
+  )
+}
+
+function buildMoveDataBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
+  const blocks = [buildStopControlPlaneBlock(before)]
+  if (before.topology.store === 'external-database') {
+    const extraBackupCommands: PrintedCommand[] = []
+    blocks.push(...databaseProcedures.backUp(before, extraBackupCommands))
+  }
+  blocks.push(
+    runbookBlock.text(
+      t`Copy the data to the new store with the tools of the database or of etcd. Do not start the control plane before the upgrade: with an empty store, it deletes all workloads.`,
+    ),
+  )
+  return blocks
+}
+
+/** Returns the commands that give each volume claim of a workload its new size. */
+function buildExpandCommands(context: UpgradeContext, workload: NamedWorkload): readonly PrintedCommand[] {
+  const sizesByTemplateName = readNewClaimSizes(context, workload)
+  const commands: PrintedCommand[] = []
+  for (const podName of workload.pods) {
+    for (const [templateName, size] of sizesByTemplateName) {
+      const patch = JSON.stringify({ spec: { resources: { requests: { storage: size } } } })
+      commands.push(kubectl(context.before, 'patch', `pvc/${templateName}-${podName}`, ['--patch', patch]))
+    }
+  }
+  return commands
+}
+
+/** Returns the new claim sizes of a workload, by the name of the claim template. */
+function readNewClaimSizes({ after }: UpgradeContext, { name }: NamedWorkload): ReadonlyMap<string, string> {
+  const newWorkload = [after.controlPlane, after.deployedEtcd].find((workload) => workload?.name === name)
+  const templates = newWorkload?.claimTemplates ?? []
+  return new Map(
+    templates.map((template) => [
+      read.scalarAsString(template, ['metadata', 'name']),
+      read.scalarAsString(template, ['spec', 'resources', 'requests', 'storage']),
+    ]),
+  )
+}
+
+function buildDeleteServiceBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
+  const deleteBlock = runbookBlock.titledCommand(
+    t`Delete the Service`,
+    kubectl(before, 'delete', `service/${before.config.release.name}`, ['--cascade', 'orphan']),
+    t`Without --cascade=orphan, Kubernetes would delete all synced objects. A later uninstall leaves existing ones behind: delete them manually.`,
+  )
+  const hasPrivateNodes = isEffectiveSettingTrue(before, ['privateNodes', 'enabled'])
+  if (hasPrivateNodes) return [deleteBlock]
+  const lostPodsWarning = runbookBlock.warning(
+    t`Upgrade at once: until the control plane has restarted, Kubernetes deletes every new workload pod. Pods without a controller are lost in the virtual cluster as well.`,
+  )
+  return [deleteBlock, lostPodsWarning]
+}
+
+/** Returns the instructions for the upgrade itself, followed by a restart if the Service was recreated. */
+function buildApplyAndRestartBlocks(context: UpgradeContext): readonly RunbookBlock[] {
+  const applyBlocks = buildApplyChangeBlocks(context)
+  if (!needsStep(context.effects, 'orphan-service')) return applyBlocks
+  const restartBlock = runbookBlock.titledCommand(
+    t`Restart the control plane`,
+    kubectl(context.after, 'rollout restart', context.after.controlPlane.kindAndName),
+    t`Skip this if the upgrade has already restarted the control plane. It reads the new Service only when it starts.`,
+  )
+  return [...applyBlocks, restartBlock]
+}
+
+/**
+ * Helm deletes the old workload only after everything else was accepted, so a rejected change leaves two
+ * control planes. Neither a rollback nor an upgrade with the old values deletes the new one.
+ */
+function buildTwoControlPlanesWarning({ before, after }: UpgradeContext): readonly RunbookBlock[] {
+  if (before.controlPlane.kind === after.controlPlane.kind) return []
+  return [
+    runbookBlock.warning(
+      t`The old and the new control plane then both keep running. Finish the upgrade at once, or delete ${after.controlPlane.kindAndName} before you roll back.`,
+    ),
+  ]
+}
+
+/**
+ * A rollback fails once an object has been recreated: Kubernetes rejects the old value of an immutable field
+ * like the new one. Measured with Kubernetes 1.34 and Helm 4.
+ */
+export function warnOfRecreatedObjects({
+  effects,
+}: Pick<UpgradeContext, 'effects'>): readonly RunbookBlock[] {
+  const recreatesObject = needsStep(effects, 'orphan-statefulset') || needsStep(effects, 'orphan-service')
+  if (!recreatesObject) return []
+  return [
+    runbookBlock.text(
+      t`If the upgrade has already recreated a deleted object, the rollback is rejected as well. Repeat the step that deletes it first.`,
+    ),
+  ]
+}
+
+/**
+ * Finishes the migration from deployed to embedded etcd. The first upgrade has kept the deployed etcd to copy
+ * its data, and this second one removes it.
+ */
+function buildRemoveMigrationFlagBlocks({ after, installer, file }: UpgradeContext): readonly RunbookBlock[] {
+  const installationWithoutEtcd = { ...after, deployedEtcd: null }
+  const etcdObjects = after.view.manifests
+    .filter(({ source }) => source.includes('templates/etcd-'))
+    .flatMap(({ object }) => (object ? [object] : []))
+  return [
+    runbookBlock.text(
+      t`Remove ${`${etcdPath}.embedded.migrateFromDeployedEtcd`} and ${`${etcdPath}.deploy`} from the values. The upgrade deletes the old etcd.`,
+    ),
+    ...buildApplyChangeBlocks({
+      after: installationWithoutEtcd,
+      installer,
+      file,
+      isPaused: false,
+      keepsVersions: true,
+      obsolete: etcdObjects,
+    }),
+  ]
+}
+
+function buildDeleteEtcdClaimsBlocks({ before }: UpgradeContext): readonly RunbookBlock[] {
+  const oldEtcd = before.deployedEtcd
+  if (!oldEtcd) return []
+  return [
+    runbookBlock.titledCommand(
+      t`Delete the claims of the old etcd`,
+      [
+        buildWaitForNoPodsCommand(before, oldEtcd),
+        kubectl(before, 'delete', ...listVolumeClaimRefs(oldEtcd)),
+      ],
+      t`This deletes the old data. Make sure that the migration worked.`,
+    ),
+  ]
 }

@@ -7,23 +7,135 @@ import { toYamlFileName, type InstallerId } from '../../tool-names.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { type PlanFile, type PlanInput, type PlannedUpgrade, getInstallerForCommands } from './input.ts'
 
-// Chooses the file names in the commands of an upgrade plan. A state is a chart version with its values, and
-// each upgrade applies the file of the state that it leads to. In `input.files`, `running` and `wanted` name
-// the user's files with the running and the new state, and `all` lists every input file.
+// Chooses the file that each upgrade of a plan applies. A state is a chart version with its values, and an
+// upgrade applies the file of the state that it leads to. If none of the user's files has the values of a
+// state, the plan creates one.
 
 /**
- * Returns the file name that a plan assumes for a tool if it does not know the real one, such as
- * `helmrelease.yaml` or `values.yaml`.
+ * The `file` that an upgrade applies, and the name of the file that the plan creates for its values, if any.
  */
-export const getUsualFileName = (tool: InstallerId): string =>
-  getInstallerOperations({ tool }).definitionFile?.usualName ?? 'values.yaml'
+type UpgradeFile = Pick<PlannedUpgrade, 'file' | 'addedFileName'>
+
+export interface StateFiles {
+  /** Has one entry for each upgrade, in order. */
+  readonly each: readonly UpgradeFile[]
+  readonly added: readonly PlanFile[]
+}
+
+type FileWithState = Pick<PlanFile, 'name' | 'state'>
+
+interface FileOptions {
+  /** An early step of the plan has the user edit the new values, to avoid an error or damage. */
+  readonly hasCorrections: boolean
+}
 
 /**
- * Checks whether our command passes a values file and a version. Otherwise, the reader changes both in their
- * own files.
+ * Chooses the file for each state.
+ * @param states the intermediate states, then the new one
  */
-export const commandTakesValuesFile = ({ installer }: Pick<PlanInput, 'installer'>): boolean =>
-  getInstallerOperations(installer).takesValuesFile && installer.areInputsKnown !== false
+export function chooseStateFiles(
+  input: PlanInput,
+  states: readonly RenderedRelease[],
+  options: FileOptions,
+): StateFiles {
+  const editsFilesWithGitPatches = input.patchesByUpgradeId !== undefined
+  if (editsFilesWithGitPatches)
+    return { each: states.map(() => ({ file: getNewStateFile(input) })), added: [] }
+  if (commandTakesValuesFile(input)) return chooseValuesFiles(input, states, options)
+  return chooseFilesToEdit(input, states)
+}
+
+/** Chooses the files for commands that are passed a values file. States with the same values share one. */
+function chooseValuesFiles(
+  input: PlanInput,
+  states: readonly RenderedRelease[],
+  options: FileOptions,
+): StateFiles {
+  const userFiles = listUsableUserFiles(input, states, options)
+  const perUpgrade: UpgradeFile[] = []
+  const filesToCreate: PlanFile[] = []
+  for (const state of states) {
+    const hasSameValues = (file: FileWithState): boolean => isSameJson(file.state.overrides, state.overrides)
+    const matchingFile = userFiles.find(hasSameValues) ?? filesToCreate.find(hasSameValues)
+    if (matchingFile) {
+      perUpgrade.push({ file: matchingFile.name })
+    } else {
+      const newFile = planFileForState(input, state)
+      filesToCreate.push(newFile)
+      perUpgrade.push({ file: newFile.name, addedFileName: newFile.name })
+    }
+  }
+  return { each: perUpgrade, added: filesToCreate }
+}
+
+/**
+ * Lists the user's files that a command can apply as they are: the one with the new state, and the one with
+ * the running state.
+ */
+function listUsableUserFiles(
+  input: PlanInput,
+  states: readonly RenderedRelease[],
+  { hasCorrections }: FileOptions,
+): readonly FileWithState[] {
+  const userFiles: FileWithState[] = []
+  const stateInNewFile = findStateInNewFile(input, states)
+  if (stateInNewFile) userFiles.push({ name: getNewStateFile(input), state: stateInNewFile })
+
+  const runningFileName = input.files?.runningStateFile
+  if (runningFileName === undefined || input.hasLegacyValuesFormat) return userFiles
+  // If both states have one file, the corrections overwrite the running values in it.
+  const isOverwritten = hasCorrections && runningFileName === input.files?.newStateFile
+  if (!isOverwritten) userFiles.push({ name: runningFileName, state: input.runningRelease })
+  return userFiles
+}
+
+/**
+ * Returns the last state, unless its values had to be migrated for the new chart, so that the user's new file
+ * does not have them.
+ */
+function findStateInNewFile(
+  { migrationMessages = [] }: PlanInput,
+  states: readonly RenderedRelease[],
+): RenderedRelease | undefined {
+  const hasIntermediateStates = states.length > 1
+  const isMigrated = hasIntermediateStates && migrationMessages.length > 0
+  return isMigrated ? undefined : states.at(-1)
+}
+
+/**
+ * Chooses the files if the user edits their own file for each upgrade, such as a HelmRelease. A created file
+ * only shows them the values, if these change.
+ */
+function chooseFilesToEdit(input: PlanInput, states: readonly RenderedRelease[]): StateFiles {
+  const stateInNewFile = findStateInNewFile(input, states)
+  const perUpgrade: UpgradeFile[] = []
+  const filesToCreate: PlanFile[] = []
+  let previousState = input.runningRelease
+  for (const [index, state] of states.entries()) {
+    const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
+    if (state === stateInNewFile) {
+      perUpgrade.push({ file: getNewStateFile(input) })
+    } else if (convertsLegacyFormat || !isSameJson(previousState.overrides, state.overrides)) {
+      const newFile = planFileForState(input, state)
+      filesToCreate.push(newFile)
+      perUpgrade.push({ file: getRunningStateFile(input), addedFileName: newFile.name })
+    } else {
+      perUpgrade.push({ file: getRunningStateFile(input) })
+    }
+    previousState = state
+  }
+  return { each: perUpgrade, added: filesToCreate }
+}
+
+/** Describes a new file for a state, such as `values-0.31.yaml` or `helmrelease-0.31.yaml`. */
+function planFileForState(input: PlanInput, state: RenderedRelease): PlanFile {
+  const installerFile = input.hasInstallerFile
+    ? getInstallerOperations(input.installer).definitionFile
+    : undefined
+  const [stem = 'values', extension = 'yaml'] = installerFile?.usualName.split('.') ?? []
+  const name = chooseUnusedFileName(input, `${stem}-${state.catalog.minor}`, extension)
+  return { name, state, isWholeInstallerFile: installerFile !== undefined }
+}
 
 /**
  * Returns `STEM.EXTENSION`, with `.new` appended to the stem until no input file has that name. Folders and
@@ -39,96 +151,57 @@ function chooseUnusedFileName({ files }: PlanInput, stem: string, extension: str
   return `${folderPrefix}${name}.${extension}`
 }
 
-/** Returns the file from which the new state is applied. */
+/**
+ * Returns the name of the file from which the new state is applied. If the plan does not know it, it assumes
+ * a name.
+ */
 export function getNewStateFile(input: PlanInput): string {
   const { files, installer } = input
   const knownName = files?.newStateFile ?? installer.fileName
   if (knownName !== undefined) return knownName
+  // Some commands name the folder of a kustomization or of a chart, in which the values have a file of their
+  // own.
   const { valuesFileInSourceFolder } = getInstallerOperations(installer)
   if (valuesFileInSourceFolder === 'kustomization.yaml') return valuesFileInSourceFolder
-  return commandTakesValuesFile(input) || valuesFileInSourceFolder
-    ? chooseUnusedFileName(input, 'values', 'yaml')
-    : toYamlFileName(getInstallerForCommands(input))
+  const usesValuesFile = commandTakesValuesFile(input) || valuesFileInSourceFolder === 'values.yaml'
+  if (usesValuesFile) return chooseUnusedFileName(input, 'values', 'yaml')
+  return toYamlFileName(getInstallerForCommands(input))
 }
 
 /**
- * Returns the file to apply for the running state and for intermediate versions. Applying the new file too
- * early would skip versions.
+ * Returns the name of the file to apply for the running state and for intermediate versions. If there is no
+ * separate one, the user has a single file, and edits it for each upgrade.
  */
-export const getRunningStateFile = (input: PlanInput): string =>
-  input.files?.runningStateFile ?? getNewStateFile(input)
-
-export interface StateFiles {
-  /**
-   * For each upgrade, in order: the `file` that it applies, and the file that was `added` for its values, if
-   * any.
-   */
-  readonly each: readonly Pick<PlannedUpgrade, 'file' | 'addedFileName'>[]
-  /** The files that the plan must create. */
-  readonly added: readonly PlanFile[]
+export function getRunningStateFile(input: PlanInput): string {
+  // A separate file is preferred, because applying the new file too early would skip versions.
+  return input.files?.runningStateFile ?? getNewStateFile(input)
 }
 
 /**
- * Chooses the file for each state. A file is added only for values that are in no file yet.
- * @param states the intermediate states, then the new one
- * @param isCorrected whether the reader edits the new values before the first upgrade
+ * Returns the file name that a plan assumes for an installer if it does not know the real one, such as
+ * `helmrelease.yaml` or `values.yaml`.
  */
-export function chooseStateFiles(
-  input: PlanInput,
-  states: readonly RenderedRelease[],
-  isCorrected: boolean,
-): StateFiles {
-  // `isOld` means that the running values have the format before 0.20.
-  const { runningRelease, files, installer, hasLegacyValuesFormat = false } = input
-  // With patches, the user's own file is edited in place for each upgrade.
-  if (input.patchesByUpgradeId)
-    return { each: states.map(() => ({ file: getNewStateFile(input) })), added: [] }
-  const newState = states.at(-1)
-  // If the new values had to be migrated for the new chart, the user's file does not have the new state.
-  const isMigrated = states.length > 1 && (input.migrationMessages ?? []).length > 0
-  const existingFiles: (readonly [name: string, state: RenderedRelease])[] = []
-  if (newState && !isMigrated) existingFiles.push([getNewStateFile(input), newState])
-  // If both states have one file, a correction overwrites the running values in it.
-  const isRunningFileEdited = files?.runningStateFile === files?.newStateFile && isCorrected
-  if (files?.runningStateFile !== undefined && !hasLegacyValuesFormat && !isRunningFileEdited)
-    existingFiles.push([files.runningStateFile, runningRelease])
-  const added: PlanFile[] = []
-
-  function addFile(state: RenderedRelease): string {
-    const toolFile = input.hasInstallerFile ? getInstallerOperations(installer).definitionFile : undefined
-    const [stem = 'values', extension = 'yaml'] = toolFile?.usualName.split('.') ?? []
-    const name = chooseUnusedFileName(input, `${stem}-${state.catalog.minor}`, extension)
-    added.push({ name, state, isWholeInstallerFile: toolFile !== undefined })
-    existingFiles.push([name, state])
-    return name
-  }
-
-  function chooseFile(state: RenderedRelease, index: number): StateFiles['each'][number] {
-    if (commandTakesValuesFile(input)) {
-      const [existingName] =
-        existingFiles.find(([, other]) => isSameJson(other.overrides, state.overrides)) ?? []
-      if (existingName !== undefined) return { file: existingName }
-      const addedName = addFile(state)
-      return { file: addedName, addedFileName: addedName }
-    }
-    // Otherwise, the reader edits their own file for each upgrade. An added file only shows them the values.
-    if (state === newState && !isMigrated) return { file: getNewStateFile(input) }
-    const previousState = states[index - 1] ?? runningRelease
-    const convertsOldFormat = hasLegacyValuesFormat && index === 0
-    const keepsValues = isSameJson(previousState.overrides, state.overrides) && !convertsOldFormat
-    return { file: getRunningStateFile(input), addedFileName: keepsValues ? undefined : addFile(state) }
-  }
-
-  return { each: states.map(chooseFile), added }
+export function getUsualFileName(tool: InstallerId): string {
+  return getInstallerOperations({ tool }).definitionFile?.usualName ?? 'values.yaml'
 }
 
 /**
- * Tells the reader under which name to save their file, if the commands name a file whose real name the plan
+ * Checks whether the plan can print a command that passes a values file and a version, such as
+ * `helm upgrade`. Otherwise, the user changes both in their own files.
+ */
+export function commandTakesValuesFile({ installer }: Pick<PlanInput, 'installer'>): boolean {
+  // The command would be incomplete if the release is also deployed from files that we do not know.
+  const hasUnknownFiles = installer.areInputsKnown === false
+  return getInstallerOperations(installer).takesValuesFile && !hasUnknownFiles
+}
+
+/**
+ * Tells the user under which name to save their file, if the commands name a file whose real name the plan
  * does not know.
  */
 export function buildFileNameHint(input: PlanInput): readonly RunbookBlock[] {
   const { files, installer } = input
-  const isNamed = (files?.newStateFile ?? installer.fileName ?? installer.valuesFiles) !== undefined
-  if (isNamed || !commandTakesValuesFile(input)) return []
+  const isNameKnown = (files?.newStateFile ?? installer.fileName ?? installer.valuesFiles) !== undefined
+  if (isNameKnown || !commandTakesValuesFile(input)) return []
   return [runbookBlock.text(t`Save the new values as ${getNewStateFile(input)} in the current directory.`)]
 }

@@ -1,187 +1,25 @@
-import { t } from '../../../i18n/index.ts'
-import { applyEditToValues } from '../../apply.ts'
-import { supportsSetting } from '../../chart/catalog/fields.ts'
 import type { Finding } from '../../checks/engine/rule.ts'
-import type { ValueCorrection } from '../../cluster/changes/corrections.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
+import type { Config } from '../../config.ts'
 import { derive } from '../../derive.ts'
 import type { Path } from '../../text/json.ts'
 import { findDuplicateIndexes } from '../../text/values/group-by.ts'
-import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
-import { findChartOfState, type PlanInput, renderWithOverrides } from './input.ts'
+import { findChartOfState, type PlanInput } from './input.ts'
 
-// Lints the states of an upgrade plan (each a chart version with its values), to find and repair the problems
-// that an upgrade would add.
+// Lints the releases that an upgrade plan passes through (each a chart version with its values), and compares
+// their findings to learn which ones an upgrade adds. The steps of the plan compare findings by rule, because
+// settings move between versions. The report on the plan also compares their paths.
 
-/**
- * The plan ignores these rules: an intermediate version runs only briefly, the report names the support of
- * the last one, and the plan converts k3s itself.
- */
-const ignoredSupportRules: ReadonlySet<string> = new Set([
-  'version-eol',
-  'version-support-ends',
-  'distro-k3s',
-])
-
-/** These rules report defects of a version. Their fixes only keep what worked before. */
-const defectRules: ReadonlySet<string> = new Set(['version-defect', 'netpol-api-blocked'])
-
-/** The parts of the plan's input that are needed to lint a state. */
+/** The parts of the plan's input that are needed to lint a release. */
 export type FindingsInput = Pick<
   PlanInput,
   'config' | 'chart' | 'codec' | 'getLintEnvironment' | 'runningRelease'
 >
 
-const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
-
-/** Returns the errors and warnings that `lint` has for a state. Each state of a plan is linted once. */
-function lintState(input: FindingsInput, state: RenderedRelease): readonly Finding[] {
-  const { config, codec, runningRelease, getLintEnvironment } = input
-  const findingsByState = findingsCache.get(input) ?? new Map<string, readonly Finding[]>()
-  const key = JSON.stringify([state.catalog.chartVersion, state.overrides])
-  const cachedFindings = findingsByState.get(key)
-  if (cachedFindings) return cachedFindings
-  // The state is linted like a new installation, without a running release to compare it with.
-  const stateConfig = {
-    ...config,
-    chart: state.catalog.minor,
-    overrides: state.overrides,
-    text: '',
-    release: { ...config.release, isUpgrade: false },
-    cluster: {
-      ...config.cluster,
-      previous: null,
-      tool: runningRelease.deploymentMode ?? config.cluster.tool,
-    },
-  }
-  const view = derive(stateConfig, findChartOfState(input, state), {
-    ...(codec && { fastEncodings: codec }),
-    ...getLintEnvironment?.(state),
-  })
-  const errorsAndWarnings = view.findings.filter(({ severity }) => severity !== 'info')
-  findingsByState.set(key, errorsAndWarnings)
-  findingsCache.set(input, findingsByState)
-  return errorsAndWarnings
-}
-
-const lintWithoutSupportRules = (input: FindingsInput, state: RenderedRelease): readonly Finding[] =>
-  lintState(input, state).filter(({ rule }) => !ignoredSupportRules.has(rule))
-
-/**
- * Each defect, flag and feature gate is a fault of its own, which another one in the running values must not
- * hide.
- */
-const hasSeveralFaultsPerRule = ({ rule, severity }: Finding): boolean =>
-  rule === 'version-defect' || (severity === 'error' && /^(?:flag-unknown|feature-gate)/.test(rule))
-
-/**
- * Identifies a fault across chart versions. Paths change when settings move, so the first sentence tells the
- * findings of one rule apart.
- */
-const getFaultKey = (finding: Finding): string =>
-  [
-    finding.rule,
-    finding.severity,
-    hasSeveralFaultsPerRule(finding) ? finding.message.split('. ')[0] : '',
-  ].join(' ')
-
-/** Lists the findings of a state that none of the other states has. */
-export function findFindingsOnlyInState(
-  input: PlanInput,
-  state: RenderedRelease,
-  ...others: readonly RenderedRelease[]
-): readonly Finding[] {
-  const otherKeys = new Set(others.flatMap((other) => lintWithoutSupportRules(input, other)).map(getFaultKey))
-  const isTarget = state.catalog.minor === input.newRelease.catalog.minor
-  // An intermediate version runs only briefly, so it does not matter whether it renews its certificates.
-  return lintWithoutSupportRules(input, state).filter(
-    (finding) =>
-      !otherKeys.has(getFaultKey(finding)) && (isTarget || finding.rule !== 'certificates-not-renewed'),
-  )
-}
-
-/** Lists the errors of a state that the running state does not have. */
-export const findAddedErrors = (input: PlanInput, state: RenderedRelease): readonly Finding[] =>
-  findFindingsOnlyInState(input, state, input.runningRelease).filter(({ severity }) => severity === 'error')
-
-/**
- * If the new values already resolve a finding of an intermediate state, returns a correction that applies
- * their setting this early.
- */
-function copySettingFromNewValues(
-  input: PlanInput,
-  state: RenderedRelease,
-  finding: Finding,
-): ValueCorrection | null {
-  const [path] = finding.paths
-  const value = path && getAtPath(input.newRelease.overrides, path)
-  if (!path || value === undefined || !supportsSetting(state.catalog, path)) return null
-  if (isSameJson(value, getAtPath(state.overrides, path) ?? null)) return null
-  if (
-    lintWithoutSupportRules(input, input.newRelease).some(
-      (other) => getFaultKey(other) === getFaultKey(finding),
-    )
-  )
-    return null
-  return { title: t`Take ${formatPath(path)} from the new values`, edits: [{ op: 'set', path, value }] }
-}
-
-/**
- * Returns the fix of an error or a defect as a correction; null unless the fix consists only of edits to the
- * values.
- */
-function convertFixToCorrection({ rule, severity, fix }: Finding): ValueCorrection | null {
-  const { edits = [], ...otherChanges } = fix?.patch ?? {}
-  const isNeeded = severity === 'error' || defectRules.has(rule)
-  return fix && isNeeded && edits.length > 0 && Object.keys(otherChanges).length === 0
-    ? { title: fix.title, edits }
-    : null
-}
-
-/** A change to the values of a state, and the finding that it removes. */
-export interface Repair extends ValueCorrection {
-  readonly reason: string
-}
-
-/**
- * Repairs are applied one at a time, because each fix changes the list that the next one would edit. This
- * limits the rounds.
- */
-const maxRepairs = 20
-
-/**
- * Lists the repairs for the findings that a later version adds to the running values, as far as they need no
- * decision of the user.
- */
-export function findStateRepairs(
-  input: PlanInput,
-  initialState: RenderedRelease,
-  shouldRepair: (finding: Finding) => boolean = () => true,
-): readonly Repair[] {
-  const repairs: Repair[] = []
-  let currentState = initialState
-  while (repairs.length < maxRepairs) {
-    const state = currentState
-    const [next] = findFindingsOnlyInState(input, state, input.runningRelease)
-      .filter(shouldRepair)
-      .flatMap((finding) => {
-        const correction = copySettingFromNewValues(input, state, finding) ?? convertFixToCorrection(finding)
-        return correction ? [{ ...correction, reason: finding.message }] : []
-      })
-    if (!next) break
-    repairs.push(next)
-    currentState = renderWithOverrides(
-      input,
-      currentState,
-      next.edits.reduce(applyEditToValues, currentState.overrides),
-    )
-  }
-  return repairs
-}
-
-/** A warning that a change introduces, with the chart version that it applies to. */
+/** A warning that a change introduces. */
 export interface NewWarning {
   readonly rule: string
+  /** The exact chart version that the warning applies to, such as `0.31.2`. */
   readonly chart: string
   readonly path: Path | null
   readonly message: string
@@ -189,36 +27,131 @@ export interface NewWarning {
 
 /** The findings that `lint` reports for the new values, but not for the running ones. */
 export interface AddedFindings {
-  /** Kubernetes often rejects values with errors. */
   readonly errors: readonly Finding[]
   readonly warnings: readonly NewWarning[]
 }
 
-const getFindingId = (finding: Finding): string => JSON.stringify([getFaultKey(finding), finding.paths])
+const rulesWithoutSteps: ReadonlySet<string> = new Set([
+  // An intermediate version runs only briefly, and the report says how long the new version is supported.
+  'version-eol',
+  'version-support-ends',
+  // The plan itself converts k3s to k8s.
+  'distro-k3s',
+])
+
+/** Matches the IDs of the rules about unknown flags and about feature gates. */
+const flagRulePattern = /^(?:flag-unknown|feature-gate)/
+
+const findingsCache = new WeakMap<FindingsInput, Map<string, readonly Finding[]>>()
+
+/** Lists the findings of a release for which none of the other releases has a similar one. */
+export function findFindingsOnlyInState(
+  input: PlanInput,
+  release: RenderedRelease,
+  ...otherReleases: readonly RenderedRelease[]
+): readonly Finding[] {
+  const otherFindings = otherReleases.flatMap((otherRelease) => lintForSteps(input, otherRelease))
+  const otherKeys = new Set(otherFindings.map(getSimilarityKey))
+  const findings = lintForSteps(input, release).filter((finding) => !otherKeys.has(getSimilarityKey(finding)))
+  const isIntermediateVersion = release.catalog.minor !== input.newRelease.catalog.minor
+  // An intermediate version runs only briefly, so it does not matter whether it renews its certificates.
+  return isIntermediateVersion ? findings.filter(({ rule }) => rule !== 'certificates-not-renewed') : findings
+}
+
+export function findAddedErrors(input: PlanInput, release: RenderedRelease): readonly Finding[] {
+  return findFindingsOnlyInState(input, release, input.runningRelease).filter(
+    ({ severity }) => severity === 'error',
+  )
+}
+
+export function hasSimilarFinding(input: PlanInput, release: RenderedRelease, finding: Finding): boolean {
+  const key = getSimilarityKey(finding)
+  return lintForSteps(input, release).some((otherFinding) => getSimilarityKey(otherFinding) === key)
+}
 
 /**
  * Lists the errors and warnings that the change introduces.
- * @param intermediate states that run only briefly, so only the defects of their versions count
+ * @param intermediateReleases they run only briefly, so only the known bugs of their versions count
  */
 export function findNewFindings(
   input: FindingsInput,
-  to: RenderedRelease,
-  intermediate: readonly RenderedRelease[] = [],
+  newRelease: RenderedRelease,
+  intermediateReleases: readonly RenderedRelease[] = [],
 ): AddedFindings {
-  const findings = [to, ...intermediate].flatMap((state) =>
-    lintState(input, state)
-      .filter(({ rule }) => state === to || rule === 'version-defect')
-      .map((finding) => ({ ...finding, chart: state.catalog.chartVersion })),
+  const findings = [newRelease, ...intermediateReleases].flatMap((release) =>
+    lintRelease(input, release)
+      .filter(({ rule }) => release === newRelease || rule === 'version-defect')
+      .map((finding) => ({ ...finding, chart: release.catalog.chartVersion })),
   )
-  const runningIds = new Set(
-    findings.length === 0 ? [] : lintState(input, input.runningRelease).map(getFindingId),
-  )
-  const addedFindings = findings.filter((finding) => !runningIds.has(getFindingId(finding)))
-  const repeatedIndexes = findDuplicateIndexes(addedFindings, getFindingId)
+  // This saves the time to lint the running release.
+  if (findings.length === 0) return { errors: [], warnings: [] }
+
+  const runningKeys = new Set(lintRelease(input, input.runningRelease).map(getKeyWithPaths))
+  const addedFindings = findings.filter((finding) => !runningKeys.has(getKeyWithPaths(finding)))
+  const repeatedIndexes = findDuplicateIndexes(addedFindings, getKeyWithPaths)
   return {
     errors: addedFindings.filter(({ severity }) => severity === 'error'),
     warnings: addedFindings
       .filter(({ severity }, index) => severity === 'warning' && !repeatedIndexes.has(index))
       .map(({ rule, chart, paths, message }) => ({ rule, chart, path: paths[0] ?? null, message })),
+  }
+}
+
+/**
+ * Findings are similar if they have the same rule and severity. Some rules report unrelated things, such as
+ * two different unknown flags. For these, the first sentence must be the same too, so that an old flag does
+ * not hide a new one.
+ */
+function getSimilarityKey({ rule, severity, message }: Finding): string {
+  const isFlagError = severity === 'error' && flagRulePattern.test(rule)
+  const reportsUnrelatedThings = isFlagError || rule === 'version-defect'
+  const firstSentence = reportsUnrelatedThings ? message.split('. ')[0] : ''
+  return [rule, severity, firstSentence].join(' ')
+}
+
+/** Is the same for findings that are similar and concern the same settings. */
+function getKeyWithPaths(finding: Finding): string {
+  return JSON.stringify([getSimilarityKey(finding), finding.paths])
+}
+
+function lintForSteps(input: FindingsInput, release: RenderedRelease): readonly Finding[] {
+  return lintRelease(input, release).filter(({ rule }) => !rulesWithoutSteps.has(rule))
+}
+
+/** Returns the errors and warnings that `lint` has for a release. Each release of a plan is linted once. */
+function lintRelease(input: FindingsInput, release: RenderedRelease): readonly Finding[] {
+  const findingsByRelease = findingsCache.get(input) ?? new Map<string, readonly Finding[]>()
+  const cacheKey = JSON.stringify([release.catalog.chartVersion, release.overrides])
+  const cachedFindings = findingsByRelease.get(cacheKey)
+  if (cachedFindings) return cachedFindings
+
+  const encodingOptions = input.codec ? { fastEncodings: input.codec } : {}
+  const lintOptions = { ...encodingOptions, ...input.getLintEnvironment?.(release) }
+  const { findings } = derive(
+    buildNewInstallationConfig(input, release),
+    findChartOfState(input, release),
+    lintOptions,
+  )
+  const errorsAndWarnings = findings.filter(({ severity }) => severity !== 'info')
+  findingsByRelease.set(cacheKey, errorsAndWarnings)
+  findingsCache.set(input, findingsByRelease)
+  return errorsAndWarnings
+}
+
+/** A release is linted like a new installation, without a running release to compare it with. */
+function buildNewInstallationConfig(
+  { config, runningRelease }: FindingsInput,
+  release: RenderedRelease,
+): Config {
+  // The deployment modes, Standalone and Docker, are installers as well.
+  const installerId = runningRelease.deploymentMode ?? config.cluster.tool
+  return {
+    ...config,
+    chart: release.catalog.minor,
+    overrides: release.overrides,
+    // The text of the user's values file does not belong to these overrides.
+    text: '',
+    release: { ...config.release, isUpgrade: false },
+    cluster: { ...config.cluster, previous: null, tool: installerId },
   }
 }

@@ -15,45 +15,65 @@ export const finishPlanSteps = (input: PlanInput, steps: readonly PlanStep[]): r
  */
 function addHostGuards(input: PlanInput, steps: readonly PlanStep[]): readonly PlanStep[] {
   if (input.runningRelease.deploymentMode) return steps
-  const target = { config: { release: getReleaseForCommands(input) } }
-  return steps.map((step) => ({ ...step, blocks: addHostGuardsToBlocks(target, step.blocks) }))
+  const commandTarget = { config: { release: getReleaseForCommands(input) } }
+  return steps.map((step) => ({ ...step, blocks: addHostGuardsToBlocks(commandTarget, step.blocks) }))
 }
 
-/** Removes the notes and warnings that the plan has already shown. */
+/** Shows each paragraph, warning and note below a command only the first time that it occurs in the plan. */
 function removeRepeatedTexts(steps: readonly PlanStep[]): readonly PlanStep[] {
   const shownTexts = new Set<string>()
-  const shortenedSteps: PlanStep[] = []
-  for (const step of steps) {
-    const { id, title, edits, isOptional } = step
-    const blocks = removeRepeatsInStep(step, shownTexts)
-    shortenedSteps.push({ id, title, blocks, ...(edits && { edits }), ...(isOptional && { isOptional }) })
+  return steps.map((step) => copyStepForOutput(step, removeRepeatsInStep(step, shownTexts)))
+}
+
+/** Copies only the fields of `PlanStep`. Some steps have further fields that must not reach the output. */
+function copyStepForOutput(
+  { id, title, edits, isOptional }: PlanStep,
+  blocks: readonly RunbookBlock[],
+): PlanStep {
+  let step: PlanStep = { id, title, blocks }
+  if (edits) step = { ...step, edits }
+  if (isOptional) step = { ...step, isOptional }
+  return step
+}
+
+/** Returns the blocks of a step without the texts in `shownTexts`, and adds its new texts to that set. */
+function removeRepeatsInStep(step: PlanStep, shownTexts: Set<string>): readonly RunbookBlock[] {
+  // The user follows at most one of these two steps. So they keep all paragraphs, and nothing in them counts
+  // as shown.
+  const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
+  if (isRecoveryStep) return step.blocks.map((block) => removeShownCommandNote(block, shownTexts))
+
+  // A step that corrects the values keeps its paragraphs, because they give the reason.
+  const isCorrectionStep = step.edits !== undefined
+  const blocks: RunbookBlock[] = []
+  for (const block of step.blocks) {
+    if (block.kind === 'command') {
+      blocks.push(removeShownCommandNote(block, shownTexts))
+      if (block.note !== undefined) shownTexts.add(block.note)
+      continue
+    }
+    const removableText = isCorrectionStep ? null : findRemovableText(block)
+    if (removableText !== null) {
+      if (shownTexts.has(removableText)) continue
+      shownTexts.add(removableText)
+    }
+    blocks.push(block)
   }
-  return shortenedSteps
+  return blocks
 }
 
 /**
- * Returns the blocks of a step without the texts in `shownTexts`, and adds its new texts to that set.
- *
- * The reader follows only one of rollback and restore, so neither step counts as having shown a text, and
- * both keep their warnings. A step that corrects the values keeps its explanation.
+ * Returns the text of a warning, or of a paragraph that the next block does not depend on; otherwise null.
  */
-function removeRepeatsInStep(step: PlanStep, shownTexts: Set<string>): readonly RunbookBlock[] {
-  const isRecoveryStep = step.id === 'roll-back' || step.id === 'restore'
-  const keepsRemarks = isRecoveryStep || step.edits !== undefined
-  const blocks: RunbookBlock[] = []
-  for (const block of step.blocks) {
-    // A "lead" text introduces the next block, so it must stay even if it repeats.
-    const isRemark = block.kind === 'warning' || (block.kind === 'text' && !block.introducesNextBlock)
-    if (block.kind === 'command' && block.note !== undefined) {
-      const { note, ...blockWithoutNote } = block
-      blocks.push(shownTexts.has(note) ? blockWithoutNote : block)
-      if (!isRecoveryStep) shownTexts.add(note)
-    } else if (isRemark && !keepsRemarks) {
-      if (!shownTexts.has(block.text)) blocks.push(block)
-      shownTexts.add(block.text)
-    } else {
-      blocks.push(block)
-    }
-  }
-  return blocks
+function findRemovableText(block: RunbookBlock): string | null {
+  if (block.kind === 'warning') return block.text
+  if (block.kind === 'text' && !block.introducesNextBlock) return block.text
+  return null
+}
+
+/** Removes the note below a command, such as "You should see …", if it has been shown before. */
+function removeShownCommandNote(block: RunbookBlock, shownTexts: ReadonlySet<string>): RunbookBlock {
+  if (block.kind !== 'command') return block
+  const { note, ...blockWithoutNote } = block
+  return note !== undefined && shownTexts.has(note) ? blockWithoutNote : block
 }

@@ -16,102 +16,130 @@ import { formatPlanEdit } from './upgrades.ts'
 // The steps of an upgrade plan that prepare its container images: new digests for pinned tags, and copies in
 // the user's own registry.
 
+/** The value of a tag setting, such as `v1.35.0@sha256:…`. Missing parts are empty. */
+interface TagSetting {
+  readonly tag: string
+  readonly digest: string
+}
+
 /** The settings that hold an image tag, to which a digest can be appended. */
 const tagPaths: readonly Path[] = [
   ...imagePaths.map((path) => [...path, 'tag']),
   [...paths.k8sDistro, 'version'],
 ]
 
-/** Reads a setting such as `v1.35.0@sha256:…` from the user's values. Missing parts are empty. */
-function readPin(overrides: RenderedRelease['overrides'], path: Path): { tag: string; digest: string } {
-  const [tag = '', digest = ''] = read.string(overrides, path).split('@')
-  return { tag, digest }
-}
-
-/**
- * Returns the tag that a state has at `path` if the reader must supply its digest, and otherwise null. That
- * is so if the plan has written a bare tag in place of a pinned one, or if a new tag still has the old
- * digest.
- */
-function findTagThatNeedsDigest(
-  { runningRelease, newRelease }: PlanInput,
-  state: RenderedRelease,
-  path: Path,
-): string | null {
-  const { tag, digest } = readPin(state.overrides, path)
-  if (tag === '') return null
-  const runningPin = readPin(migrateRunningOverrides(runningRelease.overrides, state.catalog).values, path)
-  if (digest !== '') return digest === runningPin.digest && tag !== runningPin.tag ? tag : null
-  const newPin = readPin(newRelease.overrides, path)
-  const isWrittenByUser = [runningPin, newPin].some((pin) => pin.tag === tag && pin.digest === '')
-  return !isWrittenByUser && (runningPin.digest !== '' || newPin.digest !== '') ? tag : null
-}
-
 /**
  * Returns the step that asks for the digests of new images; empty unless the values pin an image that
  * changes.
- * @param states those that the plan applies, in order
+ * @param releases the chart versions with their values that the plan applies, in order
  */
-export function buildDigestSteps(input: PlanInput, states: readonly RenderedRelease[]): readonly PlanStep[] {
-  const settings = tagPaths.flatMap((path) => {
-    const tags = new Set(states.flatMap((state) => findTagThatNeedsDigest(input, state, path) ?? []))
+export function buildDigestSteps(
+  input: PlanInput,
+  releases: readonly RenderedRelease[],
+): readonly PlanStep[] {
+  const editLines: string[] = []
+  for (const path of tagPaths) {
+    const releasesWithoutDigest = releases.filter((release) => needsNewDigest(input, release, path))
+    const tags = new Set(releasesWithoutDigest.map(({ overrides }) => readTagSetting(overrides, path).tag))
+    if (tags.size === 0) continue
     const value = [...tags].map((tag) => `${tag}@sha256:DIGEST`).join(', ')
-    return tags.size > 0 ? [formatPlanEdit(input, { op: 'set', path, value })] : []
-  })
-  if (settings.length === 0) return []
+    editLines.push(formatPlanEdit(input, { op: 'set', path, value }))
+  }
+  if (editLines.length === 0) return []
   const blocks = [
     runbookBlock.introduction(
       t`An old digest keeps the old image running, and a tag alone is not pinned. Before you apply one of these tags, add the digest of its image, which docker buildx imagetools inspect shows:`,
     ),
-    ...runbookBlock.list(settings),
+    ...runbookBlock.list(editLines),
   ]
   return [{ id: 'replace-digests', title: t`Replace the pinned digests`, blocks }]
 }
 
-/** Checks whether the values take all images, or one of them, from another registry than the chart does. */
-const usesOwnRegistry = ({ effective, catalog }: RenderedRelease): boolean =>
-  [registryPath, ...imagePaths.map((path) => [...path, 'registry'])].some(
-    (path) => read.string(effective, path) !== read.string(catalog.defaults, path),
-  )
-
 /**
- * Returns the instructions to copy the images that an upgrade adds. With a chart that we have not seen, we
- * cannot tell which are new, so all of them are copied.
+ * Checks whether the user must look up the digest for the tag at `path` in a release that the plan applies.
+ * That is so if a new tag still has the old digest, or if the plan has replaced a pinned tag by one without a
+ * digest.
  */
-function buildMirrorBlocks(
-  { config: { cluster } }: PlanInput,
-  { from, to, targetVersionLabel }: PlannedUpgrade,
-): readonly RunbookBlock[] {
-  const changesOnlyValues = targetVersionLabel === ''
-  if (changesOnlyValues || to.deploymentMode || !usesOwnRegistry(to)) return []
-  const [before = [], after = []] = [from, to].map((state) =>
-    listMirroredImages({ ...state, values: state.effective, cluster }),
-  )
-  const isUncertain = listUnseenCharts(from, to).length > 0
-  // `image.to` is the name of the copy in the user's registry.
-  const images = isUncertain
-    ? after
-    : after.filter((image) => !before.some((oldImage) => oldImage.to === image.to))
-  const blocks = isUncertain ? [adviseCopyingAllImages(from, to)] : []
-  if (images.length === 0) return blocks
-  const commands = wrapRawShellText(formatMirrorCommands(to, to.catalog, images), { changeScope: 'machine' })
-  return [...blocks, runbookBlock.titledCommand(t`Copy the images of ${targetVersionLabel}`, commands)]
+function needsNewDigest(
+  { runningRelease, newRelease }: PlanInput,
+  release: RenderedRelease,
+  path: Path,
+): boolean {
+  const { tag, digest } = readTagSetting(release.overrides, path)
+  if (tag === '') return false
+  const { values: runningValues } = migrateRunningOverrides(runningRelease.overrides, release.catalog)
+  const runningSetting = readTagSetting(runningValues, path)
+  if (digest !== '') {
+    const hasOldDigest = digest === runningSetting.digest
+    const hasNewTag = tag !== runningSetting.tag
+    return hasOldDigest && hasNewTag
+  }
+  const userSettings = [runningSetting, readTagSetting(newRelease.overrides, path)]
+  const isPinnedByUser = userSettings.some((setting) => setting.digest !== '')
+  const isWrittenByUser = userSettings.some((setting) => setting.tag === tag && setting.digest === '')
+  return isPinnedByUser && !isWrittenByUser
 }
 
-/** Each release on GitHub has a file that lists its images. Source: Justfile of loft-sh/vcluster. */
-function adviseCopyingAllImages(from: RenderedRelease, to: RenderedRelease): RunbookBlock {
-  const [oldVersion, newVersion] = [from.catalog.chartVersion, to.catalog.chartVersion]
-  return hasSeenChart(to.catalog)
-    ? runbookBlock.text(
-        t`We have not seen chart ${oldVersion}, so any image may be new. Copy all images of ${newVersion}.`,
-      )
-    : runbookBlock.warning(
-        t`We have not seen chart ${newVersion}, so it may need other images than we know. Copy all images that are listed in the assets of its GitHub release.`,
-      )
+function readTagSetting(overrides: RenderedRelease['overrides'], path: Path): TagSetting {
+  const [tag = '', digest = ''] = read.string(overrides, path).split('@')
+  return { tag, digest }
 }
 
 /** Returns the step that copies the images of all new versions into the user's own registry. */
 export function buildMirrorSteps(input: PlanInput, upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
   const blocks = upgrades.flatMap((upgrade) => buildMirrorBlocks(input, upgrade))
   return blocks.length > 0 ? [{ id: 'mirror', title: t`Copy the new images to your registry`, blocks }] : []
+}
+
+/**
+ * Returns the instructions to copy the images that an upgrade adds. If the wizard has no data on one of the
+ * two chart versions, it cannot tell which images are new, so all of them are copied.
+ */
+function buildMirrorBlocks(
+  input: PlanInput,
+  { from, to, targetVersionLabel }: PlannedUpgrade,
+): readonly RunbookBlock[] {
+  const changesVersion = targetVersionLabel !== ''
+  if (!changesVersion || to.deploymentMode || !usesOwnRegistry(to)) return []
+
+  const blocks: RunbookBlock[] = []
+  let imagesToCopy = listImages(input, to)
+  const hasUnknownChart = listUnseenCharts(from, to).length > 0
+  if (hasUnknownChart) {
+    blocks.push(buildCopyAllImagesAdvice(from, to))
+  } else {
+    const existingCopies = new Set(listImages(input, from).map(({ to: copyName }) => copyName))
+    imagesToCopy = imagesToCopy.filter(({ to: copyName }) => !existingCopies.has(copyName))
+  }
+  if (imagesToCopy.length > 0) {
+    const script = formatMirrorCommands(to, to.catalog, imagesToCopy)
+    const commands = wrapRawShellText(script, { changeScope: 'machine' })
+    blocks.push(runbookBlock.titledCommand(t`Copy the images of ${targetVersionLabel}`, commands))
+  }
+  return blocks
+}
+
+/** Checks whether the values take all images, or one of them, from another registry than the chart does. */
+function usesOwnRegistry({ effective, catalog }: RenderedRelease): boolean {
+  const registryPaths = [registryPath, ...imagePaths.map((path) => [...path, 'registry'])]
+  return registryPaths.some((path) => read.string(effective, path) !== read.string(catalog.defaults, path))
+}
+
+function listImages({ config: { cluster } }: PlanInput, release: RenderedRelease) {
+  return listMirroredImages({ ...release, values: release.effective, cluster })
+}
+
+/** Each release on GitHub has a file that lists its images. Source: Justfile of loft-sh/vcluster. */
+function buildCopyAllImagesAdvice(from: RenderedRelease, to: RenderedRelease): RunbookBlock {
+  const oldVersion = from.catalog.chartVersion
+  const newVersion = to.catalog.chartVersion
+  const isNewChartKnown = hasSeenChart(to.catalog)
+  if (isNewChartKnown) {
+    return runbookBlock.text(
+      t`We have not seen chart ${oldVersion}, so any image may be new. Copy all images of ${newVersion}.`,
+    )
+  }
+  return runbookBlock.warning(
+    t`We have not seen chart ${newVersion}, so it may need other images than we know. Copy all images that are listed in the assets of its GitHub release.`,
+  )
 }

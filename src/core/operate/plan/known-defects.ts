@@ -5,37 +5,48 @@ import { parseMinorNumber } from '../../text/formats/minor.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import type { PlanInput } from './input.ts'
 
-/**
- * Lists the defects of vCluster releases that cannot be seen in the values. Rules report the others as
- * findings.
- */
-const listDefectDescriptions = (): readonly (readonly [DefectId, string])[] => [
-  ['single-ip-family', t`It detects only one IP family of the host cluster, so dual-stack Services fail.`],
-  [
-    'service-range-fallback',
-    t`It cannot detect the Service range of a host cluster with Kubernetes 1.33 or later.`,
-  ],
-  ['pods-never-ready', t`Pods may not become ready if the host cluster has a newer Kubernetes.`],
-  ['certificates-not-renewed', t`A restart does not renew its certificates.`],
-]
+// Some vCluster versions have defects that do not depend on the values, so no lint rule reports them. An
+// upgrade plan warns of these itself.
+
+interface DescribedDefect {
+  readonly id: DefectId
+  readonly description: string
+}
 
 /**
- * Warns of each defect of the new vCluster release that the running one lacks, or that a later patch release
- * avoids.
+ * Returns a warning for each defect of the new vCluster version that a later version fixes. A defect that the
+ * running version has too is reported only if a patch release fixes it.
  */
 export function warnOfKnownDefects({ runningRelease, newRelease }: PlanInput): readonly RunbookBlock[] {
-  const [runningVersion, newVersion] = [runningRelease.catalog.chartVersion, newRelease.catalog.chartVersion]
+  const runningVersion = runningRelease.catalog.chartVersion
+  const newVersion = newRelease.catalog.chartVersion
   if (runningVersion === newVersion) return []
-  return listDefectDescriptions().flatMap(([id, description]) => {
+  const warnings: RunbookBlock[] = []
+  for (const { id, description } of listDescribedDefects()) {
     const [fixedVersion] = listNewerFixedReleases(newVersion, defects[id])
-    if (fixedVersion === undefined || !hasDefect(newVersion, id)) return []
-    // A defect that is not new is worth a warning only if a patch release of the new minor version fixes it.
-    const isFixedInSameMinor = parseMinorNumber(fixedVersion) === parseMinorNumber(newVersion)
-    if (hasDefect(runningVersion, id) && !isFixedInSameMinor) return []
-    return [
-      runbookBlock.warning(
-        appendFixedReleases(t`vCluster ${newVersion} has a known defect. ${description}`, fixedVersion),
-      ),
-    ]
-  })
+    if (fixedVersion === undefined || !hasDefect(newVersion, id)) continue
+    const isFixedByPatchRelease = parseMinorNumber(fixedVersion) === parseMinorNumber(newVersion)
+    if (hasDefect(runningVersion, id) && !isFixedByPatchRelease) continue
+    const text = t`vCluster ${newVersion} has a known defect. ${description}`
+    warnings.push(runbookBlock.warning(appendFixedReleases(text, fixedVersion)))
+  }
+  return warnings
+}
+
+function listDescribedDefects(): readonly DescribedDefect[] {
+  return [
+    {
+      id: 'single-ip-family',
+      description: t`It detects only one IP family of the host cluster, so dual-stack Services fail.`,
+    },
+    {
+      id: 'service-range-fallback',
+      description: t`It cannot detect the Service range of a host cluster with Kubernetes 1.33 or later.`,
+    },
+    {
+      id: 'pods-never-ready',
+      description: t`Pods may not become ready if the host cluster has a newer Kubernetes.`,
+    },
+    { id: 'certificates-not-renewed', description: t`A restart does not renew its certificates.` },
+  ]
 }

@@ -12,37 +12,180 @@ import {
 } from '../../text/shell/command.ts'
 import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
 import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
-import type { FilePatch, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
+import type { FilePatch, LockedChart, PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
 
 // An upgrade plan can edit the user's repository through one Git patch for each upgrade. This file writes the
-// instructions to check, apply, commit and reverse these patches.
+// instructions to check, apply, commit and reverse these patches. If a change has no patch file, the user
+// makes it by hand.
 
-/**
- * Without `-p1`, Git guesses how much of a path to drop. In a subfolder `vcluster` of a repository, it would
- * read the path `vcluster/a.yaml` as `a.yaml`.
- */
-function buildGitApply(
-  patch: ShellWord,
-  files: readonly string[],
-  ...options: readonly ShellOption[]
-): PrintedCommand {
-  const hasFolders = files.some((name) => name.includes('/'))
-  return buildShellCommand(
-    'git apply',
-    ...options,
-    markAsReadFile(patch),
-    ...(hasFolders ? [['-p1'] as const] : []),
-  )
+/** Returns the instructions to check that the first patch applies, before anything changes. */
+export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
+  const [firstPatch] = listPatches(input)
+  if (!firstPatch?.name) return []
+  const [topFolder = ''] = firstPatch.files[0]?.split('/') ?? []
+  return [
+    runbookBlock.introduction(
+      t`Save each patch in the folder that contains ${topFolder}, and run all commands there.`,
+    ),
+    runbookBlock.command(
+      buildGitApplyCommand(firstPatch.name, firstPatch.files, ['--check']),
+      t`You should see no output. Otherwise, your files have changed: open them again.`,
+    ),
+  ]
+}
+
+/** Returns the step that changes the user's files for an upgrade; empty if at most a comment changes. */
+export function buildEditFilesSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly PlanStep[] {
+  const patch = input.patchesByUpgradeId?.get(upgrade.id)
+  if (!patch || patch.isCommentOnly) return []
+  return [
+    {
+      id: 'edit-files',
+      title: getEditFilesTitle(patch),
+      blocks: buildApplyPatchBlocks(input, patch, upgrade),
+    },
+  ]
+}
+
+/** Returns the instructions for a patch that changes only a comment. They are part of the upgrade's step. */
+export function buildCommentPatchBlocks(input: PlanInput, upgrade: PlannedUpgrade): readonly RunbookBlock[] {
+  const patch = input.patchesByUpgradeId?.get(upgrade.id)
+  if (!patch?.isCommentOnly) return []
+  return [
+    runbookBlock.introduction(t`In your files, only the comment with the version changes:`),
+    ...buildApplyPatchBlocks(input, patch, upgrade),
+  ]
 }
 
 /**
- * Brings the lock files in line with the patched Chart.yaml. Helm and Argo CD reject a chart whose lock is
+ * Returns the instructions to reverse the applied patches; null if there are no patches, or the user had to
+ * make a change by hand.
+ * @param patchListIntroduction precedes the names of the patch files if there are several, such as "Replace
+ *   FILE with the patch of the upgrade that failed:"
+ */
+export function buildReversePatchBlocks(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+  patchListIntroduction: string,
+): readonly RunbookBlock[] | null {
+  const patches = listPatches(input)
+  const patchFileNames = patches.map(({ name }) => name).filter((name) => name !== null)
+  const hasManualChange = patches.some(({ name }) => name === null)
+  if (patches.length === 0 || hasManualChange) return null
+
+  const changedFiles = patches.flatMap((patch) => patch.files)
+  const { introduction, commands } = buildReverseCommands(patchFileNames, changedFiles, patchListIntroduction)
+  return [
+    ...buildMissingPatchHint(input, upgrades),
+    runbookBlock.introduction(introduction),
+    runbookBlock.command([...commands, ...buildLockUpdateCommands(patches)]),
+    ...buildApplySecretsBlocks(input, changedFiles),
+    ...buildCommitBlocks(input, patches, 'Revert the change of vCluster'),
+  ]
+}
+
+function listPatches({ patchesByUpgradeId }: PlanInput): readonly FilePatch[] {
+  return patchesByUpgradeId ? [...patchesByUpgradeId.values()] : []
+}
+
+function getEditFilesTitle({ name: patchFileName, files }: FilePatch): string {
+  if (patchFileName === null) return t`Change your files`
+  return files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
+}
+
+function buildApplyPatchBlocks(
+  input: PlanInput,
+  patch: FilePatch,
+  { targetVersionLabel }: PlannedUpgrade,
+): readonly RunbookBlock[] {
+  const { name: patchFileName, files, warning } = patch
+  if (patchFileName === null) return runbookBlock.list(patch.instructions)
+  const warningBlocks = warning === undefined ? [] : [runbookBlock.warning(warning)]
+  const changesOnlyValues = targetVersionLabel === ''
+  const commitMessage = changesOnlyValues
+    ? 'Change vCluster settings'
+    : `Upgrade vCluster to ${targetVersionLabel}`
+  return [
+    ...warningBlocks,
+    runbookBlock.command(
+      [buildGitApplyCommand(patchFileName, files), ...buildLockUpdateCommands([patch])],
+      t`If Git rejects the patch because you have edited lines near it, make its changes manually.`,
+    ),
+    ...buildApplySecretsBlocks(input, files),
+    ...buildCommitBlocks(input, [patch], commitMessage),
+  ]
+}
+
+/**
+ * A single patch is named in the command. Of several, the user puts one into the shell variable PATCH; they
+ * are listed with the last one first.
+ */
+function buildReverseCommands(
+  patchFileNames: readonly string[],
+  changedFiles: readonly string[],
+  patchListIntroduction: string,
+): { readonly introduction: string; readonly commands: readonly PrintedCommand[] } {
+  if (patchFileNames.length === 1) {
+    return {
+      introduction: t`Take the patch back, unless you have done so already:`,
+      commands: patchFileNames.map((name) => buildGitApplyCommand(name, changedFiles, ['--reverse'])),
+    }
+  }
+  return {
+    introduction: `${patchListIntroduction} ${patchFileNames.toReversed().join(', ')}`,
+    commands: [
+      declarePlaceholderVariable('PATCH', 'FILE'),
+      buildGitApplyCommand(wordWithShellVariables('$PATCH'), changedFiles, ['--reverse']),
+    ],
+  }
+}
+
+function buildMissingPatchHint(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+): readonly RunbookBlock[] {
+  const upgradesWithoutPatch = upgrades.filter(({ id }) => !input.patchesByUpgradeId?.has(id))
+  if (upgradesWithoutPatch.length === 0) return []
+  const versions = upgradesWithoutPatch.map(({ targetVersionLabel }) => targetVersionLabel).join(', ')
+  return [runbookBlock.text(t`There is no patch to take back for ${versions}.`)]
+}
+
+function buildGitApplyCommand(
+  patchFile: ShellWord,
+  changedFiles: readonly string[],
+  ...options: readonly ShellOption[]
+): PrintedCommand {
+  const commandParts = [...options, markAsReadFile(patchFile)]
+  // Without `-p1`, Git guesses how much of a path to drop. In a subfolder `vcluster` of a repository, it
+  // would read the path `vcluster/a.yaml` as `a.yaml`.
+  const hasFolders = changedFiles.some((name) => name.includes('/'))
+  if (hasFolders) commandParts.push(['-p1'])
+  return buildShellCommand('git apply', ...commandParts)
+}
+
+/**
+ * Brings each Chart.lock in line with the patched Chart.yaml. Helm and Argo CD reject a chart whose lock is
  * outdated.
  */
-function buildLockUpdates(patches: readonly FilePatch[]): readonly PrintedCommand[] {
-  const charts = patches.flatMap(({ lockedCharts = [] }) => lockedCharts)
-  const folders = new Set(charts.map(({ folder }) => folder))
+function buildLockUpdateCommands(patches: readonly FilePatch[]): readonly PrintedCommand[] {
+  const folders = new Set(listChartsWithLockFile(patches).map(({ folder }) => folder))
   return [...folders].map((folder) => buildShellCommand('helm dependency update', folder))
+}
+
+function listChartsWithLockFile(patches: readonly FilePatch[]): readonly LockedChart[] {
+  return patches.flatMap(({ lockedCharts = [] }) => lockedCharts)
+}
+
+/**
+ * Returns commands that apply changed files of Secrets with kubectl. These files are not in Git, so a GitOps
+ * tool never sees them.
+ */
+function buildApplySecretsBlocks(input: PlanInput, changedFiles: readonly string[]): readonly RunbookBlock[] {
+  if (!isGitOps(input.installer)) return []
+  const secretFiles = changedFiles.filter((name) => name.endsWith(secretObjectsFile))
+  return secretFiles.map((name) =>
+    runbookBlock.command(buildShellCommand('kubectl apply', ['--filename', name])),
+  )
 }
 
 /**
@@ -55,147 +198,44 @@ function buildCommitBlocks(
   patches: readonly FilePatch[],
   message: string,
 ): readonly RunbookBlock[] {
-  const charts = patches.flatMap(({ lockedCharts = [] }) => lockedCharts)
+  const charts = listChartsWithLockFile(patches)
   const changedFiles = new Set([
     ...patches.flatMap(({ files }) => files),
-    ...charts.map((chart) => chart.lockFile),
+    ...charts.map(({ lockFile }) => lockFile),
   ])
   const trackedFiles = [...changedFiles].filter((name) => !isPrivateFile(name))
-  const lockHint =
+
+  const blocks: RunbookBlock[] = []
+  const mayHaveUnknownLockFile =
     charts.length === 0 && trackedFiles.some((name) => getBaseName(name) === 'Chart.yaml')
-      ? [
-          runbookBlock.introduction(
-            t`If the chart has a Chart.lock, run helm dependency update, and add that file too.`,
-          ),
-        ]
-      : []
+  if (mayHaveUnknownLockFile) {
+    blocks.push(
+      runbookBlock.introduction(
+        t`If the chart has a Chart.lock, run helm dependency update, and add that file too.`,
+      ),
+    )
+  }
+  // An installer has no commit effect if its files are not meant for Git.
   const keepsFilesInGit = tools[input.installer.tool].commitEffect !== null
-  if (trackedFiles.length === 0 || !keepsFilesInGit) return lockHint
-  return [
-    ...lockHint,
-    ...(charts.some(({ hasPackedDependencies }) => hasPackedDependencies)
-      ? [
-          runbookBlock.introduction(
-            t`If the archives of the chart's dependencies are in Git, add their changes too.`,
-          ),
-        ]
-      : []),
+  if (trackedFiles.length === 0 || !keepsFilesInGit) return blocks
+
+  if (charts.some(({ hasPackedDependencies }) => hasPackedDependencies)) {
+    blocks.push(
+      runbookBlock.introduction(
+        t`If the archives of the chart's dependencies are in Git, add their changes too.`,
+      ),
+    )
+  }
+  const commands = [
+    buildShellCommand('git add', ...trackedFiles),
+    buildShellCommand('git commit', ['--message', message]),
+  ]
+  blocks.push(
     runbookBlock.titledCommand(
       t`Commit the change`,
-      [
-        buildShellCommand('git add', ...trackedFiles),
-        buildShellCommand('git commit', ['--message', message]),
-      ],
+      commands,
       t`Review the commit, then push or merge it as you usually do.`,
     ),
-  ]
-}
-
-/**
- * Returns commands that apply changed files of Secrets with kubectl. These files are not in Git, so a GitOps
- * tool never sees them.
- */
-function buildApplySecretsBlocks(input: PlanInput, files: readonly string[]): readonly RunbookBlock[] {
-  const secrets = files.filter((name) => name.endsWith(secretObjectsFile))
-  return isGitOps(input.installer)
-    ? secrets.map((name) => runbookBlock.command(buildShellCommand('kubectl apply', ['--filename', name])))
-    : []
-}
-
-/** Returns the instructions to check that the first patch applies, before anything changes. */
-export function buildPatchCheckBlocks(input: PlanInput): readonly RunbookBlock[] {
-  const [firstPatch] = input.patchesByUpgradeId?.values() ?? []
-  if (!firstPatch?.name) return []
-  const [topFolder = ''] = firstPatch.files[0]?.split('/') ?? []
-  return [
-    runbookBlock.introduction(
-      t`Save each patch in the folder that contains ${topFolder}, and run all commands there.`,
-    ),
-    runbookBlock.command(
-      buildGitApply(firstPatch.name, firstPatch.files, ['--check']),
-      t`You should see no output. Otherwise, your files have changed: open them again.`,
-    ),
-  ]
-}
-
-function buildApplyPatchBlocks(input: PlanInput, patch: FilePatch, version: string): readonly RunbookBlock[] {
-  // A patch without a file name is a change that the reader must make by hand.
-  if (patch.name === null) return runbookBlock.list(patch.instructions)
-  // The version is empty if only the values change.
-  const message = version === '' ? 'Change vCluster settings' : `Upgrade vCluster to ${version}`
-  return [
-    ...(patch.warning === undefined ? [] : [runbookBlock.warning(patch.warning)]),
-    runbookBlock.command(
-      [buildGitApply(patch.name, patch.files), ...buildLockUpdates([patch])],
-      t`If Git rejects the patch because you have edited lines near it, make its changes manually.`,
-    ),
-    ...buildApplySecretsBlocks(input, patch.files),
-    ...buildCommitBlocks(input, [patch], message),
-  ]
-}
-
-/** Returns the step that changes the user's files for an upgrade; empty if at most a comment changes. */
-export function buildEditFilesSteps(
-  input: PlanInput,
-  { id, targetVersionLabel }: PlannedUpgrade,
-): readonly PlanStep[] {
-  const patch = input.patchesByUpgradeId?.get(id)
-  if (!patch || patch.isCommentOnly) return []
-  const { files } = patch
-  const patchTitle = files.length === 1 ? t`Change ${files[0] ?? ''}` : t`Change ${files.length} files`
-  const title = patch.name === null ? t`Change your files` : patchTitle
-  return [{ id: 'edit-files', title, blocks: buildApplyPatchBlocks(input, patch, targetVersionLabel) }]
-}
-
-/** Returns the instructions for a patch that changes only a comment. They are part of the upgrade's step. */
-export function buildCommentPatchBlocks(
-  input: PlanInput,
-  { id, targetVersionLabel }: PlannedUpgrade,
-): readonly RunbookBlock[] {
-  const patch = input.patchesByUpgradeId?.get(id)
-  if (!patch?.isCommentOnly) return []
-  return [
-    runbookBlock.introduction(t`In your files, only the comment with the version changes:`),
-    ...buildApplyPatchBlocks(input, patch, targetVersionLabel),
-  ]
-}
-
-/**
- * Returns commands that reverse the applied patches; null if there are no patches, or the reader had to make
- * a change by hand.
- * @param whichPatchesText the sentence that tells the reader which patches to reverse, if there are several
- */
-export function buildReversePatchBlocks(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-  whichPatchesText: string,
-): readonly RunbookBlock[] | null {
-  const patches = [...(input.patchesByUpgradeId?.values() ?? [])]
-  const names = patches.flatMap(({ name }) => name ?? [])
-  const [firstName] = names
-  if (firstName === undefined || names.length < patches.length) return null
-  const files = patches.flatMap((patch) => patch.files)
-  const reverseCommands =
-    names.length === 1
-      ? [buildGitApply(firstName, files, ['--reverse'])]
-      : [
-          declarePlaceholderVariable('PATCH', 'FILE'),
-          buildGitApply(wordWithShellVariables('$PATCH'), files, ['--reverse']),
-        ]
-  const unpatchedNames = upgrades.flatMap(({ id, targetVersionLabel }) =>
-    input.patchesByUpgradeId?.has(id) ? [] : [targetVersionLabel],
   )
-  return [
-    ...(unpatchedNames.length > 0
-      ? [runbookBlock.text(t`There is no patch to take back for ${unpatchedNames.join(', ')}.`)]
-      : []),
-    runbookBlock.introduction(
-      names.length === 1
-        ? t`Take the patch back, unless you have done so already:`
-        : `${whichPatchesText} ${names.toReversed().join(', ')}`,
-    ),
-    runbookBlock.command([...reverseCommands, ...buildLockUpdates(patches)]),
-    ...buildApplySecretsBlocks(input, files),
-    ...buildCommitBlocks(input, patches, 'Revert the change of vCluster'),
-  ]
+  return blocks
 }

@@ -1,8 +1,9 @@
 import { t } from '../../../i18n/index.ts'
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
-import { buildShellCommand } from '../../text/shell/command.ts'
+import { buildShellCommand, type CommandPart, type PrintedCommand } from '../../text/shell/command.ts'
 import { read, unsetAtPath } from '../../text/values/tree.ts'
-import { runbookBlock } from '../runbook/write.ts'
+import type { RunbookContext } from '../runbook/runbook-context.ts'
+import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import {
   findRunbookContextOfState,
   type PlanInput,
@@ -14,88 +15,23 @@ import {
 // Users can maintain the RBAC rules of the control plane themselves. If a new version or setting needs more
 // permissions, the upgrade plan tells them which ones to add.
 
-const roles = [
-  { kind: 'Role', key: 'role' },
-  { kind: 'ClusterRole', key: 'clusterRole' },
-] as const
-
-type RoleKind = (typeof roles)[number]
-
-/**
- * Returns the verbs that the rendered roles allow on each resource. Resources are written as for kubectl:
- * `endpointslices.discovery.k8s.io`.
- */
-function readPermissions(
-  { manifests }: RenderedRelease,
-  kind: string,
-): ReadonlyMap<string, readonly string[]> {
-  const rules = manifests.flatMap(({ object }) =>
-    object?.['kind'] === kind ? read.objectList(object, ['rules']) : [],
-  )
-  const verbsByResource = new Map<string, readonly string[]>()
-  for (const rule of rules) {
-    const readStrings = (key: string): readonly string[] =>
-      read.list(rule, [key]).filter((item) => typeof item === 'string')
-    for (const group of readStrings('apiGroups'))
-      for (const resource of readStrings('resources')) {
-        // The group goes before a subresource: `deployments/scale` becomes `deployments.apps/scale`.
-        const name = group === '' ? resource : resource.replace(/\/|$/, (end) => `.${group}${end}`)
-        verbsByResource.set(name, [...(verbsByResource.get(name) ?? []), ...readStrings('verbs')])
-      }
-  }
-  return verbsByResource
+/** One of the two roles that the chart creates for the control plane. */
+interface ChartRole {
+  readonly kind: 'Role' | 'ClusterRole'
+  /** The key of its settings below `rbac`. */
+  readonly valuesKey: string
 }
 
-/** Checks whether the user maintains the rules of a role, instead of the chart. */
-const isMaintainedByUser = ({ effective }: RenderedRelease, { key }: RoleKind): boolean =>
-  read.switchAsString(effective, ['rbac', key, 'enabled']) === 'false' ||
-  read.list(effective, ['rbac', key, 'overwriteRules']).length > 0
+/** Resources are written as for kubectl, such as `endpointslices.discovery.k8s.io`. */
+type VerbsByResource = ReadonlyMap<string, readonly string[]>
 
-/** Returns the verbs for each resource that the chart would allow without the user's rules. */
-function readChartPermissions(
-  input: PlanInput,
-  state: RenderedRelease,
-  { kind, key }: RoleKind,
-): ReadonlyMap<string, readonly string[]> {
-  const overrides = unsetAtPath(unsetAtPath(state.overrides, ['rbac', key, 'enabled']), [
-    'rbac',
-    key,
-    'overwriteRules',
-  ])
-  return readPermissions(renderWithOverrides(input, state, overrides), kind)
-}
+const chartRoles: readonly ChartRole[] = [
+  { kind: 'Role', valuesKey: 'role' },
+  { kind: 'ClusterRole', valuesKey: 'clusterRole' },
+]
 
-/**
- * Returns the permissions that one of `states` needs, except those that the running state needed too or that
- * the user's rules grant.
- */
-function findMissingPermissions(
-  input: PlanInput,
-  states: readonly RenderedRelease[],
-  role: RoleKind,
-): ReadonlyMap<string, readonly string[]> {
-  const statesWithUserRules = states.filter((state) => isMaintainedByUser(state, role))
-  const missingPermissions = new Map<string, readonly string[]>()
-  if (statesWithUserRules.length === 0) return missingPermissions
-  const neededBefore = readChartPermissions(input, input.runningRelease, role)
-  for (const state of statesWithUserRules) {
-    const grantedByUser = readPermissions(state, role.kind)
-    for (const [resource, verbs] of readChartPermissions(input, state, role)) {
-      // `*.*` stands for all resources of all API groups, and `*` for all verbs.
-      const coveredVerbs = [neededBefore, grantedByUser].flatMap((permissions) =>
-        [resource, '*.*'].flatMap((name) => permissions.get(name) ?? []),
-      )
-      const missingVerbs = coveredVerbs.includes('*')
-        ? []
-        : verbs.filter((verb) => !coveredVerbs.includes(verb))
-      if (missingVerbs.length > 0)
-        missingPermissions.set(resource, [
-          ...new Set([...(missingPermissions.get(resource) ?? []), ...missingVerbs]),
-        ])
-    }
-  }
-  return missingPermissions
-}
+const allResources = '*.*'
+const allVerbs = '*'
 
 /**
  * Returns the steps that extend the roles which the user maintains, before a version that needs more
@@ -105,57 +41,149 @@ export function buildPermissionSteps(
   input: PlanInput,
   upgrades: readonly PlannedUpgrade[],
 ): readonly PlanStep[] {
-  const states = upgrades.map(({ to }) => to)
-  return roles.flatMap((role) => {
-    // Standalone and the Docker driver have no host cluster, and so no roles in one.
-    const missingPermissions = input.runningRelease.deploymentMode
-      ? []
-      : [...findMissingPermissions(input, states, role)]
-    const facts =
-      missingPermissions.length > 0
-        ? findRunbookContextOfState(input, states.at(-1) ?? input.newRelease)
-        : null
-    if (!facts) return []
-    const { namespace } = facts.config.release
-    const account = `system:serviceaccount:${namespace}:${read.scalarAsString(facts.controlPlane.podSpec, ['serviceAccountName'])}`
-    // Each resource is checked with its first missing verb.
-    const checks = missingPermissions.map(([name, [verb = '']]) => {
-      const [resource = '', subresource] = name.split('/')
-      return buildShellCommand(
-        'kubectl auth can-i',
-        verb,
-        resource,
-        ...(subresource === undefined ? [] : [['--subresource', subresource] as const]),
-        ['--as', account],
-        role.kind === 'Role' ? ['--namespace', namespace] : ['--all-namespaces'],
-      )
+  // Standalone and the Docker driver have no host cluster, and so no roles in one.
+  if (input.runningRelease.deploymentMode) return []
+  const releases = upgrades.map(({ to }) => to)
+  const steps: PlanStep[] = []
+  for (const role of chartRoles) {
+    const missingPermissions = findMissingPermissions(input, releases, role)
+    if (missingPermissions.size === 0) continue
+    const finalInstallation = findRunbookContextOfState(input, releases.at(-1) ?? input.newRelease)
+    if (!finalInstallation) continue
+    steps.push({
+      id: `permissions-${role.kind.toLowerCase()}`,
+      title: t`Add permissions to your ${role.kind}`,
+      blocks: buildPermissionBlocks(finalInstallation, role, missingPermissions),
     })
-    // The user's rules are either in the values (`overwriteRules`), or in a role of their own if the chart's
-    // is disabled.
-    const isInValues = read.switchAsString(facts.view.effective, ['rbac', role.key, 'enabled']) !== 'false'
-    const blocks = [
-      runbookBlock.introduction(
-        isInValues
-          ? t`The control plane needs these as well. Add them to ${`rbac.${role.key}.overwriteRules`} in all values that you apply:`
-          : t`The control plane needs these as well, and the chart does not add them:`,
-      ),
-      ...runbookBlock.list(missingPermissions.map(([resource, verbs]) => `${resource}: ${verbs.join(', ')}`)),
-      ...(isInValues
-        ? []
-        : [
-            runbookBlock.titledCommand(
-              t`Check the permissions`,
-              checks,
-              t`You should see "yes" on every line.`,
-            ),
-          ]),
-    ]
+  }
+  return steps
+}
+
+function buildPermissionBlocks(
+  installation: RunbookContext,
+  role: ChartRole,
+  permissions: VerbsByResource,
+): readonly RunbookBlock[] {
+  const permissionList = runbookBlock.list(
+    [...permissions].map(([resource, verbs]) => `${resource}: ${verbs.join(', ')}`),
+  )
+  // The user's rules are either in the values, or in a role of their own if the chart's role is disabled.
+  const areRulesInValues = !isRoleDisabled(installation.view.effective, role)
+  if (areRulesInValues) {
+    const rulesPath = `rbac.${role.valuesKey}.overwriteRules`
     return [
-      {
-        id: `permissions-${role.kind.toLowerCase()}`,
-        title: t`Add permissions to your ${role.kind}`,
-        blocks,
-      },
+      runbookBlock.introduction(
+        t`The control plane needs these as well. Add them to ${rulesPath} in all values that you apply:`,
+      ),
+      ...permissionList,
     ]
-  })
+  }
+  const checkCommands = [...permissions].map(([resource, verbs]) =>
+    buildCheckCommand(installation, role, { resource, verbs }),
+  )
+  return [
+    runbookBlock.introduction(t`The control plane needs these as well, and the chart does not add them:`),
+    ...permissionList,
+    runbookBlock.titledCommand(
+      t`Check the permissions`,
+      checkCommands,
+      t`You should see "yes" on every line.`,
+    ),
+  ]
+}
+
+/** Returns the command that asks whether the control plane may use the first of the verbs on the resource. */
+function buildCheckCommand(
+  { config, controlPlane }: RunbookContext,
+  role: ChartRole,
+  { resource, verbs }: { readonly resource: string; readonly verbs: readonly string[] },
+): PrintedCommand {
+  const { namespace } = config.release
+  const serviceAccountName = read.scalarAsString(controlPlane.podSpec, ['serviceAccountName'])
+  const [firstVerb = ''] = verbs
+  const [mainResource = '', subresource] = resource.split('/')
+  const commandParts: CommandPart[] = [firstVerb, mainResource]
+  if (subresource !== undefined) commandParts.push(['--subresource', subresource])
+  commandParts.push(['--as', `system:serviceaccount:${namespace}:${serviceAccountName}`])
+  commandParts.push(role.kind === 'Role' ? ['--namespace', namespace] : ['--all-namespaces'])
+  return buildShellCommand('kubectl auth can-i', ...commandParts)
+}
+
+/**
+ * Returns the permissions that one of `releases` needs, except those that the running release needed too or
+ * that the user's rules grant.
+ */
+function findMissingPermissions(
+  input: PlanInput,
+  releases: readonly RenderedRelease[],
+  role: ChartRole,
+): VerbsByResource {
+  const releasesWithUserRules = releases.filter((release) => isMaintainedByUser(release, role))
+  const missingPermissions = new Map<string, readonly string[]>()
+  if (releasesWithUserRules.length === 0) return missingPermissions
+  const runningPermissions = readChartPermissions(input, input.runningRelease, role)
+  for (const release of releasesWithUserRules) {
+    const userPermissions = readPermissions(release, role)
+    for (const [resource, verbs] of readChartPermissions(input, release, role)) {
+      const missingVerbs = verbs.filter(
+        (verb) =>
+          !isAllowed(runningPermissions, resource, verb) && !isAllowed(userPermissions, resource, verb),
+      )
+      if (missingVerbs.length === 0) continue
+      const earlierVerbs = missingPermissions.get(resource) ?? []
+      missingPermissions.set(resource, [...new Set([...earlierVerbs, ...missingVerbs])])
+    }
+  }
+  return missingPermissions
+}
+
+function isAllowed(permissions: VerbsByResource, resource: string, verb: string): boolean {
+  const allowedVerbs = [...(permissions.get(resource) ?? []), ...(permissions.get(allResources) ?? [])]
+  return allowedVerbs.includes(verb) || allowedVerbs.includes(allVerbs)
+}
+
+/** Checks whether the user maintains the rules of a role, instead of the chart. */
+function isMaintainedByUser({ effective }: RenderedRelease, role: ChartRole): boolean {
+  return (
+    isRoleDisabled(effective, role) ||
+    read.list(effective, ['rbac', role.valuesKey, 'overwriteRules']).length > 0
+  )
+}
+
+function isRoleDisabled(values: RenderedRelease['overrides'], { valuesKey }: ChartRole): boolean {
+  return read.switchAsString(values, ['rbac', valuesKey, 'enabled']) === 'false'
+}
+
+/** Returns the permissions that the chart would grant without the user's rules. */
+function readChartPermissions(input: PlanInput, release: RenderedRelease, role: ChartRole): VerbsByResource {
+  let overrides = unsetAtPath(release.overrides, ['rbac', role.valuesKey, 'enabled'])
+  overrides = unsetAtPath(overrides, ['rbac', role.valuesKey, 'overwriteRules'])
+  return readPermissions(renderWithOverrides(input, release, overrides), role)
+}
+
+/** Returns the permissions that the rendered objects of the role's kind grant. */
+function readPermissions({ manifests }: RenderedRelease, { kind }: ChartRole): VerbsByResource {
+  const rules = manifests.flatMap(({ object }) =>
+    object?.['kind'] === kind ? read.objectList(object, ['rules']) : [],
+  )
+  const verbsByResource = new Map<string, readonly string[]>()
+  for (const rule of rules) {
+    const readStrings = (key: string): readonly string[] =>
+      read.list(rule, [key]).filter((item) => typeof item === 'string')
+    const resources = readStrings('apiGroups').flatMap((apiGroup) =>
+      readStrings('resources').map((resource) => addApiGroup(resource, apiGroup)),
+    )
+    for (const resource of resources) {
+      const earlierVerbs = verbsByResource.get(resource) ?? []
+      verbsByResource.set(resource, [...earlierVerbs, ...readStrings('verbs')])
+    }
+  }
+  return verbsByResource
+}
+
+/** The group goes before a subresource: `deployments/scale` in `apps` becomes `deployments.apps/scale`. */
+function addApiGroup(resource: string, apiGroup: string): string {
+  if (apiGroup === '') return resource
+  const [mainResource = '', ...subresources] = resource.split('/')
+  return [`${mainResource}.${apiGroup}`, ...subresources].join('/')
 }

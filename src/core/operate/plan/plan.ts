@@ -12,7 +12,7 @@ import {
 import type { RenderedRelease } from '../../cluster/changes/rendered-release.ts'
 import { type IntermediateUpgrade, planIntermediateUpgrades } from '../../cluster/changes/intermediate.ts'
 import { dependsOnGuessedHostVersion } from '../../cluster/changes/versions.ts'
-import { type AddedFindings, findAddedErrors, findNewFindings, findStateRepairs } from './findings.ts'
+import { type AddedFindings, findAddedErrors, findNewFindings } from './findings.ts'
 import { planChartUpgrades, planKubernetesStages } from './upgrades.ts'
 import {
   type PlanFile,
@@ -35,6 +35,7 @@ import { finishPlanSteps } from './finish-steps.ts'
 import { buildDigestSteps } from './image-steps.ts'
 import { findNewHostChecks, buildPreparationSteps } from './preparations.ts'
 import { mergeUpgradesIntoTables } from './table.ts'
+import { findStateRepairs } from './automatic-corrections.ts'
 
 export { renderReleaseWithExactChart } from '../../cluster/running-changes.ts'
 export { listChangingLines } from '../../text/shell/excerpt.ts'
@@ -42,9 +43,9 @@ export type { RunbookBlock, RunbookCommandBlock } from '../runbook/write.ts'
 export { describePlanRestarts } from './restarts.ts'
 export { commandTakesValuesFile, getUsualFileName } from './files.ts'
 export { isRecoveryStep } from './recovery-steps.ts'
-export { describeVersionChange } from './upgrade-steps.ts'
 export { findNewFindings, type NewWarning } from './findings.ts'
 export type { FilePatch, InputFiles, LockedChart, PlanFile, PlanInput, PlanStep } from './input.ts'
+export { describeVersionChange } from './main-step.ts'
 
 /** The instructions that take a running virtual cluster to a new configuration or chart version. */
 export interface Plan {
@@ -93,8 +94,7 @@ export function buildPlan(input: PlanInput): Plan {
   const { release: correctedState, unavoidableEffects } = lastUpgrade
   const correctedDraft = { ...draft, to: correctedState, effects: lastUpgrade.effects }
   const invalidValuesSteps = buildInvalidValuesSteps(
-    stateBeforeLastUpgrade,
-    input.newRelease,
+    { from: stateBeforeLastUpgrade, to: input.newRelease },
     draft.findings.errors,
     correctionSteps,
   )
@@ -204,7 +204,7 @@ function planUpgrades(
   const statesToApply = intermediateUpgrades.map((upgrade) => upgrade.to)
   if (!isLastUpgradeEmpty) statesToApply.push(correctedState)
   const hasCorrections = correctionSteps.length > 0
-  const files = chooseStateFiles(input, statesToApply, hasCorrections)
+  const files = chooseStateFiles(input, statesToApply, { hasCorrections })
 
   const lastChartUpgrade = isLastUpgradeEmpty ? null : analyseUpgrade(stateBeforeLastUpgrade, correctedState)
   const chartUpgrades = planChartUpgrades(input, intermediateUpgrades, lastChartUpgrade, files)

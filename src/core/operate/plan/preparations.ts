@@ -37,22 +37,61 @@ import { buildHostlessCheckBlocks } from './without-host.ts'
 // The steps of an upgrade plan that come before the first change in the cluster: checks, copies of images,
 // permissions and a maintenance window.
 
+/** Returns all steps before the first change of the virtual cluster. */
+export function buildPreparationSteps(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+  hostChecks: readonly HostCheck[],
+): readonly PlanStep[] {
+  return [
+    buildRunningCheckStep(input),
+    ...buildHostCheckSteps(hostChecks),
+    ...buildMirrorSteps(input, upgrades),
+    ...buildPermissionSteps(input, upgrades),
+    ...buildMaintenanceWindowSteps(upgrades),
+  ]
+}
+
+/** Returns the step in which the user confirms that the expected release runs. Its commands only read. */
+function buildRunningCheckStep(input: PlanInput): PlanStep {
+  const version = describeRunningVersion(input)
+  const hostInstallation = findRunbookContextOfState(input, input.runningRelease)
+  const checkBlocks = hostInstallation
+    ? buildReleaseCheckBlocks(input, hostInstallation, version)
+    : buildHostlessCheckBlocks(input, version)
+  const blocks = [
+    ...buildPlaceholderHint(input),
+    ...buildFileNameHint(input),
+    ...buildPatchCheckBlocks(input),
+    ...checkBlocks,
+  ]
+  const { timeoutAdvice } = getInstallerOperations(input.installer)
+  if (timeoutAdvice) blocks.push(runbookBlock.text(timeoutAdvice()))
+  blocks.push(...warnOfKnownDefects(input))
+  return { id: 'check', title: t`Check what runs`, blocks }
+}
+
+function describeRunningVersion({ hasLegacyValuesFormat, runningRelease: { catalog } }: PlanInput): string {
+  if (hasLegacyValuesFormat) return t`0.19 or earlier`
+  return catalog.userChart?.version ?? catalog.chartVersion
+}
+
 /**
- * Tells the reader to replace NAME and NAMESPACE if the plan does not know them. Without a host cluster,
- * there is no namespace.
+ * Tells the user to replace NAME and NAMESPACE if the plan does not know them. Without a host cluster, there
+ * is no namespace.
  */
-function explainPlaceholders({
+function buildPlaceholderHint({
   assumedReleaseFields = [],
   runningRelease,
 }: PlanInput): readonly RunbookBlock[] {
-  const placeholders = assumedReleaseFields
-    .filter((part) => part === 'name' || !runningRelease.deploymentMode)
-    .map((part) => part.toUpperCase())
-  if (placeholders.length === 0) return []
+  const hasHostCluster = !runningRelease.deploymentMode
+  const fieldsInCommands = hasHostCluster
+    ? assumedReleaseFields
+    : assumedReleaseFields.filter((field) => field === 'name')
+  if (fieldsInCommands.length === 0) return []
+  const placeholders = fieldsInCommands.map((field) => field.toUpperCase()).join(', ')
   return [
-    runbookBlock.text(
-      t`In all commands, replace ${placeholders.join(', ')} with the values of your virtual cluster.`,
-    ),
+    runbookBlock.text(t`In all commands, replace ${placeholders} with the values of your virtual cluster.`),
   ]
 }
 
@@ -62,121 +101,92 @@ function explainPlaceholders({
  */
 function buildReleaseCheckBlocks(
   input: PlanInput,
-  running: RunbookContext,
+  installation: RunbookContext,
   version: string,
 ): readonly RunbookBlock[] {
-  const showRelease = isReleaseKnownToHelm(running)
-    ? buildReleaseHelmCommand(running, 'history', ['--max', '1'])
+  const commands = [buildShellCommand('kubectl config current-context')]
+  const releaseStatusCommand = isReleaseKnownToHelm(installation)
+    ? buildReleaseHelmCommand(installation, 'history', ['--max', '1'])
     : getInstallerOperations(input.installer).buildStatusCommand?.(getInstallerForCommands(input))
-  const replicas = kubectl(
-    running,
-    'get',
-    ...listWorkloadsInStartOrder(running).map(({ kindAndName }) => kindAndName),
-  )
+  if (releaseStatusCommand) commands.push(releaseStatusCommand)
+  const workloadNames = listWorkloadsInStartOrder(installation).map(({ kindAndName }) => kindAndName)
+  commands.push(kubectl(installation, 'get', ...workloadNames))
+
+  const hasWrapperChart = input.installer.wrapper !== undefined
+  const expectedResult = hasWrapperChart
+    ? t`You should see the name of your host cluster, your chart without errors, and all replicas ready. Its Chart.lock must have vCluster ${version}. Otherwise, stop: this plan is not for this release.`
+    : t`You should see the name of your host cluster, chart ${version} without errors, and all replicas ready. Otherwise, stop: this plan is not for this release.`
   return [
-    runbookBlock.titledCommand(
-      t`Show the context, the release and its replicas`,
-      [buildShellCommand('kubectl config current-context'), ...(showRelease ? [showRelease] : []), replicas],
-      input.installer.wrapper === undefined
-        ? t`You should see the name of your host cluster, chart ${version} without errors, and all replicas ready. Otherwise, stop: this plan is not for this release.`
-        : t`You should see the name of your host cluster, your chart without errors, and all replicas ready. Its Chart.lock must have vCluster ${version}. Otherwise, stop: this plan is not for this release.`,
-    ),
+    runbookBlock.titledCommand(t`Show the context, the release and its replicas`, commands, expectedResult),
   ]
 }
 
-/** Returns the first step in the cluster, which only reads. */
-function buildCheckStep(input: PlanInput): PlanStep {
-  const { catalog } = input.runningRelease
-  // `catalog.own` is the user's own chart package, which has its own version.
-  const version = input.hasLegacyValuesFormat
-    ? t`0.19 or earlier`
-    : (catalog.userChart?.version ?? catalog.chartVersion)
-  const running = findRunbookContextOfState(input, input.runningRelease)
-  const { timeoutAdvice } = getInstallerOperations(input.installer)
-  return {
-    id: 'check',
-    title: t`Check what runs`,
-    blocks: [
-      ...explainPlaceholders(input),
-      ...buildFileNameHint(input),
-      ...buildPatchCheckBlocks(input),
-      ...(running
-        ? buildReleaseCheckBlocks(input, running, version)
-        : buildHostlessCheckBlocks(input, version)),
-      ...(timeoutAdvice ? [runbookBlock.text(timeoutAdvice())] : []),
-      ...warnOfKnownDefects(input),
-    ],
-  }
-}
-
 /**
- * Lists the requirements that the new state adds for the host cluster. Leaves out those of the running state,
- * and those known to be met.
+ * Lists the checks of the host cluster, such as "this Secret exists", that the new release needs. Leaves out
+ * those that the running release needs too, and those known to be met.
  */
-export function findNewHostChecks(input: PlanInput, to: RenderedRelease): readonly HostCheck[] {
-  const upgradeConfig = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
-  const [before = [], after = []] = [input.runningRelease, to].map((state) => {
-    const renderObjects = (overrides: JsonObject): readonly JsonObject[] =>
-      renderWithOverrides(input, state, overrides).manifests.flatMap(({ object }) => (object ? [object] : []))
-    return listHostChecks(upgradeConfig, {
-      ...renderStateForCommands(input, state),
-      setUps: input.getLintEnvironment?.(state).setUps,
-      lacksClusterRole: lacksClusterRole(state, renderObjects),
-    })
-  })
-  return filterUncoveredChecks(
-    after.filter(({ isMet }) => isMet !== true),
-    before,
-  )
+export function findNewHostChecks(input: PlanInput, newRelease: RenderedRelease): readonly HostCheck[] {
+  const runningChecks = listHostChecksOfRelease(input, input.runningRelease)
+  const openChecks = listHostChecksOfRelease(input, newRelease).filter(({ isMet }) => isMet !== true)
+  return filterUncoveredChecks(openChecks, runningChecks)
 }
 
-const buildHostCheckStep = (conditions: readonly HostCheck[]): PlanStep => ({
-  id: 'check-host',
-  title: t`Check the host cluster`,
-  blocks: [
+function listHostChecksOfRelease(input: PlanInput, release: RenderedRelease) {
+  // The checks have commands, so they need the placeholders for a name or namespace that is not known.
+  const upgradeConfig = { ...input.config, release: { ...getReleaseForCommands(input), isUpgrade: true } }
+  return listHostChecks(upgradeConfig, {
+    ...renderStateForCommands(input, release),
+    setUps: input.getLintEnvironment?.(release).setUps,
+    lacksClusterRole: lacksClusterRole(release, (overrides) => renderObjects(input, release, overrides)),
+  })
+}
+
+/** Returns the Kubernetes objects that the chart of a release renders for other values. */
+function renderObjects(
+  input: PlanInput,
+  release: RenderedRelease,
+  overrides: JsonObject,
+): readonly JsonObject[] {
+  const { manifests } = renderWithOverrides(input, release, overrides)
+  return manifests.flatMap(({ object }) => (object ? [object] : []))
+}
+
+function buildHostCheckSteps(hostChecks: readonly HostCheck[]): readonly PlanStep[] {
+  if (hostChecks.length === 0) return []
+  const blocks = [
     runbookBlock.text(
       t`The new values need the following. If something is missing, the feature that needs it will not work, and the upgrade may fail.`,
     ),
-    ...buildHostCheckBlocks(conditions),
-    ...conditions.flatMap(({ requiredObject, help }) =>
-      requiredObject.kind === 'Secret' && help?.kind === 'preparation'
-        ? [
-            runbookBlock.introduction(
-              t`If the Secret ${requiredObject.name} is missing, fill in its values and create it:`,
-            ),
-            runbookBlock.titledCommand(
-              t`Create the Secret`,
-              wrapRawShellText(help.text, { changeScope: 'cluster' }),
-            ),
-          ]
-        : [],
+    ...buildHostCheckBlocks(hostChecks),
+    ...hostChecks.flatMap(buildCreateSecretBlocks),
+  ]
+  return [{ id: 'check-host', title: t`Check the host cluster`, blocks }]
+}
+
+/** Returns nothing unless the check is about a Secret, and has a script that creates it. */
+function buildCreateSecretBlocks({ requiredObject, help }: HostCheck): readonly RunbookBlock[] {
+  if (requiredObject.kind !== 'Secret' || help?.kind !== 'preparation') return []
+  return [
+    runbookBlock.introduction(
+      t`If the Secret ${requiredObject.name} is missing, fill in its values and create it:`,
     ),
-  ],
-})
+    runbookBlock.titledCommand(t`Create the Secret`, wrapRawShellText(help.text, { changeScope: 'cluster' })),
+  ]
+}
 
 /** Returns the step that asks for a maintenance window; empty if the API is known to stay available. */
 function buildMaintenanceWindowSteps(upgrades: readonly PlannedUpgrade[]): readonly PlanStep[] {
-  const outages = upgrades
-    .flatMap(({ isOptional, effects }) => (isOptional ? [] : effects))
-    .filter(({ remedySteps }) => remedySteps.includes('choose-the-time'))
+  const maintenanceWindowStepId = 'choose-the-time'
+  const requiredUpgrades = upgrades.filter(({ isOptional }) => !isOptional)
+  const outages = requiredUpgrades
+    .flatMap(({ effects }) => effects)
+    .filter(({ remedySteps }) => remedySteps.includes(maintenanceWindowStepId))
   if (outages.length === 0) return []
-  const text = outages.every(({ name }) => name === 'etcd-perhaps-away')
+  const dependsOnEtcdRestart = outages.every(({ name }) => name === 'etcd-perhaps-away')
+  const text = dependsOnEtcdRestart
     ? t`The API is unavailable if etcd restarts. Workloads keep running.`
     : t`The API is unavailable during each upgrade. Workloads keep running.`
-  return [{ id: 'choose-the-time', title: t`Choose a maintenance window`, blocks: [runbookBlock.text(text)] }]
-}
-
-/** Returns all steps before the first change of the virtual cluster. */
-export function buildPreparationSteps(
-  input: PlanInput,
-  upgrades: readonly PlannedUpgrade[],
-  conditions: readonly HostCheck[],
-): readonly PlanStep[] {
   return [
-    buildCheckStep(input),
-    ...(conditions.length > 0 ? [buildHostCheckStep(conditions)] : []),
-    ...buildMirrorSteps(input, upgrades),
-    ...buildPermissionSteps(input, upgrades),
-    ...buildMaintenanceWindowSteps(upgrades),
+    { id: maintenanceWindowStepId, title: t`Choose a maintenance window`, blocks: [runbookBlock.text(text)] },
   ]
 }

@@ -28,7 +28,7 @@ test.each<[Partial<PlannedUpgrade>, boolean]>([
   [{ effects: [createEffect('store-copied')] }, true],
   [{ effects: [createEffect('store-copy-unsupported')] }, true],
 ])('a later upgrade with %j gets a fresh backup: %s', (more, isFresh) => {
-  expect(needsBackupBeforeUpgrade(upgradeIn(usual, more), false)).toBe(isFresh)
+  expect(needsBackupBeforeUpgrade(upgradeIn(usual, more), { isFirst: false })).toBe(isFresh)
 })
 
 test('a rollback names each of its losses once', () => {

@@ -7,50 +7,65 @@ import { isRecoveryStep } from './recovery-steps.ts'
 
 // Says in one sentence what the required steps of a plan restart, and whether the API stays available.
 
-interface PlanWithSteps {
+interface PlanToDescribe {
   readonly steps: readonly PlanStep[]
   readonly upgrades: readonly PlannedUpgrade[]
 }
 
-/** Effects with which the whole control plane is away for a while. */
+/** Checks whether a required upgrade has any of the named effects. */
+type EffectTest = (...names: readonly EffectName[]) => boolean
+
+/** With each of these effects, the whole control plane is unavailable for a while. */
 const controlPlaneOutages: readonly EffectName[] = [
-  'api-away',
-  'api-down',
+  'api-away', // It is unavailable during a restart.
+  'api-down', // The new pods do not start.
   'workload-replaced',
-  'service-restarts',
+  'service-restarts', // The service of Standalone restarts.
   'container-replaced',
 ]
 
-/** Whether a required step scales the control plane down, as a snapshot of its volume does. */
-const stopsControlPlane = ({ steps }: PlanWithSteps): boolean =>
-  steps
-    .filter((step) => !step.isOptional && !isRecoveryStep(step))
-    .flatMap(({ blocks }) => listProgramCalls(blocks))
-    .some((call) => matchesProgramCall(call, 'kubectl scale') && call.text.includes('--replicas=0'))
-
-/** States the worst that happens to any of the virtual clusters. */
-export function describePlanRestarts(plans: readonly PlanWithSteps[]): string {
-  const effects = plans
-    .flatMap(({ upgrades }) => upgrades)
-    .flatMap((upgrade) => (upgrade.isOptional ? [] : upgrade.effects))
-  const hasEffect = (...names: readonly EffectName[]): boolean =>
-    effects.some(({ name }) => names.includes(name))
-  // Nothing starts again. `findLossTitle` says that the control plane stops.
+/**
+ * Describes the worst restart in any of the plans, which may be for several virtual clusters. The result is
+ * empty if a control plane is stopped for good, because the headline of the change says that.
+ */
+export function describePlanRestarts(plans: readonly PlanToDescribe[]): string {
+  const requiredUpgrades = plans.flatMap(({ upgrades }) => upgrades).filter(({ isOptional }) => !isOptional)
+  const effects = requiredUpgrades.flatMap((upgrade) => upgrade.effects)
+  const hasEffect: EffectTest = (...names) => effects.some(({ name }) => names.includes(name))
   if (hasEffect('paused')) return ''
   if (hasEffect('resumed')) return t`The control plane starts again.`
-  if (hasEffect('services-restart')) return t`The machines restart one at a time.`
-  const isControlPlaneAway = hasEffect(...controlPlaneOutages) || plans.some(stopsControlPlane)
-  const restartsControlPlane = isControlPlaneAway || hasEffect('rolling', 'rollout-stuck')
+  const restartsMachinesInTurn = hasEffect('services-restart')
+  if (restartsMachinesInTurn) return t`The machines restart one at a time.`
+
+  const hasControlPlaneOutage = hasEffect(...controlPlaneOutages) || plans.some(stopsControlPlane)
+  const restartsControlPlane = hasControlPlaneOutage || hasEffect('rolling', 'rollout-stuck')
+  const whatRestarts = describeWhatRestarts(hasEffect, { restartsControlPlane })
+  if (whatRestarts === null) return t`Nothing restarts.`
+
+  const hasEtcdOutage = hasEffect('etcd-away')
+  const mayHaveEtcdOutage = hasEffect('etcd-perhaps-away')
+  if (hasControlPlaneOutage || hasEtcdOutage) return t`${whatRestarts}, and the API is unavailable meanwhile.`
+  if (mayHaveEtcdOutage) return t`${whatRestarts}, and the API may be unavailable meanwhile.`
+  return t`${whatRestarts}, and the API stays available.`
+}
+
+/** Returns the first half of the sentence, such as "etcd restarts"; null if nothing restarts. */
+function describeWhatRestarts(
+  hasEffect: EffectTest,
+  { restartsControlPlane }: { readonly restartsControlPlane: boolean },
+): string | null {
   const restartsEtcd = hasEffect('etcd-away', 'etcd-rolling')
-  if (!restartsControlPlane && !restartsEtcd) return t`Nothing restarts.`
-  let restart = t`The control plane and etcd restart`
-  if (!restartsEtcd) restart = t`The control plane restarts`
-  if (!restartsControlPlane) restart = t`etcd restarts`
-  const mayRestartEtcd = !restartsEtcd && hasEffect('etcd-perhaps-away', 'etcd-perhaps-rolling')
-  if (mayRestartEtcd) restart = t`The control plane restarts, etcd may restart`
-  if (isControlPlaneAway || hasEffect('etcd-away'))
-    return t`${restart}, and the API is unavailable meanwhile.`
-  return hasEffect('etcd-perhaps-away')
-    ? t`${restart}, and the API may be unavailable meanwhile.`
-    : t`${restart}, and the API stays available.`
+  if (!restartsControlPlane) return restartsEtcd ? t`etcd restarts` : null
+  if (restartsEtcd) return t`The control plane and etcd restart`
+  const mayRestartEtcd = hasEffect('etcd-perhaps-away', 'etcd-perhaps-rolling')
+  return mayRestartEtcd ? t`The control plane restarts, etcd may restart` : t`The control plane restarts`
+}
+
+/** Checks whether a required step scales the control plane down, as a snapshot of its volume does. */
+function stopsControlPlane({ steps }: PlanToDescribe): boolean {
+  const requiredSteps = steps.filter((step) => !step.isOptional && !isRecoveryStep(step))
+  const programCalls = requiredSteps.flatMap((step) => listProgramCalls(step.blocks))
+  return programCalls.some(
+    (call) => matchesProgramCall(call, 'kubectl scale') && call.text.includes('--replicas=0'),
+  )
 }

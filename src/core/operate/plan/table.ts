@@ -9,96 +9,294 @@ import { assignShellVariable } from '../../text/shell/compose.ts'
 import { listProgramCalls, type RunbookBlock, runbookBlock } from '../runbook/write.ts'
 import { commandTakesValuesFile } from './files.ts'
 import type { PlanInput, PlannedUpgrade, PlanStep } from './input.ts'
-import { describeVersionChange, markStepOptional, type UpgradeStep, type Variables } from './upgrade-steps.ts'
+import type { CommandVariables } from './change-steps.ts'
+import { describeVersionChange } from './main-step.ts'
+import { markStepOptional, type MergeableStep, type UpgradeWithCommands } from './upgrade-steps.ts'
 import { formatPlanEdit } from './upgrades.ts'
 
 // A plan across many chart versions repeats the same commands for each upgrade. For display, this file merges
 // such steps into a table with one row for each upgrade, followed by the commands with shell variables such
-// as $VERSION. An upgrade with an `edit` changes only the Kubernetes version; the others change the chart.
+// as $VERSION.
 
-/** With fewer upgrades, a table is not shorter. */
-const minRows = 3
+/** What the upgrades in a table change. */
+type TableKind = 'chart' | 'kubernetes'
 
-/** An upgrade in a table. */
-interface Row {
+interface TableRow {
   readonly upgrade: PlannedUpgrade
-  /** The number of the backup step to repeat before this upgrade; null if there is none. */
-  readonly backup: number | null
+  /** The number of an earlier backup step that the user repeats before this upgrade. */
+  readonly backupStepNumber: number | null
 }
 
 /** Consecutive upgrades with the same commands. */
 interface Table {
   /** The step of the first row, which gives the table its ID. */
-  readonly first: UpgradeStep
-  readonly rows: Row[]
-  readonly commands: readonly RunbookBlock[]
+  readonly firstStep: MergeableStep
+  readonly kind: TableKind
+  readonly variables: CommandVariables
+  readonly rows: TableRow[]
+  /** The commands that all rows share. */
+  readonly blocks: readonly RunbookBlock[]
 }
 
 /** A numbered step of the displayed plan. */
-type Entry = UpgradeStep | Table
+type StepOrTable = MergeableStep | Table
 
-const isTable = (entry: Entry): entry is Table => 'rows' in entry
+/** Has an entry for each kind of upgrade that is shown as a table. */
+type VariablesByKind = ReadonlyMap<TableKind, CommandVariables>
 
-type TableKind = 'chart' | 'kubernetes'
+interface Column {
+  readonly heading: string
+  readonly formatCell: (row: TableRow) => string
+}
 
-/** Returns the commands of the blocks as one string, so that they can be compared. */
-const serializeCommands = (blocks: readonly RunbookBlock[]): string =>
-  JSON.stringify(blocks.flatMap((block) => (block.kind === 'command' ? [block.text] : [])))
+/** With fewer upgrades, a table is not shorter. */
+const minRows = 3
 
 /**
- * Returns the kind of table that a step can be a row of. Returns null for an upgrade to a patch release,
- * which is a preparation and stays a step of its own.
+ * Returns the steps for display: upgrades that differ only in their version become one table with one
+ * procedure, and each backup is printed once.
  */
-function getTableKind({ row }: UpgradeStep): TableKind | null {
-  if (!row) return null
-  const { kubernetesOnlyEdit, from, to } = row.upgrade
+export function mergeUpgradesIntoTables(
+  input: PlanInput,
+  steps: readonly MergeableStep[],
+): readonly PlanStep[] {
+  const entries = groupIntoTables(steps, chooseVariablesByKind(steps))
+  return entries.map((entry, index) => {
+    if (!isTable(entry)) return entry
+    const earlierEntries = entries.slice(0, index)
+    return buildTableStep(input, entry, findNumberOfSameStep(earlierEntries, entry.blocks))
+  })
+}
+
+function isTable(entry: StepOrTable): entry is Table {
+  return 'rows' in entry
+}
+
+/**
+ * Returns null for an upgrade that keeps the minor version of the chart, such as one to a patch release. It
+ * stays a step of its own.
+ */
+function getTableKind({ kubernetesOnlyEdit, from, to }: PlannedUpgrade): TableKind | null {
   if (kubernetesOnlyEdit) return 'kubernetes'
   return from.catalog.minor === to.catalog.minor ? null : 'chart'
 }
 
+function chooseVariablesByKind(steps: readonly MergeableStep[]): VariablesByKind {
+  const upgrades = steps
+    .map(({ appliedUpgrade }) => appliedUpgrade)
+    .filter((upgrade) => upgrade !== undefined)
+  const variablesByKind = new Map<TableKind, CommandVariables>()
+  for (const kind of ['chart', 'kubernetes'] as const) {
+    const upgradesOfKind = upgrades.filter(({ upgrade }) => getTableKind(upgrade) === kind)
+    if (upgradesOfKind.length >= minRows) variablesByKind.set(kind, chooseVariables(kind, upgradesOfKind))
+  }
+  return variablesByKind
+}
+
 /**
- * Returns the shell variables that the steps need to share one set of commands: VERSION, KUBERNETES and FILE,
- * each only if it varies and the commands use it.
+ * Returns the shell variables that the upgrades need to share one set of commands. Upgrades of Kubernetes
+ * always need KUBERNETES. VERSION and FILE are needed if their values differ and the commands use them.
  */
-function chooseVariables(steps: readonly UpgradeStep[]): Variables {
-  const rows = steps.flatMap(({ row }) => row ?? [])
-  const lastRow = rows.at(-1)
-  function isNeeded(variables: Variables, readValue: (upgrade: PlannedUpgrade) => string): boolean {
-    const varies = new Set(rows.map(({ upgrade }) => readValue(upgrade))).size > 1
-    if (!varies || !lastRow) return false
-    // The commands use a variable if they differ with and without it.
-    return serializeCommands(lastRow.commands(variables)) !== serializeCommands(lastRow.commands({}))
-  }
-  const [version, file] = [
-    { version: requiredShellVariable('VERSION') },
-    { file: requiredShellVariable('FILE') },
-  ]
-  const isKubernetes = rows.every(({ upgrade }) => upgrade.kubernetesOnlyEdit)
-  return {
-    ...(isKubernetes && { kubernetes: requiredShellVariable('KUBERNETES') }),
-    ...(isNeeded(version, ({ to }) => to.catalog.chartVersion) && version),
-    ...(isNeeded(file, (upgrade) => upgrade.file) && file),
-  }
+function chooseVariables(kind: TableKind, upgrades: readonly UpgradeWithCommands[]): CommandVariables {
+  const chartVersions = new Set(upgrades.map(({ upgrade }) => upgrade.to.catalog.chartVersion))
+  const fileNames = new Set(upgrades.map(({ upgrade }) => upgrade.file))
+  const version = requiredShellVariable('VERSION')
+  const file = requiredShellVariable('FILE')
+  let variables: CommandVariables = {}
+  if (kind === 'kubernetes') variables = { kubernetes: requiredShellVariable('KUBERNETES') }
+  if (chartVersions.size > 1 && isUsedByCommands(upgrades, { version })) variables = { ...variables, version }
+  if (fileNames.size > 1 && isUsedByCommands(upgrades, { file })) variables = { ...variables, file }
+  return variables
 }
 
-/** Returns the assignments that the reader pastes before the commands of a row, such as `VERSION=0.31.0`. */
-const formatAssignments = ({ version, kubernetes, file }: Variables, upgrade: PlannedUpgrade): string =>
-  [
-    ...(version ? [assignShellVariable('VERSION', upgrade.to.catalog.chartVersion)] : []),
-    ...(kubernetes ? [assignShellVariable('KUBERNETES', readKubernetesTag(upgrade.to))] : []),
-    ...(file ? [assignShellVariable('FILE', upgrade.file)] : []),
-  ]
-    .map(({ text }) => text)
-    .join(' ')
-
-function describePreparation({ upgrade, backup }: Row): string {
-  const repeatBackup = backup === null ? '' : t`Repeat step ${backup}.`
-  return upgrade.undoMethod.kind === 'roll-back'
-    ? repeatBackup
-    : `${t`Point of no return.`} ${repeatBackup}`.trim()
+/** The commands use a variable if those of the last upgrade differ with and without it. */
+function isUsedByCommands(upgrades: readonly UpgradeWithCommands[], variable: CommandVariables): boolean {
+  const lastUpgrade = upgrades.at(-1)
+  if (!lastUpgrade) return false
+  return (
+    serializeCommands(lastUpgrade.buildCommands(variable)) !==
+    serializeCommands(lastUpgrade.buildCommands({}))
+  )
 }
 
-function describeValueChange(
+/** Returns the commands of the blocks as one string, so that they can be compared. */
+function serializeCommands(blocks: readonly RunbookBlock[]): string {
+  return JSON.stringify(blocks.filter((block) => block.kind === 'command').map(({ text }) => text))
+}
+
+/**
+ * Turns the steps that apply upgrades into rows of tables. A repeated backup right before a row is dropped,
+ * and the row refers to the earlier backup step instead.
+ */
+function groupIntoTables(
+  steps: readonly MergeableStep[],
+  variablesByKind: VariablesByKind,
+): readonly StepOrTable[] {
+  const entries: StepOrTable[] = []
+  let backupNumberForNextRow: number | null = null
+  for (const [index, step] of steps.entries()) {
+    const rowSource = findRowSource(step, variablesByKind)
+    if (rowSource) {
+      const { kind, variables, upgrade, buildCommands } = rowSource
+      const rows = [{ upgrade, backupStepNumber: backupNumberForNextRow }]
+      appendOrMergeTable(entries, {
+        firstStep: step,
+        kind,
+        variables,
+        rows,
+        blocks: buildCommands(variables),
+      })
+      backupNumberForNextRow = null
+      continue
+    }
+    const isNextStepRow = findRowSource(steps[index + 1], variablesByKind) !== null
+    backupNumberForNextRow = isNextStepRow ? findNumberOfSameBackup(entries, step) : null
+    if (backupNumberForNextRow === null) entries.push(step)
+  }
+  return entries
+}
+
+/** Returns what is needed to make a step a row of a table; null if it stays a step. */
+function findRowSource(
+  step: MergeableStep | undefined,
+  variablesByKind: VariablesByKind,
+): (UpgradeWithCommands & Pick<Table, 'kind' | 'variables'>) | null {
+  if (!step?.appliedUpgrade) return null
+  const kind = getTableKind(step.appliedUpgrade.upgrade)
+  if (kind === null) return null
+  const variables = variablesByKind.get(kind)
+  return variables ? { ...step.appliedUpgrade, kind, variables } : null
+}
+
+/**
+ * Adds the rows of a table to the last entry if that is a table with the same kind and commands. Otherwise,
+ * appends the table.
+ */
+function appendOrMergeTable(entries: StepOrTable[], table: Table): void {
+  const lastEntry = entries.at(-1)
+  const fitsLastTable =
+    lastEntry &&
+    isTable(lastEntry) &&
+    lastEntry.kind === table.kind &&
+    serializeCommands(lastEntry.blocks) === serializeCommands(table.blocks)
+  if (fitsLastTable) lastEntry.rows.push(...table.rows)
+  else entries.push(table)
+}
+
+function findNumberOfSameBackup(
+  entries: readonly StepOrTable[],
+  { isBackup, blocks }: MergeableStep,
+): number | null {
+  // A backup without commands would match any other step without commands.
+  if (!isBackup || listProgramCalls(blocks).length === 0) return null
+  return findNumberOfSameStep(entries, blocks)
+}
+
+/**
+ * Returns the number, from 1, of the first entry that has the same commands as `blocks`; null if there is
+ * none.
+ */
+function findNumberOfSameStep(
+  entries: readonly StepOrTable[],
+  blocks: readonly RunbookBlock[],
+): number | null {
+  const commandsText = serializeCommands(blocks)
+  const index = entries.findIndex((entry) => serializeCommands(entry.blocks) === commandsText)
+  return index < 0 ? null : index + 1
+}
+
+/**
+ * Turns a table into a step: the table, the notes of its rows, the instructions for each row, and the
+ * commands.
+ * @param sameStepNumber an earlier step with the same commands, which are then not printed again
+ */
+function buildTableStep(input: PlanInput, table: Table, sameStepNumber: number | null): PlanStep {
+  const blocks = [
+    buildTableBlock(input, table),
+    ...runbookBlock.list(collectNotes(table)),
+    runbookBlock.introduction(describeRowProcedure(input, table, sameStepNumber)),
+  ]
+  if (sameStepNumber === null) blocks.push(...table.blocks)
+  const step = { id: table.firstStep.id, title: formatTableTitle(table), blocks }
+  return table.firstStep.isOptional ? markStepOptional(step) : step
+}
+
+function formatTableTitle({ rows }: Table): string {
+  const firstVersion = rows[0]?.upgrade.targetVersionLabel ?? ''
+  const lastVersion = rows.at(-1)?.upgrade.targetVersionLabel ?? ''
+  return rows.length > 1
+    ? t`Upgrade to ${firstVersion}, and row by row to ${lastVersion}`
+    : t`Upgrade to ${firstVersion}`
+}
+
+function describeRowProcedure(
+  input: PlanInput,
+  { kind, variables }: Table,
+  sameStepNumber: number | null,
+): string {
+  const sentences = [t`For each row:`]
+  const needsManualFileEdit = kind === 'chart' && !commandTakesValuesFile(input)
+  if (needsManualFileEdit) {
+    sentences.push(
+      describeVersionChange(input, t`your file`, 'VERSION'),
+      t`Keep the values unless the row changes them.`,
+    )
+  }
+  if (kind === 'kubernetes') sentences.push(t`Make its change in the values.`)
+  if (Object.keys(variables).length > 0) sentences.push(t`Paste its variables into your shell.`)
+  if (isGitOps(input.installer)) sentences.push(t`Commit each row on its own.`)
+  sentences.push(
+    sameStepNumber === null ? t`Then continue as follows.` : t`Then continue as in step ${sameStepNumber}.`,
+  )
+  return sentences.join(' ')
+}
+
+/** Lists the notes of all rows. Each is listed once, with the version of the first upgrade that has it. */
+function collectNotes({ rows }: Table): readonly string[] {
+  const rowNotes = rows.flatMap(({ upgrade: { targetVersionLabel, notes, changes } }) =>
+    [...notes, ...changes].map((text) => ({ targetVersionLabel, text })),
+  )
+  const repeatedIndexes = findDuplicateIndexes(rowNotes, ({ text }) => text)
+  return rowNotes
+    .filter((_, index) => !repeatedIndexes.has(index))
+    .map(({ targetVersionLabel, text }) => `${targetVersionLabel}: ${text}`)
+}
+
+/** Columns that are empty in all rows are left out. */
+function buildTableBlock(input: PlanInput, { rows, variables }: Table): RunbookBlock {
+  const columns: readonly Column[] = [
+    { heading: t`Version`, formatCell: ({ upgrade }) => formatVersionCell(upgrade, variables) },
+    { heading: 'Kubernetes', formatCell: formatKubernetesCell },
+    { heading: 'etcd', formatCell: ({ upgrade }) => findEtcdChange(upgrade.from, upgrade.to)?.after ?? '' },
+    { heading: t`Before`, formatCell: formatPreparationCell },
+    { heading: t`Values`, formatCell: ({ upgrade }) => formatValuesCell(input, upgrade) },
+    { heading: t`Variables`, formatCell: ({ upgrade }) => formatVariablesCell(upgrade, variables) },
+  ]
+  const filledColumns = columns.filter(({ formatCell }) => rows.some((row) => formatCell(row) !== ''))
+  return runbookBlock.table(
+    filledColumns.map(({ heading }) => heading),
+    rows.map((row) => filledColumns.map(({ formatCell }) => formatCell(row))),
+  )
+}
+
+function formatVersionCell(upgrade: PlannedUpgrade, variables: CommandVariables): string {
+  if (upgrade.kubernetesOnlyEdit) return upgrade.targetVersionLabel
+  // The short label is enough if the column of variables shows the exact chart version.
+  return variables.version ? upgrade.targetVersionLabel : upgrade.to.catalog.chartVersion
+}
+
+function formatKubernetesCell({ upgrade: { kubernetesOnlyEdit, from, to } }: TableRow): string {
+  if (kubernetesOnlyEdit) return ''
+  return findKubernetesChange(from, to)?.after ?? ''
+}
+
+function formatPreparationCell({ upgrade, backupStepNumber }: TableRow): string {
+  const backupSentence = backupStepNumber === null ? '' : t`Repeat step ${backupStepNumber}.`
+  if (upgrade.undoMethod.kind === 'roll-back') return backupSentence
+  return `${t`Point of no return.`} ${backupSentence}`.trim()
+}
+
+function formatValuesCell(
   input: PlanInput,
   { from, to, kubernetesOnlyEdit, addedFileName }: PlannedUpgrade,
 ): string {
@@ -107,161 +305,13 @@ function describeValueChange(
   return addedFileName ?? t`new values`
 }
 
-function buildTableBlock(input: PlanInput, rows: readonly Row[], variables: Variables): RunbookBlock {
-  const columns: readonly (readonly [head: string, cell: (row: Row) => string])[] = [
-    [
-      t`Version`,
-      ({ upgrade }) =>
-        upgrade.kubernetesOnlyEdit || variables.version
-          ? upgrade.targetVersionLabel
-          : upgrade.to.catalog.chartVersion,
-    ],
-    [
-      'Kubernetes',
-      ({ upgrade: { kubernetesOnlyEdit, from, to } }) =>
-        kubernetesOnlyEdit ? '' : (findKubernetesChange(from, to)?.after ?? ''),
-    ],
-    ['etcd', ({ upgrade: { from, to } }) => findEtcdChange(from, to)?.after ?? ''],
-    [t`Before`, describePreparation],
-    [t`Values`, ({ upgrade }) => describeValueChange(input, upgrade)],
-    [t`Variables`, ({ upgrade }) => formatAssignments(variables, upgrade)],
-  ]
-  const filledColumns = columns.filter(([, cell]) => rows.some((row) => cell(row) !== ''))
-  return runbookBlock.table(
-    filledColumns.map(([head]) => head),
-    rows.map((row) => filledColumns.map(([, cell]) => cell(row))),
-  )
-}
-
-/** Lists the notes of all rows. Each is listed once, with the name of the first upgrade that has it. */
-function collectNotes(rows: readonly Row[]): readonly string[] {
-  const rowNotes = rows.flatMap(({ upgrade: { targetVersionLabel, notes, changes } }) =>
-    [...notes, ...changes].map((text) => ({ name: targetVersionLabel, text })),
-  )
-  const repeatedIndexes = findDuplicateIndexes(rowNotes, ({ text }) => text)
-  return rowNotes
-    .filter((_, index) => !repeatedIndexes.has(index))
-    .map(({ name, text }) => `${name}: ${text}`)
-}
-
-/**
- * @param earlierStepNumber the number of an earlier step with the same commands, which are then not printed
- *   again; 0 if there is none
- */
-function buildTableStep(
-  input: PlanInput,
-  { first, rows, commands }: Table,
-  variables: Variables,
-  earlierStepNumber: number,
-): PlanStep {
-  const names = rows.map(({ upgrade }) => upgrade.targetVersionLabel)
-  const title =
-    rows.length > 1
-      ? t`Upgrade to ${names[0] ?? ''}, and row by row to ${names.at(-1) ?? ''}`
-      : t`Upgrade to ${names[0] ?? ''}`
-  const hasEdit = getTableKind(first) === 'chart' && !commandTakesValuesFile(input)
-  const instructions = [
-    t`For each row:`,
-    ...(hasEdit
-      ? [
-          describeVersionChange(input, t`your file`, 'VERSION'),
-          t`Keep the values unless the row changes them.`,
-        ]
-      : []),
-    ...(getTableKind(first) === 'kubernetes' ? [t`Make its change in the values.`] : []),
-    ...(Object.keys(variables).length > 0 ? [t`Paste its variables into your shell.`] : []),
-    ...(isGitOps(input.installer) ? [t`Commit each row on its own.`] : []),
-    earlierStepNumber > 0 ? t`Then continue as in step ${earlierStepNumber}.` : t`Then continue as follows.`,
-  ]
-  const step = {
-    id: first.id,
-    title,
-    blocks: [
-      buildTableBlock(input, rows, variables),
-      ...runbookBlock.list(collectNotes(rows)),
-      runbookBlock.introduction(instructions.join(' ')),
-      ...(earlierStepNumber > 0 ? [] : commands),
-    ],
-  }
-  return first.isOptional ? markStepOptional(step) : step
-}
-
-/**
- * Returns the steps for display: upgrades that differ only in their version become one table with one
- * procedure, and each backup is printed once.
- */
-export function mergeUpgradesIntoTables(
-  input: PlanInput,
-  steps: readonly UpgradeStep[],
-): readonly PlanStep[] {
-  const variablesByKind = new Map<TableKind | null, Variables>()
-  for (const kind of ['chart', 'kubernetes'] as const) {
-    const stepsOfKind = steps.filter((step) => getTableKind(step) === kind)
-    if (stepsOfKind.length >= minRows) variablesByKind.set(kind, chooseVariables(stepsOfKind))
-  }
-  const entries = groupIntoTables(steps, variablesByKind)
-  return entries.map((entry, index) => {
-    if (!isTable(entry)) return entry
-    const firstNumber = findStepNumber(entries, entry.commands)
-    const variables = variablesByKind.get(getTableKind(entry.first)) ?? {}
-    // Step numbers start at 1, so this entry has the number `index + 1`.
-    const earlierStepNumber = firstNumber <= index ? firstNumber : 0
-    return buildTableStep(input, entry, variables, earlierStepNumber)
-  })
-}
-
-/**
- * Returns the number (from 1) of the first entry that has the same commands as `blocks`, or 0 if there is
- * none.
- */
-function findStepNumber(entries: readonly Entry[], blocks: readonly RunbookBlock[]): number {
-  const commands = serializeCommands(blocks)
-  return (
-    entries.findIndex(
-      (entry) => serializeCommands(isTable(entry) ? entry.commands : entry.blocks) === commands,
-    ) + 1
-  )
-}
-
-/**
- * Turns upgrade steps into rows of tables. A repeated backup before a row is dropped, and the row refers to
- * the earlier backup step.
- * @param variablesByKind has an entry for each kind of upgrade that is shown as a table
- */
-function groupIntoTables(
-  steps: readonly UpgradeStep[],
-  variablesByKind: ReadonlyMap<TableKind | null, Variables>,
-): readonly Entry[] {
-  const entries: Entry[] = []
-  let backup: number | null = null
-  for (const [index, step] of steps.entries()) {
-    const variables = variablesByKind.get(getTableKind(step))
-    if (step.row && variables) {
-      addRow(entries, step, { upgrade: step.row.upgrade, backup }, step.row.commands(variables))
-      backup = null
-      continue
-    }
-    const nextStep = steps[index + 1]
-    const precedesRow = nextStep !== undefined && variablesByKind.has(getTableKind(nextStep))
-    const isBackupForRow = step.isBackup && precedesRow && listProgramCalls(step.blocks).length > 0
-    const earlierBackup = isBackupForRow ? findStepNumber(entries, step.blocks) : 0
-    if (earlierBackup > 0) backup = earlierBackup
-    else entries.push(step)
-  }
-  return entries
-}
-
-/**
- * Adds a row to the last entry if that is a table with the same kind and commands. Otherwise, starts a new
- * table.
- */
-function addRow(entries: Entry[], step: UpgradeStep, row: Row, commands: readonly RunbookBlock[]): void {
-  const lastEntry = entries.at(-1)
-  const fitsLastTable =
-    lastEntry &&
-    isTable(lastEntry) &&
-    getTableKind(lastEntry.first) === getTableKind(step) &&
-    serializeCommands(lastEntry.commands) === serializeCommands(commands)
-  if (fitsLastTable) lastEntry.rows.push(row)
-  else entries.push({ first: step, rows: [row], commands })
+/** Returns the assignments that the user pastes before the commands of a row, such as `VERSION=0.31.0`. */
+function formatVariablesCell(upgrade: PlannedUpgrade, variables: CommandVariables): string {
+  const assignments: string[] = []
+  if (variables.version)
+    assignments.push(assignShellVariable('VERSION', upgrade.to.catalog.chartVersion).text)
+  if (variables.kubernetes)
+    assignments.push(assignShellVariable('KUBERNETES', readKubernetesTag(upgrade.to)).text)
+  if (variables.file) assignments.push(assignShellVariable('FILE', upgrade.file).text)
+  return assignments.join(' ')
 }

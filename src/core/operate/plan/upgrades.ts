@@ -1,7 +1,7 @@
 import { t } from '../../../i18n/index.ts'
 import { applyEditToValues } from '../../apply.ts'
 import type { EffectName } from '../../cluster/changes/effect-kinds.ts'
-import { getEffectGroup, summariseEffect } from '../../cluster/changes/effect.ts'
+import { type ChangeEffect, getEffectGroup, summariseEffect } from '../../cluster/changes/effect.ts'
 import { isSameJson, formatPath, getAtPath } from '../../text/values/tree.ts'
 import { migrateRunningOverrides, type IntermediateUpgrade } from '../../cluster/changes/intermediate.ts'
 import type { KubernetesStage } from '../../cluster/changes/kubernetes-upgrade-path.ts'
@@ -19,22 +19,13 @@ import type { AppliedChange } from '../runbook/installers.ts'
 import { type StateFiles, getNewStateFile } from './files.ts'
 import { type PlanInput, type PlannedUpgrade, renderWithOverrides } from './input.ts'
 
-// Lists the upgrades of a plan, each with the name, notes and file that its step shows. An upgrade leads from
-// one state (a chart version with its values) to the next.
+// Lists the upgrades of a plan, each with the version label, notes and file that its step shows. An upgrade
+// leads from one release (a chart version with its values) to the next.
 
 /**
- * Formats the path of a setting as it is in the user's file: a wrapper chart has all settings below a key.
+ * These effects need no note, because they occur at every upgrade, like a short outage, or have a step of
+ * their own.
  */
-const formatPathInUserFile = ({ installer: { wrapper } }: PlanInput, path: Path): string =>
-  formatPath(wrapper === undefined ? path : [wrapper, ...path])
-
-/** Formats an edit in YAML notation, such as `sync.toHost.ingresses.enabled: true`. */
-export const formatPlanEdit = (input: PlanInput, change: Edit): string =>
-  change.op === 'unset'
-    ? t`${formatPathInUserFile(input, change.path)}: remove`
-    : `${formatPathInUserFile(input, change.path)}: ${typeof change.value === 'string' ? change.value : JSON.stringify(change.value)}`
-
-/** These effects need no note, because they occur at every upgrade or have a step of their own. */
 const routineEffects: ReadonlySet<EffectName> = new Set([
   'api-away',
   'etcd-away',
@@ -42,82 +33,41 @@ const routineEffects: ReadonlySet<EffectName> = new Set([
   'setting-dropped',
 ])
 
-/** Summarises the effects that set an upgrade apart from the others in the plan. */
-const listUpgradeNotes = ({ effects }: Upgrade): readonly string[] =>
-  effects
-    .filter(
-      ({ name, severity }) =>
-        !routineEffects.has(name) &&
-        getEffectGroup(name) !== 'refused' &&
-        // Of the effects with the severity `info`, only two get a note.
-        (severity !== 'info' || name === 'patch-first' || name === 'etcd-minor'),
-    )
-    .map(({ name }) => summariseEffect(name))
-
-function describeDroppedSetting(
-  path: Path,
-  { catalog }: RenderedRelease,
-  laterStates: readonly RenderedRelease[],
-): string {
-  const stateWithSetting = laterStates.find(({ overrides }) => getAtPath(overrides, path) !== undefined)
-  return stateWithSetting
-    ? t`${formatPath(path)} is removed, because ${catalog.minor} lacks it. Its feature is off until ${stateWithSetting.catalog.minor}.`
-    : t`${formatPath(path)} is removed, because ${catalog.minor} lacks it.`
-}
-
-/** Describes how the values of an upgrade differ from those of the state before. */
-function describeValueChanges(
-  input: PlanInput,
-  { from, to, corrections = [] }: Upgrade & Partial<IntermediateUpgrade>,
-  laterStates: readonly RenderedRelease[],
-): readonly string[] {
-  const { moves, dropped } = migrateRunningOverrides(from.overrides, to.catalog)
-  const isNew = (edit: Edit): boolean =>
-    !isSameJson(getAtPath(from.overrides, edit.path) ?? null, edit.op === 'set' ? edit.value : null)
-  return [
-    ...moves.map(describeSettingMove),
-    ...dropped.map((path) => describeDroppedSetting(path, to, laterStates)),
-    ...corrections
-      .filter(({ edits }) => edits.some(isNew))
-      .map(({ title, edits }) => `${title}: ${edits.map((edit) => formatPlanEdit(input, edit)).join(', ')}`),
-  ]
-}
-
 /**
- * Returns the new minor version, or the new patch release within a minor version; empty if only values
- * change.
+ * These effects get a note although their severity is only `info`. They explain the path from etcd 3.5 to
+ * 3.6.
  */
-function nameUpgrade({ from, to }: Upgrade): string {
-  if (from.catalog.minor !== to.catalog.minor) return to.catalog.minor
-  return from.catalog.chartVersion === to.catalog.chartVersion ? '' : to.catalog.chartVersion
-}
+const etcdVersionEffects: ReadonlySet<EffectName> = new Set(['patch-first', 'etcd-minor'])
 
 /** Lists the upgrades to the intermediate versions, then to the new configuration if it differs. */
 export function planChartUpgrades(
   input: PlanInput,
-  intermediate: readonly IntermediateUpgrade[],
+  intermediateUpgrades: readonly IntermediateUpgrade[],
   lastUpgrade: Upgrade | null,
   files: StateFiles,
 ): readonly PlannedUpgrade[] {
-  const upgrades: readonly Upgrade[] = lastUpgrade ? [...intermediate, lastUpgrade] : intermediate
+  const upgrades: readonly Upgrade[] = lastUpgrade
+    ? [...intermediateUpgrades, lastUpgrade]
+    : intermediateUpgrades
+  // A single upgrade needs no notes or list of changes, because the plan's table of changes describes it.
+  const hasSeveralUpgrades = upgrades.length > 1
   return upgrades.map((upgrade, index) => {
-    const convertsOldFormat = input.hasLegacyValuesFormat === true && index === 0
-    const laterStates = upgrades.slice(index + 1).map(({ to }) => to)
-    // `added` is a file that the plan has created for the values of this upgrade.
     const { file = getNewStateFile(input), addedFileName } = files.each[index] ?? {}
+    const laterReleases = upgrades.slice(index + 1).map(({ to }) => to)
+    const convertsLegacyFormat = input.hasLegacyValuesFormat === true && index === 0
+    const notes: string[] = []
+    if (convertsLegacyFormat) {
+      notes.push(
+        t`The running values have the format before 0.20, and ${addedFileName ?? file} has them converted.`,
+      )
+    }
+    if (hasSeveralUpgrades) notes.push(...listEffectNotes(upgrade))
     return {
       ...upgrade,
       id: upgrade === lastUpgrade ? 'upgrade' : `to-${upgrade.to.catalog.minor}`,
-      targetVersionLabel: convertsOldFormat ? upgrade.to.catalog.minor : nameUpgrade(upgrade),
-      notes: [
-        ...(convertsOldFormat
-          ? [
-              t`The running values have the format before 0.20, and ${addedFileName ?? file} has them converted.`,
-            ]
-          : []),
-        ...(upgrades.length > 1 ? listUpgradeNotes(upgrade) : []),
-      ],
-      changes: upgrades.length > 1 ? describeValueChanges(input, upgrade, laterStates) : [],
+      targetVersionLabel: convertsLegacyFormat ? upgrade.to.catalog.minor : getTargetVersionLabel(upgrade),
+      notes,
+      changes: hasSeveralUpgrades ? describeValueChanges(input, upgrade, laterReleases) : [],
       file,
       addedFileName,
       undoMethod: analyseRollback(upgrade),
@@ -126,52 +76,121 @@ export function planChartUpgrades(
 }
 
 /**
- * Lists upgrades of Kubernetes by one minor version each, on the new chart. `file` has the values of `start`.
+ * Lists upgrades of Kubernetes by one minor version each, which keep the chart of `startRelease`.
+ * @param fileName the file with the values of `startRelease`, which the user edits for each upgrade
  */
 export function planKubernetesStages(
   input: PlanInput,
-  start: RenderedRelease,
+  startRelease: RenderedRelease,
   stages: readonly KubernetesStage[],
-  file: string,
+  fileName: string,
 ): readonly PlannedUpgrade[] {
-  let from = start
-  return stages.map(({ minor, edit }) => {
-    const upgrade = analyseUpgrade(
-      from,
-      renderWithOverrides(input, from, applyEditToValues(from.overrides, edit)),
-    )
-    from = upgrade.to
-    const name = `Kubernetes ${minor}`
-    return {
+  const upgrades: PlannedUpgrade[] = []
+  for (const { minor: kubeMinor, edit } of stages) {
+    const from = upgrades.at(-1)?.to ?? startRelease
+    const to = renderWithOverrides(input, from, applyEditToValues(from.overrides, edit))
+    const upgrade = analyseUpgrade(from, to)
+    upgrades.push({
       ...upgrade,
-      id: `kubernetes-${minor}`,
-      targetVersionLabel: name,
+      id: `kubernetes-${kubeMinor}`,
+      targetVersionLabel: `Kubernetes ${kubeMinor}`,
       notes: [],
       changes: [],
-      file,
+      file: fileName,
       kubernetesOnlyEdit: edit,
       undoMethod: analyseRollback(upgrade),
-    }
-  })
+    })
+  }
+  return upgrades
 }
 
 /**
- * Finds out how the reader can verify that `to` has replaced `from`, apart from the minor version of the
- * chart: by the patch release, the Kubernetes version, or a restart.
+ * Returns the new minor version, or the new patch release within a minor version; empty if only values
+ * change.
+ */
+function getTargetVersionLabel({ from, to }: Upgrade): string {
+  if (from.catalog.minor !== to.catalog.minor) return to.catalog.minor
+  return from.catalog.chartVersion === to.catalog.chartVersion ? '' : to.catalog.chartVersion
+}
+
+/** Summarises the effects that set an upgrade apart from the others in the plan. */
+function listEffectNotes({ effects }: Upgrade): readonly string[] {
+  return effects.filter(needsNote).map(({ name }) => summariseEffect(name))
+}
+
+function needsNote({ name, severity }: ChangeEffect): boolean {
+  if (routineEffects.has(name) || getEffectGroup(name) === 'refused') return false
+  return severity !== 'info' || etcdVersionEffects.has(name)
+}
+
+/**
+ * Describes how an upgrade changes the values: the settings that move or are dropped in the new chart, and
+ * the plan's own edits (`corrections`).
+ */
+function describeValueChanges(
+  input: PlanInput,
+  { from, to, corrections = [] }: Upgrade & Partial<IntermediateUpgrade>,
+  laterReleases: readonly RenderedRelease[],
+): readonly string[] {
+  const { moves, dropped: droppedPaths } = migrateRunningOverrides(from.overrides, to.catalog)
+  const newCorrections = corrections.filter(({ edits }) => edits.some((edit) => changesValue(from, edit)))
+  const formatEdits = (edits: readonly Edit[]): string =>
+    edits.map((edit) => formatPlanEdit(input, edit)).join(', ')
+  return [
+    ...moves.map(describeSettingMove),
+    ...droppedPaths.map((path) => describeDroppedSetting(path, to, laterReleases)),
+    ...newCorrections.map(({ title, edits }) => `${title}: ${formatEdits(edits)}`),
+  ]
+}
+
+/** A setting that is not set counts as null. */
+function changesValue({ overrides }: RenderedRelease, edit: Edit): boolean {
+  const oldValue = getAtPath(overrides, edit.path) ?? null
+  const newValue = edit.op === 'set' ? edit.value : null
+  return !isSameJson(oldValue, newValue)
+}
+
+function describeDroppedSetting(
+  path: Path,
+  { catalog }: RenderedRelease,
+  laterReleases: readonly RenderedRelease[],
+): string {
+  const releaseWithSetting = laterReleases.find(({ overrides }) => getAtPath(overrides, path) !== undefined)
+  return releaseWithSetting
+    ? t`${formatPath(path)} is removed, because ${catalog.minor} lacks it. Its feature is off until ${releaseWithSetting.catalog.minor}.`
+    : t`${formatPath(path)} is removed, because ${catalog.minor} lacks it.`
+}
+
+/** Formats an edit in YAML notation, such as `sync.toHost.ingresses.enabled: true`. */
+export function formatPlanEdit({ installer }: PlanInput, edit: Edit): string {
+  // A chart that wraps vCluster has all its settings below one key.
+  const wrapperKey = installer.wrapper
+  const dottedPath = formatPath(wrapperKey === undefined ? edit.path : [wrapperKey, ...edit.path])
+  if (edit.op === 'unset') return t`${dottedPath}: remove`
+  const valueText = typeof edit.value === 'string' ? edit.value : JSON.stringify(edit.value)
+  return `${dottedPath}: ${valueText}`
+}
+
+/**
+ * Chooses the evidence by which the user verifies that `to` has replaced `from`. The result has one field:
+ * - `isNewPatch` if the chart version changes; it is true if the minor version stays.
+ * - `kubernetes`, the new image tag, if only the Kubernetes version changes.
+ * - `keepsVersions` otherwise; it is true if the pods are replaced, so that their age is the evidence.
  */
 export function findChangedVersions(
   from: RenderedRelease,
   to: RenderedRelease,
 ): Pick<AppliedChange, 'isNewPatch' | 'kubernetes' | 'keepsVersions'> {
-  if (from.catalog.chartVersion !== to.catalog.chartVersion)
-    return { isNewPatch: from.catalog.minor === to.catalog.minor }
-  const tag = readKubernetesTag(to)
-  if (tag !== '' && tag !== readKubernetesTag(from) && !dependsOnGuessedHostVersion(from, to))
-    return { kubernetes: tag }
-  return {
-    keepsVersions: hasPodTemplateChanged(
-      findReleaseObjects(from).controlPlane,
-      findReleaseObjects(to).controlPlane,
-    ),
-  }
+  const changesChart = from.catalog.chartVersion !== to.catalog.chartVersion
+  if (changesChart) return { isNewPatch: from.catalog.minor === to.catalog.minor }
+
+  const newTag = readKubernetesTag(to)
+  const changesKubernetes = newTag !== '' && newTag !== readKubernetesTag(from)
+  if (changesKubernetes && !dependsOnGuessedHostVersion(from, to)) return { kubernetes: newTag }
+
+  const replacesPods = hasPodTemplateChanged(
+    findReleaseObjects(from).controlPlane,
+    findReleaseObjects(to).controlPlane,
+  )
+  return { keepsVersions: replacesPods }
 }

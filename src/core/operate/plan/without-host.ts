@@ -22,12 +22,13 @@ import { type RunbookBlock, convertToolStepsToBlocks, runbookBlock } from '../ru
 // The commands of an upgrade plan for virtual clusters without a host cluster ("hostless"): Standalone, which
 // runs as a service on Linux machines, and the Docker driver.
 
-const buildHealthCheck = ({ runningRelease }: PlanInput): readonly PrintedCommand[] => [
-  runningRelease.deploymentMode === 'docker'
-    ? buildDockerDriverCommand('list')
-    : buildSystemctlCommand('is-active'),
-  buildShellCommand('kubectl get', 'nodes'),
-]
+type FilesAndVersion = Pick<AppliedChange, 'file' | 'laterFiles' | 'version'>
+
+/** A chart version with its values, and the one that replaces it. */
+interface ReleaseChange {
+  readonly oldRelease: RenderedRelease
+  readonly newRelease: RenderedRelease
+}
 
 /** Returns the instructions to check that Standalone or a Docker cluster is the right one, and healthy. */
 export const buildHostlessCheckBlocks = (input: PlanInput, version: string): readonly RunbookBlock[] => [
@@ -37,7 +38,7 @@ export const buildHostlessCheckBlocks = (input: PlanInput, version: string): rea
   ),
   runbookBlock.titledCommand(
     t`Check the service and its nodes`,
-    buildHealthCheck(input),
+    buildHealthCheckCommands(input),
     input.runningRelease.deploymentMode === 'docker'
       ? t`You should see ${getReleaseForCommands(input).name} in the list, and all nodes Ready. If the name is not there, stop: this plan is for the Docker driver.`
       : t`On a control-plane machine, you should see "active", and all nodes Ready.`,
@@ -45,69 +46,99 @@ export const buildHostlessCheckBlocks = (input: PlanInput, version: string): rea
   runbookBlock.text(t`Continue only if it runs vCluster ${version}. These commands do not check that.`),
 ]
 
-/** Returns the cluster of a state with its machines; null if it has a host cluster. */
-function buildHostlessCluster(
+export function buildHostlessBackupBlocks(
   input: PlanInput,
-  { catalog, overrides }: RenderedRelease,
-): HostlessCluster | null {
-  const config = { ...input.config, release: getReleaseForCommands(input) }
-  const cluster = { ...config.cluster, previous: null, tool: input.runningRelease.deploymentMode }
-  const machines = planMachines({ ...config, cluster, overrides })
-  return machines && { config, catalog, machines }
-}
-
-export function buildHostlessBackupBlocks(input: PlanInput, state: RenderedRelease): readonly RunbookBlock[] {
-  const cluster = buildHostlessCluster(input, state)
+  release: RenderedRelease,
+): readonly RunbookBlock[] {
+  const cluster = findHostlessCluster(input, release)
   return cluster ? buildHostlessSnapshotBlocks(cluster) : []
 }
 
 export function buildHostlessRestoreBlocks(
   input: PlanInput,
-  state: RenderedRelease,
+  release: RenderedRelease,
 ): readonly RunbookBlock[] {
-  const cluster = buildHostlessCluster(input, state)
+  const cluster = findHostlessCluster(input, release)
   return cluster ? buildHostlessSnapshotRestore(cluster) : []
 }
 
 /**
- * Returns the instructions to apply a new state to Standalone or a Docker cluster, and to repeat the health
- * check.
+ * Returns the instructions to apply a chart version and values to Standalone or a Docker cluster, and to
+ * repeat the health check.
  */
 export function buildHostlessApplyBlocks(
   input: PlanInput,
-  from: RenderedRelease,
-  { catalog, overrides }: RenderedRelease,
-  {
-    file = 'values.yaml',
-    laterFiles = [],
-    version = catalog.chartVersion,
-  }: Pick<AppliedChange, 'file' | 'laterFiles' | 'version'>,
+  change: ReleaseChange,
+  filesAndVersion: FilesAndVersion,
 ): readonly RunbookBlock[] {
-  const [installer, release] = [getInstallerForCommands(input), getReleaseForCommands(input)]
   const { deploymentMode } = input.runningRelease
-  const isNewVersion = from.catalog.chartVersion !== catalog.chartVersion
-  const chart = { chartVersion: version }
-  // With Standalone, `apply` only replaces the settings, so a new version needs the `upgrade` command
-  // instead.
-  const hostless = findHostlessInstaller(tools[installer.tool])
-  const isStandalone = Boolean(hostless?.saveValuesOnServerCommand)
-  const merge = mergeStandaloneValuesFiles(file, laterFiles)
-  const change = { installer, release, chart, file, overridingValuesFiles: laterFiles, isPaused: false }
+  const blocks: RunbookBlock[] = []
+  // The upgrade commands of Standalone and Docker are inferred, not tested. They are printed only if the
+  // installer is that same tool.
+  if (changesVersion(change) && deploymentMode === input.installer.tool) {
+    blocks.push(warnOfInferredUpgrade({ deploymentMode }))
+  }
   return [
-    ...(isNewVersion && deploymentMode === installer.tool ? [warnOfInferredUpgrade({ deploymentMode })] : []),
-    ...(isNewVersion && hostless && isStandalone
-      ? [
-          ...convertToolStepsToBlocks(merge.steps),
-          runbookBlock.titledCommand(
-            t`Install the new version`,
-            hostless.buildUpgradeCommand(release.name, chart, merge.file, overrides),
-          ),
-        ]
-      : convertToolStepsToBlocks(tools[installer.tool].operations.apply(change))),
+    ...blocks,
+    ...buildInstallerBlocks(input, change, filesAndVersion),
     runbookBlock.titledCommand(
       t`Check the service and its nodes`,
-      buildHealthCheck(input),
+      buildHealthCheckCommands(input),
       t`You should see the same result as before.`,
     ),
   ]
+}
+
+function changesVersion({ oldRelease, newRelease }: ReleaseChange): boolean {
+  return oldRelease.catalog.chartVersion !== newRelease.catalog.chartVersion
+}
+
+function buildInstallerBlocks(
+  input: PlanInput,
+  change: ReleaseChange,
+  filesAndVersion: FilesAndVersion,
+): readonly RunbookBlock[] {
+  const { catalog, overrides } = change.newRelease
+  const {
+    file = 'values.yaml',
+    laterFiles: overridingValuesFiles = [],
+    version = catalog.chartVersion,
+  } = filesAndVersion
+  const installer = getInstallerForCommands(input)
+  const release = getReleaseForCommands(input)
+  const chart = { chartVersion: version }
+
+  // With Standalone, `apply` only replaces the settings, so a new version needs the upgrade command instead.
+  const standaloneInstaller =
+    installer.tool === 'standalone' ? findHostlessInstaller(tools[installer.tool]) : null
+  if (standaloneInstaller && changesVersion(change)) {
+    const { steps: mergeSteps, file: mergedFile } = mergeStandaloneValuesFiles(file, overridingValuesFiles)
+    const upgradeCommand = standaloneInstaller.buildUpgradeCommand(release.name, chart, mergedFile, overrides)
+    return [
+      ...convertToolStepsToBlocks(mergeSteps),
+      runbookBlock.titledCommand(t`Install the new version`, upgradeCommand),
+    ]
+  }
+  const { operations } = tools[installer.tool]
+  return convertToolStepsToBlocks(
+    operations.apply({ installer, release, chart, file, overridingValuesFiles, isPaused: false }),
+  )
+}
+
+function buildHealthCheckCommands({ runningRelease }: PlanInput): readonly PrintedCommand[] {
+  const isDocker = runningRelease.deploymentMode === 'docker'
+  const statusCommand = isDocker ? buildDockerDriverCommand('list') : buildSystemctlCommand('is-active')
+  return [statusCommand, buildShellCommand('kubectl get', 'nodes')]
+}
+
+/** Describes the machines or containers on which a release runs; null if it runs on a host cluster. */
+function findHostlessCluster(
+  input: PlanInput,
+  { catalog, overrides }: RenderedRelease,
+): HostlessCluster | null {
+  const config = { ...input.config, release: getReleaseForCommands(input) }
+  // The machines are planned as for a new installation. Its installer has the same ID as the deployment mode.
+  const newCluster = { ...config.cluster, previous: null, tool: input.runningRelease.deploymentMode }
+  const machines = planMachines({ ...config, cluster: newCluster, overrides })
+  return machines ? { config, catalog, machines } : null
 }

@@ -1,0 +1,197 @@
+import { t } from '../../../i18n/index.ts'
+import { describeRestartAfterOrphaning } from '../../cluster/changes/rows.ts'
+import { type StepName, stepNames } from '../../cluster/changes/steps.ts'
+import { getInstallerOperations } from '../../exchange/installers/tools.ts'
+import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
+import type { AppliedChange } from '../runbook/installers.ts'
+import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
+import { effectStepWriters, type UpgradeContext } from './effect-steps.ts'
+import { commandTakesValuesFile } from './files.ts'
+import {
+  listRequiredStepNames,
+  findRunbookContextOfState,
+  type PlanInput,
+  type PlannedUpgrade,
+  type PlanStep,
+  getInstallerForCommands,
+} from './input.ts'
+import { buildEditFilesSteps } from './patch-steps.ts'
+import { warnOfPointOfNoReturn, buildRollbackBlocks } from './recovery-steps.ts'
+import { findChangedVersions } from './upgrades.ts'
+import { buildHostlessApplyBlocks } from './without-host.ts'
+
+// Orders the steps that carry out one upgrade of a plan. The main step applies the new chart and values. The
+// effects of the upgrade, such as a changed immutable field, decide which manual steps come before and after
+// it.
+
+/**
+ * Shell variables that replace the versions and the file in commands, so that several upgrades can share
+ * them.
+ */
+export type CommandVariables = Pick<AppliedChange, 'version' | 'kubernetes' | 'file'>
+
+/** Writes the commands of an upgrade. Without variables, they have the real version and file. */
+export type UpgradeCommandBuilder = (variables: CommandVariables) => readonly RunbookBlock[]
+
+export interface ChangeStep extends PlanStep {
+  /** Only the main step has this. */
+  readonly buildCommands?: UpgradeCommandBuilder
+}
+
+/**
+ * After these manual steps, the cluster differs from Git, so a GitOps tool must be paused before the first of
+ * them.
+ */
+const stepsThatDepartFromGit: ReadonlySet<StepName> = new Set([
+  'move-data-first',
+  'retain-claims',
+  'expand-claims',
+  'orphan-statefulset',
+  'orphan-service',
+  'stop-first',
+])
+
+/**
+ * The new files must be ready before any of these steps. After the manual ones, something is stopped or
+ * missing until the main step.
+ */
+const stepsThatNeedNewFiles: ReadonlySet<StepName> = new Set([
+  'move-data-first',
+  'orphan-statefulset',
+  'orphan-service',
+  'stop-first',
+  'upgrade',
+])
+
+const mainStepName = 'upgrade'
+
+/** Returns the main step of an upgrade with the steps around it, in order. */
+export function buildChangeSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
+  const hasHostCluster = !input.runningRelease.deploymentMode
+  return hasHostCluster ? buildStepsOnHost(input, upgrade) : buildHostlessSteps(input, upgrade)
+}
+
+/** Standalone and the Docker driver have no manual steps. */
+function buildHostlessSteps(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
+  const change = { oldRelease: upgrade.from, newRelease: upgrade.to }
+  const files = { file: upgrade.file, laterFiles: listSecretValuesFiles(input, upgrade) }
+  const buildCommands: UpgradeCommandBuilder = (variables) =>
+    buildHostlessApplyBlocks(input, change, { ...files, ...variables })
+  const mainStep = {
+    id: mainStepName,
+    title: t`Apply the new values`,
+    blocks: buildCommands({}),
+    buildCommands,
+  }
+  return [...buildPatchStepsWithWarning(input, upgrade), mainStep]
+}
+
+function buildStepsOnHost(input: PlanInput, upgrade: PlannedUpgrade): readonly ChangeStep[] {
+  const contextWithoutPause = buildUpgradeContext(input, upgrade)
+  if (!contextWithoutPause) return []
+  const orderedStepNames = listStepNamesInOrder(upgrade)
+  const firstManualChange = orderedStepNames.find((name) => stepsThatDepartFromGit.has(name))
+  const firstStepWithNewFiles = orderedStepNames.find((name) => stepsThatNeedNewFiles.has(name))
+  const pauseSteps = firstManualChange ? buildGitOpsPauseSteps(contextWithoutPause) : []
+  const context = { ...contextWithoutPause, isPaused: pauseSteps.length > 0 }
+
+  const steps: ChangeStep[] = []
+  for (const name of orderedStepNames) {
+    const introduction: RunbookBlock[] = []
+    if (name === firstManualChange) {
+      steps.push(...pauseSteps)
+      introduction.push(...buildRestartHint(upgrade))
+    }
+    if (name === firstStepWithNewFiles) {
+      steps.push(...buildPatchStepsWithWarning(input, upgrade))
+      if (name !== mainStepName) introduction.push(...buildPrepareFilesWarning(input))
+    }
+    const step = buildNamedStep(input, name, context)
+    if (step) steps.push({ ...step, blocks: [...introduction, ...step.blocks] })
+  }
+  return steps
+}
+
+function listStepNamesInOrder(upgrade: PlannedUpgrade): readonly StepName[] {
+  const requiredStepNames = listRequiredStepNames(upgrade)
+  // The step for a maintenance window is left out, because the plan has one for all upgrades.
+  return stepNames.filter(
+    (name) => name === mainStepName || (requiredStepNames.has(name) && name !== 'choose-the-time'),
+  )
+}
+
+/** Collects what the writers of the steps must know; null if the control plane does not run in pods. */
+function buildUpgradeContext(
+  input: PlanInput,
+  upgrade: PlannedUpgrade,
+): Omit<UpgradeContext, 'isPaused'> | null {
+  const { from, to, effects, file, undoMethod } = upgrade
+  const oldInstallation = findRunbookContextOfState(input, from)
+  const newInstallation = findRunbookContextOfState(input, to)
+  if (!oldInstallation || !newInstallation) return null
+  const hasOwnRollback =
+    undoMethod.kind === 'roll-back' && listRequiredStepNames(upgrade).has('finish-or-roll-back')
+  return {
+    before: oldInstallation,
+    after: newInstallation,
+    effects,
+    installer: getInstallerForCommands(input),
+    file,
+    laterFiles: listSecretValuesFiles(input, upgrade),
+    ...findChangedVersions(from, to),
+    rollback: hasOwnRollback ? buildRollbackBlocks(input, [upgrade]) : [],
+    obsolete: findObsoleteObjects(oldInstallation.view.manifests, newInstallation.view.manifests),
+  }
+}
+
+/** The file with the secret values belongs only to the user's file with the new values. */
+function listSecretValuesFiles({ files }: PlanInput, upgrade: PlannedUpgrade): readonly string[] {
+  if (files?.secretValuesFile === undefined || upgrade.file !== files.newStateFile) return []
+  return [files.secretValuesFile]
+}
+
+/** Returns null for a step that another part of the plan writes, such as a backup. */
+function buildNamedStep(input: PlanInput, name: StepName, context: UpgradeContext): ChangeStep | null {
+  const writer = effectStepWriters[name]
+  if (!writer) return null
+  if (name !== mainStepName) return { id: name, title: writer.title(context), blocks: writer.blocks(context) }
+  const buildCommands: UpgradeCommandBuilder = (variables) => writer.blocks({ ...context, ...variables })
+  const title = input.patchesByUpgradeId ? t`Apply the change` : writer.title(context)
+  return { id: name, title, blocks: buildCommands({}), buildCommands }
+}
+
+/** Returns nothing if the installer needs no pause, or is paused already. */
+function buildGitOpsPauseSteps({
+  before,
+  installer,
+}: Pick<UpgradeContext, 'before' | 'installer'>): readonly PlanStep[] {
+  const { pauseAndResume } = getInstallerOperations(installer)
+  if (before.isGitOpsPaused || !pauseAndResume) return []
+  const { text, commands, note } = pauseAndResume.pause(installer)
+  return [{ id: 'pause', title: text, blocks: [runbookBlock.titledCommand(text, commands, note)] }]
+}
+
+function buildRestartHint({ effects }: PlannedUpgrade): readonly RunbookBlock[] {
+  const text = describeRestartAfterOrphaning(effects)
+  return text === null ? [] : [runbookBlock.text(text)]
+}
+
+/**
+ * Returns the step that applies a Git patch to the user's files, if any. It starts with the warning of a
+ * point of no return, because a GitOps tool may upgrade as soon as the files are committed.
+ */
+function buildPatchStepsWithWarning(input: PlanInput, upgrade: PlannedUpgrade): readonly PlanStep[] {
+  return buildEditFilesSteps(input, upgrade).map((step) => ({
+    ...step,
+    blocks: [...warnOfPointOfNoReturn(upgrade), ...step.blocks],
+  }))
+}
+
+function buildPrepareFilesWarning(input: PlanInput): readonly RunbookBlock[] {
+  const areFilesReady =
+    input.patchesByUpgradeId !== undefined ||
+    input.files?.newStateFile !== undefined ||
+    commandTakesValuesFile(input)
+  if (areFilesReady) return []
+  return [runbookBlock.warning(t`Have the changed files ready first: the upgrade must follow at once.`)]
+}

@@ -1,0 +1,198 @@
+import { t } from '../../../i18n/index.ts'
+import { getInstallerOperations } from '../../exchange/installers/tools.ts'
+import { findObsoleteObjects } from '../../exchange/installers/shared/obsolete-objects.ts'
+import type { JsonObject } from '../../text/json.ts'
+import { requiredShellVariable, type ShellWord } from '../../text/shell/command.ts'
+import { declarePlaceholderVariable } from '../../text/shell/compose.ts'
+import { buildVersionCheckBlocks } from '../runbook/deployed-version.ts'
+import { buildInstallerApplyBlocks, buildRolloutWaits } from '../runbook/installers.ts'
+import { type RunbookBlock, runbookBlock } from '../runbook/write.ts'
+import { buildCliSwitchBlocks, dependsOnCliVersion } from './cli-version.ts'
+import { getRunningStateFile, commandTakesValuesFile } from './files.ts'
+import {
+  findRunbookContextOfState,
+  type PlanInput,
+  type PlannedUpgrade,
+  getInstallerForCommands,
+  renderStateForCommands,
+} from './input.ts'
+import { findChangedVersions } from './upgrades.ts'
+import { buildHostlessApplyBlocks } from './without-host.ts'
+import { summariseEffect } from '../../cluster/changes/effect.ts'
+
+// Writes the instructions to return to the chart version and values that ran before a failed upgrade.
+// Rollback and restore both need them. A plan cannot know which of its upgrades will fail, so the commands
+// use the shell variables VERSION and VALUES where the upgrades differ.
+
+/** How the user undoes the change in their own files. */
+export interface FileUndoInstructions {
+  /** A sentence, such as "Revert the commit of the upgrade". */
+  readonly undoSentence: string
+  /**
+   * If the plan has edited the files with Git patches, the commands that reverse them. They replace the
+   * sentence.
+   */
+  readonly reversePatchBlocks: readonly RunbookBlock[] | null
+}
+
+interface ReturnOptions extends FileUndoInstructions {
+  /** Later commands need the vCluster CLI of the older version. */
+  readonly needsOlderCli?: boolean
+}
+
+/**
+ * Returns the instructions to apply the chart and values from before one of these upgrades, with the same
+ * installer as the upgrade itself.
+ */
+export function buildApplyPreviousBlocks(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+  { undoSentence, reversePatchBlocks, needsOlderCli = false }: ReturnOptions,
+): readonly RunbookBlock[] {
+  const [firstUpgrade] = upgrades
+  if (!firstUpgrade) return []
+  const usesValuesVariable = commandTakesValuesFile(input) && !input.patchesByUpgradeId
+  const file = usesValuesVariable ? requiredShellVariable('VALUES') : getRunningStateFile(input)
+  const commandBlocks = buildInstallerCommands(input, { upgrades, firstUpgrade, file })
+
+  const mustUndoByHand = !usesValuesVariable && !reversePatchBlocks
+  const versionsSentence = describePreviousVersions(upgrades)
+  const blocks = [
+    ...(reversePatchBlocks ?? []),
+    runbookBlock.introduction(mustUndoByHand ? `${undoSentence} ${versionsSentence}` : versionsSentence),
+  ]
+  if (hasSeveralPreviousVersions(upgrades)) blocks.push(buildVersionVariableBlock())
+  if (usesValuesVariable) blocks.push(buildValuesVariableBlock())
+  if (needsOlderCli || dependsOnCliVersion(commandBlocks)) {
+    blocks.push(...buildCliSwitchBlocks(firstUpgrade.from, findVersionVariable(upgrades)))
+  }
+  return [...blocks, ...commandBlocks]
+}
+
+/** Writes the commands for the first upgrade. With the shell variables, they serve the others too. */
+function buildInstallerCommands(
+  input: PlanInput,
+  {
+    upgrades,
+    firstUpgrade,
+    file,
+  }: { upgrades: readonly PlannedUpgrade[]; firstUpgrade: PlannedUpgrade; file: ShellWord },
+): readonly RunbookBlock[] {
+  const { from: previousRelease, to: failedRelease } = firstUpgrade
+  const version = findVersionVariable(upgrades)
+  const hostInstallation = findRunbookContextOfState(input, previousRelease)
+  if (!hostInstallation) {
+    const changeBack = { oldRelease: failedRelease, newRelease: previousRelease }
+    return buildHostlessApplyBlocks(input, changeBack, { file, version })
+  }
+  // Only an installer that leaves objects behind when they are no longer rendered (Argo CD) needs their list.
+  const needsPruning = getInstallerOperations(input.installer).prune !== undefined
+  return buildInstallerApplyBlocks({
+    after: hostInstallation,
+    installer: getInstallerForCommands(input),
+    isPaused: false,
+    file,
+    version,
+    obsolete: needsPruning ? upgrades.flatMap((upgrade) => listAddedObjects(input, upgrade)) : undefined,
+  })
+}
+
+/** Lists the objects that an upgrade adds, which become obsolete when it is undone. */
+function listAddedObjects(input: PlanInput, { from, to }: PlannedUpgrade): readonly JsonObject[] {
+  return findObsoleteObjects(
+    renderStateForCommands(input, to).manifests,
+    renderStateForCommands(input, from).manifests,
+  )
+}
+
+/**
+ * Returns commands that prove that the chart from before one of these upgrades is deployed again. They read
+ * the version from an object in the host cluster, so there are none for Standalone and Docker.
+ * @param shouldWaitForPods false before a restore, because the pods may not start on the newer data
+ */
+export function buildPreviousVersionCheck(
+  input: PlanInput,
+  upgrades: readonly PlannedUpgrade[],
+  { shouldWaitForPods }: { readonly shouldWaitForPods: boolean },
+): readonly RunbookBlock[] {
+  const lastUpgrade = upgrades.at(-1)
+  if (!lastUpgrade) return []
+  const { from: previousRelease, to: failedRelease } = lastUpgrade
+  const hostInstallation = findRunbookContextOfState(input, previousRelease)
+  if (!hostInstallation) return []
+  const waitCommands = shouldWaitForPods ? buildRolloutWaits(hostInstallation) : []
+  const mayReturnToUnknownChart = upgrades.some((upgrade) => startsFromLegacyChart(input, upgrade))
+  if (mayReturnToUnknownChart) return [runbookBlock.titledCommand(t`Wait for the pods`, waitCommands)]
+
+  const evidence = upgrades.length === 1 ? findChangedVersions(failedRelease, previousRelease) : {}
+  const changesOnlyValues = evidence.keepsVersions !== undefined
+  const expectedResult = changesOnlyValues
+    ? t`The version is the same with both values, so also make sure that the previous ones were deployed without an error.`
+    : t`You should see the previous version, and no error. Otherwise, stop.`
+  const expectedVersions = {
+    after: hostInstallation,
+    installer: getInstallerForCommands(input),
+    version: findVersionVariable(upgrades),
+    ...evidence,
+  }
+  return buildVersionCheckBlocks(expectedVersions, waitCommands, expectedResult)
+}
+
+/**
+ * A chart before 0.20 cannot be rendered, so `input.runningRelease` holds its values converted for a later
+ * chart. The upgrade that leads there is the one that leaves the legacy chart.
+ */
+function startsFromLegacyChart(input: PlanInput, upgrade: PlannedUpgrade): boolean {
+  return input.hasLegacyValuesFormat === true && upgrade.to === input.runningRelease
+}
+
+export function hasSeveralPreviousVersions(upgrades: readonly PlannedUpgrade[]): boolean {
+  return new Set(upgrades.map(({ from }) => from.catalog.chartVersion)).size > 1
+}
+
+/** Returns undefined if there is only one version to return to, which the commands then name. */
+function findVersionVariable(upgrades: readonly PlannedUpgrade[]): ShellWord | undefined {
+  return hasSeveralPreviousVersions(upgrades) ? requiredShellVariable('VERSION') : undefined
+}
+
+/** Returns a sentence such as "The chart was 0.30.4 before 0.31, 0.31.2 before 0.32." */
+export function describePreviousVersions(upgrades: readonly PlannedUpgrade[]): string {
+  const versions = hasSeveralPreviousVersions(upgrades)
+    ? upgrades
+        .map(({ targetVersionLabel, from }) => t`${from.catalog.chartVersion} before ${targetVersionLabel}`)
+        .join(', ')
+    : (upgrades[0]?.from.catalog.chartVersion ?? '')
+  return t`The chart was ${versions}.`
+}
+
+export function buildVersionVariableBlock(): RunbookBlock {
+  return runbookBlock.command(
+    declarePlaceholderVariable('VERSION', 'CHART'),
+    t`Replace CHART with that version.`,
+  )
+}
+
+export function buildValuesVariableBlock(): RunbookBlock {
+  return runbookBlock.command(
+    declarePlaceholderVariable('VALUES', 'FILE'),
+    t`Replace FILE with the values that ran then. Each backup has saved them.`,
+  )
+}
+
+/**
+ * Says in a few sentences what undoing these upgrades does to the virtual cluster; empty if nothing is worth
+ * a mention.
+ */
+export function summariseUndoEffects(upgrades: readonly PlannedUpgrade[]): string {
+  const effects = upgrades.flatMap(({ undoMethod }) => undoMethod.effects)
+  const sentences = new Set(effects.map(({ name }) => summariseEffect(name)))
+  return [...sentences].join(' ')
+}
+
+/**
+ * Names the targets of upgrades, such as "0.31, the new values". An upgrade that changes only values has no
+ * version label.
+ */
+export function formatUpgradeTargets(upgrades: readonly PlannedUpgrade[]): string {
+  return upgrades.map(({ targetVersionLabel }) => targetVersionLabel || t`the new values`).join(', ')
+}
