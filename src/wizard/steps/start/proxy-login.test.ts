@@ -32,7 +32,9 @@ function environmentOf(config: Config): Record<string, string> {
   return read.list(container ?? null, ['env']).reduce<Record<string, string>>((known, variable) => {
     const from = ['name', 'key'].map((part) => read.string(variable, ['valueFrom', 'secretKeyRef', part]))
     const pieces = splitVariableReferences(read.string(variable, ['value']))
-    const value = secrets[from.join('/')] ?? pieces.map(({ name = '', text }) => known[name] ?? text).join('')
+    const value =
+      secrets[from.join('/')] ??
+      pieces.map(({ referencedName = '', literalText }) => known[referencedName] ?? literalText).join('')
     return { ...known, [read.string(variable, ['name'])]: value }
   }, {})
 }

@@ -5,7 +5,7 @@ import { findDuplicateIndexes } from '../../../text/values/group-by.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { listRenderedObjects } from './rendered-objects.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules report objects that already exist when Helm tries to create them. That can happen to service
@@ -17,57 +17,6 @@ const serviceAccountPaths = ['serviceAccount', 'workloadServiceAccount'].map((ke
 )
 const hostManifestPaths = [paths.hostManifests, paths.hostManifestsTemplate]
 
-const readName = (object: JsonObject): string => read.string(object, ['metadata', 'name'])
-const buildObjectId = (object: JsonObject, { release }: RuleContext): string =>
-  [
-    read.string(object, ['apiVersion']),
-    read.string(object, ['kind']),
-    read.string(object, ['metadata', 'namespace']) || release.namespace,
-    readName(object),
-  ].join(' ')
-
-/**
- * Returns the paths of the settings that create an object: the service account with its name, or else the
- * host manifests.
- */
-function findOriginPaths({ values }: RuleContext, object: JsonObject): readonly Path[] {
-  const accountNamePaths = serviceAccountPaths
-    .filter((path) => read.switchAsString(values, [...path, 'enabled']) !== 'false')
-    .map((path) => [...path, 'name'])
-    .filter((path) => object['kind'] === 'ServiceAccount' && read.string(values, path) === readName(object))
-  return accountNamePaths.length > 0
-    ? accountNamePaths
-    : hostManifestPaths.filter((path) => read.string(values, path) !== '')
-}
-
-/**
- * Returns the rendered objects, but only if a setting lets the user choose names. Otherwise no name can
- * clash.
- */
-function listObjectsToCheck(context: RuleContext): readonly JsonObject[] {
-  const namingPaths = [...serviceAccountPaths.map((path) => [...path, 'name']), ...hostManifestPaths]
-  const hasCustomNames = namingPaths.some((path) => read.string(context.values, path) !== '')
-  return hasCustomNames ? listRenderedObjects(context) : []
-}
-
-/** Checks whether Kubernetes creates this object in every namespace. */
-const isBuiltIn = (object: JsonObject): boolean =>
-  ['ServiceAccount default', 'ConfigMap kube-root-ca.crt'].includes(
-    `${read.string(object, ['kind'])} ${readName(object)}`,
-  )
-
-const serviceAccountExample = (...names: readonly string[]): RuleExample => {
-  const [serviceAccount = {}, workloadServiceAccount = {}] = names.map((name) => ({ name }))
-  return ruleExample.controlPlane({ advanced: { serviceAccount, workloadServiceAccount } })
-}
-const hostManifestExample = (kind: string, name: string): RuleExample => ({
-  overrides: {
-    experimental: {
-      deploy: { host: { manifests: `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n` } },
-    },
-  },
-})
-
 export const existingObjectRules: readonly Rule[] = [
   {
     id: 'object-exists',
@@ -75,36 +24,22 @@ export const existingObjectRules: readonly Rule[] = [
     title: 'Object already exists',
     why: 'Kubernetes creates it in every namespace, and Helm does not adopt objects that it did not create. The installation can succeed only if Helm creates the namespace at the same time.',
     docs: ['helm/helm pkg/action/validate.go@v4.2.0'],
-    check: (context) =>
-      listObjectsToCheck(context)
-        .filter(isBuiltIn)
-        .flatMap((object) =>
-          findOriginPaths(context, object).map((path) => {
-            const isAccount = path.at(-1) === 'name'
-            return {
-              paths: [path],
-              message: t`Every namespace already has a ${read.string(object, ['kind'])} called "${readName(object)}", so the installation fails.`,
-              ...(isAccount && {
-                fix: fix.toConfirm(t`Use the name of the chart`, editValue.unset(path)),
-                alternatives: [
-                  fix.toConfirm(
-                    t`Use the existing account`,
-                    editValue.set([...path.slice(0, -1), 'enabled'], false),
-                  ),
-                ],
-              }),
-            }
-          }),
-        ),
+    check: checkBuiltInObjects,
     examples: {
       bad: [
-        serviceAccountExample('default'),
-        serviceAccountExample('vcluster', 'default'),
+        serviceAccountExample({ controlPlaneAccount: { name: 'default' } }),
+        serviceAccountExample({
+          controlPlaneAccount: { name: 'vcluster' },
+          workloadAccount: { name: 'default' },
+        }),
         hostManifestExample('ConfigMap', 'kube-root-ca.crt'),
       ],
       good: [
         {},
-        serviceAccountExample('vcluster', 'workloads'),
+        serviceAccountExample({
+          controlPlaneAccount: { name: 'vcluster' },
+          workloadAccount: { name: 'workloads' },
+        }),
         hostManifestExample('ConfigMap', 'default'),
         ruleExample.controlPlane({ advanced: { serviceAccount: { enabled: false, name: 'default' } } }),
       ],
@@ -116,24 +51,123 @@ export const existingObjectRules: readonly Rule[] = [
     title: 'Two objects have the same name',
     why: 'Helm 3 stops at the second one, because it already exists. Helm 4 installs both as one object, which has the settings of the second.',
     docs: ['https://kubernetes.io/docs/concepts/overview/working-with-objects/names/'],
-    check(context) {
-      const objects = listObjectsToCheck(context)
-      // The key null leaves out the objects without a name.
-      const repeatedIndexes = findDuplicateIndexes(objects, (object) =>
-        readName(object) === '' ? null : buildObjectId(object, context),
-      )
-      return objects
-        .filter((_, index) => repeatedIndexes.has(index))
-        .flatMap((object) => {
-          const originPaths = findOriginPaths(context, object)
-          if (originPaths.length === 0) return []
-          const message = t`There are two objects of kind ${read.string(object, ['kind'])} called "${readName(object)}".`
-          return [{ paths: originPaths.toReversed(), message }]
-        })
-    },
+    check: checkDuplicateObjects,
     examples: {
-      bad: [serviceAccountExample('same', 'same'), hostManifestExample('Secret', 'vc-config-my-vcluster')],
-      good: [{}, serviceAccountExample('one', 'two'), hostManifestExample('Secret', 'extra')],
+      bad: [
+        serviceAccountExample({ controlPlaneAccount: { name: 'same' }, workloadAccount: { name: 'same' } }),
+        hostManifestExample('Secret', 'vc-config-my-vcluster'),
+      ],
+      good: [
+        {},
+        serviceAccountExample({ controlPlaneAccount: { name: 'one' }, workloadAccount: { name: 'two' } }),
+        hostManifestExample('Secret', 'extra'),
+      ],
     },
   },
 ]
+
+function checkBuiltInObjects(context: RuleContext): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const object of listObjectsToCheck(context).filter(existsInEveryNamespace)) {
+    const message = t`Every namespace already has a ${readKind(object)} called "${readName(object)}", so the installation fails.`
+    const accountPaths = findServiceAccountPaths(context.values, object)
+    if (accountPaths.length > 0) {
+      findings.push(...accountPaths.map((accountPath) => reportServiceAccount(accountPath, message)))
+    } else {
+      findings.push(...listUsedManifestPaths(context.values).map((path) => ({ paths: [path], message })))
+    }
+  }
+  return findings
+}
+
+function reportServiceAccount(accountPath: Path, message: string): RawFinding {
+  const namePath = [...accountPath, 'name']
+  const stopCreatingAccount = editValue.set([...accountPath, 'enabled'], false)
+  return {
+    paths: [namePath],
+    message,
+    fix: fix.toConfirm(t`Use the name of the chart`, editValue.unset(namePath)),
+    alternatives: [fix.toConfirm(t`Use the existing account`, stopCreatingAccount)],
+  }
+}
+
+function checkDuplicateObjects(context: RuleContext): readonly RawFinding[] {
+  const namedObjects = listObjectsToCheck(context).filter((object) => readName(object) !== '')
+  const duplicateIndexes = findDuplicateIndexes(namedObjects, (object) => buildObjectId(object, context))
+  const duplicates = namedObjects.filter((_, index) => duplicateIndexes.has(index))
+  const findings: RawFinding[] = []
+  for (const object of duplicates) {
+    const originPaths = findOriginPaths(context.values, object)
+    if (originPaths.length === 0) continue
+    findings.push({
+      // The first path of a finding is its main one. Of two settings that clash, we blame the later.
+      paths: originPaths.toReversed(),
+      message: t`There are two objects of kind ${readKind(object)} called "${readName(object)}".`,
+    })
+  }
+  return findings
+}
+
+/** Returns the rendered objects, but only if the user has chosen a name. Otherwise no name can clash. */
+function listObjectsToCheck(context: RuleContext): readonly JsonObject[] {
+  const { values } = context
+  const hasAccountName = serviceAccountPaths.some((path) => read.string(values, [...path, 'name']) !== '')
+  const hasHostManifests = listUsedManifestPaths(values).length > 0
+  return hasAccountName || hasHostManifests ? listRenderedObjects(context) : []
+}
+
+/**
+ * Returns the paths of the settings that name an object: those of service accounts, or else the host
+ * manifests.
+ */
+function findOriginPaths(values: JsonObject, object: JsonObject): readonly Path[] {
+  const accountPaths = findServiceAccountPaths(values, object)
+  if (accountPaths.length === 0) return listUsedManifestPaths(values)
+  return accountPaths.map((accountPath) => [...accountPath, 'name'])
+}
+
+/** Finds the sections of the values that create this object as a service account. */
+function findServiceAccountPaths(values: JsonObject, object: JsonObject): readonly Path[] {
+  if (readKind(object) !== 'ServiceAccount') return []
+  return serviceAccountPaths.filter((accountPath) => {
+    const isEnabled = read.switchAsString(values, [...accountPath, 'enabled']) !== 'false'
+    return isEnabled && read.string(values, [...accountPath, 'name']) === readName(object)
+  })
+}
+
+function listUsedManifestPaths(values: JsonObject): readonly Path[] {
+  return hostManifestPaths.filter((path) => read.string(values, path) !== '')
+}
+
+function existsInEveryNamespace(object: JsonObject): boolean {
+  const kindAndName = `${readKind(object)} ${readName(object)}`
+  return kindAndName === 'ServiceAccount default' || kindAndName === 'ConfigMap kube-root-ca.crt'
+}
+
+function buildObjectId(object: JsonObject, { release }: RuleContext): string {
+  const namespace = read.string(object, ['metadata', 'namespace']) || release.namespace
+  return [read.string(object, ['apiVersion']), readKind(object), namespace, readName(object)].join(' ')
+}
+
+function readKind(object: JsonObject): string {
+  return read.string(object, ['kind'])
+}
+
+function readName(object: JsonObject): string {
+  return read.string(object, ['metadata', 'name'])
+}
+
+function serviceAccountExample(accounts: {
+  controlPlaneAccount: JsonObject
+  workloadAccount?: JsonObject
+}): RuleExample {
+  const { controlPlaneAccount, workloadAccount = {} } = accounts
+  return ruleExample.controlPlane({
+    advanced: { serviceAccount: controlPlaneAccount, workloadServiceAccount: workloadAccount },
+  })
+}
+
+function hostManifestExample(kind: string, name: string): RuleExample {
+  const manifests = `apiVersion: v1\nkind: ${kind}\nmetadata:\n  name: ${name}\n`
+  return { overrides: { experimental: { deploy: { host: { manifests } } } } }
+}

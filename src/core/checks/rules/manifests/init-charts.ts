@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { isObject, type Json, type JsonObject, type Path } from '../../../text/json.ts'
+import { isObject, type JsonObject, type Path } from '../../../text/json.ts'
 import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import {
   buildInitManifestExample,
@@ -9,7 +9,7 @@ import {
   parseYamlWithPlaceholders,
 } from './parse-init-manifests.ts'
 import { isSyncedFromHost } from '../workloads/host-sync.ts'
-import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { skipWithPrivateNodes } from '../workloads/synced-only.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
@@ -18,65 +18,56 @@ import { formatValueForMessage } from '../../engine/wording.ts'
 // startup. These rules check them, and report classes that such charts or manifests create and vCluster then
 // deletes.
 
-const helmSource = 'loft-sh/vcluster pkg/helm/helm.go@v0.36.1'
-
 /** One entry of `experimental.deploy.vcluster.helm`. */
 interface InitChart {
-  readonly entry: Json
+  readonly isMap: boolean
   readonly name: string
   readonly repo: string
-  readonly readValues: () => EmbeddedYaml
+  /** Whether the entry contains the packed chart itself, so that it needs no repository. */
+  readonly hasBundle: boolean
+  /** Parses the YAML text that the entry passes to its chart as `values`. */
+  readonly parseValuesText: () => EmbeddedYaml
   /** Returns the full path of a key of this entry, such as `chart.repo`. */
   readonly buildPath: (key: string) => Path
 }
 
+/** A kind of class that vCluster can sync from the host cluster. */
+interface SyncedClassKind {
+  readonly kind: string
+  /** The key of these classes, both under `sync.fromHost` and in the facts about the host cluster. */
+  readonly resource: 'storageClasses' | 'ingressClasses' | 'priorityClasses' | 'runtimeClasses'
+}
+
+const syncedClassKinds: readonly SyncedClassKind[] = [
+  { resource: 'storageClasses', kind: 'StorageClass' },
+  { resource: 'ingressClasses', kind: 'IngressClass' },
+  { resource: 'priorityClasses', kind: 'PriorityClass' },
+  { resource: 'runtimeClasses', kind: 'RuntimeClass' },
+]
+
+/** These charts create an IngressClass, unless this setting of theirs turns it off. */
+const ingressClassSwitchByChart = new Map([
+  ['ingress-nginx', 'controller.ingressClassResource.enabled'],
+  ['traefik', 'ingressClass.enabled'],
+])
+
 /**
- * Aliases can make short values expensive, or repeat long ones, so only this many different texts are read.
+ * Limits the time for parsing. With YAML aliases (`*name`), even a short file can hold many expensive texts.
  */
-const maxParsedValueTexts = 50
+const maxParsedTextCount = 50
 
-function listInitCharts(values: JsonObject): readonly InitChart[] {
-  const parsedTexts = new Map<string, EmbeddedYaml>()
-  const readOnce = (text: string): EmbeddedYaml => {
-    if (!parsedTexts.has(text) && parsedTexts.size < maxParsedValueTexts)
-      parsedTexts.set(text, parseYamlWithPlaceholders(text))
-    return parsedTexts.get(text) ?? {}
-  }
-  return read.list(values, initManifestPaths.helm).map((entry, index) => ({
-    entry,
-    name: read.string(entry, ['chart', 'name']),
-    repo: read.string(entry, ['chart', 'repo']),
-    readValues: () => readOnce(read.string(entry, ['values'])),
-    buildPath: (key) => [...initManifestPaths.helm, String(index), ...splitDottedPath(key)],
-  }))
-}
+/** Splits `oci://ghcr.io/team/podinfo` into `oci://ghcr.io/team` and `podinfo`. */
+const ociChartUrlPattern = /^(?<repo>oci:\/\/.+)\/(?<name>[\w.-]+)$/
+/** Matches an OCI address that has a path after its host, such as `oci://ghcr.io/team`. */
+const ociUrlWithPathPattern = /^oci:\/\/[^/]+\//
 
-const initChartExample = (chart: JsonObject, otherFields: JsonObject = {}) =>
-  buildInitManifestExample({ helm: [{ chart, ...otherFields }] })
+const helmSource = 'loft-sh/vcluster pkg/helm/helm.go@v0.36.1'
+
+// The examples of the rules use these settings.
 const podinfo = { name: 'podinfo', repo: 'oci://ghcr.io/stefanprodan/charts' }
-
-function checkChartSource({ entry, name, repo, buildPath }: InitChart): readonly RawFinding[] {
-  if (!isObject(entry) || repo !== '' || read.string(entry, ['bundle']) !== '') return []
-  const paths = [buildPath('chart.repo'), buildPath('bundle')]
-  const message = t`This chart has neither chart.repo nor bundle, so it cannot be installed.`
-  // If the name is a whole URL such as `oci://ghcr.io/team/podinfo`, the fix splits it before the last part.
-  const [, registry, chart] = /^(oci:\/\/.+)\/([\w.-]+)$/.exec(name) ?? []
-  if (!registry || !chart) return [{ paths, message }]
-  const edits = [
-    editValue.set(buildPath('chart.repo'), registry),
-    editValue.set(buildPath('chart.name'), chart),
-  ]
-  return [{ paths, message, fix: fix.toConfirm(t`Split the name into repo and name`, ...edits) }]
-}
-
-function checkChartValues({ readValues, buildPath }: InitChart): readonly RawFinding[] {
-  const { value = null, errorLine } = readValues()
-  if (errorLine === undefined && (value === null || isObject(value))) return []
-  const message =
-    errorLine === undefined
-      ? t`The values of this chart are not a YAML map.`
-      : t`Line ${errorLine} of this text is not valid YAML.`
-  return [{ paths: [buildPath('values')], message }]
+const traefik = { chart: { name: 'traefik', repo: 'https://traefik.github.io/charts' } }
+const storageClassManifests = {
+  manifests: 'apiVersion: storage.k8s.io/v1\nkind: StorageClass\nmetadata:\n  name: own\n',
 }
 
 const chartCannotInstallRule: Rule = {
@@ -102,38 +93,14 @@ const chartCannotInstallRule: Rule = {
   },
 }
 
-/** Finds the charts whose repository, such as `oci://ghcr.io/team/podinfo`, already ends in their name. */
-const findChartsWithNameInRepo = ({ values }: RuleContext): readonly InitChart[] =>
-  listInitCharts(values).filter(
-    ({ entry, name, repo }) =>
-      name !== '' &&
-      /^oci:\/\/[^/]+\//.test(repo) &&
-      repo.endsWith(`/${name}`) &&
-      !read.string(entry, ['bundle']),
-  )
-
-/** Counts the parts after the host: 2 for `oci://ghcr.io/team/podinfo`. */
-const countPathParts = (repo: string): number => repo.slice('oci://'.length).split('/').length - 1
-
 const repoRepeatsNameRule: Rule = {
   id: 'chart-repo-repeats-name',
   alsoInDeploymentModes: ['standalone', 'docker'],
-  // The first part of the path is often an organization with a chart of its own name:
-  // oci://public.ecr.aws/karpenter.
-  severity: (context) =>
-    findChartsWithNameInRepo(context).some(({ repo }) => countPathParts(repo) > 1) ? 'warning' : 'info',
+  severity: rateRepeatedNames,
   title: 'The repository URL includes the chart name',
   why: 'For oci://, the control plane appends the name to the repository. If the chart is not there, neither it nor any later chart is installed.',
   docs: [helmSource],
-  check: (context) =>
-    findChartsWithNameInRepo(context).map(({ name, repo, buildPath }) => ({
-      paths: [buildPath('chart.repo'), buildPath('chart.name')],
-      message: t`The control plane will pull …/${formatValueForMessage(name)}/${formatValueForMessage(name)}, which usually does not exist.`,
-      fix: fix.toConfirm(
-        t`Remove the name from the repository`,
-        editValue.set(buildPath('chart.repo'), repo.slice(0, -name.length - 1)),
-      ),
-    })),
+  check: (context) => findChartsWithNameInRepo(context).map(reportRepeatedName),
   examples: {
     bad: [
       initChartExample({ ...podinfo, repo: `${podinfo.repo}/podinfo` }),
@@ -147,35 +114,6 @@ const repoRepeatsNameRule: Rule = {
   },
 }
 
-const buildManifest = (apiVersion: string, kind: string): string =>
-  `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n`
-
-const classKinds = [
-  ['storageClasses', 'StorageClass'],
-  ['ingressClasses', 'IngressClass'],
-  ['priorityClasses', 'PriorityClass'],
-  ['runtimeClasses', 'RuntimeClass'],
-] as const
-
-/** Charts that create an IngressClass, and their setting for it. */
-const ingressCharts = new Map([
-  ['ingress-nginx', 'controller.ingressClassResource.enabled'],
-  ['traefik', 'ingressClass.enabled'],
-])
-
-function createsIngressClass({ name, readValues }: InitChart): boolean {
-  const setting = ingressCharts.get(name)
-  if (setting === undefined) return false
-  const { value } = readValues()
-  // These charts create the class by default, so an empty setting counts as true.
-  return value !== undefined && ['', 'true'].includes(read.switchAsString(value, splitDottedPath(setting)))
-}
-
-const classSyncExample = (key: string, vcluster: JsonObject) =>
-  buildInitManifestExample(vcluster, { sync: { fromHost: { [key]: { enabled: true } } } })
-const storageClassManifests = { manifests: buildManifest('storage.k8s.io/v1', 'StorageClass') }
-const traefik = { chart: { name: 'traefik', repo: 'https://traefik.github.io/charts' } }
-
 const classDeletedRule: Rule = {
   id: 'own-class-deleted',
   severity: 'warning',
@@ -185,34 +123,12 @@ const classDeletedRule: Rule = {
     'loft-sh/vcluster pkg/controllers/resources/storageclasses/host_syncer.go@v0.36.1',
     'loft-sh/vcluster pkg/controllers/resources/ingressclasses/syncer.go@v0.36.1',
   ],
-  check: ({ values, host }) =>
-    classKinds.flatMap(([key, kind]) => {
-      if (!isSyncedFromHost(values, key)) return []
-      const hostClassNames = new Set(
-        host?.[key]?.map((hostClass) => (typeof hostClass === 'string' ? hostClass : hostClass.name)),
-      )
-      const isOnlyInVirtualCluster = (object: JsonObject): boolean =>
-        object['kind'] === kind && !hostClassNames.has(read.string(object, ['metadata', 'name']))
-      const manifestWithClass = listInitManifests(values).find(({ objects }) =>
-        objects.some(isOnlyInVirtualCluster),
-      )
-      let path = manifestWithClass?.path
-      if (!path && kind === 'IngressClass')
-        path = listInitCharts(values).find(createsIngressClass)?.buildPath('chart.name')
-      if (!path) return []
-      const syncEnabledPath = ['sync', 'fromHost', key, 'enabled']
-      return [
-        {
-          paths: [path, syncEnabledPath],
-          message: t`vCluster deletes the ${kind} that this creates, unless the host cluster has one of the same name.`,
-          fix: fix.toConfirm(t`Stop syncing these classes`, editValue.set(syncEnabledPath, false)),
-        },
-      ]
-    }),
+  check: (context) => syncedClassKinds.flatMap((classKind) => checkDeletedClass(context, classKind)),
   examples: {
     bad: [
       classSyncExample('storageClasses', storageClassManifests),
       classSyncExample('ingressClasses', { helm: [traefik] }),
+      // With a virtual scheduler, vCluster syncs the storage classes automatically.
       buildInitManifestExample(storageClassManifests, {
         controlPlane: { advanced: { virtualScheduler: { enabled: true } } },
         sync: { fromHost: { nodes: { enabled: true } } },
@@ -233,3 +149,134 @@ export const initChartRules: readonly Rule[] = [
   repoRepeatsNameRule,
   skipWithPrivateNodes(classDeletedRule),
 ]
+
+function checkChartSource({ isMap, name, repo, hasBundle, buildPath }: InitChart): readonly RawFinding[] {
+  const hasSource = repo !== '' || hasBundle
+  if (!isMap || hasSource) return []
+  const paths = [buildPath('chart.repo'), buildPath('bundle')]
+  const message = t`This chart has neither chart.repo nor bundle, so it cannot be installed.`
+  // The user may have written the whole URL as the name.
+  const { repo: intendedRepo, name: intendedName } = ociChartUrlPattern.exec(name)?.groups ?? {}
+  if (!intendedRepo || !intendedName) return [{ paths, message }]
+  const edits = [
+    editValue.set(buildPath('chart.repo'), intendedRepo),
+    editValue.set(buildPath('chart.name'), intendedName),
+  ]
+  return [{ paths, message, fix: fix.toConfirm(t`Split the name into repo and name`, ...edits) }]
+}
+
+function checkChartValues({ parseValuesText, buildPath }: InitChart): readonly RawFinding[] {
+  const { value = null, errorLine } = parseValuesText()
+  const paths = [buildPath('values')]
+  if (errorLine !== undefined)
+    return [{ paths, message: t`Line ${errorLine} of this text is not valid YAML.` }]
+  if (value === null || isObject(value)) return []
+  return [{ paths, message: t`The values of this chart are not a YAML map.` }]
+}
+
+/** Finds the charts whose repository, such as `oci://ghcr.io/team/podinfo`, already ends in their name. */
+function findChartsWithNameInRepo({ values }: RuleContext): readonly InitChart[] {
+  return listInitCharts(values).filter(({ name, repo, hasBundle }) => {
+    if (name === '' || hasBundle) return false
+    return ociUrlWithPathPattern.test(repo) && repo.endsWith(`/${name}`)
+  })
+}
+
+/**
+ * The name may be repeated on purpose if it is the whole path, as in `oci://public.ecr.aws/karpenter`: that
+ * part is often an organization with a chart of its own name.
+ */
+function rateRepeatedNames(context: RuleContext): 'warning' | 'info' {
+  const hasLongerPath = findChartsWithNameInRepo(context).some(({ repo }) => {
+    const [, ...pathParts] = repo.slice('oci://'.length).split('/')
+    return pathParts.length > 1
+  })
+  return hasLongerPath ? 'warning' : 'info'
+}
+
+function reportRepeatedName({ name, repo, buildPath }: InitChart): RawFinding {
+  const repoPath = buildPath('chart.repo')
+  const repoWithoutName = repo.slice(0, repo.lastIndexOf(`/${name}`))
+  const shownName = formatValueForMessage(name)
+  return {
+    paths: [repoPath, buildPath('chart.name')],
+    message: t`The control plane will pull …/${shownName}/${shownName}, which usually does not exist.`,
+    fix: fix.toConfirm(t`Remove the name from the repository`, editValue.set(repoPath, repoWithoutName)),
+  }
+}
+
+function checkDeletedClass(context: RuleContext, classKind: SyncedClassKind): readonly RawFinding[] {
+  if (!isSyncedFromHost(context.values, classKind.resource)) return []
+  const creatorPath = findClassCreatorPath(context, classKind)
+  if (!creatorPath) return []
+  const syncEnabledPath = ['sync', 'fromHost', classKind.resource, 'enabled']
+  return [
+    {
+      paths: [creatorPath, syncEnabledPath],
+      message: t`vCluster deletes the ${classKind.kind} that this creates, unless the host cluster has one of the same name.`,
+      fix: fix.toConfirm(t`Stop syncing these classes`, editValue.set(syncEnabledPath, false)),
+    },
+  ]
+}
+
+/** Finds the manifests or the chart that create a class which the host cluster is not known to have. */
+function findClassCreatorPath(
+  { values, host }: RuleContext,
+  { kind, resource }: SyncedClassKind,
+): Path | undefined {
+  // The facts about the host cluster list storage classes as objects, and all other classes by name.
+  const hostClasses = host?.[resource] ?? []
+  const hostClassNames = new Set(hostClasses.map((item) => (typeof item === 'string' ? item : item.name)))
+  const isOnlyInVirtualCluster = (object: JsonObject): boolean =>
+    object['kind'] === kind && !hostClassNames.has(read.string(object, ['metadata', 'name']))
+
+  const manifest = listInitManifests(values).find(({ objects }) => objects.some(isOnlyInVirtualCluster))
+  if (manifest) return manifest.path
+  if (kind !== 'IngressClass') return undefined
+  return listInitCharts(values).find(createsIngressClass)?.buildPath('chart.name')
+}
+
+function createsIngressClass({ name, parseValuesText }: InitChart): boolean {
+  const switchKey = ingressClassSwitchByChart.get(name)
+  if (switchKey === undefined) return false
+  const chartValues = parseValuesText().value
+  if (chartValues === undefined) return false
+  const switchValue = read.switchAsString(chartValues, splitDottedPath(switchKey))
+  return switchValue === '' || switchValue === 'true'
+}
+
+function listInitCharts(values: JsonObject): readonly InitChart[] {
+  const parseText = createLimitedParser()
+  return read.list(values, initManifestPaths.helm).map((entry, index) => ({
+    isMap: isObject(entry),
+    name: read.string(entry, ['chart', 'name']),
+    repo: read.string(entry, ['chart', 'repo']),
+    hasBundle: read.string(entry, ['bundle']) !== '',
+    parseValuesText: () => parseText(read.string(entry, ['values'])),
+    buildPath: (key) => [...initManifestPaths.helm, String(index), ...splitDottedPath(key)],
+  }))
+}
+
+/**
+ * Creates a YAML parser with a cache. Beyond `maxParsedTextCount` different texts, its result has neither a
+ * value nor an error, so those texts go unchecked.
+ */
+function createLimitedParser(): (text: string) => EmbeddedYaml {
+  const resultsByText = new Map<string, EmbeddedYaml>()
+  return (text) => {
+    const cachedResult = resultsByText.get(text)
+    if (cachedResult) return cachedResult
+    if (resultsByText.size >= maxParsedTextCount) return {}
+    const result = parseYamlWithPlaceholders(text)
+    resultsByText.set(text, result)
+    return result
+  }
+}
+
+function initChartExample(chart: JsonObject, otherFields: JsonObject = {}): RuleExample {
+  return buildInitManifestExample({ helm: [{ chart, ...otherFields }] })
+}
+
+function classSyncExample(resource: SyncedClassKind['resource'], initSettings: JsonObject): RuleExample {
+  return buildInitManifestExample(initSettings, { sync: { fromHost: { [resource]: { enabled: true } } } })
+}

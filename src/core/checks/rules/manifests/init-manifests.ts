@@ -1,6 +1,7 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { read } from '../../../text/values/tree.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
 import { findManifestsTemplateFault } from '../../startup-validation/index.ts'
 import {
   buildInitManifestExample,
@@ -8,29 +9,16 @@ import {
   initManifestPaths,
   parseManifestsText,
 } from './parse-init-manifests.ts'
-import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // These rules check the text of the "init manifests", which the control plane applies in the virtual cluster
 // at startup. They are either plain YAML (`manifests`) or a Go template (`manifestsTemplate`).
 
-const buildConfigMap = (value: string): string =>
-  `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: info\ndata:\n  a: ${value}\n`
-const manifestsExample = (text: string) => buildInitManifestExample({ manifests: text })
-const templateExample = (text: string) => buildInitManifestExample({ manifestsTemplate: text })
-
-/** Inserts `---` before every `apiVersion` of a document except the first. */
-const insertSeparators = (text: string): string =>
-  text
-    .split('\n---')
-    .map((document) => {
-      let count = 0
-      return document.replace(/^apiVersion:/gm, (key) => {
-        count += 1
-        return count === 1 ? key : `---\n${key}`
-      })
-    })
-    .join('\n---')
+/** Matches a template action that uses anything of `.Release`. */
+const anyReleaseActionPattern = /\{\{[^{}]*\.Release\./
+/** Matches exactly `{{ .Release.Name }}` and `{{ .Release.Namespace }}`. */
+const plainReleaseActionPattern = /\{\{-?\s*\$?\.Release\.Name(?:space)?\s*-?\}\}/g
 
 const unreadableManifestsRule: Rule = {
   id: 'manifests-unreadable',
@@ -42,57 +30,32 @@ const unreadableManifestsRule: Rule = {
     'loft-sh/vcluster pkg/controllers/deploy/unstructured.go@v0.36.1',
     'loft-sh/vcluster pkg/controllers/deploy/start.go@v0.36.1',
   ],
-  check: ({ values }) =>
-    [initManifestPaths.manifests, initManifestPaths.template].flatMap((path): RawFinding[] => {
-      const text = read.string(values, path)
-      // Only the result of a template must be YAML.
-      if (path === initManifestPaths.template && text.includes('{{')) return []
-      const message = listInitManifests(values).find(
-        (manifest) => manifest.path === path && manifest.errorMessage !== null,
-      )?.errorMessage
-      if (!message) return []
-      const repairedText = insertSeparators(text)
-      if (
-        repairedText === text ||
-        parseManifestsText(repairedText, path).some(({ errorMessage }) => errorMessage !== null)
-      )
-        return [{ paths: [path], message }]
-      return [
-        {
-          paths: [path],
-          message,
-          fix: fix.toConfirm(t`Separate the objects`, editValue.set(path, repairedText)),
-        },
-      ]
-    }),
+  check({ values }) {
+    const findings = checkManifestsText(values, initManifestPaths.manifests)
+    // A template with actions becomes YAML only when it is rendered.
+    const hasTemplateActions = read.string(values, initManifestPaths.template).includes('{{')
+    if (hasTemplateActions) return findings
+    return [...findings, ...checkManifestsText(values, initManifestPaths.template)]
+  },
   examples: {
     bad: [
-      manifestsExample(buildConfigMap('b: c')),
-      manifestsExample(buildConfigMap('${NAME}: c')),
-      manifestsExample(buildConfigMap('b') + buildConfigMap('c')),
+      manifestsExample(exampleConfigMapYaml('b: c')),
+      // This is invalid whatever another tool fills in for the placeholder.
+      manifestsExample(exampleConfigMapYaml('${NAME}: c')),
+      manifestsExample(exampleConfigMapYaml('b') + exampleConfigMapYaml('c')),
       manifestsExample('apiVersion: v1\nmetadata:\n  name: info\n'),
       templateExample('- a\n- b\n'),
     ],
     good: [
-      manifestsExample(`---\n${buildConfigMap('b')}---\n# nothing\n--- # next\n${buildConfigMap('c')}`),
-      manifestsExample(`${buildConfigMap('{ b: ${NAME} }')}\${MORE}\n---\n\${OTHERS}\n`),
-      templateExample(`{{ if .Release.Name }}\n${buildConfigMap('{{ .Release.Name }}')}{{ end }}\n`),
+      manifestsExample(
+        `---\n${exampleConfigMapYaml('b')}---\n# nothing\n--- # next\n${exampleConfigMapYaml('c')}`,
+      ),
+      // These placeholders may become a value, further lines or whole documents.
+      manifestsExample(`${exampleConfigMapYaml('{ b: ${NAME} }')}\${MORE}\n---\n\${OTHERS}\n`),
+      templateExample(`{{ if .Release.Name }}\n${exampleConfigMapYaml('{{ .Release.Name }}')}{{ end }}\n`),
     ],
   },
 }
-
-/**
- * Checks whether another tool renders the values file first. The signs are `{{` in other values, or a use of
- * vCluster Platform's values in this text.
- */
-const hasOuterTemplate = ({ placeholderPaths, overridesAsWritten }: RuleContext, text: string): boolean =>
-  text.includes('.Values.loft.') ||
-  placeholderPaths.some((path) => read.string(overridesAsWritten, path).includes('{{'))
-
-/** Matches a template action that uses anything of `.Release`. */
-const anyReleaseActionPattern = /\{\{[^{}]*\.Release\./
-/** Matches exactly `{{ .Release.Name }}` and `{{ .Release.Namespace }}`. */
-const plainReleaseActionPattern = /\{\{-?\s*\$?\.Release\.Name(?:space)?\s*-?\}\}/g
 
 const templateInManifestsRule: Rule = {
   id: 'template-in-manifests',
@@ -105,34 +68,23 @@ const templateInManifestsRule: Rule = {
     'loft-sh/vcluster chart/templates/manifests.yaml@v0.36.1',
   ],
   check: (context) =>
-    [initManifestPaths.manifests, paths.hostManifests].flatMap((path): RawFinding[] => {
-      const text = read.string(context.values, path)
-      if (!anyReleaseActionPattern.test(text) || hasOuterTemplate(context, text)) return []
-      const message = t`Nothing fills in .Release here. Move these manifests to manifestsTemplate.`
-      // Other braces may be meant for another program, and would break the template.
-      if (text.replace(plainReleaseActionPattern, '').includes('{{')) return [{ paths: [path], message }]
-      const templatePath = [...path.slice(0, -1), 'manifestsTemplate']
-      const existingTemplate = read.string(context.overridesAsWritten ?? context.values, templatePath)
-      const edits = [
-        editValue.unset(path),
-        editValue.set(templatePath, existingTemplate ? `${text.trimEnd()}\n---\n${existingTemplate}` : text),
-      ]
-      return [{ paths: [path], message, fix: fix.toConfirm(t`Move them to manifestsTemplate`, ...edits) }]
-    }),
+    [initManifestPaths.manifests, paths.hostManifests].flatMap((path) =>
+      checkUnrenderedActions(context, path),
+    ),
   examples: {
     bad: [
-      manifestsExample(buildConfigMap('"{{ .Release.Name }}"')),
-      manifestsExample(buildConfigMap('{{ .Release.Name | quote }}')),
+      manifestsExample(exampleConfigMapYaml('"{{ .Release.Name }}"')),
+      manifestsExample(exampleConfigMapYaml('{{ .Release.Name | quote }}')),
       {
         overrides: {
-          experimental: { deploy: { host: { manifests: buildConfigMap('"{{ .Release.Name }}"') } } },
+          experimental: { deploy: { host: { manifests: exampleConfigMapYaml('"{{ .Release.Name }}"') } } },
         },
       },
     ],
     good: [
-      manifestsExample(buildConfigMap('"{{ $labels.instance }} is down"')),
+      manifestsExample(exampleConfigMapYaml('"{{ $labels.instance }} is down"')),
       buildInitManifestExample(
-        { manifests: buildConfigMap('"{{ .Release.Name }}"') },
+        { manifests: exampleConfigMapYaml('"{{ .Release.Name }}"') },
         { controlPlane: { ingress: { host: '{{ .Values.host }}' } } },
       ),
     ],
@@ -147,20 +99,21 @@ const helmFunctionsRule: Rule = {
   why: 'It renders the template with the built-in functions of Go, without those of Helm. On an error it exits; before 0.22, it retries forever.',
   docs: ['loft-sh/vcluster pkg/k8s/k8s.go@v0.36.1', 'https://pkg.go.dev/text/template#hdr-Functions'],
   check(context) {
-    const text = read.string(context.values, initManifestPaths.template)
-    const message =
-      text.includes('{{') && !hasOuterTemplate(context, text) ? findManifestsTemplateFault(text) : null
+    const template = read.string(context.values, initManifestPaths.template)
+    if (!template.includes('{{') || isRenderedByAnotherTool(context, template)) return []
+    const message = findManifestsTemplateFault(template)
     return message === null ? [] : [{ paths: [initManifestPaths.template], message }]
   },
   examples: {
     bad: ['{{ .Release.Name | quote }}', '{{ now }}', '"{{ $labels.instance }}"', '{{ if .Values }}'].map(
-      (action) => templateExample(buildConfigMap(action)),
+      (action) => templateExample(exampleConfigMapYaml(action)),
     ),
     good: [
       '{{ $name := .Release.Name }}{{ printf "%q" $name }}',
+      // Another tool replaces these two before the control plane gets the template.
       '${{ vars.TEAM }}',
       '{{ .Values.loft.name | quote }}',
-    ].map((action) => templateExample(buildConfigMap(action))),
+    ].map((action) => templateExample(exampleConfigMapYaml(action))),
   },
 }
 
@@ -169,3 +122,78 @@ export const initManifestRules: readonly Rule[] = [
   templateInManifestsRule,
   helmFunctionsRule,
 ]
+
+/** Reports the first document of a setting that the control plane cannot read. */
+function checkManifestsText(values: JsonObject, path: Path): readonly RawFinding[] {
+  // Each manifest refers to the very array in `initManifestPaths` that it was read from.
+  const manifests = listInitManifests(values).filter((manifest) => manifest.path === path)
+  const invalidManifest = manifests.find(({ errorMessage }) => errorMessage !== null)
+  if (!invalidManifest?.errorMessage) return []
+  const finding = { paths: [path], message: invalidManifest.errorMessage }
+  const separatorFix = buildSeparatorFix(read.string(values, path), path)
+  return [separatorFix ? { ...finding, fix: separatorFix } : finding]
+}
+
+/** Builds a fix that inserts missing `---` lines. Returns null unless that makes the whole text valid. */
+function buildSeparatorFix(text: string, path: Path): Fix | null {
+  const repairedText = text.split('\n---').map(separateObjects).join('\n---')
+  if (repairedText === text) return null
+  const isValid = parseManifestsText(repairedText, path).every(({ errorMessage }) => errorMessage === null)
+  return isValid ? fix.toConfirm(t`Separate the objects`, editValue.set(path, repairedText)) : null
+}
+
+/** Inserts `---` before every `apiVersion` of a document except the first. */
+function separateObjects(document: string): string {
+  let objectCount = 0
+  return document.replace(/^apiVersion:/gm, (key) => {
+    objectCount += 1
+    return objectCount === 1 ? key : `---\n${key}`
+  })
+}
+
+/** Reports actions such as `{{ .Release.Name }}` in a setting that is not a template. */
+function checkUnrenderedActions(context: RuleContext, manifestsPath: Path): readonly RawFinding[] {
+  const text = read.string(context.values, manifestsPath)
+  if (!anyReleaseActionPattern.test(text) || isRenderedByAnotherTool(context, text)) return []
+  const finding = {
+    paths: [manifestsPath],
+    message: t`Nothing fills in .Release here. Move these manifests to manifestsTemplate.`,
+  }
+  // Other braces may be meant for another program, and would break the template.
+  const hasOtherBraces = text.replace(plainReleaseActionPattern, '').includes('{{')
+  if (hasOtherBraces) return [finding]
+  return [{ ...finding, fix: buildMoveToTemplateFix(context, manifestsPath, text) }]
+}
+
+/** Builds a fix that moves the text to the start of the neighbouring setting `manifestsTemplate`. */
+function buildMoveToTemplateFix(context: RuleContext, manifestsPath: Path, text: string): Fix {
+  const sectionPath = manifestsPath.slice(0, -1)
+  const templatePath = [...sectionPath, 'manifestsTemplate']
+  // `values` would lack a template that is a placeholder, so the user's own text is preferred.
+  const existingTemplate = read.string(context.overridesAsWritten ?? context.values, templatePath)
+  const newTemplate = existingTemplate ? `${text.trimEnd()}\n---\n${existingTemplate}` : text
+  const edits = [editValue.unset(manifestsPath), editValue.set(templatePath, newTemplate)]
+  return fix.toConfirm(t`Move them to manifestsTemplate`, ...edits)
+}
+
+/** Guesses whether another tool renders the whole values file as a template, before Helm reads it. */
+function isRenderedByAnotherTool(
+  { placeholderPaths, overridesAsWritten }: RuleContext,
+  text: string,
+): boolean {
+  const usesVclusterPlatformValues = text.includes('.Values.loft.')
+  if (usesVclusterPlatformValues) return true
+  return placeholderPaths.some((path) => read.string(overridesAsWritten, path).includes('{{'))
+}
+
+function manifestsExample(manifests: string): RuleExample {
+  return buildInitManifestExample({ manifests })
+}
+
+function templateExample(manifestsTemplate: string): RuleExample {
+  return buildInitManifestExample({ manifestsTemplate })
+}
+
+function exampleConfigMapYaml(dataValue: string): string {
+  return `apiVersion: v1\nkind: ConfigMap\nmetadata:\n  name: info\ndata:\n  a: ${dataValue}\n`
+}

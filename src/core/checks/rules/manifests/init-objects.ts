@@ -12,115 +12,52 @@ import {
   listInitObjects,
   containsTextFilledLater,
 } from './parse-init-manifests.ts'
-import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, Rule, RuleContext, RuleExample } from '../../engine/rule.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 
 // At startup, the control plane applies the "init manifests" of the values in the virtual cluster. This rule
 // reports objects in them that its API server rejects, because of a removed API version or an invalid field.
 
+interface RemovedApi {
+  readonly apiVersion: string
+  /** For example 22 for Kubernetes 1.22. */
+  readonly removedInKubeMinor: number
+  readonly kinds: readonly string[]
+}
+
+const flowControlKinds = ['FlowSchema', 'PriorityLevelConfiguration']
+
 /**
- * Removed beta versions in the groups that `isKindServed` does not cover, with the Kubernetes minor version
- * that removed them.
+ * The removed beta versions in the API groups that `isKindServed` does not cover.
  * Source: https://kubernetes.io/docs/reference/using-api/deprecation-guide/
  * @checked 2026-12-26
  */
-const removedApiVersions: readonly (readonly [apiVersion: string, minor: number, kinds: string])[] = [
-  ['admissionregistration.k8s.io/v1beta1', 22, 'MutatingWebhookConfiguration ValidatingWebhookConfiguration'],
-  ['apiextensions.k8s.io/v1beta1', 22, 'CustomResourceDefinition'],
-  ['apiregistration.k8s.io/v1beta1', 22, 'APIService'],
-  ['certificates.k8s.io/v1beta1', 22, 'CertificateSigningRequest'],
-  ['coordination.k8s.io/v1beta1', 22, 'Lease'],
-  ['scheduling.k8s.io/v1beta1', 22, 'PriorityClass'],
-  ['storage.k8s.io/v1beta1', 22, 'CSIDriver CSINode StorageClass VolumeAttachment'],
-  ['discovery.k8s.io/v1beta1', 25, 'EndpointSlice'],
-  ['node.k8s.io/v1beta1', 25, 'RuntimeClass'],
-  ['storage.k8s.io/v1beta1', 27, 'CSIStorageCapacity'],
-  ['flowcontrol.apiserver.k8s.io/v1beta1', 26, 'FlowSchema PriorityLevelConfiguration'],
-  ['flowcontrol.apiserver.k8s.io/v1beta2', 29, 'FlowSchema PriorityLevelConfiguration'],
-  ['flowcontrol.apiserver.k8s.io/v1beta3', 32, 'FlowSchema PriorityLevelConfiguration'],
+const removedApiVersions: readonly RemovedApi[] = [
+  {
+    apiVersion: 'admissionregistration.k8s.io/v1beta1',
+    removedInKubeMinor: 22,
+    kinds: ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'],
+  },
+  { apiVersion: 'apiextensions.k8s.io/v1beta1', removedInKubeMinor: 22, kinds: ['CustomResourceDefinition'] },
+  { apiVersion: 'apiregistration.k8s.io/v1beta1', removedInKubeMinor: 22, kinds: ['APIService'] },
+  { apiVersion: 'certificates.k8s.io/v1beta1', removedInKubeMinor: 22, kinds: ['CertificateSigningRequest'] },
+  { apiVersion: 'coordination.k8s.io/v1beta1', removedInKubeMinor: 22, kinds: ['Lease'] },
+  { apiVersion: 'scheduling.k8s.io/v1beta1', removedInKubeMinor: 22, kinds: ['PriorityClass'] },
+  {
+    apiVersion: 'storage.k8s.io/v1beta1',
+    removedInKubeMinor: 22,
+    kinds: ['CSIDriver', 'CSINode', 'StorageClass', 'VolumeAttachment'],
+  },
+  { apiVersion: 'discovery.k8s.io/v1beta1', removedInKubeMinor: 25, kinds: ['EndpointSlice'] },
+  { apiVersion: 'node.k8s.io/v1beta1', removedInKubeMinor: 25, kinds: ['RuntimeClass'] },
+  { apiVersion: 'storage.k8s.io/v1beta1', removedInKubeMinor: 27, kinds: ['CSIStorageCapacity'] },
+  { apiVersion: 'flowcontrol.apiserver.k8s.io/v1beta1', removedInKubeMinor: 26, kinds: flowControlKinds },
+  { apiVersion: 'flowcontrol.apiserver.k8s.io/v1beta2', removedInKubeMinor: 29, kinds: flowControlKinds },
+  { apiVersion: 'flowcontrol.apiserver.k8s.io/v1beta3', removedInKubeMinor: 32, kinds: flowControlKinds },
 ]
 
-const isRemoved = ({ apiVersion, kind }: InitObject, kubernetesMinor: number): boolean =>
-  removedApiVersions.some(
-    ([version, minor, kinds]) =>
-      version === apiVersion && kubernetesMinor >= minor && kinds.split(' ').includes(kind),
-  )
-
-/**
- * Checks whether a rejection is certain, whatever the placeholders become. The control plane uses client-side
- * apply, which ignores unknown fields and starts no pods, so only decoding and validation errors count.
- */
-function isRealFault(
-  { stage, path }: ApiServerRejection,
-  { object, apiVersion, kind, hasPlaceholders }: InitObject,
-) {
-  const value = getAtPath(object, path) ?? null
-  const dependsOnPlaceholder =
-    containsTextFilledLater(value) ||
-    containsTextFilledLater(path) ||
-    findPlaceholderPaths(value, path).length > 0
-  if (dependsOnPlaceholder) return false
-  // Each kind has its own rules for names, so a validation error (`invalid`) is certain only for a kind that
-  // we know.
-  return stage === 'decode' || (stage === 'invalid' && !hasPlaceholders && isKnownKind(apiVersion, kind))
-}
-
-/**
- * Reports the first fault of an object. `knownMinor` is 34 for Kubernetes 1.34, or null if the version is
- * unknown.
- */
-function checkInitObject(
-  initObject: InitObject,
-  context: RuleContext,
-  knownMinor: number | null,
-): RawFinding | null {
-  const { object, apiVersion, path, line, mayBeChangedByTemplate } = initObject
-  const kubernetesMinor = knownMinor ?? newestKnownKubeMinor
-  const kind = formatValueForMessage(initObject.kind)
-  const buildProblem = (message: string, isCertain: boolean): RawFinding => ({
-    paths: [path],
-    message,
-    severity: isCertain && !mayBeChangedByTemplate ? 'error' : 'warning',
-  })
-  const isApiMissing =
-    isRemoved(initObject, kubernetesMinor) || !isKindServed(apiVersion, initObject.kind, kubernetesMinor)
-  if (isApiMissing) {
-    // A flag of the API server can enable an alpha version.
-    const isCertain = knownMinor !== null && !apiVersion.includes('alpha')
-    return buildProblem(
-      t`Kubernetes 1.${kubernetesMinor} has no ${kind} in ${formatValueForMessage(apiVersion)}. Correct apiVersion or kind in the manifest at line ${line} of this text.`,
-      isCertain,
-    )
-  }
-  const fault = validateObjects([object], kubernetesMinor).find((rejection) =>
-    isRealFault(rejection, initObject),
-  )
-  if (!fault) return null
-  // For an object that exists, the manifest is only a patch and may be incomplete.
-  const mayExist =
-    context.runningCluster !== null ||
-    initObject.namespace === 'kube-system' ||
-    initObject.name === 'kubernetes'
-  return buildProblem(
-    t`The ${kind} at line ${line} of this text has an invalid ${formatPath(fault.path)}: ${fault.reason}.`,
-    fault.stage === 'decode' || !mayExist,
-  )
-}
-
-/** The remaining faults are reported when these are fixed. */
-const maxProblems = 20
-
-const buildManifest = (apiVersion: string, kind: string, body = ''): string =>
-  `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n${body}`
-const manifestsExample = (manifests: string, otherOverrides: JsonObject = {}) =>
-  buildInitManifestExample({ manifests }, otherOverrides)
-const configMapExample = (body: string) => manifestsExample(buildManifest('v1', 'ConfigMap', body))
-const flowSchemaExample = (tag: string) => ({
-  ...manifestsExample(buildManifest('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema'), {
-    controlPlane: { distro: { k8s: { image: { tag } } } },
-  }),
-  chart: '0.36',
-})
+/** Further findings are reported once these are fixed. */
+const maxFindingCount = 20
 
 export const initObjectRejectedRule: Rule = {
   id: 'manifest-rejected',
@@ -132,20 +69,13 @@ export const initObjectRejectedRule: Rule = {
     'loft-sh/vcluster pkg/controllers/deploy/start.go@v0.36.1',
     'loft-sh/vcluster pkg/util/applier/direct.go@v0.36.1',
   ],
-  check(context) {
-    const objects = listInitObjects(context.values)
-    if (objects.length === 0) return []
-    const { minor } = resolveTenantKubernetesVersion(context)
-    return objects
-      .flatMap((initObject) => checkInitObject(initObject, context, minor) ?? [])
-      .slice(0, maxProblems)
-  },
+  check: checkInitObjects,
   examples: {
     bad: [
       configMapExample('data:\n  a: 5\n'),
-      manifestsExample(buildManifest('policy/v1beta1', 'PodDisruptionBudget')),
-      manifestsExample(buildManifest('apiextensions.k8s.io/v1beta1', 'CustomResourceDefinition')),
-      manifestsExample(buildManifest('v1', 'Service', 'spec:\n  ports:\n    - port: 70000\n')),
+      manifestsExample(exampleManifest('policy/v1beta1', 'PodDisruptionBudget')),
+      manifestsExample(exampleManifest('apiextensions.k8s.io/v1beta1', 'CustomResourceDefinition')),
+      manifestsExample(exampleManifest('v1', 'Service', 'spec:\n  ports:\n    - port: 70000\n')),
       flowSchemaExample('v1.32.1'),
     ],
     good: [
@@ -157,4 +87,102 @@ export const initObjectRejectedRule: Rule = {
       flowSchemaExample('v1.31.1'),
     ],
   },
+}
+
+/** Reports at most one finding for each object. */
+function checkInitObjects(context: RuleContext): readonly RawFinding[] {
+  const initObjects = listInitObjects(context.values)
+  if (initObjects.length === 0) return []
+  const configuredKubeMinor = resolveTenantKubernetesVersion(context).minor
+  const isVersionGuessed = configuredKubeMinor === null
+  const kubeMinor = configuredKubeMinor ?? newestKnownKubeMinor
+
+  const findings: RawFinding[] = []
+  for (const initObject of initObjects) {
+    const finding = isApiServed(initObject, kubeMinor)
+      ? checkFields(context, initObject, kubeMinor)
+      : reportMissingApi(initObject, { kubeMinor, isVersionGuessed })
+    if (finding) findings.push(finding)
+  }
+  return findings.slice(0, maxFindingCount)
+}
+
+function isApiServed({ apiVersion, kind }: InitObject, kubeMinor: number): boolean {
+  const isRemoved = removedApiVersions.some(
+    (api) => api.apiVersion === apiVersion && api.kinds.includes(kind) && kubeMinor >= api.removedInKubeMinor,
+  )
+  return !isRemoved && isKindServed(apiVersion, kind, kubeMinor)
+}
+
+function reportMissingApi(
+  { apiVersion, kind, path, line, mayBeChangedByTemplate }: InitObject,
+  { kubeMinor, isVersionGuessed }: { kubeMinor: number; isVersionGuessed: boolean },
+): RawFinding {
+  const canBeEnabledByFlag = apiVersion.includes('alpha')
+  const mayWork = isVersionGuessed || canBeEnabledByFlag || mayBeChangedByTemplate
+  return {
+    paths: [path],
+    message: t`Kubernetes 1.${kubeMinor} has no ${formatValueForMessage(kind)} in ${formatValueForMessage(apiVersion)}. Correct apiVersion or kind in the manifest at line ${line} of this text.`,
+    severity: mayWork ? 'warning' : 'error',
+  }
+}
+
+/** Reports the first field of an object that the API server rejects. */
+function checkFields(context: RuleContext, initObject: InitObject, kubeMinor: number): RawFinding | null {
+  const rejection = validateObjects([initObject.object], kubeMinor).find(
+    (candidate) => !isFieldFilledLater(initObject.object, candidate) && blocksApply(candidate, initObject),
+  )
+  if (!rejection) return null
+  // For an object that exists, the manifest is only a patch. It must be readable, but may be incomplete.
+  const mayBeValidPatch = rejection.stage !== 'decode' && mayAlreadyExist(context, initObject)
+  const mayWork = mayBeValidPatch || initObject.mayBeChangedByTemplate
+  return {
+    paths: [initObject.path],
+    message: t`The ${formatValueForMessage(initObject.kind)} at line ${initObject.line} of this text has an invalid ${formatPath(rejection.path)}: ${rejection.reason}.`,
+    severity: mayWork ? 'warning' : 'error',
+  }
+}
+
+/** Checks whether the key or the value of the rejected field is a placeholder that another tool fills in. */
+function isFieldFilledLater(object: JsonObject, { path: fieldPath }: ApiServerRejection): boolean {
+  const fieldValue = getAtPath(object, fieldPath) ?? null
+  // The parser of the manifests has marked the usual forms, such as `${NAME}`.
+  const hasMarkedPlaceholder = containsTextFilledLater(fieldValue) || containsTextFilledLater(fieldPath)
+  return hasMarkedPlaceholder || findPlaceholderPaths(fieldValue, fieldPath).length > 0
+}
+
+/**
+ * The control plane uses client-side apply, which ignores unknown fields and starts no pods. So it fails only
+ * if the object cannot be decoded, or is invalid.
+ */
+function blocksApply(
+  { stage }: ApiServerRejection,
+  { apiVersion, kind, hasPlaceholders }: InitObject,
+): boolean {
+  if (stage === 'decode') return true
+  // Validation includes the name of the object, for which an unknown kind may have other rules.
+  return stage === 'invalid' && !hasPlaceholders && isKnownKind(apiVersion, kind)
+}
+
+/** Even a new virtual cluster has objects in `kube-system`, and the Service `kubernetes`. */
+function mayAlreadyExist({ runningCluster }: RuleContext, { name, namespace }: InitObject): boolean {
+  return runningCluster !== null || namespace === 'kube-system' || name === 'kubernetes'
+}
+
+function exampleManifest(apiVersion: string, kind: string, body = ''): string {
+  return `apiVersion: ${apiVersion}\nkind: ${kind}\nmetadata:\n  name: own\n${body}`
+}
+
+function manifestsExample(manifests: string, otherOverrides: JsonObject = {}): RuleExample {
+  return buildInitManifestExample({ manifests }, otherOverrides)
+}
+
+function configMapExample(body: string): RuleExample {
+  return manifestsExample(exampleManifest('v1', 'ConfigMap', body))
+}
+
+function flowSchemaExample(kubeVersion: string): RuleExample {
+  const manifest = exampleManifest('flowcontrol.apiserver.k8s.io/v1beta3', 'FlowSchema')
+  const overrides = { controlPlane: { distro: { k8s: { image: { tag: kubeVersion } } } } }
+  return { ...manifestsExample(manifest, overrides), chart: '0.36' }
 }

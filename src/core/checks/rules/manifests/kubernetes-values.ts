@@ -1,10 +1,10 @@
 import { t } from '../../../../i18n/index.ts'
 import { isPolicyRendered, policyEnabledPaths } from '../../../cluster/topology/resources.ts'
-import type { Json, Path } from '../../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import type { KubernetesProblem } from '../../language/kubernetes.ts'
 import { getAtPath, isPathPrefix, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, Rule } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // The chart copies many values into Kubernetes objects without checking them. This rule reports those that do
@@ -12,53 +12,11 @@ import { editValue, fix } from '../../engine/fixes.ts'
 
 const policySwitchPaths: readonly Path[] = [policyEnabledPaths.resourceQuota, policyEnabledPaths.limitRange]
 
-/** Checks whether the chart uses a setting, which it does unless a section that contains it is disabled. */
-function isUsed({ values }: RuleContext, path: Path): boolean {
-  const isInUnusedPolicy = policySwitchPaths.some(
-    (switchPath) => isPathPrefix(switchPath.slice(0, -1), path) && !isPolicyRendered({ values }, switchPath),
-  )
-  if (isInUnusedPolicy) return false
-  // The distribution k8s runs even if it is not enabled.
-  if (path.includes('distro')) return true
-  const enclosingSections = path.map((_, length) => path.slice(0, length))
-  return enclosingSections.every(
-    (section) => read.switchAsString(values, [...section, 'enabled']) !== 'false',
-  )
-}
+/** The control plane decodes these values itself, and drops unknown keys. */
+const autoUpgradePath = ['privateNodes', 'autoUpgrade']
 
-/**
- * Converts a value whose type is wrong only because of its quotes, such as `"1000"` for an integer. Returns
- * undefined for any other value.
- */
-function convertToExpectedType(
-  value: Json | undefined,
-  expectedType: KubernetesProblem['expectedForm'],
-): Json | undefined {
-  if (expectedType === 'string' && (typeof value === 'number' || typeof value === 'boolean'))
-    return String(value)
-  if (typeof value !== 'string') return undefined
-  // JavaScript represents integers of up to 15 digits exactly.
-  if (expectedType === 'integer' && /^\d{1,15}$/.test(value)) return Number(value)
-  return expectedType === 'boolean' && /^(?:true|false)$/.test(value) ? value === 'true' : undefined
-}
-
-/**
- * Builds a fix for a wrong type, or for a misspelt value (`wrong-word`) or key. `suggestion` is the nearest
- * valid spelling.
- */
-function suggestFix({ overrides }: RuleContext, problem: KubernetesProblem): Fix | null {
-  const { kind, path, suggestion, expectedForm } = problem
-  const value = getAtPath(overrides, path)
-  const convertedValue = kind === 'wrong-type' ? convertToExpectedType(value, expectedForm) : undefined
-  if (convertedValue !== undefined)
-    return fix.safe(t`Use ${JSON.stringify(convertedValue)}`, editValue.set(path, convertedValue))
-  if (suggestion === null || value === undefined) return null
-  if (kind === 'wrong-word') return fix.safe(t`Use ${suggestion}`, editValue.set(path, suggestion))
-  const renamedPath = [...path.slice(0, -1), suggestion]
-  return kind === 'unknown-field' && getAtPath(overrides, renamedPath) === undefined
-    ? fix.safe(t`Rename to ${suggestion}`, editValue.unset(path), editValue.set(renamedPath, value))
-    : null
-}
+/** Matches integers of up to 15 digits, which JavaScript represents exactly. */
+const exactIntegerPattern = /^\d{1,15}$/
 
 export const kubernetesValuesRule: Rule = {
   id: 'kubernetes-rejects',
@@ -66,21 +24,12 @@ export const kubernetesValuesRule: Rule = {
   title: 'Kubernetes rejects this value',
   why: 'The chart copies these values to Kubernetes objects without checking them, so the installation fails only when they are created.',
   docs: ['https://kubernetes.io/docs/reference/kubernetes-api/'],
-  check: (context) =>
-    (context.findKubernetesRejections?.(context.catalog, context.overrides) ?? [])
-      .filter(({ path }) => isUsed(context, path))
-      .map((problem) => {
-        const suggestedFix = suggestFix(context, problem)
-        // The control plane decodes these values itself, and drops unknown keys.
-        const isIgnored =
-          problem.kind === 'unknown-field' && isPathPrefix(['privateNodes', 'autoUpgrade'], problem.path)
-        return {
-          paths: [problem.path],
-          message: problem.message,
-          ...(suggestedFix && { fix: suggestedFix }),
-          ...(isIgnored && { severity: 'warning' as const, title: t`vCluster ignores this key` }),
-        }
-      }),
+  check(context) {
+    const rejections = context.findKubernetesRejections?.(context.catalog, context.overrides) ?? []
+    return rejections
+      .filter(({ path }) => isSettingRendered(context.values, path))
+      .map((rejection) => reportRejection(context.overrides, rejection))
+  },
   examples: {
     bad: [
       ruleExample.k8s({ env: [{ name: 'DEBUG', value: true }] }),
@@ -97,4 +46,70 @@ export const kubernetesValuesRule: Rule = {
       ruleExample.policies({ resourceQuota: { quota: { 'limits.cpu': 'two' } } }),
     ],
   },
+}
+
+/** The chart renders a setting unless a section that contains it is disabled. */
+function isSettingRendered(values: JsonObject, path: Path): boolean {
+  if (isInUnrenderedPolicy(values, path)) return false
+  // The distribution k8s runs even if it is not enabled.
+  if (path.includes('distro')) return true
+  for (let depth = 0; depth < path.length; depth += 1) {
+    const sectionPath = path.slice(0, depth)
+    const isSectionDisabled = read.switchAsString(values, [...sectionPath, 'enabled']) === 'false'
+    if (isSectionDisabled) return false
+  }
+  return true
+}
+
+function isInUnrenderedPolicy(values: JsonObject, path: Path): boolean {
+  return policySwitchPaths.some((switchPath) => {
+    const policyPath = switchPath.slice(0, -1)
+    return isPathPrefix(policyPath, path) && !isPolicyRendered({ values }, switchPath)
+  })
+}
+
+function reportRejection(overrides: JsonObject, rejection: KubernetesProblem): RawFinding {
+  const { kind, path, message } = rejection
+  const suggestedFix = suggestFix(overrides, rejection)
+  const finding = suggestedFix ? { paths: [path], message, fix: suggestedFix } : { paths: [path], message }
+  const isKeyIgnored = kind === 'unknown-field' && isPathPrefix(autoUpgradePath, path)
+  return isKeyIgnored ? { ...finding, severity: 'warning', title: t`vCluster ignores this key` } : finding
+}
+
+/** Builds a fix for a value of the wrong type, a misspelt value of an enumeration, or a misspelt key. */
+function suggestFix(overrides: JsonObject, rejection: KubernetesProblem): Fix | null {
+  const { kind, path, suggestion: validSpelling } = rejection
+  const value = getAtPath(overrides, path)
+  if (value === undefined) return null
+  if (kind === 'wrong-type') {
+    const convertedValue = convertToExpectedType(value, rejection.expectedForm)
+    if (convertedValue === undefined) return null
+    return fix.safe(t`Use ${JSON.stringify(convertedValue)}`, editValue.set(path, convertedValue))
+  }
+  if (validSpelling === null) return null
+  if (kind === 'wrong-word') return fix.safe(t`Use ${validSpelling}`, editValue.set(path, validSpelling))
+  if (kind !== 'unknown-field') return null
+
+  const renamedPath = [...path.slice(0, -1), validSpelling]
+  const isValidKeyTaken = getAtPath(overrides, renamedPath) !== undefined
+  if (isValidKeyTaken) return null
+  return fix.safe(t`Rename to ${validSpelling}`, editValue.unset(path), editValue.set(renamedPath, value))
+}
+
+/**
+ * Converts a value whose type is wrong only because of its quotes, such as `"1000"` for an integer. Returns
+ * undefined for any other value.
+ */
+function convertToExpectedType(
+  value: Json,
+  expectedType: KubernetesProblem['expectedForm'],
+): Json | undefined {
+  if (typeof value === 'number' || typeof value === 'boolean') {
+    return expectedType === 'string' ? String(value) : undefined
+  }
+  if (typeof value !== 'string') return undefined
+  if (expectedType === 'integer' && exactIntegerPattern.test(value)) return Number(value)
+  if (expectedType === 'boolean' && value === 'true') return true
+  if (expectedType === 'boolean' && value === 'false') return false
+  return undefined
 }

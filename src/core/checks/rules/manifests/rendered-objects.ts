@@ -2,15 +2,16 @@ import type { JsonObject } from '../../../text/json.ts'
 import type { RuleContext } from '../../engine/rule.ts'
 
 /**
- * Returns the Kubernetes objects that the chart creates, or none if it does not render. If the values contain
- * placeholders that another tool fills in later, the chart is rendered again without them.
+ * Returns the Kubernetes objects that the chart creates, or an empty list if it does not render. Placeholders
+ * that another tool fills in before Helm runs, such as `${REPLICAS}`, are left out of the values for this.
  */
-export const listRenderedObjects = ({
-  renderedChart,
-  renderObjectsForOverrides,
-  overrides,
-  placeholderPaths,
-}: RuleContext): readonly JsonObject[] =>
-  renderedChart && placeholderPaths.length === 0
-    ? renderedChart.objects
-    : (renderObjectsForOverrides?.(overrides) ?? [])
+export function listRenderedObjects(context: RuleContext): readonly JsonObject[] {
+  const { renderedChart, placeholderPaths, renderObjectsForOverrides } = context
+  const hasPlaceholders = placeholderPaths.length > 0
+  if (renderedChart && !hasPlaceholders) return renderedChart.objects
+
+  // Callers that only validate the values provide no renderer.
+  if (!renderObjectsForOverrides) return []
+  // The existing render used the values as they are written, whereas `overrides` has no placeholders.
+  return renderObjectsForOverrides(context.overrides)
+}

@@ -16,6 +16,7 @@ import {
 import { paths } from '../../../cluster/topology/paths.ts'
 import { explainInvalidCron } from '../../../text/formats/cron.ts'
 import { read } from '../../../text/values/tree.ts'
+import type { JsonObject } from '../../../text/json.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { listImagePrograms } from '../../../chart/facts/image-programs.ts'
 import { buildManifestReplacementEdit, fix } from '../../engine/fixes.ts'
@@ -34,165 +35,19 @@ import {
 
 // This tool can add a CronJob that backs up etcd to the "host manifests", the extra objects that the chart
 // creates in the host cluster. This rule checks that such a job will work, including jobs that older versions
-// of this tool wrote. The "folder line" is the line of the job's script that computes the folder in the S3
-// bucket.
+// of this tool wrote.
 
-/**
- * Builds a fix that replaces the job by the current version with the same settings. It needs confirmation if
- * the user has edited the job, as those edits would be lost.
- */
-function buildReplaceJobFix(
-  { values, cluster }: RuleContext,
-  manifest: string,
-  job: BackupJob,
-): { readonly fix?: Fix } {
-  const allManifests = read.string(values, paths.hostManifestsTemplate)
-  const areSettingsKnown = (Object.keys(backupSettingPatterns) as BackupSetting[]).every(
-    (key) => key === 'size' || readKnownBackupSetting(values, key) !== null,
-  )
-  if (!areSettingsKnown || !allManifests.includes(manifest.trim())) return {}
-  const edit = buildManifestReplacementEdit(
-    values,
-    manifest,
-    setBackupScratchSpace(buildBackupJobManifest(job), cluster.platform),
-  )
-  const buildFix = isUneditedManifest(`${manifest.trim()}\n`) ? fix.safe : fix.toConfirm
-  return { fix: buildFix(t`Replace the backup job`, edit) }
+/** The backup job in the user's values. */
+interface ConfiguredJob {
+  readonly settings: BackupJob
+  /** The YAML text of the CronJob. */
+  readonly manifest: string
 }
 
-/** Checks that the image of etcd has the programs that the job calls. */
-function checkImagePrograms(context: RuleContext, job: BackupJob): readonly RawFinding[] {
-  const { values } = context
-  const manifest = listHostManifestTexts(values).find(isBackupJob) ?? ''
-  const etcdImage = ['repository', 'tag']
-    .map((key) => read.scalarAsString(values, [...paths.etcdStatefulSet, 'image', key]))
-    .join(':')
-  const image = findCustomSnapshotImage(manifest) ?? etcdImage
-  // `programs` lists the programs in the image, if we know that image.
-  const programs = listImagePrograms(image)
-  const possibleFailure = {
-    paths: [paths.hostManifestsTemplate],
-    title: t`Scheduled backups may fail`,
-    severity: 'info',
-  } as const
-  if (!isOldBackupJob(manifest)) {
-    const message = t`The backup job needs etcdctl in ${image}. Try the backup after installing.`
-    return programs ? [] : [{ ...possibleFailure, message }]
-  }
-  const fixPart = buildReplaceJobFix(context, manifest, job)
+/** Matches an image of etcd 3.4 or 3.5, such as `etcd:v3.5.21`. Their etcdctl can do the work of etcdutl. */
+const etcd34Or35ImagePattern = /:v?3\.[45]\b/
 
-  // The job is from an older version of this tool, and calls etcdutl.
-  // Up to 3.5, etcdctl can restore a snapshot too.
-  if (programs?.includes('etcdutl') || /:v?3\.[45]\b/.test(image)) {
-    const message = t`This backup job fails if the bucket is encrypted with KMS, or forbids reading or deleting.`
-    return job.storage === 's3' ? [{ ...possibleFailure, ...fixPart, message }] : []
-  }
-  if (!programs) {
-    const message = t`The backup job stores nothing unless ${image} contains /usr/local/bin/etcdutl.`
-    return [{ ...possibleFailure, ...fixPart, severity: 'warning', message }]
-  }
-  const message = t`The backup job calls etcdutl, which ${image} does not contain, so it never stores a backup.`
-  return [{ paths: possibleFailure.paths, ...fixPart, message }]
-}
-
-/** Checks whether a Flux Kustomization may take variables from an object that only the cluster has. */
-function mayGetVariables({ findObjectsInFolder = () => [] }: RuleContext): boolean {
-  const isSubstitutionDisabled = findObjectsInFolder('HelmRelease').some(
-    (object) =>
-      read.string(object, ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']) ===
-      'disabled',
-  )
-  const sources = findObjectsInFolder('Kustomization').flatMap((object) =>
-    read.objectList(object, ['spec', 'postBuild', 'substituteFrom']),
-  )
-  return !isSubstitutionDisabled && sources.some((source) => read.isTrue(source, ['optional']))
-}
-
-/**
- * Reports an S3 job whose shell variables Flux has replaced, or may replace. That affects jobs that version
- * 1.4.0 or earlier of this tool wrote.
- */
-function findSubstitutionProblems(context: RuleContext, job: BackupJob): readonly RawFinding[] {
-  const { values, cluster } = context
-  const manifest = listHostManifestTexts(values).find(isBackupJob) ?? ''
-  const lines = manifest.split('\n')
-  const isSubstituted = lines.some(isSubstitutedFolderLine)
-  const { substitutesVariables } =
-    installerTraitsById[cluster.previous?.installer?.tool ?? cluster.tool ?? defaultInstallerId]
-  if (!isSubstituted && !(substitutesVariables && lines.some(isOldFolderLine))) return []
-  const path = paths.hostManifestsTemplate
-  if (!read.string(values, path).includes(manifest.trim())) return []
-  const fixPart = isOldBackupJob(manifest)
-    ? buildReplaceJobFix(context, manifest, job)
-    : {
-        fix: fix.safe(
-          t`Update the backup script`,
-          buildManifestReplacementEdit(values, manifest, updateFolderLine(manifest)),
-        ),
-      }
-  if (isSubstituted) {
-    const message = t`Flux's postBuild replaces the shell variables of this backup job, so no backup reaches the bucket. Newer versions of Flux reject the whole Kustomization instead.`
-    return [{ paths: [path], ...fixPart, message }]
-  }
-  return [
-    {
-      paths: [path],
-      ...fixPart,
-      title: t`Scheduled backups may fail`,
-      severity: mayGetVariables(context) ? 'warning' : 'info',
-      message: t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`,
-    },
-  ]
-}
-
-function checkBackupJob(context: RuleContext): readonly RawFinding[] {
-  const { values } = context
-  const job = findBackupJob(values)
-  if (!job) return []
-  const hasEtcd = [paths.deployedEtcdEnabled, paths.migrateFromDeployedEtcd].some((path) =>
-    read.isTrue(values, path),
-  )
-  if (!hasEtcd)
-    return [
-      {
-        paths: [paths.hostManifestsTemplate],
-        severity: 'warning',
-        message: t`The CronJob backs up deployed etcd, but this virtual cluster has another store.`,
-      },
-    ]
-  // These are null if we cannot read them from the job.
-  const cron = readKnownBackupSetting(values, 'schedule')
-  const keepCount = readKnownBackupSetting(values, 'keep')
-  const scheduleFault = cron === null ? null : explainInvalidCron(cron)
-  const keepFault =
-    keepCount === null || backupSettingPatterns.keep.test(keepCount)
-      ? null
-      : t`KEEP must be a number from 1 to 9999.`
-  return [
-    ...findMissingBackupBucket(values).map((path) => ({
-      paths: [path],
-      message: t`No backup will be stored until the bucket is set.`,
-    })),
-    ...findSubstitutionProblems(context, job),
-    ...checkImagePrograms(context, job),
-    ...[scheduleFault, keepFault].flatMap((message) =>
-      message === null ? [] : { paths: [paths.hostManifestsTemplate], message },
-    ),
-  ]
-}
-
-const backupJobExample = (
-  job: Partial<BackupJob>,
-  enabled = true,
-  edit = (manifest: string) => manifest,
-): RuleExample => ({
-  overrides: {
-    controlPlane: { backingStore: { etcd: { deploy: { enabled } } } },
-    experimental: {
-      deploy: { host: { manifestsTemplate: edit(buildBackupJobManifest({ ...defaultBackupJob, ...job })) } },
-    },
-  },
-})
+const manifestsPath = paths.hostManifestsTemplate
 
 export const backupJobBrokenRule: Rule = {
   id: 'backup-job-broken',
@@ -203,14 +58,198 @@ export const backupJobBrokenRule: Rule = {
   check: checkBackupJob,
   examples: {
     bad: [
-      backupJobExample({}, false),
+      backupJobExample({}, { hasDeployedEtcd: false }),
       backupJobExample({ storage: 's3' }),
       backupJobExample({ schedule: '0 3 * *' }),
       backupJobExample({ keep: '0' }),
-      backupJobExample({ storage: 's3', bucket: 's3://backups' }, true, (manifest) =>
-        downgradeToOldFolderLine(manifest).replaceAll(/\$\{[^}]*\}/g, ''),
+      // This is what remains of an old job after Flux has replaced its shell variables.
+      backupJobExample(
+        { storage: 's3', bucket: 's3://backups' },
+        {
+          editManifest: (manifest) => downgradeToOldFolderLine(manifest).replaceAll(/\$\{[^}]*\}/g, ''),
+        },
       ),
     ],
     good: [backupJobExample({ keep: '1' }), backupJobExample({ storage: 's3', bucket: 's3://backups' }), {}],
   },
+}
+
+function checkBackupJob(context: RuleContext): readonly RawFinding[] {
+  const { values } = context
+  const settings = findBackupJob(values)
+  if (!settings) return []
+  const hasDeployedEtcd =
+    read.isTrue(values, paths.deployedEtcdEnabled) || read.isTrue(values, paths.migrateFromDeployedEtcd)
+  if (!hasDeployedEtcd) {
+    const message = t`The CronJob backs up deployed etcd, but this virtual cluster has another store.`
+    return [{ paths: [manifestsPath], severity: 'warning', message }]
+  }
+  const job = { settings, manifest: listHostManifestTexts(values).find(isBackupJob) ?? '' }
+  const callsEtcdutl = isOldBackupJob(job.manifest)
+  return [
+    ...checkBucket(values),
+    ...checkFluxSubstitution(context, job),
+    ...(callsEtcdutl ? checkEtcdutlJob(context, job) : checkEtcdctlImage(values, job)),
+    ...checkSchedule(values),
+    ...checkKeepCount(values),
+  ]
+}
+
+function checkBucket(values: JsonObject): readonly RawFinding[] {
+  return findMissingBackupBucket(values).map((path) => ({
+    paths: [path],
+    message: t`No backup will be stored until the bucket is set.`,
+  }))
+}
+
+function checkSchedule(values: JsonObject): readonly RawFinding[] {
+  const schedule = readKnownBackupSetting(values, 'schedule')
+  if (schedule === null) return []
+  const message = explainInvalidCron(schedule)
+  return message === null ? [] : [{ paths: [manifestsPath], message }]
+}
+
+function checkKeepCount(values: JsonObject): readonly RawFinding[] {
+  const keepCount = readKnownBackupSetting(values, 'keep')
+  if (keepCount === null || backupSettingPatterns.keep.test(keepCount)) return []
+  return [{ paths: [manifestsPath], message: t`KEEP must be a number from 1 to 9999.` }]
+}
+
+/**
+ * Up to version 1.4.0 of this tool, the script of an S3 job computed its folder in the bucket with shell
+ * variables that Flux mistakes for its own. Reports a job in which Flux has replaced them, or may do so.
+ */
+function checkFluxSubstitution(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
+  const lines = job.manifest.split('\n')
+  const isSubstituted = lines.some(isSubstitutedFolderLine)
+  const mayBeSubstituted = canInstallerSubstituteVariables(context) && lines.some(isOldFolderLine)
+  if (!isSubstituted && !mayBeSubstituted) return []
+  if (!isInManifestsTemplate(context.values, job)) return []
+
+  const updateFix = buildUpdateScriptFix(context, job)
+  if (isSubstituted) {
+    const message = t`Flux's postBuild replaces the shell variables of this backup job, so no backup reaches the bucket. Newer versions of Flux reject the whole Kustomization instead.`
+    return [attachFix({ paths: [manifestsPath], message }, updateFix)]
+  }
+  const severity = hasOptionalFluxVariables(context) ? 'warning' : 'info'
+  const message = t`If Flux substitutes variables with postBuild, it also replaces those of this backup job, and no backup reaches the bucket.`
+  return [attachFix(reportPossibleFailure(severity, message), updateFix)]
+}
+
+function canInstallerSubstituteVariables({ cluster }: RuleContext): boolean {
+  const runningInstallerId = cluster.previous?.installer?.tool
+  const installerId = runningInstallerId ?? cluster.tool ?? defaultInstallerId
+  return installerTraitsById[installerId].substitutesVariables === true
+}
+
+/**
+ * Checks whether a Flux Kustomization takes variables from an optional ConfigMap or Secret. We cannot tell
+ * whether the cluster has that object.
+ */
+function hasOptionalFluxVariables({ findObjectsInFolder }: RuleContext): boolean {
+  if (!findObjectsInFolder) return false
+  const annotationPath = ['metadata', 'annotations', 'kustomize.toolkit.fluxcd.io/substitute']
+  const isSubstitutionDisabled = findObjectsInFolder('HelmRelease').some(
+    (helmRelease) => read.string(helmRelease, annotationPath) === 'disabled',
+  )
+  const variableSources = findObjectsInFolder('Kustomization').flatMap((kustomization) =>
+    read.objectList(kustomization, ['spec', 'postBuild', 'substituteFrom']),
+  )
+  return !isSubstitutionDisabled && variableSources.some((source) => read.isTrue(source, ['optional']))
+}
+
+/** The current job calls only etcdctl, which is in all images that we know. */
+function checkEtcdctlImage(values: JsonObject, job: ConfiguredJob): readonly RawFinding[] {
+  const image = resolveJobImage(values, job)
+  if (listImagePrograms(image)) return []
+  return [
+    reportPossibleFailure(
+      'info',
+      t`The backup job needs etcdctl in ${image}. Try the backup after installing.`,
+    ),
+  ]
+}
+
+/**
+ * Checks a job that version 1.1.0 of this tool wrote, which calls etcdutl. The fix is always the current job.
+ */
+function checkEtcdutlJob(context: RuleContext, job: ConfiguredJob): readonly RawFinding[] {
+  const finding = findEtcdutlJobFailure(job, resolveJobImage(context.values, job))
+  return finding ? [attachFix(finding, buildReplaceJobFix(context, job))] : []
+}
+
+function findEtcdutlJobFailure({ settings }: ConfiguredJob, image: string): RawFinding | null {
+  const knownPrograms = listImagePrograms(image)
+  const canRunInImage = knownPrograms?.includes('etcdutl') || etcd34Or35ImagePattern.test(image)
+  if (canRunInImage) {
+    // The only remaining weakness of this job is how it uploads to S3.
+    if (settings.storage !== 's3') return null
+    const message = t`This backup job fails if the bucket is encrypted with KMS, or forbids reading or deleting.`
+    return reportPossibleFailure('info', message)
+  }
+  if (!knownPrograms) {
+    const message = t`The backup job stores nothing unless ${image} contains /usr/local/bin/etcdutl.`
+    return reportPossibleFailure('warning', message)
+  }
+  const message = t`The backup job calls etcdutl, which ${image} does not contain, so it never stores a backup.`
+  return { paths: [manifestsPath], message }
+}
+
+/** The job takes its snapshots with the image of etcd, unless the user has chosen another. */
+function resolveJobImage(values: JsonObject, { manifest }: ConfiguredJob): string {
+  const repository = read.scalarAsString(values, [...paths.etcdStatefulSet, 'image', 'repository'])
+  const tag = read.scalarAsString(values, [...paths.etcdStatefulSet, 'image', 'tag'])
+  return findCustomSnapshotImage(manifest) ?? `${repository}:${tag}`
+}
+
+function buildUpdateScriptFix(context: RuleContext, job: ConfiguredJob): Fix | null {
+  const callsEtcdutl = isOldBackupJob(job.manifest)
+  if (callsEtcdutl) return buildReplaceJobFix(context, job)
+  const edit = buildManifestReplacementEdit(context.values, job.manifest, updateFolderLine(job.manifest))
+  return fix.safe(t`Update the backup script`, edit)
+}
+
+/**
+ * Builds a fix that replaces the job by the current version with the same settings. It needs confirmation if
+ * the user has edited the job, as those edits would be lost.
+ */
+function buildReplaceJobFix({ values, cluster }: RuleContext, job: ConfiguredJob): Fix | null {
+  if (!canReadJobSettings(values) || !isInManifestsTemplate(values, job)) return null
+  const newManifest = setBackupScratchSpace(buildBackupJobManifest(job.settings), cluster.platform)
+  const edit = buildManifestReplacementEdit(values, job.manifest, newManifest)
+  const buildFix = isUneditedManifest(`${job.manifest.trim()}\n`) ? fix.safe : fix.toConfirm
+  return buildFix(t`Replace the backup job`, edit)
+}
+
+function canReadJobSettings(values: JsonObject): boolean {
+  const settingNames = Object.keys(backupSettingPatterns) as BackupSetting[]
+  // The size of the backup volume is optional, because it can be computed.
+  const requiredNames = settingNames.filter((name) => name !== 'size')
+  return requiredNames.every((name) => readKnownBackupSetting(values, name) !== null)
+}
+
+/** The fixes edit only the setting `manifestsTemplate`, so they need the text of the job to be there. */
+function isInManifestsTemplate(values: JsonObject, { manifest }: ConfiguredJob): boolean {
+  return read.string(values, manifestsPath).includes(manifest.trim())
+}
+
+function reportPossibleFailure(severity: 'warning' | 'info', message: string): RawFinding {
+  return { paths: [manifestsPath], title: t`Scheduled backups may fail`, severity, message }
+}
+
+function attachFix(finding: RawFinding, suggestedFix: Fix | null): RawFinding {
+  return suggestedFix ? { ...finding, fix: suggestedFix } : finding
+}
+
+function backupJobExample(
+  settings: Partial<BackupJob>,
+  { hasDeployedEtcd = true, editManifest = (manifest: string) => manifest } = {},
+): RuleExample {
+  const manifestsTemplate = editManifest(buildBackupJobManifest({ ...defaultBackupJob, ...settings }))
+  return {
+    overrides: {
+      controlPlane: { backingStore: { etcd: { deploy: { enabled: hasDeployedEtcd } } } },
+      experimental: { deploy: { host: { manifestsTemplate } } },
+    },
+  }
 }

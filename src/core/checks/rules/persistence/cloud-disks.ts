@@ -1,5 +1,5 @@
 import { t } from '../../../../i18n/index.ts'
-import { listStorageClassSettings } from '../../../cluster/topology/volumes.ts'
+import { listStorageClassSettings, type StorageClassSetting } from '../../../cluster/topology/volumes.ts'
 import type { StatedClusterFacts } from '../../../config.ts'
 import {
   cloudDiskDrivers,
@@ -16,7 +16,7 @@ import {
 import { bytesPerGibibyte, quantityToNumber } from '../../../text/formats/quantity.ts'
 import { getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import {
   formatStorageClassAdvice,
   buildReplaceClassFix,
@@ -26,14 +26,18 @@ import {
 // These rules give advice about the disks of AKS, EKS and GKE. They mostly judge a storage class by its name,
 // for users who have not provided the real classes of the host cluster.
 
+/** GKE has this storage class since 1.35.3. It chooses a disk type that the node can attach. */
+const gkeDynamicClassName = 'dynamic-rwo'
+
+/** Matches `managed-premium` and `managed-csi-premium`, the classes of AKS for Premium SSDs. */
+const azurePremiumClassPattern = /^managed(?:-csi)?-premium$/
+const maxSlowAzureDiskBytes = 32 * bytesPerGibibyte
+
 const hyperdiskDocs = ['https://cloud.google.com/kubernetes-engine/docs/concepts/hyperdisk']
 
-const storageClassExample = (storageClass: string, cluster: Partial<StatedClusterFacts>): RuleExample => ({
-  ...ruleExample.volumeClaim({ storageClass }),
-  cluster,
-})
+// The examples of the rules use these host clusters.
 const gke = { platform: 'gke' } as const
-const oldGke = { platform: 'gke', kubeVersion: '1.34' } as const
+const gkeWithoutDynamicClass = { platform: 'gke', kubeVersion: '1.34' } as const
 
 export const cloudDiskRules: readonly Rule[] = [
   {
@@ -44,19 +48,7 @@ export const cloudDiskRules: readonly Rule[] = [
     why: 'Their size sets their speed, and bursts last about 30 minutes. A busy backing store needs more.',
     docs: ['https://learn.microsoft.com/azure/virtual-machines/disks-types#premium-ssd-size'],
     check: (context) =>
-      listStorageClassSettings(context).flatMap(({ className, claimSettings, path }) => {
-        const sizePath = [...claimSettings.volumeClaimPath, 'size']
-        const isSmall =
-          (quantityToNumber(getAtPath(context.values, sizePath)) ?? Infinity) <= 32 * bytesPerGibibyte
-        if (
-          !claimSettings.usesVolumeClaimSetting ||
-          !isSmall ||
-          !/^managed(?:-csi)?-premium$/.test(className)
-        )
-          return []
-        const message = t`On ${className}, a volume of up to 32Gi has 120 IOPS once its burst credits are used up. 128Gi has 500.`
-        return [{ paths: [sizePath, path], message }]
-      }),
+      listStorageClassSettings(context).flatMap((setting) => checkAzureDiskSize(context, setting)),
     examples: {
       bad: [storageClassExample('managed-csi-premium', { platform: 'aks' })],
       good: [storageClassExample('managed-csi-premium-v2', { platform: 'aks' })],
@@ -71,23 +63,16 @@ export const cloudDiskRules: readonly Rule[] = [
     why: 'The volume stays Pending, unless you have created a class with this name.',
     docs: hyperdiskDocs,
     check: (context) =>
-      listStorageClassSettings(context).flatMap((claimClass) => {
-        const recommendedClass = recommendStorageClass(context, claimClass.className)
-        // Without dynamic-rwo, this is the class that newer machines need.
-        const isNeeded = claimClass.className === hyperdiskClassName && recommendedClass !== 'dynamic-rwo'
-        if (!isDiskType(claimClass.className, context.cluster.platform) || isNeeded) return []
-        const message = `${t`${claimClass.className} is a disk type, not a storage class.`} ${formatStorageClassAdvice(context, claimClass.className)}`
-        return [{ paths: [claimClass.path], message, ...buildReplaceClassFix(claimClass, context) }]
-      }),
+      listStorageClassSettings(context).flatMap((setting) => checkDiskTypeAsClass(context, setting)),
     examples: {
       bad: [
         storageClassExample('pd-ssd', gke),
-        storageClassExample('pd-standard', oldGke),
+        storageClassExample('pd-standard', gkeWithoutDynamicClass),
         storageClassExample(hyperdiskClassName, gke),
       ],
       good: [
         storageClassExample('dynamic-rwo', gke),
-        storageClassExample(hyperdiskClassName, oldGke),
+        storageClassExample(hyperdiskClassName, gkeWithoutDynamicClass),
         storageClassExample('pd-ssd', { platform: 'eks' }),
       ],
     },
@@ -99,19 +84,7 @@ export const cloudDiskRules: readonly Rule[] = [
     title: 'EKS needs the right driver for these volumes',
     why: 'Otherwise they stay Pending. The add-on needs an IAM role, and its setting defaultStorageClass.enabled creates a default class. Fargate cannot mount EBS volumes.',
     docs: ['https://docs.aws.amazon.com/eks/latest/userguide/ebs-csi.html'],
-    check(context) {
-      const classes = listStorageClassSettings(context).map(({ className }) => className)
-      const { host, cluster } = context
-      if (cluster.platform !== 'eks' || classes.length === 0) return []
-      if (host?.csiDrivers?.includes(cloudDiskDrivers.ebsAddOn)) return []
-      // `driver` is null if we cannot tell which of the two the cluster uses.
-      const driver = detectEbsDriver(host, classes)
-      const autoModeText = t`With Auto Mode, the storage class needs the provisioner ${cloudDiskDrivers.ebsAutoMode}, so gp2 does not work.`
-      const addOnText = t`Without Auto Mode, EKS needs the EBS CSI driver add-on.`
-      const driverText = driver === cloudDiskDrivers.ebsAddOn ? addOnText : autoModeText
-      const message = driver === null ? `${autoModeText} ${addOnText}` : driverText
-      return [{ paths: [], configField: 'cluster.platform', message }]
-    },
+    check: checkEksDriver,
     examples: { bad: [{ cluster: { platform: 'eks' } }], good: [{ cluster: gke }] },
   },
   {
@@ -121,33 +94,11 @@ export const cloudDiskRules: readonly Rule[] = [
     title: 'Newer machines cannot attach these disks',
     why: 'Their pods stay in ContainerCreating. Since 1.35.3, GKE includes dynamic-rwo, which chooses a disk type that fits the node.',
     docs: hyperdiskDocs,
-    check(context) {
-      const { host, cluster } = context
-      const hasMachines = host?.nodes?.some(({ machine }) => machine) === true
-      // If the machine types are known, they either fit, or `storageclass-disk-unsupported` reports them.
-      const areMachinesCovered =
-        hasMachines && (host.storageClasses || findIncompatibleMachines('pd-ssd', host).machines.length === 0)
-      if (areMachinesCovered) return []
-      // The disk types that start with `pd-` are Persistent Disks.
-      return resolveStorageClasses(context)
-        .filter(({ claimClass }) => guessDiskType(claimClass.className, cluster.platform)?.startsWith('pd-'))
-        .map(({ claimClass }) => {
-          const recommendedClass = recommendStorageClass(context, claimClass.className)
-          const fitsAllMachines = recommendedClass === 'dynamic-rwo'
-          const advice = fitsAllMachines
-            ? `${t`Use ${recommendedClass}`}.`
-            : t`For those, create a storage class with the disk type ${hyperdiskClassName}.`
-          return {
-            paths: [claimClass.path],
-            message: `${t`N4, C4 and newer machines of Google Cloud cannot attach the disks of ${claimClass.className}.`} ${advice}`,
-            ...(fitsAllMachines && buildReplaceClassFix(claimClass, context)),
-          }
-        })
-    },
+    check: checkPersistentDisks,
     examples: {
       bad: [
         storageClassExample('premium-rwo', gke),
-        storageClassExample('premium-rwo', oldGke),
+        storageClassExample('premium-rwo', gkeWithoutDynamicClass),
         storageClassExample('ssd-csi', { platform: 'openshift' }),
       ],
       good: [storageClassExample('dynamic-rwo', gke), storageClassExample('standard', { platform: 'kind' })],
@@ -161,13 +112,7 @@ export const cloudDiskRules: readonly Rule[] = [
     why: 'The volume stays Pending, unless you have created a class with this name.',
     docs: hyperdiskDocs,
     check: (context) =>
-      listStorageClassSettings(context).flatMap((claimClass) => {
-        const { platform, kubeVersion } = context.cluster
-        const firstVersion = findVersionRequiredForClass(claimClass.className, platform, kubeVersion)
-        if (firstVersion === null) return []
-        const message = `${t`${claimClass.className} is included only since Kubernetes ${firstVersion}.`} ${formatStorageClassAdvice(context, claimClass.className)}`
-        return [{ paths: [claimClass.path], message, ...buildReplaceClassFix(claimClass, context) }]
-      }),
+      listStorageClassSettings(context).flatMap((setting) => checkClassIsIncluded(context, setting)),
     examples: {
       bad: [
         storageClassExample('dynamic-rwo', { ...gke, kubeVersion: 'v1.35.2-gke.1000' }),
@@ -180,3 +125,91 @@ export const cloudDiskRules: readonly Rule[] = [
     },
   },
 ]
+
+function checkAzureDiskSize({ values }: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
+  const { className, claimSettings, path: classPath } = setting
+  if (!claimSettings.usesVolumeClaimSetting || !azurePremiumClassPattern.test(className)) return []
+  const sizePath = [...claimSettings.volumeClaimPath, 'size']
+  const sizeBytes = quantityToNumber(getAtPath(values, sizePath))
+  const isSmall = sizeBytes !== null && sizeBytes <= maxSlowAzureDiskBytes
+  if (!isSmall) return []
+  const message = t`On ${className}, a volume of up to 32Gi has 120 IOPS once its burst credits are used up. 128Gi has 500.`
+  return [{ paths: [sizePath, classPath], message }]
+}
+
+function checkDiskTypeAsClass(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
+  const { className } = setting
+  if (!isDiskType(className, context.cluster.platform)) return []
+  // Where the dynamic class is not available, newer machines need a Hyperdisk class that the user creates, so
+  // that name is probably intended.
+  const canUseDynamicClass = recommendStorageClass(context, className) === gkeDynamicClassName
+  if (className === hyperdiskClassName && !canUseDynamicClass) return []
+  return [reportUnusableClass(context, setting, t`${className} is a disk type, not a storage class.`)]
+}
+
+/** Reports a class that the platform includes only in later versions of Kubernetes. */
+function checkClassIsIncluded(context: RuleContext, setting: StorageClassSetting): readonly RawFinding[] {
+  const { platform, kubeVersion } = context.cluster
+  const requiredVersion = findVersionRequiredForClass(setting.className, platform, kubeVersion)
+  if (requiredVersion === null) return []
+  const reason = t`${setting.className} is included only since Kubernetes ${requiredVersion}.`
+  return [reportUnusableClass(context, setting, reason)]
+}
+
+function reportUnusableClass(context: RuleContext, setting: StorageClassSetting, reason: string): RawFinding {
+  const advice = formatStorageClassAdvice(context, setting.className)
+  return { paths: [setting.path], message: `${reason} ${advice}`, ...buildReplaceClassFix(setting, context) }
+}
+
+/** EKS gets its volumes from one of two drivers: that of Auto Mode, or the EBS add-on. */
+function checkEksDriver(context: RuleContext): readonly RawFinding[] {
+  const { host, cluster } = context
+  const classNames = listStorageClassSettings(context).map(({ className }) => className)
+  if (cluster.platform !== 'eks' || classNames.length === 0) return []
+  const isAddOnInstalled = host?.csiDrivers?.includes(cloudDiskDrivers.ebsAddOn)
+  if (isAddOnInstalled) return []
+  const message = describeEbsDriverNeeds(detectEbsDriver(host, classNames))
+  return [{ paths: [], configField: 'cluster.platform', message }]
+}
+
+/** Says what the driver needs. If it is unknown (null), the text covers both drivers. */
+function describeEbsDriverNeeds(driver: string | null): string {
+  const autoModeText = t`With Auto Mode, the storage class needs the provisioner ${cloudDiskDrivers.ebsAutoMode}, so gp2 does not work.`
+  const addOnText = t`Without Auto Mode, EKS needs the EBS CSI driver add-on.`
+  if (driver === null) return `${autoModeText} ${addOnText}`
+  return driver === cloudDiskDrivers.ebsAddOn ? addOnText : autoModeText
+}
+
+/** Reports classes that use Google's Persistent Disks, whose types start with `pd-`. */
+function checkPersistentDisks(context: RuleContext): readonly RawFinding[] {
+  if (isSettledByHostFacts(context)) return []
+  return resolveStorageClasses(context)
+    .map(({ claimClass }) => claimClass)
+    .filter(({ className }) => guessDiskType(className, context.cluster.platform)?.startsWith('pd-'))
+    .map((setting) => reportPersistentDisk(context, setting))
+}
+
+/** Checks whether we know enough about the real machines to do without general advice on disk types. */
+function isSettledByHostFacts({ host }: RuleContext): boolean {
+  const areMachineTypesKnown = host?.nodes?.some(({ machine }) => machine) === true
+  if (!areMachineTypesKnown) return false
+  // With the real classes, the rule `storageclass-disk-unsupported` reports machines that do not fit.
+  if (host.storageClasses) return true
+  const machinesWithoutPersistentDisk = findIncompatibleMachines('pd-ssd', host).machines
+  return machinesWithoutPersistentDisk.length === 0
+}
+
+function reportPersistentDisk(context: RuleContext, setting: StorageClassSetting): RawFinding {
+  const reason = t`N4, C4 and newer machines of Google Cloud cannot attach the disks of ${setting.className}.`
+  const recommendedClass = recommendStorageClass(context, setting.className)
+  if (recommendedClass !== gkeDynamicClassName) {
+    const advice = t`For those, create a storage class with the disk type ${hyperdiskClassName}.`
+    return { paths: [setting.path], message: `${reason} ${advice}` }
+  }
+  const advice = t`Use ${recommendedClass}`
+  return { paths: [setting.path], message: `${reason} ${advice}.`, ...buildReplaceClassFix(setting, context) }
+}
+
+function storageClassExample(storageClass: string, cluster: Partial<StatedClusterFacts>): RuleExample {
+  return { ...ruleExample.volumeClaim({ storageClass }), cluster }
+}

@@ -11,56 +11,32 @@ import { paths } from '../../../cluster/topology/paths.ts'
 import { isObject, type Json, type JsonArray, type JsonObject } from '../../../text/json.ts'
 import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Fix, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix, buildSingleReplicaEdits } from '../../engine/fixes.ts'
 
 // These rules check the setting `dataVolume`: a volume that the user provides for the control plane's folder
-// `/data`, instead of the volume claim that the chart would create. `topology.data` says which takes effect:
-// `volume` for the user's, `claim` for the chart's, or `emptyDir` for neither.
+// `/data`, instead of the volume claim that the chart would create.
 
-const statefulSetTemplate = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
+const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const chartValuesSource = 'loft-sh/vcluster chart/values.yaml@v0.36.1'
 
-const readDataVolumes = ({ values }: RuleContext): JsonArray => read.list(values, paths.dataVolume)
-const readClaimName = (volume: Json | undefined): string =>
-  read.string(volume, ['persistentVolumeClaim', 'claimName'])
-const buildVolumePath = (index: number): readonly string[] => [...paths.dataVolume, String(index)]
-const useClaimEdits = [editValue.unset(paths.dataVolume), editValue.set(paths.volumeClaimEnabled, 'auto')]
-const buildKeepVolumeFix = (values: JsonObject): Fix =>
-  fix.toConfirm(t`Keep the volume, and use 1 replica`, ...buildSingleReplicaEdits(values))
+const switchToChartClaimEdits = [
+  editValue.unset(paths.dataVolume),
+  editValue.set(paths.volumeClaimEnabled, 'auto'),
+]
 
-const findRenderedControlPlane = ({ renderedChart, topology, release }: RuleContext): Workload | undefined =>
-  renderedChart?.objects
-    .filter(({ kind }) => kind === topology.controlPlaneKind)
-    .map((object) => readAsWorkload(object))
-    .find(({ name }) => name === release.name)
-
-/**
- * Returns where the control plane keeps its files, or null if that is unknown. If the chart does not render,
- * we can only tell that it has no volume at all.
- */
-export function findControlPlaneDataLocation(context: RuleContext): DataLocation | null {
-  const controlPlane = findRenderedControlPlane(context)
-  if (controlPlane) return findDataLocation(controlPlane)
-  return context.topology.dataVolumeKind === 'emptyDir' ? { kind: 'emptyDir' } : null
-}
-
+// The examples of the rules use these settings.
 const hostPathVolume: JsonArray = [{ name: 'data', hostPath: { path: '/srv/vcluster' } }]
 const existingClaim: JsonArray = [{ name: 'data', persistentVolumeClaim: { claimName: 'my-existing-claim' } }]
-function dataVolumeExample(
-  dataVolume: JsonArray,
-  enabled: Json = false,
-  otherSettings: JsonObject = {},
-  replicas = 1,
-): RuleExample {
-  const persistence = { volumeClaim: { enabled }, dataVolume }
-  return ruleExample.controlPlane({
-    ...otherSettings,
-    statefulSet: { highAvailability: { replicas }, persistence },
-  })
-}
 const deployedEtcd = { backingStore: { etcd: { deploy: { enabled: true } } } }
 const embeddedEtcd = { backingStore: { etcd: { embedded: { enabled: true } } } }
+
+interface ExampleOptions {
+  /** The value of `volumeClaim.enabled`, which turns on the chart's own claim. */
+  readonly chartClaim?: boolean | 'auto'
+  readonly store?: JsonObject
+  readonly replicas?: number
+}
 
 export const dataVolumeRules: readonly Rule[] = [
   {
@@ -71,41 +47,16 @@ export const dataVolumeRules: readonly Rule[] = [
     title: 'Your data volume is ignored',
     why: 'The StatefulSet creates its own volume named "data", which takes precedence. To reuse a volume, create the PersistentVolumeClaim data-NAME-0 before the installation.',
     docs: [chartValuesSource, 'kubernetes/kubernetes pkg/controller/statefulset'],
-    check(context) {
-      const { topology, release } = context
-      const volumes = readDataVolumes(context)
-      if (volumes.length === 0 || topology.dataVolumeKind !== 'claim') return []
-      const name = readClaimName(
-        volumes.find((volume) => read.string(volume, ['name']) === 'data') ?? volumes[0],
-      )
-      const hasTemplates = read.list(context.values, paths.volumeClaimTemplates).length > 0
-      const disableClaimEdits = [
-        editValue.set(paths.volumeClaimEnabled, false),
-        ...(hasTemplates ? [editValue.unset(paths.volumeClaimTemplates)] : []),
-      ]
-      return [
-        {
-          paths: [paths.dataVolume, hasTemplates ? paths.volumeClaimTemplates : paths.volumeClaimEnabled],
-          message:
-            name === ''
-              ? t`dataVolume is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`
-              : t`${name} is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`,
-          fix: fix.toConfirm(t`Use dataVolume instead`, ...disableClaimEdits),
-          alternatives: [
-            fix.toConfirm(
-              t`Remove dataVolume and create data-${release.name}-0 first`,
-              editValue.unset(paths.dataVolume),
-            ),
-          ],
-        },
-      ]
-    },
+    check: checkIgnoredVolume,
     examples: {
-      bad: [dataVolumeExample(existingClaim, 'auto'), dataVolumeExample(existingClaim, true, deployedEtcd)],
+      bad: [
+        dataVolumeExample(existingClaim, { chartClaim: 'auto' }),
+        dataVolumeExample(existingClaim, { chartClaim: true, store: deployedEtcd }),
+      ],
       good: [
         dataVolumeExample(existingClaim),
-        dataVolumeExample(existingClaim, 'auto', deployedEtcd),
-        dataVolumeExample(existingClaim, false, embeddedEtcd),
+        dataVolumeExample(existingClaim, { chartClaim: 'auto', store: deployedEtcd }),
+        dataVolumeExample(existingClaim, { store: embeddedEtcd }),
       ],
     },
   },
@@ -115,25 +66,7 @@ export const dataVolumeRules: readonly Rule[] = [
     title: 'Typo in persistentVolumeClaim',
     why: 'With "persistenceVolumeClaim", Kubernetes rejects the volume or uses an empty directory.',
     docs: ['https://kubernetes.io/docs/reference/kubernetes-api/config-and-storage-resources/volume/'],
-    check: (context) =>
-      readDataVolumes(context).flatMap((volume, index) => {
-        if (!isObject(volume) || !Object.hasOwn(volume, 'persistenceVolumeClaim')) return []
-        const { persistenceVolumeClaim = null, ...otherFields } = volume
-        const correctedVolume = {
-          ...otherFields,
-          persistentVolumeClaim: otherFields['persistentVolumeClaim'] ?? persistenceVolumeClaim,
-        }
-        return [
-          {
-            paths: [[...buildVolumePath(index), 'persistenceVolumeClaim']],
-            message: t`The key is persistentVolumeClaim, not persistenceVolumeClaim.`,
-            fix: fix.safe(
-              t`Correct the key`,
-              editList.replace(context, buildVolumePath(index), correctedVolume),
-            ),
-          },
-        ]
-      }),
+    check: checkMisspeltClaimKeys,
     examples: {
       bad: [dataVolumeExample([{ name: 'data', persistenceVolumeClaim: { claimName: 'a' } }])],
       good: [dataVolumeExample(existingClaim)],
@@ -160,17 +93,8 @@ export const dataVolumeRules: readonly Rule[] = [
     severity: 'error',
     title: 'No volume named "data"',
     why: 'The container mounts a volume of that name. Without it, Kubernetes rejects the pod.',
-    docs: [statefulSetTemplate],
-    check(context) {
-      const volumes = readDataVolumes(context)
-      const [firstVolume] = volumes
-      if (volumes.length === 0 || volumes.some((volume) => read.string(volume, ['name']) === 'data'))
-        return []
-      const message = t`No volume in dataVolume is called "data".`
-      if (!isObject(firstVolume)) return [{ paths: [paths.dataVolume], message }]
-      const renameEdit = editList.replace(context, buildVolumePath(0), { ...firstVolume, name: 'data' })
-      return [{ paths: [paths.dataVolume], message, fix: fix.safe(t`Rename it to "data"`, renameEdit) }]
-    },
+    docs: [statefulSetSource],
+    check: checkVolumeName,
     examples: {
       bad: [dataVolumeExample([{ name: 'storage', persistentVolumeClaim: { claimName: 'a' } }])],
       good: [dataVolumeExample(existingClaim)],
@@ -201,28 +125,27 @@ export const dataVolumeRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Replicas cannot share one volume',
     why: 'A ReadWriteOnce volume can be mounted on one node only. On a shared one, the replicas overwrite each other’s files.',
-    docs: [statefulSetTemplate],
+    docs: [statefulSetSource],
     check({ topology, values }) {
-      const { dataVolumeKind, controlPlaneReplicas, store } = topology
-      if (dataVolumeKind !== 'volume' || controlPlaneReplicas <= 1 || store === 'embedded-etcd') return []
-      const message = t`All ${controlPlaneReplicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`
+      // The last rule of this file reports the same for embedded etcd.
+      if (!isVolumeSharedByReplicas(topology) || topology.store === 'embedded-etcd') return []
       return [
         {
           paths: [paths.dataVolume, paths.controlPlaneReplicas],
-          message,
-          fix: buildKeepVolumeFix(values),
-          alternatives: [fix.toConfirm(t`Remove dataVolume`, ...useClaimEdits)],
+          message: t`All ${topology.controlPlaneReplicas} control-plane pods would mount the volume in dataVolume, but each needs its own.`,
+          fix: buildSingleReplicaFix(values),
+          alternatives: [fix.toConfirm(t`Remove dataVolume`, ...switchToChartClaimEdits)],
         },
       ]
     },
     examples: {
       bad: [
-        dataVolumeExample(existingClaim, false, deployedEtcd, 3),
-        dataVolumeExample(existingClaim, false, deployedEtcd, 2),
+        dataVolumeExample(existingClaim, { store: deployedEtcd, replicas: 3 }),
+        dataVolumeExample(existingClaim, { store: deployedEtcd, replicas: 2 }),
       ],
       good: [
-        dataVolumeExample(existingClaim, false, deployedEtcd),
-        dataVolumeExample(existingClaim, true, deployedEtcd, 3),
+        dataVolumeExample(existingClaim, { store: deployedEtcd }),
+        dataVolumeExample(existingClaim, { chartClaim: true, store: deployedEtcd, replicas: 3 }),
       ],
     },
   },
@@ -232,20 +155,23 @@ export const dataVolumeRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Upgrades cannot replace the pod safely',
     why: 'A Deployment keeps the old pod until the new one is ready. On another node, the new one cannot mount the volume; on the same node, both write to one database. Scale to 0 before an upgrade, or let a StatefulSet adopt the volume.',
-    docs: [statefulSetTemplate],
+    docs: [statefulSetSource],
     check(context) {
       const controlPlane = findRenderedControlPlane(context)
-      if (!controlPlane || !competesForVolume(controlPlane, context.topology.store)) return []
+      if (!controlPlane) return []
+      const doOldAndNewPodShareVolume = competesForVolume(controlPlane, context.topology.store)
+      if (!doOldAndNewPodShareVolume) return []
       const message = t`An upgrade starts the new pod while the old one still uses the volume.`
       return [{ paths: [paths.dataVolume], message }]
     },
     examples: {
       bad: [
         { ...dataVolumeExample(existingClaim), chart: '0.30' },
-        dataVolumeExample(existingClaim, false, deployedEtcd),
+        dataVolumeExample(existingClaim, { store: deployedEtcd }),
       ],
       good: [
         dataVolumeExample([{ name: 'data', emptyDir: {} }]),
+        // With SQLite, this chart stops the old pod first (the strategy Recreate).
         { ...dataVolumeExample(existingClaim), chart: '0.38' },
         {},
       ],
@@ -259,17 +185,20 @@ export const dataVolumeRules: readonly Rule[] = [
     why: 'A hostPath is another directory on each node. With an empty store, vCluster deletes all workloads.',
     docs: ['https://kubernetes.io/docs/concepts/storage/volumes/#hostpath'],
     check(context) {
-      if (!isInControlPlane(context.topology.store) || context.cluster.nodes === 1) return []
-      const data = findControlPlaneDataLocation(context)
-      // `node` is the node that the pod is tied to, if any.
-      if (data?.kind !== 'hostPath' || data.node !== null) return []
+      const isStoreOnVolume = isInControlPlane(context.topology.store)
+      const hasSingleNode = context.cluster.nodes === 1
+      if (!isStoreOnVolume || hasSingleNode) return []
+      const location = findControlPlaneDataLocation(context)
+      if (location?.kind !== 'hostPath') return []
+      const isPodTiedToNode = location.node !== null
+      if (isPodTiedToNode) return []
       const message = t`The data is in a hostPath, but the pod is not tied to one node. Select that node with kubernetes.io/hostname in the node selector.`
       return [{ paths: [paths.dataVolume], message }]
     },
     examples: {
-      bad: [dataVolumeExample(hostPathVolume), dataVolumeExample(hostPathVolume, false, embeddedEtcd)],
+      bad: [dataVolumeExample(hostPathVolume), dataVolumeExample(hostPathVolume, { store: embeddedEtcd })],
       good: [
-        dataVolumeExample(hostPathVolume, false, deployedEtcd),
+        dataVolumeExample(hostPathVolume, { store: deployedEtcd }),
         { ...dataVolumeExample(hostPathVolume), cluster: { nodes: 1 } },
       ],
     },
@@ -280,26 +209,126 @@ export const dataVolumeRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'etcd members cannot share a volume',
     why: 'Each pod is an etcd member with its own database, and needs its own volume.',
-    docs: [statefulSetTemplate],
+    docs: [statefulSetSource],
     check({ topology, values }) {
-      const { dataVolumeKind, controlPlaneReplicas, store } = topology
-      if (store !== 'embedded-etcd' || dataVolumeKind !== 'volume' || controlPlaneReplicas <= 1) return []
-      const message = t`${controlPlaneReplicas} etcd members would write to one volume.`
+      if (!isVolumeSharedByReplicas(topology) || topology.store !== 'embedded-etcd') return []
       return [
         {
           paths: [paths.dataVolume, paths.controlPlaneReplicas],
-          message,
-          fix: fix.toConfirm(t`Use one volume per member`, ...useClaimEdits),
-          alternatives: [buildKeepVolumeFix(values)],
+          message: t`${topology.controlPlaneReplicas} etcd members would write to one volume.`,
+          fix: fix.toConfirm(t`Use one volume per member`, ...switchToChartClaimEdits),
+          alternatives: [buildSingleReplicaFix(values)],
         },
       ]
     },
     examples: {
       bad: [
-        dataVolumeExample(existingClaim, false, embeddedEtcd, 3),
-        dataVolumeExample(existingClaim, false, embeddedEtcd, 2),
+        dataVolumeExample(existingClaim, { store: embeddedEtcd, replicas: 3 }),
+        dataVolumeExample(existingClaim, { store: embeddedEtcd, replicas: 2 }),
       ],
-      good: [dataVolumeExample(existingClaim, false, embeddedEtcd)],
+      good: [dataVolumeExample(existingClaim, { store: embeddedEtcd })],
     },
   },
 ]
+
+/**
+ * Returns where the control plane keeps its files. If the chart does not render, the result is null, unless
+ * the values give the control plane no volume at all.
+ */
+export function findControlPlaneDataLocation(context: RuleContext): DataLocation | null {
+  const controlPlane = findRenderedControlPlane(context)
+  if (controlPlane) return findDataLocation(controlPlane)
+  return context.topology.dataVolumeKind === 'emptyDir' ? { kind: 'emptyDir' } : null
+}
+
+function findRenderedControlPlane({ renderedChart, topology, release }: RuleContext): Workload | undefined {
+  return renderedChart?.objects
+    .filter(({ kind }) => kind === topology.controlPlaneKind)
+    .map((object) => readAsWorkload(object))
+    .find(({ name }) => name === release.name)
+}
+
+function checkIgnoredVolume(context: RuleContext): readonly RawFinding[] {
+  const { values, topology, release } = context
+  const volumes = readDataVolumes(context)
+  const doesChartCreateClaim = topology.dataVolumeKind === 'claim'
+  if (volumes.length === 0 || !doesChartCreateClaim) return []
+
+  const ignoredVolume = volumes.find(isNamedData) ?? volumes[0]
+  const claimName = readClaimName(ignoredVolume)
+  const message =
+    claimName === ''
+      ? t`dataVolume is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`
+      : t`${claimName} is ignored: the StatefulSet creates a new volume, data-${release.name}-0.`
+  const hasClaimTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
+  const disableChartClaimEdits = [editValue.set(paths.volumeClaimEnabled, false)]
+  if (hasClaimTemplates) disableChartClaimEdits.push(editValue.unset(paths.volumeClaimTemplates))
+  const removeVolumeEdit = editValue.unset(paths.dataVolume)
+  return [
+    {
+      paths: [paths.dataVolume, hasClaimTemplates ? paths.volumeClaimTemplates : paths.volumeClaimEnabled],
+      message,
+      fix: fix.toConfirm(t`Use dataVolume instead`, ...disableChartClaimEdits),
+      alternatives: [
+        fix.toConfirm(t`Remove dataVolume and create data-${release.name}-0 first`, removeVolumeEdit),
+      ],
+    },
+  ]
+}
+
+function checkMisspeltClaimKeys(context: RuleContext): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const [index, volume] of readDataVolumes(context).entries()) {
+    if (!isObject(volume) || !Object.hasOwn(volume, 'persistenceVolumeClaim')) continue
+    const { persistenceVolumeClaim: misspeltClaim = null, ...otherFields } = volume
+    const persistentVolumeClaim = otherFields['persistentVolumeClaim'] ?? misspeltClaim
+    const itemPath = [...paths.dataVolume, String(index)]
+    const edit = editList.replace(context, itemPath, { ...otherFields, persistentVolumeClaim })
+    findings.push({
+      paths: [[...itemPath, 'persistenceVolumeClaim']],
+      message: t`The key is persistentVolumeClaim, not persistenceVolumeClaim.`,
+      fix: fix.safe(t`Correct the key`, edit),
+    })
+  }
+  return findings
+}
+
+function checkVolumeName(context: RuleContext): readonly RawFinding[] {
+  const volumes = readDataVolumes(context)
+  if (volumes.length === 0 || volumes.some(isNamedData)) return []
+  const finding = { paths: [paths.dataVolume], message: t`No volume in dataVolume is called "data".` }
+  const [firstVolume] = volumes
+  if (!isObject(firstVolume)) return [finding]
+  const renameEdit = editList.replace(context, [...paths.dataVolume, '0'], { ...firstVolume, name: 'data' })
+  return [{ ...finding, fix: fix.safe(t`Rename it to "data"`, renameEdit) }]
+}
+
+function isVolumeSharedByReplicas({
+  dataVolumeKind,
+  controlPlaneReplicas,
+}: RuleContext['topology']): boolean {
+  const usesUserVolume = dataVolumeKind === 'volume'
+  return usesUserVolume && controlPlaneReplicas > 1
+}
+
+function buildSingleReplicaFix(values: JsonObject): Fix {
+  return fix.toConfirm(t`Keep the volume, and use 1 replica`, ...buildSingleReplicaEdits(values))
+}
+
+function readDataVolumes({ values }: RuleContext): JsonArray {
+  return read.list(values, paths.dataVolume)
+}
+
+function readClaimName(volume: Json | undefined): string {
+  return read.string(volume, ['persistentVolumeClaim', 'claimName'])
+}
+
+function isNamedData(volume: Json): boolean {
+  return read.string(volume, ['name']) === 'data'
+}
+
+function dataVolumeExample(dataVolume: JsonArray, options: ExampleOptions = {}): RuleExample {
+  const { chartClaim = false, store = {}, replicas = 1 } = options
+  const persistence = { volumeClaim: { enabled: chartClaim }, dataVolume }
+  return ruleExample.controlPlane({ ...store, statefulSet: { highAvailability: { replicas }, persistence } })
+}

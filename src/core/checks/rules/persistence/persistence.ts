@@ -1,115 +1,20 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { storeDisplayNames } from '../../../cluster/topology/stores.ts'
-import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
-import type { JsonArray, JsonObject, Json } from '../../../text/json.ts'
+import type { JsonObject, Json, Path } from '../../../text/json.ts'
 import { read, splitDottedPath, getAtPath } from '../../../text/values/tree.ts'
 import { findControlPlaneDataLocation } from './data-volume.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
-// These rules check whether the control plane has persistent storage when it needs it, its custom
-// volumeClaimTemplates ("vct"), and the settings for volume snapshots. `topology.data` says where its files
-// are: in the chart's volume `claim`, in a `volume` that the user provides, or in an `emptyDir`.
+// These rules check that the control plane has a persistent volume if its backing store needs one, and none
+// otherwise.
 
-const docs = [
-  'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1',
-  'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1',
-]
-const keysReplacedByTemplates = ['size', 'storageClass', 'accessModes']
+const persistenceSource = 'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1'
 
-const buildClaimTemplate = (name: string): JsonObject => ({
-  metadata: { name },
-  spec: { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '5Gi' } } },
-})
-const claimTemplateExample = (volumeClaimTemplates: JsonArray, volumeClaim: JsonObject = {}): RuleExample =>
-  ruleExample.statefulSet({ persistence: { volumeClaimTemplates, volumeClaim } })
-
-export const claimTemplateRules: readonly Rule[] = [
-  {
-    id: 'vct-no-data',
-    severity: 'error',
-    skipIfAmbiguous: 'store',
-    title: 'No volumeClaimTemplate named "data"',
-    why: 'Your templates replace that of the chart, but the container still mounts "data". Without it, no pod is created.',
-    docs,
-    check: (context) =>
-      listVolumeClaimSettings(context)
-        .filter(({ hasCustomTemplates, templatesPath }) => {
-          const items = read.list(context.values, templatesPath)
-          return (
-            hasCustomTemplates && !items.some((item) => read.string(item, ['metadata', 'name']) === 'data')
-          )
-        })
-        .map(({ templatesPath, componentName }) => ({
-          paths: [templatesPath],
-          message:
-            componentName === 'etcd'
-              ? t`No volumeClaimTemplate of etcd is called "data".`
-              : t`No volumeClaimTemplate of the control plane is called "data".`,
-          fix: fix.toConfirm(t`Use the default volume`, editValue.unset(templatesPath)),
-        })),
-    examples: {
-      bad: [claimTemplateExample([buildClaimTemplate('other')])],
-      good: [claimTemplateExample([buildClaimTemplate('data')]), {}],
-    },
-  },
-  {
-    id: 'vct-overrides-claim',
-    severity: 'info',
-    skipIfAmbiguous: 'store',
-    title: 'Only volumeClaimTemplates take effect',
-    why: 'With volumeClaimTemplates, only the retention policy of volumeClaim is used.',
-    docs,
-    check: (context) =>
-      listVolumeClaimSettings(context)
-        .filter(({ hasCustomTemplates }) => hasCustomTemplates)
-        .flatMap(({ volumeClaimPath }) => {
-          const ignoredPaths = keysReplacedByTemplates
-            .map((key) => [...volumeClaimPath, key])
-            .filter((settingPath) => getAtPath(context.overrides, settingPath) !== undefined)
-          if (ignoredPaths.length === 0) return []
-          const message = t`volumeClaimTemplates override ${ignoredPaths.map((settingPath) => settingPath.at(-1)).join(', ')} of volumeClaim.`
-          return [
-            {
-              paths: ignoredPaths,
-              message,
-              fix: fix.safe(t`Remove the settings`, ...ignoredPaths.map(editValue.unset)),
-            },
-          ]
-        }),
-    examples: {
-      bad: [claimTemplateExample([buildClaimTemplate('data')], { size: '10Gi' })],
-      good: [claimTemplateExample([buildClaimTemplate('data')]), ruleExample.volumeClaim({ size: '10Gi' })],
-    },
-  },
-]
-
-const claimEnabledPath = paths.volumeClaimEnabled
-const persistenceHelpers = 'loft-sh/vcluster chart/templates/_persistence.tpl@v0.36.1'
-const setAutoEdit = editValue.set(claimEnabledPath, 'auto')
-const buildUseClaimEdits = ({ topology }: RuleContext) =>
-  topology.dataVolumeKind === 'volume' ? [setAutoEdit, editValue.unset(paths.dataVolume)] : [setAutoEdit]
-const storesDataInPod = (context: RuleContext): boolean =>
-  findControlPlaneDataLocation(context)?.kind === 'emptyDir'
-
-function describeWorkloadKind(context: RuleContext): string {
-  const { controlPlaneKind, store, dataVolumeKind } = context.topology
-  const name = storeDisplayNames[store]
-  if (dataVolumeKind === 'claim')
-    return t`With ${name}, the control plane is a ${controlPlaneKind} with its own volume.`
-  if (dataVolumeKind === 'volume' && !storesDataInPod(context))
-    return t`With ${name}, the control plane is a ${controlPlaneKind} with a volume that you provide.`
-  return t`With ${name}, the control plane is a ${controlPlaneKind} without a persistent volume.`
-}
-
-function claimEnabledExample(value: Json, etcd: 'deploy' | 'embedded' | null = null): RuleExample {
-  return ruleExample.controlPlane({
-    ...(etcd ? { backingStore: { etcd: { [etcd]: { enabled: true } } } } : {}),
-    statefulSet: { persistence: { volumeClaim: { enabled: value } } },
-  })
-}
+/** With `auto`, the chart creates a volume claim exactly if the backing store needs one. */
+const automaticClaimEdit = editValue.set(paths.volumeClaimEnabled, 'auto')
 
 export const persistenceRules: readonly Rule[] = [
   {
@@ -118,28 +23,20 @@ export const persistenceRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Embedded etcd has no persistent storage',
     why: 'A replaced pod loses its etcd member, which cannot rejoin by itself. In 0.20, the members do not even find each other.',
-    docs: [persistenceHelpers, 'loft-sh/vcluster PR 2158'],
-    check(context) {
-      const { topology, values } = context
-      if (topology.store !== 'embedded-etcd' || read.list(values, paths.volumeClaimTemplates).length > 0)
-        return []
-      if (topology.controlPlaneKind === 'StatefulSet' && !storesDataInPod(context)) return []
-      const message = t`Embedded etcd has no persistent volume, so its data is lost with its pods.`
-      const createFix = topology.dataVolumeKind === 'volume' ? fix.toConfirm : fix.safe
-      return [
-        {
-          paths: [claimEnabledPath],
-          message,
-          fix: createFix(t`Use a persistent volume`, ...buildUseClaimEdits(context)),
-        },
-      ]
-    },
+    docs: [persistenceSource, 'loft-sh/vcluster PR 2158'],
+    check: checkEmbeddedEtcdVolume,
     examples: {
       bad: [
-        claimEnabledExample(false, 'embedded'),
-        ...['0.20', '0.21'].map((chart) => ({ ...claimEnabledExample(false, 'embedded'), chart })),
+        claimExample({ enabled: false, etcd: 'embedded' }),
+        ...['0.20', '0.21'].map((chart) => ({
+          ...claimExample({ enabled: false, etcd: 'embedded' }),
+          chart,
+        })),
       ],
-      good: [claimEnabledExample('auto', 'embedded'), claimEnabledExample(false, 'deploy')],
+      good: [
+        claimExample({ enabled: 'auto', etcd: 'embedded' }),
+        claimExample({ enabled: false, etcd: 'deploy' }),
+      ],
     },
   },
   {
@@ -152,7 +49,7 @@ export const persistenceRules: readonly Rule[] = [
     ],
     title: 'The volume determines the kind of workload',
     why: 'With its own volume, the control plane is a StatefulSet, otherwise a Deployment. "auto" creates a volume for SQLite and embedded etcd; other stores keep all data outside the pod.',
-    docs: [persistenceHelpers],
+    docs: [persistenceSource],
     check: (context) => [{ paths: [], message: describeWorkloadKind(context) }],
     examples: {
       bad: [
@@ -172,65 +69,26 @@ export const persistenceRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'SQLite has no persistent storage',
     why: 'Every change to the values replaces the pod and leaves an empty virtual cluster. That is fine only for disposable clusters.',
-    docs: [persistenceHelpers],
-    check(context) {
-      const { store, controlPlaneKind } = context.topology
-      if (store !== 'sqlite' || controlPlaneKind !== 'Deployment' || !storesDataInPod(context)) return []
-      const message = t`The SQLite file is stored in the pod: if the pod is replaced, the virtual cluster is empty.`
-      return [
-        {
-          paths: [claimEnabledPath],
-          message,
-          fix: fix.toConfirm(t`Use a persistent volume`, ...buildUseClaimEdits(context)),
-        },
-      ]
-    },
+    docs: [persistenceSource],
+    check: checkSqliteVolume,
     examples: {
-      bad: [claimEnabledExample(false)],
-      good: [{}, claimEnabledExample(true), claimEnabledExample(false, 'deploy')],
+      bad: [claimExample({ enabled: false })],
+      good: [{}, claimExample({ enabled: true }), claimExample({ enabled: false, etcd: 'deploy' })],
     },
   },
   {
     id: 'persistence-unneeded',
-    // Templates may be for other files, and a running StatefulSet cannot drop its volumes.
+    // A running StatefulSet cannot drop its volumes, and the user may need custom claims for something else.
     severity: ({ values, runningCluster }) =>
-      runningCluster || read.list(values, paths.volumeClaimTemplates).length > 0 ? 'info' : 'warning',
+      runningCluster || hasClaimTemplates(values) ? 'info' : 'warning',
     skipIfAmbiguous: 'store',
     title: 'Unneeded persistent volumes',
     why: 'With this store, the control plane has no data of its own, but each replica would still wait for its volume at startup.',
-    docs: [persistenceHelpers],
-    check({ topology, values, runningCluster }) {
-      const { store, controlPlaneReplicas } = topology
-      if (store === 'sqlite' || store === 'embedded-etcd') return []
-      const hasTemplates = read.list(values, paths.volumeClaimTemplates).length > 0
-      const isClaimEnabled = read.switchAsString(values, claimEnabledPath) === 'true'
-      if (!isClaimEnabled && !hasTemplates) return []
-      const unusedPaths = ['size', 'storageClass', 'retentionPolicy'].map((key) => [
-        ...paths.volumeClaim,
-        key,
-      ])
-      const edits = [
-        setAutoEdit,
-        ...unusedPaths.map(editValue.unset),
-        ...(hasTemplates ? [editValue.unset(paths.volumeClaimTemplates)] : []),
-      ]
-      return [
-        {
-          paths: [
-            ...(isClaimEnabled ? [claimEnabledPath] : []),
-            ...(hasTemplates ? [paths.volumeClaimTemplates] : []),
-          ],
-          message:
-            controlPlaneReplicas === 1
-              ? t`With ${storeDisplayNames[store]}, the volume of the control plane would stay empty.`
-              : t`With ${storeDisplayNames[store]}, the ${controlPlaneReplicas} volumes of the control plane would stay empty.`,
-          ...(runningCluster ? {} : { fix: fix.toConfirm(t`Use no volume`, ...edits) }),
-        },
-      ]
-    },
+    docs: [persistenceSource],
+    check: checkUnneededVolume,
     examples: {
-      bad: [claimEnabledExample(true, 'deploy')],
-      good: [claimEnabledExample('auto', 'deploy'), claimEnabledExample(true), {}],
+      bad: [claimExample({ enabled: true, etcd: 'deploy' })],
+      good: [claimExample({ enabled: 'auto', etcd: 'deploy' }), claimExample({ enabled: true }), {}],
     },
   },
   {
@@ -238,99 +96,112 @@ export const persistenceRules: readonly Rule[] = [
     severity: 'warning',
     title: 'This value disables persistent storage',
     why: 'With any value except "true" and "auto", the data is stored in the pod and lost with it.',
-    docs: [persistenceHelpers],
+    docs: [persistenceSource],
     check({ values }) {
-      const configured = getAtPath(values, claimEnabledPath)
-      if (typeof configured !== 'string' || ['true', 'false', 'auto', ''].includes(configured)) return []
-      const message = t`"${configured}" is treated as false: only true and auto create a volume.`
-      return [{ paths: [claimEnabledPath], message, fix: fix.safe(t`Use auto`, setAutoEdit) }]
+      const switchValue = getAtPath(values, paths.volumeClaimEnabled)
+      const isUnknownWord =
+        typeof switchValue === 'string' && !['true', 'false', 'auto', ''].includes(switchValue)
+      if (!isUnknownWord) return []
+      const message = t`"${switchValue}" is treated as false: only true and auto create a volume.`
+      return [{ paths: [paths.volumeClaimEnabled], message, fix: fix.safe(t`Use auto`, automaticClaimEdit) }]
     },
     examples: {
-      bad: [claimEnabledExample('yes'), claimEnabledExample('on-demand')],
-      good: [claimEnabledExample('auto'), claimEnabledExample(true), claimEnabledExample('false')],
-    },
-  },
-]
-
-const snapshotControllerPath = splitDottedPath('deploy.volumeSnapshotController')
-/** Settings that 0.36 rejects, and all later versions accept again. */
-const pathsRejectedBy036 = [
-  splitDottedPath('sync.toHost.volumeSnapshots'),
-  splitDottedPath('sync.toHost.volumeSnapshotContents'),
-  splitDottedPath('sync.fromHost.volumeSnapshotClasses'),
-  splitDottedPath('rbac.enableVolumeSnapshotRules'),
-]
-const snapshotSyncPath = splitDottedPath('sync.toHost.volumeSnapshots.enabled')
-const snapshotContentSyncPath = splitDottedPath('sync.toHost.volumeSnapshotContents.enabled')
-
-/** Settings for volume snapshots that the chart rejects, or that need each other. */
-export const volumeSnapshotRules: readonly Rule[] = [
-  {
-    id: 'volume-snapshot-keys-removed',
-    severity: 'error',
-    versions: { from: '0.36' },
-    hidesSameSettingFindingsOf: ['chart-refuses'],
-    title: 'Volume snapshot settings were removed',
-    why: 'The chart stops if any of these settings exists, even with "enabled: false".',
-    docs: ['loft-sh/vcluster chart/templates/_validate.tpl@v0.36.1'],
-    check({ values, chartMinor }) {
-      const removedPaths =
-        chartMinor === 36 ? [...pathsRejectedBy036, snapshotControllerPath] : [snapshotControllerPath]
-      const presentPaths = removedPaths.filter((path) => getAtPath(values, path) !== undefined)
-      if (presentPaths.length === 0) return []
-      const names = presentPaths.map((path) => path.join('.')).join(', ')
-      const message = t`This version of the chart rejects ${names}, whatever the value.`
-      return [
-        {
-          paths: presentPaths,
-          message,
-          fix: fix.safe(t`Remove the settings`, ...presentPaths.map(editValue.unset)),
-        },
-      ]
-    },
-    examples: {
-      bad: [
-        { chart: '0.36', overrides: { sync: { toHost: { volumeSnapshots: { enabled: false } } } } },
-        { overrides: { deploy: { volumeSnapshotController: { enabled: true } } } },
-      ],
-      good: [{}, { chart: '0.37', overrides: { sync: { toHost: { volumeSnapshots: { enabled: true } } } } }],
-    },
-  },
-  {
-    id: 'volume-snapshot-pair',
-    severity: 'error',
-    versions: { from: '0.21', to: '0.35' },
-    title: 'Incomplete sync of volume snapshots',
-    why: 'If only one of them is synced, the control plane exits at startup.',
-    docs: ['loft-sh/vcluster pkg/config/validation.go@v0.35.3'],
-    check({ values }) {
-      const syncsSnapshots = read.isTrue(values, snapshotSyncPath)
-      if (syncsSnapshots === read.isTrue(values, snapshotContentSyncPath)) return []
-      const message = syncsSnapshots
-        ? t`Volume snapshots are synced without their contents, so the control plane will not start.`
-        : t`Snapshot contents are synced without their volume snapshots, so the control plane will not start.`
-      return [
-        {
-          paths: [snapshotContentSyncPath, snapshotSyncPath],
-          message,
-          fix: fix.safe(
-            syncsSnapshots ? t`Sync the contents too` : t`Sync neither`,
-            editValue.set(snapshotContentSyncPath, syncsSnapshots),
-          ),
-        },
-      ]
-    },
-    examples: {
-      bad: [
-        ruleExample.syncToHost({ volumeSnapshots: { enabled: true } }),
-        ruleExample.syncToHost({ volumeSnapshotContents: { enabled: true } }),
-      ],
+      bad: [claimExample({ enabled: 'yes' }), claimExample({ enabled: 'on-demand' })],
       good: [
-        ruleExample.syncToHost({
-          volumeSnapshots: { enabled: true },
-          volumeSnapshotContents: { enabled: true },
-        }),
+        claimExample({ enabled: 'auto' }),
+        claimExample({ enabled: true }),
+        claimExample({ enabled: 'false' }),
       ],
     },
   },
 ]
+
+function checkEmbeddedEtcdVolume(context: RuleContext): readonly RawFinding[] {
+  const { topology, values } = context
+  if (topology.store !== 'embedded-etcd' || hasClaimTemplates(values)) return []
+  const isPersistent = topology.controlPlaneKind === 'StatefulSet' && !isDataInEmptyDir(context)
+  if (isPersistent) return []
+  const message = t`Embedded etcd has no persistent volume, so its data is lost with its pods.`
+  const claimFix = hasUserVolume(context)
+    ? buildReplaceUserVolumeFix()
+    : fix.safe(t`Use a persistent volume`, automaticClaimEdit)
+  return [{ paths: [paths.volumeClaimEnabled], message, fix: claimFix }]
+}
+
+function checkSqliteVolume(context: RuleContext): readonly RawFinding[] {
+  const { store, controlPlaneKind } = context.topology
+  const isSqliteDeployment = store === 'sqlite' && controlPlaneKind === 'Deployment'
+  if (!isSqliteDeployment || !isDataInEmptyDir(context)) return []
+  const message = t`The SQLite file is stored in the pod: if the pod is replaced, the virtual cluster is empty.`
+  const claimFix = hasUserVolume(context)
+    ? buildReplaceUserVolumeFix()
+    : fix.toConfirm(t`Use a persistent volume`, automaticClaimEdit)
+  return [{ paths: [paths.volumeClaimEnabled], message, fix: claimFix }]
+}
+
+/** This fix needs confirmation, because it discards the volume that the user provides. */
+function buildReplaceUserVolumeFix(): Fix {
+  return fix.toConfirm(t`Use a persistent volume`, automaticClaimEdit, editValue.unset(paths.dataVolume))
+}
+
+function checkUnneededVolume({ topology, values, runningCluster }: RuleContext): readonly RawFinding[] {
+  const { store, controlPlaneReplicas } = topology
+  const needsVolume = store === 'sqlite' || store === 'embedded-etcd'
+  if (needsVolume) return []
+  const causePaths: Path[] = []
+  if (read.switchAsString(values, paths.volumeClaimEnabled) === 'true')
+    causePaths.push(paths.volumeClaimEnabled)
+  if (hasClaimTemplates(values)) causePaths.push(paths.volumeClaimTemplates)
+  if (causePaths.length === 0) return []
+
+  const message =
+    controlPlaneReplicas === 1
+      ? t`With ${storeDisplayNames[store]}, the volume of the control plane would stay empty.`
+      : t`With ${storeDisplayNames[store]}, the ${controlPlaneReplicas} volumes of the control plane would stay empty.`
+  if (runningCluster) return [{ paths: causePaths, message }]
+  return [{ paths: causePaths, message, fix: buildRemoveVolumeFix(values) }]
+}
+
+function buildRemoveVolumeFix(values: JsonObject): Fix {
+  const edits = [automaticClaimEdit]
+  for (const key of ['size', 'storageClass', 'retentionPolicy']) {
+    edits.push(editValue.unset([...paths.volumeClaim, key]))
+  }
+  if (hasClaimTemplates(values)) edits.push(editValue.unset(paths.volumeClaimTemplates))
+  return fix.toConfirm(t`Use no volume`, ...edits)
+}
+
+function describeWorkloadKind(context: RuleContext): string {
+  const { controlPlaneKind, store, dataVolumeKind } = context.topology
+  const storeName = storeDisplayNames[store]
+  if (dataVolumeKind === 'claim') {
+    return t`With ${storeName}, the control plane is a ${controlPlaneKind} with its own volume.`
+  }
+  if (hasUserVolume(context) && !isDataInEmptyDir(context)) {
+    return t`With ${storeName}, the control plane is a ${controlPlaneKind} with a volume that you provide.`
+  }
+  return t`With ${storeName}, the control plane is a ${controlPlaneKind} without a persistent volume.`
+}
+
+/**
+ * Checks whether the control plane uses the volume in the setting `dataVolume`, instead of the chart's claim.
+ */
+function hasUserVolume({ topology }: RuleContext): boolean {
+  return topology.dataVolumeKind === 'volume'
+}
+
+/** The emptyDir may be the chart's fallback, or a volume that the user provides. */
+function isDataInEmptyDir(context: RuleContext): boolean {
+  return findControlPlaneDataLocation(context)?.kind === 'emptyDir'
+}
+
+function hasClaimTemplates(values: JsonObject): boolean {
+  return read.list(values, paths.volumeClaimTemplates).length > 0
+}
+
+/** Builds an example that sets `volumeClaim.enabled`. Without `etcd`, its backing store is SQLite. */
+function claimExample({ enabled, etcd }: { enabled: Json; etcd?: 'deploy' | 'embedded' }): RuleExample {
+  const statefulSet = { persistence: { volumeClaim: { enabled } } }
+  if (!etcd) return ruleExample.controlPlane({ statefulSet })
+  return ruleExample.controlPlane({ backingStore: { etcd: { [etcd]: { enabled: true } } }, statefulSet })
+}

@@ -5,37 +5,20 @@ import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import type { Json } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatValueForMessage } from '../../engine/wording.ts'
 
 // These rules check the retention policy of the volume claims. It decides whether the volumes remain (Retain)
 // or not (Delete) when their StatefulSet is deleted.
 
-const statefulSetTemplate = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
+const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
+const etcdStatefulSetSource = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 const controlPlanePolicyPath = [...paths.volumeClaim, 'retentionPolicy']
 const etcdPolicyPath = [...paths.etcdVolumeClaim, 'retentionPolicy']
-const etcdStatefulSetTemplate = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
-/** Retention policies need Kubernetes 1.27 or later on the host cluster. */
-const firstMinorWithRetention = 27
-const isUnset = (configured: Json | undefined): boolean =>
-  configured === undefined || configured === null || configured === ''
-const isValid = (configured: Json | undefined): boolean =>
-  isUnset(configured) || configured === 'Retain' || configured === 'Delete'
+const firstKubeMinorWithRetention = 27
 
-/** Lists the retention policy of each workload that has a volume claim. */
-function listRetentionPolicies(context: RuleContext) {
-  return listVolumeClaimSettings(context)
-    .filter(({ hasAnyClaim }) => hasAnyClaim)
-    .map(({ componentName, volumeClaimPath }) => {
-      const policyPath = [...volumeClaimPath, 'retentionPolicy']
-      return { name: componentName, path: policyPath, configured: getAtPath(context.values, policyPath) }
-    })
-}
-
-const policyExample = (retentionPolicy: string): RuleExample => ruleExample.volumeClaim({ retentionPolicy })
-const etcdPolicyExample = (retentionPolicy: string): RuleExample =>
-  ruleExample.etcdVolumeClaim({ retentionPolicy })
+/** Examples without these facts have the purpose development. */
 const production = { intent: 'production' } as const
 
 export const retentionRules: readonly Rule[] = [
@@ -45,25 +28,8 @@ export const retentionRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'An uninstall deletes the data',
     why: 'The volumes are deleted with the StatefulSet. That also happens if you rename the release, change the store, or recreate the StatefulSet to change an immutable field.',
-    docs: [statefulSetTemplate, etcdStatefulSetTemplate],
-    check(context) {
-      const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
-      if (
-        context.cluster.intent === 'development' ||
-        (hostMinor !== null && hostMinor < firstMinorWithRetention)
-      )
-        return []
-      return listRetentionPolicies(context)
-        .filter(({ configured }) => configured === 'Delete')
-        .map(({ name, path }) => ({
-          paths: [path],
-          message:
-            name === 'etcd'
-              ? t`Deleting the etcd StatefulSet deletes the production data.`
-              : t`Deleting the control-plane StatefulSet deletes the production data.`,
-          fix: fix.safe(t`Keep the volumes`, editValue.set(path, 'Retain')),
-        }))
-    },
+    docs: [statefulSetSource, etcdStatefulSetSource],
+    check: checkProductionDataDeletion,
     examples: {
       bad: [
         { ...policyExample('Delete'), cluster: production },
@@ -83,22 +49,8 @@ export const retentionRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Only the exact value Delete deletes etcd volumes',
     why: 'The chart treats every other value as Retain, without a warning.',
-    docs: [etcdStatefulSetTemplate],
-    check({ topology, values }) {
-      const configured = getAtPath(values, etcdPolicyPath)
-      if (!topology.hasEtcdStatefulSet || isValid(configured)) return []
-      const intendedPolicy =
-        formatValueForMessage(configured).toLowerCase() === 'delete' ? 'Delete' : 'Retain'
-      const message = t`"${formatValueForMessage(configured)}" is treated as Retain.`
-      const createFix = intendedPolicy === 'Delete' ? fix.toConfirm : fix.safe
-      return [
-        {
-          paths: [etcdPolicyPath],
-          message,
-          fix: createFix(t`Use ${intendedPolicy}`, editValue.set(etcdPolicyPath, intendedPolicy)),
-        },
-      ]
-    },
+    docs: [etcdStatefulSetSource],
+    check: checkEtcdPolicySpelling,
     examples: {
       bad: [etcdPolicyExample('delete'), etcdPolicyExample('keep')],
       good: [etcdPolicyExample('Delete'), {}],
@@ -110,11 +62,11 @@ export const retentionRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'Invalid retention policy',
     why: 'The chart copies the value into the StatefulSet, and Kubernetes accepts only Retain and Delete.',
-    docs: [statefulSetTemplate],
+    docs: [statefulSetSource],
     check({ topology, values }) {
-      const configured = getAtPath(values, controlPlanePolicyPath)
-      if (topology.controlPlaneKind !== 'StatefulSet' || isValid(configured)) return []
-      const message = t`"${formatValueForMessage(configured)}" is not a valid retention policy: use Retain or Delete.`
+      const policy = getAtPath(values, controlPlanePolicyPath)
+      if (topology.controlPlaneKind !== 'StatefulSet' || isValidPolicy(policy)) return []
+      const message = t`"${formatValueForMessage(policy)}" is not a valid retention policy: use Retain or Delete.`
       return [
         {
           paths: [controlPlanePolicyPath],
@@ -131,15 +83,15 @@ export const retentionRules: readonly Rule[] = [
     skipIfAmbiguous: 'store',
     title: 'The host cluster keeps the volumes',
     why: 'Retention policies need Kubernetes 1.27 or later on the host cluster. Earlier versions always keep the volumes.',
-    docs: [statefulSetTemplate],
+    docs: [statefulSetSource],
     check(context) {
-      const hostMinor = parseMinorNumber(context.cluster.kubeVersion)
-      if (hostMinor === null || hostMinor >= firstMinorWithRetention) return []
+      const hostKubeMinor = parseMinorNumber(context.cluster.kubeVersion)
+      if (hostKubeMinor === null || hostKubeMinor >= firstKubeMinorWithRetention) return []
       return listRetentionPolicies(context)
-        .filter(({ configured }) => configured === 'Delete')
+        .filter(({ policy }) => policy === 'Delete')
         .map(({ path }) => ({
           paths: [path],
-          message: t`Kubernetes 1.${hostMinor} on the host cluster keeps the volumes despite the policy Delete.`,
+          message: t`Kubernetes 1.${hostKubeMinor} on the host cluster keeps the volumes despite the policy Delete.`,
         }))
     },
     examples: {
@@ -161,14 +113,14 @@ export const retentionRules: readonly Rule[] = [
     ],
     title: 'Volumes remain after an uninstall',
     why: 'A new virtual cluster with the same name and namespace reuses them, with the old data.',
-    docs: [statefulSetTemplate],
+    docs: [statefulSetSource],
     check: (context) =>
       listRetentionPolicies(context)
-        .filter(({ configured }) => configured === 'Retain' || isUnset(configured))
-        .map(({ name, path }) => ({
+        .filter(({ policy }) => policy === 'Retain' || isPolicyUnset(policy))
+        .map(({ componentName, path }) => ({
           paths: [path],
           message:
-            name === 'etcd'
+            componentName === 'etcd'
               ? t`An uninstall keeps the volumes of etcd.`
               : t`An uninstall keeps the volumes of the control plane.`,
         })),
@@ -178,3 +130,61 @@ export const retentionRules: readonly Rule[] = [
     },
   },
 ]
+
+function checkProductionDataDeletion(context: RuleContext): readonly RawFinding[] {
+  const hostKubeMinor = parseMinorNumber(context.cluster.kubeVersion)
+  const isPolicyIgnoredByHost = hostKubeMinor !== null && hostKubeMinor < firstKubeMinorWithRetention
+  if (context.cluster.intent === 'development' || isPolicyIgnoredByHost) return []
+  return listRetentionPolicies(context)
+    .filter(({ policy }) => policy === 'Delete')
+    .map(({ componentName, path }) => ({
+      paths: [path],
+      message:
+        componentName === 'etcd'
+          ? t`Deleting the etcd StatefulSet deletes the production data.`
+          : t`Deleting the control-plane StatefulSet deletes the production data.`,
+      fix: fix.safe(t`Keep the volumes`, editValue.set(path, 'Retain')),
+    }))
+}
+
+function checkEtcdPolicySpelling({ topology, values }: RuleContext): readonly RawFinding[] {
+  const policy = getAtPath(values, etcdPolicyPath)
+  if (!topology.hasEtcdStatefulSet || isValidPolicy(policy)) return []
+  const isMeantAsDelete = typeof policy === 'string' && policy.toLowerCase() === 'delete'
+  const intendedPolicy = isMeantAsDelete ? 'Delete' : 'Retain'
+  // Retain is already in effect, whereas Delete can lose data.
+  const buildFix = isMeantAsDelete ? fix.toConfirm : fix.safe
+  return [
+    {
+      paths: [etcdPolicyPath],
+      message: t`"${formatValueForMessage(policy)}" is treated as Retain.`,
+      fix: buildFix(t`Use ${intendedPolicy}`, editValue.set(etcdPolicyPath, intendedPolicy)),
+    },
+  ]
+}
+
+/** Lists the retention policy of each workload that has a volume claim. */
+function listRetentionPolicies(context: RuleContext) {
+  return listVolumeClaimSettings(context)
+    .filter(({ hasAnyClaim }) => hasAnyClaim)
+    .map(({ componentName, volumeClaimPath }) => {
+      const path = [...volumeClaimPath, 'retentionPolicy']
+      return { componentName, path, policy: getAtPath(context.values, path) }
+    })
+}
+
+function isValidPolicy(policy: Json | undefined): boolean {
+  return isPolicyUnset(policy) || policy === 'Retain' || policy === 'Delete'
+}
+
+function isPolicyUnset(policy: Json | undefined): boolean {
+  return policy === undefined || policy === null || policy === ''
+}
+
+function policyExample(retentionPolicy: string): RuleExample {
+  return ruleExample.volumeClaim({ retentionPolicy })
+}
+
+function etcdPolicyExample(retentionPolicy: string): RuleExample {
+  return ruleExample.etcdVolumeClaim({ retentionPolicy })
+}

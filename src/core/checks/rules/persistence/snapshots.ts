@@ -8,6 +8,7 @@ import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { checkSnapshotDirectory, checkSnapshotStorage } from './snapshot-storage.ts'
+import { isValidSnapshotTimeZone } from './go-time-zones.ts'
 
 // vCluster Platform can take snapshots of a virtual cluster on a schedule. The chart accepts any such
 // settings, so these rules check the store, the schedule, the storage and the retention.
@@ -15,137 +16,24 @@ import { checkSnapshotDirectory, checkSnapshotStorage } from './snapshot-storage
 const snapshotManual = 'loft-sh/vcluster-docs configure/vcluster-yaml/snapshots.mdx'
 const validationSource =
   'loft-sh/vcluster vendor/github.com/loft-sh/api/v4/pkg/vclusterconfig/validate.go@v0.36.1'
+
+/** Chart 0.32 moved the settings from `external.platform.autoSnapshot` to `snapshots.auto`. */
+const firstMinorWithSnapshotsKey = 32
 const legacySectionPath = splitDottedPath('external.platform.autoSnapshot')
-
-/**
- * Wraps a check so that it runs only if snapshots are configured in the section that this chart version
- * reads.
- */
-const ifScheduled =
-  (check: (context: RuleContext, section: Path) => readonly RawFinding[]): Rule['check'] =>
-  (context) => {
-    const section = findSnapshotSection(context.values)
-    // Chart 0.32 moved the settings from `external.platform` to `snapshots`.
-    const expectedRootKey = context.chartMinor < 32 ? 'external' : 'snapshots'
-    return section?.[0] === expectedRootKey ? check(context, section) : []
-  }
-
-function reportUnsupportedStore({ topology: { store }, values, chartMinor }: RuleContext): RawFinding | null {
-  if (chooseBackupMethod(store, values, chartMinor) === 'snapshot') return null
-  if (store === 'deployed-etcd')
-    return {
-      paths: [paths.deployedEtcdEnabled],
-      message: t`Snapshots of deployed etcd may seem to work, but are not supported. Back it up with etcdctl, or use embedded etcd.`,
-    }
-  if (store === 'external-database')
-    return {
-      paths: [paths.externalDatabaseEnabled],
-      message: t`Snapshots are not meant for an external database. Back it up with its own tools.`,
-    }
-  if (store === 'external-etcd')
-    return {
-      paths: [paths.externalEtcdEnabled],
-      severity: 'info',
-      message: t`The manual does not cover snapshots of an external etcd. Back it up with its own tools as well.`,
-    }
-  return {
-    paths: [],
-    message: t`Restoring a snapshot needs vCluster 0.24 or later, with k8s or k3s. Back up the volume instead.`,
-  }
-}
-
-/**
- * These are the three-letter names in the IANA database. JavaScript also accepts offsets and Java's
- * abbreviations, such as PST.
- */
-const ianaAbbreviations = /^(?:CET|EET|EST|GMT|HST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)$/
-
-/**
- * Checks whether vCluster Platform accepts a time zone. Go's `time.LoadLocation` opens a file of that name,
- * so the case matters.
- */
-function isTimeZone(timeZone: string): boolean {
-  // The Platform also accepts an offset after #.
-  if (timeZone === '' || timeZone === 'Local' || timeZone.includes('#')) return true
-  if (/^[A-Z]{3}$/.test(timeZone)) return ianaAbbreviations.test(timeZone)
-  try {
-    const canonicalName = new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone
-    // JavaScript ignores the case. An alias has another canonical name, so only its capital letters can be
-    // checked.
-    const isAlias = canonicalName.toLowerCase() !== timeZone.toLowerCase()
-    return timeZone.split('/').every((part) => /^[A-Z]/.test(part)) && (isAlias || canonicalName === timeZone)
-  } catch {
-    return false
-  }
-}
-
-function checkSchedule({ values }: RuleContext, section: Path): readonly RawFinding[] {
-  const path = [...section, 'schedule']
-  const zonePath = [...section, 'timezone']
-  const schedule = read.scalarAsString(values, path)
-  const zone = read.string(values, zonePath)
-  const reason = explainInvalidCron(schedule)
-  const dailyFix = fix.toConfirm(t`Take a snapshot daily at 03:00`, editValue.set(path, '0 3 * * *'))
-  const message =
-    schedule === ''
-      ? t`Snapshots are configured, but nothing says when to take them.`
-      : t`"${schedule}" is not a cron expression. ${reason ?? ''}`
-  return [
-    ...(reason === null ? [] : [{ paths: [path], message, fix: dailyFix }]),
-    ...(isTimeZone(zone)
-      ? []
-      : [{ paths: [zonePath], message: t`"${zone}" is not a time zone. Use a name such as Europe/Berlin.` }]),
-  ]
-}
-
-const checkLegacyEnabled = ({ values, chartMinor }: RuleContext): readonly RawFinding[] =>
-  chartMinor < 32 &&
-  read.string(values, [...legacySectionPath, 'schedule']) !== '' &&
-  getAtPath(values, [...legacySectionPath, 'enabled']) === undefined
-    ? [
-        {
-          paths: [[...legacySectionPath, 'enabled'], legacySectionPath],
-          message: t`Before 0.32, the schedule has no effect without enabled: true.`,
-          fix: fix.toConfirm(t`Enable snapshots`, editValue.set([...legacySectionPath, 'enabled'], true)),
-        },
-      ]
-    : []
 
 const usualRetention = { period: 30, maxSnapshots: 14 }
 
+/** The examples of the rules start from these settings. */
 const validSettings = {
   schedule: '0 3 * * *',
   retention: usualRetention,
   storage: { type: 's3', s3: { url: 's3://backups/shop' } },
 }
-const snapshotExample = (settings: JsonObject, controlPlane?: JsonObject): RuleExample => ({
-  chart: '0.36',
-  overrides: {
-    snapshots: { auto: { ...validSettings, ...settings } },
-    ...(controlPlane && { controlPlane }),
-  },
-})
-const legacySnapshotExample = (autoSnapshot: JsonObject, chart = '0.30'): RuleExample => ({
-  chart,
-  overrides: { external: { platform: { autoSnapshot } } },
-})
-const buildEtcdSettings = (name: string): JsonObject => ({
-  backingStore: { etcd: { [name]: { enabled: true } } },
-})
-const containerStorageExample = (
-  path: string,
-  name: string,
-  mountPath: string,
-  persistence?: JsonObject,
-): RuleExample =>
-  snapshotExample(
-    { storage: { type: 'container', container: { path, volume: { name, path: mountPath } } } },
-    persistence && { statefulSet: { persistence } },
-  )
-const buildBackupMount = (source: JsonObject): JsonObject => ({
-  addVolumes: [{ name: 'backups', ...source }],
-  addVolumeMounts: [{ name: 'backups', mountPath: '/backups' }],
-})
+const backupsVolume = { name: 'backups', path: '/backups' }
+const dataVolume = { name: 'data', path: '/data' }
+
+/** A check of the snapshot settings, which are at `sectionPath` in the values. */
+type SectionCheck = (context: RuleContext, sectionPath: Path) => readonly RawFinding[]
 
 export const snapshotRules: readonly Rule[] = [
   {
@@ -155,14 +43,10 @@ export const snapshotRules: readonly Rule[] = [
     title: 'Scheduled snapshots do not protect this backing store',
     why: 'vCluster can only be relied on to restore snapshots of SQLite and embedded etcd. Other stores need their own backup.',
     docs: [snapshotManual, 'loft-sh/vcluster-docs manage/backup-restore/backup.mdx'],
-    check: ifScheduled((context, section) => {
-      const problem = reportUnsupportedStore(context)
-      const turnOffFix = fix.toConfirm(t`Turn off scheduled snapshots`, editValue.unset(section))
-      return problem ? [{ ...problem, paths: [section, ...problem.paths], fix: turnOffFix }] : []
-    }),
+    check: (context) => checkIfConfigured(context, checkStore),
     examples: {
       bad: [
-        snapshotExample({}, buildEtcdSettings('deploy')),
+        snapshotExample({}, { backingStore: { etcd: { deploy: { enabled: true } } } }),
         snapshotExample(
           {},
           { backingStore: { database: { external: { enabled: true, connector: 'shared' } } } },
@@ -172,7 +56,7 @@ export const snapshotRules: readonly Rule[] = [
       good: [
         {},
         snapshotExample({}),
-        snapshotExample({}, buildEtcdSettings('embedded')),
+        snapshotExample({}, { backingStore: { etcd: { embedded: { enabled: true } } } }),
         legacySnapshotExample({ enabled: true, ...validSettings }),
       ],
     },
@@ -183,7 +67,11 @@ export const snapshotRules: readonly Rule[] = [
     title: 'Snapshots have no valid schedule',
     why: 'Helm accepts any text, but vCluster Platform takes no snapshots without a schedule that it can read.',
     docs: [snapshotManual, validationSource],
-    check: (context) => [...checkLegacyEnabled(context), ...ifScheduled(checkSchedule)(context)],
+    check: (context) => [
+      ...checkMissingLegacySwitch(context),
+      ...checkIfConfigured(context, checkCronExpression),
+      ...checkIfConfigured(context, checkTimeZone),
+    ],
     examples: {
       bad: [
         snapshotExample({ schedule: 'daily' }),
@@ -211,7 +99,7 @@ export const snapshotRules: readonly Rule[] = [
     title: 'Snapshots have no usable storage',
     why: 'vCluster Platform reads only the section that storage.type names, and takes no snapshots without a location in it.',
     docs: [snapshotManual, validationSource],
-    check: ifScheduled(checkSnapshotStorage),
+    check: (context) => checkIfConfigured(context, checkSnapshotStorage),
     examples: {
       bad: [
         snapshotExample({ storage: {} }),
@@ -222,7 +110,7 @@ export const snapshotRules: readonly Rule[] = [
         snapshotExample({ storage: { type: 's3', s3: { url: 'oci://ghcr.io/shop/backups' } } }),
         snapshotExample({ storage: { type: 's3', s3: { url: 'https://backups.s3.amazonaws.com' } } }),
         snapshotExample({ storage: { type: 'oci', oci: { repository: 'ghcr.io/shop/backups' } } }),
-        containerStorageExample('', 'backups', '/backups'),
+        containerStorageExample({ path: '', volume: backupsVolume }),
         legacySnapshotExample({ enabled: true, schedule: '0 3 * * *' }),
       ],
       good: [
@@ -231,7 +119,7 @@ export const snapshotRules: readonly Rule[] = [
         snapshotExample({
           storage: { type: 'azure', azure: { blobUrl: 'https://shop.blob.core.windows.net/backups' } },
         }),
-        containerStorageExample('/backups', 'backups', '/backups'),
+        containerStorageExample({ path: '/backups', volume: backupsVolume }),
       ],
     },
   },
@@ -241,24 +129,22 @@ export const snapshotRules: readonly Rule[] = [
     title: 'Snapshots are not on a persistent volume',
     why: 'Files in a container or in an emptyDir are deleted with the pod.',
     docs: [snapshotManual],
-    check: ifScheduled(checkSnapshotDirectory),
+    check: (context) => checkIfConfigured(context, checkSnapshotDirectory),
     examples: {
       bad: [
-        containerStorageExample('/backups-old', 'backups', '/backups'),
-        containerStorageExample('/tmp/snapshots', 'tmp', '/tmp'),
-        containerStorageExample('/backups', 'backups', '/backups', buildBackupMount({ emptyDir: {} })),
-        containerStorageExample('/data/snapshots', 'data', '/data', { volumeClaim: { enabled: false } }),
-        snapshotExample({ storage: { type: 'container', container: { path: '/backups' } } }),
+        containerStorageExample({ path: '/backups-old', volume: backupsVolume }),
+        containerStorageExample({ path: '/tmp/snapshots', volume: { name: 'tmp', path: '/tmp' } }),
+        mountedVolumeExample({ emptyDir: {} }),
+        containerStorageExample(
+          { path: '/data/snapshots', volume: dataVolume },
+          { volumeClaim: { enabled: false } },
+        ),
+        containerStorageExample({ path: '/backups' }),
       ],
       good: [
-        containerStorageExample('/backups/shop', 'backups', '/backups/'),
-        containerStorageExample('/data/snapshots', 'data', '/data'),
-        containerStorageExample(
-          '/backups',
-          'backups',
-          '/backups',
-          buildBackupMount({ persistentVolumeClaim: { claimName: 'nas' } }),
-        ),
+        containerStorageExample({ path: '/backups/shop', volume: { name: 'backups', path: '/backups/' } }),
+        containerStorageExample({ path: '/data/snapshots', volume: dataVolume }),
+        mountedVolumeExample({ persistentVolumeClaim: { claimName: 'nas' } }),
       ],
     },
   },
@@ -269,23 +155,127 @@ export const snapshotRules: readonly Rule[] = [
     title: 'Snapshots have no retention',
     why: 'The validation of vCluster Platform asks for both a period and a maximum number.',
     docs: [validationSource],
-    check: ifScheduled(({ values }, section) => {
-      // Sets only the limits that are missing, 0 or not a number.
-      const edits = Object.entries(usualRetention)
-        .map(([key, value]) => editValue.set([...section, 'retention', key], value))
-        .filter(({ path }) => !Number(read.scalarAsString(values, path)))
-      if (edits.length === 0) return []
-      return [
-        {
-          paths: edits.map(({ path }) => path),
-          message: t`vCluster Platform may reject the schedule unless retention.period and retention.maxSnapshots are both set.`,
-          fix: fix.toConfirm(t`Limit the retention`, ...edits),
-        },
-      ]
-    }),
+    check: (context) => checkIfConfigured(context, checkRetention),
     examples: {
       bad: [snapshotExample({ retention: {} }), snapshotExample({ retention: { period: 7 } })],
       good: [snapshotExample({})],
     },
   },
 ]
+
+/** Runs a check only if snapshots are configured in the section that this chart version reads. */
+function checkIfConfigured(context: RuleContext, checkSection: SectionCheck): readonly RawFinding[] {
+  const sectionPath = findSnapshotSection(context.values)
+  if (!sectionPath) return []
+  const [rootKey] = sectionPath
+  const expectedRootKey = context.chartMinor < firstMinorWithSnapshotsKey ? 'external' : 'snapshots'
+  return rootKey === expectedRootKey ? checkSection(context, sectionPath) : []
+}
+
+function checkStore({ topology, values, chartMinor }: RuleContext, sectionPath: Path): readonly RawFinding[] {
+  if (chooseBackupMethod(topology.store, values, chartMinor) === 'snapshot') return []
+  const finding = reportUnsupportedStore(topology.store)
+  const turnOffFix = fix.toConfirm(t`Turn off scheduled snapshots`, editValue.unset(sectionPath))
+  return [{ ...finding, paths: [sectionPath, ...finding.paths], fix: turnOffFix }]
+}
+
+function reportUnsupportedStore(store: RuleContext['topology']['store']): RawFinding {
+  if (store === 'deployed-etcd') {
+    const message = t`Snapshots of deployed etcd may seem to work, but are not supported. Back it up with etcdctl, or use embedded etcd.`
+    return { paths: [paths.deployedEtcdEnabled], message }
+  }
+  if (store === 'external-database') {
+    const message = t`Snapshots are not meant for an external database. Back it up with its own tools.`
+    return { paths: [paths.externalDatabaseEnabled], message }
+  }
+  if (store === 'external-etcd') {
+    const message = t`The manual does not cover snapshots of an external etcd. Back it up with its own tools as well.`
+    return { paths: [paths.externalEtcdEnabled], severity: 'info', message }
+  }
+  // SQLite and embedded etcd suit snapshots, so the obstacle is the chart version or the distribution.
+  const message = t`Restoring a snapshot needs vCluster 0.24 or later, with k8s or k3s. Back up the volume instead.`
+  return { paths: [], message }
+}
+
+/** The old section has a switch, `enabled`, without which its schedule is ignored. */
+function checkMissingLegacySwitch({ values, chartMinor }: RuleContext): readonly RawFinding[] {
+  if (chartMinor >= firstMinorWithSnapshotsKey) return []
+  const switchPath = [...legacySectionPath, 'enabled']
+  const hasSchedule = read.string(values, [...legacySectionPath, 'schedule']) !== ''
+  const hasSwitch = getAtPath(values, switchPath) !== undefined
+  if (!hasSchedule || hasSwitch) return []
+  return [
+    {
+      paths: [switchPath, legacySectionPath],
+      message: t`Before 0.32, the schedule has no effect without enabled: true.`,
+      fix: fix.toConfirm(t`Enable snapshots`, editValue.set(switchPath, true)),
+    },
+  ]
+}
+
+function checkCronExpression({ values }: RuleContext, sectionPath: Path): readonly RawFinding[] {
+  const schedulePath = [...sectionPath, 'schedule']
+  const schedule = read.scalarAsString(values, schedulePath)
+  const reason = explainInvalidCron(schedule)
+  if (reason === null) return []
+  const message =
+    schedule === ''
+      ? t`Snapshots are configured, but nothing says when to take them.`
+      : t`"${schedule}" is not a cron expression. ${reason}`
+  const dailyFix = fix.toConfirm(t`Take a snapshot daily at 03:00`, editValue.set(schedulePath, '0 3 * * *'))
+  return [{ paths: [schedulePath], message, fix: dailyFix }]
+}
+
+function checkTimeZone({ values }: RuleContext, sectionPath: Path): readonly RawFinding[] {
+  const timeZonePath = [...sectionPath, 'timezone']
+  const timeZone = read.string(values, timeZonePath)
+  if (isValidSnapshotTimeZone(timeZone)) return []
+  return [
+    {
+      paths: [timeZonePath],
+      message: t`"${timeZone}" is not a time zone. Use a name such as Europe/Berlin.`,
+    },
+  ]
+}
+
+/** Reports the limits that are missing, 0 or not a number. The fix sets only those. */
+function checkRetention({ values }: RuleContext, sectionPath: Path): readonly RawFinding[] {
+  const edits = []
+  for (const [key, usualLimit] of Object.entries(usualRetention)) {
+    const limitPath = [...sectionPath, 'retention', key]
+    // A missing value is read as an empty text, which `Number` converts to 0.
+    const limit = Number(read.scalarAsString(values, limitPath))
+    if (limit === 0 || Number.isNaN(limit)) edits.push(editValue.set(limitPath, usualLimit))
+  }
+  if (edits.length === 0) return []
+  return [
+    {
+      paths: edits.map(({ path }) => path),
+      message: t`vCluster Platform may reject the schedule unless retention.period and retention.maxSnapshots are both set.`,
+      fix: fix.toConfirm(t`Limit the retention`, ...edits),
+    },
+  ]
+}
+
+function snapshotExample(changedSettings: JsonObject, controlPlane?: JsonObject): RuleExample {
+  const snapshots = { auto: { ...validSettings, ...changedSettings } }
+  return { chart: '0.36', overrides: controlPlane ? { snapshots, controlPlane } : { snapshots } }
+}
+
+function legacySnapshotExample(autoSnapshot: JsonObject, chart = '0.30'): RuleExample {
+  return { chart, overrides: { external: { platform: { autoSnapshot } } } }
+}
+
+function containerStorageExample(container: JsonObject, persistence?: JsonObject): RuleExample {
+  const controlPlane = persistence ? { statefulSet: { persistence } } : undefined
+  return snapshotExample({ storage: { type: 'container', container } }, controlPlane)
+}
+
+/** Builds an example that stores the snapshots on a volume which the user adds to the control plane. */
+function mountedVolumeExample(volumeSource: JsonObject): RuleExample {
+  const persistence = {
+    addVolumes: [{ name: 'backups', ...volumeSource }],
+    addVolumeMounts: [{ name: 'backups', mountPath: '/backups' }],
+  }
+  return containerStorageExample({ path: '/backups', volume: backupsVolume }, persistence)
+}

@@ -13,71 +13,35 @@ import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/ru
 import { editValue, fix } from '../../engine/fixes.ts'
 import { formatComponentName } from '../../engine/wording.ts'
 
-// These rules judge whether a storage class suits a database, from its name and the platform of the host
-// cluster. `claimClass` is the class that a volume claim names, and `isSure` is false if its disk type is
-// only a guess. The kinds of storage are `hdd`, `ssd-burst` (SSDs with burst credits), `net-block` and
-// `net-file` (block devices and file systems over the network), `ssd`, `object` and `local`; null means
-// unknown.
+// These rules judge whether the storage class of each volume claim suits a database. Unless the user has
+// provided the real classes of the host cluster, they go by the name of the class and the platform.
+
+/** The storage class that a claim gets, with the kind of storage behind it. */
+type ResolvedClass = ReturnType<typeof resolveStorageClasses>[number]
 
 const etcdDocs = [
   'etcd-io/website content/en/docs/v3.6/op-guide/hardware.md',
   'etcd-io/website content/en/docs/v3.6/faq.md',
 ]
 
-/** Storage classes that no platform creates by default. */
-const customClassNames: ReadonlySet<string> = new Set(
-  'auto-ebs-sc ebs-gp3 gp3 hyperdisk-balanced io1 io2 fast fast-ssd local-ssd ssd ssd-class pd-ssd pd-balanced pd-standard premium'.split(
-    ' ',
-  ),
-)
-
-function findClassesOfKind(context: RuleContext, ...kinds: readonly StorageKind[]) {
-  return resolveStorageClasses(context).filter(({ kind }) => kind !== null && kinds.includes(kind))
-}
-
-/**
- * Finds the classes that use hard disks. If the platform is unknown, "standard" counts as one when etcd has
- * several members, because it only means a local directory on a single computer.
- */
-function findHardDiskClasses(context: RuleContext) {
-  const mayBeCloud = context.cluster.platform === null && context.topology.etcdReplicas > 1
-  return resolveStorageClasses(context).flatMap((entry) => {
-    if (entry.kind === 'hdd') return [entry]
-    const isStandard =
-      entry.kind === null && entry.claimClass.className === 'standard' && holdsEtcd(context, entry.claimClass)
-    return mayBeCloud && isStandard ? [{ ...entry, isSure: false }] : []
-  })
-}
-
-/**
- * Suggests a class with SSDs. If the platform is unknown, only the name of the current class can tell which
- * cloud it is.
- */
-function buildFasterClassFix(claimClass: StorageClassSetting, context: RuleContext): Pick<RawFinding, 'fix'> {
-  const platformFix = buildReplaceClassFix(claimClass, context)
-  const { platform } = context.cluster
-  if (context.host?.storageClasses || (platform !== null && platform !== 'other')) return platformFix
-  const ssd = findSsdAlternative(claimClass.className)
-  if (ssd !== undefined) return { fix: fix.toConfirm(t`Use ${ssd}`, editValue.set(claimClass.path, ssd)) }
-  return platform === null
-    ? { fix: fix.toConfirm(t`Use the default class`, editValue.unset(claimClass.path)) }
-    : platformFix
-}
-
-const holdsEtcd = ({ topology }: RuleContext, { claimSettings }: StorageClassSetting): boolean =>
-  claimSettings.componentName === 'etcd' || topology.store === 'embedded-etcd'
-
-const etcdClassExample = (storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample => ({
-  ...ruleExample.etcdVolumeClaim({ storageClass }),
-  cluster,
-})
-const sqliteClassExample = (
-  storageClass: string,
-  cluster: Partial<StatedClusterFacts> = {},
-): RuleExample => ({
-  ...ruleExample.volumeClaim({ storageClass }),
-  cluster,
-})
+/** No platform creates these storage classes by default. */
+const customClassNames: ReadonlySet<string> = new Set([
+  'auto-ebs-sc',
+  'ebs-gp3',
+  'gp3',
+  'hyperdisk-balanced',
+  'io1',
+  'io2',
+  'fast',
+  'fast-ssd',
+  'local-ssd',
+  'ssd',
+  'ssd-class',
+  'pd-ssd',
+  'pd-balanced',
+  'pd-standard',
+  'premium',
+])
 
 export const storageClassRules: readonly Rule[] = [
   {
@@ -87,14 +51,14 @@ export const storageClassRules: readonly Rule[] = [
     title: 'Small gp2 volumes are slow',
     why: 'gp2 has 3 IOPS per GiB, at least 100, and its burst credits run out. gp3 has 3000 at any size, but you must create its storage class first.',
     docs: ['kubernetes-sigs/aws-ebs-csi-driver docs/parameters.md'],
-    check: (context) =>
-      context.cluster.platform !== 'eks'
-        ? []
-        : findClassesOfKind(context, 'ssd-burst').map(({ claimClass }) => ({
-            paths: [claimClass.path],
-            message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatComponentName(claimClass.claimSettings)} once its burst credits are used up.`,
-            ...buildReplaceClassFix(claimClass, context),
-          })),
+    check(context) {
+      if (context.cluster.platform !== 'eks') return []
+      return findClassesOfKind(context, 'ssd-burst').map(({ claimClass: setting }) => ({
+        paths: [setting.path],
+        message: t`On gp2, a volume of 10Gi has 100 IOPS for ${formatClaimOwner(setting)} once its burst credits are used up.`,
+        ...buildReplaceClassFix(setting, context),
+      }))
+    },
     examples: {
       bad: [etcdClassExample('gp2', { platform: 'eks' })],
       good: [etcdClassExample('gp3', { platform: 'eks' }), etcdClassExample('gp2')],
@@ -109,15 +73,7 @@ export const storageClassRules: readonly Rule[] = [
     why: 'etcd needs each write on disk within 10 ms (99th percentile of WAL fsync). On slower disks, it keeps electing new leaders, and API requests time out. SQLite also waits for the disk.',
     docs: etcdDocs,
     check: (context) =>
-      findHardDiskClasses(context).map(({ claimClass, isSure }) => ({
-        paths: [claimClass.path],
-        ...(!holdsEtcd(context, claimClass) && { title: t`HDD storage for the control plane` }),
-        message: isSure
-          ? t`${claimClass.className} uses hard disks, which are too slow for ${formatComponentName(claimClass.claimSettings)}: API requests time out.` +
-            formatBetterClassHint(context, claimClass.className)
-          : t`Judging by its name, ${claimClass.className} may use hard disks, which are too slow for ${formatComponentName(claimClass.claimSettings)}.`,
-        ...buildFasterClassFix(claimClass, context),
-      })),
+      findHardDiskClasses(context).map((resolvedClass) => reportHardDisk(context, resolvedClass)),
     examples: {
       bad: [
         etcdClassExample('standard', { platform: 'gke' }),
@@ -143,9 +99,9 @@ export const storageClassRules: readonly Rule[] = [
     why: 'On SSD pools, that is usually fast enough. etcd replicates its data itself, so a single copy in the storage layer is enough.',
     docs: etcdDocs,
     check: (context) =>
-      findClassesOfKind(context, 'net-block').map(({ claimClass }) => ({
-        paths: [claimClass.path],
-        message: t`Measure the fsync latency of ${claimClass.className} before ${formatComponentName(claimClass.claimSettings)} depends on it.`,
+      findClassesOfKind(context, 'net-block').map(({ claimClass: setting }) => ({
+        paths: [setting.path],
+        message: t`Measure the fsync latency of ${setting.className} before ${formatClaimOwner(setting)} depends on it.`,
       })),
     examples: { bad: [etcdClassExample('longhorn')], good: [etcdClassExample('gp3')] },
   },
@@ -157,14 +113,9 @@ export const storageClassRules: readonly Rule[] = [
     why: 'Network file systems write slowly, and their locks are a known cause of corrupt SQLite and etcd databases.',
     docs: etcdDocs,
     check: (context) =>
-      findClassesOfKind(context, 'net-file', 'object').map(({ claimClass, isSure }) => ({
-        paths: [claimClass.path],
-        message: isSure
-          ? t`${claimClass.className} is not block storage, which ${formatComponentName(claimClass.claimSettings)} needs for reliable locks and writes.` +
-            formatBetterClassHint(context, claimClass.className)
-          : t`Judging by its name, ${claimClass.className} is not block storage, which ${formatComponentName(claimClass.claimSettings)} needs for reliable locks and writes.`,
-        ...buildReplaceClassFix(claimClass, context),
-      })),
+      findClassesOfKind(context, 'net-file', 'object').map((resolvedClass) =>
+        reportFileStorage(context, resolvedClass),
+      ),
     examples: {
       bad: [
         etcdClassExample('efs-sc', { platform: 'eks' }),
@@ -181,13 +132,7 @@ export const storageClassRules: readonly Rule[] = [
     title: 'The volume ties its pod to one node',
     why: 'Local disks are fast, but if the node is lost, so is its data: SQLite loses everything, and an etcd member must be rebuilt.',
     docs: ['rancher/local-path-provisioner README.md'],
-    check: (context) =>
-      findClassesOfKind(context, 'local').map(({ claimClass, isSure }) => ({
-        paths: [claimClass.path],
-        message: isSure
-          ? t`${claimClass.className} uses local disks: if a node is lost, ${formatComponentName(claimClass.claimSettings)} loses the data on it.`
-          : t`${claimClass.className} appears to use local disks: if a node is lost, ${formatComponentName(claimClass.claimSettings)} loses the data on it.`,
-      })),
+    check: (context) => findClassesOfKind(context, 'local').map(reportLocalDisk),
     examples: {
       bad: [sqliteClassExample('local-path'), sqliteClassExample('standard', { platform: 'kind' })],
       good: [sqliteClassExample('premium-rwo', { platform: 'gke' })],
@@ -203,9 +148,9 @@ export const storageClassRules: readonly Rule[] = [
     check: (context) =>
       listStorageClassSettings(context)
         .filter(({ className }) => customClassNames.has(className))
-        .map((claimClass) => ({
-          paths: [claimClass.path],
-          message: t`No platform creates a storage class ${claimClass.className} by default: check that it exists.`,
+        .map(({ path, className }) => ({
+          paths: [path],
+          message: t`No platform creates a storage class ${className} by default: check that it exists.`,
         })),
     examples: {
       bad: [etcdClassExample('gp3', { platform: 'eks' }), etcdClassExample('fast-ssd')],
@@ -219,15 +164,15 @@ export const storageClassRules: readonly Rule[] = [
     title: 'This storage class differs by platform',
     why: '"standard" means hard disks on GKE, but a directory on the node in kind and minikube. "default" means Standard SSD on AKS.',
     docs: ['https://cloud.google.com/kubernetes-engine/docs/concepts/storage-overview'],
-    check: (context) =>
-      context.cluster.platform !== null
-        ? []
-        : listStorageClassSettings(context)
-            .filter(({ className }) => className === 'standard' || className === 'default')
-            .map((claimClass) => ({
-              paths: [claimClass.path],
-              message: t`"${claimClass.className}" may be a hard disk, an SSD or a directory on the node.`,
-            })),
+    check(context) {
+      if (context.cluster.platform !== null) return []
+      return listStorageClassSettings(context)
+        .filter(({ className }) => className === 'standard' || className === 'default')
+        .map(({ path, className }) => ({
+          paths: [path],
+          message: t`"${className}" may be a hard disk, an SSD or a directory on the node.`,
+        }))
+    },
     examples: {
       bad: [etcdClassExample('standard')],
       good: [etcdClassExample('standard', { platform: 'gke' })],
@@ -244,19 +189,10 @@ export const storageClassRules: readonly Rule[] = [
       'loft-sh/vcluster issue 145',
     ],
     check(context) {
-      const { platform } = context.cluster
-      // Other platforms have a default class, or the check of the host cluster covers it.
-      if (platform !== null && platform !== 'bare-metal' && getPlatformFacts(platform).defaultClass !== null)
-        return []
+      if (canRelyOnDefaultClass(context)) return []
       return listStorageClassSettings(context)
         .filter(({ className }) => className === '')
-        .map((claimClass) => ({
-          paths: [claimClass.path],
-          message: t`Unless the host cluster has a default class, ${formatComponentName(claimClass.claimSettings)} will stay Pending.`,
-          ...(platform === null
-            ? { missingFact: 'platform' as const }
-            : buildReplaceClassFix(claimClass, context)),
-        }))
+        .map((setting) => reportUnsetClass(context, setting))
     },
     examples: {
       bad: [
@@ -274,3 +210,111 @@ export const storageClassRules: readonly Rule[] = [
     },
   },
 ]
+
+function findClassesOfKind(context: RuleContext, ...kinds: readonly StorageKind[]): readonly ResolvedClass[] {
+  return resolveStorageClasses(context).filter(({ kind }) => kind !== null && kinds.includes(kind))
+}
+
+function findHardDiskClasses(context: RuleContext): readonly ResolvedClass[] {
+  const hardDiskClasses: ResolvedClass[] = []
+  for (const resolvedClass of resolveStorageClasses(context)) {
+    if (resolvedClass.kind === 'hdd') {
+      hardDiskClasses.push(resolvedClass)
+    } else if (mayBeStandardHardDisk(context, resolvedClass)) {
+      hardDiskClasses.push({ ...resolvedClass, isSure: false })
+    }
+  }
+  return hardDiskClasses
+}
+
+/**
+ * The class "standard" means hard disks on GKE, but a local directory in kind and minikube. If the platform
+ * is unknown, we take several etcd members as a sign of a cloud, since they make little sense on one
+ * computer.
+ */
+function mayBeStandardHardDisk(context: RuleContext, { kind, claimClass: setting }: ResolvedClass): boolean {
+  const isProbablyCloud = context.cluster.platform === null && context.topology.etcdReplicas > 1
+  const isUnknownStandardClass = kind === null && setting.className === 'standard'
+  return isProbablyCloud && isUnknownStandardClass && holdsEtcdData(context, setting)
+}
+
+function holdsEtcdData({ topology }: RuleContext, { claimSettings }: StorageClassSetting): boolean {
+  return claimSettings.componentName === 'etcd' || topology.store === 'embedded-etcd'
+}
+
+function reportHardDisk(context: RuleContext, resolvedClass: ResolvedClass): RawFinding {
+  const { claimClass: setting, isSure: isKindCertain } = resolvedClass
+  const { className } = setting
+  const owner = formatClaimOwner(setting)
+  const message = isKindCertain
+    ? t`${className} uses hard disks, which are too slow for ${owner}: API requests time out.` +
+      formatBetterClassHint(context, className)
+    : t`Judging by its name, ${className} may use hard disks, which are too slow for ${owner}.`
+  const finding = { paths: [setting.path], message, ...suggestFasterClass(context, setting) }
+  return holdsEtcdData(context, setting)
+    ? finding
+    : { ...finding, title: t`HDD storage for the control plane` }
+}
+
+/** Returns the field `fix` of a finding, which switches to a class with SSDs, or no field if we know none. */
+function suggestFasterClass(context: RuleContext, setting: StorageClassSetting): Pick<RawFinding, 'fix'> {
+  const { platform } = context.cluster
+  const isSpecificPlatform = platform !== null && platform !== 'other'
+  const areAvailableClassesKnown = Boolean(context.host?.storageClasses) || isSpecificPlatform
+  if (areAvailableClassesKnown) return buildReplaceClassFix(setting, context)
+
+  // The name of the current class may still tell which cloud it is.
+  const ssdClassName = findSsdAlternative(setting.className)
+  if (ssdClassName !== undefined) {
+    return { fix: fix.toConfirm(t`Use ${ssdClassName}`, editValue.set(setting.path, ssdClassName)) }
+  }
+  if (platform === 'other') return buildReplaceClassFix(setting, context)
+  return { fix: fix.toConfirm(t`Use the default class`, editValue.unset(setting.path)) }
+}
+
+function reportFileStorage(context: RuleContext, resolvedClass: ResolvedClass): RawFinding {
+  const { claimClass: setting, isSure: isKindCertain } = resolvedClass
+  const { className } = setting
+  const owner = formatClaimOwner(setting)
+  const message = isKindCertain
+    ? t`${className} is not block storage, which ${owner} needs for reliable locks and writes.` +
+      formatBetterClassHint(context, className)
+    : t`Judging by its name, ${className} is not block storage, which ${owner} needs for reliable locks and writes.`
+  return { paths: [setting.path], message, ...buildReplaceClassFix(setting, context) }
+}
+
+function reportLocalDisk({ claimClass: setting, isSure: isKindCertain }: ResolvedClass): RawFinding {
+  const owner = formatClaimOwner(setting)
+  const message = isKindCertain
+    ? t`${setting.className} uses local disks: if a node is lost, ${owner} loses the data on it.`
+    : t`${setting.className} appears to use local disks: if a node is lost, ${owner} loses the data on it.`
+  return { paths: [setting.path], message }
+}
+
+/** Checks whether the platform has a default storage class, or the check of the host cluster covers it. */
+function canRelyOnDefaultClass({ cluster: { platform } }: RuleContext): boolean {
+  if (platform === null || platform === 'bare-metal') return false
+  return getPlatformFacts(platform).defaultClass !== null
+}
+
+function reportUnsetClass(context: RuleContext, setting: StorageClassSetting): RawFinding {
+  const finding = {
+    paths: [setting.path],
+    message: t`Unless the host cluster has a default class, ${formatClaimOwner(setting)} will stay Pending.`,
+  }
+  if (context.cluster.platform === null) return { ...finding, missingFact: 'platform' }
+  return { ...finding, ...buildReplaceClassFix(setting, context) }
+}
+
+/** Returns "etcd" or "the control plane". */
+function formatClaimOwner({ claimSettings }: StorageClassSetting): string {
+  return formatComponentName(claimSettings)
+}
+
+function etcdClassExample(storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample {
+  return { ...ruleExample.etcdVolumeClaim({ storageClass }), cluster }
+}
+
+function sqliteClassExample(storageClass: string, cluster: Partial<StatedClusterFacts> = {}): RuleExample {
+  return { ...ruleExample.volumeClaim({ storageClass }), cluster }
+}

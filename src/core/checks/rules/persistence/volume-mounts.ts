@@ -1,121 +1,24 @@
 import { t } from '../../../../i18n/index.ts'
-import { resolveDistro } from '../../../cluster/topology/distro.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { type Json, type JsonArray, type JsonObject, type Path, isObject } from '../../../text/json.ts'
 import { read, getAtPath, setAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import { listPodVolumeLayouts, type PodVolumeLayout } from './pod-volumes.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
 
 // The user can add volumes and mounts to the pods of the control plane and of etcd. These rules check that
 // they fit together, and do not clash with those that the chart adds itself.
 
-const binariesVolumePath = [...paths.controlPlaneStatefulSet, 'persistence', 'binariesVolume']
-const statefulSetTemplate = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
-const etcdStatefulSetTemplate = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
+const persistencePath = [...paths.controlPlaneStatefulSet, 'persistence']
+const binariesVolumePath = [...persistencePath, 'binariesVolume']
+const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
+const etcdStatefulSetSource = 'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1'
 
 /**
- * The paths of the settings in which the user adds volumes to a pod, and the volumes and mounts that the
- * chart adds.
+ * Matches the slashes at the end of a folder, and captures the character before them, so that `/` can stay.
  */
-interface PodVolumes {
-  readonly name: 'control plane' | 'etcd'
-  readonly volumesPath: Path
-  readonly mountsPath: Path
-  readonly claimTemplatesPath: Path
-  readonly chartVolumeNames: readonly string[]
-  /** Whether the volume `data` is a claim. */
-  readonly hasClaim: boolean
-  /** The folders that the chart mounts in the container. */
-  readonly mountPaths: readonly string[]
-}
-
-/**
- * The chart adds the volume for plugins only if one of them has an image. Old plugins have their own
- * containers instead.
- */
-const needsPluginVolume = (values: JsonObject): boolean =>
-  ['plugins', 'plugin'].some((section) =>
-    Object.values(read.object(values, [section])).some(
-      (plugin) =>
-        read.string(plugin, ['image']) !== '' &&
-        (section === 'plugins' || read.string(plugin, ['version']) === 'v2'),
-    ),
-  )
-
-function listPodVolumes(context: RuleContext): readonly PodVolumes[] {
-  const { chartMinor, values, topology } = context
-  const distro = resolveDistro(values, chartMinor)
-  const configMountPaths = chartMinor <= 25 ? ['/var/vcluster', '/manifests/coredns'] : ['/var/lib/vcluster']
-  const commonVolumes = ['data', 'binaries', 'certs', 'tmp', 'helm-cache', 'vcluster-config']
-  const hasPlugins = needsPluginVolume(values)
-  const hasDnsVolume =
-    chartMinor <= 25 && read.switchAsString(values, [...paths.coredns, 'enabled']) !== 'false'
-  const distroVolumes = [
-    ...(distro === 'k3s' ? ['k3s-config'] : []),
-    ...(distro === 'k0s' ? ['run-k0s'] : []),
-  ]
-  const controlPlane: PodVolumes = {
-    name: 'control plane',
-    volumesPath: paths.addVolumes,
-    mountsPath: paths.addVolumeMounts,
-    claimTemplatesPath: paths.volumeClaimTemplates,
-    hasClaim: topology.dataVolumeKind === 'claim',
-    chartVolumeNames: [
-      ...commonVolumes,
-      ...(hasPlugins ? ['plugins'] : []),
-      ...(hasDnsVolume ? ['coredns'] : []),
-      ...distroVolumes,
-    ],
-    mountPaths: [
-      '/data',
-      '/binaries',
-      '/pki',
-      '/.cache/helm',
-      '/tmp',
-      ...(hasPlugins ? ['/plugins'] : []),
-      ...configMountPaths,
-    ],
-  }
-  const etcd: PodVolumes = {
-    name: 'etcd',
-    volumesPath: [...paths.etcdStatefulSet, 'persistence', 'addVolumes'],
-    mountsPath: [...paths.etcdStatefulSet, 'persistence', 'addVolumeMounts'],
-    claimTemplatesPath: paths.etcdVolumeClaimTemplates,
-    hasClaim:
-      read.switchAsString(values, [...paths.etcdStatefulSet, 'persistence', 'volumeClaim', 'enabled']) !==
-      'false',
-    chartVolumeNames: ['data', 'certs'],
-    mountPaths: ['/var/lib/etcd', '/run/config/pki'],
-  }
-  return topology.hasEtcdStatefulSet ? [controlPlane, etcd] : [controlPlane]
-}
-
-/** Lists the folders that the chart mounts in the control-plane container. */
-export const listChartMountPaths = (context: RuleContext): readonly string[] =>
-  listPodVolumes(context)[0]?.mountPaths ?? []
-
-const readName = (item: Json): string => read.string(item, ['name'])
-const readMountPath = (item: Json): string => read.string(item, ['mountPath'])
-const readNames = ({ values }: RuleContext, path: Path): readonly string[] =>
-  read.list(values, path).map(readName)
-
-const renameEntries = (list: JsonArray, from: string, to: string): JsonArray =>
-  list.map((item) => (isObject(item) && readName(item) === from ? setAtPath(item, ['name'], to) : item))
-
-function volumesExample(
-  addVolumes: JsonArray,
-  addVolumeMounts: JsonArray = [],
-  otherSettings: JsonObject = {},
-): RuleExample {
-  return ruleExample.statefulSet({ persistence: { addVolumes, addVolumeMounts, ...otherSettings } })
-}
-const buildSecretVolume = (name: string): JsonObject => ({ name, secret: { secretName: 'extra' } })
-const buildMount = (name: string, mountPath: string): JsonObject => ({ name, mountPath })
-
-const addPlugin = ({ overrides }: RuleExample): RuleExample => ({
-  overrides: { ...overrides, plugins: { audit: { image: 'audit:1' } } },
-})
+const trailingSlashesPattern = /(.)\/+$/
 
 export const volumeMountRules: readonly Rule[] = [
   {
@@ -124,79 +27,30 @@ export const volumeMountRules: readonly Rule[] = [
     hidesSameSettingFindingsOf: ['chart-refuses'],
     title: 'No volume named "binaries"',
     why: 'The Kubernetes binaries are unpacked into it. An empty list also breaks the YAML of the chart.',
-    docs: [statefulSetTemplate],
-    check(context) {
-      const list = read.list(context.values, binariesVolumePath)
-      if (list.some((item) => readName(item) === 'binaries')) return []
-      // `chart-refuses` reports a section that is null.
-      if (getAtPath(context.values, binariesVolumePath.slice(0, -1)) === undefined) return []
-      const message =
-        list.length === 0
-          ? t`The list of binariesVolume is empty.`
-          : t`No entry of binariesVolume is called "binaries".`
-      return [
-        {
-          paths: [binariesVolumePath],
-          message,
-          fix: fix.safe(t`Use the default`, editValue.unset(binariesVolumePath)),
-        },
-      ]
-    },
+    docs: [statefulSetSource],
+    check: checkBinariesVolume,
     examples: {
-      bad: [
-        volumesExample([], [], { binariesVolume: [] }),
-        volumesExample([], [], { binariesVolume: [{ name: 'bin', emptyDir: {} }] }),
-      ],
-      good: [
-        {},
-        volumesExample([], [], { binariesVolume: [{ name: 'binaries', emptyDir: { sizeLimit: '2Gi' } }] }),
-      ],
+      bad: [binariesVolumeExample([]), binariesVolumeExample([{ name: 'bin', emptyDir: {} }])],
+      good: [{}, binariesVolumeExample([{ name: 'binaries', emptyDir: { sizeLimit: '2Gi' } }])],
     },
   },
   {
     id: 'mount-path-clash',
-    severity: (context) =>
-      listPodVolumes(context).some(({ mountsPath, mountPaths }) =>
-        read.list(context.values, mountsPath).some((item) => mountPaths.includes(readMountPath(item))),
-      )
-        ? 'error'
-        : 'warning',
+    severity: (context) => (hasExactMountClash(context) ? 'error' : 'warning'),
     title: 'Duplicate mount path',
     why: 'Kubernetes rejects two mounts with the same path. With a slash at the end it accepts them, but one volume hides the other.',
-    docs: [statefulSetTemplate, etcdStatefulSetTemplate],
-    check: (context) =>
-      listPodVolumes(context).flatMap(({ name, mountsPath, mountPaths }) =>
-        read.list(context.values, mountsPath).flatMap((item, index) => {
-          // Removes slashes at the end, but keeps the root folder `/`.
-          const mountPath = readMountPath(item).replace(/(.)\/+$/, '$1')
-          if (!mountPaths.includes(mountPath)) return []
-          return [
-            {
-              paths: [[...mountsPath, String(index), 'mountPath']],
-              message:
-                name === 'etcd'
-                  ? t`The chart already mounts a volume at ${mountPath} in the etcd container.`
-                  : t`The chart already mounts a volume at ${mountPath} in the control-plane container.`,
-            },
-          ]
-        }),
-      ),
+    docs: [statefulSetSource, etcdStatefulSetSource],
+    check: (context) => listPodVolumeLayouts(context).flatMap((pod) => checkMountFolders(context, pod)),
     examples: {
       bad: [
-        volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/data')]),
-        volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/tmp/')]),
-        {
-          ...volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/var/vcluster')]),
-          chart: '0.25',
-        },
-        {
-          ...volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/var/lib/vcluster')]),
-          chart: '0.26',
-        },
+        volumeExample({ name: 'extra', mountPath: '/data' }),
+        volumeExample({ name: 'extra', mountPath: '/tmp/' }),
+        { ...volumeExample({ name: 'extra', mountPath: '/var/vcluster' }), chart: '0.25' },
+        { ...volumeExample({ name: 'extra', mountPath: '/var/lib/vcluster' }), chart: '0.26' },
       ],
       good: [
-        volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/etc/extra')]),
-        volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/data/extra')]),
+        volumeExample({ name: 'extra', mountPath: '/etc/extra' }),
+        volumeExample({ name: 'extra', mountPath: '/data/extra' }),
       ],
     },
   },
@@ -205,80 +59,158 @@ export const volumeMountRules: readonly Rule[] = [
     severity: 'error',
     title: 'Mount without a volume',
     why: 'Each mount must name a volume of the pod. Otherwise Kubernetes rejects the pod.',
-    docs: [statefulSetTemplate, etcdStatefulSetTemplate],
+    docs: [statefulSetSource, etcdStatefulSetSource],
     check: (context) =>
-      listPodVolumes(context).flatMap(({ volumesPath, mountsPath, claimTemplatesPath, chartVolumeNames }) => {
-        const claims = read
-          .list(context.values, claimTemplatesPath)
-          .map((item) => read.string(item, ['metadata', 'name']))
-        const volumeNames = new Set([...chartVolumeNames, ...readNames(context, volumesPath), ...claims])
-        return read.list(context.values, mountsPath).flatMap((item, index) => {
-          const name = readName(item)
-          if (volumeNames.has(name)) return []
-          return [
-            {
-              paths: [[...mountsPath, String(index)]],
-              message: t`No volume of the pod is called "${name}".`,
-            },
-          ]
-        })
-      }),
+      listPodVolumeLayouts(context).flatMap((pod) => checkMountedVolumesExist(context, pod)),
     examples: {
-      bad: [volumesExample([], [buildMount('extra', '/etc/extra')])],
-      good: [volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/etc/extra')]), {}],
+      bad: [persistenceExample({ addVolumeMounts: [{ name: 'extra', mountPath: '/etc/extra' }] })],
+      good: [volumeExample({ name: 'extra', mountPath: '/etc/extra' }), {}],
     },
   },
   {
     id: 'volume-name-clash',
-    // A volume claim replaces other volumes of the same name, so the pod starts without them.
-    severity: (context) =>
-      listPodVolumes(context).some(({ volumesPath, chartVolumeNames, hasClaim }) =>
-        readNames(context, volumesPath).some(
-          (volume) => chartVolumeNames.includes(volume) && !(volume === 'data' && hasClaim),
-        ),
-      )
-        ? 'error'
-        : 'warning',
+    severity: (context) => (hasFatalNameClash(context) ? 'error' : 'warning'),
     title: 'Duplicate volume name',
     why: 'The chart already has a volume with this name in the pod.',
-    docs: [statefulSetTemplate, etcdStatefulSetTemplate],
-    check: (context) =>
-      listPodVolumes(context).flatMap(({ name, volumesPath, mountsPath, chartVolumeNames }) =>
-        // One fix renames all volumes of a name.
-        chartVolumeNames.flatMap((volume) => {
-          const index = readNames(context, volumesPath).indexOf(volume)
-          if (index < 0) return []
-          const newName = `extra-${volume}`
-          const edits = [volumesPath, mountsPath]
-            .filter((path) => getAtPath(context.overrides, path) !== undefined)
-            .map((path) =>
-              editValue.set(path, renameEntries(read.list(context.values, path), volume, newName)),
-            )
-          const message =
-            name === 'etcd'
-              ? t`The etcd pod already has a volume called "${volume}".`
-              : t`The control-plane pod already has a volume called "${volume}".`
-          return [
-            {
-              paths: [[...volumesPath, String(index), 'name']],
-              message,
-              fix: fix.safe(t`Rename it to "${newName}"`, ...edits),
-            },
-          ]
-        }),
-      ),
+    docs: [statefulSetSource, etcdStatefulSetSource],
+    check: (context) => listPodVolumeLayouts(context).flatMap((pod) => checkVolumeNames(context, pod)),
     examples: {
       bad: [
-        volumesExample([buildSecretVolume('certs')], [buildMount('certs', '/etc/extra')]),
-        volumesExample([buildSecretVolume('tmp')]),
-        addPlugin(volumesExample([buildSecretVolume('plugins')])),
-        { ...volumesExample([buildSecretVolume('coredns')]), chart: '0.25' },
+        volumeExample({ name: 'certs', mountPath: '/etc/extra' }),
+        volumeExample({ name: 'tmp' }),
+        addPluginToExample(volumeExample({ name: 'plugins' })),
+        { ...volumeExample({ name: 'coredns' }), chart: '0.25' },
       ],
       good: [
-        volumesExample([buildSecretVolume('extra')], [buildMount('extra', '/etc/extra')]),
-        volumesExample([buildSecretVolume('plugins')], [buildMount('plugins', '/plugins')]),
-        { ...volumesExample([buildSecretVolume('coredns')]), chart: '0.26' },
+        volumeExample({ name: 'extra', mountPath: '/etc/extra' }),
+        volumeExample({ name: 'plugins', mountPath: '/plugins' }),
+        { ...volumeExample({ name: 'coredns' }), chart: '0.26' },
       ],
     },
   },
 ]
+
+function checkBinariesVolume({ values }: RuleContext): readonly RawFinding[] {
+  const volumeNames = readNames(values, binariesVolumePath)
+  if (volumeNames.includes('binaries')) return []
+  // If the user sets the whole section to null, Helm removes it. The rule `chart-refuses` reports that.
+  if (getAtPath(values, persistencePath) === undefined) return []
+  const message =
+    volumeNames.length === 0
+      ? t`The list of binariesVolume is empty.`
+      : t`No entry of binariesVolume is called "binaries".`
+  const resetFix = fix.safe(t`Use the default`, editValue.unset(binariesVolumePath))
+  return [{ paths: [binariesVolumePath], message, fix: resetFix }]
+}
+
+function checkMountFolders({ values }: RuleContext, pod: PodVolumeLayout): readonly RawFinding[] {
+  const findings: RawFinding[] = []
+  for (const [index, writtenFolder] of readUserMountFolders(values, pod).entries()) {
+    const folder = writtenFolder.replace(trailingSlashesPattern, '$1')
+    if (!pod.chartMountFolders.includes(folder)) continue
+    const message =
+      pod.componentName === 'etcd'
+        ? t`The chart already mounts a volume at ${folder} in the etcd container.`
+        : t`The chart already mounts a volume at ${folder} in the control-plane container.`
+    findings.push({ paths: [[...pod.addMountsPath, String(index), 'mountPath']], message })
+  }
+  return findings
+}
+
+/** Kubernetes rejects a second mount at `/tmp`, but accepts one at `/tmp/`. */
+function hasExactMountClash(context: RuleContext): boolean {
+  return listPodVolumeLayouts(context).some((pod) =>
+    readUserMountFolders(context.values, pod).some((folder) => pod.chartMountFolders.includes(folder)),
+  )
+}
+
+function checkMountedVolumesExist({ values }: RuleContext, pod: PodVolumeLayout): readonly RawFinding[] {
+  const claimTemplates = read.list(values, pod.claimTemplatesPath)
+  const claimNames = claimTemplates.map((template) => read.string(template, ['metadata', 'name']))
+  const volumeNames = new Set([
+    ...pod.chartVolumeNames,
+    ...readNames(values, pod.addVolumesPath),
+    ...claimNames,
+  ])
+  const findings: RawFinding[] = []
+  for (const [index, mountedName] of readNames(values, pod.addMountsPath).entries()) {
+    if (volumeNames.has(mountedName)) continue
+    const message = t`No volume of the pod is called "${mountedName}".`
+    findings.push({ paths: [[...pod.addMountsPath, String(index)]], message })
+  }
+  return findings
+}
+
+/** Reports each name of the chart that the user's volumes have too, at its first use. */
+function checkVolumeNames(context: RuleContext, pod: PodVolumeLayout): readonly RawFinding[] {
+  const userVolumeNames = readNames(context.values, pod.addVolumesPath)
+  const clashingNames = pod.chartVolumeNames.filter((volumeName) => userVolumeNames.includes(volumeName))
+  return clashingNames.map((volumeName) => ({
+    paths: [[...pod.addVolumesPath, String(userVolumeNames.indexOf(volumeName)), 'name']],
+    message:
+      pod.componentName === 'etcd'
+        ? t`The etcd pod already has a volume called "${volumeName}".`
+        : t`The control-plane pod already has a volume called "${volumeName}".`,
+    fix: buildRenameVolumeFix(context, pod, volumeName),
+  }))
+}
+
+/**
+ * A clash keeps the pod from starting, except one with the chart's volume claim: that replaces the user's
+ * volume.
+ */
+function hasFatalNameClash(context: RuleContext): boolean {
+  return listPodVolumeLayouts(context).some((pod) =>
+    readNames(context.values, pod.addVolumesPath).some((volumeName) => {
+      const isReplacedByClaim = volumeName === 'data' && pod.isDataVolumeAClaim
+      return pod.chartVolumeNames.includes(volumeName) && !isReplacedByClaim
+    }),
+  )
+}
+
+/** Builds a fix that renames all of the user's volumes and mounts with this name. */
+function buildRenameVolumeFix(
+  { values, overrides }: RuleContext,
+  pod: PodVolumeLayout,
+  oldName: string,
+): Fix {
+  const newName = `extra-${oldName}`
+  const renameItem = (item: Json): Json =>
+    isObject(item) && readName(item) === oldName ? setAtPath(item, ['name'], newName) : item
+  const edits = [pod.addVolumesPath, pod.addMountsPath]
+    .filter((listPath) => getAtPath(overrides, listPath) !== undefined)
+    .map((listPath) => editValue.set(listPath, read.list(values, listPath).map(renameItem)))
+  return fix.safe(t`Rename it to "${newName}"`, ...edits)
+}
+
+function readUserMountFolders(values: JsonObject, pod: PodVolumeLayout): readonly string[] {
+  return read.list(values, pod.addMountsPath).map((mount) => read.string(mount, ['mountPath']))
+}
+
+function readNames(values: JsonObject, listPath: Path): readonly string[] {
+  return read.list(values, listPath).map(readName)
+}
+
+function readName(item: Json): string {
+  return read.string(item, ['name'])
+}
+
+function persistenceExample(persistence: JsonObject): RuleExample {
+  return ruleExample.statefulSet({ persistence: { addVolumes: [], addVolumeMounts: [], ...persistence } })
+}
+
+function binariesVolumeExample(binariesVolume: JsonArray): RuleExample {
+  return persistenceExample({ binariesVolume })
+}
+
+/** Builds an example that adds one volume to the control plane, and mounts it if `mountPath` is given. */
+function volumeExample({ name, mountPath }: { name: string; mountPath?: string }): RuleExample {
+  return persistenceExample({
+    addVolumes: [{ name, secret: { secretName: 'extra' } }],
+    addVolumeMounts: mountPath ? [{ name, mountPath }] : [],
+  })
+}
+
+function addPluginToExample({ overrides }: RuleExample): RuleExample {
+  return { overrides: { ...overrides, plugins: { audit: { image: 'audit:1' } } } }
+}

@@ -1,115 +1,43 @@
 import { t } from '../../../../i18n/index.ts'
 import { getLatestPatchVersion } from '../../../chart/catalog/later-patches.ts'
-import { imagePaths, registryPath, rewriteHostsPath } from '../../../cluster/topology/images.ts'
+import { imagePaths, registryPath } from '../../../cluster/topology/images.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { listEnabledProFeatures } from '../../../cluster/topology/pro-features.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
-import type { JsonObject } from '../../../text/json.ts'
-import { splitDottedPath, read, isSameJson, getAtPath } from '../../../text/values/tree.ts'
+import type { JsonObject, Path } from '../../../text/json.ts'
+import { splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import { mirrorRegistryExample } from './air-gap.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import { formatValueForMessage } from '../../engine/wording.ts'
 
-// These rules check the registries, repositories and tags of the images that the chart uses, and what else a
-// cluster without internet access ("air-gapped") needs.
-
-const telemetryPath = splitDottedPath('telemetry.enabled')
-const rewriteHostsImagePath = [...rewriteHostsPath, 'initContainer', 'image']
-
-/** A common registry for all images is the only sign in the values that a cluster has no internet access. */
-const isAirGapped = ({ values }: RuleContext): boolean => read.string(values, registryPath) !== ''
-
-/**
- * Returns the full name of the init container's image. The setting is either a string, or a map of its parts.
- */
-function formatRewriteHostsImage(values: JsonObject): string {
-  const configured = getAtPath(values, rewriteHostsImagePath)
-  if (typeof configured === 'string') return configured
-  const [host, repository, tag] = ['registry', 'repository', 'tag'].map((key) =>
-    read.string(configured, [key]),
-  )
-  return `${host ? `${host}/` : ''}${repository}:${tag}`
-}
-
-const mirrorRegistryExample = (otherOverrides: JsonObject = {}): RuleExample =>
-  ruleExample.controlPlane({ advanced: { defaultImageRegistry: 'registry.example.com' } }, otherOverrides)
-
-/** Settings that need attention without internet access. */
-export const airGapRules: readonly Rule[] = [
-  {
-    id: 'airgap-telemetry',
-    alsoInDeploymentModes: ['standalone', 'docker'],
-    severity: 'info',
-    title: 'Telemetry needs internet access',
-    why: 'All images come from one registry, which usually means that there is no internet access. Telemetry is still enabled.',
-    docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
-    check: (context) =>
-      isAirGapped(context) && read.isTrue(context.values, telemetryPath)
-        ? [
-            {
-              paths: [telemetryPath],
-              message: t`The control plane will try to send usage data, which fails on an air-gapped host cluster.`,
-              fix: fix.safe(t`Disable telemetry`, editValue.set(telemetryPath, false)),
-            },
-          ]
-        : [],
-    examples: {
-      bad: [mirrorRegistryExample()],
-      good: [mirrorRegistryExample({ telemetry: { enabled: false } }), {}],
-    },
-  },
-  {
-    id: 'rewritehosts-image',
-    severity: 'info',
-    title: 'Your registry needs one more image',
-    why: 'StatefulSet pods in the virtual cluster get an init container that writes their host names. Lists of vCluster images often omit its image.',
-    docs: ['loft-sh/vcluster chart/values.yaml@v0.36.1'],
-    check(context) {
-      const { values, catalog } = context
-      if (!isAirGapped(context) || !read.isTrue(values, [...rewriteHostsPath, 'enabled'])) return []
-      const isDefaultImage = isSameJson(
-        getAtPath(values, rewriteHostsImagePath) ?? null,
-        getAtPath(catalog.defaults, rewriteHostsImagePath) ?? null,
-      )
-      if (!isDefaultImage) return []
-      const message = t`Copy ${formatValueForMessage(formatRewriteHostsImage(values))} too: StatefulSet pods in the virtual cluster start with it.`
-      return [{ paths: [rewriteHostsImagePath], message }]
-    },
-    examples: {
-      bad: [mirrorRegistryExample()],
-      good: [mirrorRegistryExample({ sync: { toHost: { pods: { rewriteHosts: { enabled: false } } } } }), {}],
-    },
-  },
-]
+// These rules check the registries, repositories and tags of the images that the chart uses. Each image has
+// its own setting `registry`, but `defaultImageRegistry` replaces all of those if it is set.
 
 const controlPlaneImagePath = [...paths.controlPlaneStatefulSet, 'image']
 const repositoryPath = [...controlPlaneImagePath, 'repository']
 const tagPath = [...controlPlaneImagePath, 'tag']
-const helperTemplate = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
+const chartHelpersSource = 'loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'
 
-const imageExample = (settings: JsonObject): RuleExample => ruleExample.statefulSet({ image: settings })
+/** The image loft-sh/vcluster has no tags from chart 0.25 on. */
+const firstMinorWithoutOldImage = 25
+
+const movingTags = ['latest', 'main', 'master', 'edge', 'stable', 'dev']
+/** Matches the Kubernetes versions 1.20 to 1.39, such as `1.33.4` and `v1.33.4`. */
+const kubeVersionPattern = /^v?1\.[23]\d\./
+/** Matches a version that starts with a v, such as `v0.36.1`. */
+const versionWithVPattern = /^v\d/
+/** Matches a host name that ends in `.example`, with or without a port or a path. */
+const exampleRegistryPattern = /^[^/:]+\.example(?=[:/]|$)/
 
 export const imageRules: readonly Rule[] = [
   {
     id: 'image-deprecated',
-    severity: ({ chartMinor }) => (chartMinor >= 25 ? 'error' : 'info'),
+    severity: ({ chartMinor }) => (chartMinor >= firstMinorWithoutOldImage ? 'error' : 'info'),
     title: 'This image is no longer published',
     why: 'loft-sh/vcluster has had no new tags since 0.25.0. Use loft-sh/vcluster-oss (open source) or loft-sh/vcluster-pro (the default).',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.25.0', 'loft-sh/vcluster PR 2646'],
-    check(context) {
-      const { values, chartMinor } = context
-      if (read.string(values, repositoryPath) !== 'loft-sh/vcluster') return []
-      const message =
-        chartMinor >= 25
-          ? t`There is no image loft-sh/vcluster for this version.`
-          : t`The image loft-sh/vcluster is not published after 0.24.`
-      const needsPro = listEnabledProFeatures(context).length > 0
-      const suggestedFix = needsPro
-        ? fix.safe(t`Use loft-sh/vcluster-pro`, editValue.unset(repositoryPath))
-        : fix.safe(t`Use loft-sh/vcluster-oss`, editValue.set(repositoryPath, 'loft-sh/vcluster-oss'))
-      return [{ paths: [repositoryPath], message, fix: suggestedFix }]
-    },
+    check: checkDeprecatedImage,
     examples: {
       bad: [
         imageExample({ repository: 'loft-sh/vcluster' }),
@@ -127,30 +55,8 @@ export const imageRules: readonly Rule[] = [
     severity: 'error',
     title: 'This image cannot be pulled',
     why: 'The chart puts the registry in front of the repository, which already starts with one.',
-    docs: [helperTemplate],
-    check({ values }) {
-      const defaultRegistry = read.string(values, registryPath)
-      return imagePaths.flatMap((path) => {
-        const [host = '', ...pathParts] = read.string(values, [...path, 'repository']).split('/')
-        const registry = read.string(values, [...path, 'registry'])
-        // The first part is a registry if it has a dot or a port, as in `ghcr.io/loft-sh/vcluster`.
-        const startsWithRegistry = pathParts.length > 0 && /[.:]/.test(host)
-        const hasRegistrySetting = registry !== '' || defaultRegistry !== ''
-        if (!startsWithRegistry || !hasRegistrySetting) return []
-        const pulledImage = `${defaultRegistry === '' ? registry : defaultRegistry}/${host}/${pathParts.join('/')}`
-        const edits = [
-          editValue.set([...path, 'repository'], pathParts.join('/')),
-          ...(defaultRegistry === '' ? [editValue.set([...path, 'registry'], host)] : []),
-        ]
-        return [
-          {
-            paths: [[...path, 'repository'], defaultRegistry === '' ? [...path, 'registry'] : registryPath],
-            message: t`Kubernetes would try to pull ${pulledImage}.`,
-            fix: fix.safe(t`Remove ${host} from the repository`, ...edits),
-          },
-        ]
-      })
-    },
+    docs: [chartHelpersSource],
+    check: ({ values }) => imagePaths.flatMap((imagePath) => checkRegistryInRepository(values, imagePath)),
     examples: {
       bad: [imageExample({ repository: 'ghcr.io/loft-sh/vcluster-oss' })],
       good: [
@@ -164,7 +70,7 @@ export const imageRules: readonly Rule[] = [
     severity: 'warning',
     title: 'Image and chart versions differ',
     why: 'Probes, mounts and flags change between versions. Without a tag, the image always matches the chart.',
-    docs: [helperTemplate],
+    docs: [chartHelpersSource],
     check({ values, catalog }) {
       const tag = read.string(values, tagPath)
       // The installed patch release is unknown, so only minor versions are compared.
@@ -184,9 +90,10 @@ export const imageRules: readonly Rule[] = [
     severity: 'warning',
     title: 'Flux adds a digest to the image tag',
     why: 'Flux appends the digest of an OCIRepository to the chart version, and the chart uses its version as the image tag. A tag cannot contain a plus sign.',
-    docs: ['https://fluxcd.io/flux/components/helm/helmreleases/', helperTemplate],
+    docs: ['https://fluxcd.io/flux/components/helm/helmreleases/', chartHelpersSource],
     check({ values, cluster, catalog: { chartVersion } }) {
-      if (cluster.tracksDigest !== true || read.string(values, tagPath) !== '') return []
+      const doesFluxAppendDigest = cluster.tracksDigest === true
+      if (!doesFluxAppendDigest || read.string(values, tagPath) !== '') return []
       return [
         {
           paths: [tagPath],
@@ -209,7 +116,7 @@ export const imageRules: readonly Rule[] = [
     check: ({ values }) =>
       imagePaths
         .map((path) => [...path, 'tag'])
-        .filter((path) => /^(latest|main|master|edge|stable|dev)$/.test(read.string(values, path)))
+        .filter((path) => movingTags.includes(read.string(values, path)))
         .map((path) => ({
           paths: [path],
           message: t`The tag "${read.string(values, path)}" may point to another image tomorrow.`,
@@ -223,28 +130,11 @@ export const imageRules: readonly Rule[] = [
     title: 'This image cannot be pulled',
     why: 'Unlike Kubernetes, vCluster tags its images without a leading v.',
     docs: ['loft-sh/vcluster .goreleaser.yaml@v0.36.1'],
-    check({ values, catalog: { minor, chartVersion } }) {
+    check({ values, catalog }) {
       const tag = read.string(values, tagPath)
-      const isKubernetesVersion = /^v?1\.[23]\d\./.test(tag) // such as v1.33.4
-      if (!isKubernetesVersion && !/^v\d/.test(tag)) return []
-      const tagWithoutV = tag.slice(1)
-      const parsePatch = (version: string): number => Number(version.slice(`${minor}.`.length))
-      const isPublished =
-        tagWithoutV.startsWith(`${minor}.`) &&
-        parsePatch(tagWithoutV) <= parsePatch(getLatestPatchVersion({ minor, chartVersion }))
-      const createFix = isPublished ? fix.safe : fix.toConfirm
-      const removeVFix = createFix(t`Use ${tagWithoutV}`, editValue.set(tagPath, tagWithoutV))
-      return [
-        {
-          paths: [tagPath],
-          message: isKubernetesVersion
-            ? t`${tag} is a version of Kubernetes, not of vCluster: set it under controlPlane.distro.k8s.`
-            : t`The tag ${tag} does not exist: use ${tagWithoutV}.`,
-          fix: isKubernetesVersion
-            ? fix.toConfirm(t`Use the default tag`, editValue.unset(tagPath))
-            : removeVFix,
-        },
-      ]
+      if (kubeVersionPattern.test(tag)) return [reportKubeVersionAsTag(tag)]
+      if (versionWithVPattern.test(tag)) return [reportLeadingV(tag, catalog)]
+      return []
     },
     examples: {
       bad: [
@@ -262,23 +152,7 @@ export const imageRules: readonly Rule[] = [
     title: 'Private registry without pull secrets',
     why: 'The control plane and etcd use those of the service account, CoreDNS and workloads those of the workload service account.',
     docs: ['loft-sh/vcluster chart/templates/serviceaccount.yaml@v0.36.1'],
-    check({ values, release }) {
-      const registry = read.string(values, registryPath)
-      const pullSecretPaths = ['serviceAccount', 'workloadServiceAccount'].map((name) =>
-        splitDottedPath(`controlPlane.advanced.${name}.imagePullSecrets`),
-      )
-      if (registry === '' || pullSecretPaths.some((path) => read.list(values, path).length > 0)) return []
-      return [
-        {
-          paths: [registryPath, ...pullSecretPaths],
-          message: t`No pull secret is set: if ${registry} requires a login, no image can be pulled.`,
-          fix: fix.toConfirm(
-            t`Use the Secret ${release.name}-registry`,
-            ...pullSecretPaths.map((path) => editValue.set(path, [{ name: `${release.name}-registry` }])),
-          ),
-        },
-      ]
-    },
+    check: checkPullSecrets,
     examples: {
       bad: [mirrorRegistryExample()],
       good: [
@@ -302,8 +176,7 @@ export const imageRules: readonly Rule[] = [
     docs: ['https://www.rfc-editor.org/rfc/rfc2606'],
     check({ values }) {
       const registry = read.string(values, registryPath)
-      // Matches a host that ends in `.example`, with or without a port or a path.
-      if (!/^[^/:]+\.example(?=[:/]|$)/.test(registry)) return []
+      if (!exampleRegistryPattern.test(registry)) return []
       const message = t`No image can be pulled from ${registry}: enter the address of your own registry.`
       return [{ paths: [registryPath], message }]
     },
@@ -318,7 +191,7 @@ export const imageRules: readonly Rule[] = [
     title: 'All images come from this registry',
     why: 'It replaces the registry of every image and keeps the rest of its name. Registries of individual images have no effect.',
     docs: [
-      helperTemplate,
+      chartHelpersSource,
       'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/air-gapped.mdx',
     ],
     check({ values }) {
@@ -337,25 +210,10 @@ export const imageRules: readonly Rule[] = [
     severity: 'error',
     title: 'This image cannot be pulled',
     why: 'A registry is a lowercase host with an optional port and path, without https:// and without a trailing slash.',
-    docs: [helperTemplate],
+    docs: [chartHelpersSource],
     check({ values }) {
-      const registryPaths = [registryPath, ...imagePaths.map((path) => [...path, 'registry'])]
-      return registryPaths.flatMap((path) => {
-        const registry = read.string(values, path)
-        const cleanedRegistry = registry
-          .replace(/^[a-z]+:\/\//i, '')
-          .replace(/\/+$/, '')
-          .toLowerCase()
-        if (registry === cleanedRegistry) return []
-        const fixEdit = cleanedRegistry === '' ? editValue.unset(path) : editValue.set(path, cleanedRegistry)
-        return [
-          {
-            paths: [path],
-            message: t`"${registry}" is not a valid image registry.`,
-            fix: fix.safe(cleanedRegistry === '' ? t`Use the default` : t`Use ${cleanedRegistry}`, fixEdit),
-          },
-        ]
-      })
+      const allRegistryPaths = [registryPath, ...imagePaths.map((imagePath) => [...imagePath, 'registry'])]
+      return allRegistryPaths.flatMap((path) => checkRegistryFormat(values, path))
     },
     examples: {
       bad: [
@@ -366,3 +224,103 @@ export const imageRules: readonly Rule[] = [
     },
   },
 ]
+
+function checkDeprecatedImage(context: RuleContext): readonly RawFinding[] {
+  const { values, chartMinor } = context
+  if (read.string(values, repositoryPath) !== 'loft-sh/vcluster') return []
+  const message =
+    chartMinor >= firstMinorWithoutOldImage
+      ? t`There is no image loft-sh/vcluster for this version.`
+      : t`The image loft-sh/vcluster is not published after 0.24.`
+  const needsProImage = listEnabledProFeatures(context).length > 0
+  const suggestedFix = needsProImage
+    ? fix.safe(t`Use loft-sh/vcluster-pro`, editValue.unset(repositoryPath))
+    : fix.safe(t`Use loft-sh/vcluster-oss`, editValue.set(repositoryPath, 'loft-sh/vcluster-oss'))
+  return [{ paths: [repositoryPath], message, fix: suggestedFix }]
+}
+
+/**
+ * Reports a repository such as `ghcr.io/loft-sh/vcluster`, if the chart puts another registry in front of it.
+ */
+function checkRegistryInRepository(values: JsonObject, imagePath: Path): readonly RawFinding[] {
+  const imageRepositoryPath = [...imagePath, 'repository']
+  const repository = read.string(values, imageRepositoryPath)
+  const [firstPart = '', ...otherParts] = repository.split('/')
+  const hasDotOrPort = /[.:]/.test(firstPart)
+  const startsWithRegistry = otherParts.length > 0 && hasDotOrPort
+  const hasDefaultRegistry = read.string(values, registryPath) !== ''
+  const usedRegistryPath = hasDefaultRegistry ? registryPath : [...imagePath, 'registry']
+  const usedRegistry = read.string(values, usedRegistryPath)
+  if (!startsWithRegistry || usedRegistry === '') return []
+
+  const edits = [editValue.set(imageRepositoryPath, otherParts.join('/'))]
+  if (!hasDefaultRegistry) edits.push(editValue.set(usedRegistryPath, firstPart))
+  const pulledImage = `${usedRegistry}/${repository}`
+  return [
+    {
+      paths: [imageRepositoryPath, usedRegistryPath],
+      message: t`Kubernetes would try to pull ${pulledImage}.`,
+      fix: fix.safe(t`Remove ${firstPart} from the repository`, ...edits),
+    },
+  ]
+}
+
+function reportKubeVersionAsTag(tag: string): RawFinding {
+  return {
+    paths: [tagPath],
+    message: t`${tag} is a version of Kubernetes, not of vCluster: set it under controlPlane.distro.k8s.`,
+    fix: fix.toConfirm(t`Use the default tag`, editValue.unset(tagPath)),
+  }
+}
+
+function reportLeadingV(tag: string, catalog: RuleContext['catalog']): RawFinding {
+  const version = tag.slice('v'.length)
+  const buildFix = isPublishedPatchOfChart(version, catalog) ? fix.safe : fix.toConfirm
+  return {
+    paths: [tagPath],
+    message: t`The tag ${tag} does not exist: use ${version}.`,
+    fix: buildFix(t`Use ${version}`, editValue.set(tagPath, version)),
+  }
+}
+
+/** Checks whether a version such as `0.24.2` is a known release of the chart's minor version, here `0.24`. */
+function isPublishedPatchOfChart(version: string, catalog: RuleContext['catalog']): boolean {
+  const minorPrefix = `${catalog.minor}.`
+  if (!version.startsWith(minorPrefix)) return false
+  const patchNumber = Number(version.slice(minorPrefix.length))
+  const latestPatchNumber = Number(getLatestPatchVersion(catalog).slice(minorPrefix.length))
+  return patchNumber <= latestPatchNumber
+}
+
+function checkPullSecrets({ values, release }: RuleContext): readonly RawFinding[] {
+  const defaultRegistry = read.string(values, registryPath)
+  const pullSecretPaths = ['serviceAccount', 'workloadServiceAccount'].map((accountKey) =>
+    splitDottedPath(`controlPlane.advanced.${accountKey}.imagePullSecrets`),
+  )
+  const hasPullSecret = pullSecretPaths.some((path) => read.list(values, path).length > 0)
+  if (defaultRegistry === '' || hasPullSecret) return []
+  const edits = pullSecretPaths.map((path) => editValue.set(path, [{ name: `${release.name}-registry` }]))
+  return [
+    {
+      paths: [registryPath, ...pullSecretPaths],
+      message: t`No pull secret is set: if ${defaultRegistry} requires a login, no image can be pulled.`,
+      fix: fix.toConfirm(t`Use the Secret ${release.name}-registry`, ...edits),
+    },
+  ]
+}
+
+function checkRegistryFormat(values: JsonObject, path: Path): readonly RawFinding[] {
+  const registry = read.string(values, path)
+  const registryWithoutScheme = registry.replace(/^[a-z]+:\/\//i, '')
+  const validRegistry = registryWithoutScheme.replace(/\/+$/, '').toLowerCase()
+  if (registry === validRegistry) return []
+  const suggestedFix =
+    validRegistry === ''
+      ? fix.safe(t`Use the default`, editValue.unset(path))
+      : fix.safe(t`Use ${validRegistry}`, editValue.set(path, validRegistry))
+  return [{ paths: [path], message: t`"${registry}" is not a valid image registry.`, fix: suggestedFix }]
+}
+
+function imageExample(image: JsonObject): RuleExample {
+  return ruleExample.statefulSet({ image })
+}

@@ -13,18 +13,27 @@ import {
 } from '../../../cluster/topology/proxy.ts'
 import { extractHost } from '../../../text/formats/host-name.ts'
 import type { JsonArray, JsonObject } from '../../../text/json.ts'
+import { read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { splitVariableReferences } from '../persistence/expansion.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
+import type { Edit, Release } from '../../../config.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 import { isNameUnknown } from '../../engine/fix-safety.ts'
 
-// If the control plane has an HTTP proxy, its connections to etcd and to the API of the host cluster must
-// bypass it. This rule checks that NO_PROXY lists those "destinations". A destination has the `entry` that
-// NO_PROXY needs for it (null if a proxy can usually reach it), and the proxy `variable` that applies to it.
+// If the control plane has an HTTP proxy, its connections to etcd, to the API of the host cluster and to some
+// other destinations must bypass it. This rule checks that the variable NO_PROXY lists them.
+
+/** A connection that must be direct, but goes through a proxy. */
+interface ProxiedConnection {
+  readonly destination: Destination
+  readonly proxyVariable: EnvVariable
+  /** The entry that NO_PROXY needs for it. */
+  readonly missingEntry: string
+}
 
 /** The chart defines this variable before the user's variables, so they can refer to it. */
-const nameVariable = 'VCLUSTER_NAME'
+const releaseNameVariable = 'VCLUSTER_NAME'
 
 /**
  * Kubernetes cannot start a container with a longer value. The limit also protects us from nested references
@@ -32,139 +41,21 @@ const nameVariable = 'VCLUSTER_NAME'
  */
 const maxValueLength = 131_072
 
-/**
- * Returns the variables as the container gets them: Kubernetes replaces `$(NAME)` with an earlier variable,
- * and keeps other references. A value is null if we cannot know it.
- */
-function expandVariables({ values, release }: RuleContext): readonly EnvVariable[] {
-  const valuesByName = new Map<string, string | null>([[nameVariable, release.name]])
+/** Matches the start of a placeholder that another tool fills in, such as `${NAME}` or `{{ name }}`. */
+const placeholderStartPattern = /\$\{|\{\{/
+const proxyVariableNamePattern = /^https?_proxy$/i
 
-  const expand = (writtenValue: string | null): string | null => {
-    // Placeholders such as ${NAME} are filled in by another tool.
-    if (writtenValue === null || /\$\{|\{\{/.test(writtenValue)) return null
-    let expandedValue = ''
-    for (const { text, name } of splitVariableReferences(writtenValue)) {
-      const piece = name !== undefined && valuesByName.has(name) ? valuesByName.get(name) : text
-      if (typeof piece !== 'string' || expandedValue.length + piece.length > maxValueLength) return null
-      expandedValue += piece
-    }
-    return expandedValue
-  }
-
-  return listControlPlaneVariables(values).map((variable) => {
-    const value = expand(variable.value)
-    valuesByName.set(variable.name, value)
-    return { ...variable, value }
-  })
+/** These patterns match the entries of NO_PROXY for etcd, whatever the release is called. */
+const etcdEntryPatterns: Partial<Record<Destination['kind'], RegExp>> = {
+  // For example `shop-etcd`, `shop-etcd-headless` or `shop-etcd:2379`.
+  'deployed-etcd': /^[^.*]+-etcd(?:-headless)?(?::2379)?$/,
+  // For example `.shop-headless.team`.
+  'embedded-etcd': /-headless\.[^.]+$/,
 }
 
-/**
- * Finds the destinations that must be reached directly, but that the entries of NO_PROXY do not cover. If the
- * name of the release is unknown, an entry for any release name counts.
- */
-function findProxiedDestinations(context: RuleContext, entries: readonly string[]): readonly Destination[] {
-  const { values, release, topology } = context
-  const { platform } = context.cluster
-  const isReleaseNameUnknown = isNameUnknown(context)
-  // These match `shop-etcd:2379` and `shop-headless.team`, whatever the release is called.
-  const patternsForAnyRelease: Partial<Record<Destination['kind'], RegExp>> = isReleaseNameUnknown
-    ? { 'deployed-etcd': /^[^.*]+-etcd(?:-headless)?(?::2379)?$/, 'embedded-etcd': /-headless\.[^.]+$/ }
-    : {}
-  // A new entry refers to the name through a variable if the name is unknown. Both lists have the same order.
-  const name = isReleaseNameUnknown ? `$(${nameVariable})` : release.name
-  const destinationsForEntries = listEgressDestinations(values, { release: { ...release, name }, platform })
-  return listEgressDestinations(values, { release, platform })
-    .map((destination, index) => ({ ...destination, entry: destinationsForEntries[index]?.entry ?? null }))
-    .filter(({ kind, host, port, entry }) => {
-      if (kind === 'host-api')
-        return !entries.some((noProxyEntry) => mayExemptHostApi(noProxyEntry, platform))
-      if (entry === null || isExemptFromProxy(entries, host, port)) return false
-      const hasNoOtherMembers = kind === 'embedded-etcd' && topology.controlPlaneReplicas === 1
-      if (hasNoOtherMembers) return false
-      return !entries.some((noProxyEntry) => patternsForAnyRelease[kind]?.test(noProxyEntry))
-    })
-}
-
-function describeDestinations(destinations: readonly Destination[]): string {
-  const hasEtcd = destinations.some(({ kind }) => kind.endsWith('etcd'))
-  const hasApi = destinations.some(({ kind }) => kind === 'host-api')
-  if (hasApi) return hasEtcd ? t`etcd and the host cluster’s API` : t`the host cluster’s API`
-  return hasEtcd ? 'etcd' : destinations.map(({ host }) => host).join(', ')
-}
-
-function checkNoProxy(context: RuleContext): readonly RawFinding[] {
-  const { values, release } = context
-  const variables = expandVariables(context)
-  const noProxy = findProxyVariable(variables, 'NO_PROXY')
-  const findProxy = ({ variable }: Destination) =>
-    variable ? findProxyVariable(variables, variable) : undefined
-  const hasProxy = variables.some(({ name }) => /^https?_proxy$/i.test(name))
-  const isNoProxyUnknown =
-    noProxy?.value === null || context.placeholderPaths.some((path) => path.includes('env'))
-  if (!hasProxy || isNoProxyUnknown) return []
-  const destinations = findProxiedDestinations(context, splitNoProxyEntries(noProxy?.value ?? '')).filter(
-    findProxy,
-  )
-  const [proxy] = destinations.map(findProxy)
-  if (!proxy) return []
-  const missingEntries = [...new Set(destinations.map(({ entry }) => entry))]
-  const missingText = missingEntries.join(', ')
-
-  // The fix extends NO_PROXY as the user wrote it, with its references, or else adds the variable.
-  const unexpandedNoProxy = noProxy && listControlPlaneVariables(values)[variables.indexOf(noProxy)]
-  const writtenNoProxy = unexpandedNoProxy?.value ?? ''
-  const name = isNameUnknown(context) ? `$(${nameVariable})` : release.name
-  const edit = noProxy
-    ? editValue.set(
-        [...noProxy.path, 'value'],
-        [writtenNoProxy.replace(/,$/, ''), ...missingEntries].join(','),
-      )
-    : editList.append(context, proxy.path.slice(0, -1), {
-        name: 'NO_PROXY',
-        value: listNoProxyEntries(values, { ...release, name }).join(','),
-      })
-  // The short name of deployed etcd is certain to fail, unless the proxy runs next to the control plane.
-  // Other addresses may be within its reach.
-  const isCertain =
-    destinations.some(({ kind }) => kind === 'deployed-etcd') &&
-    !isLoopback(extractHost(proxy.value ?? '') ?? '')
-  const target = describeDestinations(destinations)
-  return [
-    {
-      paths: [(noProxy ?? proxy).path],
-      severity: isCertain ? 'error' : 'warning',
-      message: isCertain
-        ? t`The control plane connects to ${target} through the proxy, and will not start. Add ${missingText} to NO_PROXY.`
-        : t`The control plane connects to ${target} through the proxy, which usually fails. Add ${missingText} to NO_PROXY.`,
-      fix: fix.safe(t`Add to NO_PROXY`, edit),
-    },
-  ]
-}
-
+// The examples of the rule use these settings.
 const httpsProxy = { name: 'HTTPS_PROXY', value: 'http://proxy.example.com:3128' }
-const buildNoProxy = (value: string): JsonObject => ({ name: 'NO_PROXY', value })
 const deployedEtcd = { etcd: { deploy: { enabled: true } } }
-const envExample = (env: JsonArray, backingStore?: JsonObject): RuleExample => ({
-  release: { name: 'shop' },
-  ...ruleExample.controlPlane({ ...(backingStore && { backingStore }), statefulSet: { env } }),
-})
-const embeddedEtcdExample = (replicas: number): RuleExample => ({
-  release: { name: 'shop' },
-  ...ruleExample.storeAndStatefulSet(
-    { etcd: { embedded: { enabled: true } } },
-    { env: [httpsProxy, buildNoProxy('$(KUBERNETES_SERVICE_HOST)')], highAvailability: { replicas } },
-  ),
-})
-
-const podIdentityExample = (entries: string): RuleExample => ({
-  ...envExample([{ ...httpsProxy, name: 'HTTP_PROXY' }, buildNoProxy(entries)], {
-    database: {
-      external: { enabled: true, identityProvider: 'aws', dataSource: 'postgres://vc@db.example.com/team' },
-    },
-  }),
-  chart: '0.36',
-  cluster: { platform: 'eks' },
-})
 
 export const noProxyIncompleteRule: Rule = {
   id: 'no-proxy-incomplete',
@@ -178,23 +69,199 @@ export const noProxyIncompleteRule: Rule = {
   check: checkNoProxy,
   examples: {
     bad: [
-      envExample([httpsProxy, buildNoProxy('localhost,.svc,10.0.0.0/8')], deployedEtcd),
-      envExample([httpsProxy, buildNoProxy('localhost,127.0.0.1,.svc,kubernetes.default')]),
+      envExample([httpsProxy, exampleNoProxy('localhost,.svc,10.0.0.0/8')], deployedEtcd),
+      envExample([httpsProxy, exampleNoProxy('localhost,127.0.0.1,.svc,kubernetes.default')]),
       envExample([httpsProxy], deployedEtcd),
-      embeddedEtcdExample(2),
-      { ...envExample([httpsProxy, buildNoProxy('.svc,10.0.0.0/8')]), cluster: { platform: 'gke' } },
+      embeddedEtcdExample({ replicas: 2 }),
+      { ...envExample([httpsProxy, exampleNoProxy('.svc,10.0.0.0/8')]), cluster: { platform: 'gke' } },
       podIdentityExample('10.0.0.0/8'),
     ],
     good: [
-      envExample([httpsProxy, buildNoProxy('shop-etcd,.svc,10.0.0.0/8')], deployedEtcd),
+      envExample([httpsProxy, exampleNoProxy('shop-etcd,.svc,10.0.0.0/8')], deployedEtcd),
       envExample(
-        [httpsProxy, buildNoProxy('$(VCLUSTER_NAME)-etcd,$(KUBERNETES_SERVICE_HOST)')],
+        [httpsProxy, exampleNoProxy('$(VCLUSTER_NAME)-etcd,$(KUBERNETES_SERVICE_HOST)')],
         deployedEtcd,
       ),
       envExample([{ ...httpsProxy, name: 'HTTP_PROXY' }], deployedEtcd),
-      embeddedEtcdExample(1),
-      { ...envExample([httpsProxy, buildNoProxy('.svc,34.118.224.0/20')]), cluster: { platform: 'gke' } },
+      embeddedEtcdExample({ replicas: 1 }),
+      { ...envExample([httpsProxy, exampleNoProxy('.svc,34.118.224.0/20')]), cluster: { platform: 'gke' } },
       podIdentityExample('10.0.0.0/8,169.254.170.23'),
     ],
   },
+}
+
+function checkNoProxy(context: RuleContext): readonly RawFinding[] {
+  const variables = expandVariables(context)
+  const hasProxy = variables.some(({ name }) => proxyVariableNamePattern.test(name))
+  const noProxy = findProxyVariable(variables, 'NO_PROXY')
+  const hasPlaceholderInEnv = context.placeholderPaths.some((keys) => keys.includes('env'))
+  const isNoProxyUnknown = noProxy?.value === null || hasPlaceholderInEnv
+  if (!hasProxy || isNoProxyUnknown) return []
+
+  const connections = findProxiedConnections(context, variables, splitNoProxyEntries(noProxy?.value ?? ''))
+  const proxyVariable = connections[0]?.proxyVariable
+  if (!proxyVariable) return []
+  const destinations = connections.map(({ destination }) => destination)
+  const missingEntries = [...new Set(connections.map(({ missingEntry }) => missingEntry))]
+  const edit = noProxy
+    ? buildExtendNoProxyEdit(context, noProxy, missingEntries)
+    : buildAddNoProxyEdit(context, proxyVariable)
+  return [
+    {
+      paths: [(noProxy ?? proxyVariable).path],
+      ...describeConsequence(destinations, proxyVariable, missingEntries.join(', ')),
+      fix: fix.safe(t`Add to NO_PROXY`, edit),
+    },
+  ]
+}
+
+/**
+ * Returns the variables as the container gets them: Kubernetes replaces `$(NAME)` with an earlier variable,
+ * and keeps other references. A value is null if we cannot know it.
+ */
+function expandVariables({ values, release }: RuleContext): readonly EnvVariable[] {
+  const earlierValuesByName = new Map<string, string | null>([[releaseNameVariable, release.name]])
+  return listControlPlaneVariables(values).map((variable) => {
+    const value = expandValue(variable.value, earlierValuesByName)
+    earlierValuesByName.set(variable.name, value)
+    return { ...variable, value }
+  })
+}
+
+function expandValue(
+  writtenValue: string | null,
+  valuesByName: ReadonlyMap<string, string | null>,
+): string | null {
+  if (writtenValue === null || placeholderStartPattern.test(writtenValue)) return null
+  let expandedValue = ''
+  for (const { literalText, referencedName } of splitVariableReferences(writtenValue)) {
+    const referencedValue = referencedName === undefined ? undefined : valuesByName.get(referencedName)
+    if (referencedValue === null) return null
+    expandedValue += referencedValue ?? literalText
+    if (expandedValue.length > maxValueLength) return null
+  }
+  return expandedValue
+}
+
+function findProxiedConnections(
+  context: RuleContext,
+  variables: readonly EnvVariable[],
+  existingEntries: readonly string[],
+): readonly ProxiedConnection[] {
+  const { values, release } = context
+  const { platform } = context.cluster
+  // The destinations are checked with the actual release name, whereas new entries may have to refer to it
+  // through a variable. So we list them twice, which gives the same order.
+  const destinations = listEgressDestinations(values, { release, platform })
+  const newEntries = listEgressDestinations(values, {
+    release: getReleaseForNewEntries(context),
+    platform,
+  }).map(({ entry }) => entry)
+
+  const connections: ProxiedConnection[] = []
+  for (const [index, destination] of destinations.entries()) {
+    const missingEntry = newEntries[index] ?? null
+    const canUseProxy = missingEntry === null
+    if (canUseProxy || !lacksNoProxyEntry(context, destination, existingEntries)) continue
+    const proxyVariable = destination.variable && findProxyVariable(variables, destination.variable)
+    if (proxyVariable) connections.push({ destination, proxyVariable, missingEntry })
+  }
+  return connections
+}
+
+/** Checks whether a destination that must be reached directly is missing from the entries of NO_PROXY. */
+function lacksNoProxyEntry(
+  context: RuleContext,
+  { kind, host, port }: Destination,
+  existingEntries: readonly string[],
+): boolean {
+  if (kind === 'host-api') {
+    // We do not know the address of that API, so any entry that could match it counts.
+    return !existingEntries.some((entry) => mayExemptHostApi(entry, context.cluster.platform))
+  }
+  if (isExemptFromProxy(existingEntries, host, port)) return false
+  const isOnlyEtcdMember = kind === 'embedded-etcd' && context.topology.controlPlaneReplicas === 1
+  if (isOnlyEtcdMember) return false
+  // If the name of the release is unknown, an entry for any release name counts.
+  const anyReleasePattern = isNameUnknown(context) ? etcdEntryPatterns[kind] : undefined
+  if (!anyReleasePattern) return true
+  return !existingEntries.some((entry) => anyReleasePattern.test(entry))
+}
+
+/** If the name of the release is unknown, new entries refer to it through the chart's variable. */
+function getReleaseForNewEntries(context: RuleContext): Release {
+  return isNameUnknown(context) ? { ...context.release, name: `$(${releaseNameVariable})` } : context.release
+}
+
+/** Appends entries to NO_PROXY as the user wrote it, so that its references remain. */
+function buildExtendNoProxyEdit(
+  { values }: RuleContext,
+  noProxy: EnvVariable,
+  newEntries: readonly string[],
+): Edit {
+  const valuePath = [...noProxy.path, 'value']
+  const writtenEntries = read.scalarAsString(values, valuePath).replace(/,$/, '')
+  return editValue.set(valuePath, [writtenEntries, ...newEntries].join(','))
+}
+
+/** Adds a complete NO_PROXY to the list that has the proxy variable. */
+function buildAddNoProxyEdit(context: RuleContext, proxyVariable: EnvVariable): Edit {
+  const envListPath = proxyVariable.path.slice(0, -1)
+  const entries = listNoProxyEntries(context.values, getReleaseForNewEntries(context))
+  return editList.append(context, envListPath, { name: 'NO_PROXY', value: entries.join(',') })
+}
+
+function describeConsequence(
+  destinations: readonly Destination[],
+  proxyVariable: EnvVariable,
+  missingEntriesText: string,
+): Pick<RawFinding, 'severity' | 'message'> {
+  const destinationNames = describeDestinations(destinations)
+  const proxyHost = extractHost(proxyVariable.value ?? '') ?? ''
+  // Only a proxy next to the control plane can resolve the short name of deployed etcd. Other addresses may
+  // be within the reach of any proxy.
+  const isCertainToFail = destinations.some(({ kind }) => kind === 'deployed-etcd') && !isLoopback(proxyHost)
+  if (isCertainToFail) {
+    const message = t`The control plane connects to ${destinationNames} through the proxy, and will not start. Add ${missingEntriesText} to NO_PROXY.`
+    return { severity: 'error', message }
+  }
+  const message = t`The control plane connects to ${destinationNames} through the proxy, which usually fails. Add ${missingEntriesText} to NO_PROXY.`
+  return { severity: 'warning', message }
+}
+
+function describeDestinations(destinations: readonly Destination[]): string {
+  const hasEtcd = destinations.some(({ kind }) => kind.endsWith('etcd'))
+  const hasHostApi = destinations.some(({ kind }) => kind === 'host-api')
+  if (hasEtcd && hasHostApi) return t`etcd and the host cluster’s API`
+  if (hasHostApi) return t`the host cluster’s API`
+  if (hasEtcd) return 'etcd'
+  return destinations.map(({ host }) => host).join(', ')
+}
+
+function exampleNoProxy(value: string): JsonObject {
+  return { name: 'NO_PROXY', value }
+}
+
+function envExample(env: JsonArray, backingStore?: JsonObject): RuleExample {
+  const statefulSet = { env }
+  const controlPlane = backingStore ? { backingStore, statefulSet } : { statefulSet }
+  return { release: { name: 'shop' }, ...ruleExample.controlPlane(controlPlane) }
+}
+
+function embeddedEtcdExample({ replicas }: { replicas: number }): RuleExample {
+  const backingStore = { etcd: { embedded: { enabled: true } } }
+  const statefulSet = {
+    env: [httpsProxy, exampleNoProxy('$(KUBERNETES_SERVICE_HOST)')],
+    highAvailability: { replicas },
+  }
+  return { release: { name: 'shop' }, ...ruleExample.storeAndStatefulSet(backingStore, statefulSet) }
+}
+
+/**
+ * Builds an example on EKS in which the control plane gets its database login from the Pod Identity agent.
+ */
+function podIdentityExample(noProxyValue: string): RuleExample {
+  const env = [{ ...httpsProxy, name: 'HTTP_PROXY' }, exampleNoProxy(noProxyValue)]
+  const external = { enabled: true, identityProvider: 'aws', dataSource: 'postgres://vc@db.example.com/team' }
+  return { ...envExample(env, { database: { external } }), chart: '0.36', cluster: { platform: 'eks' } }
 }

@@ -1,29 +1,51 @@
 import { t } from '../../../../i18n/index.ts'
 import { paths } from '../../../cluster/topology/paths.ts'
 import { listVolumeClaimSettings } from '../../../cluster/topology/volumes.ts'
+import type { Edit } from '../../../config.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { splitDottedPath, read, getAtPath } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
+import type { RawFinding, RuleExample, Rule, RuleContext } from '../../engine/rule.ts'
 import { editValue, editList, fix } from '../../engine/fixes.ts'
 import { joinNamesWithAnd, formatValueForMessage } from '../../engine/wording.ts'
 
 // These rules check the security contexts of the control plane and etcd: which user they run as, and whether
 // each field is set at the right level (pod or container).
 
-const podContextPath = [...paths.controlPlaneStatefulSet, 'security', 'podSecurityContext']
-const containerContextPath = [...paths.controlPlaneStatefulSet, 'security', 'containerSecurityContext']
-const etcdPodContextPath = [...paths.etcdStatefulSet, 'security', 'podSecurityContext']
-const etcdContainerContextPath = [...paths.etcdStatefulSet, 'security', 'containerSecurityContext']
+/** The paths of the two security contexts of a workload. */
+interface SecurityPaths {
+  readonly pod: Path
+  readonly container: Path
+}
+
+/**
+ * Containers that may run as root, with the edits that give them the security context of the control plane.
+ */
+interface RootContainers {
+  readonly name: string
+  readonly path: Path
+  readonly edits: readonly Edit[]
+}
+
+const controlPlaneSecurity: SecurityPaths = {
+  pod: [...paths.controlPlaneStatefulSet, 'security', 'podSecurityContext'],
+  container: [...paths.controlPlaneStatefulSet, 'security', 'containerSecurityContext'],
+}
+const etcdSecurity: SecurityPaths = {
+  pod: [...paths.etcdStatefulSet, 'security', 'podSecurityContext'],
+  container: [...paths.etcdStatefulSet, 'security', 'containerSecurityContext'],
+}
+const containerUserPath = [...controlPlaneSecurity.container, 'runAsUser']
 const podSecurityStandardPath = splitDottedPath('policies.podSecurityStandard')
-const statefulSetTemplate = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
+const statefulSetSource = 'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1'
 const rootlessDocs = 'loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/security/rootless-mode.mdx'
 
-const rootUser = 0
-const suggestedUser = 12345
+const rootUserId = 0
+const suggestedUserId = 12345
+const podSecurityStandards = ['privileged', 'baseline', 'restricted']
 
-const extraRulesPath = splitDottedPath('rbac.role.extraRules')
-const endpointsRule = { apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] }
+const extraRoleRulesPath = splitDottedPath('rbac.role.extraRules')
+const endpointsPermission = { apiGroups: [''], resources: ['endpoints/restricted'], verbs: ['create'] }
 
 const containerOnlyFields = [
   'allowPrivilegeEscalation',
@@ -34,24 +56,9 @@ const containerOnlyFields = [
 ]
 const podOnlyFields = ['fsGroup', 'fsGroupChangePolicy', 'supplementalGroups', 'sysctls']
 
-/** Returns the path of the init containers' security context, which is a setting of the distribution. */
-export function findInitSecurityContextPath(values: JsonObject): Path {
-  const distro = ['k3s', 'k0s'].find((name) =>
-    read.isTrue(values, ['controlPlane', 'distro', name, 'enabled']),
-  )
-  return ['controlPlane', 'distro', distro ?? 'k8s', 'securityContext']
-}
-
-/** Returns the user ID of the control plane. The setting of the container overrides that of the pod. */
-const readControlPlaneUser = ({ values }: Pick<RuleContext, 'values'>): number =>
-  read.number(values, [...containerContextPath, 'runAsUser']) ??
-  read.number(values, [...podContextPath, 'runAsUser']) ??
-  rootUser
-
-const securityExample = (security: JsonObject, otherSettings: JsonObject = {}): RuleExample =>
-  ruleExample.controlPlane({ ...otherSettings, statefulSet: { security } })
-const rootlessContext = { runAsNonRoot: true, runAsUser: 12345, runAsGroup: 12345 }
-const rootlessInitContainers = { distro: { k8s: { securityContext: rootlessContext } } }
+// The examples of the rules use these settings.
+const rootlessSettings = { runAsNonRoot: true, runAsUser: 12345, runAsGroup: 12345 }
+const rootlessInitContainers = { distro: { k8s: { securityContext: rootlessSettings } } }
 
 export const securityContextRules: readonly Rule[] = [
   {
@@ -60,32 +67,12 @@ export const securityContextRules: readonly Rule[] = [
     title: 'OpenShift rejects the control plane',
     why: 'It forbids root, which is the default user, and requires an additional permission for endpoints (endpoints/restricted).',
     docs: ['loft-sh/vcluster-docs deploy/control-plane/kubernetes-pod/environment/openshift.mdx'],
-    check(context) {
-      if (context.cluster.platform !== 'openshift') return []
-      const userPath = [...containerContextPath, 'runAsUser']
-      const rules = read.list(context.values, extraRulesPath)
-      const hasRule = rules.some((rule) => read.list(rule, ['resources']).includes('endpoints/restricted'))
-      const isRoot = read.number(context.values, userPath) === rootUser
-      if (!isRoot && hasRule) return []
-      const message = isRoot
-        ? t`OpenShift does not allow the control plane to run as root.`
-        : t`OpenShift requires a Role rule for endpoints/restricted.`
-      // With null, the chart sets no user, and OpenShift chooses one from the range of the namespace.
-      const edits = [
-        ...(isRoot ? [editValue.set(userPath, null)] : []),
-        ...(hasRule ? [] : [editList.append(context, extraRulesPath, endpointsRule)]),
-      ]
-      const suggestedFix = fix.toConfirm(
-        isRoot ? t`Let OpenShift choose the user` : t`Add the rule`,
-        ...edits,
-      )
-      return [{ paths: isRoot ? [userPath] : [extraRulesPath], message, fix: suggestedFix }]
-    },
+    check: checkOpenShift,
     examples: {
       bad: [
         { cluster: { platform: 'openshift' } },
         {
-          ...securityExample({ containerSecurityContext: rootlessContext }),
+          ...securityExample({ containerSecurityContext: rootlessSettings }),
           cluster: { platform: 'openshift' },
         },
       ],
@@ -94,10 +81,10 @@ export const securityContextRules: readonly Rule[] = [
         {
           cluster: { platform: 'openshift' },
           overrides: {
-            controlPlane: { statefulSet: { security: { containerSecurityContext: rootlessContext } } },
+            controlPlane: { statefulSet: { security: { containerSecurityContext: rootlessSettings } } },
             rbac: {
               role: {
-                extraRules: [endpointsRule],
+                extraRules: [endpointsPermission],
               },
             },
           },
@@ -111,18 +98,7 @@ export const securityContextRules: readonly Rule[] = [
     title: 'Invalid pod security standard',
     why: 'It must be privileged, baseline or restricted. Otherwise the control plane exits at startup.',
     docs: ['loft-sh/vcluster pkg/config/validation.go@v0.36.1'],
-    check({ values }) {
-      const configured = getAtPath(values, podSecurityStandardPath)
-      if (configured === undefined || configured === null || configured === '') return []
-      if (['privileged', 'baseline', 'restricted'].includes(formatValueForMessage(configured))) return []
-      return [
-        {
-          paths: [podSecurityStandardPath],
-          message: t`The control plane exits with "${formatValueForMessage(configured)}": use privileged, baseline or restricted.`,
-          fix: fix.toConfirm(t`Use baseline`, editValue.set(podSecurityStandardPath, 'baseline')),
-        },
-      ]
-    },
+    check: checkPodSecurityStandard,
     examples: {
       bad: [ruleExample.policies({ podSecurityStandard: 'strict' })],
       good: [{}, ruleExample.policies({ podSecurityStandard: 'restricted' })],
@@ -135,41 +111,19 @@ export const securityContextRules: readonly Rule[] = [
     title: 'The pod may not be able to write to its volume',
     why: 'A new volume belongs to root. Only fsGroup gives another user write access.',
     docs: [rootlessDocs],
-    check(context) {
-      const claims = listVolumeClaimSettings(context).filter(({ hasAnyClaim }) => hasAnyClaim)
-      const etcdUser =
-        read.number(context.values, [...etcdContainerContextPath, 'runAsUser']) ??
-        read.number(context.values, [...etcdPodContextPath, 'runAsUser']) ??
-        rootUser
-      return claims.flatMap(({ componentName }) => {
-        const [user, contextPath] =
-          componentName === 'etcd'
-            ? [etcdUser, etcdPodContextPath]
-            : [readControlPlaneUser(context), podContextPath]
-        const fsGroupPath = [...contextPath, 'fsGroup']
-        if (user <= 0 || read.number(context.values, fsGroupPath) !== null) return []
-        const message =
-          componentName === 'etcd'
-            ? t`etcd runs as user ${user}, but without fsGroup it may not be able to write to its volume.`
-            : t`The control plane runs as user ${user}, but without fsGroup it may not be able to write to its volume.`
-        return [
-          {
-            paths: [fsGroupPath],
-            message,
-            fix: fix.safe(t`Set fsGroup to ${user}`, editValue.set(fsGroupPath, user)),
-          },
-        ]
-      })
-    },
+    check: (context) =>
+      listVolumeClaimSettings(context)
+        .filter(({ hasAnyClaim }) => hasAnyClaim)
+        .flatMap(({ componentName }) => checkFsGroup(context.values, componentName)),
     examples: {
       bad: [
-        securityExample({ containerSecurityContext: rootlessContext }, rootlessInitContainers),
+        securityExample({ containerSecurityContext: rootlessSettings }, rootlessInitContainers),
         securityExample({ containerSecurityContext: { runAsUser: 1 } }, rootlessInitContainers),
       ],
       good: [
         {},
         securityExample(
-          { containerSecurityContext: rootlessContext, podSecurityContext: { fsGroup: 12345 } },
+          { containerSecurityContext: rootlessSettings, podSecurityContext: { fsGroup: 12345 } },
           rootlessInitContainers,
         ),
       ],
@@ -181,46 +135,11 @@ export const securityContextRules: readonly Rule[] = [
     title: 'Some containers may still run as root',
     why: 'Init containers and etcd do not inherit these settings from the control plane. They run as the user of their image, usually root.',
     docs: ['loft-sh/vcluster chart/templates/_init-containers.tpl@v0.36.1'],
-    check(context) {
-      if (readControlPlaneUser(context) <= 0) return []
-      const isEmpty = (path: readonly string[]): boolean =>
-        Object.keys(read.object(context.values, path)).length === 0
-      const initContextPath = findInitSecurityContextPath(context.values)
-      const hasNonRootPodUser =
-        (read.number(context.values, [...podContextPath, 'runAsUser']) ?? rootUser) > rootUser
-      const unsecuredContainers = [
-        ...(isEmpty(initContextPath) && !hasNonRootPodUser
-          ? [{ path: initContextPath, name: t`the init containers` }]
-          : []),
-        ...(context.topology.hasEtcdStatefulSet &&
-        isEmpty(etcdContainerContextPath) &&
-        isEmpty(etcdPodContextPath)
-          ? [{ path: etcdContainerContextPath, name: 'etcd' }]
-          : []),
-      ]
-      if (unsecuredContainers.length === 0) return []
-      const controlPlaneContext = read.object(context.values, containerContextPath)
-      const user = read.number(controlPlaneContext, ['runAsUser']) ?? 0
-      const edits = unsecuredContainers.flatMap(({ path }) => [
-        editValue.set(path, controlPlaneContext),
-        // Otherwise etcd could no longer write to its volume.
-        ...(path === etcdContainerContextPath && user > 0
-          ? [editValue.set([...etcdPodContextPath, 'fsGroup'], user)]
-          : []),
-      ])
-      const names = joinNamesWithAnd(unsecuredContainers.map(({ name }) => name))
-      return [
-        {
-          paths: unsecuredContainers.map(({ path }) => path),
-          message: t`The control plane does not run as root, but ${names} may.`,
-          fix: fix.safe(t`Use the same security context`, ...edits),
-        },
-      ]
-    },
+    check: checkRemainingRootContainers,
     examples: {
       bad: [
         securityExample({
-          containerSecurityContext: rootlessContext,
+          containerSecurityContext: rootlessSettings,
           podSecurityContext: { fsGroup: 12345 },
         }),
         securityExample({ containerSecurityContext: { runAsUser: 1 }, podSecurityContext: { fsGroup: 1 } }),
@@ -228,11 +147,11 @@ export const securityContextRules: readonly Rule[] = [
       good: [
         {},
         securityExample(
-          { containerSecurityContext: rootlessContext, podSecurityContext: { fsGroup: 12345 } },
+          { containerSecurityContext: rootlessSettings, podSecurityContext: { fsGroup: 12345 } },
           rootlessInitContainers,
         ),
         securityExample({
-          containerSecurityContext: rootlessContext,
+          containerSecurityContext: rootlessSettings,
           podSecurityContext: { runAsUser: 1, fsGroup: 1 },
         }),
       ],
@@ -243,30 +162,11 @@ export const securityContextRules: readonly Rule[] = [
     severity: 'error',
     title: 'The kubelet will not start the pod',
     why: 'The chart adds its default user 0 to your security context, which is root.',
-    docs: [statefulSetTemplate],
-    check({ values }) {
-      const userPath = [...containerContextPath, 'runAsUser']
-      if (
-        !read.isTrue(values, [...containerContextPath, 'runAsNonRoot']) ||
-        read.number(values, userPath) !== rootUser
-      )
-        return []
-      const edits = [
-        editValue.set(userPath, suggestedUser),
-        editValue.set([...containerContextPath, 'runAsGroup'], suggestedUser),
-        editValue.set([...podContextPath, 'fsGroup'], suggestedUser),
-      ]
-      return [
-        {
-          paths: [[...containerContextPath, 'runAsNonRoot'], userPath],
-          message: t`runAsNonRoot is set, but the user is still 0.`,
-          fix: fix.toConfirm(t`Run as user 12345`, ...edits),
-        },
-      ]
-    },
+    docs: [statefulSetSource],
+    check: checkRunAsNonRoot,
     examples: {
       bad: [securityExample({ containerSecurityContext: { runAsNonRoot: true } })],
-      good: [securityExample({ containerSecurityContext: rootlessContext }), {}],
+      good: [securityExample({ containerSecurityContext: rootlessSettings }), {}],
     },
   },
   {
@@ -275,34 +175,15 @@ export const securityContextRules: readonly Rule[] = [
     title: 'Security setting at the wrong level',
     why: 'Some settings are for containers only, such as capabilities, and some for pods only, such as fsGroup.',
     docs: ['https://kubernetes.io/docs/tasks/configure-pod-container/security-context/'],
-    check(context) {
-      const levels = [
-        { wrongPath: podContextPath, rightPath: containerContextPath, keys: containerOnlyFields },
-        { wrongPath: containerContextPath, rightPath: podContextPath, keys: podOnlyFields },
-        { wrongPath: etcdPodContextPath, rightPath: etcdContainerContextPath, keys: containerOnlyFields },
-        { wrongPath: etcdContainerContextPath, rightPath: etcdPodContextPath, keys: podOnlyFields },
-      ]
-      return levels.flatMap(({ wrongPath, rightPath, keys }) =>
-        keys.flatMap((key) => {
-          const path = [...wrongPath, key]
-          const configured = getAtPath(context.values, path)
-          if (configured === undefined || configured === null) return []
-          const isAlreadySet = getAtPath(context.overrides, [...rightPath, key]) !== undefined
-          const moveEdits = [
-            editValue.unset(path),
-            ...(isAlreadySet ? [] : [editValue.set([...rightPath, key], configured)]),
-          ]
-          const level = rightPath.at(-1) ?? ''
-          return [
-            {
-              paths: [path],
-              message: t`${key} belongs in ${level}.`,
-              fix: fix.safe(t`Move it to ${level}`, ...moveEdits),
-            },
-          ]
+    check: (context) =>
+      [controlPlaneSecurity, etcdSecurity].flatMap(({ pod, container }) => [
+        ...checkMisplacedFields(context, {
+          fields: containerOnlyFields,
+          wrongPath: pod,
+          rightPath: container,
         }),
-      )
-    },
+        ...checkMisplacedFields(context, { fields: podOnlyFields, wrongPath: container, rightPath: pod }),
+      ]),
     examples: {
       bad: [
         securityExample({ podSecurityContext: { capabilities: { drop: ['ALL'] } } }),
@@ -318,3 +199,149 @@ export const securityContextRules: readonly Rule[] = [
     },
   },
 ]
+
+function checkOpenShift(context: RuleContext): readonly RawFinding[] {
+  const { values, cluster } = context
+  if (cluster.platform !== 'openshift') return []
+  const hasPermission = read
+    .list(values, extraRoleRulesPath)
+    .some((roleRule) => read.list(roleRule, ['resources']).includes('endpoints/restricted'))
+  const permissionEdits = hasPermission
+    ? []
+    : [editList.append(context, extraRoleRulesPath, endpointsPermission)]
+
+  const runsAsRoot = read.number(values, containerUserPath) === rootUserId
+  if (runsAsRoot) {
+    const message = t`OpenShift does not allow the control plane to run as root.`
+    // With null, the chart sets no user, and OpenShift chooses one from the range of the namespace.
+    const edits = [editValue.set(containerUserPath, null), ...permissionEdits]
+    return [
+      { paths: [containerUserPath], message, fix: fix.toConfirm(t`Let OpenShift choose the user`, ...edits) },
+    ]
+  }
+  if (hasPermission) return []
+  const message = t`OpenShift requires a Role rule for endpoints/restricted.`
+  return [{ paths: [extraRoleRulesPath], message, fix: fix.toConfirm(t`Add the rule`, ...permissionEdits) }]
+}
+
+function checkPodSecurityStandard({ values }: RuleContext): readonly RawFinding[] {
+  const standard = getAtPath(values, podSecurityStandardPath) ?? ''
+  const isValid = typeof standard === 'string' && podSecurityStandards.includes(standard)
+  if (standard === '' || isValid) return []
+  return [
+    {
+      paths: [podSecurityStandardPath],
+      message: t`The control plane exits with "${formatValueForMessage(standard)}": use privileged, baseline or restricted.`,
+      fix: fix.toConfirm(t`Use baseline`, editValue.set(podSecurityStandardPath, 'baseline')),
+    },
+  ]
+}
+
+function checkFsGroup(values: JsonObject, componentName: 'control plane' | 'etcd'): readonly RawFinding[] {
+  const security = componentName === 'etcd' ? etcdSecurity : controlPlaneSecurity
+  const userId = readEffectiveUserId(values, security)
+  const fsGroupPath = [...security.pod, 'fsGroup']
+  const hasFsGroup = read.number(values, fsGroupPath) !== null
+  if (userId <= rootUserId || hasFsGroup) return []
+  const message =
+    componentName === 'etcd'
+      ? t`etcd runs as user ${userId}, but without fsGroup it may not be able to write to its volume.`
+      : t`The control plane runs as user ${userId}, but without fsGroup it may not be able to write to its volume.`
+  const fsGroupFix = fix.safe(t`Set fsGroup to ${userId}`, editValue.set(fsGroupPath, userId))
+  return [{ paths: [fsGroupPath], message, fix: fsGroupFix }]
+}
+
+/** If the control plane does not run as root, reports the other containers that still may. */
+function checkRemainingRootContainers({ values, topology }: RuleContext): readonly RawFinding[] {
+  if (readEffectiveUserId(values, controlPlaneSecurity) <= rootUserId) return []
+  const initContainers = findRootInitContainers(values)
+  const etcdContainers = topology.hasEtcdStatefulSet ? findRootEtcdContainers(values) : null
+  const rootContainers = [initContainers, etcdContainers].filter((containers) => containers !== null)
+  if (rootContainers.length === 0) return []
+  const names = joinNamesWithAnd(rootContainers.map(({ name }) => name))
+  return [
+    {
+      paths: rootContainers.map(({ path }) => path),
+      message: t`The control plane does not run as root, but ${names} may.`,
+      fix: fix.safe(t`Use the same security context`, ...rootContainers.flatMap(({ edits }) => edits)),
+    },
+  ]
+}
+
+function findRootInitContainers(values: JsonObject): RootContainers | null {
+  const path = findInitSecurityContextPath(values)
+  const podUserId = readUserId(values, controlPlaneSecurity.pod) ?? rootUserId
+  if (hasSettings(values, path) || podUserId > rootUserId) return null
+  const copyEdit = editValue.set(path, read.object(values, controlPlaneSecurity.container))
+  return { name: t`the init containers`, path, edits: [copyEdit] }
+}
+
+function findRootEtcdContainers(values: JsonObject): RootContainers | null {
+  if (hasSettings(values, etcdSecurity.container) || hasSettings(values, etcdSecurity.pod)) return null
+  const edits = [editValue.set(etcdSecurity.container, read.object(values, controlPlaneSecurity.container))]
+  const copiedUserId = readUserId(values, controlPlaneSecurity.container) ?? rootUserId
+  // Without fsGroup, that user could not write to the volume of etcd.
+  if (copiedUserId > rootUserId) edits.push(editValue.set([...etcdSecurity.pod, 'fsGroup'], copiedUserId))
+  return { name: 'etcd', path: etcdSecurity.container, edits }
+}
+
+function checkRunAsNonRoot({ values }: RuleContext): readonly RawFinding[] {
+  const nonRootPath = [...controlPlaneSecurity.container, 'runAsNonRoot']
+  const runsAsRoot = read.number(values, containerUserPath) === rootUserId
+  if (!read.isTrue(values, nonRootPath) || !runsAsRoot) return []
+  const edits = [
+    editValue.set(containerUserPath, suggestedUserId),
+    editValue.set([...controlPlaneSecurity.container, 'runAsGroup'], suggestedUserId),
+    editValue.set([...controlPlaneSecurity.pod, 'fsGroup'], suggestedUserId),
+  ]
+  const message = t`runAsNonRoot is set, but the user is still 0.`
+  return [
+    { paths: [nonRootPath, containerUserPath], message, fix: fix.toConfirm(t`Run as user 12345`, ...edits) },
+  ]
+}
+
+/** Reports the fields that are in the security context at `wrongPath`, but belong in that at `rightPath`. */
+function checkMisplacedFields(
+  { values, overrides }: RuleContext,
+  { fields, wrongPath, rightPath }: { fields: readonly string[]; wrongPath: Path; rightPath: Path },
+): readonly RawFinding[] {
+  const rightSectionName = rightPath.at(-1) ?? ''
+  const findings: RawFinding[] = []
+  for (const field of fields) {
+    const oldPath = [...wrongPath, field]
+    const newPath = [...rightPath, field]
+    const value = getAtPath(values, oldPath) ?? null
+    if (value === null) continue
+    const edits = [editValue.unset(oldPath)]
+    const isAlreadyInRightPlace = getAtPath(overrides, newPath) !== undefined
+    if (!isAlreadyInRightPlace) edits.push(editValue.set(newPath, value))
+    const message = t`${field} belongs in ${rightSectionName}.`
+    findings.push({ paths: [oldPath], message, fix: fix.safe(t`Move it to ${rightSectionName}`, ...edits) })
+  }
+  return findings
+}
+
+/** Returns the path of the init containers' security context, which is a setting of the distribution. */
+export function findInitSecurityContextPath(values: JsonObject): Path {
+  const distro = ['k3s', 'k0s'].find((name) =>
+    read.isTrue(values, ['controlPlane', 'distro', name, 'enabled']),
+  )
+  return ['controlPlane', 'distro', distro ?? 'k8s', 'securityContext']
+}
+
+/** The setting of the container overrides that of the pod. */
+function readEffectiveUserId(values: JsonObject, { pod, container }: SecurityPaths): number {
+  return readUserId(values, container) ?? readUserId(values, pod) ?? rootUserId
+}
+
+function readUserId(values: JsonObject, securityPath: Path): number | null {
+  return read.number(values, [...securityPath, 'runAsUser'])
+}
+
+function hasSettings(values: JsonObject, sectionPath: Path): boolean {
+  return Object.keys(read.object(values, sectionPath)).length > 0
+}
+
+function securityExample(security: JsonObject, otherSettings: JsonObject = {}): RuleExample {
+  return ruleExample.controlPlane({ ...otherSettings, statefulSet: { security } })
+}

@@ -8,189 +8,265 @@ import { extractHost, isHostName } from '../../../text/formats/host-name.ts'
 import type { JsonObject, Path } from '../../../text/json.ts'
 import { groupItems } from '../../../text/values/group-by.ts'
 import { listScalars } from '../../../text/values/leaves.ts'
-import { splitDottedPath, read } from '../../../text/values/tree.ts'
+import { isPathPrefix, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
-import type { RawFinding, RuleContext } from '../../engine/rule.ts'
+import type { Fix, RawFinding, RuleContext } from '../../engine/rule.ts'
 
 // A "fleet" is a group of virtual clusters that share one values file. In that file, a placeholder
 // (`each-vcluster`) stands for the name of each cluster. These checks find addresses and Secrets that lack
 // the placeholder, so that all clusters would share them.
 
-/**
- * Checks whether the text has the name as a word of its own: `shop.example.com` has `shop`, but
- * `workshop.example.com` does not.
- */
-const containsName = (text: string, name: string): boolean => replaceName(text, name, '') !== text
+interface StringSetting {
+  readonly path: Path
+  readonly text: string
+}
 
-const listStringSettings = (overrides: JsonObject) =>
-  listScalars(overrides).flatMap(([path, text]) => (typeof text === 'string' ? { path, text } : []))
+/**
+ * Matches the dotted paths of the settings that may repeat an address, such as the names in the certificate.
+ */
+const addressSettingPattern =
+  /^(?:exportKubeConfig|controlPlane\.(?:ingress|tlsRoute|service|proxy|endpoint|backingStore))\b/
+
+/**
+ * Matches the database of a data source: `kine` in `postgres://host/kine?sslmode=require`. It follows a
+ * single slash, and only a query may follow it. With an `@` in that query, it would be a part of the password
+ * instead.
+ */
+const databaseNamePattern = /(?<=[^/]\/)[-\w]+(?=(?:\?[^@]*)?$)/
+
+/** We take the last two labels of a host name as its domain, such as `example.com`. */
+const domainLabelCount = 2
+
+const externalDnsPath = [
+  ...splitDottedPath('controlPlane.service.annotations'),
+  'external-dns.alpha.kubernetes.io/hostname',
+]
+const firstCertificateNamePath = splitDottedPath('controlPlane.proxy.extraSANs.0')
+
+/** Reports kubeconfig Secrets that would have the same name and namespace for all virtual clusters. */
+export function checkSharedSecrets(context: RuleContext): readonly RawFinding[] {
+  const secretPaths = [
+    splitDottedPath('exportKubeConfig.secret'),
+    ...listAdditionalSecretPaths(context.values),
+  ]
+  return secretPaths.flatMap((secretPath) => checkSharedSecret(context, secretPath))
+}
+
+function checkSharedSecret({ values, release }: RuleContext, secretPath: Path): readonly RawFinding[] {
+  const namePath = [...secretPath, 'name']
+  const secretName = read.string(values, namePath)
+  const namespace = read.string(values, [...secretPath, 'namespace'])
+  // Without a namespace, each virtual cluster uses its own.
+  if (secretName === '' || namespace === '') return []
+  if (hasNamePlaceholder(secretName) || hasNamePlaceholder(namespace)) return []
+  const newSecretName = containsWord(secretName, release.name)
+    ? replaceName(secretName, release.name, namePlaceholder)
+    : `${secretName}-${namePlaceholder}`
+  return [
+    {
+      paths: [namePath],
+      message: t`All virtual clusters would overwrite each other in this Secret. Put ${namePlaceholder} into its name.`,
+      fix: fix.toConfirm(t`Insert ${namePlaceholder}`, editValue.set(namePath, newSecretName)),
+    },
+  ]
+}
+
+/** Reports each address that all virtual clusters would share. */
+export function checkSharedAddresses(context: RuleContext): readonly RawFinding[] {
+  const { values } = context
+  // Settings with the same host name share one finding, but each store gets its own.
+  const pathGroups = groupItems(findSharedAddressPaths(values), (path) =>
+    isStoreSetting(path) ? path.join('.') : (extractHost(read.string(values, path)) ?? ''),
+  )
+  return [...pathGroups.values()].map((addressPaths) => reportSharedAddress(context, addressPaths))
+}
+
+function reportSharedAddress(context: RuleContext, addressPaths: readonly Path[]): RawFinding {
+  const [mainPath = []] = addressPaths
+  const message = isStoreSetting(mainPath)
+    ? t`All virtual clusters would overwrite each other in this store. Put ${namePlaceholder} into its address: each gets its own name there.`
+    : t`All virtual clusters would have this address. Put ${namePlaceholder} into it: each gets its own name there.`
+  const isDataSource = isPathPrefix(paths.externalDataSource, mainPath)
+  const edits = isDataSource ? buildDatabaseNameEdits(context) : buildHostnameEdits(context, mainPath)
+  if (edits.length === 0) return { paths: addressPaths, message }
+  return { paths: addressPaths, message, fix: fix.toConfirm(t`Insert ${namePlaceholder}`, ...edits) }
+}
+
+/** Finds the addresses that must differ for each virtual cluster, but lack the placeholder. */
+function findSharedAddressPaths(values: JsonObject): readonly Path[] {
+  return [...listApiAddressPaths(values), ...listStoreAddressPaths(values)].filter((path) => {
+    const address = read.string(values, path)
+    const isLocal = address.includes('//localhost')
+    return address !== '' && !isLocal && !hasNamePlaceholder(address)
+  })
+}
+
+/** Lists the settings that can hold the address of the virtual cluster's API. */
+function listApiAddressPaths(values: JsonObject): readonly Path[] {
+  const addressPaths: Path[] = []
+  for (const sectionPath of [
+    ['controlPlane', 'ingress'],
+    ['controlPlane', 'tlsRoute'],
+  ]) {
+    const isEnabled = read.isTrue(values, [...sectionPath, 'enabled'])
+    if (isEnabled && !isEnabledWithExampleHostname(values, sectionPath))
+      addressPaths.push([...sectionPath, 'host'])
+  }
+  addressPaths.push(
+    externalDnsPath,
+    splitDottedPath('controlPlane.endpoint'),
+    splitDottedPath('exportKubeConfig.server'),
+  )
+  for (const secretPath of listAdditionalSecretPaths(values)) {
+    addressPaths.push([...secretPath, 'server'])
+  }
+  const isCertificateNameOfApi =
+    findApiDnsName(values)?.name === read.string(values, firstCertificateNamePath)
+  if (isCertificateNameOfApi) addressPaths.push(firstCertificateNamePath)
+  return addressPaths
+}
+
+function listStoreAddressPaths(values: JsonObject): readonly Path[] {
+  const addressPaths: Path[] = []
+  if (read.isTrue(values, paths.externalDatabaseEnabled)) addressPaths.push(paths.externalDataSource)
+  if (read.isTrue(values, paths.externalEtcdEnabled)) addressPaths.push([...paths.externalEtcd, 'endpoint'])
+  return addressPaths
+}
+
+/**
+ * Inserts the placeholder into the database name: `postgres://db/kine` becomes `postgres://db/each-vcluster`.
+ */
+function buildDatabaseNameEdits({ values, release }: RuleContext): readonly Edit[] {
+  const dataSource = read.string(values, paths.externalDataSource)
+  const newDataSource = dataSource.replace(databaseNamePattern, (databaseName) =>
+    containsWord(databaseName, release.name)
+      ? replaceName(databaseName, release.name, namePlaceholder)
+      : namePlaceholder,
+  )
+  return newDataSource === dataSource ? [] : [editValue.set(paths.externalDataSource, newDataSource)]
+}
+
+/** Inserts the placeholder into the host name of an address, in all settings that repeat this host name. */
+function buildHostnameEdits({ values, overrides, release }: RuleContext, addressPath: Path): readonly Edit[] {
+  const hostname = extractHost(read.string(values, addressPath)) ?? ''
+  if (!isHostName(hostname)) return []
+  const newHostname = insertPlaceholderIntoHostname(hostname, release.name)
+  const edits: Edit[] = []
+  for (const { path, text } of listStringSettings(overrides)) {
+    const isSameAddress = addressSettingPattern.test(path.join('.')) && extractHost(text) === hostname
+    // The extracted host name is in lowercase, so it cannot be replaced in a text that has it in capitals.
+    if (isSameAddress && text.includes(hostname))
+      edits.push(editValue.set(path, text.replace(hostname, newHostname)))
+  }
+  return edits
+}
+
+/**
+ * Suggests a host name that differs for each cluster, and keeps the domain. The examples are for the release
+ * `shop`.
+ */
+function insertPlaceholderIntoHostname(hostname: string, releaseName: string): string {
+  // `shop.vcluster-shop` is the Service with its namespace, so both parts change.
+  const isServiceName = hostname.startsWith(`${releaseName}.vcluster-${releaseName}`)
+  if (isServiceName) return replaceName(hostname, releaseName, namePlaceholder)
+
+  const labels = hostname.split('.')
+  const subdomains = labels.slice(0, -domainLabelCount)
+  // `shop` becomes `each-vcluster`, and `example.com` becomes `each-vcluster.example.com`.
+  if (subdomains.length === 0)
+    return hostname === releaseName ? namePlaceholder : `${namePlaceholder}.${hostname}`
+
+  for (const [index, subdomain] of subdomains.entries()) {
+    if (!containsWord(subdomain, releaseName)) continue
+    // `api.shop.example.com` becomes `api.each-vcluster.example.com`.
+    return labels.with(index, replaceName(subdomain, releaseName, namePlaceholder)).join('.')
+  }
+  // `api.example.com` becomes `each-vcluster.example.com`.
+  return labels.with(0, namePlaceholder).join('.')
+}
+
+/** Reports names that the user may expect to be replaced, but that stay as they are. */
+export function checkNamePlaceholder(context: RuleContext): readonly RawFinding[] {
+  return getActiveFleet(context.cluster)
+    ? checkReleaseNameInFleet(context)
+    : checkPlaceholderWithoutFleet(context)
+}
+
+/**
+ * Reports addresses that contain the release name. Users may expect each cluster to get its own name there,
+ * because an early version of this tool (1.1.0) did that.
+ */
+function checkReleaseNameInFleet({ values, overrides, release }: RuleContext): readonly RawFinding[] {
+  // `checkSharedAddresses` already reports these.
+  const reportedHostnames = new Set(
+    findSharedAddressPaths(values).map((path) => extractHost(read.string(values, path))),
+  )
+  return listStringSettings(overrides)
+    .filter(({ text }) => looksLikeAddress(text) && !reportedHostnames.has(extractHost(text)))
+    .filter(({ text }) => containsWord(text, release.name) && !hasNamePlaceholder(text))
+    .map((setting) => ({
+      paths: [setting.path],
+      message: t`All virtual clusters get this value with ${release.name} in it. Write ${namePlaceholder} where each needs its own name.`,
+      fix: buildReplaceWordFix([setting], { oldWord: release.name, newWord: namePlaceholder }),
+    }))
+}
+
+/** Reports the placeholder in the values of a single virtual cluster, where nothing replaces it. */
+function checkPlaceholderWithoutFleet({ overrides, release }: RuleContext): readonly RawFinding[] {
+  // If the release itself has such a name, the word is meant literally.
+  if (hasNamePlaceholder(release.name)) return []
+  const settings = listStringSettings(overrides).filter(({ text }) => hasNamePlaceholder(text))
+  if (settings.length === 0) return []
+  return [
+    {
+      paths: settings.map(({ path }) => path),
+      severity: 'warning',
+      message: t`${namePlaceholder} stands for the name only if you install several virtual clusters.`,
+      fix: buildReplaceWordFix(settings, { oldWord: namePlaceholder, newWord: release.name }),
+    },
+  ]
+}
+
+function buildReplaceWordFix(
+  settings: readonly StringSetting[],
+  { oldWord, newWord }: { oldWord: string; newWord: string },
+): Fix {
+  const edits = settings.map(({ path, text }) => editValue.set(path, replaceName(text, oldWord, newWord)))
+  return fix.toConfirm(t`Insert ${newWord}`, ...edits)
+}
+
+function listStringSettings(overrides: JsonObject): readonly StringSetting[] {
+  const settings: StringSetting[] = []
+  for (const [path, value] of listScalars(overrides)) {
+    if (typeof value === 'string') settings.push({ path, text: value })
+  }
+  return settings
+}
 
 function listAdditionalSecretPaths(values: JsonObject): readonly Path[] {
   const listPath = splitDottedPath('exportKubeConfig.additionalSecrets')
   return read.list(values, listPath).map((_, index) => [...listPath, String(index)])
 }
 
-/**
- * Reports kubeconfig Secrets with a fixed name in a fixed namespace. Without a namespace, each virtual
- * cluster uses its own.
- */
-export function checkSharedSecrets({ values, release }: RuleContext): readonly RawFinding[] {
-  return [splitDottedPath('exportKubeConfig.secret'), ...listAdditionalSecretPaths(values)].flatMap(
-    (secretPath) => {
-      const path = [...secretPath, 'name']
-      const name = read.string(values, path)
-      const namespace = read.string(values, [...secretPath, 'namespace'])
-      if (name === '' || namespace === '' || containsName(`${namespace}/${name}`, namePlaceholder)) return []
-      const newName = containsName(name, release.name)
-        ? replaceName(name, release.name, namePlaceholder)
-        : `${name}-${namePlaceholder}`
-      return {
-        paths: [path],
-        message: t`All virtual clusters would overwrite each other in this Secret. Put ${namePlaceholder} into its name.`,
-        fix: fix.toConfirm(t`Insert ${namePlaceholder}`, editValue.set(path, newName)),
-      }
-    },
-  )
+function isStoreSetting(path: Path): boolean {
+  return path.includes('backingStore')
+}
+
+function looksLikeAddress(text: string): boolean {
+  const hasDotOrSlash = /[./]/.test(text)
+  const hasSpaceOrComma = /[\s,]/.test(text)
+  return hasDotOrSlash && !hasSpaceOrComma
+}
+
+function hasNamePlaceholder(text: string): boolean {
+  return containsWord(text, namePlaceholder)
 }
 
 /**
- * Finds the settings with an address that must differ for each virtual cluster, but lacks the placeholder.
+ * Checks whether a text has a word that `replaceName` would replace: `shop.example.com` has `shop`, but
+ * `workshop.example.com` does not.
  */
-function findFixedAddressPaths(values: JsonObject): readonly Path[] {
-  const serverPath = splitDottedPath('exportKubeConfig.server')
-  // The first extra name of the certificate counts only if it is the DNS name of the API.
-  const sanPath = splitDottedPath('controlPlane.proxy.extraSANs.0')
-  return [
-    ...['ingress', 'tlsRoute']
-      .map((key) => ['controlPlane', key])
-      .filter(
-        (path) => read.isTrue(values, [...path, 'enabled']) && !isEnabledWithExampleHostname(values, path),
-      )
-      .map((path) => [...path, 'host']),
-    [...splitDottedPath('controlPlane.service.annotations'), 'external-dns.alpha.kubernetes.io/hostname'],
-    splitDottedPath('controlPlane.endpoint'),
-    serverPath,
-    ...listAdditionalSecretPaths(values).map((secretPath) => [...secretPath, 'server']),
-    ...(findApiDnsName(values)?.name === read.string(values, sanPath) ? [sanPath] : []),
-    ...(read.isTrue(values, paths.externalDatabaseEnabled) ? [paths.externalDataSource] : []),
-    ...(read.isTrue(values, paths.externalEtcdEnabled) ? [[...paths.externalEtcd, 'endpoint']] : []),
-  ].filter((path) => {
-    const text = read.string(values, path)
-    return text !== '' && !text.includes('//localhost') && !containsName(text, namePlaceholder)
-  })
-}
-
-/**
- * Suggests a host name that differs for each cluster, and keeps the domain. The placeholder replaces the
- * release name, or else the first label: `api.example.com` becomes `each-vcluster.example.com`.
- */
-function insertPlaceholderIntoHost(host: string, name: string): string {
-  // `shop.vcluster-shop` is the Service with its namespace, so both parts change.
-  if (host.startsWith(`${name}.vcluster-${name}`)) return replaceName(host, name, namePlaceholder)
-  // The last two labels are the domain.
-  const labels = host.split('.')
-  if (labels.length < 3) return host === name ? namePlaceholder : `${namePlaceholder}.${host}`
-  const nameIndex = labels.slice(0, -2).findIndex((label) => containsName(label, name))
-  if (nameIndex < 0) return labels.with(0, namePlaceholder).join('.')
-  return labels.with(nameIndex, replaceName(labels[nameIndex] ?? '', name, namePlaceholder)).join('.')
-}
-
-/** Matches the settings that may repeat an address, such as the names in the certificate. */
-const addressSettingPattern =
-  /^(?:exportKubeConfig|controlPlane\.(?:ingress|tlsRoute|service|proxy|endpoint|backingStore))\b/
-
-/** Matches the database at the end of a data source: `kine` in `postgres://host/kine?sslmode=require`. */
-const databaseNamePattern = /(?<=[^/]\/)[-\w]+(?=(?:\?[^@]*)?$)/
-
-/**
- * Returns the edits that insert the placeholder: into the database name of a data source, or else into the
- * host wherever it is repeated.
- */
-function buildPlaceholderEdits({ values, overrides, release }: RuleContext, path: Path): readonly Edit[] {
-  const address = read.string(values, path)
-  if (path === paths.externalDataSource) {
-    const newAddress = address.replace(databaseNamePattern, (database) =>
-      containsName(database, release.name)
-        ? replaceName(database, release.name, namePlaceholder)
-        : namePlaceholder,
-    )
-    return newAddress === address ? [] : [editValue.set(path, newAddress)]
-  }
-  const host = extractHost(address) ?? ''
-  if (!isHostName(host)) return []
-  return listStringSettings(overrides)
-    .filter(
-      (setting) =>
-        addressSettingPattern.test(setting.path.join('.')) &&
-        extractHost(setting.text) === host &&
-        setting.text.includes(host),
-    )
-    .map((setting) =>
-      editValue.set(setting.path, setting.text.replace(host, insertPlaceholderIntoHost(host, release.name))),
-    )
-}
-
-/** Reports each address that all virtual clusters would share. */
-export function checkSharedAddresses(context: RuleContext): readonly RawFinding[] {
-  const { values } = context
-  // Settings with the same host share one finding, but each store gets its own.
-  const groups = groupItems(findFixedAddressPaths(values), (path) =>
-    path.includes('backingStore') ? path.join('.') : (extractHost(read.string(values, path)) ?? ''),
-  )
-  return [...groups.values()].map((addressPaths) => {
-    const [path = []] = addressPaths
-    const edits = buildPlaceholderEdits(context, path)
-    return {
-      paths: addressPaths,
-      message: path.includes('backingStore')
-        ? t`All virtual clusters would overwrite each other in this store. Put ${namePlaceholder} into its address: each gets its own name there.`
-        : t`All virtual clusters would have this address. Put ${namePlaceholder} into it: each gets its own name there.`,
-      ...(edits.length > 0 && { fix: fix.toConfirm(t`Insert ${namePlaceholder}`, ...edits) }),
-    }
-  })
-}
-
-/** An address has a dot or a slash, and no spaces or commas. */
-const looksLikeAddress = (text: string): boolean => /[./]/.test(text) && !/[\s,]/.test(text)
-
-/**
- * For a single virtual cluster, reports a placeholder, since nothing replaces it. For a fleet, reports
- * addresses that contain the release name, which version 1.1.0 of this tool replaced automatically.
- */
-export function checkNamePlaceholder({
-  values,
-  overrides,
-  cluster,
-  release: { name },
-}: RuleContext): readonly RawFinding[] {
-  const settings = listStringSettings(overrides)
-  const buildReplaceFix = (from: string, to: string, affectedSettings: typeof settings) =>
-    fix.toConfirm(
-      t`Insert ${to}`,
-      ...affectedSettings.map(({ path, text }) => editValue.set(path, replaceName(text, from, to))),
-    )
-  if (!getActiveFleet(cluster)) {
-    if (containsName(name, namePlaceholder)) return []
-    const settingsWithPlaceholder = settings.filter(({ text }) => containsName(text, namePlaceholder))
-    if (settingsWithPlaceholder.length === 0) return []
-    return [
-      {
-        paths: settingsWithPlaceholder.map(({ path }) => path),
-        severity: 'warning',
-        message: t`${namePlaceholder} stands for the name only if you install several virtual clusters.`,
-        fix: buildReplaceFix(namePlaceholder, name, settingsWithPlaceholder),
-      },
-    ]
-  }
-  const reportedHosts = new Set(
-    findFixedAddressPaths(values).map((path) => extractHost(read.string(values, path))),
-  )
-  return settings
-    .filter(({ text }) => looksLikeAddress(text) && !reportedHosts.has(extractHost(text)))
-    .filter(({ text }) => containsName(text, name) && !containsName(text, namePlaceholder))
-    .map((setting) => ({
-      paths: [setting.path],
-      message: t`All virtual clusters get this value with ${name} in it. Write ${namePlaceholder} where each needs its own name.`,
-      fix: buildReplaceFix(name, namePlaceholder, [setting]),
-    }))
+function containsWord(text: string, word: string): boolean {
+  const textWithoutWord = replaceName(text, word, '')
+  return textWithoutWord !== text
 }

@@ -2,9 +2,10 @@ import { t } from '../../../../i18n/index.ts'
 import { getActiveFleet } from '../../../cluster/assumptions/fleet.ts'
 import { computeFootprint } from '../../../cluster/footprint/footprint.ts'
 import { hasNodesOnDemand } from '../../../cluster/host/host-cluster.ts'
+import type { HostNode } from '../../../cluster/host/host-facts.ts'
 import type { Fleet } from '../../../config.ts'
 import { quantityToNumber } from '../../../text/formats/quantity.ts'
-import type { JsonObject, Path } from '../../../text/json.ts'
+import type { Json, JsonObject, Path } from '../../../text/json.ts'
 import { getAtPath, splitDottedPath, read } from '../../../text/values/tree.ts'
 import { ruleExample } from '../../engine/example.ts'
 import { editValue, fix } from '../../engine/fixes.ts'
@@ -13,89 +14,7 @@ import { buildZonalExampleNodes } from '../host-cluster/host-nodes.ts'
 import type { RuleExample, RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
 
 // A "fleet" is a group of virtual clusters that share one values file, in which the placeholder
-// `each-vcluster` stands for the name of each. These rules report faults that appear only in a fleet.
-
-const buildServicePath = (key: string): Path => splitDottedPath(`controlPlane.service.${key}`)
-
-/** Lists the paths of the ports and addresses that only one Service can have. */
-const listExclusivePaths = (values: JsonObject): readonly Path[] => [
-  ...['httpsNodePort', 'kubeletNodePort', 'spec.loadBalancerIP', 'spec.externalIPs'].map(buildServicePath),
-  ...(read.string(values, buildServicePath('spec.clusterIP')) === 'None'
-    ? []
-    : [buildServicePath('spec.clusterIP')]),
-  ...read
-    .list(values, buildServicePath('spec.ports'))
-    .map((_, index) => buildServicePath(`spec.ports.${index}.nodePort`)),
-]
-
-/** An empty text, an empty list and the port 0 all leave the choice to Kubernetes. */
-const isSet = (values: JsonObject, path: Path): boolean =>
-  Boolean(getAtPath(values, path)) && JSON.stringify(getAtPath(values, path)) !== '[]'
-
-function checkUnshareableSettings(context: RuleContext): readonly RawFinding[] {
-  const { values, cluster } = context
-  if (!getActiveFleet(cluster)) return []
-  return [
-    ...listExclusivePaths(values)
-      .filter((path) => isSet(values, path))
-      .map((path) => ({
-        paths: [path],
-        message: t`Only one virtual cluster can have this port or address.`,
-        fix: fix.toConfirm(t`Remove it`, editValue.unset(path)),
-      })),
-    ...checkSharedAddresses(context),
-    ...checkSharedSecrets(context),
-  ]
-}
-
-function checkFleetFitsNodes({ cluster, host, renderedChart, values }: RuleContext): readonly RawFinding[] {
-  const fleet = getActiveFleet(cluster)
-  if (fleet?.kind !== 'several' || !host?.nodes || hasNodesOnDemand(host) || !renderedChart) return []
-  const nodes = host.nodes.filter(({ ready, schedulable }) => ready && schedulable)
-  const requestsPerCluster = computeFootprint(
-    renderedChart.objects.map((object) => ({ source: '', object })),
-    values,
-  )
-  const clustersPerResource = (['cpu', 'memory'] as const).map((resource) => {
-    // A node of unknown size may have room for any number.
-    const capacity = nodes.reduce(
-      (sum, node) => sum + (quantityToNumber(node[resource] ?? undefined) ?? Infinity),
-      0,
-    )
-    return capacity / requestsPerCluster[resource]
-  })
-  const maxClusters = Math.floor(Math.min(...clustersPerResource))
-  const clusterCount = fleet.names.length
-  return maxClusters < clusterCount
-    ? [
-        {
-          paths: [],
-          configField: 'cluster.nodes',
-          message: t`The nodes have CPU and memory for at most ${maxClusters} of the ${clusterCount} virtual clusters, even without other pods.`,
-        },
-      ]
-    : []
-}
-
-const buildFleet = (count: number): Fleet => ({
-  kind: 'several',
-  names: Array.from({ length: count }, (_, index) => `team-${index}`),
-  repository: '',
-})
-const fleetExample = (controlPlane: JsonObject): RuleExample => ({
-  release: { name: 'shop' },
-  cluster: { fleet: buildFleet(2) },
-  ...ruleExample.controlPlane(controlPlane),
-})
-const exportedSecretExample = (secret: JsonObject): RuleExample => ({
-  ...fleetExample({}),
-  ...ruleExample.exportKubeConfig({ additionalSecrets: [secret] }),
-})
-const buildDatabaseSettings = (name: string): JsonObject => ({
-  backingStore: {
-    database: { external: { enabled: true, dataSource: `postgres://vc@db.example.com/${name}` } },
-  },
-})
+// `each-vcluster` stands for the name of each. These rules report mistakes that matter only in a fleet.
 
 export const fleetRules: readonly Rule[] = [
   {
@@ -109,7 +28,7 @@ export const fleetRules: readonly Rule[] = [
       bad: [
         fleetExample({ service: { spec: { type: 'NodePort' }, httpsNodePort: 30_443 } }),
         fleetExample({ ingress: { enabled: true, host: 'api.example.com' } }),
-        fleetExample(buildDatabaseSettings('kine')),
+        fleetExample(exampleDatabase('kine')),
         fleetExample({
           ingress: { enabled: true, host: 'api.shop.example.com' },
           proxy: { extraSANs: ['api.shop.example.com'] },
@@ -121,8 +40,8 @@ export const fleetRules: readonly Rule[] = [
         exportedSecretExample({ name: 'kubeconfig' }),
         exportedSecretExample({ name: 'vc-each-vcluster', namespace: 'argocd' }),
         fleetExample({ ingress: { enabled: true, host: 'each-vcluster.example.com' } }),
-        fleetExample(buildDatabaseSettings('each-vcluster')),
-        ruleExample.controlPlane(buildDatabaseSettings('kine')),
+        fleetExample(exampleDatabase('each-vcluster')),
+        ruleExample.controlPlane(exampleDatabase('kine')),
       ],
     },
   },
@@ -153,11 +72,109 @@ export const fleetRules: readonly Rule[] = [
     docs: ['https://kubernetes.io/docs/concepts/configuration/manage-resources-containers/'],
     check: checkFleetFitsNodes,
     examples: {
-      bad: [{ cluster: { fleet: buildFleet(30) }, host: { nodes: buildZonalExampleNodes('a') } }],
+      bad: [singleNodeExample({ clusterCount: 30 })],
       good: [
-        { cluster: { fleet: buildFleet(3) }, host: { nodes: buildZonalExampleNodes('a') } },
-        { cluster: { fleet: buildFleet(30) } },
+        singleNodeExample({ clusterCount: 3 }),
+        { cluster: { fleet: exampleFleet({ clusterCount: 30 }) } },
       ],
     },
   },
 ]
+
+function checkUnshareableSettings(context: RuleContext): readonly RawFinding[] {
+  if (!getActiveFleet(context.cluster)) return []
+  return [
+    ...checkServiceSettings(context.values),
+    ...checkSharedAddresses(context),
+    ...checkSharedSecrets(context),
+  ]
+}
+
+function checkServiceSettings(values: JsonObject): readonly RawFinding[] {
+  return listExclusiveServicePaths(values)
+    .filter((path) => isChosenByUser(getAtPath(values, path)))
+    .map((path) => ({
+      paths: [path],
+      message: t`Only one virtual cluster can have this port or address.`,
+      fix: fix.toConfirm(t`Remove it`, editValue.unset(path)),
+    }))
+}
+
+/** Lists the paths of the ports and addresses that only one Service can have. */
+function listExclusiveServicePaths(values: JsonObject): readonly Path[] {
+  const keys = ['httpsNodePort', 'kubeletNodePort', 'spec.loadBalancerIP', 'spec.externalIPs']
+  // A headless Service has no address, so any number of them can say "None".
+  const isHeadless = read.string(values, buildServicePath('spec.clusterIP')) === 'None'
+  if (!isHeadless) keys.push('spec.clusterIP')
+  for (const index of read.list(values, buildServicePath('spec.ports')).keys()) {
+    keys.push(`spec.ports.${index}.nodePort`)
+  }
+  return keys.map(buildServicePath)
+}
+
+function buildServicePath(key: string): Path {
+  return splitDottedPath(`controlPlane.service.${key}`)
+}
+
+/** An empty text, an empty list and the port 0 all leave the choice to Kubernetes. */
+function isChosenByUser(value: Json | undefined): boolean {
+  return Array.isArray(value) ? value.length > 0 : Boolean(value)
+}
+
+function checkFleetFitsNodes({ cluster, host, renderedChart, values }: RuleContext): readonly RawFinding[] {
+  const fleet = getActiveFleet(cluster)
+  // The other kind of fleet has one cluster for each pull request, so its size is unknown.
+  const hasListedNames = fleet?.kind === 'several'
+  if (!hasListedNames || !renderedChart) return []
+  if (!host?.nodes || hasNodesOnDemand(host)) return []
+
+  const usableNodes = host.nodes.filter(({ ready, schedulable }) => ready && schedulable)
+  // The footprint is computed from manifests. We leave their `source`, the name of the template file, empty.
+  const manifests = renderedChart.objects.map((object) => ({ source: '', object }))
+  const requestsPerCluster = computeFootprint(manifests, values)
+  const maxCountByCpu = sumCapacity(usableNodes, 'cpu') / requestsPerCluster.cpu
+  const maxCountByMemory = sumCapacity(usableNodes, 'memory') / requestsPerCluster.memory
+  const maxClusterCount = Math.floor(Math.min(maxCountByCpu, maxCountByMemory))
+  const isTooLarge = fleet.names.length > maxClusterCount
+  if (!isTooLarge) return []
+  const message = t`The nodes have CPU and memory for at most ${maxClusterCount} of the ${fleet.names.length} virtual clusters, even without other pods.`
+  return [{ paths: [], configField: 'cluster.nodes', message }]
+}
+
+function sumCapacity(nodes: readonly HostNode[], resource: 'cpu' | 'memory'): number {
+  let totalCapacity = 0
+  for (const node of nodes) {
+    const capacity = quantityToNumber(node[resource])
+    // A node of unknown size may have room for any number of clusters.
+    if (capacity === null) return Infinity
+    totalCapacity += capacity
+  }
+  return totalCapacity
+}
+
+function exampleFleet({ clusterCount }: { clusterCount: number }): Fleet {
+  const names = Array.from({ length: clusterCount }, (_, index) => `team-${index}`)
+  return { kind: 'several', names, repository: '' }
+}
+
+function fleetExample(controlPlane: JsonObject): RuleExample {
+  return {
+    release: { name: 'shop' },
+    cluster: { fleet: exampleFleet({ clusterCount: 2 }) },
+    ...ruleExample.controlPlane(controlPlane),
+  }
+}
+
+function exportedSecretExample(secret: JsonObject): RuleExample {
+  return { ...fleetExample({}), ...ruleExample.exportKubeConfig({ additionalSecrets: [secret] }) }
+}
+
+function singleNodeExample({ clusterCount }: { clusterCount: number }): RuleExample {
+  const zone = 'a'
+  return { cluster: { fleet: exampleFleet({ clusterCount }) }, host: { nodes: buildZonalExampleNodes(zone) } }
+}
+
+function exampleDatabase(databaseName: string): JsonObject {
+  const dataSource = `postgres://vc@db.example.com/${databaseName}`
+  return { backingStore: { database: { external: { enabled: true, dataSource } } } }
+}

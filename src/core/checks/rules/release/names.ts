@@ -3,40 +3,39 @@ import { getMaxReleaseNameLength } from '../../../cluster/topology/topology.ts'
 import { nameLimits } from '../../../chart/facts/name-limits.ts'
 import { parseMinorNumber } from '../../../text/formats/minor.ts'
 import { ruleExample } from '../../engine/example.ts'
-import type { Fix, Rule, RuleContext, RawFinding } from '../../engine/rule.ts'
+import type { Fix, Rule, RuleContext, RuleExample, RawFinding } from '../../engine/rule.ts'
 import { toValidObjectName } from '../../engine/fixes.ts'
 
 // These rules check the name and the namespace of the Helm release. The chart uses both in the names of its
 // objects, so the limits of Kubernetes and of YAML apply to them.
 
-/** The ClusterRole is called `vc-RELEASE-v-NAMESPACE`. This is the length of `vc-` and `-v-`. */
-const fixedPartLength = 6
-const maxCombinedLength = nameLimits.clusterRole - fixedPartLength
+/** The ClusterRole is called `vc-RELEASE-v-NAMESPACE`, which leaves this many characters for both names. */
+const maxCombinedLength = nameLimits.clusterRole - 'vc--v-'.length
 const minShortenedNameLength = 8
+
+/**
+ * A release with deployed etcd has the strictest limit, so a name of this length fits every configuration.
+ */
+const alwaysValidNameLength = nameLimits.etcdStatefulSet
+
+/** Since Kubernetes 1.36, the name of a Service can start with a digit. */
+const firstKubeMinorWithLeadingDigit = 36
+
 /** Matches lowercase letters, digits and dashes, with no dash at either end. */
 const dnsLabelPattern = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?$/
 
-const truncateName = (text: string, length: number): string => text.slice(0, length).replace(/-+$/, '')
+/**
+ * Matches the names that YAML 1.1 reads as a boolean, null or a number, such as `on` and `1e3`. That matters
+ * because the chart writes them without quotes.
+ */
+const nonStringYamlPattern = /^(true|false|yes|no|on|off|null|y|n|\d+(e\d+)?|0x[0-9a-f]+)$/i
 
-/** Shortens the release name, or the namespace if that is not enough. */
-function buildShortenFix({ release }: RuleContext): Fix {
-  const maxNameLength = maxCombinedLength - release.namespace.length
-  if (maxNameLength >= minShortenedNameLength) {
-    const name = truncateName(release.name, maxNameLength)
-    return { kind: 'safe', title: t`Use the name "${name}"`, patch: { release: { name } } }
-  }
-  const namespace = truncateName(release.namespace, maxCombinedLength - release.name.length)
-  return { kind: 'safe', title: t`Use the namespace "${namespace}"`, patch: { release: { namespace } } }
-}
+const sharedNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
 
-const longRelease = {
+const exampleLongRelease = {
   name: 'payments-production',
   namespace: 'vcluster-payments-production-europe-west-a',
 }
-const namespaceLengthExample = (length: number) => ({
-  release: { name: 'payments1', namespace: 'n'.repeat(length) },
-  ...ruleExample.syncFromHost({ nodes: { enabled: true } }),
-})
 
 export const clusterRoleNameRule: Rule = {
   id: 'clusterrole-name-truncated',
@@ -46,43 +45,24 @@ export const clusterRoleNameRule: Rule = {
   docs: ['loft-sh/vcluster chart/templates/_helper.tpl@v0.36.1'],
   check(context) {
     const { name, namespace } = context.release
-    const length = name.length + namespace.length
-    if (length <= maxCombinedLength || !context.renderedChart?.kinds.includes('ClusterRole')) return []
-    const message = t`Name and namespace have ${length} characters together: beyond ${maxCombinedLength}, the name of the ClusterRole is truncated.`
+    const combinedLength = name.length + namespace.length
+    if (combinedLength <= maxCombinedLength || !context.renderedChart?.kinds.includes('ClusterRole'))
+      return []
+    const message = t`Name and namespace have ${combinedLength} characters together: beyond ${maxCombinedLength}, the name of the ClusterRole is truncated.`
     return [{ paths: [], configField: 'release.namespace', message, fix: buildShortenFix(context) }]
   },
   examples: {
     bad: [
-      { release: longRelease, overrides: { sync: { fromHost: { nodes: { enabled: true } } } } },
+      { release: exampleLongRelease, overrides: { sync: { fromHost: { nodes: { enabled: true } } } } },
       namespaceLengthExample(49),
       namespaceLengthExample(50),
     ],
     good: [
       ruleExample.syncFromHost({ nodes: { enabled: true } }),
-      { release: longRelease, overrides: { rbac: { clusterRole: { enabled: false } } } },
+      { release: exampleLongRelease, overrides: { rbac: { clusterRole: { enabled: false } } } },
       namespaceLengthExample(48),
     ],
   },
-}
-
-/**
- * Matches the names that YAML 1.1 reads as a boolean, null or a number. That matters because the chart writes
- * them without quotes.
- */
-const nonStringYamlPattern = /^(true|false|yes|no|on|off|null|y|n|\d+(e\d+)?|0x[0-9a-f]+)$/i
-
-const sharedNamespaces = ['default', 'kube-system', 'kube-public', 'kube-node-lease']
-
-function reportNamespace(message: string, namespace: string): readonly RawFinding[] {
-  const patch = { release: { namespace } }
-  return [
-    {
-      paths: [],
-      configField: 'release.namespace',
-      message,
-      fix: { kind: 'safe', title: t`Use the namespace "${namespace}"`, patch },
-    },
-  ]
 }
 
 export const namespaceRules: readonly Rule[] = [
@@ -92,25 +72,7 @@ export const namespaceRules: readonly Rule[] = [
     title: 'Invalid namespace name',
     why: 'It can contain lowercase letters, digits and dashes, must start and end with a letter or digit, and has at most 63 characters. It must not be a number or a YAML keyword, because the chart writes it without quotes.',
     docs: ['https://kubernetes.io/docs/concepts/overview/working-with-objects/names/'],
-    check({ release }) {
-      const name = release.namespace
-      if (nonStringYamlPattern.test(name))
-        return reportNamespace(
-          t`YAML does not read "${name}" as a string, and the chart writes it without quotes.`,
-          `vcluster-${name.toLowerCase()}`,
-        )
-      if (dnsLabelPattern.test(name) && name.length <= nameLimits.namespace) return []
-      const validNamespace = truncateName(
-        toValidObjectName(name === '' ? `vcluster-${release.name}` : name, 'vcluster-'),
-        nameLimits.namespace,
-      )
-      return reportNamespace(
-        name.length > nameLimits.namespace
-          ? t`The namespace has ${name.length} characters, but only 63 are possible.`
-          : t`"${name}" is not a valid namespace name.`,
-        validNamespace,
-      )
-    },
+    check: checkNamespaceSpelling,
     examples: {
       bad: [
         { release: { namespace: 'Team_A' } },
@@ -128,13 +90,11 @@ export const namespaceRules: readonly Rule[] = [
     title: 'Namespace is reserved for vCluster Platform',
     why: 'The chart stops if the namespace contains the Service "loft". vCluster Platform usually runs in vcluster-platform.',
     docs: ['loft-sh/vcluster chart/templates/service.yaml@v0.26.5'],
-    check: ({ release }) =>
-      release.namespace === 'vcluster-platform'
-        ? reportNamespace(
-            t`vcluster-platform belongs to vCluster Platform: a virtual cluster needs its own namespace.`,
-            truncateName(toValidObjectName(`vcluster-${release.name}`), nameLimits.namespace),
-          )
-        : [],
+    check({ release }) {
+      if (release.namespace !== 'vcluster-platform') return []
+      const message = t`vcluster-platform belongs to vCluster Platform: a virtual cluster needs its own namespace.`
+      return reportNamespace(message, buildOwnNamespaceFix(release.name))
+    },
     examples: {
       bad: [{ release: { namespace: 'vcluster-platform' } }],
       good: [{ release: { namespace: 'vcluster-team-a' } }],
@@ -146,13 +106,11 @@ export const namespaceRules: readonly Rule[] = [
     title: 'Namespace is shared with the host cluster',
     why: 'All synced workloads run there, and the control plane can change its pods, Secrets and Services. Quotas and network policies apply to everything in it.',
     docs: ['loft-sh/vcluster chart/templates/role.yaml@v0.24.2'],
-    check: ({ release }) =>
-      sharedNamespaces.includes(release.namespace)
-        ? reportNamespace(
-            t`The control plane could change all pods and Secrets in "${release.namespace}": give it a namespace of its own.`,
-            truncateName(toValidObjectName(`vcluster-${release.name}`), nameLimits.namespace),
-          )
-        : [],
+    check({ release }) {
+      if (!sharedNamespaces.includes(release.namespace)) return []
+      const message = t`The control plane could change all pods and Secrets in "${release.namespace}": give it a namespace of its own.`
+      return reportNamespace(message, buildOwnNamespaceFix(release.name))
+    },
     examples: {
       bad: [{ release: { namespace: 'default' } }, { release: { namespace: 'kube-system' } }],
       good: [{ release: { namespace: 'vcluster-my-vcluster' } }],
@@ -164,32 +122,20 @@ export const namespaceRules: readonly Rule[] = [
     title: 'Service name is already in use',
     why: 'The chart creates a Service with the name of the release, and Helm does not adopt objects that it did not create.',
     docs: ['loft-sh/vcluster chart/templates/service.yaml@v0.36.1'],
-    check: ({ release }) =>
-      release.name === 'kubernetes' && release.namespace === 'default'
-        ? reportReleaseName(t`The namespace "default" already has a Service called "kubernetes".`, {
-            kind: 'safe',
-            title: t`Use the name "vc-kubernetes"`,
-            patch: { release: { name: 'vc-kubernetes' } },
-          })
-        : [],
+    check({ release }) {
+      if (release.name !== 'kubernetes' || release.namespace !== 'default') return []
+      return reportReleaseName(t`The namespace "default" already has a Service called "kubernetes".`, {
+        kind: 'safe',
+        title: t`Use the name "vc-kubernetes"`,
+        patch: { release: { name: 'vc-kubernetes' } },
+      })
+    },
     examples: {
       bad: [{ release: { name: 'kubernetes', namespace: 'default' } }],
       good: [{ release: { name: 'kubernetes' } }],
     },
   },
 ]
-
-/** Suggests a name that passes every rule in this file. */
-function buildRenameFix(name: string, limit: number = nameLimits.etcdStatefulSet): Fix {
-  const slugName = toValidObjectName(name)
-  const allowedName = nonStringYamlPattern.test(slugName) || slugName === 'loft' ? `vc-${slugName}` : slugName
-  const newName = truncateName(allowedName, limit)
-  return { kind: 'safe', title: t`Use the name "${newName}"`, patch: { release: { name: newName } } }
-}
-
-function reportReleaseName(message: string, fix: Fix): readonly RawFinding[] {
-  return [{ paths: [], configField: 'release.name', message, fix }]
-}
 
 export const releaseNameRules: readonly Rule[] = [
   {
@@ -202,13 +148,13 @@ export const releaseNameRules: readonly Rule[] = [
       'loft-sh/vcluster chart/templates/etcd-statefulset.yaml@v0.36.1',
     ],
     check(context) {
-      const limit = getMaxReleaseNameLength(context.topology)
+      const maxLength = getMaxReleaseNameLength(context.topology)
       const { name } = context.release
-      if (name.length <= limit) return []
+      if (name.length <= maxLength) return []
       const message = context.topology.hasEtcdStatefulSet
-        ? t`The name has ${name.length} characters, but only ${limit} are possible with an etcd StatefulSet.`
-        : t`The name has ${name.length} characters, but only ${limit} are possible with a ${context.topology.controlPlaneKind}.`
-      return reportReleaseName(message, buildRenameFix(name, limit))
+        ? t`The name has ${name.length} characters, but only ${maxLength} are possible with an etcd StatefulSet.`
+        : t`The name has ${name.length} characters, but only ${maxLength} are possible with a ${context.topology.controlPlaneKind}.`
+      return reportReleaseName(message, buildValidNameFix(name, maxLength))
     },
     examples: {
       bad: [
@@ -228,36 +174,29 @@ export const releaseNameRules: readonly Rule[] = [
     title: 'The release name "loft" blocks upgrades',
     why: 'The chart mistakes its own Service for vCluster Platform, so every upgrade fails.',
     docs: ['loft-sh/vcluster chart/templates/service.yaml@v0.36.1'],
-    check: ({ release }) =>
-      release.name === 'loft'
-        ? reportReleaseName(
-            t`The name "loft" is reserved for vCluster Platform.`,
-            buildRenameFix(release.name),
-          )
-        : [],
+    check({ release }) {
+      if (release.name !== 'loft') return []
+      return reportReleaseName(
+        t`The name "loft" is reserved for vCluster Platform.`,
+        buildValidNameFix(release.name),
+      )
+    },
     examples: { bad: [{ release: { name: 'loft' } }], good: [{ release: { name: 'loft-team' } }] },
   },
   {
     id: 'release-name-pattern',
-    // Only Kubernetes before 1.36 rejects a digit at the start.
-    severity: ({ release, cluster }) =>
-      dnsLabelPattern.test(release.name) && cluster.kubeVersion === null ? 'warning' : 'error',
+    severity({ release, cluster }) {
+      // A valid DNS label is reported only for a leading digit, which newer versions of Kubernetes accept.
+      const mayBeAccepted = dnsLabelPattern.test(release.name) && cluster.kubeVersion === null
+      return mayBeAccepted ? 'warning' : 'error'
+    },
     title: 'Invalid release name',
     why: 'Helm accepts this name, but Kubernetes rejects the Services named after it, so the installation fails halfway.',
     docs: [
       'loft-sh/vcluster chart/templates/service.yaml@v0.36.1',
       'helm/helm pkg/chartutil/validate_name.go@v3.14.4',
     ],
-    check({ release: { name }, cluster }) {
-      const hasValidStart = /^[a-z]/.test(name) || (parseMinorNumber(cluster.kubeVersion) ?? 0) >= 36
-      if (hasValidStart && dnsLabelPattern.test(name)) return []
-      if (name === '')
-        return reportReleaseName(t`The release name is missing.`, buildRenameFix('my-vcluster'))
-      return reportReleaseName(
-        t`A Service cannot be named "${name}": use lowercase letters, digits and dashes, starting with a letter.`,
-        buildRenameFix(name),
-      )
-    },
+    check: checkReleaseNameSpelling,
     examples: {
       bad: [
         { release: { name: '1st-cluster' } },
@@ -280,16 +219,95 @@ export const releaseNameRules: readonly Rule[] = [
       'loft-sh/vcluster chart/templates/statefulset.yaml@v0.36.1',
       'loft-sh/vcluster chart/templates/service.yaml@v0.24.2',
     ],
-    check: ({ release }) =>
-      nonStringYamlPattern.test(release.name)
-        ? reportReleaseName(
-            t`YAML does not read "${release.name}" as a string, and the chart writes it without quotes.`,
-            buildRenameFix(release.name),
-          )
-        : [],
+    check({ release }) {
+      if (!nonStringYamlPattern.test(release.name)) return []
+      const message = t`YAML does not read "${release.name}" as a string, and the chart writes it without quotes.`
+      return reportReleaseName(message, buildValidNameFix(release.name))
+    },
     examples: {
       bad: [{ release: { name: 'true' } }, { release: { name: '123' } }, { release: { name: 'on' } }],
       good: [{ release: { name: 'truest' } }],
     },
   },
 ]
+
+function checkNamespaceSpelling({ release }: RuleContext): readonly RawFinding[] {
+  const { namespace } = release
+  if (nonStringYamlPattern.test(namespace)) {
+    const message = t`YAML does not read "${namespace}" as a string, and the chart writes it without quotes.`
+    return reportNamespace(message, buildSetNamespaceFix(`vcluster-${namespace.toLowerCase()}`))
+  }
+  const isTooLong = namespace.length > nameLimits.namespace
+  if (dnsLabelPattern.test(namespace) && !isTooLong) return []
+  const message = isTooLong
+    ? t`The namespace has ${namespace.length} characters, but only 63 are possible.`
+    : t`"${namespace}" is not a valid namespace name.`
+  if (namespace === '') return reportNamespace(message, buildOwnNamespaceFix(release.name))
+  const prefixIfNoLeadingLetter = 'vcluster-'
+  const validNamespace = truncateName(
+    toValidObjectName(namespace, prefixIfNoLeadingLetter),
+    nameLimits.namespace,
+  )
+  return reportNamespace(message, buildSetNamespaceFix(validNamespace))
+}
+
+function checkReleaseNameSpelling({ release: { name }, cluster }: RuleContext): readonly RawFinding[] {
+  if (name === '') return reportReleaseName(t`The release name is missing.`, buildValidNameFix('my-vcluster'))
+  const kubeMinor = parseMinorNumber(cluster.kubeVersion)
+  const canStartWithDigit = kubeMinor !== null && kubeMinor >= firstKubeMinorWithLeadingDigit
+  const hasValidStart = /^[a-z]/.test(name) || canStartWithDigit
+  if (hasValidStart && dnsLabelPattern.test(name)) return []
+  const message = t`A Service cannot be named "${name}": use lowercase letters, digits and dashes, starting with a letter.`
+  return reportReleaseName(message, buildValidNameFix(name))
+}
+
+function reportNamespace(message: string, fix: Fix): readonly RawFinding[] {
+  return [{ paths: [], configField: 'release.namespace', message, fix }]
+}
+
+function reportReleaseName(message: string, fix: Fix): readonly RawFinding[] {
+  return [{ paths: [], configField: 'release.name', message, fix }]
+}
+
+/** Shortens the release name, or the namespace if too little of the name would remain. */
+function buildShortenFix({ release }: RuleContext): Fix {
+  const maxNameLength = maxCombinedLength - release.namespace.length
+  if (maxNameLength >= minShortenedNameLength)
+    return buildSetNameFix(truncateName(release.name, maxNameLength))
+  return buildSetNamespaceFix(truncateName(release.namespace, maxCombinedLength - release.name.length))
+}
+
+/** Suggests a similar release name that passes the rules about release names. */
+function buildValidNameFix(invalidName: string, maxLength: number = alwaysValidNameLength): Fix {
+  const objectName = toValidObjectName(invalidName)
+  const isReserved = nonStringYamlPattern.test(objectName) || objectName === 'loft'
+  const validName = isReserved ? `vc-${objectName}` : objectName
+  return buildSetNameFix(truncateName(validName, maxLength))
+}
+
+/** Suggests a namespace for this release alone, such as `vcluster-shop`. */
+function buildOwnNamespaceFix(releaseName: string): Fix {
+  return buildSetNamespaceFix(
+    truncateName(toValidObjectName(`vcluster-${releaseName}`), nameLimits.namespace),
+  )
+}
+
+function buildSetNameFix(name: string): Fix {
+  return { kind: 'safe', title: t`Use the name "${name}"`, patch: { release: { name } } }
+}
+
+function buildSetNamespaceFix(namespace: string): Fix {
+  return { kind: 'safe', title: t`Use the namespace "${namespace}"`, patch: { release: { namespace } } }
+}
+
+/** Cuts a name to a length, and removes any dashes at its new end. */
+function truncateName(name: string, maxLength: number): string {
+  return name.slice(0, maxLength).replace(/-+$/, '')
+}
+
+function namespaceLengthExample(length: number): RuleExample {
+  return {
+    release: { name: 'payments1', namespace: 'n'.repeat(length) },
+    ...ruleExample.syncFromHost({ nodes: { enabled: true } }),
+  }
+}

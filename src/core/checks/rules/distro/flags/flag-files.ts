@@ -4,7 +4,6 @@ import type { JsonArray, JsonObject } from '../../../../text/json.ts'
 import { getAtPath, read } from '../../../../text/values/tree.ts'
 import { editList, fix, toValidObjectName } from '../../../engine/fixes.ts'
 import type { RuleExample, Fix, RawFinding, Rule, RuleContext } from '../../../engine/rule.ts'
-import { listChartMountPaths } from '../../persistence/volume-mounts.ts'
 import {
   type Component,
   type Flag,
@@ -14,6 +13,7 @@ import {
   replaceFlag,
 } from './extra-args.ts'
 import { getBaseName } from '../../../../text/basics.ts'
+import { listChartMountPaths } from '../../persistence/pod-volumes.ts'
 
 // Some flags of the Kubernetes components name a file, such as `--audit-policy-file`. This rule checks that
 // the file exists in the control-plane container, usually because a volume is mounted there.

@@ -1,0 +1,57 @@
+import { t } from '../../../../i18n/index.ts'
+import { explainTemplateError } from '../../../chart/catalog/template-errors.ts'
+import { formatPath, getAtPath } from '../../../text/values/tree.ts'
+import { listRenderedObjects } from './rendered-objects.ts'
+import type { Rule, RawFinding, RuleContext, TemplateRejection } from '../../engine/rule.ts'
+import { editValue, fix } from '../../engine/fixes.ts'
+
+// This rule reports that a template of the chart fails with the user's values. Rules that explain a
+// particular error better hide its finding.
+
+export const chartRejectsRule: Rule = {
+  id: 'chart-refuses',
+  alsoInDeploymentModes: ['standalone', 'docker'],
+  severity: 'error',
+  title: 'Helm cannot render the chart with these values',
+  why: 'A template of the chart fails, so nothing is installed.',
+  docs: ['https://helm.sh/docs/chart_template_guide/debugging/', 'loft-sh/vcluster chart/templates@v0.36.1'],
+  check(context) {
+    const rejection = context.renderedChart?.rejection
+    if (!rejection || isCausedByPlaceholder(context)) return []
+    return [reportTemplateError(context, rejection)]
+  },
+  examples: {
+    bad: [
+      { overrides: { controlPlane: { ingress: null } } },
+      { overrides: { rbac: null } },
+      { overrides: { sync: null } },
+      { overrides: { experimental: { deploy: { host: { manifestsTemplate: '{{ fail "no" }}' } } } } },
+    ],
+    good: [{ overrides: { controlPlane: { ingress: { labels: null } } } }, {}],
+  },
+}
+
+/**
+ * A placeholder that another tool fills in before Helm runs can look like an invalid template. It is the
+ * cause of the error if the chart renders without the placeholders.
+ */
+function isCausedByPlaceholder(context: RuleContext): boolean {
+  if (context.placeholderPaths.length === 0) return false
+  const objectsWithoutPlaceholders = listRenderedObjects(context)
+  return objectsWithoutPlaceholders.length > 0
+}
+
+/** Explains the error. If exactly one setting of the user causes it, the fix removes that setting. */
+function reportTemplateError({ overrides }: RuleContext, rejection: TemplateRejection): RawFinding {
+  const finding = explainTemplateError(overrides, rejection)
+  const onlyPath = finding.paths.length === 1 ? finding.paths[0] : undefined
+  if (!onlyPath) return finding
+  const userValue = getAtPath(overrides, onlyPath)
+  if (userValue === undefined) return finding
+  const removeSetting = editValue.unset(onlyPath)
+  // Removing a null loses none of the user's input.
+  if (userValue === null) {
+    return { ...finding, fix: fix.safe(t`Use the default of ${formatPath(onlyPath)}`, removeSetting) }
+  }
+  return { ...finding, fix: fix.toConfirm(t`Remove it`, removeSetting) }
+}

@@ -1,0 +1,53 @@
+// vCluster Platform loads the time zone of a snapshot schedule with Go's `time.LoadLocation`. This file
+// predicts the result with JavaScript's `Intl`, which is more lenient.
+
+const threeCapitalsPattern = /^[A-Z]{3}$/
+
+/**
+ * These are the three-letter names in the IANA database. JavaScript also accepts Java's abbreviations, such
+ * as PST.
+ */
+const ianaAbbreviations = [
+  'CET',
+  'EET',
+  'EST',
+  'GMT',
+  'HST',
+  'MET',
+  'MST',
+  'PRC',
+  'ROC',
+  'ROK',
+  'UCT',
+  'UTC',
+  'WET',
+]
+
+/**
+ * Checks whether vCluster Platform accepts a time zone. Go opens a file of that name, so the case matters:
+ * `Europe/Berlin` is valid, but `europe/berlin` is not.
+ */
+export function isValidSnapshotTimeZone(timeZone: string): boolean {
+  // The Platform also accepts an offset after #.
+  if (timeZone === '' || timeZone === 'Local' || timeZone.includes('#')) return true
+  if (threeCapitalsPattern.test(timeZone)) return ianaAbbreviations.includes(timeZone)
+
+  // This also excludes offsets such as +01:00, which only JavaScript accepts.
+  const doPartsStartWithCapital = timeZone.split('/').every((part) => /^[A-Z]/.test(part))
+  if (!doPartsStartWithCapital) return false
+
+  const canonicalName = findCanonicalName(timeZone)
+  if (canonicalName === null) return false
+  // An alias such as US/Pacific has a different canonical name, so we cannot check its remaining letters.
+  const isAlias = canonicalName.toLowerCase() !== timeZone.toLowerCase()
+  return isAlias || canonicalName === timeZone
+}
+
+/** Looks up a time zone, whatever its case. Returns null if JavaScript does not know it. */
+function findCanonicalName(timeZone: string): string | null {
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone }).resolvedOptions().timeZone
+  } catch {
+    return null
+  }
+}

@@ -1,0 +1,89 @@
+import { t } from '../../../../i18n/index.ts'
+import { read, splitDottedPath, getAtPath } from '../../../text/values/tree.ts'
+import { ruleExample } from '../../engine/example.ts'
+import type { RawFinding, Rule, RuleContext } from '../../engine/rule.ts'
+import { editValue, fix } from '../../engine/fixes.ts'
+
+// These rules check the settings for the VolumeSnapshots of Kubernetes: some were removed from the chart, and
+// two work only together.
+
+/** Charts from 0.36 on reject this setting. */
+const snapshotControllerPath = splitDottedPath('deploy.volumeSnapshotController')
+/** Chart 0.36 rejects these settings, and all later versions accept them again. */
+const pathsRejectedOnlyBy036 = [
+  splitDottedPath('sync.toHost.volumeSnapshots'),
+  splitDottedPath('sync.toHost.volumeSnapshotContents'),
+  splitDottedPath('sync.fromHost.volumeSnapshotClasses'),
+  splitDottedPath('rbac.enableVolumeSnapshotRules'),
+]
+const snapshotSyncPath = splitDottedPath('sync.toHost.volumeSnapshots.enabled')
+const contentSyncPath = splitDottedPath('sync.toHost.volumeSnapshotContents.enabled')
+
+export const volumeSnapshotRules: readonly Rule[] = [
+  {
+    id: 'volume-snapshot-keys-removed',
+    severity: 'error',
+    versions: { from: '0.36' },
+    hidesSameSettingFindingsOf: ['chart-refuses'],
+    title: 'Volume snapshot settings were removed',
+    why: 'The chart stops if any of these settings exists, even with "enabled: false".',
+    docs: ['loft-sh/vcluster chart/templates/_validate.tpl@v0.36.1'],
+    check: checkRemovedSettings,
+    examples: {
+      bad: [
+        { chart: '0.36', overrides: { sync: { toHost: { volumeSnapshots: { enabled: false } } } } },
+        { overrides: { deploy: { volumeSnapshotController: { enabled: true } } } },
+      ],
+      good: [{}, { chart: '0.37', overrides: { sync: { toHost: { volumeSnapshots: { enabled: true } } } } }],
+    },
+  },
+  {
+    id: 'volume-snapshot-pair',
+    severity: 'error',
+    versions: { from: '0.21', to: '0.35' },
+    title: 'Incomplete sync of volume snapshots',
+    why: 'If only one of them is synced, the control plane exits at startup.',
+    docs: ['loft-sh/vcluster pkg/config/validation.go@v0.35.3'],
+    check: checkIncompleteSync,
+    examples: {
+      bad: [
+        ruleExample.syncToHost({ volumeSnapshots: { enabled: true } }),
+        ruleExample.syncToHost({ volumeSnapshotContents: { enabled: true } }),
+      ],
+      good: [
+        ruleExample.syncToHost({
+          volumeSnapshots: { enabled: true },
+          volumeSnapshotContents: { enabled: true },
+        }),
+      ],
+    },
+  },
+]
+
+function checkRemovedSettings({ values, chartMinor }: RuleContext): readonly RawFinding[] {
+  const removedPaths =
+    chartMinor === 36 ? [...pathsRejectedOnlyBy036, snapshotControllerPath] : [snapshotControllerPath]
+  const rejectedPaths = removedPaths.filter((path) => getAtPath(values, path) !== undefined)
+  if (rejectedPaths.length === 0) return []
+  const settingNames = rejectedPaths.map((path) => path.join('.')).join(', ')
+  return [
+    {
+      paths: rejectedPaths,
+      message: t`This version of the chart rejects ${settingNames}, whatever the value.`,
+      fix: fix.safe(t`Remove the settings`, ...rejectedPaths.map(editValue.unset)),
+    },
+  ]
+}
+
+function checkIncompleteSync({ values }: RuleContext): readonly RawFinding[] {
+  const areSnapshotsSynced = read.isTrue(values, snapshotSyncPath)
+  const areContentsSynced = read.isTrue(values, contentSyncPath)
+  if (areSnapshotsSynced === areContentsSynced) return []
+  const paths = [contentSyncPath, snapshotSyncPath]
+  if (areSnapshotsSynced) {
+    const message = t`Volume snapshots are synced without their contents, so the control plane will not start.`
+    return [{ paths, message, fix: fix.safe(t`Sync the contents too`, editValue.set(contentSyncPath, true)) }]
+  }
+  const message = t`Snapshot contents are synced without their volume snapshots, so the control plane will not start.`
+  return [{ paths, message, fix: fix.safe(t`Sync neither`, editValue.set(contentSyncPath, false)) }]
+}
